@@ -8,7 +8,7 @@ import { quorate, REPOSITORY, writeScenario } from "./quorate.ts";
 const inFolder = useTemporaryFolder();
 const EXAMPLE = ["examples/backtest/site.yaml", "examples/backtest/tickets.csv"];
 
-test("the example: one screen, the answer first, and exit code 99", async () => {
+test("the example prints one screen with the verdict first, and exits with 99", async () => {
   const year = ["--from", "2025-01-01", "--until", "2026-01-01"];
   const { code, stdout, stderr } = await quorate(
     ["backtest", ...EXAMPLE, ...year, "-n", "400", "-q"],
@@ -24,7 +24,7 @@ test("the example: one screen, the answer first, and exit code 99", async () => 
   expect(lines.length).toBeLessThanOrEqual(24);
   expect(Math.max(...lines.map(({ length }) => length))).toBeLessThanOrEqual(80);
 
-  // The advice is on one line, and `validate` accepts it as printed.
+  // The suggested values must each be on one line, and `validate` must accept them as printed.
   const [mtbf] = /mtbf: \{.*?\}/.exec(stdout) ?? [];
   const [factor] = /[\d.]+x\.\.[\d.]+x/.exec(stdout) ?? [];
   writeScenario(
@@ -36,7 +36,7 @@ services: {api: {needs: 1 of esx, failures: {outage: {${mtbf}, mttr: 1h}}}}
   expect(await quorate(["validate", "advised.yaml"], inFolder())).toMatchObject({ code: 0, stderr: "" });
 });
 
-test("JSON is the same on any number of threads, and its mtbf is one that a scenario takes", async () => {
+test("the JSON is the same for any number of threads, and its mtbf is valid in a scenario", async () => {
   writeScenario(inFolder("site.yaml"), plainSite("4d"));
   writeFileSync(inFolder("up.json"), range({ "ESX01.example.com:9100": `1100${"1".repeat(90)}0011` }, 3600));
   const run = (workers: string) =>
@@ -52,12 +52,12 @@ test("JSON is the same on any number of threads, and its mtbf is one that a scen
   expect((await quorate(["validate", "fitted.yaml"], inFolder())).code).toBe(0);
 });
 
-test("of many subjects one screen has those with an alarm, and proposes no mean of millennia", async () => {
+test("with many subjects, one screen shows those with an alarm and suggests only a lower bound for an MTBF without failures", async () => {
   const services = Array.from({ length: 6 }, (_, i) => `  one-${i + 1}: {needs: esx-0${i + 1}}\n`).join("");
   writeScenario(inFolder("site.yaml"), plainSite("1y", services));
   writeFileSync(inFolder("log.csv"), "host,start,end\nesx-01,2025-03-01 10:00,2025-03-01 11:00\n");
-  const told = ["--from", "2025-01-01", "--until", "2026-01-01", "--of", "hosts,services", "-n", "200", "-q"];
-  const { stdout } = await quorate(["backtest", "site.yaml", "log.csv", ...told], inFolder());
+  const options = ["--from", "2025-01-01", "--until", "2026-01-01", "--of", "hosts,services", "-n", "200", "-q"];
+  const { stdout } = await quorate(["backtest", "site.yaml", "log.csv", ...options], inFolder());
   expect(stdout).toMatch(
     /^host failures\n +count .* !.*\n[\s\S]*^all outages\n +count .* !.*\n[\s\S]*^7 more groups/m,
   );
@@ -71,7 +71,7 @@ test.each<[string[], RegExp]>([
   [[...EXAMPLE, "--name", "esx"], /esx07=prod\/esx-07/],
   [[...EXAMPLE, "--from", "2025"], /such as 2026-03-01/],
   [[...EXAMPLE, "--from", "2030-01-01"], /observation period is empty or unknown/],
-])("wrong input: %j", async (args, message) => {
+])("rejects the arguments %j with exit code 2", async (args, message) => {
   const { code, stdout, stderr } = await quorate(["backtest", ...args], REPOSITORY);
   expect([code, stdout]).toEqual([2, ""]);
   expect(stderr).toMatch(message);

@@ -1,4 +1,4 @@
-/** What `run` and `compare` say unless asked for more, of models with exact answers. */
+/** Tests the default summaries of `run` and `compare`, on models with exact answers. */
 import { mkdirSync, readdirSync, readFileSync } from "node:fs";
 import { parseHTML } from "linkedom";
 import { expect, test } from "vitest";
@@ -10,7 +10,10 @@ import { quorate, writeScenario } from "./quorate.ts";
 
 const inFolder = useTemporaryFolder();
 
-/** The room costs 0.2 x 5 h x 11 kEUR a year; a disk 0.5 x 8 h x 1 kEUR; the blips next to nothing. */
+/**
+ * Per year, room outages cost 0.2 x 5 h x 11 kEUR/h, long disk failures cost 0.5 x 8 h x 1 kEUR/h, and
+ * one-second failures cost almost nothing.
+ */
 const SITE = `
 domains: {room: {count: 2, failures: {outage: {mtbf: 5y, repair: 5h}}}}
 clusters:
@@ -36,21 +39,21 @@ async function printed(command: string, text: string, ...options: string[]) {
   return stdout;
 }
 
-const flowing = (text: string) => text.replace(/\s+/g, " ");
+const unwrapped = (text: string) => text.replace(/\s+/g, " ");
 
 test("run prints one screen with the years, the root causes by cost and the single points of failure", async () => {
   const text = await printed("run", SITE, "-n", "20");
   expect(text.split("\n").length).toBeLessThan(23);
   expect(text.split("\n").filter(({ length }) => length > 80)).toEqual([]);
   expect(text).toMatch(/^shop +(59.\d|60(.\d)?) min.* 5.0 h +10 h +18 % +1.[78] %$/m);
-  expect(flowing(text)).toMatch(
+  expect(unwrapped(text)).toMatch(
     /room outage shop, books 5.0 y 5 h 60 min 11 kEUR host disk books 2.0 y 8 h 4.0 h 4.0 kEUR/,
   );
-  // An hour a year is 11.4 % of 8.76 h.
+  // One hour a year is 11.4 % of the error budget of 8.76 h.
   expect(text).toMatch(/^shop meets its 99.9 % SLO on average, using 11(.4)? % of the error budget\.$/m);
   expect(text).toContain("! room-1 is a single point of failure: it holds 2 of 2 hosts of shop.");
-  const page = flowing(readFileSync(inFolder("results/s-1/report.html"), "utf8"));
-  for (const fact of ["The SLO is met", "shop, books", "11 kEUR"]) expect(page).toContain(fact);
+  const page = unwrapped(readFileSync(inFolder("results/s-1/report.html"), "utf8"));
+  for (const phrase of ["The SLO is met", "shop, books", "11 kEUR"]) expect(page).toContain(phrase);
 });
 
 test("services with an SLO come first, starting with one that misses it", async () => {
@@ -71,7 +74,7 @@ test("services with an SLO come first, starting with one that misses it", async 
 test("an SLO that is undecided for lack of replications says so beside the verdict, and in JSON", async () => {
   const few = ["-n", "10", "--no-report"];
   const site = SITE.replace("99.9%", "50%");
-  expect(flowing(await printed("run", site, ...few))).toMatch(
+  expect(unwrapped(await printed("run", site, ...few))).toMatch(
     /50 %: undecided (\(.*?\) )?\(too few replications\)/,
   );
   expect(JSON.parse(await printed("run", site, ...few, "--json")).objectives[0].reason).toBe(
@@ -98,12 +101,12 @@ test.each(["run", "compare"])(
     expect(inReport).toHaveLength(messages.length);
     const markdown = (await output("--markdown", "--no-report")).replaceAll("\\", "");
     for (const text of [inReport.join(" "), markdown, await output("--no-report")])
-      for (const message of messages) expect(flowing(text)).toContain(message);
+      for (const message of messages) expect(unwrapped(text)).toContain(message);
   },
 );
 
 provedTest("compare gives the change in cost, and the break-even price of a design", async () => {
-  const text = flowing(await printed("compare", SITE, "-n", "8", "--no-report"));
+  const text = unwrapped(await printed("compare", SITE, "-n", "8", "--no-report"));
   expect(text).toMatch(
     /apart costs 4 kEUR more, and its break-even price \(.*?\) is (9.9\d?|10(.0)?) kEUR( \([^)]*\))?\. It pays off/,
   );
@@ -112,9 +115,9 @@ provedTest("compare gives the change in cost, and the break-even price of a desi
 });
 
 provedTest(
-  "without a price of downtime: the price from which it would; --variant leaves the others out",
+  "without a downtime cost, compare gives the break-even cost per hour, and --variant omits the other variants",
   async () => {
-    const text = flowing(
+    const text = unwrapped(
       await printed(
         "compare",
         SITE.replace(/, downtime: [^}]*/g, ""),
@@ -131,7 +134,7 @@ provedTest(
 );
 
 test.each([["run"], ["run", "--full"], ["compare"], ["compare", "--full"]])(
-  "%s of a script alone tells no rate (%#)",
+  "%s prints no yearly rates for a scenario that is only a script (%#)",
   async (command, ...options) => {
     const script = `only: script\nhorizon: 30d\nscript: [{at: 3d, fail: room-1, for: 10h}]${SITE}`;
     const text = await printed(command, script, "-n", "20", "-o", "out", ...options);
@@ -142,7 +145,7 @@ test.each([["run"], ["run", "--full"], ["compare"], ["compare", "--full"]])(
 );
 
 provedTest(
-  "ranges: what to measure; any number of threads plays the same worlds, and replay that of its replication",
+  "with uncertain parameters, run suggests what to measure, and any thread count and replay use the same parameter samples",
   async () => {
     const site = SITE.replace("repair: 5h", "repair: {unknown: 2h..8h}");
     const options = ["-n", "16", "--no-report", "-o"];
@@ -167,12 +170,12 @@ provedTest(
   },
 );
 
-test("names make no Markdown", async () => {
+test("names are escaped in Markdown", async () => {
   const text = await printed("run", SITE.replace("books:", '"<b>@all [x](y)":'), ...FEW, "--markdown");
   expect(text).toContain("| \\<b\\>@\u200ball \\[x\\](y) |");
 });
 
-test("--variant of contingency, replay, sweep and validate", async () => {
+test("--variant changes the result of contingency, replay, sweep and validate", async () => {
   const site = `only: script\nscript: [{at: 3d, fail: room-1, for: 10h}]${SITE}`;
   for (const [command, ...options] of [
     ["contingency", "--size", "1"],
@@ -190,7 +193,7 @@ test("--variant of contingency, replay, sweep and validate", async () => {
   );
 });
 
-test("scenarios and variants of one name keep their own results", async () => {
+test("different scenarios and variants with the same name get separate results folders", async () => {
   mkdirSync(inFolder("other"));
   for (const file of ["apart.yaml", "other/apart.yaml"])
     writeScenario(inFolder(file), SITE.split("variants")[0]);
@@ -200,7 +203,7 @@ test("scenarios and variants of one name keep their own results", async () => {
   expect(readdirSync(inFolder("results"))).toEqual(["apart-1", "apart-1.2", "apart-1.3"]);
 });
 
-test("ten errors at most, of which only the wrong values are quoted", async () => {
+test("validate prints at most ten errors and quotes only the invalid values", async () => {
   const groups = Array.from({ length: 30 }, (_, i) => `h${i}: {count: 1, memory: 16Gi}`);
   writeScenario(inFolder("s.yaml"), `clusters: {c: {platform: plain, hosts: {${groups}}}}`);
   const lines = (await quorate(["validate", "s.yaml"], inFolder())).stderr.trimEnd().split("\n");

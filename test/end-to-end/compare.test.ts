@@ -16,19 +16,22 @@ const VARIANTS = `${twoOfThree()}variants:
 `;
 
 const file = (text = VARIANTS) => writeScenario(inFolder("small.yaml"), text);
-const HISTORIES = 50;
-/** With so many plain histories unless told. */
+const REPLICATIONS_PER_RUN = 50;
+/**
+ * Runs `quorate compare` with plain Monte Carlo and `REPLICATIONS_PER_RUN` replications, unless `args`
+ * override that.
+ */
 const compare = (...args: string[]) =>
   quorate(
-    ["compare", "--method", "plain", "-n", String(HISTORIES), ...args, "-q", "--no-report"],
+    ["compare", "--method", "plain", "-n", String(REPLICATIONS_PER_RUN), ...args, "-q", "--no-report"],
     inFolder(),
   );
-/** One run with as many. */
+/** Runs `quorate run` with the same options as `compare`. */
 const run = (...args: string[]) =>
-  quorate(["run", "--method", "plain", "-n", String(HISTORIES), ...args, "-q", "--no-report"], inFolder());
+  quorate(["run", "--method", "plain", "-n", String(REPLICATIONS_PER_RUN), ...args, "-q", "--no-report"], inFolder());
 
 describe("quorate compare", () => {
-  it("compares a scenario with its variants, and says which is better", async () => {
+  it("compares a scenario with its variants and reports which is best", async () => {
     const { code, stdout, stderr } = await compare(file(), "--out", "out", "-n", "200", "--full");
     expect(stderr).toBe("");
     expect(code).toBe(0);
@@ -40,7 +43,7 @@ describe("quorate compare", () => {
     );
   });
 
-  it("writes differences that are those of the variants' own tables", async () => {
+  it("writes differences that match the tables of the variants", async () => {
     await compare(file(), "--out", "out");
     const rowsOf = async (variant: string) => {
       const { columns, names } = await readTable(inFolder("out", variant, REPLICATIONS.file), REPLICATIONS);
@@ -50,20 +53,20 @@ describe("quorate compare", () => {
     const [small, five] = [await rowsOf("small"), await rowsOf("five")];
     const mean = small.reduce((sum, seconds, i) => sum + five[i] - seconds, 0) / small.length / 2;
     const { columns, names, rows } = await readTable(inFolder("out", DIFFERENCES.file), DIFFERENCES);
-    const found = Array.from({ length: rows }, (_, row) => row).filter(
+    const matchingRows = Array.from({ length: rows }, (_, row) => row).filter(
       (row) =>
         names.service[columns.service[row]] === "two-of-three" &&
         names.metric[columns.metric[row]] === "downtime_per_year" &&
         names.variant[columns.variant[row]] === "five" &&
         names.than[columns.than[row]] === "small",
     );
-    expect(found).toHaveLength(1);
-    expect(columns.estimate[found[0]]).toBeCloseTo(mean, 6);
-    expect(columns.comparisons[found[0]]).toBe(3);
-    expect(columns.replications[found[0]]).toBe(HISTORIES);
+    expect(matchingRows).toHaveLength(1);
+    expect(columns.estimate[matchingRows[0]]).toBeCloseTo(mean, 6);
+    expect(columns.comparisons[matchingRows[0]]).toBe(3);
+    expect(columns.replications[matchingRows[0]]).toBe(REPLICATIONS_PER_RUN);
   });
 
-  it("gives each variant a run of its own, the same as alone, which can be replayed", async () => {
+  it("stores each variant as a run that equals a standalone run and can be replayed", async () => {
     const path = file();
     await compare(path, "--out", "out");
     await run(path, "--out", "alone");
@@ -71,12 +74,12 @@ describe("quorate compare", () => {
     expect(metrics("out/small").equals(metrics("alone"))).toBe(true);
     const replay = await quorate(["replay", "out/five", "--replication", "3", "--json"], inFolder());
     expect(replay.stderr).toBe("");
-    const told = JSON.parse(replay.stdout);
+    const replayed = JSON.parse(replay.stdout);
     const { columns, names, rows } = await readTable(inFolder("out/five", REPLICATIONS.file), REPLICATIONS);
     const row = Array.from({ length: rows }, (_, i) => i).find(
       (i) => columns.replication[i] === 3 && names.service[columns.service[i]] === "two-of-three",
     ) as number;
-    const service = told.services.find((one: { service: string }) => one.service === "two-of-three");
+    const service = replayed.services.find((entry: { service: string }) => entry.service === "two-of-three");
     expect(service.downtime_s).toBe(columns.downtime_s[row]);
   });
 
@@ -89,7 +92,7 @@ describe("quorate compare", () => {
     }
   });
 
-  it("compares several files, and prints all of it as JSON", async () => {
+  it("compares several files and prints the whole result as JSON", async () => {
     const a = file(twoOfThree());
     const b = writeScenario(inFolder("b.yaml"), twoOfThree().replace("20h", "10h"));
     const { stdout, code } = await compare(a, b, "--json");
@@ -106,7 +109,7 @@ describe("quorate compare", () => {
     expect((await compare(file(text), "--out", "out")).code).toBe(99);
   });
 
-  it("takes the place of an earlier comparison, and of its variants that are no more", async () => {
+  it("replaces an earlier comparison and removes variants that no longer exist", async () => {
     await compare(file(), "--out", "out", "-n", "3");
     const { stdout, code } = await compare(
       file(VARIANTS.replace("  same: {}\n", "")),
@@ -122,7 +125,7 @@ describe("quorate compare", () => {
     expect(existsSync(inFolder("out", "five", "run.json"))).toBe(true);
   });
 
-  it("leaves alone what it did not write", async () => {
+  it("keeps files that it did not write", async () => {
     await compare(file(), "--out", "out", "-n", "3");
     writeFileSync(inFolder("out", "same", "notes.txt"), "mine");
     await compare(file(VARIANTS.replace("  same: {}\n", "")), "--out", "out", "-n", "3");
@@ -133,7 +136,7 @@ describe("quorate compare", () => {
     expect(stderr).toContain("contains no earlier run");
   });
 
-  it("refuses a file without variants, and two of one name, before anything runs", async () => {
+  it("rejects a file without variants, and two scenarios with the same name, before anything runs", async () => {
     const alone = await compare(file(twoOfThree()));
     expect(alone).toMatchObject({ code: 2, stdout: "" });
     expect(alone.stderr).toContain("has no variants to compare");
@@ -151,7 +154,7 @@ describe("quorate compare", () => {
     expect(existsSync(inFolder("results"))).toBe(false);
   });
 
-  it("leaves one variant to run and to explain", async () => {
+  it("gives the same metrics for a variant as run --variant, which explain also accepts", async () => {
     const path = file();
     const { stdout } = await quorate(["explain", path, "--variant", "five"], inFolder());
     expect(stdout).toMatch(/count +5 +set by you/);
@@ -164,7 +167,7 @@ describe("quorate compare", () => {
     expect(wrong.stderr).toContain('no variant "six"; its variants are five, same');
   });
 
-  it("says of a comparison that is to be replayed which runs are in it", async () => {
+  it("writes a folder for which replay lists the variants to choose from", async () => {
     await compare(file(), "--out", "out", "-n", "2");
     const { code, stderr } = await quorate(["replay", "out", "--worst", "any"], inFolder());
     expect(code).toBe(2);
@@ -173,18 +176,18 @@ describe("quorate compare", () => {
     );
   });
 
-  it("reports what is wrong with a variant where it is written", async () => {
+  it("reports an error in a variant at its position in the file", async () => {
     const { code, stderr } = await compare(file(VARIANTS.replace("host.count: 5", "host.count: five")));
     expect(code).toBe(2);
     expect(stderr).toMatch(/small\.yaml:\d+:\d+ variants\.five\./);
   });
 
   provedTest(
-    "makes the same failures happen in all variants, so that what they share drops out",
+    "forces the same failures in all variants, so that their common downtime cancels out",
     async () => {
       const { stdout } = await compare(file(), "--method", "forced", "--out", "out", "-n", "8", "--json");
       const { differences } = JSON.parse(stdout);
-      const of = (variant: string) =>
+      const differenceOf = (variant: string) =>
         differences.find(
           (row: Record<string, unknown>) =>
             row.service === "two-of-three" &&
@@ -192,9 +195,9 @@ describe("quorate compare", () => {
             row.variant === variant &&
             row.than === "small",
         );
-      expect(of("same")).toMatchObject({ estimate: 0, variance_saved: 1 });
+      expect(differenceOf("same")).toMatchObject({ estimate: 0, variance_saved: 1 });
       // Two of three hosts are down for 9 h 55 min a year, three of five for 26 min.
-      const { estimate, lower, upper } = of("five");
+      const { estimate, lower, upper } = differenceOf("five");
       expect(Math.abs(estimate / 3600 + 9.48)).toBeLessThan((2 * (upper - lower)) / 3600);
       expect((upper - lower) / 3600).toBeLessThan(1.5);
     },

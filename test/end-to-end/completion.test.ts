@@ -1,4 +1,4 @@
-/** The completion scripts in the shells they are for. */
+/** Tests the completion scripts in real shells. */
 import { execFileSync } from "node:child_process";
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { beforeEach, describe, expect, test } from "vitest";
@@ -8,10 +8,10 @@ import { PROGRAM, quorate, twoOfThree, writeScenario } from "./quorate.ts";
 
 const inFolder = useTemporaryFolder();
 
-/** What bash itself completes when it is left to it. */
+/** A placeholder that stands for bash's own completion of file names. */
 const FILES = "(files)";
 
-/** A shell, for which `quorate` is the built program. */
+/** Runs `shell` with the built `quorate` on its PATH, and returns the nonempty lines of its output. */
 function run(shell: string, args: readonly string[]): string[] {
   const env = { ...process.env, PATH: `${inFolder("bin")}:${process.env.PATH}` };
   const output = execFileSync(shell, args, { cwd: inFolder(), encoding: "utf8", env });
@@ -21,9 +21,12 @@ function run(shell: string, args: readonly string[]): string[] {
 const printed = (...args: string[]) =>
   execFileSync(process.execPath, [PROGRAM, ...args], { encoding: "utf8" });
 
-/** What becomes of the last word of a line when Tab is pressed: all candidates, or the word itself if there are none. */
+/**
+ * Returns what bash offers for the last word of `line` on Tab: all candidates, or the word itself if there
+ * are none.
+ */
 function inBash(line: string): string {
-  // As bash splits it: "=" is a word of its own.
+  // Split the line as bash does, with "=" as a separate word.
   const words = line.split(/ |(=)/).filter((word) => word !== undefined);
   const driver = `source ./script; files='${FILES}'; compopt() { files=; }
     COMP_WORDS=("$@"); COMP_CWORD=$(($# - 1)); _quorate; printf '%s\\n' "\${COMPREPLY[@]}" $files`;
@@ -31,15 +34,15 @@ function inBash(line: string): string {
 }
 
 function inFish(line: string): string {
-  const found = run("fish", ["--no-config", "-c", "source script; complete -C $argv[1]", line]);
-  return found.map((candidate) => candidate.split("\t")[0]).join(" ") || lastWord(line);
+  const candidates = run("fish", ["--no-config", "-c", "source script; complete -C $argv[1]", line]);
+  return candidates.map((candidate) => candidate.split("\t")[0]).join(" ") || lastWord(line);
 }
 
 function lastWord(line: string): string {
   return line.split(" ").at(-1) ?? "";
 }
 
-/** Types each of the lines into an interactive zsh and presses Tab: what becomes of their last words. */
+/** Types each of `lines` into an interactive zsh, presses Tab, and returns the completed last words. */
 function inZsh(lines: readonly string[]): string[] {
   writeFileSync(inFolder("lines"), lines.join("\n"));
   writeFileSync(inFolder("driver"), ZSH);
@@ -65,28 +68,31 @@ done
 zpty -d shell
 `;
 
-/** A line, and what becomes of its last word. What can stand where is tested in test/unit/cli/completion. */
+/**
+ * Command lines and the expected completion of their last word. The rules for each position are tested in
+ * test/unit/cli/completion.
+ */
 const COMPLETED: [line: string, word: string][] = [
   ["quorate plat", "platforms"],
   ["quorate run -n 5 --quiet --js", "--json"],
   ["quorate replay run --worst two", "two-of-three"],
   ["quorate init site.yaml --example kind-l", "kind-laptop"],
-  // Nothing is known, and files are no answer.
+  // These positions have no candidates, and must not fall back to file names.
   ["quorate run --seed si", "si"],
   ["quorate schema si", "si"],
 ];
 
-/** Bash completes files by itself. */
+/** Command lines whose last word completes to a file name. Bash completes those by itself. */
 const COMPLETED_FILES: [line: string, word: string][] = [
   ["quorate run --quiet site.yaml si", "site.yaml"],
   ["quorate play run --out si", "site.yaml"],
   ["quorate run site.yaml --out ru", "run/"],
 ];
 
-describe.each(["bash", "zsh", "fish"] as const)("%s", (shell) => {
+describe.each(["bash", "zsh", "fish"] as const)("in %s", (shell) => {
   const isInstalled = hasProgram(shell);
   const script = printed("completion", shell);
-  const become = (lines: readonly string[]) =>
+  const complete = (lines: readonly string[]) =>
     shell === "zsh" ? inZsh(lines) : lines.map(shell === "bash" ? inBash : inFish);
 
   beforeEach(({ skip }) => {
@@ -104,7 +110,7 @@ describe.each(["bash", "zsh", "fish"] as const)("%s", (shell) => {
     );
   });
 
-  test("no mistakes of syntax", () => {
+  test("the script has no syntax errors", () => {
     expect(run(shell, ["-n", "script"])).toEqual([]);
   });
 
@@ -113,17 +119,17 @@ describe.each(["bash", "zsh", "fish"] as const)("%s", (shell) => {
       ...COMPLETED,
       ...COMPLETED_FILES.map(([line, word]) => [line, shell === "bash" ? FILES : word]),
     ];
-    const words = become(expected.map(([line]) => line));
+    const words = complete(expected.map(([line]) => line));
     expect(expected.map(([line], i) => [line, words[i]])).toEqual(expected);
   });
 
-  test("a value after = as well", () => {
-    const [word] = become(["quorate init --platform=nut"]);
+  test("an option's value is completed after =", () => {
+    const [word] = complete(["quorate init --platform=nut"]);
     expect(word).toBe(shell === "bash" ? "nutanix" : "--platform=nutanix");
   });
 });
 
-test("2 for a shell it does not know", async () => {
+test("an unknown shell exits with 2", async () => {
   const { code, stdout, stderr } = await quorate(["completion", "tcsh"], inFolder());
   expect(stderr).toContain("bash, zsh, fish");
   expect([code, stdout]).toEqual([2, ""]);

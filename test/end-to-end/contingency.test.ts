@@ -1,4 +1,4 @@
-/** `quorate contingency` as it is typed. */
+/** Tests `quorate contingency` from the command line. */
 import { readFileSync, writeFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { readTable } from "../../src/storage/read-table.ts";
@@ -140,27 +140,27 @@ test("prints one JSON object", async () => {
   });
 });
 
-test("says what is wrong with what was typed", async () => {
+test("rejects invalid options and unsuitable scenarios with an explanation", async () => {
   writeScenario(inFolder("small.yaml"));
-  const said = async (...args: string[]) => {
+  const errorOf = async (...args: string[]) => {
     const { code, stderr } = await quorate(["contingency", "small.yaml", "-q", ...args], inFolder());
     expect(code).toBe(2);
     return stderr;
   };
-  expect(await said("--of", "racks")).toContain("Specify one or more of: hosts, domains, instances.");
-  expect(await said("--size", "1", "--sequential", "1h")).toContain(
+  expect(await errorOf("--of", "racks")).toContain("Specify one or more of: hosts, domains, instances.");
+  expect(await errorOf("--size", "1", "--sequential", "1h")).toContain(
     "--sequential requires sets of two or more components",
   );
-  expect(await said("--size", "4")).toContain("It must be a whole number of components from 1 to 3.");
-  expect(await said("--for", "3")).toContain("3 has no unit");
-  expect(await said("--of", "domains")).toContain("small.yaml has no domains that can fail");
+  expect(await errorOf("--size", "4")).toContain("It must be a whole number of components from 1 to 3.");
+  expect(await errorOf("--for", "3")).toContain("3 has no unit");
+  expect(await errorOf("--of", "domains")).toContain("small.yaml has no domains that can fail");
   writeFileSync(inFolder("small.yaml"), twoOfThree().replace(/services:.*/s, ""));
-  expect(await said()).toContain("small.yaml has no services to analyze");
+  expect(await errorOf()).toContain("small.yaml has no services to analyze");
   writeFileSync(inFolder("small.yaml"), twoOfThree().replace("count: 3", "count: 3000"));
-  expect(await said()).toContain("3,000 components form 4,501,500 sets, but the limit is 2,000,000");
+  expect(await errorOf()).toContain("3,000 components form 4,501,500 sets, but the limit is 2,000,000");
 });
 
-test("tries smaller sets only where there are few parts", async () => {
+test("tests only smaller sets if there are fewer components than --size", async () => {
   writeFileSync(
     inFolder("small.yaml"),
     twoOfThree().replace("count: 3", "count: 1").replace("2 of host", "1 of host"),

@@ -19,14 +19,14 @@ import { quorate, twoOfThree, writeScenario } from "./quorate.ts";
 
 const inFolder = useTemporaryFolder();
 
-/** Names that are hard to write. */
+/** Service names that need quoting or escaping in exported files. */
 const SERVICES = ['=HYPERLINK("x")', "-2+3", 'two, of "three" 😀'];
 
 const scenario = `${twoOfThree()}${SERVICES.map(
   (name) => `  ${JSON.stringify(name)}: {needs: 2 of host}\n`,
 ).join("")}`;
 
-/** One run, which every test has a copy of. */
+/** The folder with the single run that each test copies. */
 let original = "";
 beforeAll(async () => {
   original = mkdtempSync(join(tmpdir(), "quorate-export-"));
@@ -54,20 +54,20 @@ function copyRun(folder: string): string {
   return folder;
 }
 
-/** Names of the tables in a folder. */
+/** Returns the names of the Arrow tables in `folder`. */
 const tablesIn = (folder: string) =>
   readdirSync(folder)
     .filter((name) => name.endsWith(".arrow"))
     .map((name) => name.slice(0, -".arrow".length));
 
-async function exported(folder: string, format: string): Promise<void> {
+async function exportAs(folder: string, format: string): Promise<void> {
   const { code, stderr } = await quorate(["export", folder, "--format", format], inFolder());
   expect([code, stderr]).toEqual([0, ""]);
 }
 
-test("tables are the same as Arrow, Parquet, CSV and JSON", async () => {
+test("tables have the same rows in Arrow, Parquet, CSV and JSON", async () => {
   const run = copyRun(inFolder("run"));
-  await Promise.all(["parquet", "csv", "json"].map((format) => exported(run, format)));
+  await Promise.all(["parquet", "csv", "json"].map((format) => exportAs(run, format)));
   const services = new Set<unknown>();
   for (const name of tablesIn(run)) {
     const arrow = tableFromIPC(readFileSync(join(run, `${name}.arrow`)));
@@ -85,9 +85,9 @@ test("tables are the same as Arrow, Parquet, CSV and JSON", async () => {
   expect(services).toEqual(new Set(["two-of-three", "any", ...SERVICES]));
 });
 
-test("tables name their run, as Arrow and as Parquet", async () => {
+test("the metadata of Arrow and Parquet tables identifies their run", async () => {
   const run = copyRun(inFolder("run"));
-  await exported(run, "parquet");
+  await exportAs(run, "parquet");
   const { quorate: version, scenario } = JSON.parse(readFileSync(join(run, "run.json"), "utf8"));
   for (const name of tablesIn(run)) {
     const { schema } = tableFromIPC(readFileSync(join(run, `${name}.arrow`)));
@@ -130,7 +130,7 @@ test("reports invalid input and writes nothing", async () => {
   mkdirSync(join(run, "csv"));
   writeFileSync(join(run, "csv", "run.json"), "{}");
   truncateSync(join(run, "violations.arrow"), 500);
-  const wrong: [string[], RegExp][] = [
+  const invalidCases: [string[], RegExp][] = [
     [["none", "-f", "csv"], /^none is not a folder; specify the results folder of a run/],
     [
       ["empty", "-f", "csv"],
@@ -158,7 +158,7 @@ test("reports invalid input and writes nothing", async () => {
   ];
   const before = readdirSync(inFolder(), { recursive: true });
   await Promise.all(
-    wrong.map(async ([args, message]) => {
+    invalidCases.map(async ([args, message]) => {
       const { code, stdout, stderr } = await quorate(["export", ...args], inFolder());
       expect([code, stdout]).toEqual([2, ""]);
       expect(stderr).toMatch(message);

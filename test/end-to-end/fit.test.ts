@@ -7,7 +7,8 @@ import { quorate, REPOSITORY, writeScenario } from "./quorate.ts";
 
 const inFolder = useTemporaryFolder();
 const EXAMPLE = `${REPOSITORY}/examples/synthetic-outages.csv`;
-// The log was drawn from Weibull lifetimes of shape 0.7 and mean 120 d, and lognormal repairs of median 2 h and sigma 1.2.
+// The example log was drawn from Weibull lifetimes with shape 0.7 and mean 120 d, and lognormal repair times
+// with median 2 h and sigma 1.2.
 const WINDOW = ["--from", "2023-01-01", "--until", "2026-01-01", "--population", "24"];
 
 interface Bounds {
@@ -15,7 +16,7 @@ interface Bounds {
   readonly upper: number;
 }
 
-test("the example log: the distributions it was drawn from lie within the intervals, in a fragment that runs", async () => {
+test("the intervals for the example log contain the true parameters, and the fitted fragment runs", async () => {
   const args = ["fit", EXAMPLE, ...WINDOW, "--json", "--fragment", "fragment.yaml"];
   const { code, stdout, stderr } = await quorate(args, inFolder());
   expect(stderr).toBe("");
@@ -50,7 +51,7 @@ test("the example log: the distributions it was drawn from lie within the interv
   expect(run.code).toBe(0);
 });
 
-test("text for a person: sentences, tables, pictures, what to paste; nothing wider than the terminal; no colours", async () => {
+test("the text output has sentences, tables, plots and a fragment, fits the terminal, and is colored only on request", async () => {
   const { code, stdout } = await quorate(["fit", EXAMPLE, ...WINDOW, "--simulations", "19"], inFolder());
   expect(code).toBe(0);
   expect(stdout).toContain("The Weibull distribution fits best");
@@ -72,7 +73,7 @@ test("text for a person: sentences, tables, pictures, what to paste; nothing wid
   expect(plain.stdout).not.toContain("\u001b");
 });
 
-test("an export as PowerShell saves it, against the hosts of a scenario", async () => {
+test("reads a UTF-16 export from PowerShell and matches it to the hosts of a scenario", async () => {
   const tickets = readFileSync(`${REPOSITORY}/examples/backtest/tickets.csv`, "utf8").replaceAll(
     "\n",
     "\r\n",
@@ -103,7 +104,7 @@ test("the same seed gives the same bytes", async () => {
   expect(await run("8")).not.toBe(first);
 });
 
-describe("wrong input: exit code 2, and what is wrong where", () => {
+describe("exits with 2 and explains the problem", () => {
   test.each<[string, string, string[], RegExp]>([
     ["a bad cell", "ttf_h\n1\nx\n", [], /^bad\.csv:3:1 "x" is not a duration.*\n$/],
     ["no usual name", "a,b\n1,2\n", [], /no column name was recognized; specify --start and --end/],
@@ -131,7 +132,7 @@ describe("wrong input: exit code 2, and what is wrong where", () => {
       ["--fragment", "no/such/folder.yaml"],
       /the parent folder does not exist; create it first/,
     ],
-  ])("%s", async (_, text, args, message) => {
+  ])("given %s", async (_, text, args, message) => {
     writeFileSync(inFolder("bad.csv"), text);
     const { code, stderr, stdout } = await quorate(["fit", "bad.csv", ...args], inFolder());
     expect(stderr).toMatch(message);
@@ -140,14 +141,14 @@ describe("wrong input: exit code 2, and what is wrong where", () => {
     expect(code).toBe(2);
   });
 
-  test("no file", async () => {
+  test("given a file that does not exist", async () => {
     const { code, stderr } = await quorate(["fit", "none.csv"], inFolder());
     expect(stderr).toContain("there is no such file");
     expect(code).toBe(2);
   });
 });
 
-provedTest("20,000 rows, a third of them cut off", async () => {
+provedTest("fits 20,000 rows of which a third are censored", async () => {
   const rows = Array.from(
     { length: 20_000 },
     (_, i) => `${(-Math.log((i + 0.5) / 20_000) * 100).toFixed(6)},${i % 3 === 0}`,

@@ -1,4 +1,4 @@
-/** Objectives as gates: each kind fails and passes where the exact value says so. */
+/** Tests SLOs as CI gates: each kind of objective passes or fails according to its exact value. */
 import { spawnSync } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
 import { expect, test } from "vitest";
@@ -10,8 +10,13 @@ import { PROGRAM, quorate, REPOSITORY, writeScenario } from "./quorate.ts";
 const inFolder = useTemporaryFolder();
 
 /**
- * Outages of 2 h come 0.2 times a year, of 40 min once: 99.9878 % in the long run. 81.9 % of years have no long one; 60.2 % have at most
- * one short one either (99.99 %); 81.6 % no long one and at most four short ones, and 93.6 % as little downtime (99.965 %).
+ * Runs a scenario with the given `objective`. Outages of 2 h occur 0.2 times a year, and outages of 40 min
+ * once a year. The exact values are:
+ * - The long-run availability is 99.9878 %.
+ * - 81.9 % of years have no long outage.
+ * - 60.2 % of years have no long outage and at most one short one, which meets 99.99 %.
+ * - 81.6 % of years have no long outage and at most four short ones.
+ * - 93.6 % of years have no more downtime than four short outages, which meets 99.965 %.
  */
 function gate(objective: string, ...options: string[]) {
   const text = `clusters:
@@ -32,7 +37,7 @@ const THRESHOLDS = [
 ];
 
 test.each([[["-n", "20"]], [["-n", "8000", "--method", "plain"]]])(
-  "every threshold passes and fails, with %o",
+  "every kind of threshold is met just below its exact value and missed just above, with %o",
   async (options) => {
     for (const [side, verdict, exit] of [
       [0, "met", 0],
@@ -51,7 +56,7 @@ test.each([[["-n", "20"]], [["-n", "8000", "--method", "plain"]]])(
   },
 );
 
-test("one that is missed among others fails, and is named", async () => {
+test("one missed objective among several fails the run and is named", async () => {
   const { code, stdout } = await gate("[99.9%, {longest: 1h, years: 95%}]", "--method", "plain");
   expect(code).toBe(99);
   expect(stdout.replace(/\s+/g, " ")).toMatch(
@@ -59,7 +64,7 @@ test("one that is missed among others fails, and is named", async () => {
   );
 });
 
-test("undecided passes, unless --fail-on says otherwise", async () => {
+test("an undecided objective passes, unless --fail-on undecided is given", async () => {
   const few = ["-n", "25", "--method", "plain"];
   expect((await gate("99.9878%", ...few)).code).toBe(0);
   expect((await gate("99.9878%", ...few, "--fail-on", "undecided")).code).toBe(99);
@@ -71,7 +76,7 @@ test.each([
   ["[99%, 99.9%]", [], "only one long-run availability SLO"],
   ["{unknown: 99%..99.9%}", [], "this setting cannot be uncertain"],
   ["{longest: 1h, years: 95%}", ["--horizon", "30d"], "at least one simulated year"],
-])("%s %o is refused", async (objective, options, message) => {
+])("the objective %s is rejected with the options %o", async (objective, options, message) => {
   expect(await gate(objective, ...options)).toMatchObject({
     code: 2,
     stderr: expect.stringContaining(message),
@@ -79,7 +84,7 @@ test.each([
 });
 
 provedTest(
-  "the jobs of docs/guides/ci.md pass, and fail with a sentence when two voters share a rack",
+  "the jobs in docs/guides/ci.md pass, and fail with an explanation when two quorum members share a rack",
   () => {
     const page = readFileSync(`${REPOSITORY}/docs/guides/ci.md`, "utf8");
     const [github, gitlab] = [...page.matchAll(/```yaml\n(# \.git[\s\S]*?)```/g)].map(([, text]) =>
@@ -96,11 +101,11 @@ provedTest(
     expect(
       job(site.replace("rack-1: 1, rack-2: 1,", "rack-1: 2,"), github.jobs.availability.steps.at(-1).run),
     ).toBe(99);
-    const said = [...page.matchAll(/^> (- .*)$/gm)].map(([, line]) => line);
-    expect(said).toContain(
+    const quotedLines = [...page.matchAll(/^> (- .*)$/gm)].map(([, line]) => line);
+    expect(quotedLines).toContain(
       "- ⚠️ rack-1 is a single point of failure: it holds 2 of 3 quorum members of etcd.",
     );
-    for (const line of said)
+    for (const line of quotedLines)
       expect(readFileSync(inFolder("summary.md"), "utf8")).toContain(line.replace(" …", ""));
   },
 );

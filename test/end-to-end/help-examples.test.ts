@@ -1,4 +1,7 @@
-/** A quick check of the examples in `--help`. test/slow/package-long.test.ts runs all of them from an installed package. */
+/**
+ * A quick check of the examples in `--help`. test/slow/package-long.test.ts runs all of them from an
+ * installed package.
+ */
 import { existsSync } from "node:fs";
 import { expect, test } from "vitest";
 import { useTemporaryFolder } from "../support/temporary-folder.ts";
@@ -38,7 +41,7 @@ test.each(COMMANDS.map((command) => [command]))(
   },
 );
 
-test("the help says where the documents that it names are", async () => {
+test("the help gives a folder in which the documents that it names exist", async () => {
   const named: string[] = [];
   for (const command of COMMANDS) {
     const help = await helpOf(...command);

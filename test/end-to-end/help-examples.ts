@@ -1,12 +1,15 @@
 /** Reads commands and examples from the output of `--help`. */
 
-/** The commands that the program's help lists, without `help`. */
+/** Returns the commands that the program's help lists, except `help`. */
 export function commandsIn(help: string): string[] {
   const [, list = ""] = /\nCommands:\n([\s\S]*?)\n\n/.exec(help) ?? [];
   return [...list.matchAll(/^ {2}(\S+)/gm)].map(([, name]) => name).filter((name) => name !== "help");
 }
 
-/** The shell commands under "Examples:", as printed. A command that ends with a backslash includes the next line. */
+/**
+ * Returns the shell commands under "Examples:", as printed. A command that ends with a backslash includes the
+ * next line.
+ */
 export function examplesIn(help: string): string[] {
   const [, block] = /\nExamples:\n((?:.+\n)+)/.exec(help) ?? [];
   return block?.trimEnd().split(/(?<!\\)\n/) ?? [];

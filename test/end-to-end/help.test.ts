@@ -26,12 +26,12 @@ test("docs/reference/cli.md lists every command with its description", async () 
   else expect(page).toBe(updated);
 });
 
-/** Prints the address of every module that is loaded. */
+/** The source of a module loader hook that prints the URL of every module that is loaded. */
 const HOOK =
   "import { writeSync } from 'node:fs'; export function load(url, context, next) { writeSync(2, url + '\\n'); return next(url, context); }";
 const REGISTER = `import { register } from "node:module"; register(${JSON.stringify(`data:text/javascript,${encodeURIComponent(HOOK)}`)});`;
 
-test("--help, which a Tab costs too, loads neither Arrow nor what simulates", () => {
+test("--help loads neither Arrow nor the simulator, so that it and Tab completion start quickly", () => {
   const args = ["--import", `data:text/javascript,${encodeURIComponent(REGISTER)}`, PROGRAM, "--help"];
   const { stderr, stdout } = spawnSync(process.execPath, args, { encoding: "utf8" });
   expect(stdout).toContain("Commands:");

@@ -1,4 +1,4 @@
-/** `quorate init --example` and `--sample`. */
+/** Tests `quorate init --example` and `quorate init --sample`. */
 import { mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
@@ -13,7 +13,7 @@ const bundled = (path: string) => readFileSync(join(REPOSITORY, path), "utf8");
 const written = (path: string) => readFileSync(inFolder(path), "utf8");
 const CSV = "outages-synthetic.csv";
 
-test("the list has every scenario in the current language", async () => {
+test("--example without a name lists every bundled scenario in the current format", async () => {
   const { code, stdout } = await init("--example");
   expect(code).toBe(0);
   const names = [...stdout.matchAll(/^(\S+) {2,}\S/gm)].map(([, name]) => name);
@@ -34,14 +34,14 @@ test("a scenario that reads other files loads from its copy", async () => {
   }
 });
 
-test("a copy is exact, and the commands that follow it name the file", async () => {
+test("an example is copied exactly, and the suggested commands name the new file", async () => {
   const { code, stdout, stderr } = await init("my shop.yaml", "--example", "tutorial");
   expect([code, stderr]).toEqual([0, ""]);
   expect(written("my shop.yaml")).toBe(bundled("examples/tutorial/rooms.yaml"));
   expect(stdout).toContain("quorate compare 'my shop.yaml'\n");
 });
 
-test("the default file has the name of the example, and - is standard output", async () => {
+test("the file is named after the example by default, and - prints to standard output", async () => {
   const text = bundled("scenarios/kind-laptop.yaml");
   expect((await init("--example", "scenarios/kind-laptop.yaml")).stdout).not.toContain("compare");
   expect(written("kind-laptop.yaml")).toBe(text);
@@ -67,14 +67,14 @@ test.each(["site.yaml", CSV])(
   },
 );
 
-test("a link in the place of an input file is kept, even with --force", async () => {
+test("a symbolic link in place of an input file is kept, even with --force", async () => {
   symlinkSync("elsewhere.csv", inFolder(CSV));
   const { code, stderr } = await init("site.yaml", "--example", "trace-bootstrap", "--force");
   expect([code, readdirSync(inFolder())]).toEqual([2, [CSV]]);
   expect(stderr).toContain("not a regular file");
 });
 
-test("a sample is copied byte for byte, and only if none of its files is in the way", async () => {
+test("a sample is copied byte for byte, and only if none of its files exists or --force is given", async () => {
   writeFileSync(inFolder("places.csv"), "mine");
   expect((await init("--sample", "import")).code).toBe(2);
   expect(readdirSync(inFolder())).toEqual(["places.csv"]);

@@ -8,7 +8,7 @@ import { quorate } from "./quorate.ts";
 const inFolder = useTemporaryFolder();
 const init = (...args: string[]) => quorate(["init", ...args], inFolder());
 
-test("writes a scenario that is named after its file, and says what to type next, which works", async () => {
+test("writes a scenario and suggests commands for it that work", async () => {
   const { code, stdout, stderr } = await init("berlin site.yaml", "--platform", "kind");
   expect([code, stderr]).toEqual([0, ""]);
   const commands = [...stdout.matchAll(/^ {2}quorate (.*)$/gm)].map(([, words]) => words);
@@ -30,17 +30,17 @@ test("writes a scenario that is named after its file, and says what to type next
   expect(compared.stdout).toContain("no-reboots");
 });
 
-test("without a file it is named after the platform; - is standard output", async () => {
+test("names the file after the platform by default, and prints to standard output for -", async () => {
   await init("--platform", "plain");
   const written = readFileSync(inFolder("plain.yaml"), "utf8");
   const { code, stdout, stderr } = await init("-", "--platform", "plain");
   expect([code, stderr]).toEqual([0, ""]);
-  // The columns at the head are as wide as the name of the file.
+  // The alignment of the header comment depends on the length of the file name.
   const squeezed = (text: string) => text.replaceAll(/ +/g, " ");
   expect(squeezed(stdout)).toBe(squeezed(written.replaceAll("plain.yaml", "FILE")));
 });
 
-test("without a platform, all of them and how to say which", async () => {
+test("without a platform, lists the platforms and shows how to choose one", async () => {
   const { code, stdout, stderr } = await init("site.yaml");
   expect([code, stdout]).toEqual([2, ""]);
   expect([...stderr.matchAll(/^(\S+) {2,}/gm)].map(([, name]) => name)).toEqual([
@@ -51,7 +51,7 @@ test("without a platform, all of them and how to say which", async () => {
   expect(existsSync(inFolder("site.yaml"))).toBe(false);
 });
 
-test("a file that is there is kept, unless --force is given", async () => {
+test("keeps an existing file unless --force is given", async () => {
   writeFileSync(inFolder("mine.yaml"), "name: mine\n");
   const { code, stdout, stderr } = await init("mine.yaml", "--platform", "kind");
   expect([code, stdout]).toEqual([2, ""]);
@@ -65,7 +65,7 @@ test.each([
   ["missing/site.yaml", "missing/site.yaml: the parent folder does not exist; create it first\n"],
   ["folder", "folder: this is a folder; specify a regular file\n"],
   ["", "the file name is empty; specify a file, or - for standard output\n"],
-])("2 for %s, where nothing can be written", async (file, message) => {
+])("exits with 2 for the unwritable path '%s'", async (file, message) => {
   mkdirSync(inFolder("folder"));
   const { code, stderr } = await init(file, "--platform", "kind", "--force");
   expect([code, stderr]).toEqual([2, message]);
@@ -74,7 +74,7 @@ test.each([
 test.each([
   ["vpshere", 'unknown platform "vpshere"; did you mean "vsphere"?\n'],
   ["__proto__", `unknown platform "__proto__"; ${listed(PLATFORM_NAMES)}`],
-])("2 for the platform %s", async (platform, message) => {
+])("exits with 2 for the unknown platform %s", async (platform, message) => {
   const { code, stdout, stderr } = await init("site.yaml", "--platform", platform);
   expect(stderr).toContain(message);
   expect([code, stdout, existsSync(inFolder("site.yaml"))]).toEqual([2, "", false]);

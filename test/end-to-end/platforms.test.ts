@@ -10,7 +10,7 @@ import { quorate } from "./quorate.ts";
 const inFolder = useTemporaryFolder();
 const platforms = (...args: string[]) => quorate(["platforms", ...args], inFolder());
 
-test("one line for each platform", async () => {
+test("prints one line for each platform", async () => {
   const { code, stdout, stderr } = await platforms();
   expect([code, stderr]).toEqual([0, ""]);
   const lines = stdout.trimEnd().split("\n");
@@ -44,19 +44,19 @@ test.each(PLATFORMS)("the description of $name is complete and fits 80 columns",
   expect(output).not.toMatch(/undefined|\[object|\w\.\.\s/);
 });
 
-test("--json: the list, or one platform", async () => {
+test("--json prints the list of platforms, or the details of one", async () => {
   const list = JSON.parse((await platforms("--json")).stdout);
   expect(list.version).toBe(1);
   expect(list.platforms.map(({ name }: { name: string }) => name)).toEqual(PLATFORMS.map(({ name }) => name));
-  const one = JSON.parse((await platforms("vsphere", "--json")).stdout);
-  expect(one).toMatchObject({ version: 1, name: "vsphere" });
-  expect(one.hosts.start).toEqual({ value: "10m", source: expect.any(String), isAssumed: true });
+  const vsphere = JSON.parse((await platforms("vsphere", "--json")).stdout);
+  expect(vsphere).toMatchObject({ version: 1, name: "vsphere" });
+  expect(vsphere.hosts.start).toEqual({ value: "10m", source: expect.any(String), isAssumed: true });
 });
 
 test.each([
   ["vpshere", 'unknown platform "vpshere"; did you mean "vsphere"?'],
   ["xyzzy", `unknown platform "xyzzy"; ${listed(PLATFORMS.map(({ name }) => name))}`],
-])("2 for the unknown platform %s", async (name, message) => {
+])("exits with 2 for the unknown platform %s", async (name, message) => {
   const { code, stdout, stderr } = await platforms(name);
   expect(stderr).toContain(message);
   expect([code, stdout]).toEqual([2, ""]);

@@ -1,4 +1,4 @@
-/** `quorate play` as far as the file; the page itself is tried in test/slow/browser. */
+/** Tests the file that `quorate play` writes. The page's behavior is tested in test/slow/browser. */
 import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { parseHTML } from "linkedom";
 import { beforeEach, expect, test, vi } from "vitest";
@@ -29,7 +29,7 @@ async function page(...args: string[]) {
   return { stdout, text, document, opening: openings[0] };
 }
 
-test("the page holds the scenario and not where it was, and shows the site without its script", async () => {
+test("the page contains the scenario but not its path, and shows the site without JavaScript", async () => {
   const { stdout, text, document, opening } = await page(inFolder("site.yaml"));
   expect(stdout).toContain("! Single point of failure: if rack-1 fails, most is still down 1 h later.");
   expect(opening.written.text).toBe(SITE);
@@ -39,14 +39,14 @@ test("the page holds the scenario and not where it was, and shows the site witho
   expect((await page("site.yaml")).text).toBe(text);
 });
 
-test("--at shows a moment", async () => {
+test("--at shows the state at the given time", async () => {
   const { stdout, document } = await page("site.yaml", "--variant", "lost", "--at", "2d");
   expect(stdout.replaceAll(/\s+/g, " ")).toContain("Services down: most. Down: rack-1, host-01, host-02.");
   expect(document.querySelectorAll(".dark .host.down, .service.down")).toHaveLength(3);
 });
 
 provedTest(
-  "a run opens just before the outage that replay tells of, although that was made to happen",
+  "a run opens just before the outage that replay --worst reports, even if that is in a forced branch",
   async () => {
     await quorate(["run", "site.yaml", "--replications", "30", "--out", "run"], inFolder());
     const { written, history, at, why } = (await page("run")).opening;
@@ -61,7 +61,7 @@ provedTest(
   },
 );
 
-test("without --out it is opened", async () => {
+test("without --out, the page is opened in the browser", async () => {
   writeFileSync(inFolder("browser"), `#!/bin/sh\necho "$1" > ${inFolder("opened")}`, { mode: 0o755 });
   await quorate(["play", "site.yaml"], inFolder(), { BROWSER: inFolder("browser") });
   await vi.waitFor(
@@ -78,7 +78,7 @@ test.each([
   [["site.yaml", "--variant", "x"], "its variants are lost"],
   [["site.yaml", "--out", "no/such/x.html"], "the parent folder does not exist; create it first"],
   [["site.yaml", "--out", "."], "this is a folder"],
-])("%j is refused", async (args, message) => {
+])("the arguments %j are rejected and nothing is written", async (args, message) => {
   const { code, stderr } = await quorate(["play", ...args], inFolder());
   expect([code, readdirSync(inFolder())]).toEqual([2, ["site.yaml"]]);
   expect(stderr).toContain(message);

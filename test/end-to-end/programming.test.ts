@@ -1,4 +1,6 @@
-/** The programming interface as a program uses it: the examples run, and its types are those of what it gives. */
+/**
+ * Tests the programming interface as a program uses it: the examples run, and the types match the results.
+ */
 import { execFileSync } from "node:child_process";
 import { mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -9,14 +11,14 @@ import { useTemporaryFolder } from "../support/temporary-folder.ts";
 import { quorate, REPOSITORY, twoOfThree, writeScenario } from "./quorate.ts";
 
 const inFolder = useTemporaryFolder();
-/** As built: worker threads need plain JavaScript. */
+/** The tests use the built package, because worker threads need plain JavaScript. */
 const built = `${REPOSITORY}/dist/src/index.js`;
 const { compare, loadScenario, parseScenario, run, ScenarioError }: typeof import("../../src/index.ts") =
   await import(built);
 const EXAMPLES = join(REPOSITORY, "examples", "programming");
 
 test.each(readdirSync(EXAMPLES))("examples/programming/%s runs", (name) => {
-  // As it is, but for how long it takes: at a place like its own.
+  // Run the example with fewer replications, from a folder with the same layout as the repository.
   const program = inFolder("examples", "programming", name);
   mkdirSync(inFolder("examples", "programming"), { recursive: true });
   mkdirSync(inFolder("node_modules"));
@@ -29,7 +31,7 @@ test.each(readdirSync(EXAMPLES))("examples/programming/%s runs", (name) => {
   expect(output).not.toMatch(/NaN|undefined|object Object/);
 });
 
-it("has types that tell a mistake", () => {
+it("the published types accept correct calls and reject mistakes", () => {
   mkdirSync(inFolder("node_modules"));
   symlinkSync(REPOSITORY, inFolder("node_modules", "quorate"));
   writeFileSync(
@@ -54,8 +56,8 @@ export const none = result.services[0].metrics.downtime_per_month;
   expect(execFileSync(compiler, ["-p", "."], { cwd: inFolder(), encoding: "utf8" })).toBe("");
 });
 
-describe("run and compare", () => {
-  provedTest("give what the commands give", async () => {
+describe("the run and compare functions", () => {
+  provedTest("return the same metrics and warnings as the command line", async () => {
     const file = writeScenario(inFolder("small.yaml"));
     const result = await run(loadScenario(file), { replications: 3, seed: "x", folder: inFolder("api") });
     const { stdout } = await quorate(["run", file, "-n", "3", "-s", "x", "--json", "-q"], inFolder());
@@ -63,39 +65,39 @@ describe("run and compare", () => {
       metrics: { subject: string; metric: keyof ServiceResult["metrics"]; estimate: number | null }[];
       warnings: string[];
     };
-    for (const { name, metrics: own } of result.services) {
-      const rows = metrics.filter(({ subject, metric }) => subject === name && metric in own);
+    for (const { name, metrics: apiMetrics } of result.services) {
+      const rows = metrics.filter(({ subject, metric }) => subject === name && metric in apiMetrics);
       expect(rows.length).toBeGreaterThan(10);
-      for (const { metric, estimate } of rows) expect(estimate ?? Number.NaN).toBe(own[metric]?.estimate);
+      for (const { metric, estimate } of rows) expect(estimate ?? Number.NaN).toBe(apiMetrics[metric]?.estimate);
     }
     expect(result.run.warnings).toEqual(warnings);
     expect(readdirSync(inFolder("api"))).toContain("run.json");
   });
 
-  it("can be told again from the folder of a changed scenario", async () => {
+  it("store a modified scenario in the results folder, so that it can be replayed", async () => {
     const changed = parseScenario(twoOfThree(), "small.yaml").with({
       "clusters.site.hosts.host.failures.failure.mttr": "200h",
     });
     const { services } = await run(changed, { replications: 1, method: "plain", folder: inFolder("api") });
     const { stdout } = await quorate(["replay", "api", "--replication", "0", "--json"], inFolder());
-    const told = JSON.parse(stdout).services[0];
-    expect(told.service).toBe("two-of-three");
-    expect(told.downtime_s / 2).toBeCloseTo(services[0].metrics.downtime_per_year.estimate, 6);
-    expect(told.outages).toBeGreaterThan(0);
+    const replayed = JSON.parse(stdout).services[0];
+    expect(replayed.service).toBe("two-of-three");
+    expect(replayed.downtime_s / 2).toBeCloseTo(services[0].metrics.downtime_per_year.estimate, 6);
+    expect(replayed.outages).toBeGreaterThan(0);
   });
 
-  it("compares a scenario with its variants", async () => {
+  it("compare a scenario with its variants", async () => {
     const scenario = parseScenario(
       `${twoOfThree()}variants: {one: {clusters.site.hosts.host.count: 4}}\n`,
       "small.yaml",
     );
     expect(scenario.variants).toEqual(["one"]);
     const { runs, conclusions } = await compare(scenario, { replications: 100, method: "plain" });
-    expect(runs.map((one) => one.run.scenario.name)).toEqual(["small", "one"]);
+    expect(runs.map((result) => result.run.scenario.name)).toEqual(["small", "one"]);
     expect(conclusions[0].best).toBe("one");
   });
 
-  it("leaves an earlier run as it was when it is stopped before anything is finished", async () => {
+  it("leave an earlier run unchanged if they are aborted before any replication finishes", async () => {
     const scenario = parseScenario(twoOfThree(), "small.yaml");
     const folder = inFolder("api");
     await run(scenario, { replications: 5, method: "plain", folder });
@@ -109,7 +111,7 @@ describe("run and compare", () => {
     expect(files()).toEqual(before);
   });
 
-  it("says what is wrong", async () => {
+  it("reject invalid scenarios and options with an explanation", async () => {
     expect(() => parseScenario("title: x")).toThrow(ScenarioError);
     const scenario = parseScenario(twoOfThree(), "small.yaml");
     expect(() => scenario.with({ "clusters.site.hosts.host.count": 0 })).toThrow(ScenarioError);
@@ -117,7 +119,7 @@ describe("run and compare", () => {
     await expect(compare([scenario, scenario])).rejects.toThrow(/named "small"/);
     await expect(compare([scenario])).rejects.toThrow(/two scenarios/);
     await expect(compare(scenario, { confidence: 95 })).rejects.toThrow(RangeError);
-    const untyped = run as (...given: unknown[]) => Promise<unknown>;
+    const untyped = run as (...args: unknown[]) => Promise<unknown>;
     await expect(untyped(scenario, { replication: 10 })).rejects.toThrow('unknown option "replication"');
     await expect(untyped(scenario, { replications: "10" })).rejects.toThrow('got "10"');
     await expect(untyped(scenario, { seed: 1 })).rejects.toThrow("must be a string");

@@ -2,13 +2,13 @@ import { type ChildProcess, spawn } from "node:child_process";
 import { existsSync, readdirSync, writeFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 
-/** The built program; `npm test` builds it first. */
+/** The path of the built program. `npm test` builds it first. */
 export const PROGRAM = fileURLToPath(new URL("../../dist/src/cli/main.js", import.meta.url));
 export const REPOSITORY = fileURLToPath(new URL("../..", import.meta.url));
 
 if (!existsSync(PROGRAM)) throw new Error("dist is missing: npm run build");
 
-/** Commands that have worker threads. */
+/** The commands that use worker threads. */
 const SIMULATING = new Set(["run", "compare", "sweep", "resume", "contingency", "backtest", "import"]);
 
 export interface Finished {
@@ -17,7 +17,7 @@ export interface Finished {
   readonly stderr: string;
 }
 
-/** Starts the program in a folder, without colours. */
+/** Starts the program as a child process in the folder `cwd`, without colors. */
 export function start(
   args: readonly string[],
   cwd: string,
@@ -27,7 +27,7 @@ export function start(
   return spawn(process.execPath, [PROGRAM, ...args], { cwd, env: { ...env, ...environment } });
 }
 
-/** Waits for a program to end. */
+/** Waits for `child` to exit, and returns its exit code and output. */
 export function finished(child: ChildProcess): Promise<Finished> {
   let stdout = "";
   let stderr = "";
@@ -39,36 +39,40 @@ export function finished(child: ChildProcess): Promise<Finished> {
   });
 }
 
-/** Resolves when the first part of a run is on disk. */
-export async function rowsWritten(folder: string): Promise<void> {
+/** Resolves once the run in `folder` has written its first checkpoint. */
+export async function checkpointWritten(folder: string): Promise<void> {
   const unfinished = `${folder}/unfinished`;
   while (!existsSync(unfinished) || !readdirSync(unfinished).some((name) => name.endsWith(".part"))) {
     await new Promise((resolve) => setTimeout(resolve, 20));
   }
 }
 
-/** One command at a time: they share what belongs to the process. */
-let last: Promise<unknown> = Promise.resolve();
+/**
+ * The most recent command. Commands run one at a time, because they share this process's folder, environment
+ * and streams.
+ */
+let lastCommand: Promise<unknown> = Promise.resolve();
 
 /**
- * Runs a command to its end, within this process: to start another one takes a second each. With one worker thread unless told, as
- * other tests have the other cores. What hangs on signals, pipes and the shell is tested with `start`.
+ * Runs a command to completion within this process, because starting a new process takes a second. It uses
+ * one worker thread unless `args` specify otherwise, because other tests need the other cores. Use `start` to
+ * test behavior that depends on signals, pipes or the shell.
  */
 export function quorate(
   args: readonly string[],
   cwd: string,
   environment: NodeJS.ProcessEnv = {},
 ): Promise<Finished> {
-  const isTold = args.some((arg) => arg === "--workers" || arg === "-w" || arg === "--help");
-  const workers = SIMULATING.has(args[0]) && !isTold ? ["--workers", "1"] : [];
-  const run = last.then(() => runHere([...args, ...workers], cwd, environment));
-  last = run.catch(() => undefined);
+  const keepsWorkers = args.some((arg) => arg === "--workers" || arg === "-w" || arg === "--help");
+  const workers = SIMULATING.has(args[0]) && !keepsWorkers ? ["--workers", "1"] : [];
+  const run = lastCommand.then(() => runInProcess([...args, ...workers], cwd, environment));
+  lastCommand = run.catch(() => undefined);
   return run;
 }
 
 const SIGNALS = ["SIGHUP", "SIGINT", "SIGTERM"] as const;
 
-async function runHere(
+async function runInProcess(
   args: readonly string[],
   cwd: string,
   environment: NodeJS.ProcessEnv,
@@ -83,7 +87,7 @@ async function runHere(
   process.env = { ...others, ...environment };
   process.exitCode = undefined;
   process.chdir(cwd);
-  const [stdout, stderr] = [caught(process.stdout), caught(process.stderr)];
+  const [stdout, stderr] = [captureOutput(process.stdout), captureOutput(process.stderr)];
   try {
     await runProgram(args);
     return { code: Number(process.exitCode ?? 0), stdout: stdout.text(), stderr: stderr.text() };
@@ -101,8 +105,8 @@ async function runHere(
   }
 }
 
-/** Keeps what is written to a stream until it is released. */
-function caught(stream: NodeJS.WriteStream) {
+/** Captures what is written to `stream` until `release` is called. */
+function captureOutput(stream: NodeJS.WriteStream) {
   const { write } = stream;
   let text = "";
   stream.write = ((chunk: string | Uint8Array, ...rest: unknown[]) => {
@@ -119,7 +123,7 @@ function caught(stream: NodeJS.WriteStream) {
   };
 }
 
-/** Two of three hosts, down for some hours in most years. */
+/** Returns a scenario that needs two of three hosts and is down for some hours in most years. */
 export function twoOfThree(objective = "99.9%"): string {
   return `title: Two of three
 horizon: 2y

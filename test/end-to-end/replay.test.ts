@@ -1,4 +1,6 @@
-/** `quorate replay` as a program: from runs and files, what it prints and writes, and what it says to wrong input. */
+/**
+ * Tests `quorate replay` on runs and on scenario files: its output, the files that it writes, and its errors.
+ */
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { readTable } from "../../src/storage/read-table.ts";
@@ -21,7 +23,7 @@ async function asJson(...args: string[]) {
 
 const QUIETLY = ["-q", "--no-report"];
 
-/** Runs the small scenario into the folder "run". */
+/** Runs the two-of-three scenario into the folder "run", and returns that folder's path. */
 async function run(...args: string[]): Promise<string> {
   const file = writeScenario(inFolder("small.yaml"));
   await quorate(
@@ -44,8 +46,8 @@ async function run(...args: string[]): Promise<string> {
   return inFolder("run");
 }
 
-describe("a run", () => {
-  test.each([[[]], [["--horizon", "300d"]]])("has the outages of its tables, run with %j", async (args) => {
+describe("replaying a run", () => {
+  test.each([[[]], [["--horizon", "300d"]]])("reproduces the outages in its tables, for the run options %j", async (args) => {
     const folder = await run(...args);
     const { columns, names, rows } = await readTable(`${folder}/${OUTAGES.file}`, OUTAGES);
     let seen = 0;
@@ -53,14 +55,14 @@ describe("a run", () => {
       const { outages, seed, horizon_s } = await asJson(folder, "-k", String(replication));
       expect(seed).toBe("a seed");
       expect(horizon_s).toBe(args.length === 0 ? 2 * 365 * 86_400 : 300 * 86_400);
-      const own = Array.from({ length: rows }, (_, row) => row).filter(
+      const replicationRows = Array.from({ length: rows }, (_, row) => row).filter(
         (row) => columns.replication[row] === replication,
       );
-      seen += own.length;
-      const told = outages.map((outage: Record<string, unknown>) =>
+      seen += replicationRows.length;
+      const replayed = outages.map((outage: Record<string, unknown>) =>
         [outage.service, outage.start_s, outage.duration_s, outage.incident, outage.censored].join(" "),
       );
-      const written = own.map((row) =>
+      const written = replicationRows.map((row) =>
         [
           names.service[columns.service[row]],
           columns.start_s[row],
@@ -69,12 +71,12 @@ describe("a run", () => {
           columns.censored[row] === 1,
         ].join(" "),
       );
-      expect(told.sort()).toEqual(written.sort());
+      expect(replayed.sort()).toEqual(written.sort());
     }
     expect(seen).toBeGreaterThan(1);
   });
 
-  test("needs nothing but its scenario and seed; any number can be replayed, and the file tells the same", async () => {
+  test("needs only the scenario and seed, works for any replication number, and matches replaying the scenario file", async () => {
     const folder = await run();
     const bare = inFolder("bare");
     mkdirSync(bare);
@@ -87,7 +89,7 @@ describe("a run", () => {
     expect(fromRun.stdout).toBe(fromFile.stdout);
   });
 
-  test("gives up with one message when it is not what was run", async () => {
+  test("fails with one message if the seed, the scenario or run.json does not match the run", async () => {
     const folder = await run();
     const seed = await replay(folder, "-k", "1", "--seed", "b");
     expect(seed.stderr).toContain("was run with seed a seed");
@@ -108,7 +110,7 @@ describe("a run", () => {
 });
 
 describe("--worst", () => {
-  test("is the longest downtime of the tables, and the same from the file", async () => {
+  test("selects the replication with the most downtime, whether from a run or from the scenario file", async () => {
     const folder = await run("-n", "200", "--seed", "1");
     const { columns, names, rows } = await readTable(`${folder}/${REPLICATIONS.file}`, REPLICATIONS);
     const service = names.service.indexOf("two-of-three");
@@ -129,7 +131,7 @@ describe("--worst", () => {
     );
   });
 
-  test("of a service that was never down there is none", async () => {
+  test("exits with 2 for a service that was never down", async () => {
     const file = writeScenario(inFolder("small.yaml"), twoOfThree().replace("1000h", "100000y"));
     const { code, stderr } = await replay(file, "--worst", "any", "-q");
     expect(stderr).toContain("any had no outage in 200 replications");
@@ -137,8 +139,8 @@ describe("--worst", () => {
   });
 });
 
-describe("a run whose failures were forced", () => {
-  provedTest("has the outages of its tables in its branches", async () => {
+describe("replaying a run that used importance sampling", () => {
+  provedTest("reproduces the outages that its tables list for a branch", async () => {
     const folder = await run("--method", "forced");
     const worst = await asJson(folder, "--worst", "any");
     expect(worst.branch).toBeGreaterThanOrEqual(0);
@@ -147,9 +149,9 @@ describe("a run whose failures were forced", () => {
       .filter((row) => columns.replication[row] === worst.replication && columns.branch[row] === worst.branch)
       .filter((row) => names.service[columns.service[row]] === "any")
       .map((row) => [columns.start_s[row], columns.duration_s[row]]);
-    const told = worst.outages.filter(({ censored }: { censored: boolean }) => !censored);
+    const replayed = worst.outages.filter(({ censored }: { censored: boolean }) => !censored);
     expect(written.length).toBeGreaterThan(0);
-    expect(told.map((row: Record<string, number>) => [row.start_s, row.duration_s])).toEqual(written);
+    expect(replayed.map((row: Record<string, number>) => [row.start_s, row.duration_s])).toEqual(written);
     const named = await asJson(folder, "-k", String(worst.replication), "--branch", String(worst.branch));
     expect(named.outages).toEqual(expect.arrayContaining(worst.outages));
     const { stdout } = await replay(folder, "--worst", "any");
@@ -161,8 +163,8 @@ describe("a run whose failures were forced", () => {
   });
 });
 
-describe("what is printed", () => {
-  test("a replication without an outage says so, and where to look", async () => {
+describe("replay", () => {
+  test("reports that a replication had no outage, and suggests --worst", async () => {
     const file = writeScenario(inFolder("small.yaml"), twoOfThree().replace("1000h", "100000y"));
     const { code, stdout } = await replay(file, "-k", "0");
     expect(code).toBe(0);
@@ -171,7 +173,7 @@ describe("what is printed", () => {
     );
   });
 
-  test("fits 80 columns, without colours in a pipe; colours can be asked for and refused", async () => {
+  test("fits 80 columns, has no colors in a pipe, and honors FORCE_COLOR and NO_COLOR", async () => {
     const file = `${REPOSITORY}/scenarios/harvester-two-nodes.yaml`;
     const { stdout } = await replay(file, "-k", "3");
     expect(Math.max(...stdout.split("\n").map((line) => line.length))).toBeLessThanOrEqual(80);
@@ -183,10 +185,10 @@ describe("what is printed", () => {
     expect(refused.stdout).toBe(stdout);
   });
 
-  test("tells of one incident, one part, one time, one service", async () => {
+  test("filters the timeline by incident, component, time and service", async () => {
     const file = `${REPOSITORY}/scenarios/same-workload.yaml`;
     const all = await asJson(file, "-k", "0", "--all");
-    const events = (told: { timeline: unknown[] }) => told.timeline;
+    const events = (replayed: { timeline: unknown[] }) => replayed.timeline;
     const { incident } = all.incidents[3];
     expect(events(await asJson(file, "-k", "0", "--incident", String(incident)))).toEqual(
       all.timeline.filter((event: { incident: number }) => event.incident === incident),
@@ -203,16 +205,16 @@ describe("what is printed", () => {
         ({ time_s }: { time_s: number }) => time_s >= 40 * 86_400 - 0.05 && time_s <= 42 * 86_400 + 0.05,
       ),
     );
-    // Nothing of the first history took a service down.
+    // Use replication 1, because replication 0 has no outage.
     const second = await asJson(file, "-k", "1", "--all");
     const service = second.outages[0].service;
-    const own = await asJson(file, "-k", "1", "--service", service);
-    expect(own.outages).toEqual(
+    const filtered = await asJson(file, "-k", "1", "--service", service);
+    expect(filtered.outages).toEqual(
       second.outages.filter((outage: { service: string }) => outage.service === service),
     );
-    expect(new Set(own.incidents.map((row: { incident: number }) => row.incident))).toEqual(
+    expect(new Set(filtered.incidents.map((row: { incident: number }) => row.incident))).toEqual(
       new Set(
-        own.outages.flatMap((row: { incident: number; contributing: number[] }) => [
+        filtered.outages.flatMap((row: { incident: number; contributing: number[] }) => [
           row.incident,
           ...row.contributing,
         ]),
@@ -236,7 +238,7 @@ describe("what is printed", () => {
     [["-k", "0", "--from", "2d", "--to", "1d"], "--from is later than --to"],
     [["-k", "0", "--from", "3y"], "the timeline ends at day 730"],
     [["-k", "0", "--arrow", "nowhere/t.arrow"], "cannot be written"],
-  ])("2 for %j, with one message: %s", async (args, message) => {
+  ])("exits with 2 for %j, with the message: %s", async (args, message) => {
     const { code, stdout, stderr } = await replay(writeScenario(inFolder("small.yaml")), ...args);
     expect(stderr).toContain(message);
     expect(stderr).not.toContain("    at ");
@@ -244,7 +246,7 @@ describe("what is printed", () => {
     expect(code).toBe(2);
   });
 
-  test("odd names are told as they are", async () => {
+  test("prints unusual names unchanged", async () => {
     const names = ["constructor", "two  spaces", "Zürich 东", "a-1"];
     const host = "{count: 1, failures: {failure: {mtbf: 1000h, mttr: 20h}}}";
     const hosts = names.map((name) => `${JSON.stringify(name)}: ${host}`).join(", ");
@@ -282,7 +284,7 @@ describe("timeline.arrow", () => {
     expect(new Set(table.values.variant)).toEqual(new Set(["same-workload"]));
   });
 
-  test("says what it is of", async () => {
+  test("records its scenario, seed and replication in its metadata", async () => {
     await replay(
       writeScenario(inFolder("small.yaml")),
       "-k",
@@ -297,7 +299,7 @@ describe("timeline.arrow", () => {
   });
 });
 
-test("docs/guides/investigate.md shows what is printed", async () => {
+test("docs/guides/investigate.md shows the actual output of replay", async () => {
   const path = `${REPOSITORY}/docs/guides/investigate.md`;
   const text = readFileSync(path, "utf8");
   const [, command] = /\n {4}quorate (replay .*)\n/.exec(text) ?? [];

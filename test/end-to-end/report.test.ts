@@ -29,7 +29,7 @@ beforeAll(async () => {
 afterAll(() => rmSync(folder, { recursive: true }));
 
 describe("quorate report", () => {
-  test("writes the page into the folder of the run, and says where it is", async () => {
+  test("writes the page into the run's folder and prints its path", async () => {
     rmSync(inFolder("run", "report.html"), { force: true });
     const { code, stdout, stderr } = await quorate(["report", "run"], folder);
     expect(stderr).toBe("");
@@ -40,7 +40,7 @@ describe("quorate report", () => {
     expect(document.querySelectorAll("section").length).toBeGreaterThan(8);
   });
 
-  test("the page of a copy of the folder is the same, wherever it goes", async () => {
+  test("writes the same page for a copy of the folder, whatever the output path", async () => {
     cpSync(inFolder("run"), inFolder("copy"), { recursive: true });
     await quorate(["report", inFolder("copy"), "-o", inFolder("b.html")], tmpdir());
     expect(readFileSync(inFolder("b.html"), "utf8")).toBe(
@@ -48,7 +48,7 @@ describe("quorate report", () => {
     );
   });
 
-  test("the command on the page gives the same tables again", async () => {
+  test("shows a command that reproduces the same tables", async () => {
     const { document } = parseHTML(readFileSync(inFolder("run", "report.html"), "utf8"));
     const command = document.querySelector("#reproduce-content pre")?.textContent ?? "";
     expect(command).toMatch(/^quorate run scenario\.yaml /);
@@ -63,7 +63,7 @@ describe("quorate report", () => {
     }
   });
 
-  test("of variants that were compared: what differs, and all of them", async () => {
+  test("shows the conclusion of a comparison, followed by a full report for each variant", async () => {
     const text = `${twoOfThree()}variants:\n  four:\n    clusters.site.hosts.host.count: 4\n`;
     writeScenario(inFolder("small.yaml"), text);
     await quorate(["compare", "small.yaml", "-n", "30", "--method", "plain", "-o", "compared", "-q"], folder);
@@ -104,7 +104,7 @@ describe("quorate report", () => {
     [["report", "newer"], "install a newer version"],
     [["report", "run", "--out", "no/such/x.html"], "no/such/x.html: the parent folder does not exist"],
     [["report", "run", "--out", "."], "this is a folder"],
-  ])("2 for %j, with one message: %s", async (args, message) => {
+  ])("exits with 2 for %j, with the message: %s", async (args, message) => {
     const { code, stdout, stderr } = await quorate(args, folder);
     expect(stderr).toContain(message);
     expect(stderr).not.toContain("    at ");

@@ -1,4 +1,4 @@
-/** Runs that are as long as the precision of a service takes. */
+/** Tests runs that continue until their estimates reach a target precision. */
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { useTemporaryFolder } from "../support/temporary-folder.ts";
@@ -7,7 +7,7 @@ import { quorate, twoOfThree, writeScenario } from "./quorate.ts";
 const inFolder = useTemporaryFolder();
 const runFile = (folder: string) => JSON.parse(readFileSync(`${folder}/run.json`, "utf8"));
 
-test("--precision is for all services, --max-replications bounds it", async () => {
+test("--precision applies to all services, and --max-replications limits the run", async () => {
   const file = writeScenario(inFolder("small.yaml"));
   const common = ["run", file, "--method", "plain", "--no-report", "-q"];
   const { stdout } = await quorate([...common, "-p", "40%", "--full", "-o", inFolder("p")], inFolder());
@@ -26,7 +26,7 @@ test("--precision is for all services, --max-replications bounds it", async () =
   expect(both.stderr).toContain("requires --precision");
 });
 
-test("where something is broken most of the time histories are plain, and it says so", async () => {
+test("a run falls back to plain Monte Carlo, and reports why, if a failure is in progress most of the time", async () => {
   const file = writeScenario(inFolder("broken.yaml"), twoOfThree().replace("mttr: 20h", "mttr: 1000h"));
   const { stdout } = await quorate(["run", file, "-n", "5", "--full", "--no-report", "-q"], inFolder());
   expect(stdout.replace(/\s+/g, " ")).toContain(

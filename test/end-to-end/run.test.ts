@@ -8,19 +8,19 @@ import { provedTest } from "../support/cases.ts";
 import { useTemporaryFolder } from "../support/temporary-folder.ts";
 import { hasPolars, readWithPolars } from "../unit/storage/polars.ts";
 import { resultIn } from "./endurance/folders.ts";
-import { finished, quorate, REPOSITORY, rowsWritten, start, twoOfThree, writeScenario } from "./quorate.ts";
+import { finished, quorate, REPOSITORY, checkpointWritten, start, twoOfThree, writeScenario } from "./quorate.ts";
 
 const inFolder = useTemporaryFolder();
 const runFile = (folder: string) => JSON.parse(readFileSync(`${folder}/run.json`, "utf8"));
 
-/** SHA-256 of every file of a run but run.json, which tells how long it took. */
+/** Returns the hash of every file of a run except run.json, which contains the elapsed time. */
 const hashes = (folder: string) => {
   const { "run.json": _, ...others } = resultIn(folder);
   return others;
 };
 
-describe("same input, same bytes", () => {
-  provedTest("whatever the number of workers", async () => {
+describe("the result files are byte-identical", () => {
+  provedTest("for any number of workers", async () => {
     const file = `${REPOSITORY}/scenarios/vcenter-with-ha.yaml`;
     const runs = [1, 3].map((workers) => inFolder(`workers-${workers}`));
     for (const folder of runs) {
@@ -48,14 +48,14 @@ describe("same input, same bytes", () => {
       "worst.json",
     ]);
     expect(hashes(runs[1])).toEqual(hashes(runs[0]));
-    const [one, two] = runs.map((folder) => {
+    const [firstRun, secondRun] = runs.map((folder) => {
       const { timing: _, ...rest } = runFile(folder);
       return rest;
     });
-    expect(two).toEqual(one);
+    expect(secondRun).toEqual(firstRun);
   });
 
-  provedTest("whatever the batch size", async () => {
+  provedTest("for any batch size", async () => {
     const text = twoOfThree();
     writeFileSync(inFolder("small.yaml"), text);
     const model = compile(parseScenario(text, "small.yaml"));
@@ -78,7 +78,7 @@ describe("same input, same bytes", () => {
     expect(hashes(folders[1])).toEqual(hashes(folders[0]));
   });
 
-  provedTest("--precision gives what --replications with the same number gives", async () => {
+  provedTest("for --precision and for --replications with the resulting number", async () => {
     const file = writeScenario(inFolder("small.yaml"));
     const run = ["run", file, "--method", "plain", "--no-report"];
     await quorate([...run, "--precision", "40%", "-o", inFolder("precise")], inFolder());
@@ -90,8 +90,8 @@ describe("same input, same bytes", () => {
   });
 });
 
-describe("exit codes", () => {
-  test("99 when an objective is not met, 0 when it is or is undecided", async () => {
+describe("the exit code", () => {
+  test("is 99 if an objective is missed, and 0 if it is met or undecided", async () => {
     const run = (objective: string) =>
       quorate(
         [
@@ -137,7 +137,7 @@ describe("exit codes", () => {
     [["run", "small.yaml", "--max-replications", "5"], "requires --precision"],
     [["run", "small.yaml", "--out", "."], "not empty"],
     [["run", "bad.yaml"], "bad.yaml:"],
-  ])("2 for %j, with one message: %s", async (args, message) => {
+  ])("is 2 for %j, with the message: %s", async (args, message) => {
     writeScenario(inFolder("small.yaml"));
     writeScenario(inFolder("bad.yaml"), "clusters: 3\n");
     const { code, stdout, stderr } = await quorate(args, inFolder());
@@ -148,7 +148,7 @@ describe("exit codes", () => {
   });
 
   test.each([["--help"], ["--version"], ["run", "--help"], ["validate", "--help"], ["platforms", "--help"]])(
-    "0 for %s %s",
+    "is 0 for %s %s",
     async (...args) => {
       const { code, stdout, stderr } = await quorate(args, inFolder());
       expect(stdout).not.toBe("");
@@ -158,15 +158,15 @@ describe("exit codes", () => {
   );
 });
 
-describe("interrupted", () => {
-  test("keeps the replications that are finished, in a valid run", async () => {
+describe("an interrupted run", () => {
+  test("keeps its finished replications as a valid run", async () => {
     const file = writeScenario(inFolder("small.yaml"));
     const child = start(
       ["run", file, "-n", "100000000", "--method", "plain", "--no-report", "-w", "1", "-o", inFolder("cut")],
       inFolder(),
     );
     const end = finished(child);
-    await rowsWritten(inFolder("cut"));
+    await checkpointWritten(inFolder("cut"));
     child.kill("SIGINT");
     const { code, stdout, stderr } = await end;
     expect(code).toBe(130);
@@ -198,8 +198,8 @@ describe("interrupted", () => {
   });
 });
 
-describe("output", () => {
-  test("--json prints one object, nothing else, that agrees with the metrics table", async () => {
+describe("quorate run", () => {
+  test("prints with --json only one object, which agrees with the metrics table", async () => {
     const file = writeScenario(inFolder("small.yaml"));
     const { stdout } = await quorate(
       ["run", file, "--json", "--seed", "json", "-n", "20", "--method", "plain"],
@@ -222,7 +222,7 @@ describe("output", () => {
     expect(new Set(table.values.variant)).toEqual(new Set(["small"]));
   });
 
-  test("the text fits 80 columns and has no colours in a pipe", async () => {
+  test("prints text that fits 80 columns and has no colors in a pipe", async () => {
     const file = writeScenario(inFolder("small.yaml"));
     const { stdout } = await quorate(["run", file, "-n", "3", "-q"], inFolder());
     expect(Math.max(...stdout.split("\n").map((line) => line.length))).toBeLessThanOrEqual(80);
@@ -232,7 +232,7 @@ describe("output", () => {
     }
   });
 
-  test("colours can be asked for and refused", async () => {
+  test("honors FORCE_COLOR and NO_COLOR", async () => {
     const args = [
       "run",
       writeScenario(inFolder("small.yaml")),
@@ -249,7 +249,7 @@ describe("output", () => {
     expect(refused.stdout).not.toContain("\u001b");
   });
 
-  test("a shorter horizon and no failures: bounds, and never 100 %", async () => {
+  test("reports a lower bound instead of 100 % if a short horizon has no outage", async () => {
     const text = twoOfThree().replace("mtbf: 1000h", "mtbf: 100000y");
     const args = [
       "run",
@@ -266,7 +266,7 @@ describe("output", () => {
     expect(runFile(inFolder("results", "small-1")).horizon_s).toBe(30 * 86_400);
   });
 
-  test("a run replaces an earlier one in its folder, and what only that one had", async () => {
+  test("replaces an earlier run in its folder, and removes tables that only the earlier run had", async () => {
     const args = [
       "run",
       writeScenario(inFolder("small.yaml")),
@@ -283,15 +283,18 @@ describe("output", () => {
   });
 });
 
-/** What a cluster costs, and its downtime. */
+/** Returns the scenario `text` with a `cost` for its cluster and a cost for its downtime. */
 function priced(text: string, cost: string): string {
   return text
     .replace("platform: plain\n", `platform: plain\n    cost: ${cost}\n`)
     .replace("2 of host,", "2 of host, downtime: 10 kUSD/h,");
 }
 
-describe("several scenarios", () => {
-  /** Two of three hosts, with a name, an mtbf, and what the cluster costs. */
+describe("running several scenarios", () => {
+  /**
+   * Writes the two-of-three scenario to `name`.yaml with the given MTBF, cluster cost and objective, and
+   * returns its path.
+   */
   function write(name: string, mtbf: string, cost = "", objective = "99.9%"): string {
     const text = twoOfThree(objective).replace("1000h", mtbf);
     return writeScenario(inFolder(`${name}.yaml`), cost === "" ? text : priced(text, cost));
@@ -301,7 +304,7 @@ describe("several scenarios", () => {
   const OPENSTACK = "{staff: 520 kUSD/y, training: 50 kUSD}";
   const HARVESTER = "{staff: 195 kUSD/y, suse-support: 0..24 kUSD/y}";
 
-  test("one table in 80 columns, a folder for each, 99 as one misses its objective", async () => {
+  test("prints one table in 80 columns, writes a folder for each, and exits with 99 if any misses its objective", async () => {
     const files = [
       write("vsphere", "1500h", VSPHERE, "99%"),
       write("openstack", "300h", OPENSTACK, "99%"),
@@ -326,7 +329,7 @@ describe("several scenarios", () => {
     expect(row("cost excluding")).toMatch(/822 kUSD +1,090 kUSD +390 kUSD$/);
     expect(sideBySide).toContain("(438 kUSD with");
     expect(sideBySide).toMatch(/cost over 2\s+years/);
-    // openstack costs more than harvester for the same nines, and vsphere has more of them.
+    // For the same nines, openstack costs more than harvester, whereas vsphere has more nines.
     expect(sideBySide).toMatch(/two-of-three +[\d,]+ kUSD.* no significant.* cheapest\n/);
     for (const name of ["vsphere", "openstack", "harvester"]) {
       expect(runFile(inFolder("results", `${name}-1`)).scenario.name).toBe(name);
@@ -334,7 +337,7 @@ describe("several scenarios", () => {
     }
   });
 
-  test("each gives what it gives alone, whatever runs beside it", async () => {
+  test("gives each scenario the same result as running it alone", async () => {
     const files = [write("a", "1000h", VSPHERE), write("b", "700h")];
     await quorate(
       ["run", ...files, "-o", inFolder("out"), "--seed", "7", "-n", "20", "--method", "plain"],
@@ -348,7 +351,7 @@ describe("several scenarios", () => {
     expect(hashes(inFolder("out", "b"))).toEqual(hashes(inFolder("alone")));
   });
 
-  provedTest("nine are readable in 80 columns, those without a service left out of its table", async () => {
+  provedTest("fits nine scenarios in 80 columns, and leaves a scenario out of the table of a service that it lacks", async () => {
     const files = Array.from({ length: 9 }, (_, i) =>
       write(`same-workload-variant-${i}`, `${500 + 100 * i}h`),
     );
@@ -366,7 +369,7 @@ describe("several scenarios", () => {
     );
   });
 
-  test("--json: an array of runs, each with its cost, and the cost per nine", async () => {
+  test("prints with --json an array of runs with their costs, and the cost per nine", async () => {
     const files = [write("vsphere", "3000h", VSPHERE), write("harvester", "300h", HARVESTER)];
     const { stdout } = await quorate(
       ["run", ...files, "--json", "-n", "200", "--method", "plain", "--no-report"],
@@ -401,7 +404,7 @@ describe("several scenarios", () => {
     expect(rows[0].upper).toBeGreaterThan(rows[0].estimate);
   });
 
-  test("cost of downtime agrees with the closed form of two of three", async () => {
+  test("gives a downtime cost that matches the closed form for two of three hosts", async () => {
     const file = write("priced", "300h", HARVESTER);
     const { stdout } = await quorate(
       ["run", file, "--json", "-n", "200", "--method", "plain", "--no-report"],
@@ -412,8 +415,8 @@ describe("several scenarios", () => {
       ({ subject, metric }: { subject: string; metric: string }) =>
         subject === "priced" && metric === "cost_downtime_period",
     );
-    // A host is down a share q of the time; two or three of them are with 3 q^2 (1 - q) + q^3. All begin up, which
-    // matters for about one repair time of the 2 years.
+    // Each host is down for a fraction q of the time, so two or more are down for 3 q^2 (1 - q) + q^3. All
+    // hosts start up, but that affects only about one repair time of the two years.
     const q = 20 / 320;
     const exact = (3 * q * q * (1 - q) + q * q * q) * 2 * 8760 * 10_000;
     const error = (upper - lower) / 2 / 1.96;
@@ -435,7 +438,7 @@ describe("several scenarios", () => {
     ["two periods", ["a.yaml", "long.yaml"], /of 730 days, but long\.yaml has one of 1825/],
     ["money without currency", ["a.yaml", "money.yaml"], /^money\.yaml:6:\d+ clusters\.site\.cost.*5/],
     ["a folder in use", ["a.yaml", "b.yaml", "--out", "out"], /out\/b is not empty/],
-  ])("nothing is run and 2 for %s", async (_, args, message) => {
+  ])("runs nothing and exits with 2 for invalid input (%s)", async (_, args, message) => {
     write("a", "1000h", VSPHERE);
     write("b", "1000h");
     mkdirSync(inFolder("copy"));
@@ -456,7 +459,7 @@ describe("several scenarios", () => {
   });
 });
 
-test("the report of one scenario has its costs, item by item", async () => {
+test("the full output of one scenario lists its costs item by item", async () => {
   const text = priced(twoOfThree(), "{staff: 195 kUSD/y, suse-support: 0..24 kUSD/y}");
   const { stdout } = await quorate(
     ["run", writeScenario(inFolder("small.yaml"), text), "--full", "--method", "plain", "-q"],

@@ -1,4 +1,4 @@
-/** The HTML report of a sweep, as `sweep`, `resume` and `report` write it. */
+/** Tests the HTML report of a sweep, as written by `sweep`, `resume` and `report`. */
 import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { parseHTML } from "linkedom";
 import { describe, expect, test } from "vitest";
@@ -40,7 +40,7 @@ function sweep(options: string, scenario = SCENARIO): Promise<Finished> {
   return command(`sweep small.yaml -q --method plain -o out ${options}`);
 }
 
-/** The rows of the first table in an element, with their cells by column heading. */
+/** Returns the table rows under `selector`, each as a map from column heading to cell text. */
 function tableIn(page: Page, selector: string): Record<string, string>[] {
   const headings = textsOf(page, `${selector} thead th`);
   return [...page.querySelectorAll(`${selector} tbody tr`)].map((row) =>
@@ -52,7 +52,7 @@ function estimateOf(row: Row, column: string): { estimate: number; lower: number
   return { estimate: row[column], lower: row[`${column}_lower`], upper: row[`${column}_upper`] };
 }
 
-function expectStoredFigures(folder: string): void {
+function expectStoredEstimates(folder: string): void {
   const expected = rowsIn(inFolder(folder, "sweep.arrow")).map((row) => ({
     design: String(row.point),
     "downtime per year (95 % CI)": spaced(
@@ -64,7 +64,7 @@ function expectStoredFigures(folder: string): void {
   expect(tableIn(pageIn(folder), "#designs-content")).toMatchObject(expected);
 }
 
-test("a grid names the cheapest design first and shows the figures of sweep.arrow", async () => {
+test("a grid's report names the cheapest design first and shows the estimates of sweep.arrow", async () => {
   const { stdout } = await sweep(`--set ${COUNT}=3,2,1 -n 30`);
   expect(stdout).toMatch(/\nHTML report: out\/report\.html\n$/);
   const page = pageIn("out");
@@ -78,7 +78,7 @@ test("a grid names the cheapest design first and shows the figures of sweep.arro
     "The cheapest that meets every SLO is design 1 (host.count=2). It costs 10 kEUR over 1 year.";
   expect(textsOf(page, "#answer ~ p")).toContain(sentence);
   expect(spaced(stdout)).toContain(sentence);
-  expectStoredFigures("out");
+  expectStoredEstimates("out");
   expect(tableIn(page, "#designs-content")).toMatchObject([
     { "host.count": "3", cost: "15 kEUR", "SLO verdict": "met" },
     { "host.count": "2", cost: "10 kEUR", "SLO verdict": "met" },
@@ -105,7 +105,7 @@ test("a one-at-a-time sweep charts the changes of sensitivity.arrow, largest fir
   );
 });
 
-test("many designs are capped, and the chart keeps the best one", async () => {
+test("the report limits the number of designs, and its chart keeps the best one", async () => {
   const values = Array.from({ length: 201 }, (_, i) => `${201 - i}m`);
   const { stdout } = await sweep(`--set ${MTTR}=${values} -n 1 --horizon 60d`);
   expect(spaced(stdout)).toContain("the 12 designs with the lowest downtime and the 4 with the highest");
@@ -174,7 +174,7 @@ test("the report is rebuilt, replaced and skipped like that of a run", async () 
   });
 });
 
-test("markup in names stays text", async () => {
+test("markup in names is escaped", async () => {
   const markup = "<img><script>&amp;";
   const scenario = SCENARIO.replace("One host", `"${markup}"`).replace("web:", `"${markup}":`);
   const { code, stderr } = await sweep(`--set ${COUNT}=1,2 -n 10 --seed ${markup}`, scenario);
@@ -187,10 +187,10 @@ test("markup in names stays text", async () => {
 });
 
 describe.each(RELEASES)("a sweep folder of $release", ({ release }) => {
-  test("gets a report with its stored figures and the engine notice", async () => {
+  test("gets a report with its stored estimates and a notice about the engine version", async () => {
     unpack(release, inFolder());
     expect(await command("report sweep")).toMatchObject({ code: 0, stderr: "" });
-    expectStoredFigures("sweep");
+    expectStoredEstimates("sweep");
     const page = pageIn("sweep");
     expect(textsOf(page, "main > p")[0]).toContain(`different engine version (quorate ${release}`);
     expect(tableIn(page, "#designs-content").map((row) => Object.values(row)[1])).toEqual(["3", "4"]);

@@ -1,4 +1,4 @@
-/** `quorate sweep` as it is typed, on scenarios whose answers are known in closed form. */
+/** Tests `quorate sweep` from the command line, on scenarios with closed-form answers. */
 import { existsSync, readFileSync } from "node:fs";
 import { type Table, tableFromIPC } from "apache-arrow";
 import { describe, expect, test } from "vitest";
@@ -14,7 +14,10 @@ const YEAR = 8760 * HOUR;
 const HOST = "clusters.site.hosts.host";
 const FAILURE = `${HOST}.failures.failure`;
 
-/** One host, which is down for MTTR / (MTBF + MTTR) of the time, and two, of which one is enough. */
+/**
+ * A scenario with one host, which is down for MTTR / (MTBF + MTTR) of the time. If a sweep adds hosts, any
+ * one of them is enough.
+ */
 const SCENARIO = `title: One host
 horizon: 2y
 warmUp: 500h
@@ -46,13 +49,16 @@ function sweep(...args: string[]) {
   return quorate(["sweep", file, "-q", "--method", "plain", "-o", inFolder("out"), ...args], inFolder());
 }
 
-/** Standard errors between an estimate and the truth; the interval is at 95 %. */
+/**
+ * Returns the distance between `estimate` and `truth` in standard errors, given the bounds of the 95 %
+ * interval.
+ */
 function zScore(estimate: number, lower: number, upper: number, truth: number): number {
   return Math.abs(estimate - truth) / ((upper - lower) / 2 / 1.96);
 }
 
-describe("a grid", () => {
-  test("every point is at its closed form, and the table says what each was", async () => {
+describe("in a grid", () => {
+  test("every design matches its closed form, and the table records its parameter values", async () => {
     const { code, stdout } = await sweep(
       "--set",
       `${FAILURE}.mttr=5h,20h,40h`,
@@ -84,7 +90,7 @@ describe("a grid", () => {
       const { values } = readWithPolars(inFolder("out", "sweep.arrow"));
       for (const { name } of table.schema.fields) expect(values[name]).toEqual(rows.map((row) => row[name]));
     }
-    const field = (name: string) => table.schema.fields.find((one) => one.name === name);
+    const field = (name: string) => table.schema.fields.find((candidate) => candidate.name === name);
     expect(field(`${FAILURE}.mttr`)?.metadata.get("unit")).toBe("s");
     expect(field("cost_period")?.metadata.get("unit")).toBe("EUR");
     expect(runFile()).toMatchObject({
@@ -94,7 +100,7 @@ describe("a grid", () => {
     });
   });
 
-  test("a parameter that is a name has one column, and one that changes nothing no effect", async () => {
+  test("a parameter whose values are names has a single column, and the JSON equals the tables", async () => {
     const { stdout } = await sweep(
       "--set",
       `${FAILURE}.mttr=5h,20h`,
@@ -118,8 +124,8 @@ describe("a grid", () => {
   });
 });
 
-describe("which parameters matter", () => {
-  test("one at a time: paired differences at their closed form, narrower than those of independent runs", async () => {
+describe("in a sensitivity analysis", () => {
+  test("one-at-a-time differences match their closed form, with a narrower interval than an unpaired estimate", async () => {
     await sweep("--one-at-a-time", "--set", `${FAILURE}.mttr=10h,20h`, "--set", `${FAILURE}.mtbf=200h..800h`);
     const changes = rowsOf(arrow("sensitivity.arrow"));
     const base = unavailability(400, 20);
@@ -133,14 +139,14 @@ describe("which parameters matter", () => {
       expect(
         zScore(Number(estimate), Number(lower), Number(upper), truths[String(value)] * YEAR),
       ).toBeLessThan(4);
-    const [own] = rowsOf(arrow("sweep.arrow"));
+    const [baseline] = rowsOf(arrow("sweep.arrow"));
     const width = ({ lower, upper }: Row) => Number(upper) - Number(lower);
     expect(width(changes[0])).toBeLessThan(
-      Number(own.downtime_per_year_s_upper) - Number(own.downtime_per_year_s_lower),
+      Number(baseline.downtime_per_year_s_upper) - Number(baseline.downtime_per_year_s_lower),
     );
   });
 
-  test("Sobol indices are those of the formula, within four standard errors", async () => {
+  test("Sobol indices match those of the closed form within four standard errors", async () => {
     await sweep(
       "--sobol",
       "12",
@@ -156,7 +162,7 @@ describe("which parameters matter", () => {
     expect(rows.length).toBe(4);
     for (const { parameter, measure, estimate, upper } of rows) {
       const truth = known[`${measure} ${String(parameter).slice(-4)}`];
-      // Student's quantile for 11 degrees of freedom, one less than there are base samples, is 2.20.
+      // With 12 base samples, Student's t has 11 degrees of freedom, and its quantile is 2.20.
       const error = (Number(upper) - Number(estimate)) / 2.2;
       expect(Math.abs(Number(estimate) - truth)).toBeLessThan(4 * error);
       expect(error).toBeLessThan(0.3);
@@ -164,15 +170,18 @@ describe("which parameters matter", () => {
   });
 });
 
-/** First-order and total indices of MTTR / (MTBF + MTTR) over the ranges of the test, by midpoints of a grid. */
+/**
+ * Returns the first-order and total Sobol indices of MTTR / (MTBF + MTTR) over the test's ranges, by the
+ * midpoint rule.
+ */
 function indicesOfFormula(): Record<string, number> {
   const steps = Array.from({ length: 200 }, (_, i) => (i + 0.5) / 200);
   const values = steps.map((a) => steps.map((b) => unavailability(350 + 100 * b, 5 + 35 * a)));
   const mean = (list: readonly number[]) => list.reduce((sum, value) => sum + value, 0) / list.length;
   const variance = (list: readonly number[]) => mean(list.map((value) => value * value)) - mean(list) ** 2;
-  const all = variance(values.flat());
-  const first = variance(values.map(mean)) / all;
-  const second = variance(steps.map((_, b) => mean(values.map((row) => row[b])))) / all;
+  const total = variance(values.flat());
+  const first = variance(values.map(mean)) / total;
+  const second = variance(steps.map((_, b) => mean(values.map((row) => row[b])))) / total;
   return { "S1 mttr": first, "ST mttr": 1 - second, "S1 mtbf": second, "ST mtbf": 1 - first };
 }
 
@@ -184,8 +193,9 @@ describe("a selection", () => {
     `${FAILURE}.mttr+clusters.site.cost=5h+4 kEUR/y,40h+0.5 kEUR/y`,
   ];
 
-  test("takes the cheapest that meets the objective, and spends replications where they decide", async () => {
-    // One host: 1.2 and 9.1 % of the time; two: 0.02 and 0.8 %. 18, 11, 28 and 21 kEUR.
+  test("picks the cheapest design that meets the objective, and spends replications only where they affect the choice", async () => {
+    // With the fast and the slow repair, one host is down 1.2 % and 9.1 % of the time, and two hosts 0.02 %
+    // and 0.8 %. These designs cost 18, 11, 28 and 21 kEUR.
     const { code, stdout } = await sweep("--select", ...designs);
     expect(code).toBe(0);
     expect(stdout).toContain("Selected: design 0 (host.count=1, failure.mttr=5h+4 kEUR/y)");
@@ -205,7 +215,7 @@ describe("a selection", () => {
     expect(rowsOf(arrow("sweep.arrow")).map(({ point }) => point)).toEqual([0, 1]);
   });
 
-  test("99 when none meets it, and the least downtime without costs", async () => {
+  test("exits with 99 if no design meets the objective, and picks the least downtime if there are no costs", async () => {
     const none = await sweep("--select", "--set", `${FAILURE}.mttr=60h,80h`);
     expect(none.stdout).toContain("No design meets the SLO of host.");
     expect(none.code).toBe(99);
@@ -246,23 +256,23 @@ describe("with too few replications", () => {
       "2 designs could still be the best at the limit of 20 replications per design. Increase --replications or --indifference (currently 5 min 15 s per year).",
       "The selection used 40 replications (20 per design).",
     ]);
-    // Not 0.9998999999999999.
+    // The objective must not be printed as 0.9998999999999999.
     expect(points.map(({ objective }: Row) => objective)).toEqual([0.9999, 0.9999]);
   });
 });
 
-test("same input, same bytes, whatever the number of workers", async () => {
+test("the result files are byte-identical for any number of workers", async () => {
   const hashes = async (...args: string[]) => {
     await sweep("--set", `${FAILURE}.mttr=5h..40h`, "--set", `${HOST}.count=1,2`, "-n", "12", ...args);
     return resultIn(inFolder("out"));
   };
   expect(await hashes("--morris", "3", "-w", "2")).toEqual(await hashes("--morris", "3", "-w", "1"));
-  const [two, one] = [
+  const [twoWorkers, oneWorker] = [
     await hashes("--latin", "5", "--select", "-w", "2"),
     await hashes("--latin", "5", "--select", "-w", "1"),
   ];
-  expect(two).toEqual(one);
-  expect(Object.keys(two)).toEqual([
+  expect(twoWorkers).toEqual(oneWorker);
+  expect(Object.keys(twoWorkers)).toEqual([
     "report.html",
     "run.json",
     "scenario.yaml",
@@ -271,7 +281,7 @@ test("same input, same bytes, whatever the number of workers", async () => {
   ]);
 });
 
-describe("wrong input", () => {
+describe("a sweep exits with 2 and writes nothing", () => {
   test.each([
     [[], "--set is required"],
     [["--set", `${FAILURE}.mttr=5h..9h`], "is a range"],
@@ -282,7 +292,7 @@ describe("wrong input", () => {
       "the sweep has 27,000 designs, but the limit is 10,000",
     ],
     [["--set", "services.host.objective=100%,99%", "--select"], "no simulation can confirm"],
-  ])("%j: %s", async (args, message) => {
+  ])("for %j, with the message: %s", async (args, message) => {
     const { code, stdout, stderr } = await sweep(...args);
     expect(stderr).toContain(message);
     expect(stderr).not.toContain("    at ");

@@ -1,12 +1,15 @@
-/** How often backtests raise an alarm: on years of the model itself, and on years of doubled rates. */
+/**
+ * Measures how often a backtest raises an alarm, on logs simulated from the model itself and on logs with
+ * doubled failure rates.
+ */
 import { readFileSync, writeFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { FALSE_ALARM_RATE } from "../../src/analysis/backtest/backtest.ts";
 import { quorate, REPOSITORY } from "../end-to-end/quorate.ts";
-import { found } from "../support/found.ts";
-import { A_YEAR, alarms, modelOf, plainSite } from "../unit/analysis/backtest/logs.ts";
+import { reportMeasurement } from "../support/found.ts";
+import { A_YEAR, countAlarms, modelOf, plainSite } from "../unit/analysis/backtest/logs.ts";
 
-test("docs/guides/calibrate.md shows what is printed", async () => {
+test("docs/guides/calibrate.md shows the actual output of backtest", async () => {
   const file = `${REPOSITORY}/docs/guides/calibrate.md`;
   const page = readFileSync(file, "utf8");
   const [block, command] = /\$ quorate (backtest .*)\n[\s\S]*?```/.exec(page) ?? ["", ""];
@@ -17,7 +20,10 @@ test("docs/guides/calibrate.md shows what is printed", async () => {
   else expect(page, "UPDATE_ANSWERS=1 updates the page").toBe(updated);
 });
 
-/** Racks, switches, restarts, a quorum, software, and people who go home; rates of hosts and software times `factor`. */
+/**
+ * Returns a model with racks, switches, restarts, a quorum, software failures and working hours. `factor`
+ * multiplies the failure rates of hosts and software.
+ */
 const vsphere = (factor: number) =>
   modelOf(`people: {staff: {hours: Mon..Fri 08:00..18:00, response: 5m, onCall: 1h}}
 domains: {rack: {count: 3, needs: switch}, switch: {count: 3, in: rack}}
@@ -33,30 +39,31 @@ services:
 `);
 
 const plain = (years: number) => modelOf(plainSite(`${years}y`));
-const doubted = modelOf(plainSite("{unknown: 0.5y..2y}"));
+const uncertain = modelOf(plainSite("{unknown: 0.5y..2y}"));
 const YEARS = 2000;
 
-// Logs that share their histories hang together a little; few do, so that the standard error is hardly more than of independent ones.
+// Logs that are tested against the same replications are slightly correlated. Few logs share them, so the
+// standard error is hardly larger than for independent logs.
 test.each([
-  ["20 hosts", () => alarms(plain(1), plain(1), YEARS, A_YEAR, 5)],
-  ["20 hosts, the period not told", () => alarms(plain(1), plain(1), YEARS, {})],
+  ["20 hosts", () => countAlarms(plain(1), plain(1), YEARS, A_YEAR, 5)],
+  ["20 hosts, the period not told", () => countAlarms(plain(1), plain(1), YEARS, {})],
   [
     "20 hosts, a rate that is not known",
-    () => alarms(doubted, doubted, YEARS, { ...A_YEAR, histories: 1000 }, 50),
+    () => countAlarms(uncertain, uncertain, YEARS, { ...A_YEAR, histories: 1000 }, 50),
   ],
-  ["vSphere", () => alarms(vsphere(1), vsphere(1), YEARS, { ...A_YEAR, histories: 1000 }, 100)],
-])("alarms on the model's own years are as rare as promised: %s", (_, count) => {
+  ["vSphere", () => countAlarms(vsphere(1), vsphere(1), YEARS, { ...A_YEAR, histories: 1000 }, 100)],
+])("false alarms on the model's own logs occur at about the stated rate (%s)", (_, count) => {
   const share = count() / YEARS;
-  found(`alarms on ${(100 * share).toFixed(1)} % of ${YEARS} years`);
+  reportMeasurement(`alarms on ${(100 * share).toFixed(1)} % of ${YEARS} years`);
   expect(share).toBeLessThan(FALSE_ALARM_RATE + 3 * Math.sqrt((FALSE_ALARM_RATE * (1 - FALSE_ALARM_RATE)) / YEARS));
   expect(share).toBeGreaterThan(FALSE_ALARM_RATE / 2);
 });
 
 test.each([
-  ["20 hosts", () => alarms(plain(1), plain(0.5), 500, { ...A_YEAR, histories: 4000 }, 100)],
-  ["vSphere", () => alarms(vsphere(1), vsphere(2), 500, { ...A_YEAR, histories: 4000 }, 250)],
-])("on years of doubled rates they are the rule: %s", (_, count) => {
+  ["20 hosts", () => countAlarms(plain(1), plain(0.5), 500, { ...A_YEAR, histories: 4000 }, 100)],
+  ["vSphere", () => countAlarms(vsphere(1), vsphere(2), 500, { ...A_YEAR, histories: 4000 }, 250)],
+])("most logs with doubled failure rates raise an alarm (%s)", (_, count) => {
   const share = count() / 500;
-  found(`alarms on ${(100 * share).toFixed(0)} % of 500 years`);
+  reportMeasurement(`alarms on ${(100 * share).toFixed(0)} % of 500 years`);
   expect(share).toBeGreaterThan(0.7);
 });

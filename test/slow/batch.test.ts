@@ -1,4 +1,7 @@
-/** What docs/guides/batch.md shows, done as it stands there with fewer replications, is the run of one machine. */
+/**
+ * Runs the recipes of docs/guides/batch.md with fewer replications, and checks that they equal a run on one
+ * machine.
+ */
 import { type ChildProcess, execFile, spawn } from "node:child_process";
 import { randomBytes } from "node:crypto";
 import { existsSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
@@ -8,7 +11,7 @@ import { promisify } from "node:util";
 import { beforeEach, expect, onTestFinished, test } from "vitest";
 import { parse } from "yaml";
 import { resultIn, SITE } from "../end-to-end/endurance/folders.ts";
-import { PROGRAM, quorate, REPOSITORY, rowsWritten, writeScenario } from "../end-to-end/quorate.ts";
+import { PROGRAM, quorate, REPOSITORY, checkpointWritten, writeScenario } from "../end-to-end/quorate.ts";
 import { useTemporaryFolder } from "../support/temporary-folder.ts";
 import { hasProgram } from "../support/tools.ts";
 
@@ -41,11 +44,11 @@ async function expectOneRun(): Promise<void> {
   expect(resultIn(inFolder("run"))).toEqual(resultIn(inFolder("whole")));
 }
 
-async function until(isSo: () => Promise<boolean>): Promise<void> {
-  while (!(await isSo().catch(() => false))) await sleep(200);
+async function until(condition: () => Promise<boolean>): Promise<void> {
+  while (!(await condition().catch(() => false))) await sleep(200);
 }
 
-/** A cluster of this machine, with a key, ports and files of its own. */
+/** Starts a single-node Slurm cluster on this machine, with a separate key, ports and files. */
 async function startSlurm(): Promise<void> {
   const [host, user, here] = [hostname().split(".")[0], userInfo().username, inFolder()];
   const port = 20_000 + 2 * (process.pid % 5000);
@@ -64,8 +67,8 @@ async function startSlurm(): Promise<void> {
   });
   const daemon = (name: string, ...args: string[]) =>
     daemons.push(spawn(name, args, { env: environment(), stdio: "ignore" }));
-  const own = ["key", "pid", "seed"].map((file) => `--${file}-file=${here}/${file}`);
-  daemon("munged", "--foreground", "--force", `--socket=${here}/munge`, ...own);
+  const fileOptions = ["key", "pid", "seed"].map((file) => `--${file}-file=${here}/${file}`);
+  daemon("munged", "--foreground", "--force", `--socket=${here}/munge`, ...fileOptions);
   await until(async () => existsSync(inFolder("munge")));
   daemon("slurmctld", "-D");
   daemon("slurmd", "-D");
@@ -73,12 +76,12 @@ async function startSlurm(): Promise<void> {
 }
 
 test.runIf(hasSlurm)(
-  "Slurm: an array of eight parts, one of them killed and requeued",
+  "a Slurm array of eight shards equals a single run, even if one task is killed and requeued",
   async () => {
     await startSlurm();
     await shell(blockOf("bash"));
-    await rowsWritten(inFolder("run"));
-    // Between two tasks none runs.
+    await checkpointWritten(inFolder("run"));
+    // Retry, because there are moments between two tasks when none is running.
     let task = "";
     await until(async () => {
       [task] = (await shell("squeue -h -t running -o %i --sort=-i")).split("\n");
@@ -93,7 +96,7 @@ test.runIf(hasSlurm)(
   600_000,
 );
 
-test("Kubernetes: the Job is one by the published API, and its pods make the parts", async () => {
+test("the Kubernetes Job is valid under the published API types, and its pods' shards equal a single run", async () => {
   const job = parse(blockOf("yaml"));
   symlinkSync(`${REPOSITORY}/node_modules`, inFolder("node_modules"));
   const check = (value: unknown) => {

@@ -1,4 +1,6 @@
-/** What is estimated from histories with branches, against plain histories and exact values. */
+/**
+ * Compares estimates from replications with rare-event branches with plain Monte Carlo and with exact values.
+ */
 import { expect, test } from "vitest";
 import { Simulation } from "../../src/engine/simulation.ts";
 import { RunAccumulator, summarizeModel } from "../../src/metrics/accumulators/run-accumulator.ts";
@@ -6,8 +8,8 @@ import { estimate } from "../../src/metrics/estimates/estimate.ts";
 import type { ServiceResult } from "../../src/metrics/estimates/result.ts";
 import { compile, parseScenario } from "../../src/scenario/index.ts";
 import type { Interval } from "../../src/statistics/interval.ts";
-import { found } from "../support/found.ts";
-import { learned } from "../support/learned.ts";
+import { reportMeasurement } from "../support/found.ts";
+import { runPilotInProcess } from "../support/learned.ts";
 import { tailUnavailability } from "../validation/oracles/k-of-n.ts";
 
 const model = compile(
@@ -34,33 +36,34 @@ function resultOf(simulation: Simulator, first: number, count: number): ServiceR
 }
 
 function branching(): Simulator {
-  const { simulation, plan } = learned(model, "branches");
+  const { simulation, plan } = runPilotInProcess(model, "branches");
   return { run: (seed, number) => simulation.run(seed, number, plan), take: () => simulation.take() };
 }
 
 const errorOf = ({ lower, upper }: Interval) => (upper - lower) / 4;
 
-test("every metric of a service is that of 6,000 plain histories, within their errors", () => {
+test("every service metric with branches matches 6,000 plain replications within their standard errors", () => {
   const plain = resultOf(new Simulation(model), 0, 6000);
   const branched = resultOf(branching(), 0, 100);
-  const told: string[] = [];
+  const distances: string[] = [];
   for (const [name, value] of Object.entries(plain.metrics)) {
     const other = branched.metrics[name as keyof typeof plain.metrics];
     if (value === undefined || other === undefined || !(errorOf(value) > 0 && errorOf(value) < Infinity))
       continue;
     const distance = (other.estimate - value.estimate) / Math.hypot(errorOf(value), errorOf(other));
-    told.push(`${name} ${distance.toFixed(1)}`);
+    distances.push(`${name} ${distance.toFixed(1)}`);
     expect(Math.abs(distance), name).toBeLessThan(4);
   }
-  expect(told.length).toBeGreaterThan(12);
-  found(`standard errors off plain histories: ${told.join(", ")}`);
+  expect(distances.length).toBeGreaterThan(12);
+  reportMeasurement(`standard errors off plain histories: ${distances.join(", ")}`);
   const importance = ({ importance: rows }: ServiceResult) => rows.map((row) => row.birnbaum);
   const mean = (values: readonly number[]) => values.reduce((a, b) => a + b) / values.length;
-  // A second host is down, which 23 h in 1,000 one of the two others is.
+  // A host's Birnbaum importance is the probability that exactly one of the other two is down, about 23 h in
+  // 1,000.
   for (const result of [plain, branched]) expect(mean(importance(result)) / 0.0236).toBeCloseTo(1, 1);
 });
 
-test("95 % intervals from 20 replications with branches hold the exact unavailability in 95 % of 80 runs", () => {
+test("95 % intervals from 20 replications with branches cover the exact availability in about 95 % of 80 runs", () => {
   const runs = 80;
   const simulation = branching();
   const exact = 1 - tailUnavailability(3, 2, 24 / 2024);
@@ -69,6 +72,6 @@ test("95 % intervals from 20 replications with branches hold the exact unavailab
     const { lower, upper } = resultOf(simulation, 20 * run, 20).metrics.availability;
     if (lower <= exact && exact <= upper) covered++;
   }
-  found(`${((100 * covered) / runs).toFixed(1)} % of ${runs} intervals hold the exact availability`);
+  reportMeasurement(`${((100 * covered) / runs).toFixed(1)} % of ${runs} intervals hold the exact availability`);
   expect(covered / runs).toBeGreaterThan(0.95 - 3.3 * Math.sqrt((0.95 * 0.05) / runs));
 });

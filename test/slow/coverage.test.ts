@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { availabilityInterval } from "../../src/statistics/availability.ts";
-import { found } from "../support/found.ts";
+import { reportMeasurement } from "../support/found.ts";
 import { simulate, unavailability } from "../support/simulate.ts";
 import { binomial, tailUnavailability } from "../validation/oracles/k-of-n.ts";
 
@@ -8,7 +8,10 @@ const RUNS = 1000;
 const REPLICATIONS = 30;
 const CONFIDENCE = 0.95;
 
-/** Smallest and largest count that are not among the rarest `tail` on either side. */
+/**
+ * Returns the smallest and largest binomial counts that remain after cutting off a probability of at most
+ * `tail` on each side.
+ */
 function binomialBand(n: number, p: number, tail: number): [number, number] {
   let below = 0;
   let least = 0;
@@ -19,9 +22,9 @@ function binomialBand(n: number, p: number, tail: number): [number, number] {
   return [least, most];
 }
 
-test("a 95 % interval from 30 replications holds the true unavailability in 95 % of 1,000 runs", () => {
-  // Each replication sees some 9 outages of two of three hosts.
-  const all = unavailability(
+test("a 95 % interval from 30 replications covers the true unavailability in about 95 % of 1,000 runs", () => {
+  // Each replication has about 9 outages.
+  const observations = unavailability(
     simulate(
       `
 horizon: 2100h
@@ -39,11 +42,11 @@ services:
   const exact = tailUnavailability(3, 2, 1 / 11);
   let covered = 0;
   for (let run = 0; run < RUNS; run++) {
-    const own = Float64Array.from(all.slice(run * REPLICATIONS, (run + 1) * REPLICATIONS));
-    const { lower, upper } = availabilityInterval(own, CONFIDENCE);
+    const sample = Float64Array.from(observations.slice(run * REPLICATIONS, (run + 1) * REPLICATIONS));
+    const { lower, upper } = availabilityInterval(sample, CONFIDENCE);
     if (lower <= exact && exact <= upper) covered++;
   }
-  found(
+  reportMeasurement(
     `${((100 * covered) / RUNS).toFixed(1)} % of ${RUNS} intervals at 95 % hold the exact unavailability`,
   );
   const [least, most] = binomialBand(RUNS, CONFIDENCE, 0.0005);

@@ -1,6 +1,7 @@
 /**
- * The scenarios that compare two, three and five failure domains, against exact values: at the head of each file, and at
- * other rates, at which enough happens to see it.
+ * Checks the bundled scenarios that compare two, three and five failure domains against exact values. It
+ * checks the values in each file's header, and simulates each file at higher failure rates, which give enough
+ * outages for a precise comparison.
  */
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
@@ -19,10 +20,13 @@ import { stretchedUnavailability } from "../validation/oracles/stretched-storage
 const HOUR = 3600;
 const YEAR = 8760 * HOUR;
 
-/** Halls, and how many of three and of five voters are in each; where pieces are, those of data first. */
+/**
+ * The layout of one scenario file. `three` and `five` list how many members of each quorum are in each hall.
+ * `pieces` lists the hall of each storage replica, followed by that of the witness.
+ */
 interface Layout {
   readonly file: string;
-  /** Small sites among the halls, by index. */
+  /** The indices of the halls that are small witness sites. */
   readonly small?: readonly number[];
   readonly halls: number;
   readonly three: readonly number[];
@@ -49,11 +53,14 @@ const LAYOUTS: readonly Layout[] = [
 interface Rates {
   readonly hall: Part;
   readonly small: Part;
-  /** A machine that votes: several things that fail on their own, in series. */
+  /** The independent failure modes of a quorum member's machine, which act in series. */
   readonly machine: readonly Part[];
 }
 
-/** As in the files. A lognormal time with median m and 95 % below q has the mean m exp(s^2 / 2), s = log(q / m) / 1.6449. */
+/**
+ * The rates that the scenario files state. A lognormal time with median m and 95th percentile q has the mean
+ * m exp(s^2 / 2), where s = log(q / m) / 1.6449.
+ */
 const STATED: Rates = {
   hall: { meanUp: 20 * YEAR, meanDown: HOUR * Math.exp((Math.log(8) / 1.6448536) ** 2 / 2) },
   small: { meanUp: 2 * YEAR, meanDown: HOUR * Math.exp((Math.log(8) / 1.6448536) ** 2 / 2) },
@@ -90,7 +97,7 @@ function exact(layout: Layout, rates: Rates) {
   };
 }
 
-/** The file with other rates, exponential times and a warm-up. */
+/** Returns the scenario `text` with the `FAST` rates, exponential repair times and a warm-up. */
 function accelerated(text: string): string {
   const replaced = (from: string, to: string, whole: string): string => {
     if (!whole.includes(from)) throw new Error(`there is no ${from}`);
@@ -104,7 +111,10 @@ function accelerated(text: string): string {
   return replaced("horizon: 50y", "horizon: 20500h\nwarmUp: 500h", fast);
 }
 
-/** "#   three-members: 8.0 min": what a head says of downtime a year, s. */
+/**
+ * Returns each service's exact downtime per year in seconds, from header lines such as "# three-members: 8.0
+ * min".
+ */
 function statedExactly(text: string): Map<string, number> {
   const units: Readonly<Record<string, number>> = { min: 60, s: 1, ms: 0.001 };
   const lines = text.matchAll(/^# {3}(?<service>[a-z-]+): (?<value>[\d.]+) (?<unit>min|s|ms)$/gm);
@@ -116,11 +126,11 @@ function statedExactly(text: string): Map<string, number> {
   );
 }
 
-describe.each(LAYOUTS)("$file", (layout) => {
+describe.each(LAYOUTS)("the scenario $file", (layout) => {
   const text = readFileSync(`scenarios/${layout.file}.yaml`, "utf8");
   const values = Object.entries(exact(layout, STATED));
 
-  test("states what is exact", () => {
+  test("states the exact downtime in its header", () => {
     const stated = statedExactly(text);
     for (const [service, value] of values) {
       const seconds = stated.get(service) ?? Number.NaN;
@@ -128,17 +138,18 @@ describe.each(LAYOUTS)("$file", (layout) => {
     }
   });
 
-  test("has an answer that agrees with it", () => {
+  test("has a stored answer that agrees with the exact values", () => {
     for (const { service, lower, upper } of answersIn(text)) {
       const value = 1 - (values.find(([name]) => name === service)?.[1] ?? Number.NaN);
-      // Intervals hold 95 % each; three half-widths more and none of these few fails.
+      // Each 95 % interval is widened by three half-widths on each side, so that none of these few checks
+      // fails by chance.
       const width = upper - lower;
       expect(value, service).toBeGreaterThan(lower - 1.5 * width);
       expect(value, service).toBeLessThan(upper + 1.5 * width);
     }
   });
 
-  test("is simulated right where much fails", () => {
+  test("matches the exact values when it is simulated at high failure rates", () => {
     const fast = exact(layout, FAST);
     const result = simulate(accelerated(text), 150);
     ["three-members", "five-members", "storage"].forEach((service, index) => {
@@ -147,7 +158,7 @@ describe.each(LAYOUTS)("$file", (layout) => {
   });
 });
 
-test("the formula at the head of domains-two is the one for all layouts", () => {
+test("the formula in the header of domains-two agrees with the general calculation", () => {
   const machine = 1 - STATED.machine.reduce((product, part) => product * (1 - downShare(part)), 1);
   const hall = downShare(STATED.hall);
   const formula = twoPlusOneUnavailability(hall, hall, machine);
@@ -155,13 +166,13 @@ test("the formula at the head of domains-two is the one for all layouts", () => 
   expect(exact(LAYOUTS[0], STATED).storage / hall).toBeCloseTo(1, 9);
 });
 
-describe("domains-two-to-three", () => {
+describe("in the scenario domains-two-to-three", () => {
   const DAY = 24 * HOUR;
   const JOINS = 182 * DAY;
   const REPLICATIONS = 300;
   const hall: Part = { meanUp: 100 * DAY, meanDown: 8 * HOUR };
 
-  // Halls fail often, servers never, and everything that is back works at once.
+  // In this version, halls fail often, servers never fail, and hosts and instances start instantly.
   const text = [
     ["mtbf: 20y, repair: {median: 1h, p95: 8h}", "mtbf: 100d, mttr: 8h"],
     ["memory: 512GiB", "memory: 512GiB, start: 0s, failures: none"],
@@ -178,7 +189,10 @@ describe("domains-two-to-three", () => {
   const result = simulate(text, REPLICATIONS);
   const service = 2;
 
-  /** Downtime of the members in each replication between two times, as a share. */
+  /**
+   * Returns the fraction of the time between `from` and `to` in which the quorum was down, for each
+   * replication.
+   */
   function downBetween(from: number, to: number): number[] {
     const down = new Array<number>(REPLICATIONS).fill(0);
     const { outages } = result;
@@ -192,12 +206,14 @@ describe("domains-two-to-three", () => {
   }
 
   /**
-   * Half of the hosts are gone with that hall, too many for the operator that remediates nodes: people start the members in the other
-   * hall, half of them within an hour, one of twenty after 8 h, unless the hall is back before (exponential, mean t). Of its
-   * downtime remains 1 - E[exp(-response / t)].
+   * Returns the share of a hall's downtime during which the quorum is down. The hall takes half of the hosts
+   * with it, which is too many for automatic node remediation. Responders therefore start the members in the
+   * other hall, with a median response time of 1 h and a 95th percentile of 8 h, unless the hall is back
+   * sooner. For an exponential repair time with mean t, the share is 1 - E[exp(-response / t)].
    */
-  function shareUntilPeople(): number {
-    const noticed = 337; // s: 30 to 45 until the node is not ready, 300 until it is unhealthy
+  function shareUntilResponse(): number {
+    // In seconds: 30 to 45 until the node is not ready, and 300 more until it is unhealthy.
+    const noticed = 337; 
     const sigma = Math.log(8) / 1.6448536;
     const step = 0.01;
     let spared = 0;
@@ -208,22 +224,22 @@ describe("domains-two-to-three", () => {
     return 1 - spared;
   }
 
-  test("before, the members are down while the hall with two of them is, until people have acted", () => {
-    // All halls are up at the beginning; ten repair times later that is forgotten.
-    const exact = downShare(hall) * shareUntilPeople();
+  test("before the third hall joins, losing the hall with two members takes the quorum down until responders act", () => {
+    // All halls start up, so the first ten mean repair times are skipped as a warm-up.
+    const exact = downShare(hall) * shareUntilResponse();
     expect(Math.abs(zScore(downBetween(80 * HOUR, JOINS), exact))).toBeLessThan(3.5);
   });
 
-  test("afterwards they are down for less than a tenth of that", () => {
+  test("after the third hall joins, the quorum is down for less than a tenth of a hall's downtime", () => {
     const after = downBetween(JOINS + DAY, YEAR);
     const sum = after.reduce((total, share) => total + share, 0);
     expect(sum / REPLICATIONS).toBeLessThan(downShare(hall) / 10);
   });
 
-  test("the third hall makes the spread uneven for as long as a move takes to begin and end", () => {
+  test("the third hall violates the spread rule only until a migration has started and finished", () => {
     const { replication, start_s, duration_s } = result.violations;
     const atTheChange = [...start_s.keys()].filter((row) => start_s[row] === JOINS);
-    // Not in those where a hall is down just then.
+    // The exceptions are replications in which a hall is down at that moment.
     expect(new Set(atTheChange.map((row) => replication[row])).size).toBeGreaterThan(0.95 * REPLICATIONS);
     const short = atTheChange.filter((row) => duration_s[row] > 0 && duration_s[row] < 15 * 60);
     expect(short.length).toBeGreaterThan(0.95 * REPLICATIONS);

@@ -1,14 +1,17 @@
-/** Prints at the end of `npm run prove` what tests found (../found.ts): figures by file, and how far all were from exact values. */
+/**
+ * A Vitest reporter for `npm run prove`. At the end, it prints the measurements that tests recorded, by file,
+ * and the largest distance of any estimate from its exact value.
+ */
 import type { TestModule } from "vitest/node";
 import type {} from "../support/found.ts";
 
-export default class Findings {
+export default class MeasurementReporter {
   onTestRunEnd(modules: readonly TestModule[]): void {
     const distances: number[] = [];
     for (const module of modules) {
       const metas = [...module.children.allTests()].map((test) => test.meta());
-      const figures = metas.flatMap((meta) => meta.figures ?? []);
-      if (figures.length > 0) console.log([module.relativeModuleId, ...figures].join("\n  "));
+      const measurements = metas.flatMap((meta) => meta.figures ?? []);
+      if (measurements.length > 0) console.log([module.relativeModuleId, ...measurements].join("\n  "));
       distances.push(...metas.flatMap((meta) => meta.distances ?? []));
     }
     if (distances.length === 0) return;

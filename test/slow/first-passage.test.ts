@@ -22,27 +22,27 @@ services:
 `;
 }
 
-/** Elections take no time. */
+/** Simulation options under which elections take no time. */
 const AT_ONCE = { policies: { quorum: { electionTimeout: "0s", settle: "0s", voteWindow: "0s" } } };
 
 function units(n: number, need: number, crews: number) {
   return { n, need, crews, failureRate: 1 / (50 * HOUR), repairRate: 1 / (10 * HOUR) };
 }
 
-describe("first loss of a majority, from all up", () => {
-  test("2 of 3: mean (5 l + m) / (6 l^2)", () => {
+describe("starting with all hosts up, the first loss of a majority", () => {
+  test("of 2 of 3 comes after a mean time of (5 l + m) / (6 l^2)", () => {
     const exact = meanTimeToLossTwoOfThree(1 / (50 * HOUR), 1 / (10 * HOUR));
-    // 125 h; the horizon cuts the mean by exp(-16) or so.
+    // The mean is 125 h, so the horizon lowers it by a fraction of only about exp(-16).
     const result = simulate(shop(3, 3, 2000), 4000, AT_ONCE);
     expectMean(firstOutages(result), exact);
   });
 
-  test("3 of 5 with one repairer: mean by the linear system", () => {
+  test("of 3 of 5 with one repairer comes after the Markov chain's mean time to absorption", () => {
     const result = simulate(shop(5, 1, 2000), 4000, AT_ONCE);
     expectMean(firstOutages(result), meanTimeToLoss(units(5, 3, 1)));
   });
 
-  test("2 of 3: probability of a loss within 100 h", () => {
+  test("of 2 of 3 comes within 100 h with the exact probability", () => {
     const exact = probabilityOfLossBy(units(3, 2, 3), 100 * HOUR);
     const result = simulate(shop(3, 3, 100), 10_000, AT_ONCE);
     const lost = firstOutages(result).map((start) => (start < 100 * HOUR ? 1 : 0));

@@ -1,65 +1,69 @@
 /**
- * A run that goes on until it is precise ends by what it has seen. What that does to its intervals: runs are drawn from many
- * replications of a platform scenario, whose mean is the truth of such runs. They begin with the fewest that any does.
+ * Measures how sequential stopping affects confidence intervals, since a run that continues until it is
+ * precise stops depending on its own data. Runs are resampled from a large pool of replications of a platform
+ * scenario, whose mean is their true value. Each run starts with the minimum number of replications.
  */
 import { expect, test } from "vitest";
 import { REPLICATIONS_MIN, replan } from "../../src/runner/pilot.ts";
 import { DEFAULT_PRECISION_GOAL, type Plan } from "../../src/runner/precision.ts";
 import { compile, loadScenario, parseScenario } from "../../src/scenario/index.ts";
 import { availabilityInterval } from "../../src/statistics/availability.ts";
-import { found } from "../support/found.ts";
-import { learned } from "../support/learned.ts";
+import { reportMeasurement } from "../support/found.ts";
+import { runPilotInProcess } from "../support/learned.ts";
 import { mean } from "../support/simulate.ts";
 import { uniforms } from "../unit/statistics/random.ts";
 
 const FILE = "scenarios/same-workload.yaml";
 const EVENTS = 6_000_000;
-/** The share of intervals that hold is known to 0.3 points by so many. */
+/** This many runs estimate the coverage to within 0.3 percentage points. */
 const RUNS = 10_000;
 
-/** By service and replication: share of the time in which it is down. */
+/**
+ * Returns the unavailability of each service in each replication of the pool, indexed by service and then by
+ * replication.
+ */
 function sharesOf(variant: string): number[][] {
   const model = compile(parseScenario(loadScenario(FILE).source.text, FILE, {}, {}, variant));
-  const { simulation, plan } = learned(model, "going on");
-  const all: Float64Array[] = [];
+  const { simulation, plan } = runPilotInProcess(model, "going on");
+  const replications: Float64Array[] = [];
   for (let events = 0; events < EVENTS; simulation.take()) {
-    events += simulation.run("going on", all.length, plan);
-    all.push(simulation.takePilotStatistics().figures);
+    events += simulation.run("going on", replications.length, plan);
+    replications.push(simulation.takePilotStatistics().figures);
   }
-  return model.services.map((_, service) => all.map((figures) => figures[service] / model.horizon));
+  return model.services.map((_, service) => replications.map((figures) => figures[service] / model.horizon));
 }
 
-function runOf(all: readonly number[][], uniform: () => number): Float64Array[] {
+function runOf(pool: readonly number[][], uniform: () => number): Float64Array[] {
   let plan: Plan = { goal: DEFAULT_PRECISION_GOAL, replications: REPLICATIONS_MIN, pilotReplications: 0, services: [] };
   const drawn: number[] = [];
   for (;;) {
-    while (drawn.length < plan.replications) drawn.push(Math.floor(uniform() * all[0].length));
-    const shares = all.map((own) => new Float64Array(drawn.map((replication) => own[replication])));
+    while (drawn.length < plan.replications) drawn.push(Math.floor(uniform() * pool[0].length));
+    const shares = pool.map((serviceShares) => new Float64Array(drawn.map((replication) => serviceShares[replication])));
     plan = replan(
       plan,
-      shares.map((own) => availabilityInterval(own, 0.95)),
+      shares.map((serviceShares) => availabilityInterval(serviceShares, 0.95)),
     );
     if (plan.replications === drawn.length) return shares;
   }
 }
 
-function expectToHold(variant: string): void {
-  const all = sharesOf(variant);
+function expectCoverage(variant: string): void {
+  const pool = sharesOf(variant);
   const uniform = uniforms(variant);
   const runs = Array.from({ length: RUNS }, () =>
-    runOf(all, uniform).map((own) => availabilityInterval(own, 0.95)),
+    runOf(pool, uniform).map((serviceShares) => availabilityInterval(serviceShares, 0.95)),
   );
-  const truths = all.map(mean);
-  const held = truths.map(
+  const truths = pool.map(mean);
+  const coverage = truths.map(
     (truth, i) => runs.filter((run) => run[i].lower <= truth && truth <= run[i].upper).length / RUNS,
   );
-  const off = truths.map((truth, i) => mean(runs.map((run) => run[i].estimate)) / truth - 1);
+  const biases = truths.map((truth, i) => mean(runs.map((run) => run[i].estimate)) / truth - 1);
   const percents = (shares: number[]) => shares.map((share) => (100 * share).toFixed(1)).join(", ");
-  found(`${percents(held)} % of intervals hold the truth; estimates are off by ${percents(off)} %`);
-  expect(Math.min(...held)).toBeGreaterThan(0.92);
-  expect(Math.max(...off.map(Math.abs))).toBeLessThan(0.01);
+  reportMeasurement(`${percents(coverage)} % of intervals hold the truth; estimates are off by ${percents(biases)} %`);
+  expect(Math.min(...coverage)).toBeGreaterThan(0.92);
+  expect(Math.max(...biases.map(Math.abs))).toBeLessThan(0.01);
 }
 
-test.each(["openstack", "kubevirt", "harvester", "nutanix", "bare-metal"])("%s", (variant) =>
-  expectToHold(variant),
+test.each(["openstack", "kubevirt", "harvester", "nutanix", "bare-metal"])("on %s, runs that stop at their target precision keep over 92 % coverage and under 1 % bias", (variant) =>
+  expectCoverage(variant),
 );

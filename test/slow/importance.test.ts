@@ -1,4 +1,7 @@
-/** The downtime that a perfect part would save, against simulating the same histories without its failures. */
+/**
+ * Compares the downtime that a perfect component would save with simulating the same replications without its
+ * failures.
+ */
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { Simulation } from "../../src/engine/simulation.ts";
@@ -10,7 +13,10 @@ const FILE = "scenarios/opencenter-vsphere.yaml";
 const REPLICATIONS = 60;
 const YEAR = 8760 * 3600;
 
-/** People draw their times call by call, so with one call less they would be sooner or later for each fault of software after it. */
+/**
+ * Simulates only the infrastructure failures. Response times are drawn call by call, so removing one call
+ * would change the response to every later software failure.
+ */
 function simulated(overrides: Record<string, unknown> = {}): RunAccumulator {
   const model = compile(
     parseScenario(readFileSync(FILE, "utf8"), FILE, { only: "infrastructure", ...overrides }),
@@ -29,13 +35,13 @@ function downtimePerYear(record: RunAccumulator, service: number): number {
   return (shares.reduce((sum, share) => sum + share, 0) / shares.length) * YEAR;
 }
 
-test("a storage array: both ways agree to a second a year, common random numbers leaving everything else alone", () => {
-  const asItIs = simulated();
+test("the downtime saved by a perfect storage array equals, to a second a year, that of simulating without its failures", () => {
+  const baseline = simulated();
   const without = simulated({ "domains.array.failures": "none" });
-  for (const service of asItIs.services.keys()) {
-    const array = importanceFor(service, asItIs, 0.95).find(({ part }) => part === "array");
+  for (const service of baseline.services.keys()) {
+    const array = importanceFor(service, baseline, 0.95).find(({ part }) => part === "array");
     const saved = array?.saved_s_per_year ?? 0;
-    const difference = downtimePerYear(asItIs, service) - downtimePerYear(without, service);
+    const difference = downtimePerYear(baseline, service) - downtimePerYear(without, service);
     expect(saved).toBeGreaterThan(60);
     expect(Math.abs(saved - difference)).toBeLessThan(1);
   }

@@ -1,9 +1,12 @@
-/** The page on importing, followed from an empty folder; and what large workbooks take. UPDATE_ANSWERS=1 writes page and examples anew. */
+/**
+ * Follows the import guide from an empty folder, and measures the cost of importing large workbooks.
+ * UPDATE_ANSWERS=1 regenerates the guide and its example files.
+ */
 import { spawnSync } from "node:child_process";
 import { cpSync, readFileSync, writeFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { PROGRAM, quorate, REPOSITORY } from "../end-to-end/quorate.ts";
-import { found } from "../support/found.ts";
+import { reportMeasurement } from "../support/found.ts";
 import { useTemporaryFolder } from "../support/temporary-folder.ts";
 import { largeSheets, siteNodes, sitePlaces, siteSheets, siteVms } from "../unit/import/site.ts";
 import { csv, workbook } from "../unit/import/workbook.ts";
@@ -11,7 +14,10 @@ import { csv, workbook } from "../unit/import/workbook.ts";
 const inFolder = useTemporaryFolder();
 const PAGE = `${REPOSITORY}/docs/guides/import.md`;
 const EXAMPLES = `${REPOSITORY}/examples/importing`;
-/** A YAML block without its first line, which is a comment, or a command and how many lines of it to show. */
+/**
+ * Matches either a YAML block, capturing all but its leading comment, or a console block, capturing the
+ * number of lines to show and the command.
+ */
 const BLOCK = /```(?:yaml\n#.*\n([\s\S]*?)|console ?(\d*)\n\$ quorate (.*)\n[\s\S]*?)```\n/g;
 
 function writeExamples(): void {
@@ -26,27 +32,27 @@ const AT_EXIT = "process.on('exit', () => console.error(JSON.stringify(process.r
 test.each([
   [800, "757 VMs", 4],
   [10_000, "9,473 VMs", 30],
-])("a workbook of %i VMs takes seconds, and less than a gigabyte", (count, running, seconds) => {
+])("importing a workbook of %i VMs takes seconds and less than a gigabyte", (count, running, seconds) => {
   writeFileSync(inFolder("large.xlsx"), workbook(largeSheets(count)));
   const args = ["--import", `data:text/javascript,${AT_EXIT}`, PROGRAM, "import", "large.xlsx"];
   const { stdout, stderr } = spawnSync(process.execPath, args, { cwd: inFolder(), encoding: "utf8" });
   const { userCPUTime, systemCPUTime, maxRSS } = JSON.parse(stderr);
   const [time, megabytes] = [(userCPUTime + systemCPUTime) / 1e6, maxRSS / 1000];
-  found(`${time.toFixed(1)} s of CPU, ${megabytes.toFixed(0)} MB`);
+  reportMeasurement(`${time.toFixed(1)} s of CPU, ${megabytes.toFixed(0)} MB`);
   expect(stdout).toContain(running);
   // A sample runs on shared machines, where CPU time varies too much.
   if (process.env.SAMPLE === undefined) expect(time).toBeLessThan(seconds);
   expect(megabytes).toBeLessThan(1000);
 });
 
-test("docs/guides/import.md shows what is printed and written", async () => {
+test("docs/guides/import.md shows the actual output and files of its commands", async () => {
   const isUpdated = process.env.UPDATE_ANSWERS !== undefined;
   if (isUpdated) writeExamples();
   cpSync(EXAMPLES, inFolder(), { recursive: true });
   const text = readFileSync(PAGE, "utf8");
   let shown = text;
   const codes: (number | null)[] = [];
-  for (const [block, yaml, most, command] of text.matchAll(BLOCK)) {
+  for (const [block, yaml, maxLines, command] of text.matchAll(BLOCK)) {
     if (yaml?.startsWith("include:")) writeFileSync(inFolder("scenario.yaml"), yaml);
     else if (yaml !== undefined)
       expect(readFileSync(inFolder("estate.yaml"), "utf8").split("\n")).toEqual(
@@ -57,7 +63,7 @@ test("docs/guides/import.md shows what is printed and written", async () => {
       expect(stderr).toBe("");
       codes.push(code);
       const printed = stdout.trimEnd().split("\n");
-      const lines = most === "" ? printed : [...printed.slice(0, Number(most)), "[...]"];
+      const lines = maxLines === "" ? printed : [...printed.slice(0, Number(maxLines)), "[...]"];
       shown = shown.replace(block, () => `${block.split("\n", 2).join("\n")}\n${lines.join("\n")}\n\`\`\`\n`);
     }
   }

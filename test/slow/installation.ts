@@ -1,6 +1,7 @@
 /**
- * Installs the package with npm as users do, and uses it outside the checkout. npm needs its registry or its cache.
- * The npm in PATH is used, so `npx --package npm@10 -c "npm run prove -- prove/package"` tests another version.
+ * Installs the package with npm as users do, and uses it outside the checkout. npm needs its registry or its
+ * cache. The npm in PATH is used, so `npx --package npm@10 -c "npm run prove -- slow/package"` tests another
+ * version.
  */
 import { execFileSync, spawn } from "node:child_process";
 import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
@@ -14,7 +15,10 @@ const temporary = mkdtempSync(join(tmpdir(), "quorate-package-"));
 afterAll(() => rmSync(temporary, { recursive: true, force: true }));
 export const newFolder = () => mkdtempSync(join(temporary, "folder-"));
 
-/** PATH without the checkout's compiler, which `npm run` adds and a user does not have. Node's own folder stays. */
+/**
+ * The folders of PATH, except those with the checkout's compiler, which `npm run` adds and a user does not
+ * have. The folder with Node itself is kept.
+ */
 const PATH = (process.env.PATH ?? "")
   .split(delimiter)
   .filter((folder) => !existsSync(join(folder, "tsc")) || existsSync(join(folder, "node")));
@@ -35,7 +39,10 @@ export async function shell(command: string, cwd: string, ...bin: string[]): Pro
   return stdout;
 }
 
-/** A new repository with the files of the working tree, committed or not, and nothing that git ignores. */
+/**
+ * Creates a new repository with the working tree's files, committed or not, except those that git ignores.
+ * Returns its path.
+ */
 export async function freshClone(): Promise<string> {
   const clone = newFolder();
   const args = ["ls-files", "-z", "--cached", "--others", "--exclude-standard"];
@@ -58,7 +65,7 @@ export async function tarball(checkout: string, options = ""): Promise<string> {
 }
 
 interface Installation {
-  /** The folder with the command. */
+  /** The folder that contains the `quorate` executable. */
   readonly bin: string;
   /** The folder that holds node_modules. Programs in it can import the package. */
   readonly project: string;
@@ -77,7 +84,9 @@ export async function install(source: string, scope: "global" | "local"): Promis
 
 let shared: Promise<Installation> | undefined;
 
-/** A local installation of the checkout's own build, made once for all the tests that use it. */
+/**
+ * Returns a local installation of the checkout's current build, which is made once and shared by all tests.
+ */
 export function installed(): Promise<Installation> {
   shared ??= tarball(REPOSITORY, "--ignore-scripts").then((file) => install(file, "local"));
   return shared;
@@ -91,7 +100,10 @@ console.log(availability);
 export const wrong: string = result.services[0].metrics.availability.estimate;
 `;
 
-/** Checks the command, worker threads, both pages, the library and its types. */
+/**
+ * Asserts that the installed command, its worker threads, the report and playground pages, and the library
+ * and its types all work.
+ */
 export async function expectWorking({ bin, project }: Installation): Promise<void> {
   const folder = join(project, "work");
   mkdirSync(folder);
@@ -111,7 +123,7 @@ export async function expectWorking({ bin, project }: Installation): Promise<voi
   writeFileSync(join(folder, "use.mts"), PROGRAM);
   const compiler = join(REPOSITORY, "node_modules", ".bin", "tsc");
   await shell(`'${compiler}' --strict --module nodenext --target es2022 use.mts`, folder);
-  // Two of three hosts that are each down for the share u of the time are down for 3u² − 2u³.
+  // If each host is down for a fraction u of the time, two of three hosts are unavailable for 3u² − 2u³.
   const u = 10 / 1010;
   const unavailability = 1 - Number(await shell("node use.mjs", folder));
   expect(Math.abs(unavailability / (3 * u ** 2 - 2 * u ** 3) - 1)).toBeLessThan(0.5);

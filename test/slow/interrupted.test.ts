@@ -1,4 +1,4 @@
-/** Ctrl-C, wherever there is something to keep; of a single run end-to-end/run.test.ts has it. */
+/** Tests which results each command keeps after Ctrl-C. test/end-to-end/run.test.ts covers a single run. */
 import type { ChildProcess } from "node:child_process";
 import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { tableFromIPC } from "apache-arrow";
@@ -6,7 +6,7 @@ import { expect, test } from "vitest";
 import {
   finished,
   REPOSITORY,
-  rowsWritten,
+  checkpointWritten,
   start,
   twoOfThree,
   writeScenario,
@@ -16,8 +16,8 @@ import { useTemporaryFolder } from "../support/temporary-folder.ts";
 const inFolder = useTemporaryFolder();
 const runFile = (folder: string) => JSON.parse(readFileSync(inFolder(folder, "run.json"), "utf8"));
 
-/** Until the command has told its progress like this. */
-function told(child: ChildProcess, progress: RegExp): Promise<void> {
+/** Resolves once `child` prints a progress message that matches `progress`. */
+function progressPrinted(child: ChildProcess, progress: RegExp): Promise<void> {
   return new Promise((resolve) => {
     child.stderr?.on("data", (text) => {
       if (progress.test(String(text))) resolve();
@@ -26,12 +26,12 @@ function told(child: ChildProcess, progress: RegExp): Promise<void> {
 }
 
 test.each([["run"], ["compare"], ["sweep", "--set", "clusters.prod.hosts.host.count=12,13"]])(
-  "%s writes nothing when it is stopped while it learns",
+  "%s writes nothing if it is interrupted during the pilot run",
   async (command, ...options) => {
     const file = `${REPOSITORY}/scenarios/same-workload.yaml`;
     const child = start([command, file, "-o", "out", "--workers", "1", ...options], inFolder());
     const end = finished(child);
-    await told(child, /to tune importance sampling/);
+    await progressPrinted(child, /to tune importance sampling/);
     child.kill("SIGINT");
     const { code, stdout } = await end;
     expect(code).toBe(130);
@@ -46,20 +46,20 @@ test("a second Ctrl-C quits at once", async () => {
     inFolder(),
   );
   const end = finished(child);
-  await rowsWritten(inFolder("cut"));
+  await checkpointWritten(inFolder("cut"));
   const again = setInterval(() => child.kill("SIGINT"), 100);
   expect((await end).code).toBe(130);
   clearInterval(again);
 });
 
-test("of several scenarios what is finished is kept, the rest is named", async () => {
+test("an interrupted run of several scenarios keeps the finished work and names the scenarios that did not start", async () => {
   const [quick, slow, never] = ["quick", "slow", "never"].map((name) =>
     writeScenario(inFolder(`${name}.yaml`)),
   );
   const args = ["run", quick, slow, never, "-n", "8000", "--method", "plain", "-o", inFolder("cut")];
   const child = start(args, inFolder());
   const end = finished(child);
-  await rowsWritten(inFolder("cut", "slow"));
+  await checkpointWritten(inFolder("cut", "slow"));
   child.kill("SIGINT");
   const { code, stdout } = await end;
   expect(code).toBe(130);
@@ -71,7 +71,7 @@ test("of several scenarios what is finished is kept, the rest is named", async (
   expect(existsSync(inFolder("cut", "never", "run.json"))).toBe(false);
 });
 
-test("a comparison keeps what is finished", async () => {
+test("an interrupted comparison keeps its finished work", async () => {
   const child = start(
     [
       "compare",
@@ -88,7 +88,7 @@ test("a comparison keeps what is finished", async () => {
     inFolder(),
   );
   const end = finished(child);
-  await rowsWritten(inFolder("out"));
+  await checkpointWritten(inFolder("out"));
   child.kill("SIGINT");
   const { code, stdout } = await end;
   expect(code).toBe(130);
@@ -99,7 +99,7 @@ test("a comparison keeps what is finished", async () => {
   expect(existsSync(inFolder("out", "five"))).toBe(false);
 });
 
-test("a sweep keeps what is finished", async () => {
+test("an interrupted sweep keeps its finished work", async () => {
   const file = writeScenario(inFolder("small.yaml"));
   const args = [
     "sweep",
@@ -115,7 +115,7 @@ test("a sweep keeps what is finished", async () => {
   ];
   const child = start(args, inFolder());
   const end = finished(child);
-  await told(child, / of 90,000 replications/);
+  await progressPrinted(child, / of 90,000 replications/);
   child.kill("SIGINT");
   const { code, stdout, stderr } = await end;
   expect(code).toBe(130);

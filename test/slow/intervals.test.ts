@@ -1,6 +1,7 @@
 /**
- * How often 95 % intervals of runs with branches hold the truth, which is the mean of all runs: a run more is counted as wrong by its
- * error, a thirtieth of an interval or less. Plans have a part of the usual branches, which makes it harder and the test shorter.
+ * Measures the coverage of 95 % intervals from runs with rare-event branches. The mean of all runs serves as
+ * the true value; its error, a thirtieth of an interval or less, counts against the coverage. The plans use a
+ * fraction of the usual branches, which makes the test both harder and shorter.
  */
 import { expect, test } from "vitest";
 import { compareVariants } from "../../src/analysis/compare/comparison.ts";
@@ -11,11 +12,11 @@ import { savedBy } from "../../src/metrics/estimates/importance.ts";
 import type { Model } from "../../src/model/model.ts";
 import { compile, loadScenario, parseScenario } from "../../src/scenario/index.ts";
 import type { Estimate } from "../../src/text/format/format.ts";
-import { found } from "../support/found.ts";
-import { learned } from "../support/learned.ts";
+import { reportMeasurement } from "../support/found.ts";
+import { runPilotInProcess } from "../support/learned.ts";
 
 const REPLICATIONS = 30;
-/** So many parts of a service, those that matter most, are looked at. */
+/** The number of each service's most important components whose intervals are checked. */
 const PARTS = 3;
 
 type Named = readonly [name: string, interval: Estimate];
@@ -25,9 +26,12 @@ function modelOf(name: string, overrides: Record<string, unknown> = {}, variant?
   return compile(parseScenario(loadScenario(path).source.text, path, overrides, {}, variant));
 }
 
-/** What a comparison of two variants says, of each and of the difference. */
+/**
+ * Returns the intervals that a comparison of two variants reports, for each variant and for their
+ * differences.
+ */
 function intervalsOf(records: readonly RunAccumulator[]): Named[] {
-  const own = records.flatMap((record, i) =>
+  const perVariant = records.flatMap((record, i) =>
     estimate(record, 0.95).services.flatMap(({ name, metrics, importance }): Named[] => [
       [`${i} ${name} availability`, metrics.availability],
       [`${i} ${name} outages`, metrics.outages_per_year],
@@ -37,16 +41,19 @@ function intervalsOf(records: readonly RunAccumulator[]): Named[] {
   const differences = compareVariants(records, 0.95).map(
     (row): Named => [`difference of ${row.service} ${row.metric}`, row],
   );
-  return [...own, ...differences];
+  return [...perVariant, ...differences];
 }
 
-/** By name, which part of the runs has an interval that holds the mean of all; with so much of the usual branches. */
-function coverage(models: readonly Model[], runs: number, part: number): Map<string, number> {
+/**
+ * Returns, by interval name, the share of `runs` runs whose interval covers the mean of all runs.
+ * `branchFraction` scales the planned number of branches.
+ */
+function coverage(models: readonly Model[], runs: number, branchFraction: number): Map<string, number> {
   const variants = models.map((model) => {
-    const { simulation, plan } = learned(model, "intervals");
-    return { model, simulation, plan: scalePlan(plan, part) };
+    const { simulation, plan } = runPilotInProcess(model, "intervals");
+    return { model, simulation, plan: scalePlan(plan, branchFraction) };
   });
-  const all = new Map<string, Estimate[]>();
+  const byName = new Map<string, Estimate[]>();
   for (let run = 0; run < runs; run++) {
     const records = variants.map(({ model, simulation, plan }) => {
       for (let i = 0; i < REPLICATIONS; i++) simulation.run("intervals", run * REPLICATIONS + i, plan);
@@ -54,10 +61,10 @@ function coverage(models: readonly Model[], runs: number, part: number): Map<str
       record.add(simulation.take());
       return record;
     });
-    for (const [name, interval] of intervalsOf(records)) all.set(name, [...(all.get(name) ?? []), interval]);
+    for (const [name, interval] of intervalsOf(records)) byName.set(name, [...(byName.get(name) ?? []), interval]);
   }
-  // What only some runs tell of would be chosen by what it came to.
-  const always = [...all].filter(([, intervals]) => intervals.length === runs);
+  // An interval that only some runs report is skipped, because those runs would be selected by their outcome.
+  const always = [...byName].filter(([, intervals]) => intervals.length === runs);
   return new Map(
     always.map(([name, intervals]) => {
       const truth = intervals.reduce((sum, { estimate }) => sum + estimate, 0) / runs;
@@ -87,9 +94,9 @@ test.each<[what: string, runs: number, part: number, least: number, models: () =
     0.92,
     () => [modelOf("same-workload"), modelOf("same-workload", {}, "proxmox")],
   ],
-])("%s: intervals of %i runs", (_, runs, part, least, models) => {
-  const shares = coverage(models(), runs, part);
-  for (const [name, share] of shares) found(`${(100 * share).toFixed(1)} % ${name}`);
+])("for %s, the intervals of %i runs have close to nominal coverage", (_, runs, branchFraction, least, models) => {
+  const shares = coverage(models(), runs, branchFraction);
+  for (const [name, share] of shares) reportMeasurement(`${(100 * share).toFixed(1)} % ${name}`);
   expect(shares.size).toBeGreaterThan(8);
   const standardError = Math.sqrt((least * (1 - least)) / runs);
   for (const [name, share] of shares) expect(share, name).toBeGreaterThan(least - 3 * standardError);

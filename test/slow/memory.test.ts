@@ -1,18 +1,21 @@
-/** Memory does not grow with the number of outages: ten million of them, in processes of their own. */
+/**
+ * Checks that memory use does not grow with the number of outages, by handling ten million of them in
+ * separate processes.
+ */
 import { readFileSync, writeFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { finished, start, writeScenario } from "../end-to-end/quorate.ts";
-import { found } from "../support/found.ts";
+import { reportMeasurement } from "../support/found.ts";
 import { useTemporaryFolder } from "../support/temporary-folder.ts";
 
 const inFolder = useTemporaryFolder();
 
-/** Down 1,000 times a year. */
+/** A scenario with 1,000 outages a year. */
 const FLAPPING = `clusters: {site: {platform: plain, hosts: {host: {failures: {crash: {mtbf: 8h, mttr: 45m}}}}}}
 services: {up: {needs: host}}
 `;
 
-/** Of the whole process, threads included, at its most. */
+/** Runs a command and returns the peak memory of its process, including all threads, in megabytes. */
 async function megabytes(...args: string[]): Promise<number> {
   const hook = inFolder("peak.cjs");
   writeFileSync(hook, 'process.on("exit", () => console.error(process.resourceUsage().maxRSS));');
@@ -22,7 +25,7 @@ async function megabytes(...args: string[]): Promise<number> {
 }
 
 test("run, join, report and export stay under 500 MB", async () => {
-  const asked = [
+  const runArgs = [
     "run",
     writeScenario(inFolder("up.yaml"), FLAPPING),
     "-n",
@@ -34,7 +37,7 @@ test("run, join, report and export stay under 500 MB", async () => {
   ];
   const quietly = ["-q", "-w", "2", "--no-report"];
   const peaks = {
-    part: await megabytes(...asked, ...quietly, "--part", "1/2"),
+    part: await megabytes(...runArgs, ...quietly, "--part", "1/2"),
     "the rest and join": await megabytes("resume", "out", ...quietly),
     larger: await megabytes("resume", "out", "-n", "10100", ...quietly),
     report: await megabytes("report", "out"),
@@ -42,7 +45,7 @@ test("run, join, report and export stay under 500 MB", async () => {
     parquet: await megabytes("export", "out", "-f", "parquet", "--tables", "outages", "-q"),
   };
   const { tables } = JSON.parse(readFileSync(inFolder("out", "run.json"), "utf8"));
-  found(`${tables["outages.arrow"]} outages, MB: ${JSON.stringify(peaks)}`);
+  reportMeasurement(`${tables["outages.arrow"]} outages, MB: ${JSON.stringify(peaks)}`);
   expect(tables["outages.arrow"]).toBeGreaterThan(1e7);
   expect(Math.max(...Object.values(peaks))).toBeLessThan(500);
 });

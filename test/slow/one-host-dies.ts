@@ -1,32 +1,35 @@
 /**
- * One host of several dies with an instance on it; nothing else ever fails, and there is room for everything. All
- * clocks are the platform's own.
+ * Builds a model in which one of several hosts fails while it runs an instance. Nothing else fails, capacity
+ * is ample, and all timers have the platform's defaults.
  */
 import type { Model } from "../../src/model/model.ts";
-import { modelOf, type Part } from "../behaviour/timelines/story.ts";
+import { modelOf, type Fragment } from "../behaviour/timelines/story.ts";
 
-/** Age at which the host dies; it happens once before the horizon. */
+/** The age at which the host fails. It fails only once before the horizon. */
 const LIFE = "1000h";
 const HORIZON = "1900h";
 
-/** So long that recovery elsewhere comes first. */
-export const FOR_GOOD = "900h";
+/** A repair time so long that recovery on another host comes first. */
+export const LONG_REPAIR = "900h";
 
-/** Large enough for everything. */
+/** A host size that can hold all instances of these tests. */
 export const LARGE = { cpu: 128, memory: "512GiB" };
 
-interface Dying {
+interface HostFailureSetup {
   readonly platform: string;
   readonly recovery: string;
-  /** The repair of the host. */
+  /** The repair time of the failed host. */
   readonly repair: string;
-  /** The last host, which is the primary where there is one, dies in place of the first. */
+  /**
+   * Whether the last host fails instead of the first. On platforms with a primary, the last host is the
+   * primary.
+   */
   readonly isLast?: boolean;
-  readonly instances?: Part;
-  /** How many hosts stay. */
+  readonly instances?: Fragment;
+  /** The number of hosts that do not fail. */
   readonly others?: number;
-  readonly cluster?: Part;
-  readonly services: Part;
+  readonly cluster?: Fragment;
+  readonly services: Fragment;
 }
 
 export function oneHostDies({
@@ -38,7 +41,7 @@ export function oneHostDies({
   others: count = 3,
   cluster,
   services,
-}: Dying): Model {
+}: HostFailureSetup): Model {
   const doomed = { ...LARGE, failures: { crash: { lifetime: LIFE, repair } } };
   const others = { ...LARGE, count };
   return modelOf({

@@ -1,4 +1,7 @@
-/** The other two ways to install the package, and every example of `--help`, run from an installed package. */
+/**
+ * Tests the two ways to install the package that package.test.ts does not, and runs every `--help` example
+ * from an installed package.
+ */
 import { expect, test } from "vitest";
 import { commandsIn, examplesIn } from "../end-to-end/help-examples.ts";
 import { quorate, REPOSITORY } from "../end-to-end/quorate.ts";
@@ -13,9 +16,9 @@ import {
   tarball,
 } from "./installation.ts";
 
-test("from git, local", async () => expectWorking(await install(await gitUrl(), "local")));
+test("the package works when it is installed locally from git", async () => expectWorking(await install(await gitUrl(), "local")));
 
-test("from the tarball of a fresh clone, global", async () =>
+test("the package works when it is installed globally from the tarball of a fresh clone", async () =>
   expectWorking(await install(await tarball(await freshClone()), "global")));
 
 const COMMANDS = commandsIn((await quorate(["--help"], REPOSITORY)).stdout);

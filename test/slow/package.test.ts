@@ -1,10 +1,13 @@
-/** The package works when it is installed from git and from a tarball. Every sample runs all of these tests. */
+/**
+ * Checks that the package works when it is installed from git and from a tarball. CI runs all of these tests
+ * for every commit.
+ */
 import { expect, test } from "vitest";
 import { expectWorking, gitUrl, install, installed, newFolder, shell } from "./installation.ts";
 
-test("from git, global", async () => expectWorking(await install(await gitUrl(), "global")));
+test("the package works when it is installed globally from git", async () => expectWorking(await install(await gitUrl(), "global")));
 
-test("from a tarball, local", async () => expectWorking(await installed()));
+test("the package works when it is installed locally from a tarball", async () => expectWorking(await installed()));
 
 test("the installed package imports its RVTools workbook and runs the result", async () => {
   const { bin, project } = await installed();

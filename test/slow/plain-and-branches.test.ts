@@ -1,24 +1,27 @@
 /**
- * Histories with branches against plain ones, of models that nobody has a formula for: with failures so frequent that plain
- * histories know them well.
+ * Compares rare-event sampling with plain Monte Carlo on models that have no closed form. Failures are made
+ * frequent enough for plain Monte Carlo to be precise.
  */
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { type Distribution, EXPONENTIAL, WEIBULL } from "../../src/kernel/distributions.ts";
 import type { Model } from "../../src/model/model.ts";
 import { compile, loadScenario, parseScenario } from "../../src/scenario/index.ts";
-import { compared } from "../support/found.ts";
+import { recordZScore } from "../support/found.ts";
 import { mean, type Simulated, simulate, standardError, totals } from "../support/simulate.ts";
 import { simulateBranches } from "../support/simulate-branches.ts";
 import { simulationOf, withAllCauses } from "../validation/properties/scenarios.ts";
 
-/** Standard errors between the means of two runs; undefined if nothing ever differs. */
-function distance(ours: readonly number[], theirs: readonly number[]): number | undefined {
-  const error = Math.hypot(standardError(ours), standardError(theirs));
-  return error > 0 ? (mean(ours) - mean(theirs)) / error : undefined;
+/**
+ * Returns the difference between the means of two samples in standard errors, or undefined if neither sample
+ * varies.
+ */
+function distance(branched: readonly number[], plain: readonly number[]): number | undefined {
+  const error = Math.hypot(standardError(branched), standardError(plain));
+  return error > 0 ? (mean(branched) - mean(plain)) / error : undefined;
 }
 
-/** By replication: time for which parts were failed, s, and incidents. */
+/** Returns the total time for which components were failed in each replication, in seconds. */
 function failedTime({ count, parts }: Simulated): number[] {
   const sums = new Array<number>(count).fill(0);
   parts.failed_s.forEach((seconds, row) => {
@@ -35,8 +38,8 @@ function incidents({ count, incidents }: Simulated): number[] {
   return sums;
 }
 
-/** All that fails by itself does so so many times as often. */
-function hurried(model: Model, times: number): Model {
+/** Returns `model` with the rates of exponential and Weibull failures multiplied by `times`. */
+function accelerated(model: Model, times: number): Model {
   const sooner = (lifetime: Distribution): Distribution =>
     lifetime.kind === EXPONENTIAL || lifetime.kind === WEIBULL
       ? { ...lifetime, a: lifetime.a / times }
@@ -50,44 +53,44 @@ function hurried(model: Model, times: number): Model {
 
 const FILE = "scenarios/same-workload.yaml";
 
-function expectAlike(what: string, ours: readonly number[], theirs: readonly number[]): void {
-  const z = distance(ours, theirs) ?? 0;
-  compared(z);
+function expectSameMean(what: string, branched: readonly number[], plain: readonly number[]): void {
+  const z = distance(branched, plain) ?? 0;
+  recordZScore(z);
   expect(Math.abs(z), what).toBeLessThan(4);
 }
 
 const COLUMNS = ["downtime_s", "outages"] as const;
 
 test.each(["kubevirt-fenced", "openstack", "harvester"])(
-  "the same workload on %s, much of which fails",
+  "on %s with tenfold failure rates, branches agree with plain Monte Carlo",
   (variant) => {
     const { text } = loadScenario(FILE).source;
-    const model = hurried(compile(parseScenario(text, FILE, {}, {}, variant)), 10);
-    const ours = simulateBranches(model, 60);
-    const theirs = simulate(model, 400, { seed: "another" });
+    const model = accelerated(compile(parseScenario(text, FILE, {}, {}, variant)), 10);
+    const branched = simulateBranches(model, 60);
+    const plain = simulate(model, 400, { seed: "another" });
     model.services.forEach(({ name }, service) => {
       for (const column of COLUMNS)
-        expectAlike(`${name} ${column}`, totals(ours, column, service), totals(theirs, column, service));
+        expectSameMean(`${name} ${column}`, totals(branched, column, service), totals(plain, column, service));
     });
-    for (const of of [incidents, failedTime]) expectAlike(of.name, of(ours), of(theirs));
+    for (const statistic of [incidents, failedTime]) expectSameMean(statistic.name, statistic(branched), statistic(plain));
   },
 );
 
-// As they come, something is broken in them most of the time.
+// At their generated rates, these sites have a failure in progress most of the time, so most are slowed down.
 const SITES = fc
   .sample(withAllCauses, { seed: 20261225, numRuns: 12 })
   .map((site, i) => [i % 4 === 1 ? 1 : 0.05, site] as const);
 
-test.each(SITES)("random small scenario %#, failures %f times as often", (times, site) => {
-  const given = simulationOf(site)?.context.model;
-  if (given === undefined) return;
-  const model = { ...hurried(given, times), horizon: Math.min(given.horizon, 10 * 86_400) };
-  const ours = simulateBranches(model, 60);
-  const theirs = simulate(model, 500, { seed: "another" });
+test.each(SITES)("in random scenario %# with %f times its failure rates, branches agree with plain Monte Carlo", (times, site) => {
+  const original = simulationOf(site)?.context.model;
+  if (original === undefined) return;
+  const model = { ...accelerated(original, times), horizon: Math.min(original.horizon, 10 * 86_400) };
+  const branched = simulateBranches(model, 60);
+  const plain = simulate(model, 500, { seed: "another" });
   model.services.forEach(({ name }, service) => {
-    // Of less, plain histories do not know their own error.
-    if (totals(theirs, "outages", service).filter((outages) => outages > 0).length < 100) return;
+    // With fewer replications that have an outage, the standard error of plain Monte Carlo is unreliable.
+    if (totals(plain, "outages", service).filter((outages) => outages > 0).length < 100) return;
     for (const column of COLUMNS)
-      expectAlike(`${name} ${column}`, totals(ours, column, service), totals(theirs, column, service));
+      expectSameMean(`${name} ${column}`, totals(branched, column, service), totals(plain, column, service));
   });
 });

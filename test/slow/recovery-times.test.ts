@@ -1,13 +1,14 @@
 /**
- * How long an instance is down when its host dies, for every platform and every method of recovery it offers, with the
- * platform's default clocks; against the law of the sum of those clocks, written down by hand (ways-back.ts). Every way
- * has a seed of its own, so that comparisons are independent; seeds are fixed: what holds once holds always.
+ * Tests how long an instance is down when its host fails, for every recovery method of every platform with
+ * its default timers. The reference is the distribution of the sum of those timers, which ways-back.ts
+ * specifies independently. Each case has a different fixed seed, so the comparisons are independent and
+ * repeatable.
  */
 import { describe, expect, it } from "vitest";
 import { PLATFORMS } from "../../src/catalog/platforms/index.ts";
 import type { Model } from "../../src/model/model.ts";
 import { modelOf } from "../behaviour/timelines/story.ts";
-import { compared } from "../support/found.ts";
+import { recordZScore } from "../support/found.ts";
 import {
   durations,
   mean,
@@ -30,106 +31,120 @@ import {
   uniform,
 } from "../validation/oracles/recovery-clocks.ts";
 import { listSchedule } from "../validation/oracles/restart-queue.ts";
-import { FOR_GOOD, LARGE, oneHostDies } from "./one-host-dies.ts";
-import { nameOf, recoveryTime, WAYS, type Way } from "./ways-back.ts";
+import { LONG_REPAIR, LARGE, oneHostDies } from "./one-host-dies.ts";
+import { nameOf, recoveryTime, RECOVERY_CASES, type RecoveryCase } from "./ways-back.ts";
 
-/** By chance alone one comparison in 16,000 is further off. */
-const Z_MOST = 4;
-/** Level of the comparison of whole distributions: by chance alone one in 10,000 is further off. */
+/** The largest distance allowed, in standard errors. One comparison in 16,000 exceeds it by chance. */
+const Z_MAX = 4;
+/** The significance level of the Kolmogorov-Smirnov tests. One comparison in 10,000 fails by chance. */
 const LEVEL = 1e-4;
 const HOUR = 3600;
 
 const REPAIRED = "10m..15m";
 
-/** `z`: standard errors between what was observed and what is exact. */
+/** Asserts that an observation is close to its exact value. `z` is their distance in standard errors. */
 function expectNear(z: number, what: string): void {
-  compared(z);
-  expect(Math.abs(z), what).toBeLessThan(Z_MOST);
+  recordZScore(z);
+  expect(Math.abs(z), what).toBeLessThan(Z_MAX);
 }
 
-/** One outage of one instance in each of so many replications. */
-function recoveries(way: Way, count: number, operator?: string): number[] {
-  const { platform, recovery, elsewhere, isPrimary, instances, cluster } = way;
+/**
+ * Returns the duration of the instance's single outage in each of `count` replications. `operator` overrides
+ * the operator's response time.
+ */
+function recoveries(recoveryCase: RecoveryCase, count: number, operator?: string): number[] {
+  const { platform, recovery, elsewhere, isPrimary, instances, cluster } = recoveryCase;
   const model = oneHostDies({
     platform,
     recovery,
-    repair: elsewhere === undefined ? REPAIRED : FOR_GOOD,
+    repair: elsewhere === undefined ? REPAIRED : LONG_REPAIR,
     isLast: isPrimary,
     instances,
     cluster,
     services: { one: { needs: "vm" } },
   });
   const policies = operator === undefined ? {} : { recovery: { operator } };
-  const times = durations(simulate(model, count, { seed: `${nameOf(way)} ${operator}`, policies }));
+  const times = durations(simulate(model, count, { seed: `${nameOf(recoveryCase)} ${operator}`, policies }));
   expect(times.length, "one outage in each replication").toBe(count);
   return times;
 }
 
-/** Mean and mean square deviation of what is observed of each time, and the whole distribution. */
-function expectLaw(times: readonly number[], law: Time, observe: (time: number) => number): void {
-  const centre = expectation(law, observe);
-  const deviation = (time: number) => (observe(time) - centre) * (observe(time) - centre);
-  expectNear(zScore(times.map(observe), centre), "mean");
-  expectNear(zScore(times.map(deviation), expectation(law, deviation)), "variance");
-  expect(kolmogorovTail(kolmogorovSmirnov(times, law)), "level of the distribution").toBeGreaterThan(LEVEL);
+/**
+ * Asserts that `times` follow `distribution`: in the mean and variance of `observe` applied to them, and by a
+ * Kolmogorov-Smirnov test.
+ */
+function expectLaw(times: readonly number[], distribution: Time, observe: (time: number) => number): void {
+  const center = expectation(distribution, observe);
+  const deviation = (time: number) => (observe(time) - center) * (observe(time) - center);
+  expectNear(zScore(times.map(observe), center), "mean");
+  expectNear(zScore(times.map(deviation), expectation(distribution, deviation)), "variance");
+  expect(kolmogorovTail(kolmogorovSmirnov(times, distribution)), "level of the distribution").toBeGreaterThan(LEVEL);
 }
 
-/** Clocks that are bounded: no time is outside the sum of their bounds, but for rounding. */
-function expectBounded(times: readonly number[], law: Time): void {
-  const [first, last] = range(law);
+/** Asserts that all `times` are within the bounds of `distribution`, up to rounding. */
+function expectBounded(times: readonly number[], distribution: Time): void {
+  const [first, last] = range(distribution);
   expect(Math.min(...times)).toBeGreaterThanOrEqual(first - 1e-6);
   expect(Math.max(...times)).toBeLessThanOrEqual(last + 1e-6);
 }
 
-it("every recovery that a platform offers is compared", () => {
+it("every recovery method that a platform offers is tested", () => {
   const listed = PLATFORMS.flatMap(({ name, recovery }) =>
-    Object.keys(recovery).map((one) => `${name}, ${one}`),
+    Object.keys(recovery).map((method) => `${name}, ${method}`),
   );
-  const compared = WAYS.map(({ platform, recovery }) => `${platform}, ${recovery}`);
-  expect([...new Set(compared)].sort()).toEqual(listed.sort());
+  const covered = RECOVERY_CASES.map(({ platform, recovery }) => `${platform}, ${recovery}`);
+  expect([...new Set(covered)].sort()).toEqual(listed.sort());
 });
 
-describe("from the death of a host to its instance at work elsewhere or, where nothing is done, there", () => {
-  const named = WAYS.map((way) => [nameOf(way), way] as const);
-  const attended = named.filter(([, way]) => recoveryTime(way).operator !== undefined);
-  const unattended = named.filter(([, way]) => recoveryTime(way).operator === undefined);
+describe("the time from a host's failure until its instance runs again", () => {
+  const named = RECOVERY_CASES.map((recoveryCase) => [nameOf(recoveryCase), recoveryCase] as const);
+  const attended = named.filter(([, recoveryCase]) => recoveryTime(recoveryCase).operator !== undefined);
+  const unattended = named.filter(([, recoveryCase]) => recoveryTime(recoveryCase).operator === undefined);
 
-  it.each(unattended)("%s", (_, way) => {
-    const law = recoveryTime(way);
-    const times = recoveries(way, 10_000);
-    expectLaw(times, law, (time) => time);
-    expectBounded(times, law);
+  it.each(unattended)("is distributed as the sum of the platform's timers (%s)", (_, recoveryCase) => {
+    const distribution = recoveryTime(recoveryCase);
+    const times = recoveries(recoveryCase, 10_000);
+    expectLaw(times, distribution, (time) => time);
+    expectBounded(times, distribution);
   });
 
-  // The moments are those of the logarithm, for those of a lognormal reaction say little.
-  it.each(attended)("%s", (_, way) => {
-    expectLaw(recoveries(way, 10_000), recoveryTime(way), Math.log);
+  // Compare the moments of the logarithm, because those of a lognormal response time are too noisy.
+  it.each(attended)("is distributed as the sum of the timers and the operator's response time (%s)", (_, recoveryCase) => {
+    expectLaw(recoveries(recoveryCase, 10_000), recoveryTime(recoveryCase), Math.log);
   });
 
-  // The operator's spread of hours hides the other clocks, where there are any.
-  const clocked = attended.filter(([, way]) => range({ bounded: recoveryTime(way).bounded })[1] > 0);
-  it.each(clocked)("%s who acts at once", (_, way) => {
-    const { bounded } = recoveryTime(way);
-    const times = recoveries(way, 10_000, "0s");
+  // The operator's response time varies by hours and hides any other timers, so those are also tested without
+  // it.
+  const clocked = attended.filter(([, recoveryCase]) => range({ bounded: recoveryTime(recoveryCase).bounded })[1] > 0);
+  it.each(clocked)("is distributed as the sum of the other timers if the operator acts at once (%s)", (_, recoveryCase) => {
+    const { bounded } = recoveryTime(recoveryCase);
+    const times = recoveries(recoveryCase, 10_000, "0s");
     expectLaw(times, { bounded }, (time) => time);
     expectBounded(times, { bounded });
   });
 });
 
-/** Hosts that die every 500 h on average; their repair takes two hours, longer than any platform takes to decide. */
+/**
+ * Hosts fail every 500 h on average. Their repair takes two hours, which is longer than any platform takes to
+ * decide on a restart.
+ */
 const MTBF = 500 * HOUR;
 const REPAIR = 2 * HOUR;
 
 /**
- * The long-run unavailability of one instance that moves between hosts whose lives are exponential with mean 1 / l, two
- * more being there to watch and to keep a majority healthy. A cycle begins when the instance is given to a host: that
- * host has X left, exponential whatever its age (which no other law is), and the instance works for max(0, X - r), with
- * r for handling and start; then d passes until it is given to the next. So it is 1 - E exp(-l r) / (1 + l E d),
- * practically E(d + r) / (MTBF + E(d + r)); for what stays on its host d is the repair, and any law of X will do. That
- * all three hosts are down at once is neglected: (2 / 500)^2 of the failures.
+ * Returns the long-run unavailability of one instance that moves between three hosts with the constant
+ * failure rate l. Two more hosts never fail, so that they can monitor the others and keep a majority healthy.
+ *
+ * A cycle begins when the instance is assigned to a host. That host's residual life X is exponential whatever
+ * its age, which is true of no other distribution. The instance works for max(0, X - r), where r is the time
+ * for handling and starting it, and then a time d passes until it is assigned to the next host. The
+ * unavailability is therefore 1 - E[exp(-l r)] / (1 + l E[d]), or practically E[d + r] / (MTBF + E[d + r]).
+ *
+ * For an instance that stays on its host, d is the repair time, and X may have any distribution. The formula
+ * ignores that all three hosts can be down at once, as in (2 / 500)^2 of the failures.
  */
-function longRun(way: Way): number {
-  const { elsewhere, afterReturn, startsOnReturn } = way;
+function longRun(recoveryCase: RecoveryCase): number {
+  const { elsewhere, afterReturn, startsOnReturn } = recoveryCase;
   const survives = (start: Time) => expectation(start, (seconds) => Math.exp(-seconds / MTBF));
   if (elsewhere === undefined) {
     if (afterReturn === undefined) throw new Error("an instance comes back in one way or the other");
@@ -137,19 +152,22 @@ function longRun(way: Way): number {
   }
   const { decided, started } = elsewhere;
   if (!startsOnReturn) return 1 - survives(started) / (1 + meanTime(decided) / MTBF);
-  // An operator may be slower than the repair; then the guest starts where it was.
+  // If the host is repaired before the operator acts, the guest starts on its original host.
   const isFirst = cdf(decided, REPAIR);
   const both = isFirst * survives(started) + (1 - isFirst) * survives(GUEST_ALONE);
   return 1 - both / (1 + meanUpTo(decided, REPAIR) / MTBF);
 }
 
-/** What starts with its host is not handled by anybody. */
+/** The start time of a guest that starts with its host, and so needs no handling by the platform. */
 const GUEST_ALONE = uniform(30, 100);
 
-/** The last host, which is the primary where there is one, is steady; replicated disks on the hosts are left out. */
-const LONG_RUN = WAYS.filter(({ isPrimary, what }) => isPrimary !== true && what?.includes("vSAN") !== true);
+/**
+ * The cases for the long-run test. It omits failures of the primary, which is the last host and never fails
+ * here, and vSAN, whose replicas are on the failing hosts.
+ */
+const LONG_RUN = RECOVERY_CASES.filter(({ isPrimary, what }) => isPrimary !== true && what?.includes("vSAN") !== true);
 
-function longLived({ platform, recovery, cluster }: Way): Model {
+function longLived({ platform, recovery, cluster }: RecoveryCase): Model {
   const crash = { mtbf: `${MTBF}s`, repair: `${REPAIR}s` };
   return modelOf({
     horizon: "100500h",
@@ -172,26 +190,32 @@ function longLived({ platform, recovery, cluster }: Way): Model {
 }
 
 describe("the long-run unavailability of one instance", () => {
-  it.each(LONG_RUN.map((way) => [nameOf(way), way] as const))("%s", (_, way) => {
-    const observed = unavailability(simulate(longLived(way), 60, { seed: nameOf(way) }));
-    const exact = longRun(way);
+  it.each(LONG_RUN.map((recoveryCase) => [nameOf(recoveryCase), recoveryCase] as const))("matches the closed form (%s)", (_, recoveryCase) => {
+    const observed = unavailability(simulate(longLived(recoveryCase), 60, { seed: nameOf(recoveryCase) }));
+    const exact = longRun(recoveryCase);
     expectNear(zScore(observed, exact), "mean");
     expect(standardError(observed) / exact, "relative standard error").toBeLessThan(0.05);
   });
 });
 
-/** Completion of the j-th of `count` instances after the verdict, over many draws of a queue with so many servers. */
+/** A restart queue in which `servers` of `count` instances are handled at a time. */
 interface Queue {
   readonly count: number;
   readonly servers: number;
-  /** How long one of them occupies a server, and then goes on without it, s. */
+  /**
+   * The range of the time for which an instance occupies a server, in seconds. `alone` is the range of the
+   * time that it needs after that.
+   */
   readonly occupied: readonly [number, number];
   readonly alone: readonly [number, number];
 }
 
 const DRAWS = 20_000;
 
-/** By j - 1: the j-th smallest completion time in each draw, in an order of its own. */
+/**
+ * Simulates the queue `DRAWS` times. Returns, at index j - 1, the j-th smallest completion time of every
+ * draw.
+ */
 function completions({ count, servers, occupied, alone }: Queue): number[][] {
   const random = uniforms("queue");
   const between = ([min, max]: readonly [number, number]) => min + (max - min) * random();
@@ -209,18 +233,24 @@ function completions({ count, servers, occupied, alone }: Queue): number[][] {
   return byRank;
 }
 
-/** Outage of "at least j run" in each replication, for each j of `ranks`: it ends when the j-th is back. */
+/**
+ * Returns, for each j in `ranks`, the downtime per replication of a service that needs j instances. Its
+ * outage ends when the j-th instance is back.
+ */
 function comebacks(
   dying: Omit<Parameters<typeof oneHostDies>[0], "repair" | "services">,
   ranks: readonly number[],
   count: number,
 ): number[][] {
   const services = Object.fromEntries(ranks.map((j) => [`at-least-${j}`, { needs: `${j} of vm` }]));
-  const result = simulate(oneHostDies({ ...dying, repair: FOR_GOOD, services }), count);
+  const result = simulate(oneHostDies({ ...dying, repair: LONG_REPAIR, services }), count);
   return ranks.map((_, service) => totals(result, "downtime_s", service));
 }
 
-/** Mean of the sum of a time before the queue, known exactly, and one in it, known from draws; against observations. */
+/**
+ * Asserts that the mean of `observed` equals the exact mean time `before` the queue plus the mean of the
+ * `drawn` times in the queue.
+ */
 function expectMeans(
   observed: readonly number[],
   before: number,
@@ -231,8 +261,8 @@ function expectMeans(
   expectNear((mean(observed) - before - mean(drawn)) / error, what);
 }
 
-describe("a host dies with many instances", () => {
-  it("Masakari evacuates three of them at a time, each for 10 to 60 s; 12 comparisons", () => {
+describe("when a host with many instances fails", () => {
+  it("Masakari evacuates three at a time, each for 10 to 60 s", () => {
     const ranks = Array.from({ length: 12 }, (_, i) => i + 1);
     const observed = comebacks(
       { platform: "openstack", recovery: "masakari", instances: { count: 12 }, others: 6 },
@@ -240,14 +270,15 @@ describe("a host dies with many instances", () => {
       1500,
     );
     const queue = completions({ count: 12, servers: 3, occupied: [10, 60], alone: [30, 100] });
-    // Monitor 5 to 68 s, stonith 5 to 60 s, and the engine's sleep.
+    // Detection takes 5 to 68 s for the monitor, 5 to 60 s for STONITH, and 180 s in which Masakari's engine
+    // waits.
     const verdict = (5 + 68) / 2 + (5 + 60) / 2 + 180;
     ranks.forEach((j, i) => {
       expectMeans(observed[i], verdict, queue[j - 1], `instance ${j}`);
     });
   });
 
-  it("vSphere powers 32 of them on at a time on the only other host; 6 comparisons", () => {
+  it("vSphere powers on 32 at a time on the only other host", () => {
     const ranks = [1, 32, 33, 64, 65, 80];
     const observed = comebacks(
       {
@@ -267,7 +298,7 @@ describe("a host dies with many instances", () => {
     });
   });
 
-  it("and on three other hosts 96 at a time: all 80 at once", () => {
+  it("vSphere powers on all 80 at once on three other hosts, which can take 96 at a time", () => {
     const observed = comebacks(
       {
         platform: "vsphere",

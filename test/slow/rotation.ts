@@ -1,16 +1,23 @@
 /**
- * Chooses the slow tests that CI runs for a commit. The commit hash gives a number, the turn, and the turn gives the sample:
+ * Chooses the slow tests that CI runs for a commit. The commit hash gives a number, the turn, and the turn
+ * gives the sample:
  *
- * - every test of the ALWAYS files,
+ * - every test of the `ALWAYS` files,
  * - one in `period` tests of each ordinary file,
- * - a single test of one of the LONG files, so that no sample has two tests that take minutes.
+ * - a single test of one of the `LONG` files, so that no sample has two tests that take minutes.
  */
 import { execFileSync } from "node:child_process";
 
-/** Installation must work at every commit. The notebooks spend most of their time before their first test. */
+/**
+ * The files that every sample runs in full. Installation must work at every commit, and the notebooks spend
+ * most of their time in setup anyway.
+ */
 const ALWAYS = ["test/slow/package.test.ts", "test/slow/notebooks/"];
 
-/** Files whose tests take up to a few minutes each, with the number of turns that each gets in a round. */
+/**
+ * The files whose tests take up to a few minutes each, with the number of turns that each file gets per
+ * cycle.
+ */
 const TURNS = {
   answers: 6,
   backtest: 1,
@@ -26,10 +33,10 @@ const TURNS = {
   tutorial: 1,
 };
 
-/** No sample has these files, because one of their tests alone could take CI past 20 minutes. */
+/** The files that no sample includes, because a single one of their tests could take CI past 20 minutes. */
 export const TOO_LONG: readonly string[] = ["test/slow/intervals.test.ts", "test/slow/memory.test.ts"];
 
-/** The long file of each turn in a round. */
+/** The long test file of each turn in a cycle. */
 export const LONG: readonly string[] = Object.entries(TURNS).flatMap(([name, turns]) =>
   Array.from({ length: turns }, () => `test/slow/${name}.test.ts`),
 );
@@ -40,7 +47,10 @@ export interface Sample {
   readonly turn: number;
 }
 
-/** The sample that the variables SAMPLE and SAMPLE_TURN ask for, or undefined for all tests. By default, the turn is that of HEAD. */
+/**
+ * Returns the sample that the variables SAMPLE and SAMPLE_TURN select, or undefined if all tests run. By
+ * default, the turn comes from the hash of HEAD.
+ */
 export function sampleOf(env: NodeJS.ProcessEnv, commit: () => string = head): Sample | undefined {
   if (env.SAMPLE === undefined) return undefined;
   if (!/^[1-9]\d*$/.test(env.SAMPLE)) throw new Error("SAMPLE must be a positive integer, such as 12");
@@ -58,7 +68,7 @@ export function longFileOf({ turn }: Sample): string {
   return LONG[turn % LONG.length];
 }
 
-/** Whether the sample has the test at `index` among the `count` tests of a file. */
+/** Returns whether `sample` includes the test at `index` among the `count` tests of `file`. */
 export function isSampled(sample: Sample, file: string, index: number, count: number): boolean {
   const { period, turn } = sample;
   if (ALWAYS.some((path) => file.startsWith(path))) return true;

@@ -1,12 +1,12 @@
-/** `npm run bench -- --quick`, when all other tests are done: it needs the machine for itself. */
+/** Runs `npm run bench -- --quick` after all other tests, because it needs the machine to itself. */
 import { spawnSync } from "node:child_process";
 import { expect, test } from "vitest";
-import { found } from "../support/found.ts";
+import { reportMeasurement } from "../support/found.ts";
 
-test("nothing has become slow", () => {
+test("the quick benchmarks stay within their limits", () => {
   const { status, stdout, stderr } = spawnSync(process.execPath, ["dist/bench/main.js", "--quick"], {
     encoding: "utf8",
   });
-  for (const line of stdout.trim().split("\n")) found(line);
+  for (const line of stdout.trim().split("\n")) reportMeasurement(line);
   expect(status, stdout + stderr).toBe(0);
 });

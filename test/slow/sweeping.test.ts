@@ -30,7 +30,7 @@ test("docs/guides/sweep.md shows the real output of its commands", async () => {
     const paragraphs = stdout.slice(0, stdout.indexOf("\n\nSimulated ")).split("\n\n");
     const isSensitivity = (paragraph: string): boolean => paragraph.startsWith("Sensitivity of ");
     const end = paragraphs.findIndex(isSensitivity);
-    // The heading is left out, and so is the sensitivity in the blocks that are about the designs.
+    // Omit the heading. Blocks about the designs also omit the sensitivity table.
     const part = before.startsWith("...\n")
       ? `...\n${paragraphs[end]}`
       : paragraphs.slice(1, end < 0 ? undefined : end).join("\n\n");

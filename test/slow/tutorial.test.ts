@@ -1,6 +1,7 @@
 /**
- * The tutorial's commands, run in its order in one folder, print what it shows: all of it, or the first lines if a number
- * follows `console`. What differs from run to run (times) is left out. UPDATE_ANSWERS=1 writes the blocks anew.
+ * Runs the tutorial's commands in order in one folder, and compares their output with the page. If a number
+ * follows `console`, the block shows only that many lines. Timings are omitted, because they vary.
+ * UPDATE_ANSWERS=1 regenerates the blocks.
  */
 import { readFileSync, writeFileSync } from "node:fs";
 import { expect, test } from "vitest";
@@ -11,30 +12,30 @@ const inFolder = useTemporaryFolder();
 const PATH = `${REPOSITORY}/docs/tutorial.md`;
 const BLOCK = /```console ?(\d*)\n\$ quorate (.*)\n[\s\S]*?```\n/g;
 
-/** Lines that tell how long it took. */
+/** Returns whether an output line reports how long the run took. */
 const isTiming = (line: string) => /per second|simulated|^years\.$/.test(line);
 
-test("docs/tutorial.md shows what is printed", async () => {
+test("docs/tutorial.md shows the actual output of its commands", async () => {
   const text = readFileSync(PATH, "utf8");
   const [, init] = /^ {4}quorate (init .*)$/m.exec(text) ?? [];
   expect((await quorate(init.split(" "), inFolder())).code).toBe(0);
   let shown = text;
-  for (const [block, most, command] of text.matchAll(BLOCK)) {
+  for (const [block, maxLines, command] of text.matchAll(BLOCK)) {
     const { stdout, stderr } = await quorate(command.split(" "), inFolder());
     expect(stderr).toBe("");
     const printed = stdout
       .trimEnd()
       .split("\n")
       .filter((line) => !isTiming(line));
-    const lines = most === "" ? printed : [...printed.slice(0, Number(most)), "[...]"];
-    const head = `\`\`\`console${most === "" ? "" : ` ${most}`}\n$ quorate ${command}\n`;
+    const lines = maxLines === "" ? printed : [...printed.slice(0, Number(maxLines)), "[...]"];
+    const head = `\`\`\`console${maxLines === "" ? "" : ` ${maxLines}`}\n$ quorate ${command}\n`;
     shown = shown.replace(block, () => `${head}${lines.join("\n")}\n\`\`\`\n`);
   }
   if (process.env.UPDATE_ANSWERS !== undefined) writeFileSync(PATH, shown);
   else expect(shown, "UPDATE_ANSWERS=1 writes it anew").toBe(text);
 });
 
-test("every part of the scenario that it shows is in its file", () => {
+test("every scenario excerpt in the tutorial is in the example file", () => {
   const scenario = readFileSync(`${REPOSITORY}/examples/tutorial/rooms.yaml`, "utf8");
   const lines = new Set(scenario.split("\n"));
   const parts = [...readFileSync(PATH, "utf8").matchAll(/```yaml\n([\s\S]*?)```/g)].map(([, part]) => part);

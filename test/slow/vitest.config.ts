@@ -1,6 +1,7 @@
 /**
- * `npm run prove`: the tests beside this file and the notebooks, which take minutes, and once more those that compare with exact
- * values or count how often something holds, with ten times as many random cases. `SAMPLE=12` runs a sample (rotation.ts).
+ * The configuration of `npm run prove`. It runs the slow tests and the notebooks, which take minutes. It also
+ * repeats the tests that compare with exact values or measure frequencies, with ten times as many random
+ * cases. `SAMPLE=12` runs only a sample (rotation.ts).
  */
 import { readdirSync, readFileSync } from "node:fs";
 import { defineConfig } from "vitest/config";
@@ -35,20 +36,23 @@ class LongestFirst extends BaseSequencer {
   }
 }
 
-/** These measure time, so each needs the machine for itself. A sample leaves them out, because it runs on shared machines. */
+/**
+ * The frame rate and speed tests measure time, so each needs the machine to itself. Samples leave them out,
+ * because CI runs on shared machines.
+ */
 const FRAMES = "test/slow/browser/frames.test.ts";
 const SPEED = "test/slow/speed.test.ts";
 
 const filesIn = (folders: string[]) => folders.map((folder) => `test/${folder}/**/*.test.ts`);
 
-/** The files with a test that `npm test` leaves out (../cases.ts). */
+/** Returns the files that contain a test that only `npm run prove` runs (test/support/cases.ts). */
 function filesWithProvedTests(): string[] {
   return readdirSync("test", { recursive: true, encoding: "utf8" })
     .map((file) => `test/${file}`)
     .filter((file) => file.endsWith(".test.ts") && readFileSync(file, "utf8").includes("provedTest"));
 }
 
-/** Files that are run when those of a lower `groupOrder` are done. */
+/** Returns a Vitest project whose files run after all projects with a lower `groupOrder` have finished. */
 function project(name: string, groupOrder: number, include: string[], exclude: string[]) {
   return {
     test: {

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { Simulation } from "../../src/engine/simulation.ts";
 import type { Model } from "../../src/model/model.ts";
-import { modelOf, type Part } from "../behaviour/timelines/story.ts";
+import { modelOf, type Fragment } from "../behaviour/timelines/story.ts";
 import { simulate, unavailability } from "../support/simulate.ts";
 import { expectMean } from "../validation/closed-forms/expect-exact.ts";
 import * as kOfN from "../validation/oracles/k-of-n.ts";
@@ -16,18 +16,26 @@ const m = 1 / (10 * HOUR);
 interface Site {
   readonly hosts: number;
   readonly failures?: object;
-  /** Copies, one of which is enough. */
+  /** The number of copies of the volume. By default, one is enough to serve it. */
   readonly copies: number;
-  /** What else is not as in a store that takes no time and builds nothing anew. */
-  readonly store?: Part;
-  /** With 0 B copies take no time. */
+  /**
+   * Overrides for the datastore's policies. By default, the datastore acts instantly and never rebuilds a
+   * copy elsewhere.
+   */
+  readonly store?: Fragment;
+  /** The size of the disk. With the default of 0 B, copying takes no time. */
   readonly disk?: string;
   readonly horizon: number;
-  /** The instance is on one more host, which never fails and is not needed for pieces: it hangs with its volume only. */
+  /**
+   * Whether the instance runs on an extra host that never fails and holds no copy, so that it is down only
+   * when its volume is.
+   */
   readonly apart?: boolean;
 }
 
-/** One volume on hosts that fail every 100 h; a piece that is back is up to date in no time. */
+/**
+ * Returns a model of one volume on hosts that fail every 100 h. A replica that returns catches up instantly.
+ */
 function site({
   hosts,
   failures = { mttr: "10h" },
@@ -57,7 +65,10 @@ function site({
   });
 }
 
-/** Times of the first loss of data, s. The horizon is so far that there always is one. */
+/**
+ * Returns the time of the first data loss in each replication, in seconds. The horizon must be long enough
+ * that there always is one.
+ */
 function firstLosses(model: Model, replications: number): number[] {
   const simulation = new Simulation(model);
   const { events, engine } = simulation.context;
@@ -78,10 +89,10 @@ function firstLosses(model: Model, replications: number): number[] {
   });
 }
 
-describe("share of time a volume is unavailable", () => {
+describe("the unavailability of a volume", () => {
   function unavailabilityOf(copies: number, need: number, replications: number): number[] {
     const volume = site({ hosts: copies, copies, store: { need }, horizon: 40_000, apart: true });
-    // The host that the instance is on, the last, takes no copies.
+    // Keep copies off the last host, which runs the instance.
     const stores = volume.stores.map((store) =>
       store.kind === "external"
         ? store
@@ -94,29 +105,30 @@ describe("share of time a volume is unavailable", () => {
     return unavailability(simulate({ ...volume, stores }, replications));
   }
 
-  test("two of three copies needed: binomial tail", () => {
+  test("is binomial if two of three copies are needed", () => {
     const exact = kOfN.unavailability({ n: 3, need: 2, failureRate: l, repairRate: m });
     expectMean(unavailabilityOf(3, 2, 100), exact);
   });
 
-  test.each([2, 3])("one of %i copies is enough, the last to fail must return", (copies) => {
+  test.each([2, 3])("with %i copies, of which one is enough, lasts until the last copy to fail returns", (copies) => {
     const exact = unavailabilityOfCopies({ copies, l, m });
-    // Not while all are down, but until the last one that was up is back.
+    // The outage lasts until the last copy that was up returns, which is much longer than all copies are
+    // down.
     const allDown = kOfN.unavailability({ n: copies, need: 1, failureRate: l, repairRate: m });
     expect(exact / allDown).toBeGreaterThan(1.8);
     expectMean(unavailabilityOf(copies, 1, 150 * copies), exact, 0.025);
   });
 });
 
-describe("mean time to the loss of data", () => {
+describe("the mean time to data loss", () => {
   const destroyed = { mttr: "10h", effect: "destroyed" };
 
-  test("two copies, made anew on the host when it is repaired: (3 l + m) / (2 l^2)", () => {
+  test("is (3 l + m) / (2 l^2) for two copies that are recreated when their host is repaired", () => {
     const volume = site({ hosts: 2, failures: destroyed, copies: 2, horizon: 20_000 });
     expectMean(firstLosses(volume, 4000), meanTimeToDataLoss(2, l, m, Infinity));
   });
 
-  test("three copies: (11 l^2 + 7 l m + 2 m^2) / (6 l^3)", () => {
+  test("is (11 l^2 + 7 l m + 2 m^2) / (6 l^3) for three copies", () => {
     const volume = site({ hosts: 3, failures: destroyed, copies: 3, horizon: 100_000 });
     expectMean(firstLosses(volume, 3000), meanTimeToDataLossThreeParallel(l, m));
   });
@@ -124,7 +136,7 @@ describe("mean time to the loss of data", () => {
   test.each([
     [2, 0.2],
     [3, 0.6],
-  ])("%i copies, the last of which is destroyed with probability %d", (copies, diskLoss) => {
+  ])("matches the Markov chain for %i copies, the last of which is destroyed with probability %d", (copies, diskLoss) => {
     const failures = {
       mttr: "10h",
       effect: { [`${100 * diskLoss}%`]: "destroyed", [`${100 - 100 * diskLoss}%`]: "down" },
@@ -137,12 +149,12 @@ describe("mean time to the loss of data", () => {
     [0, 5],
     [5, 5],
     [2, 20],
-  ])("two copies, awaited for %i h and then copied for %i h to a host that may fail too", (wait, copy) => {
+  ])("matches the closed form for two copies with a wait of %i h and a rebuild of %i h onto a host that may fail too", (wait, copy) => {
     const store = {
       rebuildAfterDiskLoss: `${wait}h`,
       rebuildBandwidth: `${900_000 / (copy * HOUR)}MB/s`,
     };
-    // There are always others to copy to: repairs are short, but longer than the wait.
+    // Repairs are short enough that there is always a host to copy to, but longer than the wait.
     const failures = { repair: "6h", effect: "destroyed" };
     const volume = site({ hosts: 12, failures, copies: 2, store, disk: "900GB", horizon: 100_000 });
     expectMean(firstLosses(volume, 3000), meanTimeToLossOfTwo(l, wait * HOUR, copy * HOUR));

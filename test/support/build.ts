@@ -1,4 +1,7 @@
-/** Before any test: they run what is built (vitest.config.ts), which must be what is written. */
+/**
+ * Vitest's global setup (vitest.config.ts). Some tests run the built code, so it is rebuilt from the current
+ * sources first.
+ */
 import { execSync } from "node:child_process";
 
 export function setup(): void {

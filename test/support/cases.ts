@@ -1,18 +1,30 @@
-/** How many random cases a test looks at: so many in `npm test`, ten times as many in `npm run prove`. */
+/**
+ * Lets `npm run prove` test more thoroughly than `npm test`, with ten times as many random cases and with
+ * extra tests.
+ */
 import { inject, test } from "vitest";
 
 declare module "vitest" {
   interface ProvidedContext {
-    /** Set in vitest.config.ts and prove/vitest.config.ts. */
+    /**
+     * The factor on the number of random cases. It is set in vitest.config.ts and test/slow/vitest.config.ts.
+     */
     thoroughness: number;
-    /** True in `npm run prove`, also in a sample of it. */
+    /** True in `npm run prove`, even if only a sample of the tests runs. */
     isProving?: boolean;
   }
 }
 
+/**
+ * Returns the number of random cases to run: `count` in `npm test`, and ten times as many in a full `npm run
+ * prove`.
+ */
 export function cases(count: number): number {
   return count * inject("thoroughness");
 }
 
-/** A test of `npm run prove` alone, beside one in `npm test` that notices the same faults of what has many forms. */
+/**
+ * Declares a test that runs only in `npm run prove`. Use it for further variants of a check, when a test in
+ * `npm test` already catches the same faults.
+ */
 export const provedTest = test.runIf(inject("isProving"));

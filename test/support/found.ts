@@ -1,23 +1,28 @@
-/** What tests found, for `npm run prove` to print (prove/findings.ts). */
+/**
+ * Records what tests measured, so that the reporter of `npm run prove` (test/slow/findings.ts) can print it.
+ */
 import { TestRunner } from "vitest";
 
 declare module "vitest" {
   interface TaskMeta {
-    /** Figures in words. */
+    /** The test's measurements, each as a line of text. */
     figures?: string[];
-    /** Distances from exact values, in standard errors. */
+    /** The distances between the test's estimates and their exact values, in standard errors. */
     distances?: number[];
   }
 }
 
-/** Has a figure printed, in words that the documentation can repeat. */
-export function found(figure: string): void {
+/** Records a measurement of the current test for printing. Word it so that the documentation can quote it. */
+export function reportMeasurement(measurement: string): void {
   const meta = TestRunner.getCurrentTest()?.meta;
-  if (meta !== undefined) meta.figures = [...(meta.figures ?? []), figure];
+  if (meta !== undefined) meta.figures = [...(meta.figures ?? []), measurement];
 }
 
-/** Counts a comparison with an exact value; the largest distance is printed. `z`: standard errors between the two. */
-export function compared(z: number): void {
+/**
+ * Records that an estimate was `z` standard errors from its exact value. The reporter prints the largest
+ * distance.
+ */
+export function recordZScore(z: number): void {
   const meta = TestRunner.getCurrentTest()?.meta;
   if (meta !== undefined) meta.distances = [...(meta.distances ?? []), Math.abs(z)];
 }

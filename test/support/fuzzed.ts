@@ -1,7 +1,10 @@
 import { failureText, fuzz } from "../../fuzz/supervise.ts";
 
-/** Tries the cases from one number to below another. */
-export async function tried(from: number, to: number, home: string) {
+/**
+ * Runs the fuzz cases numbered from `from` to `to` (exclusive). Returns the faults found, the number of
+ * inputs that were accepted, and the total time in seconds.
+ */
+export async function runFuzzCases(from: number, to: number, home: string) {
   const result = { finds: [] as string[], accepted: 0, seconds: 0 };
   for await (const outcome of fuzz(from, to, home)) {
     if (outcome.fault !== undefined) result.finds.push(failureText(outcome));

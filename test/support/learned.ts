@@ -1,34 +1,37 @@
-/** Learns in this process by which plan branches leave the histories of a model. */
+/** Runs the pilot replications of rare-event sampling in this process, to obtain a model's branch plan. */
 import { BranchingSimulation } from "../../src/engine/rare-events/branching-simulation.ts";
 import { PilotPlanner } from "../../src/engine/rare-events/pilot-planner.ts";
 import type { BranchPlan } from "../../src/engine/rare-events/branch-plan.ts";
 import type { SimulationOptions } from "../../src/engine/simulation.ts";
 import type { Model } from "../../src/model/model.ts";
 
-/** Replications that only learn are numbered from here. */
-const FIRST_LEARNING = 1_000_000;
+/**
+ * The number of the first pilot replication. It is high so that the pilot shares no random streams with the
+ * main run.
+ */
+const FIRST_PILOT_REPLICATION = 1_000_000;
 
-export interface Learned {
+export interface PilotOutcome {
   readonly simulation: BranchingSimulation;
   readonly plan: BranchPlan;
-  /** Events of the longest replication meanwhile. */
+  /** The number of events in the longest pilot replication. */
   readonly mostEvents: number;
 }
 
-export function learned(model: Model, seed: string, options: SimulationOptions = {}): Learned {
+export function runPilotInProcess(model: Model, seed: string, options: SimulationOptions = {}): PilotOutcome {
   const simulation = new BranchingSimulation(model, options);
-  const learning = new PilotPlanner(model);
-  let next = FIRST_LEARNING;
+  const pilot = new PilotPlanner(model);
+  let next = FIRST_PILOT_REPLICATION;
   let mostEvents = 0;
-  while (learning.roundsLeft.length > 0) {
-    const round = Array.from({ length: learning.roundsLeft[0] }, () => {
-      simulation.run(seed, next++, learning.plan);
-      const found = simulation.takePilotStatistics();
-      mostEvents = Math.max(mostEvents, found.events);
-      return found;
+  while (pilot.roundsLeft.length > 0) {
+    const round = Array.from({ length: pilot.roundsLeft[0] }, () => {
+      simulation.run(seed, next++, pilot.plan);
+      const statistics = simulation.takePilotStatistics();
+      mostEvents = Math.max(mostEvents, statistics.events);
+      return statistics;
     });
-    learning.add(round);
+    pilot.add(round);
   }
   simulation.take();
-  return { simulation, plan: learning.plan, mostEvents };
+  return { simulation, plan: pilot.plan, mostEvents };
 }

@@ -1,6 +1,7 @@
 /**
- * Exact clocks for tests: the engine's policies, in the words of src/scenario/schema/policies.ts, laid over a compiled model.
- * No scenario can say them; `platform: plain` beneath does nothing by itself.
+ * Overrides the engine's policies in a compiled model, so that tests can set exact timers. The keys and
+ * values are those of src/scenario/schema/policies.ts. Scenarios cannot set policies directly. Use this with
+ * `platform: plain`, which takes no action by itself.
  */
 import { type DefaultValue, sourced } from "../../src/catalog/sourced-default.ts";
 import type { EnginePolicies } from "../../src/catalog/platforms/platform.ts";
@@ -12,24 +13,30 @@ import { POLICY_SETTINGS } from "../../src/scenario/schema/policies.ts";
 import { QUORUM_SETTINGS } from "../../src/scenario/schema/services.ts";
 import type { Settings } from "../../src/scenario/schema/type.ts";
 
-type Words<T> = { readonly [K in keyof T]?: unknown };
+type Unparsed<T> = { readonly [K in keyof T]?: unknown };
 
-/** Of every cluster, every store on its hosts, and every quorum; under the name of a cluster, of that one. */
-export type Policies = { readonly [P in keyof EnginePolicies]?: Words<EnginePolicies[P]> } & {
-  readonly quorum?: Words<Quorum>;
-  readonly [cluster: string]: Words<unknown> | undefined;
+/**
+ * Policy overrides for every cluster, every datastore on a cluster's hosts, and every quorum. Overrides
+ * nested under a cluster's name apply only to that cluster.
+ */
+export type Policies = { readonly [P in keyof EnginePolicies]?: Unparsed<EnginePolicies[P]> } & {
+  readonly quorum?: Unparsed<Quorum>;
+  readonly [cluster: string]: Unparsed<unknown> | undefined;
 };
 
-/** The model with these policies over its own. Throws for a value that cannot be. */
+/**
+ * Returns a copy of `model` with `policies` applied. Throws if a policy has an unknown key or an invalid
+ * value.
+ */
 export function withPolicies(model: Model, policies: Policies): Model {
-  const own = (name: string) => ({ ...policies, ...((policies[name] as Policies | undefined) ?? {}) });
+  const policiesOf = (name: string) => ({ ...policies, ...((policies[name] as Policies | undefined) ?? {}) });
   const clusters = model.clusters.map((cluster): Cluster => {
-    const changed = Object.entries(own(cluster.name)).flatMap(([name, words]) =>
+    const changed = Object.entries(policiesOf(cluster.name)).flatMap(([name, overrides]) =>
       name in POLICY_SETTINGS && name !== "store"
         ? [
             [
               name,
-              { ...cluster[name as "recovery"], ...valuesOf(POLICY_SETTINGS[name as "recovery"], words) },
+              { ...cluster[name as "recovery"], ...valuesOf(POLICY_SETTINGS[name as "recovery"], overrides) },
             ],
           ]
         : [],
@@ -39,7 +46,7 @@ export function withPolicies(model: Model, policies: Policies): Model {
   const stores = model.stores.map((store) =>
     store.kind === "external"
       ? store
-      : { ...store, ...valuesOf(POLICY_SETTINGS.store, own(model.clusters[store.cluster].name).store) },
+      : { ...store, ...valuesOf(POLICY_SETTINGS.store, policiesOf(model.clusters[store.cluster].name).store) },
   );
   const quorums = model.quorums.map((quorum) => ({
     ...quorum,
@@ -48,10 +55,10 @@ export function withPolicies(model: Model, policies: Policies): Model {
   return { ...model, clusters, stores, quorums };
 }
 
-/** SI values of what is said in words. */
-function valuesOf(settings: Settings, words: Words<unknown> = {}): object {
+/** Parses overrides such as "30s" into values in SI units. */
+function valuesOf(settings: Settings, overrides: Unparsed<unknown> = {}): object {
   const reading = new ReadContext();
-  const values = Object.entries(words).map(([key, written]) => {
+  const values = Object.entries(overrides).map(([key, written]) => {
     if (settings[key] === undefined)
       throw new Error(`there is no policy ${key}; there are ${Object.keys(settings).join(", ")}`);
     const stated = sourced(written as DefaultValue, "the test");

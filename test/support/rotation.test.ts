@@ -1,4 +1,4 @@
-/** The choice of the slow tests that CI runs for a commit. */
+/** Tests how CI chooses the slow tests to run for a commit. */
 import { createHash } from "node:crypto";
 import { existsSync } from "node:fs";
 import { expect, test } from "vitest";
@@ -38,7 +38,7 @@ test.each(["test/slow/package.test.ts", "test/slow/notebooks/notebooks.test.ts"]
   },
 );
 
-test("the long files exist", () => {
+test("every file that is listed as long exists", () => {
   expect(LONG_FILES.filter((file) => !existsSync(file))).toEqual([]);
 });
 

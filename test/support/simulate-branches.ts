@@ -1,16 +1,19 @@
-/** As simulate.ts, with branches off the histories by a plan that was learned before. */
+/**
+ * Simulates a scenario in this process like simulate.ts, but with rare-event branches that a pilot run plans
+ * first.
+ */
 import type { Model } from "../../src/model/model.ts";
-import { learned } from "./learned.ts";
-import { modelFor, rowsOf, SEED, type Simulated, type Simulating } from "./simulate.ts";
+import { runPilotInProcess } from "./learned.ts";
+import { modelFor, rowsOf, SEED, type Simulated, type TestSimulationOptions } from "./simulate.ts";
 
 export function simulateBranches(
   scenario: string | Model,
   replications: number,
-  options: Simulating = {},
+  options: TestSimulationOptions = {},
 ): Simulated {
   const { seed = SEED, policies, change, ...others } = options;
   const model = modelFor(scenario, { policies, change });
-  const { simulation, plan } = learned(model, seed, { migrations: true, ...others });
+  const { simulation, plan } = runPilotInProcess(model, seed, { migrations: true, ...others });
   let events = 0;
   for (let replication = 0; replication < replications; replication++)
     events += simulation.run(seed, replication, plan);

@@ -1,10 +1,13 @@
-/** As simulate.ts, for a scenario that reads other files: it needs a place. */
+/**
+ * Simulates a scenario in this process like simulate.ts, but gives it a file path so that it can refer to
+ * other files.
+ */
 
 import { Simulation } from "../../src/engine/simulation.ts";
 import { compile, parseScenario } from "../../src/scenario/index.ts";
 import { rowsOf, type Simulated } from "./simulate.ts";
 
-/** Runs a scenario, whose file would be `path`. */
+/** Simulates `scenario` as if it had been read from the file `path`. */
 export function simulateFile(scenario: object, path: string, replications: number): Simulated {
   const model = compile(parseScenario(JSON.stringify(scenario), path));
   const simulation = new Simulation(model, { migrations: true });

@@ -1,6 +1,6 @@
 /**
- * Runs a scenario in this process, without worker threads, and gives back what the tables hold: for tests that compare
- * an estimate with an exact value.
+ * Simulates a scenario in this process, without worker threads, and returns the columns of the result tables.
+ * Tests use it to compare estimates with exact values.
  */
 
 import { Simulation, type SimulationOptions } from "../../src/engine/simulation.ts";
@@ -20,9 +20,9 @@ import {
 import { type Policies, withPolicies } from "./policies.ts";
 
 export interface Simulated {
-  /** How many replications were run. */
+  /** The number of replications that were run. */
   readonly count: number;
-  /** Start and end of the time observed in each, s. */
+  /** The start of each replication's observation period, in seconds. The period ends at `horizon`. */
   readonly warmUp: number;
   readonly horizon: number;
   readonly replications: ColumnsOf<typeof REPLICATIONS>;
@@ -36,22 +36,22 @@ export interface Simulated {
   readonly events: number;
 }
 
-/** The seed of every test that does not need another. */
+/** The default random seed of tests. */
 export const SEED = "test";
 
-export interface Simulating extends SimulationOptions {
+export interface TestSimulationOptions extends SimulationOptions {
   readonly seed?: string;
-  /** Over those of the platforms. */
+  /** Overrides for the policies that the platforms set. */
   readonly policies?: Policies;
-  /** What the engine can do and neither a scenario nor a policy can say. */
+  /** Edits the compiled model, to reach engine features that neither a scenario nor a policy can specify. */
   readonly change?: (model: Model) => Model;
 }
 
-/** Runs `replications` of a scenario text, or of a model, on streams of one fixed seed. */
+/** Runs `replications` replications of a scenario's text or of a compiled model, with a fixed seed. */
 export function simulate(
   scenario: string | Model,
   replications: number,
-  options: Simulating = {},
+  options: TestSimulationOptions = {},
 ): Simulated {
   const { seed = SEED, policies, change, ...others } = options;
   const model = modelFor(scenario, { policies, change });
@@ -62,14 +62,17 @@ export function simulate(
   return { count: replications, warmUp: model.warmUp, horizon: model.horizon, events, ...rowsOf(simulation) };
 }
 
-/** What is to be simulated. */
-export function modelFor(scenario: string | Model, options: Pick<Simulating, "policies" | "change">): Model {
+/**
+ * Compiles `scenario` if it is text, and returns the model with the `policies` and `change` of `options`
+ * applied.
+ */
+export function modelFor(scenario: string | Model, options: Pick<TestSimulationOptions, "policies" | "change">): Model {
   const { policies = {}, change = (model) => model } = options;
   const compiled = typeof scenario === "string" ? compile(parseScenario(scenario, "test.yaml")) : scenario;
   return change(withPolicies(compiled, policies));
 }
 
-/** The rows of all tables since they were last taken. */
+/** Takes the rows that `simulation` has recorded since they were last taken, and returns them by table. */
 export function rowsOf(
   simulation: Pick<Simulation, "take">,
 ): Omit<Simulated, "count" | "warmUp" | "horizon" | "events"> {
@@ -91,7 +94,7 @@ export function rowsOf(
   };
 }
 
-/** One column of the totals of a service, by replication. */
+/** Returns one column of a service's totals, with one value per replication. */
 export function totals(
   { replications }: Pick<Simulated, "replications">,
   column: "downtime_s" | "observed_s" | "outages" | "longest_outage_s",
@@ -100,13 +103,16 @@ export function totals(
   return [...replications[column]].filter((_, row) => replications.service[row] === service);
 }
 
-/** Downtime of one service in each replication as a fraction of the time observed. */
+/** Returns the fraction of the observed time in which a service was down, for each replication. */
 export function unavailability(simulated: Simulated, service = 0): number[] {
   const observed = totals(simulated, "observed_s", service);
   return totals(simulated, "downtime_s", service).map((downtime, i) => downtime / observed[i]);
 }
 
-/** Outages of a service that began while it was observed (not those cut by the end of the warm-up), by replication. */
+/**
+ * Returns the weighted number of outages of a service that began during the observation period, for each
+ * replication. An outage that was already in progress at the end of the warm-up does not count.
+ */
 export function outagesBegun({ outages, count, warmUp }: Simulated, service = 0): number[] {
   const begun = new Array<number>(count).fill(0);
   outages.start_s.forEach((start, row) => {
@@ -116,7 +122,10 @@ export function outagesBegun({ outages, count, warmUp }: Simulated, service = 0)
   return begun;
 }
 
-/** Start of the first outage of a service in each replication, or the horizon if there was none, s. */
+/**
+ * Returns the start of a service's first outage in each replication, in seconds, or the horizon if there was
+ * no outage.
+ */
 export function firstOutages({ outages, count, horizon }: Simulated, service = 0): number[] {
   const first = new Array<number>(count).fill(horizon);
   outages.start_s.forEach((start, row) => {
@@ -126,12 +135,14 @@ export function firstOutages({ outages, count, horizon }: Simulated, service = 0
   return first;
 }
 
-/** Lengths of the outages of a service, in the order in which they ended, s. */
+/** Returns the durations of a service's outages, in seconds, in the order in which the outages ended. */
 export function durations({ outages }: Simulated, service = 0): number[] {
   return [...outages.duration_s].filter((_, row) => outages.service[row] === service);
 }
 
-/** How many standard errors the mean of independent observations lies from what it should be. */
+/**
+ * Returns the signed distance of the mean of independent observations from `expected`, in standard errors.
+ */
 export function zScore(observations: readonly number[], expected: number): number {
   return (mean(observations) - expected) / standardError(observations);
 }
@@ -140,10 +151,10 @@ export function mean(observations: readonly number[]): number {
   return observations.reduce((sum, x) => sum + x, 0) / observations.length;
 }
 
-/** Standard error of the mean of independent observations. */
+/** Returns the standard error of the mean of independent observations. */
 export function standardError(observations: readonly number[]): number {
   const n = observations.length;
-  const centre = mean(observations);
-  const squares = observations.reduce((sum, x) => sum + (x - centre) * (x - centre), 0);
+  const center = mean(observations);
+  const squares = observations.reduce((sum, x) => sum + (x - center) * (x - center), 0);
   return Math.sqrt(squares / (n - 1) / n);
 }

@@ -13,34 +13,37 @@ import {
 export const HOUR = 3600;
 export const YEAR = 8760 * HOUR;
 
-export interface GivenOutage {
+export interface StubOutage {
   readonly service?: number;
-  /** s; 0 unless told. */
+  /** The start of the outage, in seconds. The default is 0. */
   readonly start?: number;
   readonly duration: number;
   readonly cause: number;
   readonly censored?: boolean;
-  /** 1 unless told, as in the ordinary history. */
+  /** The outage's statistical weight. The default is 1, as on the nominal path. */
   readonly weight?: number;
   readonly branch?: number;
 }
 
-/** What a record has to know of a model that nothing in the test depends on. */
-export const NAMELESS = { name: "v", parts: [], levels: { names: [], of: new Int32Array(0) } };
+/**
+ * The least that an experiment record needs to know about a model, for tests in which the model does not
+ * matter.
+ */
+export const STUB_MODEL = { name: "v", parts: [], levels: { names: [], of: new Int32Array(0) } };
 
-/** A stand-in for the simulation, with the outages a test gives it. */
-export class GivenSimulator implements Simulator {
+/** A stub of the simulation that reports the outages that a test specifies. */
+export class StubSimulator implements Simulator {
   readonly #totals = new ColumnLog(REPLICATIONS);
   readonly #activity = new ColumnLog(ACTIVITY);
   readonly #outages = new ColumnLog(OUTAGES);
   readonly #chains = new ColumnLog(CHAINS);
   readonly #parts = new ColumnLog(PARTS);
   readonly #incidents = new ColumnLog(INCIDENTS);
-  readonly #outagesOf: (replication: number) => readonly GivenOutage[];
+  readonly #outagesOf: (replication: number) => readonly StubOutage[];
   readonly #services: number;
   readonly #horizon: number;
 
-  constructor(outagesOf: (replication: number) => readonly GivenOutage[], services = 1, horizon = YEAR) {
+  constructor(outagesOf: (replication: number) => readonly StubOutage[], services = 1, horizon = YEAR) {
     this.#outagesOf = outagesOf;
     this.#services = services;
     this.#horizon = horizon;
@@ -49,8 +52,8 @@ export class GivenSimulator implements Simulator {
   run(_seed: string, replication: number): number {
     const outages = this.#outagesOf(replication);
     for (let service = 0; service < this.#services; service++) {
-      const own = outages.filter((outage) => (outage.service ?? 0) === service);
-      this.#addTotals(replication, service, own);
+      const serviceOutages = outages.filter((outage) => (outage.service ?? 0) === service);
+      this.#addTotals(replication, service, serviceOutages);
     }
     for (const {
       service = 0,
@@ -90,7 +93,7 @@ export class GivenSimulator implements Simulator {
     ];
   }
 
-  #addTotals(replication: number, service: number, outages: readonly GivenOutage[]): void {
+  #addTotals(replication: number, service: number, outages: readonly StubOutage[]): void {
     const row = this.#totals.add();
     const { columns } = this.#totals;
     columns.replication[row] = replication;
@@ -101,7 +104,7 @@ export class GivenSimulator implements Simulator {
   }
 }
 
-/** Runs tasks in this thread, each after a delay of its own, so that they finish out of order. */
+/** Runs tasks in this thread, each after a different delay, so that they finish out of order. */
 export class LocalRunner implements ReplicationRunner {
   readonly workers: number;
   readonly tasks: ReplicationTask[] = [];

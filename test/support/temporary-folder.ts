@@ -3,7 +3,10 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach } from "vitest";
 
-/** Gives each test of the calling file a folder of its own, removed afterwards; the result names files in it. */
+/**
+ * Gives each test of the calling file a temporary folder, which is removed afterward. Returns a function that
+ * builds paths in the current test's folder.
+ */
 export function useTemporaryFolder(): (...names: string[]) => string {
   let folder = "";
   beforeEach(() => {

@@ -11,7 +11,7 @@ describe.each([
   ["quorate-no-such-program", () => hasProgram("quorate-no-such-program")],
   ["quorate_no_such_module", () => hasPython("json", "quorate_no_such_module")],
 ])("without %s", (name, check) => {
-  test("CI fails and names it", () => {
+  test("the check throws in CI and names the missing tool", () => {
     vi.stubEnv("CI", "true");
     expect(check).toThrow(`${name} is missing`);
   });

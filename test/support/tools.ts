@@ -1,6 +1,7 @@
 /**
- * Tools that some tests need and that `npm ci` does not install. A missing tool fails the tests in CI, where `.ci/run` installs
- * all of them. On any other machine the tests that need it are skipped, and a message says so.
+ * Detects tools that some tests need and that `npm ci` does not install. A missing tool fails the tests in
+ * CI, where `.ci/run` installs all of them. On any other machine the tests that need it are skipped, and a
+ * message says so.
  *
  *     test.runIf(hasProgram("zsh"))("...", () => { ... });
  */
@@ -9,23 +10,29 @@ import { spawnSync } from "node:child_process";
 /** The Python that tests run. `.ci/notebooks` installs one that has all the modules they need. */
 export const PYTHON: string = process.env.QUORATE_PYTHON ?? "python3";
 
-/** Returns `isInstalled`. If the tool is missing, it throws in CI and prints the tool's name and the remedy elsewhere. */
-export function hasTool(name: string, isInstalled: boolean, remedy: string): boolean {
+/**
+ * Returns `isInstalled`. If the tool is missing, throws in CI, and elsewhere prints the tool's name and
+ * `installHint`.
+ */
+export function hasTool(name: string, isInstalled: boolean, installHint: string): boolean {
   if (isInstalled) return true;
   if (!["", "false", "0"].includes(process.env.CI ?? "")) {
-    throw new Error(`${name} is missing, and CI does not skip the tests that need it. ${remedy}`);
+    throw new Error(`${name} is missing, and CI does not skip the tests that need it. ${installHint}`);
   }
-  process.stderr.write(`SKIPPED: the tests that need ${name}, which is missing. ${remedy}\n`);
+  process.stderr.write(`SKIPPED: the tests that need ${name}, which is missing. ${installHint}\n`);
   return false;
 }
 
-/** `hasTool` for a program that is found in `path` and accepts `--version`. */
+/**
+ * Returns whether the program `name` is found in `path`, by running it with `--version`. Like `hasTool`, it
+ * throws in CI if the program is missing.
+ */
 export function hasProgram(name: string, path: string | undefined = process.env.PATH): boolean {
   const { error } = spawnSync(name, ["--version"], { env: { ...process.env, PATH: path }, stdio: "ignore" });
   return hasTool(name, error === undefined, "Install it with your system's package manager.");
 }
 
-/** `hasTool` for PYTHON with all the given modules. */
+/** Returns whether `PYTHON` can import all of `modules`. Like `hasTool`, it throws in CI if not. */
 export function hasPython(...modules: readonly string[]): boolean {
   const program = modules.map((name) => `import ${name}`).join("\n");
   const { status } = spawnSync(PYTHON, ["-c", program], { stdio: "ignore" });

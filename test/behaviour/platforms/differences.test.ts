@@ -1,41 +1,45 @@
 /**
- * Where platforms differ in kind: the same thing happens to each, with its default policies, and what follows is not the
- * same. One test, one difference, in plain words. How long each step takes is tested in recovery-times.test.ts.
+ * Tests the qualitative differences between platforms. Each platform, with its default policies, suffers the
+ * same event, and each test states one difference in the outcome. The duration of each step is tested in
+ * test/slow/recovery-times.test.ts.
  */
 import { describe, expect, it } from "vitest";
-import { DAY, type History } from "../timelines/history.ts";
-import { alike, crashing, failure, type Part, vms } from "../timelines/story.ts";
-import { type Story, T, tellOn } from "./platform-story.ts";
+import { DAY, type TestTimeline } from "../timelines/history.ts";
+import { withDefaults, crashing, failure, type Fragment, vms } from "../timelines/story.ts";
+import { type PlatformSetup, T, runOn } from "./platform-story.ts";
 
-interface Telling extends Story {
-  /** What the service of that name is, if it does not need the machine beside the cluster. */
-  readonly management?: Part;
+interface Setup extends PlatformSetup {
+  /** The definition of the management service. By default it needs only the machine outside the cluster. */
+  readonly management?: Fragment;
 }
 
-/** Without a recovery it is the platform's default; the first instance is on the first host. */
-const tell = (
+/**
+ * Runs a scenario on `platform`, with the platform's default recovery unless one is given. The first instance
+ * group prefers the hosts of group `a`.
+ */
+const run = (
   platform: string,
-  { hosts, management = { needs: "beside" }, services, ...story }: Telling,
-): History =>
-  tellOn(platform, {
-    hosts: alike({ cpu: 32, memory: "128GiB" }, hosts),
-    rules: { first: { pin: Object.keys(story.instances ?? {})[0], to: "a" } },
+  { hosts, management = { needs: "beside" }, services, ...overrides }: Setup,
+): TestTimeline =>
+  runOn(platform, {
+    hosts: withDefaults({ cpu: 32, memory: "128GiB" }, hosts),
+    rules: { first: { pin: Object.keys(overrides.instances ?? {})[0], to: "a" } },
     spare: 0,
     management: "management",
     services: { management, ...services },
-    ...story,
+    ...overrides,
   });
 
-/** Seconds from the beginning of the story to the first time that something happens; Infinity if it never does. */
-function first(history: History, matching: RegExp): number {
-  return Math.min(...history.times(matching).filter((time) => time >= T)) - T;
+/** Returns the seconds from `T` to the first matching event, or Infinity if there is none. */
+function first(timeline: TestTimeline, matching: RegExp): number {
+  return Math.min(...timeline.times(matching).filter((time) => time >= T)) - T;
 }
 
 const MINUTE = 60;
 const HOUR = 3600;
 const NEVER = Number.POSITIVE_INFINITY;
 
-/** The platforms and ways of recovery that restart elsewhere by themselves. */
+/** The pairs of platform and recovery mode that restart instances on another host automatically. */
 const AUTOMATIC = [
   ["vsphere", "ha"],
   ["nutanix", "ha"],
@@ -50,69 +54,71 @@ const AUTOMATIC = [
 
 const needsManagement = (platform: string) => platform !== "vsphere" && platform !== "nutanix";
 
-/** Harvester's volumes are in Longhorn unless told otherwise; these stories are about hosts. */
-const ONE = { vm: vms(1, { storage: "shared" }) };
-const TWO = { vm: vms(2, { storage: "shared" }) };
-/** The first of four hosts dies, for so long. */
-const dying = (repair: string, count = 1): Part => ({ a: crashing(count, "10d", repair), b: { count: 3 } });
+/** One VM on shared storage. These tests are about hosts, so they avoid Harvester's default of Longhorn. */
+const ONE_VM = { vm: vms(1, { storage: "shared" }) };
+const TWO_VMS = { vm: vms(2, { storage: "shared" }) };
+/** Returns `count` hosts that crash at `T` and take `repair` to return, plus three healthy hosts. */
+const dying = (repair: string, count = 1): Fragment => ({ a: crashing(count, "10d", repair), b: { count: 3 } });
 
-describe("a host dies while the management plane is down", () => {
-  /** Ten seconds before, and for two hours. */
-  const away = {
+describe("when a host dies while the management plane is down", () => {
+  /**
+   * A scenario in which the management plane fails ten seconds before the host and stays down for two hours.
+   */
+  const managementDown = {
     hosts: dying("1d"),
     beside: { machine: { failures: { outage: failure("863990s", "2h") } } },
-    instances: ONE,
+    instances: ONE_VM,
   };
   const back = 2 * HOUR - 10;
 
   it.each(AUTOMATIC.filter(([platform]) => !needsManagement(platform)))(
-    "%s restarts what it ran all the same, within two minutes (vSphere: one)",
+    "%s still restarts the host's VM within two minutes (vSphere within one)",
     (platform, recovery) => {
-      const history = tell(platform, { ...away, recovery });
-      const start = first(history, /vm-1 starts on b/);
+      const timeline = run(platform, { ...managementDown, recovery });
+      const start = first(timeline, /vm-1 starts on b/);
       expect(start).toBeLessThan(platform === "vsphere" ? MINUTE : 2 * MINUTE);
-      // Powered on within 2 to 5 s, started within 60 s.
-      const up = first(history, /vm-1 runs/) - start;
+      // The power-on takes 2 to 5 s, and the guest starts in 60 s.
+      const up = first(timeline, /vm-1 runs/) - start;
       expect(up).toBeGreaterThan(62);
       expect(up).toBeLessThan(65);
-      expect(first(history, /management up/)).toBe(back);
+      expect(first(timeline, /management up/)).toBe(back);
     },
   );
 
   it.each(AUTOMATIC.filter(([platform]) => needsManagement(platform)))(
-    "%s (%s) restarts nothing until it is back",
+    "%s (%s) restarts nothing until the management plane is back",
     (platform, recovery) => {
-      const history = tell(platform, { ...away, recovery });
-      expect(first(history, /management up/)).toBe(back);
-      expect(first(history, /vm-1 starts/)).toBeGreaterThan(back);
-      expect(first(history, /vm-1 runs/)).toBeLessThan(back + 20 * MINUTE);
+      const timeline = run(platform, { ...managementDown, recovery });
+      expect(first(timeline, /management up/)).toBe(back);
+      expect(first(timeline, /vm-1 starts/)).toBeGreaterThan(back);
+      expect(first(timeline, /vm-1 runs/)).toBeLessThan(back + 20 * MINUTE);
     },
   );
 });
 
-describe("a host dies for a day", () => {
-  it.each(AUTOMATIC)("%s (%s) runs its VM elsewhere within a quarter of an hour", (platform, recovery) => {
-    const history = tell(platform, { hosts: dying("1d"), recovery, instances: ONE });
-    expect(first(history, /vm-1 runs/)).toBeLessThan(15 * MINUTE);
-    expect(first(history, /vm-1 starts on b/)).toBeLessThan(15 * MINUTE);
+describe("when a host dies for a day", () => {
+  it.each(AUTOMATIC)("%s (%s) runs its VM on another host within 15 min", (platform, recovery) => {
+    const timeline = run(platform, { hosts: dying("1d"), recovery, instances: ONE_VM });
+    expect(first(timeline, /vm-1 runs/)).toBeLessThan(15 * MINUTE);
+    expect(first(timeline, /vm-1 starts on b/)).toBeLessThan(15 * MINUTE);
   });
 
   it.each(["kubevirt", "kubermatic", "openshift"])(
-    "%s without fencing, and without people, leaves the VM down until the node returns",
+    "%s without fencing or operators leaves the VM down until the node returns",
     (platform) => {
-      const history = tell(platform, { hosts: dying("1d"), instances: ONE, recovery: "none" });
-      expect(history.since(T, /vm-1 (starts|runs)/, T + 2 * DAY)).toEqual([
+      const timeline = run(platform, { hosts: dying("1d"), instances: ONE_VM, recovery: "none" });
+      expect(timeline.since(T, /vm-1 (starts|runs)/, T + 2 * DAY)).toEqual([
         `${DAY} vm-1 starts on a-01`,
         `${DAY + 60} vm-1 runs`,
       ]);
     },
   );
 
-  it("bare metal has nowhere else to run it; nor has Kind, where everything goes at once and comes back at once", () => {
-    expect(first(tell("bare-metal", { hosts: dying("1d"), instances: { vm: vms(1) } }), /vm-1 starts/)).toBe(
+  it("bare metal waits for the host, and Kind loses and restarts all nodes together", () => {
+    expect(first(run("bare-metal", { hosts: dying("1d"), instances: { vm: vms(1) } }), /vm-1 starts/)).toBe(
       DAY,
     );
-    const kind = tell("kind", {
+    const kind = run("kind", {
       hosts: { a: crashing(1, "10d", "1h") },
       instances: { etcd: vms(3), worker: vms(5, { cpu: 1 }) },
       management: { quorum: { etcd: "etcd" } },
@@ -124,58 +130,60 @@ describe("a host dies for a day", () => {
     expect(new Set(kind.times(/(etcd|worker)-. runs/))).toEqual(new Set([T + HOUR + 60]));
   });
 
-  it("vSphere restarts it without fear of two copies, but not if its disks are in the host", () => {
-    const history = tell("vsphere", { hosts: dying("1d"), instances: { vm: vms(1, { storage: "local" }) } });
-    expect(first(history, /vm-1 starts/)).toBe(DAY);
+  it("vSphere waits for the host if the VM has local disks", () => {
+    const timeline = run("vsphere", { hosts: dying("1d"), instances: { vm: vms(1, { storage: "local" }) } });
+    expect(first(timeline, /vm-1 starts/)).toBe(DAY);
   });
 });
 
-describe("a host is back after twelve minutes", () => {
-  const story = { hosts: dying("12m"), instances: ONE };
+describe("when a host returns after 12 min", () => {
+  const setup = { hosts: dying("12m"), instances: ONE_VM };
 
   it.each([
     ["kubevirt", "none"],
     ["harvester", "none"],
     ["proxmox", { none: { autostart: true } }],
     ["bare-metal", "none"],
-  ])("%s (%j) starts its VM with it", (platform, recovery) => {
-    const instances = platform === "bare-metal" ? { vm: vms(1) } : ONE;
-    expect(first(tell(platform, { ...story, recovery, instances }), /vm-1 starts on a-01/)).toBe(12 * MINUTE);
+  ])("%s (%j) starts the VM as soon as the host is back", (platform, recovery) => {
+    const instances = platform === "bare-metal" ? { vm: vms(1) } : ONE_VM;
+    expect(first(run(platform, { ...setup, recovery, instances }), /vm-1 starts on a-01/)).toBe(12 * MINUTE);
   });
 
-  it("OpenStack does not: the VM is off until an operator acts, and if none does it stays off", () => {
-    const paged = first(tell("openstack", story), /vm-1 starts/);
+  it("OpenStack leaves the VM off until an operator starts it, or forever without an operator", () => {
+    const paged = first(run("openstack", setup), /vm-1 starts/);
     expect(paged).toBeGreaterThan(12 * MINUTE);
     expect(paged).toBeLessThan(NEVER);
-    const ignored = tell("openstack", { ...story, policies: { recovery: { operator: "never" } } });
+    const ignored = run("openstack", { ...setup, policies: { recovery: { operator: "never" } } });
     expect(first(ignored, /a-01 back/)).toBe(12 * MINUTE);
     expect(first(ignored, /vm-1 starts/)).toBe(NEVER);
   });
 });
 
-describe("the management plane is lost, all hosts are well", () => {
-  /** Three of the five hosts, whose majority is the management, lose their power for an hour. */
+describe("when the management plane is lost while the VMs' hosts stay healthy", () => {
+  /**
+   * A scenario in which management is a quorum of the five hosts, and three of them lose power for an hour.
+   */
   const minority = {
     domains: { feed: { failures: { loss: failure("10d", "1h") } } },
     hosts: { a: { count: 2 }, b: { count: 3, in: "feed" } },
-    instances: TWO,
+    instances: TWO_VMS,
     management: { quorum: { votes: "prod" } },
   };
 
-  it("Proxmox: without the corosync majority the watchdog resets the two healthy hosts after 60 s as well", () => {
-    const history = tell("proxmox", minority);
-    expect(history.since(T, /a-0. down|vm-. lost/, T + HOUR)).toEqual([
+  it("the Proxmox watchdog resets the two healthy hosts 60 s after corosync loses its majority", () => {
+    const timeline = run("proxmox", minority);
+    expect(timeline.since(T, /a-0. down|vm-. lost/, T + HOUR)).toEqual([
       "60 a-01 down",
       "60 vm-1 lost",
       "60 a-02 down",
       "60 vm-2 lost",
     ]);
-    expect(first(history, /vm-. starts/)).toBeGreaterThan(first(history, /management up/));
+    expect(first(timeline, /vm-. starts/)).toBeGreaterThan(first(timeline, /management up/));
   });
 
-  it("Proxmox, guests that are not given to the HA manager: they run on", () => {
-    const history = tell("proxmox", { ...minority, recovery: "none" });
-    expect(history.since(T, /a-0. down|vm-/)).toEqual([]);
+  it("Proxmox keeps running guests that the HA manager does not manage", () => {
+    const timeline = run("proxmox", { ...minority, recovery: "none" });
+    expect(timeline.since(T, /a-0. down|vm-/)).toEqual([]);
   });
 
   it.each([
@@ -186,18 +194,18 @@ describe("the management plane is lost, all hosts are well", () => {
     ["kubevirt", "fence-agent"],
     ["harvester", "force-reset"],
     ["openshift", "fence-agent"],
-  ])("%s (%s): its VMs run on", (platform, recovery) => {
-    const history = tell(platform, { ...minority, recovery });
-    expect(first(history, /management down/)).toBe(0);
-    expect(history.since(T, /a-0. down|vm-/)).toEqual([]);
+  ])("%s (%s) keeps its VMs running", (platform, recovery) => {
+    const timeline = run(platform, { ...minority, recovery });
+    expect(first(timeline, /management down/)).toBe(0);
+    expect(timeline.since(T, /a-0. down|vm-/)).toEqual([]);
   });
 });
 
-describe("a host is cut off from management, but runs and can be reached", () => {
+describe("when a running, reachable host loses its management network", () => {
   const isolated = {
     domains: { management: { failures: { fault: failure("10d", "2h") } } },
     hosts: { a: { in: "management" }, b: { count: 3 } },
-    instances: ONE,
+    instances: ONE_VM,
   };
 
   it.each([
@@ -208,16 +216,17 @@ describe("a host is cut off from management, but runs and can be reached", () =>
     ["proxmox", "none"],
     ["bare-metal", "none"],
   ])("%s (%s) leaves its VM running", (platform, recovery) => {
-    const instances = platform === "bare-metal" ? { vm: vms(1) } : ONE;
-    const history = tell(platform, { ...isolated, recovery, instances });
-    expect(history.since(T, /a-01 down|vm-1 (lost|unavailable)/, T + 2 * HOUR - 1)).toEqual([]);
-    // Only Kubernetes has told the host to stop it, which that hears now.
-    const lost = history.since(T, /vm-1 lost/);
+    const instances = platform === "bare-metal" ? { vm: vms(1) } : ONE_VM;
+    const timeline = run(platform, { ...isolated, recovery, instances });
+    expect(timeline.since(T, /a-01 down|vm-1 (lost|unavailable)/, T + 2 * HOUR - 1)).toEqual([]);
+    // Only Kubernetes has evicted the VM. The host learns this when it reconnects, and stops the VM.
+    const lost = timeline.since(T, /vm-1 lost/);
     expect(lost).toHaveLength(platform === "kubevirt" ? 1 : 0);
   });
 
   it.each([
-    // Between which times, s: monitor and stonith; lease, health check and IPMI; and so on.
+    // Each row gives the earliest and latest reset in seconds: detection (monitor, or lease and health check)
+    // plus fencing (STONITH or IPMI).
     ["openstack", "masakari", 5 + 5, 68 + 60],
     ["kubevirt", "fence-agent", 340 + 10, 355 + 60],
     ["kubevirt", "self-remediation", 340 + 180, 355 + 180],
@@ -225,42 +234,42 @@ describe("a host is cut off from management, but runs and can be reached", () =>
     ["harvester", "force-reset", 235, 250],
     ["bare-metal", "health-check", 340 + 10, 355 + 60],
     ["nutanix", "ha", 40, 60],
-    // The watchdog of the host itself; the lock is free a minute later.
+    // The host's own watchdog resets it. Its lock expires a minute later.
     ["proxmox", "ha-manager", 60, 60],
-  ])("%s (%s) resets it, and only then runs its VM elsewhere", (platform, recovery, from, to) => {
-    const instances = platform === "bare-metal" ? { vm: vms(1) } : ONE;
-    const history = tell(platform, { ...isolated, recovery, instances });
-    const reset = first(history, /a-01 down/);
+  ])("%s (%s) resets the host before it restarts the VM elsewhere", (platform, recovery, from, to) => {
+    const instances = platform === "bare-metal" ? { vm: vms(1) } : ONE_VM;
+    const timeline = run(platform, { ...isolated, recovery, instances });
+    const reset = first(timeline, /a-01 down/);
     expect(reset).toBeGreaterThanOrEqual(from);
     expect(reset).toBeLessThanOrEqual(to);
-    expect(first(history, /vm-1 lost/)).toBe(reset);
-    expect(first(history, /vm-1 starts on b/)).toBeGreaterThanOrEqual(reset);
-    expect(first(history, /vm-1 starts on b/)).toBeLessThan(10 * MINUTE);
+    expect(first(timeline, /vm-1 lost/)).toBe(reset);
+    expect(first(timeline, /vm-1 starts on b/)).toBeGreaterThanOrEqual(reset);
+    expect(first(timeline, /vm-1 starts on b/)).toBeLessThan(10 * MINUTE);
   });
 });
 
-describe("a VM was restarted elsewhere, and its host comes back", () => {
-  const returning = { hosts: dying("2h"), instances: ONE, rebalancing: "none" };
+describe("when a host returns after its VM was restarted elsewhere", () => {
+  const returning = { hosts: dying("2h"), instances: ONE_VM, rebalancing: "none" };
 
-  it("Nutanix migrates it home, for its data is there", () => {
-    const history = tell("nutanix", returning);
-    expect(first(history, /vm-1 starts on b/)).toBeLessThan(2 * MINUTE);
-    expect(history.hostOf("vm-1")).toBe("a-01");
-    expect(history.since(T + 2 * HOUR, /vm-1 lost/)).toEqual([]);
+  it("Nutanix migrates the VM back to the host that holds its data", () => {
+    const timeline = run("nutanix", returning);
+    expect(first(timeline, /vm-1 starts on b/)).toBeLessThan(2 * MINUTE);
+    expect(timeline.hostOf("vm-1")).toBe("a-01");
+    expect(timeline.since(T + 2 * HOUR, /vm-1 lost/)).toEqual([]);
   });
 
   it.each(AUTOMATIC.filter(([platform]) => platform !== "nutanix"))(
-    "%s (%s) leaves it where it is",
+    "%s (%s) leaves the VM on its new host",
     (platform, recovery) => {
-      const history = tell(platform, { ...returning, recovery });
-      expect(first(history, /a-01 back/)).toBe(2 * HOUR);
-      expect(history.hostOf("vm-1")).toMatch(/^b-/);
+      const timeline = run(platform, { ...returning, recovery });
+      expect(first(timeline, /a-01 back/)).toBe(2 * HOUR);
+      expect(timeline.hostOf("vm-1")).toMatch(/^b-/);
     },
   );
 });
 
-describe("two of three hosts die", () => {
-  const two = { hosts: { a: crashing(2, "10d", "3h"), b: {} }, instances: TWO };
+describe("when two of three hosts die", () => {
+  const twoDead = { hosts: { a: crashing(2, "10d", "3h"), b: {} }, instances: TWO_VMS };
 
   it.each([
     ["kubevirt", "fence-agent"],
@@ -270,50 +279,50 @@ describe("two of three hosts die", () => {
     ["nutanix", "ha"],
     ["bare-metal", "health-check"],
   ])(
-    "%s (%s): too few are healthy, so nothing is restarted before they are back but by people",
+    "%s (%s) leaves restarts to operators, because too few hosts are healthy",
     (platform, recovery) => {
-      const instances = platform === "bare-metal" ? { vm: vms(2) } : TWO;
+      const instances = platform === "bare-metal" ? { vm: vms(2) } : TWO_VMS;
       const policies = { recovery: { operator: "2h" } };
-      const history = tell(platform, { ...two, recovery, instances, policies });
-      expect(history.since(T, /declared/, T + 3 * HOUR)).toEqual([]);
-      expect(first(history, /starts on b/)).toBeGreaterThanOrEqual(2 * HOUR);
-      expect(first(history, /starts on b/)).toBeLessThanOrEqual(2 * HOUR + 10 * MINUTE);
+      const timeline = run(platform, { ...twoDead, recovery, instances, policies });
+      expect(timeline.since(T, /declared/, T + 3 * HOUR)).toEqual([]);
+      expect(first(timeline, /starts on b/)).toBeGreaterThanOrEqual(2 * HOUR);
+      expect(first(timeline, /starts on b/)).toBeLessThanOrEqual(2 * HOUR + 10 * MINUTE);
     },
   );
 
   it.each([
     ["vsphere", "ha"],
     ["harvester", "force-reset"],
-  ])("%s (%s) restarts everything on the third", (platform, recovery) => {
-    const history = tell(platform, { ...two, recovery });
+  ])("%s (%s) restarts every VM on the third host", (platform, recovery) => {
+    const timeline = run(platform, { ...twoDead, recovery });
     for (const vm of [1, 2]) {
-      expect(first(history, new RegExp(`vm-${vm} starts on b-01`))).toBeLessThan(5 * MINUTE);
+      expect(first(timeline, new RegExp(`vm-${vm} starts on b-01`))).toBeLessThan(5 * MINUTE);
     }
   });
 });
 
-describe("three VMs that must be apart, on three hosts of which one dies", () => {
+describe("when one of three hosts dies under three VMs with hard anti-affinity", () => {
   const apart = {
     hosts: { a: crashing(1, "10d", "1d"), b: { count: 2 } },
     instances: { vm: vms(3, { storage: "shared", apart: "host" }) },
   };
 
-  it("vSphere restarts the third next to another, for HA does not ask by default", () => {
-    const history = tell("vsphere", apart);
-    expect(first(history, /vm-1 starts on b/)).toBeLessThan(MINUTE);
+  it("vSphere restarts the lost VM beside another, because HA ignores anti-affinity by default", () => {
+    const timeline = run("vsphere", apart);
+    expect(first(timeline, /vm-1 starts on b/)).toBeLessThan(MINUTE);
   });
 
   it.each(AUTOMATIC.filter(([platform]) => platform !== "vsphere"))(
-    "%s (%s) keeps them apart: the third waits for the host",
+    "%s (%s) keeps the VMs apart, so the lost VM waits for its host",
     (platform, recovery) => {
-      const history = tell(platform, { ...apart, recovery });
-      expect(first(history, /vm-1 (stranded|not powered)/)).toBeLessThan(15 * MINUTE);
-      expect(first(history, /vm-1 starts/)).toBeGreaterThanOrEqual(DAY);
+      const timeline = run(platform, { ...apart, recovery });
+      expect(first(timeline, /vm-1 (stranded|not powered)/)).toBeLessThan(15 * MINUTE);
+      expect(first(timeline, /vm-1 starts/)).toBeGreaterThanOrEqual(DAY);
     },
   );
 });
 
-describe("each of two hosts is filled by a VM, and one dies for three hours", () => {
+describe("when one of two full hosts dies for three hours", () => {
   const full = {
     hosts: { a: crashing(1, "10d", "3h", { memory: "66GiB" }), b: { count: 1, memory: "66GiB" } },
     instances: { vm: vms(2, { memory: "60GiB", reserved: { memory: "60GiB" }, storage: "shared" }) },
@@ -322,17 +331,18 @@ describe("each of two hosts is filled by a VM, and one dies for three hours", ()
   it.each([
     ["vsphere", "ha"],
     ["proxmox", "ha-manager"],
-  ])("%s (%s): the VM waits, and starts as soon as there is room", (platform, recovery) => {
-    const history = tell(platform, { ...full, recovery });
-    expect(first(history, /vm-1 stranded/)).toBeLessThan(5 * MINUTE);
-    expect(first(history, /vm-1 starts/)).toBe(3 * HOUR);
+  ])("%s (%s) keeps the VM waiting and starts it as soon as there is capacity", (platform, recovery) => {
+    const timeline = run(platform, { ...full, recovery });
+    expect(first(timeline, /vm-1 stranded/)).toBeLessThan(5 * MINUTE);
+    expect(first(timeline, /vm-1 starts/)).toBe(3 * HOUR);
   });
 
-  it("OpenStack gives up: it is left to an operator, though the host comes back", () => {
-    // Of two hosts one is half; Masakari's monitors report only with a majority.
-    const story = { ...full, recovery: "masakari" };
+  it("OpenStack gives up and leaves the VM to an operator, even after the host returns", () => {
+    // One of two hosts is only half, and Masakari's monitors need a majority by default, so `minHealthy` is
+    // lowered.
+    const setup = { ...full, recovery: "masakari" };
     const waiting = (operator: string) =>
-      tell("openstack", { ...story, policies: { recovery: { minHealthy: "50%", operator } } });
+      run("openstack", { ...setup, policies: { recovery: { minHealthy: "50%", operator } } });
     const ignored = waiting("never");
     expect(first(ignored, /vm-1 not powered/)).toBeLessThan(10 * MINUTE);
     expect(first(ignored, /a-01 back/)).toBe(3 * HOUR);
@@ -341,8 +351,11 @@ describe("each of two hosts is filled by a VM, and one dies for three hours", ()
   });
 });
 
-describe("two members of etcd are restarted elsewhere, one after the other", () => {
-  /** The hosts of two of the three die two hours apart; replacing a member takes a day. */
+describe("when two etcd members are restarted elsewhere, one after the other", () => {
+  /**
+   * Returns a scenario in which the hosts of two of three members die two hours apart. Replacing a member
+   * takes a day.
+   */
   const members = (storage: string) => ({
     hosts: {
       a: crashing(1, "10d", "3d"),
@@ -355,29 +368,29 @@ describe("two members of etcd are restarted elsewhere, one after the other", () 
     quorum: { replacement: "1d" },
   });
 
-  it("with disks in their hosts, recreated empty: the data of the majority is gone, etcd is restored", () => {
-    const history = tell("openstack", members("empty"));
-    expect(history.since(T, /etcd-. runs/)).toHaveLength(2);
-    expect(first(history, /etcd loses its data/)).toBeGreaterThan(2 * HOUR);
-    expect(first(history, /etcd loses its data/)).toBeLessThan(2 * HOUR + 10 * MINUTE);
-    expect(history.times(/api up/).at(-1)).toBeGreaterThan(T + 4 * HOUR);
+  it("etcd loses its data and must be restored if the members are recreated with empty disks", () => {
+    const timeline = run("openstack", members("empty"));
+    expect(timeline.since(T, /etcd-. runs/)).toHaveLength(2);
+    expect(first(timeline, /etcd loses its data/)).toBeGreaterThan(2 * HOUR);
+    expect(first(timeline, /etcd loses its data/)).toBeLessThan(2 * HOUR + 10 * MINUTE);
+    expect(timeline.times(/api up/).at(-1)).toBeGreaterThan(T + 4 * HOUR);
   });
 
-  it("with disks on shared storage: nothing is lost, and etcd serves but for elections", () => {
-    const history = tell("openstack", members("shared"));
-    expect(history.since(T, /etcd-. runs/)).toHaveLength(2);
-    expect(first(history, /etcd loses its data/)).toBe(NEVER);
-    const down = history.times(/api down/).filter((time) => time >= T);
-    const up = history.times(/api up/).filter((time) => time >= T);
+  it("etcd keeps its data and is down only for elections if the members use shared storage", () => {
+    const timeline = run("openstack", members("shared"));
+    expect(timeline.since(T, /etcd-. runs/)).toHaveLength(2);
+    expect(first(timeline, /etcd loses its data/)).toBe(NEVER);
+    const down = timeline.times(/api down/).filter((time) => time >= T);
+    const up = timeline.times(/api up/).filter((time) => time >= T);
     down.forEach((time, i) => {
       expect(up[i] - time).toBeLessThan(4);
     });
   });
 });
 
-describe("a host is taken out for maintenance", () => {
-  /** One round of a host after the other begins with the story. */
-  const patched = (vm: Part) => ({
+describe("when a host is drained for maintenance", () => {
+  /** Returns a scenario in which a rollout starts at `T` and patches one host at a time. */
+  const patched = (vm: Fragment) => ({
     hosts: { a: {}, b: { count: 3 } },
     instances: { vm: vms(1, { storage: "shared", ...vm }) },
     changes: { patches: { to: "prod", every: "300d", first: "10d", takes: "15m" } },
@@ -386,70 +399,70 @@ describe("a host is taken out for maintenance", () => {
   const WORK = /maintenance of a-01|a-01 back/;
 
   it.each(["vsphere", "openstack", "openshift", "kubermatic", "harvester", "proxmox", "nutanix"])(
-    "%s migrates its VM away; it never stops",
+    "%s migrates the VM without stopping it",
     (platform) => {
-      const history = tell(platform, patched({}));
-      expect(history.since(T, STOPPED)).toEqual([]);
-      expect(history.since(T, WORK)).toHaveLength(2);
+      const timeline = run(platform, patched({}));
+      expect(timeline.since(T, STOPPED)).toEqual([]);
+      expect(timeline.since(T, WORK)).toHaveLength(2);
     },
   );
 
-  it("KubeVirt restarts it elsewhere unless it asks for migration: a short outage at the drain", () => {
-    const history = tell("kubevirt", patched({}));
-    expect(first(history, /vm-1 lost/)).toBeLessThan(MINUTE);
-    expect(first(history, /vm-1 starts on b/)).toBeLessThan(MINUTE);
-    expect(tell("kubevirt", patched({ eviction: "migrate" })).since(T, STOPPED)).toEqual([]);
+  it("KubeVirt restarts the VM elsewhere unless the VM requests live migration", () => {
+    const timeline = run("kubevirt", patched({}));
+    expect(first(timeline, /vm-1 lost/)).toBeLessThan(MINUTE);
+    expect(first(timeline, /vm-1 starts on b/)).toBeLessThan(MINUTE);
+    expect(run("kubevirt", patched({ eviction: "migrate" })).since(T, STOPPED)).toEqual([]);
   });
 
-  it("KubeVirt, a VM that asks for migration and cannot: its disruption budget blocks the drain", () => {
-    const history = tell("kubevirt", patched({ eviction: "migrate", migration: "none" }));
-    expect(history.since(T, STOPPED)).toEqual([]);
-    expect(history.since(T, /a-01 back/)).toEqual([]);
-    expect(history.since(T, /b-0. back/)).toHaveLength(3);
+  it("KubeVirt blocks the drain if a VM requests live migration but cannot migrate", () => {
+    const timeline = run("kubevirt", patched({ eviction: "migrate", migration: "none" }));
+    expect(timeline.since(T, STOPPED)).toEqual([]);
+    expect(timeline.since(T, /a-01 back/)).toEqual([]);
+    expect(timeline.since(T, /b-0. back/)).toHaveLength(3);
   });
 
-  it("Harvester migrates if it can and restarts elsewhere if not: the drain goes on", () => {
-    const history = tell("harvester", patched({ migration: "none" }));
-    expect(first(history, /vm-1 starts on b/)).toBeLessThan(MINUTE);
-    expect(history.since(T, WORK)).toHaveLength(2);
+  it("Harvester restarts a VM that cannot migrate on another host, and completes the drain", () => {
+    const timeline = run("harvester", patched({ migration: "none" }));
+    expect(first(timeline, /vm-1 starts on b/)).toBeLessThan(MINUTE);
+    expect(timeline.since(T, WORK)).toHaveLength(2);
   });
 
-  it("bare metal and Nutanix, a VM that cannot move: it goes off with its host and comes back with it", () => {
+  it("bare metal and Nutanix stop an immovable VM with its host and start it when the host returns", () => {
     const policies = { maintenance: { retries: 0 } };
-    const off = tell("nutanix", { ...patched({ storage: "local" }), policies });
-    const node = tell("bare-metal", patched({ storage: "empty" }));
-    for (const history of [off, node]) {
-      expect(first(history, /vm-1 starts on a-01/)).toBe(first(history, /a-01 back/));
-      expect(first(history, /vm-1 lost/)).toBeLessThan(first(history, /vm-1 starts/) - 15 * MINUTE + 1e-6);
+    const off = run("nutanix", { ...patched({ storage: "local" }), policies });
+    const node = run("bare-metal", patched({ storage: "empty" }));
+    for (const timeline of [off, node]) {
+      expect(first(timeline, /vm-1 starts on a-01/)).toBe(first(timeline, /a-01 back/));
+      expect(first(timeline, /vm-1 lost/)).toBeLessThan(first(timeline, /vm-1 starts/) - 15 * MINUTE + 1e-6);
     }
   });
 
-  it("vSphere waits for a VM that cannot move and leaves the host out", () => {
-    const history = tell("vsphere", patched({ storage: "local" }));
-    expect(history.since(T, STOPPED)).toEqual([]);
-    expect(history.since(T, /a-01 back/)).toEqual([]);
+  it("vSphere waits for an immovable VM and does not take its host out of service", () => {
+    const timeline = run("vsphere", patched({ storage: "local" }));
+    expect(timeline.since(T, STOPPED)).toEqual([]);
+    expect(timeline.since(T, /a-01 back/)).toEqual([]);
   });
 });
 
-describe("Proxmox on two hosts, of which one dies", () => {
-  const two = (corosync: string[]) => ({
+describe("when one of two Proxmox hosts dies", () => {
+  const twoHosts = (corosync: string[]) => ({
     hosts: { a: crashing(1, "10d", "2h"), b: {} },
     instances: { vm: vms(2, { spread: "host" }) },
     management: { quorum: { corosync } },
   });
 
-  it("one vote of two is no majority: the other resets itself, and nothing runs until both are back or people say it is enough", () => {
-    const history = tell("proxmox", two(["prod"]));
-    expect(first(history, /b-01 down/)).toBe(60);
-    expect(first(history, /starts/)).toBeGreaterThanOrEqual(HOUR);
-    const alone = tell("proxmox", { ...two(["prod"]), quorum: { patience: "never" } });
+  it("the other host resets itself, and nothing runs until both are back or operators rebuild the quorum", () => {
+    const timeline = run("proxmox", twoHosts(["prod"]));
+    expect(first(timeline, /b-01 down/)).toBe(60);
+    expect(first(timeline, /starts/)).toBeGreaterThanOrEqual(HOUR);
+    const alone = run("proxmox", { ...twoHosts(["prod"]), quorum: { patience: "never" } });
     expect(first(alone, /starts/)).toBeGreaterThanOrEqual(2 * HOUR);
   });
 
-  it("a QDevice is the third vote: the other runs on and takes over", () => {
-    const history = tell("proxmox", two(["prod", "beside"]));
-    expect(first(history, /b-01 down/)).toBe(NEVER);
-    expect(history.since(T, /vm-2 lost/)).toEqual([]);
-    expect(first(history, /vm-1 starts on b-01/)).toBeLessThan(4 * MINUTE);
+  it("a QDevice provides the third vote, so the other host keeps running and takes over", () => {
+    const timeline = run("proxmox", twoHosts(["prod", "beside"]));
+    expect(first(timeline, /b-01 down/)).toBe(NEVER);
+    expect(timeline.since(T, /vm-2 lost/)).toEqual([]);
+    expect(first(timeline, /vm-1 starts on b-01/)).toBeLessThan(4 * MINUTE);
   });
 });

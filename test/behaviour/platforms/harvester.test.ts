@@ -1,38 +1,47 @@
 /**
- * SUSE Harvester 1.7, story by story, against the clocks of its sources: a node is not ready 40 to 55 s after its death
- * (grace period 50 s: kubernetes issues 121793, 127352), 15 s later its VMs are asked to migrate, 180 s after that it is
- * marked out of service (harvester node_down_controller.go, vm-force-reset-policy); its pods go within 20 s (kubernetes,
- * pkg/controller/podgc), a new VM runs 10 to 20 s later (harvester issue 4049), and its guest is up another 60 s later (the
- * start time of these stories). Longhorn (longhorn-manager types/setting.go): replica timeout 8 s, a lost replica is awaited
- * for 600 s.
+ * Timelines of SUSE Harvester 1.7, checked against the timings in its sources:
+ * - A node becomes NotReady 40 to 55 s after it dies (grace period of 50 s; kubernetes issues 121793,
+ *   127352).
+ * - Its VMs are asked to migrate 15 s later, and it is marked out of service after another 180 s (harvester
+ *   node_down_controller.go, vm-force-reset-policy).
+ * - Its pods are deleted within 20 s (kubernetes, pkg/controller/podgc).
+ * - A new VM runs 10 to 20 s later (harvester issue 4049), and its guest starts in 60 s in these tests.
+ * - Longhorn times out a replica after 8 s and waits 600 s for a lost replica (longhorn-manager
+ *   types/setting.go).
  */
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { compile, parseScenario } from "../../../src/scenario/index.ts";
-import { alike, crashing, failure, type Part, vms } from "../timelines/story.ts";
-import { expectStory, PATCHES, type Story, T, tellOn } from "./platform-story.ts";
+import { withDefaults, crashing, failure, type Fragment, vms } from "../timelines/story.ts";
+import { expectTimeline, PATCHES, type PlatformSetup, T, runOn } from "./platform-story.ts";
 
-/** From the death to the out-of-service mark, to the restart elsewhere, and until the guest is up, s. */
+/**
+ * The bounds, in seconds after a host dies, of the out-of-service mark (`RESET`), the restart on another host
+ * (`RESTART`) and the guest being up (`RUNS`).
+ */
 const RESET = [40 + 15 + 180, 55 + 15 + 180] as const;
 const RESTART = [RESET[0], RESET[1] + 20] as const;
 const RUNS = [RESTART[0] + 10 + 60, RESTART[1] + 20 + 60] as const;
 
 const SMALL = { disk: "10GB" };
 
-type Telling = Partial<Story> & { readonly etcd?: string | readonly string[] };
+type Setup = Partial<PlatformSetup> & { readonly etcd?: string | readonly string[] };
 
-/** All hosts run VMs and hold replicas; groups b, c and d carry etcd unless told otherwise. */
-const tell = (hosts: Part, { etcd = ["b", "c", "d"], services = {}, ...story }: Telling = {}) =>
-  tellOn("harvester", {
+/**
+ * Runs a Harvester cluster whose hosts all run VMs and hold replicas. By default, etcd runs on groups b, c
+ * and d.
+ */
+const run = (hosts: Fragment, { etcd = ["b", "c", "d"], services = {}, ...overrides }: Setup = {}) =>
+  runOn("harvester", {
     instances: { vm: vms(2, SMALL) },
     management: "management",
     services: { management: { quorum: { etcd } }, ...services },
-    ...story,
-    hosts: alike({ memory: "64GB" }, hosts),
+    ...overrides,
+    hosts: withDefaults({ memory: "64GB" }, hosts),
   });
 
-/** `a` fails as told; it holds vm-1. */
-const nodes = (a: Part, more: Part = {}) => ({
+/** Returns four host groups. The parameter `a` defines the first, which runs vm-1. */
+const nodes = (a: Fragment, more: Fragment = {}) => ({
   a,
   b: {},
   c: {},
@@ -41,9 +50,9 @@ const nodes = (a: Part, more: Part = {}) => ({
 });
 const VM = /vm-1 (lost|starts|runs)|declared/;
 
-describe("a host dies", () => {
-  it("and its VM runs elsewhere after some five and a half minutes", () => {
-    expectStory(tell(nodes(crashing(1, "10d", "2h"))), VM, [
+describe("when a host dies", () => {
+  it("its VM runs on another host after about 5.5 min", () => {
+    expectTimeline(run(nodes(crashing(1, "10d", "2h"))), VM, [
       [0, 0, "vm-1 lost"],
       [...RESTART, "a-01 declared dead"],
       [...RESTART, "vm-1 starts on c-01"],
@@ -51,21 +60,21 @@ describe("a host dies", () => {
     ]);
   });
 
-  it("and with the policy off it is down until the host is back", () => {
-    expectStory(tell(nodes(crashing(1, "10d", "2h")), { recovery: "none" }), VM, [
+  it("its VM stays down until the host returns if the force-reset policy is off", () => {
+    expectTimeline(run(nodes(crashing(1, "10d", "2h")), { recovery: "none" }), VM, [
       [0, 0, "vm-1 lost"],
       [7200, 7200, "vm-1 starts on a-01"],
       [7260, 7260, "vm-1 runs"],
     ]);
   });
 
-  it("and another while the VM starts there: all clocks run again", () => {
+  it("all timers run again if the new host also dies while the VM is starting", () => {
     const first = { ...crashing(1, "10d", "2h"), cpu: 64, memory: "256GB" };
     const second = { ...crashing(1, "864280s", "2h"), cpu: 32, memory: "128GB" };
-    const history = tell(nodes(first, { e: second, f: {} }), {
+    const timeline = run(nodes(first, { e: second, f: {} }), {
       instances: { vm: vms(1, { ...SMALL, start: "10m", in: ["a", "e", "f"] }) },
     });
-    expectStory(history, VM, [
+    expectTimeline(timeline, VM, [
       [0, 0, "vm-1 lost"],
       [...RESTART, "a-01 declared dead"],
       [...RESTART, "vm-1 starts on e-01"],
@@ -77,12 +86,12 @@ describe("a host dies", () => {
   });
 });
 
-describe("a host is cut off but runs", () => {
+describe("when a running host is cut off", () => {
   const domains = { switch: { failures: { cut: failure("10d", "1h") } } };
 
-  it("and is given up all the same: its VM is killed, and started elsewhere", () => {
-    const history = tell(nodes({ in: "switch" }), { domains });
-    expectStory(history, /vm-1 (lost|starts|runs)|declared|a-01 (down|back)/, [
+  it("the host is declared dead, and its VM is killed and started elsewhere", () => {
+    const timeline = run(nodes({ in: "switch" }), { domains });
+    expectTimeline(timeline, /vm-1 (lost|starts|runs)|declared|a-01 (down|back)/, [
       [...RESET, "a-01 down"],
       [...RESET, "vm-1 lost"],
       [...RESTART, "a-01 declared dead"],
@@ -92,15 +101,18 @@ describe("a host is cut off but runs", () => {
     ]);
   });
 
-  it("for less than 235 s: nothing happens", () => {
+  it("nothing is restarted if the host reconnects within 235 s", () => {
     const blip = { switch: { failures: { cut: failure("10d", "230s") } } };
-    const history = tell(nodes({ in: "switch" }), { domains: blip });
-    expect(history.since(T, /vm-1 (lost|starts)|declared/)).toEqual([]);
+    const timeline = run(nodes({ in: "switch" }), { domains: blip });
+    expect(timeline.since(T, /vm-1 (lost|starts)|declared/)).toEqual([]);
   });
 });
 
-describe("the control plane loses its majority when a host dies", () => {
-  /** Two of the three nodes with etcd go ten seconds earlier, for half an hour; they run no VMs. */
+describe("when a host dies while the control plane has no majority", () => {
+  /**
+   * The host groups. Two of the three etcd nodes, which run no VMs, fail ten seconds before host `a` and stay
+   * down for 30 min.
+   */
   const groups = {
     a: crashing(1, "10d", "2h"),
     b: { in: "room", start: "0s" },
@@ -108,14 +120,14 @@ describe("the control plane loses its majority when a host dies", () => {
     d: {},
     e: {},
   };
-  const told = tell(groups, {
+  const timeline = run(groups, {
     instances: { vm: vms(1, { in: ["a", "e"] }) },
     storage: { longhorn: { copies: 5 } },
     domains: { room: { failures: { outage: failure("863990s", "30m") } } },
   });
 
-  it("and nothing is restarted until it is back and has waited anew", () => {
-    expectStory(told, /management|vm-1 (lost|starts|runs)/, [
+  it("nothing is restarted until the control plane is back and its timers have run again", () => {
+    expectTimeline(timeline, /management|vm-1 (lost|starts|runs)/, [
       [0, 0, "vm-1 lost"],
       [1790, 1793, "management up"],
       [1792 + RESTART[0], 1810 + RESTART[1], "vm-1 starts on e-01"],
@@ -124,11 +136,11 @@ describe("the control plane loses its majority when a host dies", () => {
   });
 });
 
-it("a rack with two of three replicas is lost: its VMs run elsewhere on the third", () => {
+it("a VM restarts elsewhere on its third replica when a rack with the other two is lost", () => {
   const domains = { rack: { failures: { outage: failure("10d", "3h") } } };
   const groups = nodes({ count: 2, in: "rack" });
-  expectStory(
-    tell(groups, { instances: { vm: vms(1, SMALL) }, domains }),
+  expectTimeline(
+    run(groups, { instances: { vm: vms(1, SMALL) }, domains }),
     /vm-1 (lost|starts|runs)|a-01 declared/,
     [
       [0, 0, "vm-1 lost"],
@@ -139,29 +151,32 @@ it("a rack with two of three replicas is lost: its VMs run elsewhere on the thir
   );
 });
 
-describe("a VM elsewhere loses replicas", () => {
+describe("a VM that loses replicas on other hosts", () => {
   /** The VM runs on d; its replicas are on the first three hosts. */
   const there = { vm: vms(1, { ...SMALL, in: "d" }) };
   // Rebuilding 10 GB takes 33 s at the 300 MB/s that one host gives.
-  const told = (groups: Part, storage: unknown = "longhorn") =>
-    tell(
+  const runWithReplicas = (groups: Fragment, storage: unknown = "longhorn") =>
+    run(
       { ...nodes({}), e: {}, ...groups },
       { instances: there, storage, etcd: "e", policies: { recovery: { operator: "30m" } } },
     );
-  /** From the return of the volume of a VM that hung for long until somebody has reset it, s. */
+  /**
+   * The bounds, in seconds, from the return of a long-stalled volume until its VM has been reset manually and
+   * is up.
+   */
   const RESET_BY_HAND = [30 + 60, 90 + 60] as const;
   const AVAILABLE = /vm-1 (un)?available/;
 
-  it("one: it hangs for the eight seconds until the engine gives it up", () => {
-    expectStory(told({ a: crashing(1, "10d", "2h") }), AVAILABLE, [
+  it("hangs for 8 s after losing one replica, until Longhorn times the replica out", () => {
+    expectTimeline(runWithReplicas({ a: crashing(1, "10d", "2h") }), AVAILABLE, [
       [0, 0, "vm-1 unavailable"],
       [8, 8, "vm-1 available"],
     ]);
   });
 
-  it("one, and the others after it has been rebuilt elsewhere: it goes on with that", () => {
+  it("continues on a rebuilt replica if the other two are lost after the rebuild", () => {
     const late = crashing(1, "864650s", "1h");
-    expectStory(told({ a: crashing(1, "10d", "2h"), b: late, c: late }), AVAILABLE, [
+    expectTimeline(runWithReplicas({ a: crashing(1, "10d", "2h"), b: late, c: late }), AVAILABLE, [
       [0, 0, "vm-1 unavailable"],
       [8, 8, "vm-1 available"],
       [650, 650, "vm-1 unavailable"],
@@ -169,9 +184,9 @@ describe("a VM elsewhere loses replicas", () => {
     ]);
   });
 
-  it("one, and the others before that: it hangs until one of those is back, and then needs a reset", () => {
+  it("hangs until a current replica returns and then needs a reset, if the other two are lost before the rebuild", () => {
     const early = crashing(1, "864590s", "1h");
-    expectStory(told({ a: crashing(1, "10d", "2h"), b: early, c: early }), AVAILABLE, [
+    expectTimeline(runWithReplicas({ a: crashing(1, "10d", "2h"), b: early, c: early }), AVAILABLE, [
       [0, 0, "vm-1 unavailable"],
       [8, 8, "vm-1 available"],
       [590, 590, "vm-1 unavailable"],
@@ -179,18 +194,18 @@ describe("a VM elsewhere loses replicas", () => {
     ]);
   });
 
-  it("all with their disks: it is restored from the backup", () => {
+  it("is restored from backup if the disks of all replicas are destroyed", () => {
     const burning = { failures: { fire: failure("10d", "2h", { effect: "destroyed" }) } };
-    const history = told({ a: burning, b: burning, c: burning }, { longhorn: { rebuild: "4h" } });
-    expectStory(history, AVAILABLE, [
+    const timeline = runWithReplicas({ a: burning, b: burning, c: burning }, { longhorn: { rebuild: "4h" } });
+    expectTimeline(timeline, AVAILABLE, [
       [0, 0, "vm-1 unavailable"],
       [14400 + RESET_BY_HAND[0], 14400 + RESET_BY_HAND[1], "vm-1 available"],
     ]);
   });
 
-  it("all but one: no maintenance takes the last, unless told to", () => {
+  it("keeps its last replica during maintenance, unless the policy ignores volumes", () => {
     const timesTaken = (isForced = false) =>
-      tell(
+      run(
         { ...nodes({}), a: crashing(1, "5d", "10d"), b: crashing(1, "5d", "10d") },
         {
           instances: there,
@@ -216,30 +231,30 @@ describe("the reference clusters", () => {
     compile(parseScenario(readFileSync(`scenarios/${name}.yaml`, "utf8"), `${name}.yaml`));
   const sum = (values: readonly number[]) => values.reduce((total, value) => total + value, 0);
 
-  it("on three servers of 64 GB: 168 GB are left for VMs, of which the three clusters take 68 GB", () => {
+  it("have 168 GB for VMs on three 64 GB servers, of which the three guest clusters use 68 GB", () => {
     const { hosts, groups, instances } = model("harvester-three-nodes");
     expect(sum(hosts.map(({ memory }) => memory))).toBe(168e9);
     expect(sum(instances.map(({ group }) => groups[group].memory))).toBe(68e9);
   });
 
-  it("on two servers: 112 GB", () => {
+  it("have 112 GB for VMs on two servers", () => {
     expect(sum(model("harvester-two-nodes").hosts.map(({ memory }) => memory))).toBe(112e9);
   });
 });
 
-describe("two servers, the documented mistake", () => {
-  const two = (a: Part, b: Part) => tell({ a, b }, { storage: { longhorn: { copies: 2 } }, etcd: "a" });
+describe("a two-server cluster, which is a documented misconfiguration,", () => {
+  const runTwoServers = (a: Fragment, b: Fragment) => run({ a, b }, { storage: { longhorn: { copies: 2 } }, etcd: "a" });
 
-  it("the one without etcd dies: its VM is restarted on the other", () => {
-    expectStory(two({}, crashing(1, "10d", "2h")), /vm-2 (lost|starts|runs)/, [
+  it("restarts the VM on the other server if the server without etcd dies", () => {
+    expectTimeline(runTwoServers({}, crashing(1, "10d", "2h")), /vm-2 (lost|starts|runs)/, [
       [0, 0, "vm-2 lost"],
       [...RESTART, "vm-2 starts on a-01"],
       [...RUNS, "vm-2 runs"],
     ]);
   });
 
-  it("the one with etcd dies: nothing is restarted before it is back", () => {
-    expectStory(two(crashing(1, "10d", "2h"), {}), /management|vm-\d (lost|starts|runs)/, [
+  it("restarts nothing while the server with etcd is down", () => {
+    expectTimeline(runTwoServers(crashing(1, "10d", "2h"), {}), /management|vm-\d (lost|starts|runs)/, [
       [0, 0, "management down"],
       [0, 0, "vm-1 lost"],
       [7200, 7203, "management up"],

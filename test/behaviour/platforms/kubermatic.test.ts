@@ -1,42 +1,45 @@
 /**
- * Kubermatic Virtualization, where it differs from KubeVirt: the databases of Kube-OVN are Raft groups of their own, and
- * management needs them as it needs etcd (reference "High-Availability Deployment": ports of OVN Raft; kube-ovn
- * dist/images/start-db.sh). Other clocks as in kubevirt-stories.ts.
+ * Tests where Kubermatic Virtualization differs from KubeVirt. The Kube-OVN databases are separate Raft
+ * groups, and management needs them in addition to etcd (reference "High-Availability Deployment", OVN Raft
+ * ports; kube-ovn dist/images/start-db.sh). The other timings are listed in kubevirt-suite.ts.
  */
 import { describe, expect, it } from "vitest";
 import { simulate } from "../../support/simulate.ts";
 import { crashing, failure, vms } from "../timelines/story.ts";
-import { tell, tellStories } from "./kubevirt-stories.ts";
-import { expectStory, PATCHES, T } from "./platform-story.ts";
+import { runKubeVirt, describeKubeVirtPlatform } from "./kubevirt-stories.ts";
+import { expectTimeline, PATCHES, T } from "./platform-story.ts";
 
 const RESTART = [340 + 10, 355 + 60 + 20] as const;
 const UP = [10 + 60, 20 + 60] as const;
 
-/** The two databases on machines of their own, so that they can be lost without etcd. */
+/**
+ * Returns settings that put the two OVN databases on the host groups `members`, so that they can fail without
+ * etcd.
+ */
 const network = (...members: string[]) => ({
   management: { quorum: { etcd: "controller", northbound: members, southbound: members } },
   instances: { vm: vms(2, { in: ["a", "b"] }) },
 });
 const NETWORK = network("network");
-/** They are away from ten seconds before the story begins, for an hour. */
-const AWAY = {
+/** Settings in which the hosts of the OVN databases fail ten seconds before `T` and stay down for an hour. */
+const DATABASES_DOWN = {
   ...NETWORK,
   domains: { room: { failures: { outage: failure("863990s", "1h") } } },
 };
 const ROOM = { count: 3, in: "room", start: "0s" };
 const DYING = { a: crashing(1, "10d", "2h"), b: { count: 2 } };
 
-tellStories("kubermatic", [40, 55]);
+describeKubeVirtPlatform("kubermatic", [40, 55]);
 
-describe("a host dies", () => {
-  it("while two of the three network databases are away: its VM waits for them, all others run on", () => {
-    const history = tell("kubermatic", {
-      ...AWAY,
+describe("when a host dies", () => {
+  it("its VM waits while the network databases have no majority, and other VMs keep running", () => {
+    const timeline = runKubeVirt("kubermatic", {
+      ...DATABASES_DOWN,
       recovery: "fence-agent",
       hosts: { ...DYING, network: ROOM },
     });
     const BACK = 3600 - 10;
-    expectStory(history, /management|vm-\d (lost|starts|runs|unavailable)/, [
+    expectTimeline(timeline, /management|vm-\d (lost|starts|runs|unavailable)/, [
       [0, 0, "vm-1 unavailable"],
       [0, 0, "vm-1 lost"],
       [BACK, BACK + 3, "management up"],
@@ -45,22 +48,22 @@ describe("a host dies", () => {
     ]);
   });
 
-  it("while one of them is away: the majority is left", () => {
-    const history = tell("kubermatic", {
+  it("its VM restarts normally while only one of three network database members is down", () => {
+    const timeline = runKubeVirt("kubermatic", {
       ...network("network", "third"),
       recovery: "fence-agent",
       hosts: { ...DYING, network: { count: 2 }, third: crashing(1, "5d", "10d") },
     });
-    expectStory(history, /management|vm-1 (starts|runs)/, [
+    expectTimeline(timeline, /management|vm-1 (starts|runs)/, [
       [...RESTART, "vm-1 starts on b-02"],
       [RESTART[0] + UP[0], RESTART[1] + UP[1], "vm-1 runs"],
     ]);
   });
 
-  it("and without fencing and people its VM is down until it is back", () => {
+  it("its VM stays down until the host returns if there is no fencing and no operator", () => {
     const hosts = { ...DYING, network: { count: 3 } };
-    expectStory(
-      tell("kubermatic", { ...NETWORK, hosts, recovery: "none" }),
+    expectTimeline(
+      runKubeVirt("kubermatic", { ...NETWORK, hosts, recovery: "none" }),
       /management|vm-1 (starts|runs)/,
       [
         [7200, 7200, "vm-1 starts on a-01"],
@@ -70,20 +73,23 @@ describe("a host dies", () => {
   });
 });
 
-it("no host is emptied while the network databases are away", () => {
-  const history = tell("kubermatic", {
-    ...AWAY,
+it("no host is drained while the network databases are down", () => {
+  const timeline = runKubeVirt("kubermatic", {
+    ...DATABASES_DOWN,
     hosts: { a: {}, b: { count: 2 }, network: ROOM },
     changes: { patches: PATCHES },
   });
-  const begun = history.times(/maintenance of/);
+  const begun = timeline.times(/maintenance of/);
   expect(begun.length).toBeGreaterThan(3);
   expect(Math.min(...begun)).toBeGreaterThanOrEqual(T - 10 + 3600);
 });
 
-describe("the network migrations use", () => {
-  /** Seconds to copy an idle guest of 8 GiB off a host in maintenance, one at a time. */
-  const copying = (host: string) => {
+describe("a live migration", () => {
+  /**
+   * Returns the seconds that it takes to migrate an idle 8 GiB guest off a host. `host` holds extra host keys
+   * in YAML.
+   */
+  const migrationSeconds = (host: string) => {
     const { migrations } = simulate(
       `
 horizon: 2d
@@ -103,11 +109,11 @@ changes: {patches: {to: prod, every: 2d, takes: 1h}}
   };
   const bits = 8 * 1024 ** 3 * 8;
 
-  it("is 10 Gb/s of its own unless said otherwise", () => {
-    expect(copying("failures: none")).toBeCloseTo(bits / 10e9, 6);
+  it("uses a dedicated 10 Gb/s network by default", () => {
+    expect(migrationSeconds("failures: none")).toBeCloseTo(bits / 10e9, 6);
   });
 
-  it("takes ten times as long at the least the manual allows, 1 Gb/s", () => {
-    expect(copying("failures: none, network: 1Gbps")).toBeCloseTo(bits / 1e9, 6);
+  it("takes ten times as long at 1 Gb/s, the minimum that the manual allows", () => {
+    expect(migrationSeconds("failures: none, network: 1Gbps")).toBeCloseTo(bits / 1e9, 6);
   });
 });

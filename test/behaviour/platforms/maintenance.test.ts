@@ -1,24 +1,28 @@
 /**
- * What each platform waits for between two hosts of a round of maintenance. Six hosts; volumes that could do without two of
- * them; what a host held is current again two hours after it is back. Sources: harvester package/upgrade/upgrade_node.sh
- * (wait_longhorn_engines: every attached volume healthy), rook design/ceph/ceph-managed-disruptionbudgets.md (no other
- * failure domain is drained while placement groups are not clean), Red Hat OpenStack Platform 16.1, "Rebooting a Ceph
- * Storage cluster" (all placement groups active+clean before the next), vSAN 6.5 GUID-73493C3C (ensure accessibility).
+ * Tests what each platform waits for between two hosts of a maintenance rollout. The cluster has six hosts,
+ * volumes tolerate the loss of two, and a host's replicas take two hours to resynchronize after it returns.
+ * Sources:
+ * - harvester package/upgrade/upgrade_node.sh (wait_longhorn_engines: every attached volume is healthy).
+ * - rook design/ceph/ceph-managed-disruptionbudgets.md (no other failure domain is drained while placement
+ *   groups are not clean).
+ * - Red Hat OpenStack Platform 16.1, "Rebooting a Ceph Storage cluster" (all placement groups are
+ *   active+clean before the next host).
+ * - vSAN 6.5 GUID-73493C3C (ensure accessibility).
  */
 import { describe, expect, it } from "vitest";
-import { DAY, type History } from "../timelines/history.ts";
-import { crashing, type Part, vms } from "../timelines/story.ts";
-import { PATCHES, T, tellOn } from "./platform-story.ts";
+import { DAY, type TestTimeline } from "../timelines/history.ts";
+import { crashing, type Fragment, vms } from "../timelines/story.ts";
+import { PATCHES, T, runOn } from "./platform-story.ts";
 
 const HOUR = 3600;
 
 function patched(
   platform: string,
-  storage: Part,
-  hosts: Part = { a: { count: 6 } },
-  more: Part = {},
-): History {
-  return tellOn(platform, {
+  storage: Fragment,
+  hosts: Fragment = { a: { count: 6 } },
+  more: Fragment = {},
+): TestTimeline {
+  return runOn(platform, {
     hosts,
     instances: { vm: vms(6, { disk: "10GB" }) },
     storage,
@@ -31,14 +35,14 @@ function patched(
   });
 }
 
-/** From the return of each host but the last to the beginning with the next, s. */
-function waits(history: History): number[] {
-  const begun = history.times(/^maintenance/);
-  const back = history.times(/ back$/);
+/** Returns the seconds between each host's return and the start of maintenance on the next host. */
+function waits(timeline: TestTimeline): number[] {
+  const begun = timeline.times(/^maintenance/);
+  const back = timeline.times(/ back$/);
   return begun.slice(1).map((time, i) => time - back[i]);
 }
 
-describe("the next host waits until all copies are current", () => {
+describe("the next host waits until all replicas are current", () => {
   it.each([
     ["harvester", { longhorn: { copies: 3 } }],
     ["kubevirt", { ceph: { copies: 5 } }],
@@ -47,31 +51,31 @@ describe("the next host waits until all copies are current", () => {
     ["bare-metal", { ceph: { copies: 5 } }],
     ["openstack", { ceph: { copies: 5 } }],
     ["nutanix", { aos: { copies: 3 } }],
-  ])("%s", (platform, storage) => {
-    const all = waits(patched(platform, storage));
-    expect(all).toHaveLength(5);
-    for (const wait of all) expect(wait).toBeCloseTo(2 * HOUR, 3);
+  ])("on %s", (platform, storage) => {
+    const delays = waits(patched(platform, storage));
+    expect(delays).toHaveLength(5);
+    for (const wait of delays) expect(wait).toBeCloseTo(2 * HOUR, 3);
   });
 });
 
-describe("the next host follows at once, as volumes are available without it", () => {
+describe("the next host follows immediately if volumes stay available without it", () => {
   it.each([
     ["vsphere", { vsan: { copies: 3 } }],
     ["proxmox", { ceph: { copies: 5 } }],
-  ])("%s", (platform, storage) => {
+  ])("on %s", (platform, storage) => {
     expect(waits(patched(platform, storage))[0]).toBe(0);
   });
 });
 
-describe("Ceph on Kubernetes in two hosts of each of three racks", () => {
-  it("lets the second of a rack be drained at once, and no other rack before all is clean", () => {
-    const history = patched(
+describe("Ceph on Kubernetes with three racks of two hosts", () => {
+  it("drains a rack's second host immediately, and the next rack only once all replicas are current", () => {
+    const timeline = patched(
       "kubevirt",
       { ceph: { apart: "rack" } },
       { a: { count: 6, in: { "rack-1": 2, "rack-2": 2, "rack-3": 2 } } },
       { domains: { rack: { count: 3 } } },
     );
-    const [second, third, fourth, fifth, sixth] = waits(history);
+    const [second, third, fourth, fifth, sixth] = waits(timeline);
     expect([second, fourth, sixth]).toEqual([0, 0, 0]);
     for (const wait of [third, fifth]) expect(wait).toBeCloseTo(2 * HOUR, 3);
   });
@@ -81,42 +85,42 @@ describe("patches that take up to 25 min", () => {
   const rebuilds = (platform: string, storage: string) =>
     patched(platform, { [storage]: {} }, undefined, { policies: {} }).times(/rebuilt/).length;
 
-  it("set nothing off in Ceph, which is told to wait for the host", () => {
+  it("cause no rebuilds in Ceph, which is configured to wait for the host", () => {
     expect(["kubevirt", "openstack", "proxmox"].map((platform) => rebuilds(platform, "ceph"))).toEqual([
       0, 0, 0,
     ]);
   });
 
-  it("make Longhorn rebuild what a host held after 10 min", () => {
+  it("make Longhorn rebuild the host's replicas after 10 min", () => {
     expect(rebuilds("harvester", "longhorn")).toBeGreaterThan(0);
   });
 });
 
 describe("Harvester on three servers", () => {
-  it("does not begin while a volume lacks the copy on a server that crashed before", () => {
-    // It is back when the round is due.
-    const history = patched(
+  it("does not start a rollout while a replica on a previously crashed server is still stale", () => {
+    // Host b returns just when the rollout is due.
+    const timeline = patched(
       "harvester",
       { longhorn: { copies: 3 } },
       { a: { count: 2 }, b: crashing(1, `${T - HOUR}s`, "1h") },
     );
-    expect(history.times(/^maintenance/)[0]).toBeCloseTo(T + 2 * HOUR, 3);
+    expect(timeline.times(/^maintenance/)[0]).toBeCloseTo(T + 2 * HOUR, 3);
   });
 });
 
-describe("a host of a vSphere round that cannot be emptied", () => {
-  /** Nothing but the first host takes this one. */
+describe("a host that cannot be drained", () => {
+  /** Instance groups in which `fixed` can run only on the first host. */
   const stuck = { vm: vms(2), fixed: vms(1, { in: "a" }) };
   const begun = (platform: string) =>
     patched(platform, {}, { a: {}, b: { count: 3 } }, { storage: "shared", instances: stuck, policies: {} })
       .since(T, /^maintenance/, T + DAY)
       .map((line) => line.replace(/^\S+ /, ""));
 
-  it("ends the round: the others stay as they are until the next one", () => {
+  it("ends the rollout on vSphere, so the other hosts are not patched", () => {
     expect(begun("vsphere")).toEqual(["maintenance of a-01"]);
   });
 
-  it("is left out elsewhere, and the round goes on", () => {
+  it("is skipped on Proxmox, where the rollout continues", () => {
     expect(begun("proxmox")).toHaveLength(4);
   });
 });

@@ -1,38 +1,41 @@
 /**
- * The mean time an instance is down when its host dies, from many deaths, against the sum of the means of the clocks: as
- * deaths do not depend on each other, the mean of so many outages differs from it by chance only.
+ * Compares an instance's mean outage over many host failures with the sum of the means of the platform's
+ * timers. The failures are independent, so the two may differ only by sampling error.
  */
 import { expect } from "vitest";
 import { simulate } from "../../support/simulate.ts";
-import { alike, vms } from "../timelines/story.ts";
+import { withDefaults, vms } from "../timelines/story.ts";
 
 const YEARS = 60;
-/** Chance of a larger deviation: 1 in 15,000. */
+/** The largest accepted z-score. A correct simulator exceeds it with a probability of 1 in 15,000. */
 const LARGEST_Z = 4;
 
-interface OneInstance {
+interface MeanOutageCase {
   readonly platform: string;
-  /** The platform's default unless given. */
+  /** The recovery mode. If omitted, the platform's default applies. */
   readonly recovery?: string;
-  /** How long people take. */
+  /** The operators' response time. */
   readonly operator?: string;
-  /** How long a dead host takes to be back. */
+  /** The repair time of a dead host. */
   readonly repair: string;
-  /** Sum of the mean clocks up to the guest's start, which takes 60 s, s. */
+  /**
+   * The expected mean outage in seconds: the sum of the timers' means, including 60 s for the guest to start.
+   */
   readonly expected: number;
 }
 
 /**
- * One instance on three hosts that die every 20 days. A fourth host never dies; it has the highest number, so that it is
- * the primary where there is one, and stands for the management plane where that is needed.
+ * Asserts that the mean outage of one instance equals `expected` within sampling error. The instance runs on
+ * three hosts with an MTBF of 20 days each. A fourth host never fails. It has the highest number, which makes
+ * it the primary on platforms that have one, and it also serves as the management plane.
  */
-export function expectMeanOutage({ platform, recovery, operator, repair, expected }: OneInstance): void {
+export function expectMeanOutage({ platform, recovery, operator, repair, expected }: MeanOutageCase): void {
   const scenario = {
     horizon: "1y",
     clusters: {
       prod: {
         platform,
-        hosts: alike(
+        hosts: withDefaults(
           { cpu: 16, memory: "64GiB" },
           {
             a: { count: 3, failures: { from: "none", crash: { mtbf: "20d", repair } } },
@@ -41,7 +44,8 @@ export function expectMeanOutage({ platform, recovery, operator, repair, expecte
         ),
         instances: { vm: vms(1, { in: "a" }) },
         management: "management-plane",
-        // A store on the hosts pauses for a while, or waits for one of them.
+        // Nutanix's default datastore on the hosts would add I/O pauses and waits for hosts, so use shared
+        // storage.
         ...(platform === "nutanix" && { storage: "shared" }),
         rebalancing: "none",
         ...(recovery && { recovery }),

@@ -1,13 +1,14 @@
 /**
- * OpenShift Virtualization, where it differs from KubeVirt: a node is not ready 30 to 45 s after its death (grace period
- * 40 s: OpenShift 4.20, worker latency profile Default; leases every 10 s, looked at every 5 s), and one cluster manages
- * another (reference design "OpenShift Virtualization High-Level Design"). Other clocks as in kubevirt-stories.ts.
+ * Tests where OpenShift Virtualization differs from KubeVirt. A node becomes NotReady 30 to 45 s after it
+ * dies: the grace period is 40 s (OpenShift 4.20, worker latency profile Default), and leases are renewed
+ * every 10 s and checked every 5 s. One cluster can host the control plane of another (reference design
+ * "OpenShift Virtualization High-Level Design"). The other timings are listed in kubevirt-suite.ts.
  */
 import { describe, expect, it } from "vitest";
-import { History } from "../timelines/history.ts";
+import { TestTimeline } from "../timelines/history.ts";
 import { crashing, failure, vms } from "../timelines/story.ts";
-import { tell, tellStories } from "./kubevirt-stories.ts";
-import { expectStory, PATCHES, T } from "./platform-story.ts";
+import { runKubeVirt, describeKubeVirtPlatform } from "./kubevirt-stories.ts";
+import { expectTimeline, PATCHES, T } from "./platform-story.ts";
 
 const FENCE_AGENT = "fence-agent";
 const FENCED = [330 + 10, 345 + 60] as const;
@@ -15,21 +16,21 @@ const RESTART = [FENCED[0], FENCED[1] + 20] as const;
 const UP = [10 + 60, 20 + 60] as const;
 const RUNS = [RESTART[0] + UP[0], RESTART[1] + UP[1]] as const;
 
-tellStories("openshift", [30, 45]);
+describeKubeVirtPlatform("openshift", [30, 45]);
 
-it("a host is emptied for maintenance by live migration (hyperconverged_types.go: evictionStrategy LiveMigrate)", () => {
-  const history = tell("openshift", {
+it("a host is drained for maintenance by live migration (hyperconverged_types.go: evictionStrategy LiveMigrate)", () => {
+  const timeline = runKubeVirt("openshift", {
     hosts: { a: { count: 3 } },
     instances: { vm: vms(6) },
     changes: { patches: PATCHES },
   });
-  expect(history.times(/maintenance of a/).length).toBe(3);
-  expect(history.since(T, /vm-\d+ (lost|starts|unavailable)/)).toEqual([]);
+  expect(timeline.times(/maintenance of a/).length).toBe(3);
+  expect(timeline.since(T, /vm-\d+ (lost|starts|unavailable)/)).toEqual([]);
 });
 
-describe("the foundation cluster, which carries its control plane, is lost when a host of a cluster dies", () => {
-  it("and nothing is restarted until the hosted control plane is up on it again", () => {
-    const history = new History({
+describe("when a host dies while the foundation cluster that hosts its control plane is down", () => {
+  it("nothing is restarted until the hosted control plane is up again", () => {
+    const timeline = new TestTimeline({
       horizon: "20d",
       domains: { room: { failures: { outage: failure("10d", "30m") } } },
       clusters: {
@@ -52,12 +53,13 @@ describe("the foundation cluster, which carries its control plane, is lost when 
         hosted: { quorum: { "hosted-etcd": "api" } },
       },
     }).run();
-    // The pods of the control plane wait for the foundation's own control plane: an election, 2 to 17 s, their start.
-    const [hosted] = history.times(/^hosted up/).filter((time) => time > T + 60);
+    // The hosted pods wait for the foundation's control plane: an election, a takeover of 2 to 17 s, and then
+    // their start time.
+    const [hosted] = timeline.times(/^hosted up/).filter((time) => time > T + 60);
     expect(hosted - T).toBeGreaterThanOrEqual(1800 + 1 + 2 + 20);
     expect(hosted - T).toBeLessThanOrEqual(1800 + 3 + 17 + 20 + 3);
     const back = hosted - T;
-    expectStory(history, /vm-1 (lost|starts|runs)/, [
+    expectTimeline(timeline, /vm-1 (lost|starts|runs)/, [
       [10, 10, "vm-1 lost"],
       [back + 2 + RESTART[0], back + 17 + RESTART[1], "vm-1 starts on b-02"],
       [back + 2 + RUNS[0], back + 17 + RUNS[1], "vm-1 runs"],

@@ -1,36 +1,38 @@
 /**
- * Stories told on a platform with its own policies and clocks: ten days after the beginning something fails, and nothing else
- * does. As the clocks are the platform's, a story states bounds in place of times.
+ * Helpers for timeline tests that use a platform's real policies and timers. The first failure happens after
+ * ten days, and only the failures that a test specifies occur. The timers are random, so tests state bounds
+ * instead of exact times.
  */
 import { expect } from "vitest";
-import { DAY, History } from "../timelines/history.ts";
-import { alike, type Part, vms } from "../timelines/story.ts";
+import { DAY, TestTimeline } from "../timelines/history.ts";
+import { withDefaults, type Fragment, vms } from "../timelines/story.ts";
 
-/** When the story begins: what fails first fails at this age. */
+/** The time of the first failure, in seconds. Expected times are given relative to it. */
 export const T = 10 * DAY;
 
-/** Every 40 days, first when the story begins. */
+/** A rollout on the cluster `prod` that is due at `T` and then every 40 days. */
 export const PATCHES = { to: "prod", every: "40d", first: "10d" };
 
-export interface Story {
-  /** Groups of hosts, of 16 cores and 64 GiB each and with a boot of ten minutes unless given. */
-  readonly hosts: Part;
-  /** Two small ones unless given. */
-  readonly instances?: Part;
-  /** Machines beside the cluster, such as those that carry its management. */
-  readonly beside?: Part;
-  readonly domains?: Part;
-  readonly services?: Part;
-  readonly changes?: Part;
-  /** Clocks of all voters. */
-  readonly quorum?: Part;
+export interface PlatformSetup {
+  /** The host groups. By default, a host has 16 cores and 64 GiB, and boots in ten minutes. */
+  readonly hosts: Fragment;
+  /** The instance groups. The default is two small VMs. */
+  readonly instances?: Fragment;
+  /** The host groups outside the cluster, such as those that run its management plane. */
+  readonly beside?: Fragment;
+  readonly domains?: Fragment;
+  readonly services?: Fragment;
+  readonly changes?: Fragment;
+  /** The timers of all quorums. */
+  readonly quorum?: Fragment;
   readonly horizon?: string;
   readonly seed?: string;
-  /** Of the cluster, which is called prod. */
+  /** Any other key is passed to the cluster, which is named `prod`. */
   readonly [more: string]: unknown;
 }
 
-export function tellOn(
+/** Runs one replication of a cluster on `platform` and returns its timeline. */
+export function runOn(
   platform: string,
   {
     hosts,
@@ -43,15 +45,15 @@ export function tellOn(
     horizon = "20d",
     seed,
     ...cluster
-  }: Story,
-): History {
-  return new History({
+  }: PlatformSetup,
+): TestTimeline {
+  return new TestTimeline({
     horizon,
     domains,
     clusters: {
       prod: {
         platform,
-        hosts: alike({ cpu: 16, memory: "64GiB", start: "10m" }, hosts),
+        hosts: withDefaults({ cpu: 16, memory: "64GiB", start: "10m" }, hosts),
         instances,
         ...cluster,
       },
@@ -63,18 +65,21 @@ export function tellOn(
   }).run(seed);
 }
 
-/** What happens, between which times from the beginning of the story, s. */
-export type Line = readonly [from: number, to: number, what: string];
+/** An expected event with its earliest and latest time, in seconds after `T`. */
+export type ExpectedEvent = readonly [from: number, to: number, what: string];
 
-/** The story from `T` on, as far as it matches, is these lines in this order, each within its bounds. */
-export function expectStory(history: History, matching: RegExp, lines: readonly Line[], length = DAY): void {
-  const told = history.since(T, matching, T + length).map((line) => {
+/**
+ * Asserts that the matching events in the `length` seconds after `T` are exactly `expected`, in order and
+ * each within its time bounds.
+ */
+export function expectTimeline(timeline: TestTimeline, matching: RegExp, expected: readonly ExpectedEvent[], length = DAY): void {
+  const actual = timeline.since(T, matching, T + length).map((line) => {
     const space = line.indexOf(" ");
     return { time: Number(line.slice(0, space)), what: line.slice(space + 1) };
   });
-  expect(told.map(({ what }) => what)).toEqual(lines.map(([, , what]) => what));
-  told.forEach(({ time, what }, i) => {
-    const [from, to] = lines[i];
+  expect(actual.map(({ what }) => what)).toEqual(expected.map(([, , what]) => what));
+  actual.forEach(({ time, what }, i) => {
+    const [from, to] = expected[i];
     expect(time, `${what}: from ${from} to ${to}`).toBeGreaterThanOrEqual(from);
     expect(time, `${what}: from ${from} to ${to}`).toBeLessThanOrEqual(to);
   });

@@ -1,39 +1,44 @@
 /**
- * Proxmox VE, story by story, against the clocks of its sources:
- * - a host without quorum that runs HA guests is reset by its watchdog after 60 s (pve-docs/ha-manager.adoc);
- * - its lock is free 120 s after it was last renewed, which happens every 10 s (pve-cluster, pmxcfs/memdb.c
- *   CFS_LOCK_TIMEOUT), and asked for every 10 s: 110 to 130 s, more than the 60 s of pve-ha-manager NodeStatus.pm fence_delay;
- * - the manager and then the agent of the new host act in rounds of 10 s: 0 to 20 s, and QEMU starts in 2 to 5 s (assumption);
- * - a master that has just taken over gives hosts it does not see 60 s again (NodeStatus.pm fence_delay): 60 to 80 s.
+ * Timelines of Proxmox VE, checked against the timings in its sources:
+ * - The watchdog resets a host that runs HA guests after 60 s without quorum (pve-docs/ha-manager.adoc).
+ * - A host renews its lock every 10 s, the lock expires after 120 s (pve-cluster, pmxcfs/memdb.c
+ *   CFS_LOCK_TIMEOUT), and the manager requests it every 10 s. That makes 110 to 130 s, which exceeds the
+ *   fence_delay of 60 s (pve-ha-manager NodeStatus.pm).
+ * - The manager and then the new host's agent each act every 10 s, which adds 0 to 20 s. QEMU starts in 2 to
+ *   5 s (assumption).
+ * - A new master gives unseen hosts another 60 s (NodeStatus.pm fence_delay), which adds 60 to 80 s.
  */
 import { describe, expect, it } from "vitest";
 import { crashing, failure, vms } from "../timelines/story.ts";
 import { expectMeanOutage } from "./mean-outage.ts";
-import { expectStory, type Story, T, tellOn } from "./platform-story.ts";
+import { expectTimeline, type PlatformSetup, T, runOn } from "./platform-story.ts";
 
-/** Hosts that vote in a corosync quorum; the first one leads it. */
-const tell = ({ voters = ["prod"], ...story }: Story & { readonly voters?: readonly string[] }) =>
-  tellOn("proxmox", {
+/**
+ * Runs a Proxmox cluster whose corosync quorum consists of the hosts in `voters`. The first host is the
+ * leader.
+ */
+const run = ({ voters = ["prod"], ...overrides }: PlatformSetup & { readonly voters?: readonly string[] }) =>
+  runOn("proxmox", {
     management: "quorate",
     services: { quorate: { quorum: { corosync: voters } } },
     policies: { recovery: { operator: "1h" } },
-    ...story,
+    ...overrides,
   });
 
-/** From the death of a host to the start of its guests elsewhere, and until one is up. */
+/** The bounds, in seconds, from a host's death until its guests start elsewhere. */
 const RECOVERED = [110, 130 + 20] as const;
 const UP = [2 + 60, 5 + 60] as const;
 const RUNS = [RECOVERED[0] + UP[0], RECOVERED[1] + UP[1]] as const;
-/** From the moment there is a quorum again until guests are started. */
+/** The bounds, in seconds, from the return of the quorum until guests start. */
 const BACK = [60, 80] as const;
 
-describe("a host dies", () => {
+describe("when a host dies", () => {
   const dying = (repair: string) => ({ z: { count: 2 }, a: crashing(1, "10d", repair) });
-  const ONE = { vm: vms(3) };
+  const ONE_PER_HOST = { vm: vms(3) };
 
-  it("and the others take its lock after two minutes and start its guests", () => {
-    const history = tell({ hosts: dying("1h"), instances: ONE });
-    expectStory(history, /vm-\d |declared|a-01 (down|back)|quorate/, [
+  it("the other hosts take its lock after two minutes and start its guests", () => {
+    const timeline = run({ hosts: dying("1h"), instances: ONE_PER_HOST });
+    expectTimeline(timeline, /vm-\d |declared|a-01 (down|back)|quorate/, [
       [0, 0, "a-01 down"],
       [0, 0, "vm-3 unavailable"],
       [0, 0, "vm-3 lost"],
@@ -45,53 +50,53 @@ describe("a host dies", () => {
     ]);
   });
 
-  it("and comes back sooner: its guests start there", () => {
-    const history = tell({ hosts: dying("90s"), instances: ONE });
-    expectStory(history, /vm-3 (starts|runs)|declared/, [
+  it("its guests start in place if it returns before its lock expires", () => {
+    const timeline = run({ hosts: dying("90s"), instances: ONE_PER_HOST });
+    expectTimeline(timeline, /vm-3 (starts|runs)|declared/, [
       [90, 90, "vm-3 starts on z-01".replace("z-01", "a-01")],
       [150, 150, "vm-3 runs"],
     ]);
   });
 
-  it("and was the master: its successor waits the 60 s anew before it looks for the lock", () => {
+  it("a new master waits another 60 s before it requests the lock, if the host was the master", () => {
     const hosts = { a: crashing(1, "10d", "1h"), z: { count: 2 } };
-    const history = tell({ hosts });
-    const [up] = history.times(/quorate up/);
+    const timeline = run({ hosts });
+    const [up] = timeline.times(/quorate up/);
     expect(up - T).toBeLessThan(3);
-    expectStory(history, /vm-1 (starts|runs)/, [
+    expectTimeline(timeline, /vm-1 (starts|runs)/, [
       [BACK[0] + RECOVERED[0], 3 + BACK[1] + RECOVERED[1], "vm-1 starts on z-02"],
       [BACK[0] + RUNS[0], 3 + BACK[1] + RUNS[1], "vm-1 runs"],
     ]);
   });
 
-  it("and a guest that must be apart from those on all others waits for it", () => {
-    const history = tell({
+  it("a guest whose anti-affinity excludes all other hosts waits for the host", () => {
+    const timeline = run({
       hosts: dying("1h"),
       instances: { vm: vms(3, { apart: "host" }) },
     });
-    expectStory(history, /vm-3 (stranded|starts|runs)/, [
+    expectTimeline(timeline, /vm-3 (stranded|starts|runs)/, [
       [...RECOVERED, "vm-3 stranded"],
       [3600, 3600, "vm-3 starts on a-01"],
       [3600 + UP[0], 3600 + UP[1], "vm-3 runs"],
     ]);
   });
 
-  it("and guests that were not given to the HA manager wait for it, and for somebody who starts them", () => {
-    const history = tell({ hosts: dying("1h"), instances: ONE, recovery: "none" });
-    expectStory(history, /vm-3 (starts|runs)|declared/, [
+  it("guests that the HA manager does not manage wait for the host and for an operator", () => {
+    const timeline = run({ hosts: dying("1h"), instances: ONE_PER_HOST, recovery: "none" });
+    expectTimeline(timeline, /vm-3 (starts|runs)|declared/, [
       [3600, 3600, "vm-3 starts on a-01"],
       [3600 + UP[0], 3600 + UP[1], "vm-3 runs"],
     ]);
   });
 });
 
-describe("a host is cut off but runs", () => {
+describe("when a running host is cut off", () => {
   const domains = { switch: { failures: { cut: failure("10d", "1h") } } };
   const hosts = { z: { count: 2 }, a: { in: "switch" } };
   const instances = { vm: vms(3) };
 
-  it("and resets itself after 60 s, before the others start its guests", () => {
-    expectStory(tell({ domains, hosts, instances }), /vm-3 |declared|a-01 (down|back)/, [
+  it("it resets itself after 60 s, before other hosts start its guests", () => {
+    expectTimeline(run({ domains, hosts, instances }), /vm-3 |declared|a-01 (down|back)/, [
       [0, 0, "vm-3 unavailable"],
       [60, 60, "a-01 down"],
       [60, 60, "vm-3 lost"],
@@ -103,30 +108,30 @@ describe("a host is cut off but runs", () => {
     ]);
   });
 
-  it("for less than a minute: nothing happens", () => {
+  it("nothing is restarted if it reconnects within a minute", () => {
     const short = { switch: { failures: { cut: failure("10d", "55s") } } };
-    expectStory(tell({ domains: short, hosts, instances }), /vm-3 |declared|a-01 (down|back)/, [
+    expectTimeline(run({ domains: short, hosts, instances }), /vm-3 |declared|a-01 (down|back)/, [
       [0, 0, "vm-3 unavailable"],
       [55, 55, "vm-3 available"],
     ]);
   });
 
-  it("and runs no HA guest: it is left alone", () => {
-    const history = tell({ domains, hosts, instances, recovery: "none" });
-    expectStory(history, /vm-3 |declared|a-01 (down|back)/, [
+  it("it is not reset if it runs no HA guest", () => {
+    const timeline = run({ domains, hosts, instances, recovery: "none" });
+    expectTimeline(timeline, /vm-3 |declared|a-01 (down|back)/, [
       [0, 0, "vm-3 unavailable"],
       [3600, 3600, "vm-3 available"],
     ]);
   });
 });
 
-describe("a rack is lost", () => {
+describe("when a rack is lost", () => {
   const domains = { rack: { failures: { cut: failure("10d", "1h") } } };
 
-  it("and the majority in the other racks starts its guests", () => {
+  it("the majority outside the rack starts its guests", () => {
     const hosts = { z: { count: 3 }, a: { count: 2, in: "rack" } };
-    const history = tell({ domains, hosts, instances: { vm: vms(5) } });
-    const starts = history.times(/starts on z/).map((time) => time - T);
+    const timeline = run({ domains, hosts, instances: { vm: vms(5) } });
+    const starts = timeline.times(/starts on z/).map((time) => time - T);
     expect(starts).toHaveLength(2);
     for (const start of starts) {
       expect(start).toBeGreaterThanOrEqual(RECOVERED[0]);
@@ -134,12 +139,12 @@ describe("a rack is lost", () => {
     }
   });
 
-  it("and with it the quorum: the hosts left reset themselves and wait for the majority", () => {
+  it("the remaining hosts reset themselves and wait for the majority if the quorum is lost too", () => {
     const hosts = { z: { count: 2 }, a: { count: 3, in: "rack" } };
-    const history = tell({ domains, hosts, instances: { vm: vms(5) } });
-    // An hour without power, ten minutes of boot; then there are five voters again.
+    const timeline = run({ domains, hosts, instances: { vm: vms(5) } });
+    // All five members are back after an hour without power and ten minutes of booting.
     const again = 3600 + 600;
-    expectStory(history, /^z-\d+ (down|back)|quorate|vm-1 (lost|starts|runs)/, [
+    expectTimeline(timeline, /^z-\d+ (down|back)|quorate|vm-1 (lost|starts|runs)/, [
       [0, 0, "quorate down"],
       [60, 60, "z-01 down"],
       [60, 60, "vm-1 lost"],
@@ -152,19 +157,19 @@ describe("a rack is lost", () => {
     ]);
   });
 
-  it("and with it the quorum, where no guest was given to the HA manager: guests run on", () => {
+  it("guests keep running despite the lost quorum if the HA manager manages none of them", () => {
     const hosts = { z: { count: 2 }, a: { count: 3, in: "rack" } };
-    const history = tell({ domains, hosts, instances: { vm: vms(5) }, recovery: "none" });
-    expect(history.since(T, /^z-\d+ down|^vm-[12] /)).toEqual([]);
+    const timeline = run({ domains, hosts, instances: { vm: vms(5) }, recovery: "none" });
+    expect(timeline.since(T, /^z-\d+ down|^vm-[12] /)).toEqual([]);
   });
 });
 
-describe("two hosts", () => {
+describe("when one of two hosts dies", () => {
   const hosts = { z: {}, a: crashing(1, "10d", "1h") };
 
-  it("without a third vote: when one dies the other resets itself", () => {
-    const history = tell({ hosts });
-    expectStory(history, /^z-01|quorate|vm-1 (lost|starts)/, [
+  it("the other resets itself without a third vote", () => {
+    const timeline = run({ hosts });
+    expectTimeline(timeline, /^z-01|quorate|vm-1 (lost|starts)/, [
       [0, 0, "quorate down"],
       [60, 60, "z-01 down"],
       [60, 60, "vm-1 lost"],
@@ -174,56 +179,56 @@ describe("two hosts", () => {
     ]);
   });
 
-  it("with a QDevice: the other takes its guests over", () => {
-    const history = tell({ hosts, voters: ["prod", "beside"] });
-    expectStory(history, /^z-01|quorate|vm-\d (lost|starts)/, [
+  it("the other takes over its guests with a QDevice", () => {
+    const timeline = run({ hosts, voters: ["prod", "beside"] });
+    expectTimeline(timeline, /^z-01|quorate|vm-\d (lost|starts)/, [
       [0, 0, "vm-2 lost"],
       [...RECOVERED, "vm-2 starts on z-01"],
     ]);
   });
 });
 
-describe("the shared storage is lost", () => {
+describe("when the shared storage is lost", () => {
   const san = (repair: string) => ({
     array: { failures: { fault: failure("10d", repair) } },
   });
 
-  it("and guests hang and go on by themselves", () => {
-    const history = tell({ domains: san("1h"), storage: "array", hosts: { a: { count: 3 } } });
-    expectStory(history, /vm-1|lost|starts|declared/, [
+  it("guests hang and resume without a restart", () => {
+    const timeline = run({ domains: san("1h"), storage: "array", hosts: { a: { count: 3 } } });
+    expectTimeline(timeline, /vm-1|lost|starts|declared/, [
       [0, 0, "vm-1 unavailable"],
       [3600, 3600, "vm-1 available"],
     ]);
   });
 
-  it("when a host dies: its guest is tried three times more within rounds of 10 s, and then left in the error state", () => {
-    const history = tell({
+  it("the guest of a dead host is retried three times at intervals of 10 s, and then left in the error state", () => {
+    const timeline = run({
       domains: san("2h"),
       storage: "array",
       hosts: { z: { count: 2 }, a: crashing(1, `${T + 10}s`, "5h") },
       instances: { vm: vms(3) },
     });
-    const tries = history.times(/vm-3 not powered on/);
+    const tries = timeline.times(/vm-3 not powered on/);
     expect(tries[0] - T).toBeGreaterThanOrEqual(10 + RECOVERED[0]);
     expect(tries[0] - T).toBeLessThanOrEqual(10 + RECOVERED[1]);
     expect(tries.map((time) => Math.round(time - tries[0]))).toEqual([0, 10, 20, 30]);
-    // The operator comes within an hour and waits for the storage.
-    expect(history.times(/vm-3 starts/)[0] - T).toBe(7200);
+    // The operator arrives after an hour and waits for the storage.
+    expect(timeline.times(/vm-3 starts/)[0] - T).toBe(7200);
   });
 });
 
-describe("a second failure", () => {
-  it("of the host that took the guest over, while it starts: it is recovered once more", () => {
+describe("when a second host dies", () => {
+  it("a guest that was starting on it is recovered again", () => {
     const groups = {
       m: {},
       a: crashing(1, "10d", "5h"),
-      // Later than the first recovery, sooner than the guest is up.
+      // Host z fails after the first recovery, but before the guest is up.
       z: crashing(1, `${T + 160}s`, "5h"),
       y: { count: 3 },
     };
     const instances = { first: vms(1), vm: vms(1, { start: "10m" }) };
-    const history = tell({ hosts: groups, instances });
-    expectStory(history, /^vm-1 (lost|starts|runs)/, [
+    const timeline = run({ hosts: groups, instances });
+    expectTimeline(timeline, /^vm-1 (lost|starts|runs)/, [
       [0, 0, "vm-1 lost"],
       [...RECOVERED, "vm-1 starts on z-01"],
       [160, 160, "vm-1 lost"],
@@ -233,7 +238,7 @@ describe("a second failure", () => {
   });
 });
 
-describe("the mean time a guest is down when its host dies is the sum of the clocks", () => {
+describe("a guest's mean downtime after its host dies equals the sum of the timers' means", () => {
   it("with the HA manager", () => {
     const expected = 120 + 10 + 3.5 + 60;
     expectMeanOutage({ platform: "proxmox", repair: "10m", expected });

@@ -1,6 +1,7 @@
 /**
- * With storage that is there at once and guests that bear any wait, a loss of power that takes more and lasts as long never ends
- * sooner. Not by more than a platform's own clocks differ: those that watch are elected anew, tries are some minutes apart.
+ * A property test: if storage returns immediately and guests never time out, failing more components for the
+ * same time never causes less downtime. The tolerance allows for differences in the platform's timers, such
+ * as a new election of the observer or retries that are minutes apart.
  */
 import fc from "fast-check";
 import { expect, it } from "vitest";
@@ -25,17 +26,17 @@ const loss = fc.record({
   seed: fc.integer({ min: 0, max: 1000 }),
 });
 
-it("a larger loss of power never ends sooner", () => {
+it("a larger power loss of the same length never causes less downtime", () => {
   fc.assert(
     fc.property(loss, ({ platform, some, more, minutes, seed }) => {
-      const end = (what: readonly string[]) => {
-        const script = `{at: 10d, fail: [${[...new Set(what)].join(", ")}], for: ${minutes}m}`;
+      const downtime = (failed: readonly string[]) => {
+        const script = `{at: 10d, fail: [${[...new Set(failed)].join(", ")}], for: ${minutes}m}`;
         const cluster =
           platform === "openstack" ? "recovery: {none: {autostart: true}}" : "diskTimeout: never";
-        const all = durations(simulate(site({ platform, cluster, script }), 1, { seed: String(seed) }));
-        return all.reduce((sum, duration) => sum + duration, 0);
+        const outages = durations(simulate(site({ platform, cluster, script }), 1, { seed: String(seed) }));
+        return outages.reduce((sum, duration) => sum + duration, 0);
       };
-      expect(end([...some, ...more])).toBeGreaterThanOrEqual(end(some) - 10 * MINUTE);
+      expect(downtime([...some, ...more])).toBeGreaterThanOrEqual(downtime(some) - 10 * MINUTE);
     }),
     { seed: 20261217, numRuns: 40 },
   );

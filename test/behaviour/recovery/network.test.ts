@@ -1,12 +1,16 @@
 /**
- * Hosts that run on out of reach, because their switch or their agent is gone, and come back. What becomes of their guests differs
- * by platform (docs/reference/platforms.md); the sums are of the clocks written there.
+ * Tests hosts that keep running but lose their switch or their platform agent, and later reconnect. What
+ * happens to their guests differs by platform. The expected times are sums of the timers in
+ * docs/reference/platforms.md.
  */
 import { describe, expect, it } from "vitest";
 import { durations, simulate } from "../../support/simulate.ts";
 import { HOUR, MINUTE, outage } from "./site.ts";
 
-/** Two of seven hosts hang on the second switch: the others keep any majority, and the platform's own control plane. */
+/**
+ * Returns a scenario in which two of seven hosts depend on the second switch. The other five keep every
+ * majority and the control plane.
+ */
 function twoOfSeven(platform: string, cluster: string, script: string): string {
   return `
 horizon: 20d
@@ -27,9 +31,9 @@ script: [${script}]
 `;
 }
 
-const switchAway = (minutes: number) => `{at: 10d, fail: switch-2, for: ${minutes}m}`;
+const switchDown = (minutes: number) => `{at: 10d, fail: switch-2, for: ${minutes}m}`;
 
-describe("a switch restarts, or is away for an hour", () => {
+describe("when a switch restarts or is down for an hour", () => {
   it.each([
     ["vsphere", ""],
     ["openstack", ""],
@@ -37,9 +41,9 @@ describe("a switch restarts, or is away for an hour", () => {
     ["proxmox", "recovery: none"],
     ["nutanix", "recovery: none"],
     ["bare-metal", ""],
-  ])("%s %s: guests run on, and are back with it", (platform, cluster) => {
+  ])("%s %s keeps its guests running, and they are available as soon as the switch is back", (platform, cluster) => {
     for (const minutes of [4, 60]) {
-      const { least, most } = outage(twoOfSeven(platform, cluster, switchAway(minutes)), 5);
+      const { least, most } = outage(twoOfSeven(platform, cluster, switchDown(minutes)), 5);
       expect([least, most]).toEqual([minutes * MINUTE, minutes * MINUTE]);
     }
   });
@@ -51,14 +55,14 @@ describe("a switch restarts, or is away for an hour", () => {
     ["kubermatic", ""],
     ["harvester", "recovery: none"],
   ])(
-    "%s %s: guests run on, but past 345 s they are stopped when it is back, and start anew",
+    "%s %s keeps its guests running, but restarts them on reconnection after more than 345 s",
     (platform, cluster) => {
-      expect(outage(twoOfSeven(platform, cluster, switchAway(4)), 5).most).toBe(4 * MINUTE);
+      expect(outage(twoOfSeven(platform, cluster, switchDown(4)), 5).most).toBe(4 * MINUTE);
       expect(outage(twoOfSeven(platform, cluster, "{at: 10d, fail: switch-2, for: 330s}"), 20).most).toBe(
         330,
       );
-      const { least, most } = outage(twoOfSeven(platform, cluster, switchAway(60)));
-      // Up to 30 s to shut down, 10 to 20 s to a new instance, a minute to start.
+      const { least, most } = outage(twoOfSeven(platform, cluster, switchDown(60)));
+      // The shutdown takes up to 30 s, creating a new instance 10 to 20 s, and the guest's start a minute.
       expect(least).toBeGreaterThan(HOUR + 10 + MINUTE);
       expect(most).toBeLessThan(HOUR + 30 + 20 + MINUTE);
       expect(most - least).toBeGreaterThan(10);
@@ -66,72 +70,74 @@ describe("a switch restarts, or is away for an hour", () => {
   );
 
   it.each([
-    // Verdict, fencing, preparation, handling: earliest and latest, s.
+    // Each row gives the earliest and latest restart in seconds, as sums of detection, fencing, preparation
+    // and handling.
     ["kubevirt", "recovery: self-remediation", 340 + 180 + 0 + 10, 355 + 180 + 20 + 20],
     ["kubevirt", "recovery: reschedule", 340, 355],
     ["harvester", "", 235 + 0 + 10, 250 + 20 + 20],
-    // One of the two is the primary: first the rest elects another.
+    // One of the two hosts is the primary, so the others first elect a new one.
     ["nutanix", "", 40 + 5 + 2, 95 + 5],
     ["proxmox", "", 110 + 0 + 2, 130 + 20 + 5],
-  ])("%s %s: guests start elsewhere", (platform, cluster, earliest, latest) => {
-    const { least, most } = outage(twoOfSeven(platform, cluster, switchAway(60)));
+  ])("%s %s restarts its guests on other hosts", (platform, cluster, earliest, latest) => {
+    const { least, most } = outage(twoOfSeven(platform, cluster, switchDown(60)));
     expect(least).toBeGreaterThan(earliest + MINUTE);
     expect(most).toBeLessThan(latest + MINUTE);
   });
 
-  it("a host that died after it was given up has nothing left to stop when its switch is next away for a moment", () => {
+  it("a host that died after its eviction does not stop its guests after a later, brief disconnection", () => {
     const died = "{at: 14430m, fail: [host-06, host-07], for: 1h}, {at: 12d, fail: switch-2, for: 4m}";
-    const { outages } = simulate(twoOfSeven("kubevirt", "", `${switchAway(60)}, ${died}`), 5);
+    const { outages } = simulate(twoOfSeven("kubevirt", "", `${switchDown(60)}, ${died}`), 5);
     const later = outages.duration_s.filter((_, i) => outages.start_s[i] >= 12 * 24 * HOUR);
     expect(new Set(later)).toEqual(new Set([4 * MINUTE]));
   });
 
-  it("nothing is given up while over 55 % of the nodes are out of touch", () => {
-    const script = `${switchAway(60)}, {at: 10d, fail: [host-04, host-05], for: 60m, effect: cut-off}`;
+  it("no host is evicted while more than 55 % of the nodes are disconnected", () => {
+    const script = `${switchDown(60)}, {at: 10d, fail: [host-04, host-05], for: 60m, effect: cut-off}`;
     expect(outage(twoOfSeven("kubevirt", "", script), 5).most).toBe(HOUR);
   });
 });
 
-describe("an agent dies on a healthy host for an hour", () => {
-  const agentAway = "{at: 10d, fail: [host-06, host-07], for: 60m, effect: unmanaged}";
+describe("when the platform agent of a healthy host is down for an hour", () => {
+  const agentDown = "{at: 10d, fail: [host-06, host-07], for: 60m, effect: unmanaged}";
 
   it.each([
     ["vsphere", ""],
     ["openstack", ""],
     ["openstack", "recovery: masakari"],
-    // Given up, but its guests can be reached: none is killed for another to be made.
+    // The host is evicted, but its guests are still reachable, so none is killed and recreated.
     ["kubevirt", "recovery: reschedule"],
-  ])("%s %s: guests run on", (platform, cluster) => {
-    expect(durations(simulate(twoOfSeven(platform, cluster, agentAway), 5))).toEqual([]);
+  ])("%s %s keeps its guests running", (platform, cluster) => {
+    expect(durations(simulate(twoOfSeven(platform, cluster, agentDown), 5))).toEqual([]);
   });
 
-  it("and cannot be moved away before it is back", () => {
+  it("its guests cannot be migrated until the agent is back", () => {
     const begin = (script: string) => {
       const { migrations } = simulate(twoOfSeven("openstack", "", script), 1);
       return Math.min(...migrations.start_s);
     };
     expect(begin("{at: 240h, maintain: host-06}")).toBeCloseTo(240 * HOUR, -2);
-    expect(begin(`${agentAway}, {at: 14410m, maintain: host-06}`)).toBeGreaterThanOrEqual(241 * HOUR);
+    expect(begin(`${agentDown}, {at: 14410m, maintain: host-06}`)).toBeGreaterThanOrEqual(241 * HOUR);
   });
 
-  it("kubevirt: they run on, until the kubelet is back and ends them", () => {
-    const { least, most } = outage(twoOfSeven("kubevirt", "", agentAway));
+  it("KubeVirt keeps the guests running until the kubelet returns and stops them", () => {
+    const { least, most } = outage(twoOfSeven("kubevirt", "", agentDown));
     expect(least).toBeGreaterThan(10 + MINUTE);
     expect(most).toBeLessThan(30 + 20 + MINUTE);
   });
 
-  it("proxmox: the watchdog resets the host, and they start elsewhere", () => {
-    const { least } = outage(twoOfSeven("proxmox", "", agentAway));
+  it("the Proxmox watchdog resets the host, and its guests restart elsewhere", () => {
+    const { least } = outage(twoOfSeven("proxmox", "", agentDown));
     expect(least).toBeGreaterThan(110 - 60 + MINUTE);
   });
 });
 
 /**
- * Longhorn's engine, on the host of its guest, goes on with the copies that it reaches, and copies the others anew afterwards
- * (longhorn issue 5476, "Node disconnection test"). vSAN asks for more than half of the pieces.
+ * The Longhorn engine runs on the guest's host, continues with the replicas that it can reach, and rebuilds
+ * the others afterward (longhorn issue 5476, "Node disconnection test"). vSAN needs a majority of replicas
+ * and witnesses.
  */
-describe("the only switch is away for five minutes, and the disks are on the hosts behind it", () => {
-  const AWAY = 5 * MINUTE;
+describe("when the only switch is down for five minutes and the disks are on the hosts behind it", () => {
+  const SWITCH_DOWNTIME = 5 * MINUTE;
   const cutOff = (platform: string, storage: string, on: string) =>
     outage(
       `
@@ -151,20 +157,23 @@ script: [{at: 10d, fail: switch, for: 5m}]`,
 
   const HOSTS = ["host-01", "host-02", "host-03", "host-04"];
 
-  it("on Longhorn a guest with a copy on its own host, as three of four have, runs on; the others need a reset", () => {
-    const away = HOSTS.map((host) => cutOff("harvester", "longhorn", host).least);
-    expect(away.filter((duration) => duration === AWAY)).toHaveLength(3);
-    expect(Math.max(...away)).toBeGreaterThan(AWAY + MINUTE);
+  it("the three of four Longhorn guests with a local replica keep running, and the fourth needs a reset", () => {
+    const downtimes = HOSTS.map((host) => cutOff("harvester", "longhorn", host).least);
+    expect(downtimes.filter((duration) => duration === SWITCH_DOWNTIME)).toHaveLength(3);
+    expect(Math.max(...downtimes)).toBeGreaterThan(SWITCH_DOWNTIME + MINUTE);
   });
 
-  it("on vSAN every guest needs one", () => {
-    const away = HOSTS.map((host) => cutOff("vsphere", "vsan", host).least);
-    expect(Math.min(...away)).toBeGreaterThan(AWAY + MINUTE);
+  it("every vSAN guest needs a reset", () => {
+    const downtimes = HOSTS.map((host) => cutOff("vsphere", "vsan", host).least);
+    expect(Math.min(...downtimes)).toBeGreaterThan(SWITCH_DOWNTIME + MINUTE);
   });
 });
 
-/** A guest bears 180 s (open-vm-tools); nothing that runs on has to start. */
-describe("disks are reached over the network, by NFS or iSCSI", () => {
+/**
+ * A guest tolerates 180 s without its disks (open-vm-tools). An array that keeps running does not need its
+ * start time.
+ */
+describe("with disks on an array", () => {
   const site = (needs: string, minutes: number) => `
 horizon: 20d
 only: script
@@ -182,15 +191,15 @@ clusters:
 services: {web: {needs: web}}
 script: [{at: 10d, fail: SWITCH, for: ${minutes}m}]`;
 
-  it.each(["switch-1", "core"])("%s is away for two minutes: guests go on", (away) => {
-    expect(outage(site("needs: core", 2).replace("SWITCH", away), 5).most).toBe(2 * MINUTE);
+  it.each(["switch-1", "core"])("guests resume by themselves if %s cuts them off from an NFS or iSCSI array for two minutes", (failed) => {
+    expect(outage(site("needs: core", 2).replace("SWITCH", failed), 5).most).toBe(2 * MINUTE);
   });
 
-  it("the core is away for ten: each guest needs a reset", () => {
+  it("every guest needs a reset if the core switch cuts it off from an NFS or iSCSI array for ten minutes", () => {
     expect(outage(site("needs: core", 10).replace("SWITCH", "core"), 5).least).toBeGreaterThan(11 * MINUTE);
   });
 
-  it("with a network of their own they outlive the loss of the other", () => {
+  it("guests survive a switch outage of ten minutes if the array has a dedicated network", () => {
     expect(outage(site("in: rack-1", 10).replace("SWITCH", "switch-1"), 5).most).toBe(10 * MINUTE);
   });
 });

@@ -7,10 +7,13 @@ import { describe, expect, it } from "vitest";
 import { durations, simulate } from "../../support/simulate.ts";
 import { HOUR, MINUTE, outage, site } from "./site.ts";
 
-const ALL_DARK = "{at: 10d, fail: room, for: 10h}";
+const BLACKOUT = "{at: 10d, fail: room, for: 10h}";
 
-describe("all hosts lose power for ten hours", () => {
-  /** Hosts boot for 10 min and guests for 1; between them what the platform takes, at most. */
+describe("when all hosts lose power for ten hours", () => {
+  /**
+   * Hosts boot in 10 min and guests start in 1 min. Each row gives the platform's longest delay between the
+   * two, in seconds.
+   */
   it.each([
     ["vsphere", 2 * MINUTE],
     ["proxmox", 2 * MINUTE],
@@ -21,7 +24,7 @@ describe("all hosts lose power for ten hours", () => {
     ["harvester", 40],
     ["bare-metal", 0],
   ])("%s starts its guests by itself", (platform, most) => {
-    const { least, most: longest } = outage(site({ platform, script: ALL_DARK }));
+    const { least, most: longest } = outage(site({ platform, script: BLACKOUT }));
     expect(least).toBeGreaterThanOrEqual(10 * HOUR + 11 * MINUTE);
     expect(longest).toBeLessThanOrEqual(10 * HOUR + 11 * MINUTE + most);
   });
@@ -32,34 +35,34 @@ describe("all hosts lose power for ten hours", () => {
     ["openstack", "recovery: masakari"],
     ["vsphere", "recovery: none"],
     ["proxmox", "recovery: none"],
-  ])("%s, %s: people start them, who had ten hours to come", (platform, cluster) => {
-    const { least, median } = outage(site({ platform, cluster, script: ALL_DARK }));
+  ])("%s with %s needs operators to start the guests, and they are already present", (platform, cluster) => {
+    const { least, median } = outage(site({ platform, cluster, script: BLACKOUT }));
     expect(least).toBeGreaterThanOrEqual(10 * HOUR + 11 * MINUTE);
     expect(median).toBeLessThanOrEqual(10 * HOUR + 15 * MINUTE);
   });
 
-  it.each(["openstack", "vsphere", "proxmox"])("%s: after ten minutes they are still to come", (platform) => {
+  it.each(["openstack", "vsphere", "proxmox"])("%s without autostart still waits for operators if the outage lasts only ten minutes", (platform) => {
     const script = "{at: 10d, fail: room, for: 10m}";
     const { median } = outage(site({ platform, cluster: "recovery: none", script }), 100);
     expect(median).toBeGreaterThan(40 * MINUTE);
-    const alone = site({ platform, cluster: "recovery: {none: {autostart: true}}", script });
-    expect(outage(alone).most).toBeLessThan(25 * MINUTE);
+    const withAutostart = site({ platform, cluster: "recovery: {none: {autostart: true}}", script });
+    expect(outage(withAutostart).most).toBeLessThan(25 * MINUTE);
   });
 });
 
-/** Guests bear any wait. */
-const PATIENT = "diskTimeout: never";
+/** A cluster setting with which guests never time out on their disks. */
+const NO_DISK_TIMEOUT = "diskTimeout: never";
 
-describe("one of two rooms is dark, with the array in it", () => {
-  it("HA starts what was lost as soon as the other room has its storage again", () => {
+describe("when the array is down and instances are lost too", () => {
+  it("HA restarts the lost instances as soon as the remaining hosts have storage again", () => {
     const { least, most } = outage(
-      site({ platform: "vsphere", cluster: PATIENT, script: "{at: 10d, fail: room-1, for: 10h}" }),
+      site({ platform: "vsphere", cluster: NO_DISK_TIMEOUT, script: "{at: 10d, fail: room-1, for: 10h}" }),
     );
     expect(least).toBeGreaterThan(10 * HOUR + MINUTE);
     expect(most).toBeLessThan(10 * HOUR + 2 * MINUTE);
   });
 
-  it("KubeVirt tries again every five minutes", () => {
+  it("KubeVirt retries the start every five minutes", () => {
     const script = "{at: 10d, fail: array, for: 10h}, {at: 10d, fail: host-02, for: 20h}";
     const cluster = "recovery: self-remediation";
     const { least, most } = outage(site({ platform: "kubevirt", cluster, script }));
@@ -68,9 +71,9 @@ describe("one of two rooms is dark, with the array in it", () => {
     expect(most - least).toBeGreaterThan(MINUTE);
   });
 
-  it("is booked to the repair, not to people", () => {
+  it("the downtime is attributed to the repair phase, not to operators", () => {
     const { outages } = simulate(
-      site({ platform: "vsphere", cluster: PATIENT, script: "{at: 10d, fail: room-1, for: 10h}" }),
+      site({ platform: "vsphere", cluster: NO_DISK_TIMEOUT, script: "{at: 10d, fail: room-1, for: 10h}" }),
       20,
     );
     const sum = (column: Float64Array) => column.reduce((total, value) => total + value, 0);
@@ -79,14 +82,14 @@ describe("one of two rooms is dark, with the array in it", () => {
   });
 });
 
-describe("things start in the order of their needs", () => {
-  it("guests come after the array, though hosts and switches are there before", () => {
-    const { least, most } = outage(site({ platform: "vsphere", array: "start: 30m", script: ALL_DARK }));
+describe("components start in dependency order", () => {
+  it("so guests wait for the array even though hosts and switches are up earlier", () => {
+    const { least, most } = outage(site({ platform: "vsphere", array: "start: 30m", script: BLACKOUT }));
     expect(least).toBeGreaterThanOrEqual(10 * HOUR + 31 * MINUTE);
     expect(most).toBeLessThanOrEqual(10 * HOUR + 32 * MINUTE);
   });
 
-  it("a switch that lost its power forwards after its start; one that was repaired, at once", () => {
+  it("so a switch needs its start time after a power loss, but not after a repair", () => {
     const services = "{web: {needs: 1 of web}, reach: {needs: prod/host-01}}";
     const reach = (script: string) =>
       durations(simulate(site({ platform: "plain", storage: "local", services, script }), 1), 1);
@@ -94,7 +97,7 @@ describe("things start in the order of their needs", () => {
     expect(reach("{at: 10d, fail: room-1, for: 1h}")).toEqual([HOUR + 10 * MINUTE]);
   });
 
-  it("so they do where it is the room that needs power and cooling, which all that stands in it then lacks", () => {
+  it("also if their room loses the power and cooling that they inherit from it", () => {
     const text = site({ platform: "vsphere", array: "start: 30m", script: "{at: 10d, fail: feed, for: 1h}" })
       .replace("room: {count: 2,", "room: {count: 2, needs: [1 of feed + battery, cooling],")
       .replace(
@@ -106,10 +109,10 @@ describe("things start in the order of their needs", () => {
     expect(most).toBeLessThanOrEqual((60 - 20 + 30 + 2) * MINUTE);
   });
 
-  it.each([10, 30])("a start that power interrupts for %i min begins anew", (minutes) => {
+  it.each([10, 30])("and an array starts over if a power loss of %i min interrupts its start", (minutes) => {
     const script = `{at: 10d, fail: room-1, for: 1h}, {at: 868200s, fail: room-1, for: ${minutes}m}`;
     const { least, most } = outage(
-      site({ platform: "vsphere", cluster: PATIENT, array: "start: 30m", script }),
+      site({ platform: "vsphere", cluster: NO_DISK_TIMEOUT, array: "start: 30m", script }),
       5,
     );
     expect(least).toBeGreaterThanOrEqual(HOUR + (10 + minutes + 30 + 1) * MINUTE);
@@ -117,7 +120,7 @@ describe("things start in the order of their needs", () => {
   });
 });
 
-describe("some hosts do not come back", () => {
+describe("a host failure with a `chance`", () => {
   const hosts = (failure: string, script: string) => `
 horizon: 60d
 only: script
@@ -128,28 +131,30 @@ services: {most: {needs: 80% of prod}, all: {needs: prod}}
 script: [${script}]`;
   const down = (text: string) => simulate(text, 4);
 
-  it("a share, each time the power returns", () => {
+  it("hits some hosts each time the power returns", () => {
     const script = "{at: 10d, fail: room, for: 1h}, {at: 20d, fail: feed, for: 1h}";
     const simulated = down(hosts("chance: 10%", script));
     expect(new Set(durations(simulated, 0))).toEqual(new Set([HOUR + 10 * MINUTE]));
     expect(new Set(durations(simulated, 1))).toEqual(new Set([6 * HOUR]));
     expect(durations(simulated, 1)).toHaveLength(8);
-    // 500 hosts, 4 histories, twice: 400 of 4,000 with a standard error of 19.
+    // 500 hosts x 4 replications x 2 power losses make 4,000 host failures. About 400 of them also need the
+    // repair, with a standard error of 19.
     const failures = simulated.activity.host_failures.reduce((sum, count) => sum + count, 0);
     expect(failures).toBe(4000);
   });
 
-  it("some of them a while after, in the incident of the power loss", () => {
+  it("can hit after a delay, within the incident of the power loss", () => {
     const simulated = down(hosts("chance: 10%, after: 1d..30d", "{at: 10d, fail: room, for: 1h}"));
     expect(new Set(durations(simulated, 0))).toEqual(new Set([HOUR + 10 * MINUTE]));
     const { incidents } = simulated;
-    // 4 histories of 500 hosts: 2,000 with the room, and 200 later with a standard error of 13.
+    // In 4 replications of 500 hosts, 2,000 fail with the room, and about 200 later, with a standard error of
+    // 13.
     expect(incidents.hosts_lost).toHaveLength(4);
     const later = incidents.hosts_lost.reduce((sum, count) => sum + count, 0) - 2000;
     expect(Math.abs(later - 200)).toBeLessThan(4 * 13);
   });
 
-  it("what breaks with the room hits the hosts that the room takes down, unless it is back before", () => {
+  it("and `when: room` hits hosts that went down with the room, unless the room returns before the delay ends", () => {
     const most = (failure: string) => durations(down(hosts(failure, "{at: 10d, fail: room, for: 1h}")), 0)[0];
     expect(most("chance: 30%, when: room")).toBe(5 * HOUR);
     expect(most("chance: 30%, when: room, after: 5m")).toBe(5 * HOUR + 5 * MINUTE);
@@ -158,10 +163,11 @@ script: [${script}]`;
 });
 
 /**
- * UPS software shuts hosts down when the battery is low and does not call that off (NUT user manual, "Shutdown design": "we intend to
- * go all the way"). Where it cannot switch the UPS off and on, hosts that had power all the time wait for somebody.
+ * UPS software shuts hosts down when the battery is low, and does not cancel the shutdown (NUT user manual,
+ * "Shutdown design": "we intend to go all the way"). If it cannot power-cycle the UPS, hosts that never lost
+ * power stay off until an operator switches them on.
  */
-describe("an orderly shutdown after seven minutes", () => {
+describe("a graceful shutdown after seven minutes on battery", () => {
   const switchedOn = "{off: {chance: 100%, repair: 1h}}";
   const down = (cut: string, failures: string) =>
     durations(
@@ -178,16 +184,19 @@ script: [{at: 10d, fail: feed, for: ${cut}}]`,
       0,
     );
 
-  it("goes on though the power is back after eight: hosts are off until somebody switches them on", () => {
+  it("leaves hosts off until an operator switches them on, even if power returns after eight minutes", () => {
     expect(down("8m", switchedOn)).toEqual([MINUTE + HOUR]);
     expect(down("6m", switchedOn)).toEqual([]);
   });
 
-  it("ends by itself where the UPS switches them off and on", () => {
+  it("needs no operator if the UPS power-cycles the hosts", () => {
     expect(down("8m", "none")).toEqual([11 * MINUTE]);
   });
 
-  /** From the shutdown after 7 min: power is back after 23 min more, hosts have booted after 10, guests run after 1. */
+  /**
+   * Returns the shortest and longest outage, in seconds. Power returns 23 min after the shutdown, hosts boot
+   * in 10 min, and guests start in 1 min.
+   */
   const guests = (platform: string, shutsDown: boolean) => {
     const { least, most } = outage(
       `people: {admins: {response: 2h}}\n${site({
@@ -203,13 +212,13 @@ script: [{at: 10d, fail: feed, for: ${cut}}]`,
     return [least, most];
   };
 
-  it("vSphere HA takes guests that were shut down to be off on purpose: people start them", () => {
+  it("leaves guests to operators on vSphere, because HA treats them as powered off on purpose", () => {
     const [least, most] = guests("vsphere", true);
     expect(least).toBeGreaterThanOrEqual(2 * HOUR + MINUTE);
     expect(most).toBeLessThan(2 * HOUR + 2 * MINUTE);
   });
 
-  it("elsewhere they start like all else, and none gets stuck as after a crash", () => {
+  it("lets guests restart automatically on Proxmox, without getting stuck as they do after a crash", () => {
     const [least, most] = guests("proxmox", true);
     expect(least).toBeGreaterThanOrEqual(34 * MINUTE);
     expect(most).toBeLessThanOrEqual(36 * MINUTE);

@@ -7,24 +7,24 @@ import { describe, expect, it } from "vitest";
 import { durations, simulate } from "../../support/simulate.ts";
 import { HOUR, MINUTE, outage, site } from "./site.ts";
 
-const away = (minutes: number) => `{at: 10d, fail: array, for: ${minutes}m}`;
+const arrayDown = (minutes: number) => `{at: 10d, fail: array, for: ${minutes}m}`;
 
-describe("guests go on by themselves", () => {
+describe("guests resume by themselves", () => {
   it.each(["openstack", "proxmox", "nutanix", "bare-metal"])(
-    "%s: in the moment the array is back",
+    "on %s as soon as the array is back",
     (platform) => {
       for (const minutes of [1, 5, 80]) {
-        const { least, most } = outage(site({ platform, script: away(minutes) }), 5);
+        const { least, most } = outage(site({ platform, script: arrayDown(minutes) }), 5);
         expect([least, most]).toEqual([minutes * MINUTE, minutes * MINUTE]);
       }
     },
   );
 
   it.each(["kubevirt", "openshift", "kubermatic", "harvester"])(
-    "%s: when it resumes them, within 180 s",
+    "on %s within 180 s of the array's return",
     (platform) => {
       for (const minutes of [1, 5, 80]) {
-        const { least, median, most } = outage(site({ platform, script: away(minutes) }));
+        const { least, median, most } = outage(site({ platform, script: arrayDown(minutes) }));
         const latest = minutes * MINUTE + Math.min(180, minutes * MINUTE);
         expect(least).toBeGreaterThan(minutes * MINUTE);
         expect(median).toBeGreaterThan(latest - 100);
@@ -33,63 +33,63 @@ describe("guests go on by themselves", () => {
     },
   );
 
-  it("vsphere: after one minute, not after three", () => {
-    expect(outage(site({ platform: "vsphere", script: away(1) })).most).toBe(MINUTE);
-    expect(outage(site({ platform: "vsphere", script: away(2.9) })).most).toBeCloseTo(2.9 * MINUTE, 6);
-    expect(outage(site({ platform: "vsphere", script: away(3.1) })).least).toBeGreaterThan(4 * MINUTE);
+  it("on vSphere only if the outage is shorter than three minutes", () => {
+    expect(outage(site({ platform: "vsphere", script: arrayDown(1) })).most).toBe(MINUTE);
+    expect(outage(site({ platform: "vsphere", script: arrayDown(2.9) })).most).toBeCloseTo(2.9 * MINUTE, 6);
+    expect(outage(site({ platform: "vsphere", script: arrayDown(3.1) })).least).toBeGreaterThan(4 * MINUTE);
   });
 });
 
-describe("guests that gave up", () => {
-  it("wait for people, who have long been there after 80 min", () => {
-    const short = outage(site({ platform: "vsphere", script: away(5) }), 100);
-    const long = outage(site({ platform: "vsphere", script: away(80) }), 100);
+describe("guests whose disks timed out", () => {
+  it("wait for operators, who are usually present by the end of an 80 min outage", () => {
+    const short = outage(site({ platform: "vsphere", script: arrayDown(5) }), 100);
+    const long = outage(site({ platform: "vsphere", script: arrayDown(80) }), 100);
     expect(short.median).toBeGreaterThan(40 * MINUTE);
     expect(long.median).toBeGreaterThan(82 * MINUTE);
     expect(long.median).toBeLessThan(90 * MINUTE);
   });
 
-  it("wait for their turn when the array is back, not for room", () => {
-    const { outages } = simulate(site({ platform: "vsphere", script: away(2000) }), 1);
+  it("are in the restart phase, not the capacity phase, while they queue for their reset", () => {
+    const { outages } = simulate(site({ platform: "vsphere", script: arrayDown(2000) }), 1);
     expect(outages.capacity_s[0]).toBe(0);
     expect(outages.restart_s[0]).toBeGreaterThan(0);
   });
 
-  it("are looked at one after the other, the most important first", () => {
+  it("are reset one at a time, highest priority first", () => {
     const instances =
       "{web: {count: 60, cpu: 1, memory: 4GB, start: 60s, priority: low}, db: {cpu: 1, memory: 4GB, start: 60s, priority: high}}";
     const services = "{db: {needs: db}, some: {needs: 1 of web}, all: {needs: web}}";
-    const simulated = simulate(site({ platform: "vsphere", instances, services, script: away(2000) }), 30);
+    const simulated = simulate(site({ platform: "vsphere", instances, services, script: arrayDown(2000) }), 30);
     const [db, some, all] = [0, 1, 2].map((service) => {
       const sorted = durations(simulated, service).sort((a, b) => a - b);
       return sorted[15];
     });
     expect(db).toBeLessThan(some);
-    // 60 guests, each in a minute or so: the report had 65 min.
+    // Each of 60 guests takes about a minute. The reported incident took 65 min.
     expect(all - some).toBeGreaterThan(50 * MINUTE);
     expect(all - some).toBeLessThan(70 * MINUTE);
   });
 
-  it("are reset at once where the platform watches them", () => {
+  it("are reset immediately if the platform monitors them", () => {
     const cluster = "recovery: {ha: {monitoring: true}}";
-    const { least, most } = outage(site({ platform: "vsphere", cluster, script: away(80) }));
+    const { least, most } = outage(site({ platform: "vsphere", cluster, script: arrayDown(80) }));
     // Each power-on takes 2 to 5 s.
     expect(least).toBeGreaterThanOrEqual(81 * MINUTE + 2);
     expect(most).toBeLessThanOrEqual(81 * MINUTE + 5);
   });
 
-  it("are off like all others when their host goes down, and start with it", () => {
-    const script = `${away(80)}, {at: 865000s, fail: room, for: 1h}`;
+  it("stop like any other guest when their host goes down, and restart with it", () => {
+    const script = `${arrayDown(80)}, {at: 865000s, fail: room, for: 1h}`;
     const { most } = outage(site({ platform: "vsphere", script }), 100);
     expect(most).toBeLessThan(1000 + HOUR + 80 * MINUTE);
   });
 
-  it("can be told to bear more, or less, for all or for one group", () => {
+  it("follow the `diskTimeout` of their cluster, which an instance group can override", () => {
     const outages = (cluster: string, timeout: string) => {
       const instances = `{web: {cpu: 1, memory: 4GB}, other: {cpu: 1, memory: 4GB, diskTimeout: ${timeout}}}`;
       const services = "{web: {needs: web}, other: {needs: other}}";
       const simulated = simulate(
-        site({ platform: "vsphere", cluster, instances, services, script: away(2) }),
+        site({ platform: "vsphere", cluster, instances, services, script: arrayDown(2) }),
         1,
       );
       return [0, 1].map((service) => durations(simulated, service)[0] === 2 * MINUTE);
@@ -98,7 +98,7 @@ describe("guests that gave up", () => {
     expect(outages("diskTimeout: 60s", "never")).toEqual([false, true]);
   });
 
-  it("hang on Longhorn for good after 16 s, as their volume has a new device then", () => {
+  it("need a reset on Longhorn after 16 s, because their volume then gets a new device", () => {
     const harvester = (seconds: number, storage: string) =>
       outage(site({ platform: "harvester", storage, script: `{at: 10d, fail: switch, for: ${seconds}s}` }));
     expect(harvester(10, "longhorn").most).toBeLessThan(30);

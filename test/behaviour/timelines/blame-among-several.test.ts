@@ -1,14 +1,17 @@
-/** Several things are down at once, or one in several ways: which of them an outage is booked to, and which are told. */
+/**
+ * Tests outage attribution when several components are down at once, or one is down for several reasons:
+ * which recovery phase gets the time, and which incidents are reported.
+ */
 import { describe, expect, it } from "vitest";
-import { DAY, History } from "./history.ts";
+import { DAY, TestTimeline } from "./history.ts";
 import { chainsOf, phasesOf, type Tables } from "./outages-told.ts";
-import { alike, crashing, failure, type Part, vms, vsphere } from "./story.ts";
+import { withDefaults, crashing, failure, type Fragment, vms, vsphere } from "./story.ts";
 
 const HOUR = 3600;
 
-/** Plain hosts of which a service needs some; what fails is scripted. */
-function machines(need: number, hosts: Part, script: readonly Part[], domains: Part = {}): Tables {
-  return new History({
+/** Runs `script` on plain hosts, of which a service needs `need`, and returns the result tables. */
+function runScript(need: number, hosts: Fragment, script: readonly Fragment[], domains: Fragment = {}): Tables {
+  return new TestTimeline({
     horizon: "3d",
     only: "script",
     domains,
@@ -20,9 +23,9 @@ function machines(need: number, hosts: Part, script: readonly Part[], domains: P
     .tables();
 }
 
-describe("time is booked to what is nearest to being back", () => {
-  it("of two hosts that are down, one of which would do, the one that boots", () => {
-    const tables = machines(
+describe("downtime is attributed to the phase nearest to recovery", () => {
+  it("so a booting host counts rather than a host under repair, if either host would suffice", () => {
+    const tables = runScript(
       1,
       { host: { count: 2, start: "30m", needs: "feed" } },
       [
@@ -34,13 +37,13 @@ describe("time is booked to what is nearest to being back", () => {
     expect(phasesOf(tables)).toEqual({ repair: HOUR, boot: 0.5 * HOUR });
   });
 
-  it("of a loss that is still to be noticed and a host that boots and starts what it ran, the host", () => {
-    const tables = new History({
+  it("so a booting host counts rather than the pending detection of its loss", () => {
+    const tables = new TestTimeline({
       horizon: "11d",
       domains: { feed: { failures: { loss: failure("10d", "5s") } } },
       clusters: {
         prod: vsphere({
-          hosts: alike({ start: "10s" }, { a: { count: 1, needs: "feed" }, b: { count: 2 } }),
+          hosts: withDefaults({ start: "10s" }, { a: { count: 1, needs: "feed" }, b: { count: 2 } }),
           instances: { vm: vms(1) },
         }),
       },
@@ -48,14 +51,15 @@ describe("time is booked to what is nearest to being back", () => {
     })
       .run()
       .tables();
-    // Without power for 5 s of the 28 s it would take to notice and decide; then 10 s to boot and 60 s to start.
+    // The host has no power for 5 s of the 28 s that detection and preparation would take. It then boots in
+    // 10 s, and the VM starts in 60 s.
     expect(phasesOf(tables)).toEqual({ detection: 5, boot: 10 + 60 });
   });
 });
 
-it("a lost instance waits for its volume rather than for room, though no host takes it because of the volume", () => {
+it("a lost instance that no host accepts because its volume is down is in the storage phase, not the capacity phase", () => {
   const store = { replicas: 3, witnesses: 0, need: 2, pause: "0s", rebuildAfter: "never", resync: "0s" };
-  const tables = new History({
+  const tables = new TestTimeline({
     horizon: "11d",
     domains: { feed: { failures: { loss: failure("10d", "1h") } } },
     clusters: {
@@ -70,38 +74,39 @@ it("a lost instance waits for its volume rather than for room, though no host ta
   })
     .run()
     .tables();
-  // Noticed after 15 s without heartbeat datastores, and 10 s; two of three copies are away until their hosts have power after 1 h, and have booted for 10 min.
+  // Detection takes 15 s without heartbeat datastores, and preparation 10 s. Two of three replicas are
+  // missing until their hosts regain power after 1 h and have booted for 10 min.
   expect(phasesOf(tables)).toEqual({ detection: 25, storage: HOUR + 600 - 25, boot: 60 });
 });
 
-describe("incidents that were not needed are not told", () => {
+describe("the contributing incidents omit", () => {
   const domains = { tor: { kind: "switch" } };
 
-  it("a host that has been down for long, when a switch takes enough hosts by itself", () => {
+  it("an old host failure if a switch alone takes down enough hosts", () => {
     const hosts = { a: { count: 1 }, b: { count: 3, needs: "tor" } };
     const script = [
       { at: "1h", fail: "site/a-01", for: "2d" },
       { at: "1d", fail: "tor", for: "1h" },
     ];
-    const tables = machines(2, hosts, script, domains);
+    const tables = runScript(2, hosts, script, domains);
     expect(chainsOf(tables)).toEqual(["script tor: tor > b-01 > up"]);
     expect(tables.outages).toMatchObject([{ contributing: 1, start_s: DAY, duration_s: HOUR }]);
   });
 
-  it("the earlier of two hosts, when either would have been enough with the switch", () => {
+  it("the earlier of two host failures if either would suffice together with the switch", () => {
     const hosts = { a: { count: 2 }, b: { count: 3, needs: "tor" }, c: { count: 1 } };
     const script = [
       { at: "1h", fail: "site/a-02", for: "2d" },
       { at: "2h", fail: "site/a-01", for: "2d" },
       { at: "1d", fail: "tor", for: "1h" },
     ];
-    // Three of six: the switch leaves three, one of which has to be away; two are.
-    const tables = machines(3, hosts, script, domains);
+    // The service needs three of six hosts. The switch leaves three, so one more must be down, and two are.
+    const tables = runScript(3, hosts, script, domains);
     expect(chainsOf(tables)).toEqual(["script site/a-01: a-01 > up", "script tor: tor > b-01 > up"]);
     expect(tables.outages).toMatchObject([{ contributing: 2, start_s: DAY, duration_s: HOUR }]);
   });
 
-  it("the later and lesser of two, when only the earlier was enough with the switch", () => {
+  it("the later, smaller failure if only the earlier one suffices together with the switch", () => {
     const hosts = {
       a: { count: 2, needs: "feed" },
       b: { count: 1 },
@@ -113,24 +118,25 @@ describe("incidents that were not needed are not told", () => {
       { at: "2h", fail: "site/b-01", for: "2d" },
       { at: "1d", fail: "tor", for: "1h" },
     ];
-    // Four of eight: the switch leaves five, of which the host takes one that can be spared, and the feed two.
-    const tables = machines(4, hosts, script, { ...domains, feed: {} });
+    // The service needs four of eight hosts. The switch leaves five. The host failure takes one, which can be
+    // spared, and the feed takes two.
+    const tables = runScript(4, hosts, script, { ...domains, feed: {} });
     expect(chainsOf(tables)).toEqual(["script feed: feed > a-01 > up", "script tor: tor > c-01 > up"]);
   });
 
-  it("what follows at the same instant, when the one before it has taken enough", () => {
+  it("a second failure at the same instant if the first one suffices", () => {
     const script = [
       { at: "1d", fail: "tor", for: "1h" },
       { at: "1d", fail: "feed", for: "1h" },
     ];
     const hosts = { host: { count: 2, needs: ["feed", "tor"] } };
-    const tables = machines(1, hosts, script, { ...domains, feed: {} });
+    const tables = runScript(1, hosts, script, { ...domains, feed: {} });
     expect(chainsOf(tables)).toEqual(["script tor: tor > host-01 > up"]);
   });
 });
 
-it("a quorum group that only lacks a leader is down through the member that left", () => {
-  const tables = new History({
+it("the outage of a quorum that only lacks a leader is attributed to the member that was lost", () => {
+  const tables = new TestTimeline({
     horizon: "11d",
     clusters: {
       prod: vsphere({

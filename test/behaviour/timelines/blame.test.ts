@@ -1,14 +1,17 @@
-/** Why a service went down, told by hand-made histories: chains from root causes, phases of the outage, parts to blame. */
+/**
+ * Tests outage attribution on scripted timelines: causal chains, recovery phases and the downtime attributed
+ * to each component.
+ */
 import { describe, expect, it } from "vitest";
-import { DAY, History } from "./history.ts";
+import { DAY, TestTimeline } from "./history.ts";
 import { chainsOf, phasesOf, type Tables } from "./outages-told.ts";
-import { failure, type Part, vms, vsphere } from "./story.ts";
+import { failure, type Fragment, vms, vsphere } from "./story.ts";
 
 const T = 10 * DAY;
 const ETCD = { electionTimeout: "1s", heartbeat: "100ms", settle: "200ms", voteWindow: "0s" };
 
-function kubernetes(hosts: Part, domains: Part, more: Part = {}): History {
-  return new History({
+function kubernetes(hosts: Fragment, domains: Fragment, more: Fragment = {}): TestTimeline {
+  return new TestTimeline({
     horizon: "12d",
     domains,
     clusters: {
@@ -24,39 +27,40 @@ function kubernetes(hosts: Part, domains: Part, more: Part = {}): History {
   }).run();
 }
 
-describe("a power feed takes a rack, and with it most of etcd", () => {
+describe("when a power feed takes down a rack with most etcd members", () => {
   const domains = { feed: { failures: { loss: failure("10d", "1h") } }, rack: { in: "feed" } };
   const hosts = { a: { count: 2, in: "rack" }, b: { count: 1 } };
   const tables = kubernetes(hosts, domains).tables();
 
-  it("is told from the feed to the service", () => {
+  it("the causal chain leads from the feed to the service", () => {
     expect(chainsOf(tables)).toEqual(["feed loss: feed > rack > a-01 > etcd-1 > etcd > api"]);
     expect(tables.outages[0].contributing).toBe(1);
   });
 
-  it("waits for detection, room, boot and a leader, in this order and for the known times", () => {
+  it("the outage consists of detection, capacity, boot and election phases of the expected lengths", () => {
     const { election, ...phases } = phasesOf(tables);
-    // T18 + 10 s; the feed is back after 1 h, hosts boot for 10 min meanwhile nothing has room; guests start in 60 s.
+    // Detection takes 18 s + 10 s. There is no capacity until the feed returns after 1 h and the hosts have
+    // booted for 10 min. Guests start in 60 s.
     expect(phases).toEqual({ detection: 28, capacity: 4200 - 28, boot: 60 });
     expect(election).toBeGreaterThan(0.2);
     expect(election).toBeLessThan(2.2);
   });
 
-  it("books all of it to the feed", () => {
+  it("all downtime is attributed to the feed", () => {
     const [alone, api] = tables.parts;
     expect(tables.parts.length).toBe(2);
     expect(alone).toMatchObject({ part: "feed", service: -1, contributing_s: 0 });
     expect(api.contributing_s).toBeCloseTo(tables.outages[0].duration_s, 6);
     expect(api.critical_s).toBeCloseTo(tables.outages[0].duration_s, 6);
-    // The feed is back after an hour; hosts, instances and etcd are later.
+    // The feed returns after an hour. The hosts, the instances and etcd return later.
     expect(alone.failed_s).toBe(3600);
     expect(api.direct_s).toBe(3600);
   });
 });
 
-describe("hosts vote, and most of them are away", () => {
-  const told = (hosts: Part, more: Part) =>
-    new History({
+describe("when most hosts of a quorum are down", () => {
+  const run = (hosts: Fragment, more: Fragment) =>
+    new TestTimeline({
       horizon: "12d",
       clusters: { prod: { platform: "plain", hosts } },
       policies: { quorum: { ...ETCD, patience: "never", restore: "1h", replacement: "100d" } },
@@ -65,26 +69,26 @@ describe("hosts vote, and most of them are away", () => {
     })
       .run()
       .tables();
-  const phases = (hosts: Part, more: Part) =>
-    told(hosts, more).outages.map((outage) => [outage.boot_s, outage.restore_s, outage.repair_s]);
+  const phases = (hosts: Fragment, more: Fragment) =>
+    run(hosts, more).outages.map((outage) => [outage.boot_s, outage.restore_s, outage.repair_s]);
 
-  it("and it waits for as many as make a majority, not for the first that boots", () => {
+  it("the outage is in the repair phase while a majority needs a repair, even though one member is booting", () => {
     const crash = { failures: { crash: failure("10d", "5h") } };
     const domains = { feed: { failures: { loss: failure("10d", "1h") } } };
     const hosts = { a: { count: 1, needs: "feed", start: "10m" }, b: { count: 2, ...crash } };
     expect(phases(hosts, { domains })).toEqual([[0, 0, 5 * 3600]]);
   });
 
-  it("and none is to blame alone where the next of them has no disk", () => {
-    const away = [2, 3, 4].map((host) => ({ at: "11d", fail: `host-0${host}`, for: "1h" }));
-    const script = [{ at: "10d", fail: "host-01", for: "10m", effect: "destroyed" }, ...away];
-    const { parts } = told({ host: { count: 5 } }, { script });
+  it("no single host is critical if another member has also lost its disk", () => {
+    const failures = [2, 3, 4].map((host) => ({ at: "11d", fail: `host-0${host}`, for: "1h" }));
+    const script = [{ at: "10d", fail: "host-01", for: "10m", effect: "destroyed" }, ...failures];
+    const { parts } = run({ host: { count: 5 } }, { script });
     expect(parts.filter(({ contributing_s }) => contributing_s >= 3600)).toHaveLength(4);
-    // But for the election at the end.
+    // Only the election at the end of the outage can be critical.
     for (const { critical_s } of parts) expect(critical_s).toBeLessThan(5);
   });
 
-  it("and once its data is restored their disks are as good as new", () => {
+  it("restoring the data also restores destroyed disks, so a later outage needs no restore", () => {
     const most = ["host-01", "host-02"];
     const script = [
       { at: "10d", fail: most, for: "10m", effect: "destroyed" },
@@ -97,23 +101,23 @@ describe("hosts vote, and most of them are away", () => {
   });
 });
 
-describe("two hosts fail one after the other", () => {
+describe("when two hosts fail one after the other", () => {
   const local = { storage: "local" };
   const hosts = {
     a: { count: 1, failures: { fan: failure("10d", "3h") } },
     b: { count: 1, failures: { disk: failure("241h", "4h") } },
     c: { count: 1 },
   };
-  const history = new History({
+  const timeline = new TestTimeline({
     horizon: "252h",
     clusters: { prod: vsphere({ hosts, instances: { etcd: vms(3, { ...local, apart: "host" }) } }) },
     policies: { quorum: ETCD },
     services: { api: { quorum: { etcd: "etcd" } } },
   }).run();
-  const tables = history.tables();
+  const tables = timeline.tables();
   const both = tables.outages.findIndex(({ contributing }) => contributing === 2);
 
-  it("both are told, and the later one set it off", () => {
+  it("both are reported, and the later one is the root cause", () => {
     expect(chainsOf(tables, tables.outages[both].outage)).toEqual([
       "host fan: a-01 > etcd-1 > etcd > api",
       "host disk: b-01 > etcd-2 > etcd > api",
@@ -121,24 +125,25 @@ describe("two hosts fail one after the other", () => {
     expect(tables.outages[both]).toMatchObject({ cause: "host disk", part: "b-01" });
   });
 
-  it("each of them was needed: without either there would have been no outage", () => {
+  it("the outage counts toward the contributing time of both", () => {
     const { duration_s: duration } = tables.outages[both];
-    // From b's failure (241 h) until a is back (243 h), its guest has started, and there is a leader.
+    // The outage lasts from b's failure (241 h) until a has returned (243 h), its guest has started and a
+    // leader is elected.
     expect(phasesOf(tables, both)).toMatchObject({ repair: 2 * 3600, boot: 60 });
     for (const name of ["a-01", "b-01"]) {
       const part = tables.parts.find((row) => row.part === name && row.service === 0);
       const leaderless = tables.outages
         .filter((row) => row.part === name && row.contributing === 1)
         .reduce((sum, row) => sum + row.duration_s, 0);
-      // The election at the end is booked to what took the leader away, b's failure.
+      // The final election is attributed to the failure of b, which removed the leader.
       expect(Math.abs((part?.contributing_s ?? 0) - duration - leaderless)).toBeLessThan(3);
     }
   });
 });
 
-describe("a host boots while its switch is down", () => {
-  it("both are needed, and the time is booked to what is nearest to being back", () => {
-    const history = new History({
+describe("when a host boots while its switch is down", () => {
+  it("the overlap counts as boot time, and is critical for neither the feed nor the switch", () => {
+    const timeline = new TestTimeline({
       horizon: "11d",
       domains: {
         feed: { failures: { loss: failure("10d", "1h") } },
@@ -149,28 +154,29 @@ describe("a host boots while its switch is down", () => {
       },
       services: { up: { needs: "site" } },
     }).run();
-    const tables = history.tables();
+    const tables = timeline.tables();
     expect(tables.outages).toMatchObject([{ cause: "feed loss", start_s: T, duration_s: 3 * 3600 }]);
-    // 1 h without power, 90 min of booting, and half an hour more without a switch.
+    // The host has no power for 1 h, boots for 90 min, and has no switch for another 30 min.
     expect(phasesOf(tables)).toEqual({ repair: 1.5 * 3600, boot: 1.5 * 3600 });
     const critical = Object.fromEntries(
       tables.parts.filter(({ service }) => service === 0).map((row) => [row.part, row.critical_s]),
     );
-    // The switch fails at 242 h, an hour into booting: from then to 242.5 h both keep it down, then the switch alone.
+    // The switch fails at 242 h, an hour into the boot. Until 242.5 h both causes keep the host down, and
+    // afterward only the switch does.
     expect(critical).toEqual({ feed: 2 * 3600, tor: 0.5 * 3600 });
   });
 });
 
-describe("it takes two", () => {
-  const dies = (at: string, repair: string): Part => ({ count: 1, failures: { crash: failure(at, repair) } });
+describe("an outage with two necessary causes is attributed", () => {
+  const dies = (at: string, repair: string): Fragment => ({ count: 1, failures: { crash: failure(at, repair) } });
 
-  it("an instance that finds no room is down because of the host it was on and because of the one that is missing", () => {
-    const history = new History({
+  it("to both failed hosts if an instance loses one and finds no capacity because of the other", () => {
+    const timeline = new TestTimeline({
       horizon: "11d",
       clusters: {
         prod: vsphere({
           hosts: { a: dies("10d", "5h"), b: dies("242h", "4h"), c: { count: 1 } },
-          // 40 of 64 GiB: one fits on each host.
+          // Each instance takes 40 of 64 GiB, so one fits on each host.
           instances: {
             big: vms(1, { memory: "40GiB", in: ["a", "b"] }),
             filler: vms(1, { memory: "40GiB", in: "c" }),
@@ -179,21 +185,22 @@ describe("it takes two", () => {
       },
       services: { up: { needs: "big" } },
     }).run();
-    const tables = history.tables();
+    const tables = timeline.tables();
     const longest = tables.outages.reduce((a, b) => (b.duration_s > a.duration_s ? b : a));
-    // b dies 2 h after a; big waits from 28 s after that for a, which is back 3 h after b's death.
+    // Host b dies 2 h after host a. From 28 s later, `big` waits for a, which returns 3 h after b's failure.
     expect(longest.capacity_s).toBe(3 * 3600 - 28);
     expect(longest).toMatchObject({ cause: "host crash", part: "b-01", detection_s: 28 });
     const critical = Object.fromEntries(
       tables.parts.filter(({ service }) => service === 0).map((row) => [row.part, row.critical_s]),
     );
-    // Without a's failure big would have been started on a after 28 s; without b's it would never have stopped again.
+    // Without a's failure, `big` would have restarted on a after 28 s. Without b's failure, it would not have
+    // stopped a second time.
     expect(critical["a-01"]).toBeCloseTo(3 * 3600 - 28 + 88, 6);
     expect(critical["b-01"]).toBeCloseTo(3 * 3600 + 60, 6);
   });
 
-  it("an instance whose host dies while management is away is down because of both", () => {
-    const history = new History({
+  it("to the instance's host and to management if the host dies while management is down", () => {
+    const timeline = new TestTimeline({
       horizon: "11d",
       clusters: {
         prod: vsphere({
@@ -213,9 +220,10 @@ describe("it takes two", () => {
       },
       services: { manager: { needs: "control" }, up: { needs: "vm" } },
     }).run();
-    const tables = history.tables();
+    const tables = timeline.tables();
     const up = tables.outages.find(({ service }) => service === 1);
-    // Management is back 2 h after the host's death, watches 15 s later, and needs 60 s + 10 s; the guest starts in 60 s.
+    // Management returns 2 h after the host dies and resumes 15 s later. Detection takes 60 s + 10 s, and the
+    // guest starts in 60 s.
     expect(up).toMatchObject({ part: "a-01", duration_s: 2 * 3600 + 15 + 70 + 60 });
     expect(up).toMatchObject({ management_s: 2 * 3600, detection_s: 85, boot_s: 60 });
     const critical = Object.fromEntries(
@@ -224,8 +232,8 @@ describe("it takes two", () => {
     expect(critical).toEqual({ "a-01": up?.duration_s, "host-01": 2 * 3600 });
   });
 
-  it("a volume is down because of a host and the site that votes", () => {
-    const history = new History({
+  it("to a host and to the witness site if a volume loses both", () => {
+    const timeline = new TestTimeline({
       horizon: "11d",
       domains: { "small-site": { failures: { outage: failure("10d", "5h") } } },
       clusters: {
@@ -238,14 +246,14 @@ describe("it takes two", () => {
       },
       services: { up: { needs: "vm" } },
     }).run();
-    const tables = history.tables();
+    const tables = timeline.tables();
     expect(tables.outages).toMatchObject([{ part: "b-01", contributing: 2, duration_s: 3 * 3600 }]);
     expect(criticalOf(tables)).toEqual({ "b-01": 3 * 3600, "small-site": 3 * 3600 });
   });
 
-  it("a volume that lost two of three copies is down because of both hosts", () => {
+  it("to both hosts if a volume loses two of three replicas", () => {
     const store = { replicas: 3, witnesses: 0, need: 2, pause: "0s", rebuildAfter: "never", resync: "0s" };
-    const history = new History({
+    const timeline = new TestTimeline({
       horizon: "11d",
       clusters: {
         prod: vsphere({
@@ -257,7 +265,7 @@ describe("it takes two", () => {
       },
       services: { up: { needs: "vm" } },
     }).run();
-    const tables = history.tables();
+    const tables = timeline.tables();
     expect(tables.outages).toMatchObject([
       { part: "b-01", contributing: 2, duration_s: 3 * 3600, storage_s: 3 * 3600 },
     ]);
@@ -267,15 +275,15 @@ describe("it takes two", () => {
   });
 });
 
-/** Critical seconds of each part for the first service. */
+/** Returns each component's critical downtime for the first service, in whole seconds. */
 function criticalOf({ parts }: Tables): Record<string, number> {
-  const own = parts.filter(({ service }) => service === 0);
-  return Object.fromEntries(own.map((row) => [row.part, Math.round(row.critical_s)]));
+  const rows = parts.filter(({ service }) => service === 0);
+  return Object.fromEntries(rows.map((row) => [row.part, Math.round(row.critical_s)]));
 }
 
-/** One plain host with a service on it; what fails is scripted. */
-function machine(script: readonly Part[], hosts: Part, domains: Part = {}, cluster: Part = {}): Tables {
-  return new History({
+/** Runs `script` on one plain host that a service needs, and returns the result tables. */
+function runScript(script: readonly Fragment[], hosts: Fragment, domains: Fragment = {}, cluster: Fragment = {}): Tables {
+  return new TestTimeline({
     horizon: "3d",
     only: "script",
     domains,
@@ -289,36 +297,36 @@ function machine(script: readonly Part[], hosts: Part, domains: Part = {}, clust
 
 const HOUR = 3600;
 
-describe("what has not struck yet is not to blame", () => {
+describe("a failed dependency with a ride-through time", () => {
   const script = (outer: string) => [
     { at: "1h", fail: outer, for: "6h" },
     { at: "2h", fail: "rack", for: "2h" },
   ];
 
-  it("neither for a host that could do without it for longer", () => {
+  it("gets no downtime while the host rides through its loss", () => {
     const domains = { cooling: { lasts: "8h" }, rack: {} };
-    const tables = machine(script("cooling"), { in: ["rack", "cooling"], start: "0s" }, domains);
+    const tables = runScript(script("cooling"), { in: ["rack", "cooling"], start: "0s" }, domains);
     expect(criticalOf(tables)).toEqual({ rack: 2 * HOUR });
     expect(tables.outages).toMatchObject([{ contributing: 1, duration_s: 2 * HOUR }]);
   });
 
-  it("nor for a domain that could", () => {
+  it("gets no downtime while a domain rides through its loss", () => {
     const domains = { feed: { lasts: "8h" }, rack: { in: "feed" } };
-    const tables = machine(script("feed"), { in: "rack", start: "0s" }, domains);
+    const tables = runScript(script("feed"), { in: "rack", start: "0s" }, domains);
     expect(criticalOf(tables)).toEqual({ rack: 2 * HOUR });
   });
 
-  it("but is from the time it strikes", () => {
+  it("gets downtime once the ride-through time has run out", () => {
     const domains = { cooling: { lasts: "2h" }, rack: {} };
-    const tables = machine(script("cooling"), { in: ["rack", "cooling"], start: "0s" }, domains);
-    // The rack is down from 2 h to 4 h, the cooling is felt from 3 h to 7 h.
+    const tables = runScript(script("cooling"), { in: ["rack", "cooling"], start: "0s" }, domains);
+    // The rack is down from 2 h to 4 h, and the loss of cooling takes effect from 3 h to 7 h.
     expect(criticalOf(tables)).toEqual({ rack: HOUR, cooling: 3 * HOUR });
   });
 });
 
-describe("a host that fails again before it is back", () => {
-  it("while it boots: from then on it waits for the repair, and only that is to blame", () => {
-    const tables = machine(
+describe("when a host fails again before it is back", () => {
+  it("a failure during its boot starts a repair phase and gets all further downtime", () => {
+    const tables = runScript(
       [
         { at: "1h", fail: "feed", for: "1h" },
         { at: "130m", fail: "site/host-01", for: "10h" },
@@ -330,8 +338,8 @@ describe("a host that fails again before it is back", () => {
     expect(criticalOf(tables)).toEqual({ feed: HOUR + 600, "host-01": 10 * HOUR });
   });
 
-  it("while it is in maintenance: the maintenance lasts as long as the work", () => {
-    const tables = machine(
+  it("a failure during maintenance leaves the maintenance phase as long as the work", () => {
+    const tables = runScript(
       [
         { at: "1h", maintain: "site/host-01" },
         { at: "90m", fail: "site/host-01", for: "10h" },
@@ -344,8 +352,8 @@ describe("a host that fails again before it is back", () => {
   });
 });
 
-it("management on the disks of a host waits for the host's repair, not for the person who has come to start it", () => {
-  const tables = new History({
+it("a management plane on a dead host's local disks is in the repair phase, not the operator phase", () => {
+  const tables = new TestTimeline({
     horizon: "20d",
     only: "script",
     clusters: {

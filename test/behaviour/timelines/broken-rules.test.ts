@@ -1,18 +1,20 @@
-/** How long placement rules are broken after failures: as intervals of single histories, and on average. */
+/** Tests how long placement rules are violated after failures, both in single timelines and on average. */
 import { describe, expect, it, test } from "vitest";
 import { simulate } from "../../support/simulate.ts";
 import { expectMean } from "../../validation/closed-forms/expect-exact.ts";
-import { DAY, History } from "./history.ts";
-import { alike, crashing, type Part, vms, vsphere } from "./story.ts";
+import { DAY, TestTimeline } from "./history.ts";
+import { withDefaults, crashing, type Fragment, vms, vsphere } from "./story.ts";
 
 const T = 10 * DAY;
 
-/** [rule, start after T, duration, cause, whether the horizon cut it off] of each interval. */
-function violations(history: History) {
-  return history
+/**
+ * Returns [rule, start after `T`, duration, cause, censored] for each violation, with times in whole seconds.
+ */
+function violations(timeline: TestTimeline) {
+  return timeline
     .tables()
     .violations.map(({ rule, start_s, duration_s, cause, censored }) => [
-      history.model.rules[rule].name.replace(/.*\//, ""),
+      timeline.model.rules[rule].name.replace(/.*\//, ""),
       Math.round(start_s - T),
       Math.round(duration_s),
       cause,
@@ -20,90 +22,92 @@ function violations(history: History) {
     ]);
 }
 
-function story(cluster: Part & { hosts: Part }, more: Part = {}): History {
-  return new History({ horizon: "11d", clusters: { prod: vsphere(cluster) }, ...more }).run();
+function run(cluster: Fragment & { hosts: Fragment }, more: Fragment = {}): TestTimeline {
+  return new TestTimeline({ horizon: "11d", clusters: { prod: vsphere(cluster) }, ...more }).run();
 }
 
 const THREE = { a: crashing(1, "10d", "1h"), b: { count: 2 } };
 
-describe("a should rule", () => {
-  it("is broken from the restart beside another until the platform has mended it", () => {
-    const history = story({
-      hosts: alike({ network: "100Gbps" }, THREE),
+describe("a soft rule", () => {
+  it("is violated from a restart beside another group member until the platform repairs the placement", () => {
+    const timeline = run({
+      hosts: withDefaults({ network: "100Gbps" }, THREE),
       instances: { etcd: vms(3, { memory: "1MiB", spread: "host" }) },
       rebalancing: "drs",
       policies: { migration: { overhead: "0s" }, rebalancing: { interval: "5m" } },
     });
-    // Declared dead after 18 s, powered on 10 s later; a-01 is back at 3,600 s, when the controller looks next at 3,900 s.
-    const [[rule, start, duration, cause, censored]] = violations(history);
+    // The host is declared dead after 18 s, and the VM is powered on 10 s later. a-01 returns at 3,600 s, and
+    // the controller next runs at 3,900 s.
+    const [[rule, start, duration, cause, censored]] = violations(timeline);
     expect([rule, start, cause, censored]).toEqual(["etcd-spread", 28, "host crash", false]);
     expect(duration).toBe(3900 - 28);
   });
 
-  it("stays so to the end where nobody mends it", () => {
-    const history = story({ hosts: THREE, instances: { etcd: vms(3, { spread: "host" }) } });
-    expect(violations(history)).toEqual([["etcd-spread", 28, DAY - 28, "host crash", true]]);
+  it("stays violated until the horizon if nothing repairs the placement", () => {
+    const timeline = run({ hosts: THREE, instances: { etcd: vms(3, { spread: "host" }) } });
+    expect(violations(timeline)).toEqual([["etcd-spread", 28, DAY - 28, "host crash", true]]);
   });
 
-  it("goes on being broken when all of it is lost and at once restarted together elsewhere", () => {
+  it("stays violated without a gap if all its instances are lost and instantly restarted on one host", () => {
     const clocks = { deadAfter: "0s", primaryLostAfter: "0s", preparation: "0s", handling: "0s" };
     const hosts = { a: crashing(1, "10d", "1h"), b: crashing(1, `${T + 7200}s`, "1h") };
-    const history = story({
+    const timeline = run({
       hosts,
       instances: { etcd: vms(2, { start: "0s", spread: "host" }) },
       policies: { recovery: clocks },
     });
-    expect(violations(history)).toEqual([["etcd-spread", 0, DAY, "host crash", true]]);
+    expect(violations(timeline)).toEqual([["etcd-spread", 0, DAY, "host crash", true]]);
   });
 
-  // Three hosts, and one of them without room.
+  // There are three hosts, one of which is too small for an instance.
   const CROWDED = {
     hosts: { host: { count: 2 }, small: { cpu: 1, memory: "1GiB" } },
     instances: { etcd: vms(3, { memory: "2GiB", reserved: { memory: "2GiB" }, spread: "host" }) },
   };
 
-  it("that cannot be kept is broken from the beginning, because of nothing that happened", () => {
-    const history = story(CROWDED);
-    expect(violations(history)).toEqual([["etcd-spread", -T, 11 * DAY, "none", true]]);
+  it("that can never be met is violated from time 0, without a cause", () => {
+    const timeline = run(CROWDED);
+    expect(violations(timeline)).toEqual([["etcd-spread", -T, 11 * DAY, "none", true]]);
   });
 
-  it("is watched after the warm-up only", () => {
-    const history = story(CROWDED, { warmUp: "1d" });
-    expect(violations(history)).toEqual([["etcd-spread", DAY - T, 10 * DAY, "none", true]]);
+  it("is monitored only after the warm-up", () => {
+    const timeline = run(CROWDED, { warmUp: "1d" });
+    expect(violations(timeline)).toEqual([["etcd-spread", DAY - T, 10 * DAY, "none", true]]);
   });
 });
 
-describe("rules of other kinds", () => {
+describe("other kinds of rules are violated as follows:", () => {
   const hosts = { a: crashing(2, "10d", "1h"), b: { count: 2 } };
   const rack = { rack: { count: 2 } };
   const inRacks = { a: { ...crashing(2, "10d", "1h"), in: "rack-1" }, b: { count: 2, in: "rack-2" } };
 
-  it("pin: broken while one is elsewhere", () => {
-    const history = story({ hosts, instances: { app: vms(1) }, rules: { home: { pin: "app", to: "a" } } });
-    expect(violations(history)).toEqual([["home", 28, DAY - 28, "host crash", true]]);
+  it("host affinity, while an instance is on another host", () => {
+    const timeline = run({ hosts, instances: { app: vms(1) }, rules: { home: { pin: "app", to: "a" } } });
+    expect(violations(timeline)).toEqual([["home", 28, DAY - 28, "host crash", true]]);
   });
 
-  it("spread: uneven as long as what went elsewhere stays there", () => {
-    const history = story(
+  it("a spread with a skew, while the displaced instances stay in the other rack", () => {
+    const timeline = run(
       { hosts: inRacks, instances: { app: vms(4, { spread: { over: "rack", skew: 1 } }) } },
       { domains: rack },
     );
-    // Two of four are lost: none here, two there. That is uneven at once.
-    expect(violations(history)).toEqual([["app-spread", 0, DAY, "host crash", true]]);
+    // Losing two of four instances leaves none in one rack and two in the other, which violates the spread
+    // immediately.
+    expect(violations(timeline)).toEqual([["app-spread", 0, DAY, "host crash", true]]);
   });
 
-  it("separate over racks: two in one rack, on hosts of their own", () => {
-    const history = story(
+  it("anti-affinity over racks, while two instances share a rack even on different hosts", () => {
+    const timeline = run(
       { hosts: inRacks, instances: { app: vms(2, { spread: "rack" }) } },
       { domains: rack },
     );
-    expect(violations(history)).toEqual([["app-spread", 28, DAY - 28, "host crash", true]]);
+    expect(violations(timeline)).toEqual([["app-spread", 28, DAY - 28, "host crash", true]]);
   });
 });
 
-describe("on average", () => {
-  // Two instances that should be apart, two hosts; a lost one runs at once on the other host and returns at once when
-  // its own is back. So they are together exactly while one host is up.
+describe("with instant restarts on two hosts, anti-affinity is violated", () => {
+  // Two instances should be on different hosts. A lost instance runs on the other host immediately, and moves
+  // back as soon as its original host returns. They therefore share a host exactly while one host is up.
   const up = 20;
   const down = 4;
   const u = down / (up + down);
@@ -140,7 +144,7 @@ clusters:
   const { replication, duration_s } = result.violations;
   const horizon = years * 8760 * 3600;
 
-  test("the share of the time in which exactly one host is up", () => {
+  test("for the fraction of time in which exactly one host is up", () => {
     const together = new Array<number>(20).fill(0);
     replication.forEach((index, row) => {
       together[index] += duration_s[row] / horizon;
@@ -148,7 +152,7 @@ clusters:
     expectMean(together, 2 * u * (1 - u));
   });
 
-  test("as often as that begins", () => {
+  test("as often as the cluster enters the state with exactly one host up", () => {
     const times = new Array<number>(20).fill(0);
     for (const index of replication) times[index] += 3600 / horizon;
     expectMean(times, (2 * (1 - u) * (1 - u)) / up + (2 * u * u) / down);

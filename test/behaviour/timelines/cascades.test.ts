@@ -1,22 +1,22 @@
 /**
- * What follows when something goes down: the room without cooling, the feed that takes over and trips, firmware that
- * reaches one host after the other. Every clock is fixed, or its order is all that is asserted.
+ * Tests cascading failures: a room that loses cooling, a feed that trips when it takes over, and firmware
+ * that reaches hosts one by one. Timers are fixed, or else only the order of events is asserted.
  */
 import { describe, expect, it } from "vitest";
 import { fixed, uniform } from "../../../src/kernel/distributions.ts";
-import { DAY, History } from "./history.ts";
-import { crashing, failure, type Part, strikes } from "./story.ts";
+import { DAY, TestTimeline } from "./history.ts";
+import { crashing, failure, type Fragment, addCommonCause } from "./story.ts";
 
 const MINUTE = 60;
 
-/** A failure that something else sets off after a while. */
-function setOff(when: string, after: string, repair = "1h", chance = "100%"): Part {
+/** Returns a failure mode that strikes `after` a delay when the component named by `when` goes down. */
+function triggeredBy(when: string, after: string, repair = "1h", chance = "100%"): Fragment {
   return { chance, when, after, repair };
 }
 
-/** Bare hosts, of which one is needed. */
-function room(hosts: Part, domains: Part = {}, more: Part = {}): History {
-  return new History({
+/** Returns a timeline, not yet run, of plain hosts and a service that needs one of them. */
+function room(hosts: Fragment, domains: Fragment = {}, more: Fragment = {}): TestTimeline {
+  return new TestTimeline({
     horizon: "12d",
     domains,
     clusters: { prod: { platform: "plain", hosts } },
@@ -25,18 +25,18 @@ function room(hosts: Part, domains: Part = {}, more: Part = {}): History {
   });
 }
 
-/** It fails after 10 days; three hosts are too hot some minutes later. */
-function cooling(repair: string, after = "5m", more: Part = {}): History {
+/** Runs a scenario in which the cooling fails after 10 days, and three hosts overheat `after` a delay. */
+function cooling(repair: string, after = "5m", more: Fragment = {}): TestTimeline {
   const domains = { cooling: { failures: { fault: failure("10d", repair) } } };
-  return room({ host: { count: 3, failures: { heat: setOff("cooling", after) } } }, domains, more).run();
+  return room({ host: { count: 3, failures: { heat: triggeredBy("cooling", after) } } }, domains, more).run();
 }
 
 const HOSTS = /-\d\d (down|back)$/;
 
-describe("cooling fails", () => {
-  it("takes the hosts after the time it takes them to overheat, in the incident of the cooling", () => {
-    const history = cooling("1h");
-    expect(history.since(10 * DAY, /incident| down| back/)).toEqual([
+describe("a cooling failure", () => {
+  it("takes the hosts down once they overheat, within the same incident", () => {
+    const timeline = cooling("1h");
+    expect(timeline.since(10 * DAY, /incident| down| back/)).toEqual([
       "0 incident of cooling",
       "300 host-01 down",
       "300 host-02 down",
@@ -46,47 +46,47 @@ describe("cooling fails", () => {
       "3900 host-02 back",
       "3900 host-03 back",
     ]);
-    expect(new Set(history.happened.filter(({ what }) => / down/.test(what)).map((x) => x.incident))).toEqual(
+    expect(new Set(timeline.happened.filter(({ what }) => / down/.test(what)).map((x) => x.incident))).toEqual(
       new Set([0]),
     );
-    const { incidents, outages, parts } = history.tables();
+    const { incidents, outages, parts } = timeline.tables();
     expect(incidents.map(({ cause, hosts_lost, recovery_s }) => [cause, hosts_lost, recovery_s])).toEqual([
       ["cooling fault", 3, 3900],
     ]);
-    // Itself it has been well again for five minutes when the hosts are.
+    // The cooling itself is repaired five minutes before the hosts are.
     expect(parts.map(({ part, failed_s }) => [part, failed_s])).toContainEqual(["cooling", 3600]);
     expect(outages.map(({ start_s, cause }) => [start_s, cause])).toEqual([
       [10 * DAY + 300, "cooling fault"],
     ]);
   });
 
-  it("spares them when it is back in time", () => {
-    const history = cooling("4m");
-    expect(history.since(0, HOSTS)).toEqual([]);
+  it("spares the hosts if it is repaired in time", () => {
+    const timeline = cooling("4m");
+    expect(timeline.since(0, HOSTS)).toEqual([]);
   });
 
-  it("spares those that the heat has not reached yet", () => {
-    const all = cooling("1h", "1m..10m");
-    const times = all.times(/host-.* down/).map((time) => time - 10 * DAY);
+  it("spares the hosts that have not overheated by the time it is repaired", () => {
+    const longOutage = cooling("1h", "1m..10m");
+    const times = longOutage.times(/host-.* down/).map((time) => time - 10 * DAY);
     expect(times).toHaveLength(3);
     for (const time of times) {
       expect(time).toBeGreaterThan(MINUTE);
       expect(time).toBeLessThan(10 * MINUTE);
     }
     const middle = (times[0] + times[1]) / 2;
-    const some = cooling(`${middle}s`, "1m..10m");
-    expect(some.times(/host-.* down/).map((time) => time - 10 * DAY)).toEqual([times[0]]);
+    const shortOutage = cooling(`${middle}s`, "1m..10m");
+    expect(shortOutage.times(/host-.* down/).map((time) => time - 10 * DAY)).toEqual([times[0]]);
   });
 
-  it("leaves alone what is down already", () => {
-    // host-01 of group a is being repaired when the heat comes.
-    const heat = setOff("cooling", "5m");
+  it("does not hit a host that is already down", () => {
+    // Host a-01 is under repair when it would overheat.
+    const heat = triggeredBy("cooling", "5m");
     const hosts = {
       a: { count: 1, failures: { heat, crash: failure(`${10 * DAY - 60}s`, "2h") } },
       b: { count: 1, failures: { heat } },
     };
-    const history = room(hosts, { cooling: { failures: { fault: failure("10d", "1h") } } }).run();
-    expect(history.since(10 * DAY - 60, HOSTS)).toEqual([
+    const timeline = room(hosts, { cooling: { failures: { fault: failure("10d", "1h") } } }).run();
+    expect(timeline.since(10 * DAY - 60, HOSTS)).toEqual([
       "0 a-01 down",
       "360 b-01 down",
       "3960 b-01 back",
@@ -95,30 +95,31 @@ describe("cooling fails", () => {
   });
 });
 
-describe("two that can set it off", () => {
-  it("are two events: the first to reach a host counts", () => {
+describe("with two triggers", () => {
+  it("the first hit to reach a host counts, and joins the incident of its trigger", () => {
     const domains = {
       a: { kind: "cooling", failures: { fault: failure("10d", "10m") } },
       b: { kind: "cooling", failures: { fault: failure("864120s", "10m") } },
     };
-    const failures = { fast: setOff("b", "1m"), slow: setOff("a", "5m") };
-    const history = room({ host: { count: 3, failures } }, domains).run();
-    // Slow from a would be at 300 s, fast from b (120 s later) is at 180 s, in the incident of b.
-    expect(history.since(10 * DAY, /host-01 down/)).toEqual(["180 host-01 down"]);
-    expect(history.happened.find(({ what }) => what === "host-01 down")?.incident).toBe(1);
+    const failures = { fast: triggeredBy("b", "1m"), slow: triggeredBy("a", "5m") };
+    const timeline = room({ host: { count: 3, failures } }, domains).run();
+    // The slow hit from a would come at 300 s. The fast hit from b, which fails 120 s later, comes at 180 s
+    // and belongs to b's incident.
+    expect(timeline.since(10 * DAY, /host-01 down/)).toEqual(["180 host-01 down"]);
+    expect(timeline.happened.find(({ what }) => what === "host-01 down")?.incident).toBe(1);
   });
 
-  it("must both be back before anything is spared", () => {
-    // One is back after 10 min, the other after 12.
+  it("a delayed hit is canceled only once both triggers are back", () => {
+    // The first trigger returns 10 min after the first failure, and the second after 12 min.
     const racks = { a: crashing(1, "10d", "10m"), b: crashing(1, "864120s", "10m") };
     const down = (after: string) =>
-      new History({
+      new TestTimeline({
         horizon: "12d",
         clusters: {
           racks: { platform: "plain", hosts: racks },
           prod: {
             platform: "plain",
-            hosts: { host: { count: 1, failures: { heat: setOff("racks", after) } } },
+            hosts: { host: { count: 1, failures: { heat: triggeredBy("racks", after) } } },
           },
         },
         services: { one: { needs: "prod" } },
@@ -130,16 +131,16 @@ describe("two that can set it off", () => {
   });
 });
 
-describe("a feed that takes over trips", () => {
+describe("a tripped power feed", () => {
   const feeds = (chance: string) =>
     room(
       { host: { count: 3, in: "feed" } },
       {
-        feed: { count: 3, failures: { overload: setOff("feed", "10s", "1h", chance) } },
+        feed: { count: 3, failures: { overload: triggeredBy("feed", "10s", "1h", chance) } },
         grid: { kind: "zone", failures: { fault: failure("10d", "2h") } },
       },
       {
-        engine: strikes({
+        engine: addCommonCause({
           name: "surge",
           hits: /^feed-1 overload/,
           trigger: { owner: "domain", subjects: [3] },
@@ -147,33 +148,33 @@ describe("a feed that takes over trips", () => {
       },
     ).run();
 
-  it("and the next, each of those that are still up; one incident", () => {
-    const history = feeds("100%");
-    expect(history.since(10 * DAY, /incident| down$/)).toEqual([
+  it("trips all feeds that are still up, in one incident", () => {
+    const timeline = feeds("100%");
+    expect(timeline.since(10 * DAY, /incident| down$/)).toEqual([
       "0 incident of grid",
       "0 host-01 down",
       "10 host-02 down",
       "10 host-03 down",
       "10 one down",
     ]);
-    expect(history.tables().incidents.map(({ hosts_lost }) => hosts_lost)).toEqual([3]);
+    expect(timeline.tables().incidents.map(({ hosts_lost }) => hosts_lost)).toEqual([3]);
   });
 
-  it("or not", () => {
+  it("trips no other feed if the chance is 0", () => {
     expect(feeds("0%").since(10 * DAY, / down$/)).toEqual(["0 host-01 down"]);
   });
 });
 
-describe("a domain that is down already", () => {
-  it("is not hit: it comes back when its own repair is done", () => {
-    const overload = setOff("grid", "0s", "5h");
+describe("a cascade does not hit", () => {
+  it("a domain that is already down, which returns after its own repair", () => {
+    const overload = triggeredBy("grid", "0s", "5h");
     const domains = {
       grid: { kind: "zone", failures: { fault: failure("10d", "1h") } },
       a: { kind: "feed", failures: { overload, fault: failure(`${10 * DAY - 60}s`, "2h") } },
       b: { kind: "feed", failures: { overload } },
     };
-    const history = room({ a: { count: 1, needs: "a" }, b: { count: 1, needs: "b" } }, domains).run();
-    expect(history.since(10 * DAY - 60, HOSTS)).toEqual([
+    const timeline = room({ a: { count: 1, needs: "a" }, b: { count: 1, needs: "b" } }, domains).run();
+    expect(timeline.since(10 * DAY - 60, HOSTS)).toEqual([
       "0 a-01 down",
       "60 b-01 down",
       "7200 a-01 back",
@@ -181,68 +182,68 @@ describe("a domain that is down already", () => {
     ]);
   });
 
-  it("is not hit by what goes down at the same instant", () => {
+  it("domains that go down at the same instant as the trigger", () => {
     const domains = {
       grid: { kind: "zone", failures: { fault: failure("10d", "1h") } },
-      feed: { count: 3, in: "grid", failures: { trip: setOff("feed", "0s", "5h") } },
+      feed: { count: 3, in: "grid", failures: { trip: triggeredBy("feed", "0s", "5h") } },
     };
-    const history = room({ host: { count: 3, in: "feed" } }, domains).run();
-    expect(history.since(10 * DAY, / back$/)).toEqual([1, 2, 3].map((n) => `3600 host-0${n} back`));
+    const timeline = room({ host: { count: 3, in: "feed" } }, domains).run();
+    expect(timeline.since(10 * DAY, / back$/)).toEqual([1, 2, 3].map((n) => `3600 host-0${n} back`));
   });
 });
 
-describe("a host that goes down", () => {
+describe("a host as a trigger", () => {
   const hosts = (when: string) => {
-    const overload = setOff(when, "30s");
+    const overload = triggeredBy(when, "30s");
     return {
       a: { count: 1, failures: { overload, crash: failure("10d", "1h") } },
       b: { count: 2, failures: { overload } },
     };
   };
 
-  it("takes others along", () => {
-    const history = room(hosts("prod")).run();
-    expect(history.since(10 * DAY, / down$| back$/)).toEqual([
+  it("takes other hosts down when it fails", () => {
+    const timeline = room(hosts("prod")).run();
+    expect(timeline.since(10 * DAY, / down$| back$/)).toEqual([
       "0 a-01 down",
       "30 b-01 down",
       "30 b-02 down",
       "30 one down",
-      // Those hit others too, but all are down by then.
+      // These failures are triggers too, but all hosts are down by then.
       "3600 a-01 back",
       "3630 b-01 back",
       "3630 b-02 back",
     ]);
   });
 
-  it("of another group does not", () => {
-    const history = room(hosts("prod/b")).run();
-    expect(history.since(10 * DAY, / down$/)).toEqual(["0 a-01 down"]);
+  it("has no effect if `when` names another group", () => {
+    const timeline = room(hosts("prod/b")).run();
+    expect(timeline.since(10 * DAY, / down$/)).toEqual(["0 a-01 down"]);
   });
 
-  it("does so when it fails, not when it is taken out for maintenance", () => {
-    const history = new History({
+  it("has no effect when it goes down for maintenance", () => {
+    const timeline = new TestTimeline({
       horizon: "12d",
       clusters: {
         prod: {
           platform: "plain",
-          hosts: { host: { count: 2, failures: { overload: setOff("prod", "30s") } } },
+          hosts: { host: { count: 2, failures: { overload: triggeredBy("prod", "30s") } } },
         },
       },
       changes: { patches: { to: "prod", every: "10d", first: "10d", takes: "1h" } },
       services: { all: { needs: "prod" } },
     }).run();
-    expect(history.since(0, /^host.* down/)).toEqual([]);
-    expect(history.times(/maintenance of/)).toEqual([10 * DAY, 10 * DAY + 3600]);
+    expect(timeline.since(0, /^host.* down/)).toEqual([]);
+    expect(timeline.times(/maintenance of/)).toEqual([10 * DAY, 10 * DAY + 3600]);
   });
 });
 
-describe("firmware that reaches a batch", () => {
-  it("fails each after a time of its own, in one incident", () => {
-    const history = room(
+describe("bad firmware on a batch of hosts", () => {
+  it("fails each host after a separate delay, in one incident", () => {
+    const timeline = room(
       { host: { count: 3, failures: { heat: failure("never", "1h") } } },
       {},
       {
-        engine: strikes({
+        engine: addCommonCause({
           name: "firmware",
           interval: fixed(5 * DAY),
           hits: /heat/,
@@ -250,14 +251,14 @@ describe("firmware that reaches a batch", () => {
         }),
       },
     ).run();
-    const times = history.times(/^host-.* down/);
+    const times = timeline.times(/^host-.* down/);
     expect(times).toHaveLength(6);
     for (const time of times.slice(0, 3)) {
       expect(time).toBeGreaterThan(5 * DAY);
       expect(time).toBeLessThan(7 * DAY);
     }
     expect(new Set(times).size).toBe(6);
-    const { incidents } = history.tables();
+    const { incidents } = timeline.tables();
     expect(incidents.map(({ cause, hosts_lost }) => [cause, hosts_lost])).toEqual([
       ["firmware", 3],
       ["firmware", 3],

@@ -1,14 +1,17 @@
-/** From an initiating event to what clients notice, through every link, and how the tables book it. */
+/**
+ * Follows initiating events through every dependency to the service, and checks how the result tables record
+ * them.
+ */
 import { describe, expect, it } from "vitest";
-import { DAY, History } from "./history.ts";
-import { alike, crashing, failure, type Part, vms, vsphere } from "./story.ts";
+import { DAY, TestTimeline } from "./history.ts";
+import { withDefaults, crashing, failure, type Fragment, vms, vsphere } from "./story.ts";
 
 const T = 10 * DAY;
 const ETCD = { electionTimeout: "1s", heartbeat: "100ms", settle: "200ms", voteWindow: "0s" };
 
-/** Three etcd members and three API servers on hosts of which `hosts` says what fails. */
-function kubernetes(hosts: Part, more: Part = {}): History {
-  return new History({
+/** Returns a timeline, not yet run, of three etcd members and three API servers on `hosts`. */
+function kubernetes(hosts: Fragment, more: Fragment = {}): TestTimeline {
+  return new TestTimeline({
     horizon: "11d",
     clusters: {
       prod: vsphere({
@@ -23,13 +26,13 @@ function kubernetes(hosts: Part, more: Part = {}): History {
   });
 }
 
-describe("a power feed takes two of three hosts", () => {
+describe("when a power feed takes down two of three hosts", () => {
   const domains = { feed: { failures: { loss: failure("10d", "1h") } } };
   const hosts = { a: { count: 2, needs: "feed" }, b: { count: 1 } };
 
-  it("and with them the majority of etcd, and the API until they are back, have booted and have elected", () => {
-    const history = kubernetes(hosts, { domains }).run();
-    expect(history.since(T, /./, T + 60)).toEqual([
+  it("etcd loses its majority, and the API is down until the hosts have booted and a leader is elected", () => {
+    const timeline = kubernetes(hosts, { domains }).run();
+    expect(timeline.since(T, /./, T + 60)).toEqual([
       "0 incident of feed",
       "0 a-01 down",
       "0 server-1 unavailable",
@@ -51,8 +54,9 @@ describe("a power feed takes two of three hosts", () => {
       "28 server-1 starts on b-01",
       "28 server-2 starts on b-01",
     ]);
-    // b has a member already and the rule is respected: the other two wait for their hosts.
-    expect(history.since(T, /etcd-[12] (stranded|starts|runs)/)).toEqual([
+    // Host b already has a member and anti-affinity is enforced, so the other two members wait for their
+    // hosts.
+    expect(timeline.since(T, /etcd-[12] (stranded|starts|runs)/)).toEqual([
       "28 etcd-1 stranded",
       "28 etcd-2 stranded",
       "4200 etcd-1 starts on a-01",
@@ -60,7 +64,7 @@ describe("a power feed takes two of three hosts", () => {
       "4260 etcd-1 runs",
       "4260 etcd-2 runs",
     ]);
-    const { outages, incidents } = history.tables();
+    const { outages, incidents } = timeline.tables();
     expect(outages.length).toBe(1);
     expect(outages[0]).toMatchObject({
       start_s: T,
@@ -69,7 +73,8 @@ describe("a power feed takes two of three hosts", () => {
       part: "feed",
       censored: 0,
     });
-    // 0..2T for the first of two, and settling, after the first member runs.
+    // After the first member runs, the election takes between 0 and twice the election timeout, plus the
+    // settling time.
     expect(outages[0].duration_s).toBeGreaterThan(4260 + 0.2);
     expect(outages[0].duration_s).toBeLessThan(4260 + 2.2);
     expect(incidents).toMatchObject([
@@ -85,24 +90,26 @@ describe("a power feed takes two of three hosts", () => {
         recovery_s: outages[0].duration_s,
       },
     ]);
-    expect(history.happened.filter(({ time }) => time >= T).every(({ incident }) => incident === 0)).toBe(
+    expect(timeline.happened.filter(({ time }) => time >= T).every(({ incident }) => incident === 0)).toBe(
       true,
     );
   });
 });
 
-describe("incidents at the same time", () => {
-  it("share an outage in this way: it is booked to the one that broke the majority", () => {
+describe("concurrent incidents", () => {
+  it("attribute a shared outage to the incident that broke the majority", () => {
     const hosts = { a: crashing(1, "10d", "2h"), b: crashing(1, "864600s", "1h"), c: { count: 1 } };
-    const history = kubernetes(hosts).run();
-    const { outages, incidents } = history.tables();
-    // etcd-1 of a, the leader, costs an election; etcd-2 of b 10 min later the majority.
+    const timeline = kubernetes(hosts).run();
+    const { outages, incidents } = timeline.tables();
+    // Losing the leader etcd-1 on host a costs an election. Losing etcd-2 on host b 10 min later costs the
+    // majority.
     expect(outages.map(({ start_s, part, incident }) => [start_s - T, part, incident])).toEqual([
       [0, "a-01", 0],
       [600, "b-01", 1],
     ]);
     expect(outages[0].duration_s).toBeLessThan(2.2);
-    // b is back after 1 h and takes a member: its own or the one of a, which waits longer.
+    // Host b returns after 1 h and starts one member: either its own or that of host a, which has waited
+    // longer.
     expect(outages[1].duration_s).toBeGreaterThan(3660);
     expect(outages[1].duration_s).toBeLessThan(3663);
     expect(incidents.map(({ part, services_lost, hosts_lost }) => [part, services_lost, hosts_lost])).toEqual(
@@ -113,13 +120,13 @@ describe("incidents at the same time", () => {
     );
   });
 
-  it("are told apart by what each took down, and each is recovered when that is back", () => {
+  it("each count their own losses, and each ends when its components are back", () => {
     const hosts = { a: crashing(1, "10d", "2h"), b: crashing(1, "864001s", "1h"), c: { count: 2 } };
-    const history = new History({
+    const timeline = new TestTimeline({
       horizon: "11d",
       clusters: { prod: vsphere({ hosts, instances: { vm: vms(8) } }) },
     }).run();
-    const { incidents } = history.tables();
+    const { incidents } = timeline.tables();
     expect(incidents).toMatchObject([
       {
         part: "a-01",
@@ -139,9 +146,9 @@ describe("incidents at the same time", () => {
   });
 });
 
-describe("warm-up and horizon", () => {
-  const single = (lifetime: string, repair: string, more: Part) =>
-    new History({
+describe("an outage", () => {
+  const runOneHost = (lifetime: string, repair: string, more: Fragment) =>
+    new TestTimeline({
       clusters: { prod: { platform: "plain", hosts: { a: crashing(1, lifetime, repair) } } },
       services: { host: { needs: "prod" } },
       ...more,
@@ -149,8 +156,8 @@ describe("warm-up and horizon", () => {
       .run()
       .tables();
 
-  it("an outage that began in the warm-up counts from its end, and keeps its incident", () => {
-    const { outages, replications, incidents } = single("10d", "2h", { warmUp: "241h", horizon: "12d" });
+  it("that starts in the warm-up counts from the end of the warm-up, and keeps its incident", () => {
+    const { outages, replications, incidents } = runOneHost("10d", "2h", { warmUp: "241h", horizon: "12d" });
     expect(outages).toMatchObject([
       {
         start_s: 241 * 3600,
@@ -167,64 +174,65 @@ describe("warm-up and horizon", () => {
     expect(incidents).toMatchObject([{ start_s: T, recovery_s: 7200 }]);
   });
 
-  it("one that is over by then does not count, not even when it ends at that moment", () => {
+  it("that ends before or exactly at the end of the warm-up does not count", () => {
     for (const warmUp of ["11d", "242h"]) {
-      const { outages, replications } = single("10d", "2h", { warmUp, horizon: "12d" });
+      const { outages, replications } = runOneHost("10d", "2h", { warmUp, horizon: "12d" });
       expect(outages).toEqual([]);
       expect(replications).toMatchObject([{ downtime_s: 0, outages: 0, longest_outage_s: 0 }]);
     }
   });
 
-  it("one that the horizon cuts off is censored, and its incident not recovered", () => {
-    const { outages, replications, incidents } = single("10d", "2d", { horizon: "11d" });
+  it("that the horizon cuts off is censored, and its incident has no recovery time", () => {
+    const { outages, replications, incidents } = runOneHost("10d", "2d", { horizon: "11d" });
     expect(outages).toMatchObject([{ start_s: T, duration_s: DAY, censored: 1 }]);
     expect(replications).toMatchObject([{ downtime_s: DAY, outages: 1 }]);
     expect(incidents[0].recovery_s).toBeNaN();
   });
 
-  it("one that ends at the horizon is not cut off", () => {
-    const { outages } = single("10d", "1d", { horizon: "11d" });
+  it("that ends exactly at the horizon is not censored", () => {
+    const { outages } = runOneHost("10d", "1d", { horizon: "11d" });
     expect(outages).toMatchObject([{ duration_s: DAY, censored: 0 }]);
   });
 });
 
-describe("failures during maintenance", () => {
+describe("during maintenance", () => {
   const changes = { patches: { to: "prod", first: "10d", every: "100d", takes: "30m" } };
 
-  it("of another host, while one is out: its instances have a host less to go to", () => {
+  it("the instances of another failed host cannot use the host that is out of service", () => {
     const alone = { count: 1 };
     const hosts = { a: alone, b: crashing(1, `${T + 900}s`, "2h"), c: alone, d: alone };
-    const history = kubernetes(hosts, { changes }).run();
-    // etcd-1 went from a to d; c has etcd-3; b's etcd-2 has to wait until a is put back.
-    const [putBack] = history.times(/a-01 back/);
+    const timeline = kubernetes(hosts, { changes }).run();
+    // etcd-1 moved from a to d, and c has etcd-3, so etcd-2 from b must wait until a is back in service.
+    const [putBack] = timeline.times(/a-01 back/);
     expect(putBack - T).toBeGreaterThan(1800);
-    expect(history.since(T, /etcd-2 (stranded|starts)/)[0]).toBe("928 etcd-2 stranded");
-    expect(history.since(putBack, /etcd-2 starts/)).toEqual(["0 etcd-2 starts on a-01"]);
+    expect(timeline.since(T, /etcd-2 (stranded|starts)/)[0]).toBe("928 etcd-2 stranded");
+    expect(timeline.since(putBack, /etcd-2 starts/)).toEqual(["0 etcd-2 starts on a-01"]);
   });
 
-  it("of a host that is out costs nothing more, and is no loss of a host", () => {
+  it("a failure of the host that is out of service costs nothing and is not counted as a lost host", () => {
     const hosts = { a: crashing(1, `${T + 900}s`, "1h"), b: { count: 2 } };
-    const history = new History({
+    const timeline = new TestTimeline({
       horizon: "11d",
       clusters: { prod: vsphere({ hosts, instances: { vm: vms(3) } }) },
       changes,
     }).run();
-    const { incidents, activity } = history.tables();
+    const { incidents, activity } = timeline.tables();
     const crash = incidents.find(({ cause }) => cause === "host crash");
     expect(crash).toMatchObject({ hosts_lost: 0, instances_lost: 0, recovery_s: 0 });
     expect(activity).toMatchObject({ host_failures: 0, instance_failures: 0, maintenance_hosts: 3 });
   });
 
-  it("of a host that is being emptied takes what is still on it, and ends its maintenance", () => {
-    // 64 GiB at 1 Gbit/s take about 10 min.
-    const hosts = alike({ network: "1Gbps" }, { a: crashing(1, `${T + 60}s`, "1h"), b: { count: 2 } });
+  it("a failure of a draining host loses the instances that are still on it", () => {
+    // The links are slow enough for the migration to be in progress at the crash: 32 GiB at 1 Gbit/s take
+    // almost 5 min.
+    const hosts = withDefaults({ network: "1Gbps" }, { a: crashing(1, `${T + 60}s`, "1h"), b: { count: 2 } });
     const instances = { vm: vms(3, { memory: "32GiB", dirtyRate: "0MB/s" }) };
-    const history = new History({
+    const timeline = new TestTimeline({
       horizon: "11d",
       clusters: { prod: vsphere({ hosts, instances }) },
       changes,
     }).run();
-    expect(history.since(T, /a-01|vm-1/).slice(0, 9)).toEqual([
+    expect(timeline.since(T, /a-01|vm-1/).slice(0, 9)).toEqual([
       "0 incident of a-01",
       "0 maintenance of a-01",
       "60 incident of a-01",

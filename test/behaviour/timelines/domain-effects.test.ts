@@ -1,11 +1,14 @@
-/** Which hosts the failure of a domain with an effect reaches, and when. The expected hosts follow from the dependency graph. */
+/**
+ * Tests which hosts a domain failure with an `effect` reaches, and when. The expected hosts follow from the
+ * dependency graph.
+ */
 import { describe, expect, it } from "vitest";
-import { History } from "./history.ts";
-import { failure, type Part, vsphere } from "./story.ts";
+import { TestTimeline } from "./history.ts";
+import { failure, type Fragment, vsphere } from "./story.ts";
 
 const HOUR = 3600;
 
-/** Each effect that leaves hosts running, as it is written and as the engine calls it. */
+/** The effects that leave hosts running, each as a pair of its scenario syntax and its name in the engine. */
 const IMPAIRMENTS = [
   ["cut-off", "cut-off"],
   ["isolated", "isolate"],
@@ -16,24 +19,27 @@ const IMPAIRMENTS = [
 ] as const;
 
 interface Site {
-  readonly domains: Part;
-  readonly hosts: Part;
-  readonly services?: Part;
+  readonly domains: Fragment;
+  readonly hosts: Fragment;
+  readonly services?: Fragment;
 }
 
-/** What hosts suffer, as "minutes-after-1h host what", sorted; and the history. */
-function play({ domains, hosts, services }: Site, script?: readonly Part[]) {
-  const history = new History({
+/**
+ * Runs `script` on a site. Returns the timeline and the sorted effects on hosts, each as "<minutes after 1 h>
+ * <host> <effect>".
+ */
+function run({ domains, hosts, services }: Site, script?: readonly Fragment[]) {
+  const timeline = new TestTimeline({
     horizon: "1d",
     domains,
     clusters: { prod: vsphere({ hosts }) },
     services,
     script,
   });
-  const { events, engine } = history.simulation.context;
+  const { events, engine } = timeline.simulation.context;
   const lines: string[] = [];
   const note = (host: number, what: string): void => {
-    const name = history.model.hosts[host].name.replace("prod/", "");
+    const name = timeline.model.hosts[host].name.replace("prod/", "");
     lines.push(`${(engine.queue.now - HOUR) / 60} ${name} ${what}`);
   };
   const { effectBegan, effectEnded, disksLost } = events;
@@ -49,12 +55,12 @@ function play({ domains, hosts, services }: Site, script?: readonly Part[]) {
     note(host, "destroyed");
     disksLost(host);
   };
-  history.run();
-  return { lines: lines.sort(), history };
+  timeline.run();
+  return { lines: lines.sort(), history: timeline };
 }
 
-const suffered = (site: Site, ...script: Part[]): string[] => play(site, script).lines;
-const line = (fail: unknown, effect?: unknown, more: Part = {}): Part => ({
+const effectsOf = (site: Site, ...script: Fragment[]): string[] => run(site, script).lines;
+const scriptEntry = (fail: unknown, effect?: unknown, more: Fragment = {}): Fragment => ({
   at: "1h",
   for: "1h",
   fail,
@@ -67,7 +73,9 @@ const span = (host: string, effect: string, from = 0, until = 60): string[] => [
 ];
 const sorted = (...lines: (string | string[])[]): string[] => lines.flat().sort();
 
-/** Two sites with an array each. `needs` is what the host in the second site needs. */
+/**
+ * Returns two sites with one array each. `needs` is the storage dependency of the host in the second site.
+ */
 const metro = (needs = "1 of array-1 + array-2"): Site => ({
   domains: { site: { count: 2 }, array: { count: 2, in: "site", start: "15m" } },
   hosts: {
@@ -90,66 +98,66 @@ const nested: Site = {
   hosts: { host: { count: 4, in: "rack" } },
 };
 
-describe.each(IMPAIRMENTS)("a scripted failure of a domain with the effect %j", (effect, suffers) => {
-  it("spares the other site, which has an array of its own", () => {
-    expect(suffered(metro(), line("site-1", effect))).toEqual(span("a-01", suffers));
+describe.each(IMPAIRMENTS)("a scripted failure of a domain with the effect %j", (effect, engineEffect) => {
+  it("spares the other site if that has a separate array", () => {
+    expect(effectsOf(metro(), scriptEntry("site-1", effect))).toEqual(span("a-01", engineEffect));
   });
 
-  it("reaches the hosts in the places inside it", () => {
-    expect(suffered(nested, line("site-2", effect))).toEqual(
-      sorted(span("host-03", suffers), span("host-04", suffers)),
+  it("reaches the hosts in all locations inside the domain", () => {
+    expect(effectsOf(nested, scriptEntry("site-2", effect))).toEqual(
+      sorted(span("host-03", engineEffect), span("host-04", engineEffect)),
     );
   });
 
-  it("spares hosts with a second supply, and reaches those with a reserve when it has run out", () => {
-    expect(suffered(feeds, line("feed-1", effect))).toEqual(
-      sorted(span("single-01", suffers), span("carried-01", suffers, 10)),
+  it("spares hosts with a second supply, and reaches hosts with a battery once that is empty", () => {
+    expect(effectsOf(feeds, scriptEntry("feed-1", effect))).toEqual(
+      sorted(span("single-01", engineEffect), span("carried-01", engineEffect, 10)),
     );
-    expect(suffered(feeds, line("feed-1", effect, { for: "5m" }))).toEqual(span("single-01", suffers, 0, 5));
+    expect(effectsOf(feeds, scriptEntry("feed-1", effect, { for: "5m" }))).toEqual(span("single-01", engineEffect, 0, 5));
   });
 
   it("reaches a host with two supplies while the other one is impaired or down", () => {
-    const dual = (...script: Part[]) => suffered(feeds, ...script).filter((text) => text.includes("dual"));
+    const dual = (...script: Fragment[]) => effectsOf(feeds, ...script).filter((text) => text.includes("dual"));
     const meanwhile = { at: "80m", for: "20m" };
-    expect(dual(line("feed", effect))).toEqual(span("dual-01", suffers));
-    expect(dual(line("feed-1", effect), line("feed-2", effect, meanwhile))).toEqual(
-      span("dual-01", suffers, 20, 40),
+    expect(dual(scriptEntry("feed", effect))).toEqual(span("dual-01", engineEffect));
+    expect(dual(scriptEntry("feed-1", effect), scriptEntry("feed-2", effect, meanwhile))).toEqual(
+      span("dual-01", engineEffect, 20, 40),
     );
-    expect(dual(line("feed-1", effect), line("feed-2", undefined, meanwhile))).toEqual(
-      span("dual-01", suffers, 20, 40),
-    );
-  });
-
-  it("takes an array from the other site only if the site cannot be reached", () => {
-    const isUnreachable = suffers === "cut-off" || suffers === "partition";
-    expect(suffered(metro("array-1"), line("site-1", effect))).toEqual(
-      sorted(span("a-01", suffers), isUnreachable ? span("b-01", "stall") : []),
+    expect(dual(scriptEntry("feed-1", effect), scriptEntry("feed-2", undefined, meanwhile))).toEqual(
+      span("dual-01", engineEffect, 20, 40),
     );
   });
 
-  it("takes the vote of a witness only if its place cannot be reached", () => {
+  it("deprives the other site of its array only if the effect makes the site unreachable", () => {
+    const isUnreachable = engineEffect === "cut-off" || engineEffect === "partition";
+    expect(effectsOf(metro("array-1"), scriptEntry("site-1", effect))).toEqual(
+      sorted(span("a-01", engineEffect), isUnreachable ? span("b-01", "stall") : []),
+    );
+  });
+
+  it("removes a witness's vote only if the effect makes the witness unreachable", () => {
     const site = {
       domains: { witness: {} },
       hosts: { host: { count: 2 } },
       services: { api: { quorum: { etcd: ["host", "witness"] } } },
     };
-    const { history } = play(site, [line("witness", effect), line("host-01", undefined, { at: "80m" })]);
-    const isUnreachable = suffers === "cut-off" || suffers === "partition";
-    expect(history.since(HOUR, /without majority/)).toEqual(
+    const { history: timeline } = run(site, [scriptEntry("witness", effect), scriptEntry("host-01", undefined, { at: "80m" })]);
+    const isUnreachable = engineEffect === "cut-off" || engineEffect === "partition";
+    expect(timeline.since(HOUR, /without majority/)).toEqual(
       isUnreachable ? ["1200 etcd without majority"] : [],
     );
   });
 
-  it("affects a host once if the line names it and its place", () => {
-    expect(suffered(nested, line(["rack-1", "host-01"], effect))).toEqual(span("host-01", suffers));
+  it("affects a host once if the script names both the host and its rack", () => {
+    expect(effectsOf(nested, scriptEntry(["rack-1", "host-01"], effect))).toEqual(span("host-01", engineEffect));
   });
 });
 
 describe("a scripted failure of a domain with the effect down", () => {
-  it.each(["site-1", "array-1", "array"])("is the ordinary failure of %s", (domain) => {
+  it.each(["site-1", "array-1", "array"])("equals a failure of %s without an explicit effect", (domain) => {
     const site = metro("array-1");
-    expect(suffered(site, line(domain, "down"))).toEqual(suffered(site, line(domain)));
-    expect(suffered(site, line(domain))).not.toEqual([]);
+    expect(effectsOf(site, scriptEntry(domain, "down"))).toEqual(effectsOf(site, scriptEntry(domain)));
+    expect(effectsOf(site, scriptEntry(domain))).not.toEqual([]);
   });
 });
 
@@ -157,7 +165,7 @@ describe.each([
   [
     "scripted",
     (site: Site, domain: string, duration: string) =>
-      suffered(site, line(domain, "destroyed", { for: duration })),
+      effectsOf(site, scriptEntry(domain, "destroyed", { for: duration })),
   ],
   [
     "random",
@@ -165,14 +173,14 @@ describe.each([
       const fire = failure("1h", duration, { effect: "destroyed" });
       const domains = {
         ...site.domains,
-        [domain]: { ...(site.domains[domain] as Part), failures: { fire } },
+        [domain]: { ...(site.domains[domain] as Fragment), failures: { fire } },
       };
       const isFirstFailure = (text: string) => Number.parseInt(text, 10) < 65;
-      return play({ ...site, domains }).lines.filter(isFirstFailure);
+      return run({ ...site, domains }).lines.filter(isFirstFailure);
     },
   ],
 ])("a %s failure that destroys a domain", (_, destroy) => {
-  it("destroys the hosts in the place, and only cuts the power of a host elsewhere that it feeds", () => {
+  it("destroys the hosts inside it, but only cuts the power of an outside host that it feeds", () => {
     const site = {
       domains: { "site-a": {}, "site-b": {}, rack: { in: "site-b" }, feed: { in: "site-b" } },
       hosts: {
@@ -206,45 +214,46 @@ describe.each([
 });
 
 describe("destruction", () => {
-  it("spares the other site, which has an array of its own", () => {
-    expect(suffered(metro(), line("site-1", "destroyed"))).toEqual(
+  it("spares the other site if that has a separate array", () => {
+    expect(effectsOf(metro(), scriptEntry("site-1", "destroyed"))).toEqual(
       sorted(span("a-01", "down"), "0 a-01 destroyed"),
     );
   });
 
-  it("does not follow from a later, ordinary loss of the second feed", () => {
-    const lines = suffered(
+  it("does not reach a host that later loses its second feed to an ordinary failure", () => {
+    const lines = effectsOf(
       feeds,
-      line("feed-2", "destroyed"),
-      line("feed-1", undefined, { at: "80m", for: "20m" }),
+      scriptEntry("feed-2", "destroyed"),
+      scriptEntry("feed-1", undefined, { at: "80m", for: "20m" }),
     );
     expect(lines).toContain("20 dual-01 down");
     expect(lines.join()).not.toContain("destroyed");
   });
 
   it("reaches hosts that are already down", () => {
-    const lines = suffered(nested, line("rack-1"), line("site-1", "destroyed", { at: "80m" }));
+    const lines = effectsOf(nested, scriptEntry("rack-1"), scriptEntry("site-1", "destroyed", { at: "80m" }));
     expect(lines.filter((text) => text.includes("destroyed"))).toEqual([
       "20 host-01 destroyed",
       "20 host-02 destroyed",
     ]);
   });
 
-  it("reaches the hosts of a domain that another failure sets off", () => {
+  it("reaches the hosts of a domain that fails in a cascade", () => {
     const fire = { chance: "100%", when: "cooling", effect: "destroyed", repair: "1h" };
     const site = {
       domains: { cooling: {}, "room-a": {}, "room-b": { failures: { fire } } },
       hosts: { inside: { count: 1, in: "room-b" }, spared: { count: 3, in: "room-a" } },
     };
-    expect(suffered(site, line("cooling"))).toEqual(
+    expect(effectsOf(site, scriptEntry("cooling"))).toEqual(
       sorted(span("inside-01", "down"), "0 inside-01 destroyed"),
     );
   });
 
-  it("with a share in the script is drawn once for each host", () => {
+  it("is drawn once per host if the script gives it a probability", () => {
     const site = { domains: { feed: { count: 2 } }, hosts: { host: { count: 400, needs: "feed" } } };
-    const lines = suffered(site, line("feed", { "75%": "down", "25%": "destroyed" }));
-    // Binomial: a mean of 100 and a standard deviation of 8.7. Two draws for each host would give 175.
+    const lines = effectsOf(site, scriptEntry("feed", { "75%": "down", "25%": "destroyed" }));
+    // The count is binomial, with a mean of 100 and a standard deviation of 8.7. Two draws per host would
+    // give 175.
     expect(Math.abs(lines.filter((text) => text.includes("destroyed")).length - 100)).toBeLessThan(30);
   });
 });

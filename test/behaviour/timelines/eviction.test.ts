@@ -1,13 +1,16 @@
-/** What maintenance does with instances that cannot, or are not to, be migrated. */
+/** Tests how a drain treats instances that cannot or should not be live-migrated. */
 import { describe, expect, it } from "vitest";
-import { DAY, History } from "./history.ts";
-import { crashing, type Part, vms, vsphere } from "./story.ts";
+import { DAY, TestTimeline } from "./history.ts";
+import { crashing, type Fragment, vms, vsphere } from "./story.ts";
 
 const T = 10 * DAY;
 
-/** Host a is emptied at 10 d; the rest are never reached within the horizon. */
-function story(instances: Record<string, Part>, more: Part = {}): History {
-  return new History({
+/**
+ * Runs a rollout that drains host a on day 10. Its work outlasts the horizon, so the other hosts are reached
+ * only if a is skipped.
+ */
+function run(instances: Record<string, Fragment>, more: Fragment = {}): TestTimeline {
+  return new TestTimeline({
     horizon: "11d",
     clusters: {
       prod: vsphere({
@@ -24,30 +27,30 @@ function story(instances: Record<string, Part>, more: Part = {}): History {
   }).run();
 }
 
-/** With memory of 1 byte a copy takes no time worth mentioning. */
+/** Instance settings with 1 byte of memory, so that the copy takes negligible time. */
 const TINY = { memory: "1B", dirtyRate: "0B/s" };
 const A = /a-01|vm-1 (lost|starts|runs)/;
 
-describe("an instance on a host to be emptied", () => {
-  it("migrates if it can, whatever else it might do", () => {
+describe("an instance on a draining host", () => {
+  it("is live-migrated if possible, under both eviction policies that allow migration", () => {
     for (const eviction of ["migrate", "migrate-if-possible"]) {
-      const history = story({ vm: vms(1, { ...TINY, eviction }) });
-      expect(history.since(T, A)).toEqual(["0 incident of a-01", "0 maintenance of a-01"]);
-      expect(history.hostOf("vm-1")).toBe("b-01");
+      const timeline = run({ vm: vms(1, { ...TINY, eviction }) });
+      expect(timeline.since(T, A)).toEqual(["0 incident of a-01", "0 maintenance of a-01"]);
+      expect(timeline.hostOf("vm-1")).toBe("b-01");
     }
   });
 
-  it("that cannot migrate and must: it stays, and the host is left out of the round", () => {
-    const history = story({ vm: vms(1, { ...TINY, migration: "none" }) });
-    expect(history.since(T, A)).toEqual(["0 incident of a-01", "0 maintenance of a-01"]);
-    expect(history.hostOf("vm-1")).toBe("a-01");
-    // Two further tries, five minutes apart, then the next host has its turn.
-    expect(history.since(T, /maintenance/)).toEqual(["0 maintenance of a-01", "900 maintenance of b-01"]);
+  it("stays if it must migrate but cannot, and the rollout skips the host", () => {
+    const timeline = run({ vm: vms(1, { ...TINY, migration: "none" }) });
+    expect(timeline.since(T, A)).toEqual(["0 incident of a-01", "0 maintenance of a-01"]);
+    expect(timeline.hostOf("vm-1")).toBe("a-01");
+    // After two retries, five minutes apart, the rollout moves on to the next host.
+    expect(timeline.since(T, /maintenance/)).toEqual(["0 maintenance of a-01", "900 maintenance of b-01"]);
   });
 
-  it("that cannot migrate is restarted elsewhere if it may be", () => {
-    const history = story({ vm: vms(1, { ...TINY, migration: "none", eviction: "migrate-if-possible" }) });
-    expect(history.since(T, A)).toEqual([
+  it("is restarted elsewhere if it cannot migrate and its policy allows a restart", () => {
+    const timeline = run({ vm: vms(1, { ...TINY, migration: "none", eviction: "migrate-if-possible" }) });
+    expect(timeline.since(T, A)).toEqual([
       "0 incident of a-01",
       "0 maintenance of a-01",
       "0 vm-1 lost",
@@ -56,25 +59,25 @@ describe("an instance on a host to be emptied", () => {
     ]);
   });
 
-  it("is restarted elsewhere though it could migrate where the platform does so", () => {
-    const history = story({ vm: vms(1, { ...TINY, eviction: "restart" }) });
-    expect(history.since(T, /vm-1 (lost|starts|runs)/)).toEqual([
+  it("is restarted elsewhere under the restart policy, even though it could migrate", () => {
+    const timeline = run({ vm: vms(1, { ...TINY, eviction: "restart" }) });
+    expect(timeline.since(T, /vm-1 (lost|starts|runs)/)).toEqual([
       "0 vm-1 lost",
       "0 vm-1 starts on b-01",
       "60 vm-1 runs",
     ]);
-    expect(history.tables().activity.migrations).toBe(0);
+    expect(timeline.tables().activity.migrations).toBe(0);
   });
 
-  it("with its disks in the host stays there, evicted or not", () => {
-    const history = story({ vm: vms(1, { ...TINY, storage: "local", eviction: "restart" }) });
-    expect(history.hostOf("vm-1")).toBe("a-01");
-    expect(history.since(T, /vm-1 (lost|starts|runs)/)).toEqual([]);
+  it("stays on the host if it has local disks, even under the restart policy", () => {
+    const timeline = run({ vm: vms(1, { ...TINY, storage: "local", eviction: "restart" }) });
+    expect(timeline.hostOf("vm-1")).toBe("a-01");
+    expect(timeline.since(T, /vm-1 (lost|starts|runs)/)).toEqual([]);
   });
 
-  it("with a disk that is made anew loses what was on it, and with it its vote until it is replaced", () => {
+  it("loses its data and its vote until it is replaced, if it is recreated with an empty disk", () => {
     const lossOfMajority = (crash: string) =>
-      new History({
+      new TestTimeline({
         horizon: "11d",
         clusters: {
           prod: vsphere({
@@ -90,22 +93,23 @@ describe("an instance on a host to be emptied", () => {
         .run()
         .times(/majority/)
         .map((time) => time - T);
-    // etcd-1 runs again after a minute and is a member again after half an hour. b loses etcd-2 before that, or after.
+    // etcd-1 runs again after a minute and rejoins after 30 min. Host b loses etcd-2 before that in the first
+    // case, and after it in the second.
     expect(lossOfMajority("864600s")).toEqual([600]);
     expect(lossOfMajority("866400s")).toEqual([]);
   });
 });
 
-describe("the leader of a quorum on a host to be emptied", () => {
+describe("a quorum leader", () => {
   const policies = { quorum: { settle: "200ms" } };
   const patches = { to: "prod", first: "10d", every: "100d", takes: "1h" };
-  const leader = (more: Part, changes: Part = { patches: { ...patches, takes: "20d" } }) =>
-    new History({
+  const leader = (more: Fragment, changes: Fragment = { patches: { ...patches, takes: "20d" } }) =>
+    new TestTimeline({
       horizon: "11d",
       clusters: {
         prod: vsphere({
           hosts: { host: { count: 3 } },
-          // The first member leads; host 1 is the first to be emptied.
+          // The first member is the leader, and its host is drained first.
           instances: { etcd: vms(3, { ...TINY, eviction: "restart" }) },
           ...more,
         }),
@@ -115,27 +119,27 @@ describe("the leader of a quorum on a host to be emptied", () => {
       services: { api: { quorum: { etcd: "etcd" } } },
     }).run();
 
-  it("hands over before it is shut down, which nobody notices", () => {
-    const history = leader({});
-    expect(history.since(T, /etcd-1 (lost|runs)|api/)).toEqual(["0 etcd-1 lost", "60 etcd-1 runs"]);
+  it("hands over without an outage before a drain shuts it down", () => {
+    const timeline = leader({});
+    expect(timeline.since(T, /etcd-1 (lost|runs)|api/)).toEqual(["0 etcd-1 lost", "60 etcd-1 runs"]);
   });
 
-  it("hands over when its host itself is taken out of service", () => {
-    const history = new History({
+  it("that is a host hands over before it goes into maintenance", () => {
+    const timeline = new TestTimeline({
       horizon: "11d",
       clusters: { prod: vsphere({ hosts: { host: { count: 3 } } }) },
       changes: { patches },
       policies,
       services: { api: { quorum: { etcd: "prod" } } },
     }).run();
-    // Each of the three is out for an hour; whoever leads then hands over.
-    expect(history.since(T, /maintenance/).length).toBe(3);
-    expect(history.since(T, /api|elects/)).toEqual([]);
+    // Each of the three hosts is out for an hour, and the current leader hands over each time.
+    expect(timeline.since(T, /maintenance/).length).toBe(3);
+    expect(timeline.since(T, /api|elects/)).toEqual([]);
   });
 
-  it("cannot when it is killed: the others elect", () => {
+  it("cannot hand over when its host crashes, so the election causes an outage", () => {
     const hosts = { a: crashing(1, "10d", "1h"), b: { count: 2 } };
-    const history = leader({ hosts }, {});
-    expect(history.since(T, /api/).length).toBe(2);
+    const timeline = leader({ hosts }, {});
+    expect(timeline.since(T, /api/).length).toBe(2);
   });
 });

@@ -1,17 +1,23 @@
-/** The mains fail for an hour on the tenth day, and a generator takes a minute to carry the load. */
+/**
+ * Tests generators and batteries. The mains fail for an hour on day 10, and a generator takes a minute to
+ * start.
+ */
 import { expect, it } from "vitest";
-import { DAY, History } from "./history.ts";
-import { failure, type Part } from "./story.ts";
+import { DAY, TestTimeline } from "./history.ts";
+import { failure, type Fragment } from "./story.ts";
 
 const T = 10 * DAY;
 
-/** What becomes of a host that needs the mains, the generator or a battery, from the loss on. */
-function host(
-  more: Part,
+/**
+ * Returns when a host goes down and comes back, relative to the loss of the mains. By default it needs the
+ * mains, the generator or a battery.
+ */
+function hostEvents(
+  more: Fragment,
   needs = "1 of mains + generator + battery",
-  script: readonly Part[] = [],
+  script: readonly Fragment[] = [],
 ): string[] {
-  const history = new History({
+  const timeline = new TestTimeline({
     horizon: "11d",
     script,
     domains: {
@@ -22,33 +28,33 @@ function host(
     },
     clusters: { prod: { platform: "plain", hosts: { a: { needs, start: "0s" } } } },
   }).run();
-  return history.since(T, /a-01 (down|back)/);
+  return timeline.since(T, /a-01 (down|back)/);
 }
 
-it("a battery that lasts until it has started carries over", () => {
-  expect(host({ battery: { lasts: "61s" } })).toEqual([]);
+it("a host stays up if the battery lasts until the generator has started", () => {
+  expect(hostEvents({ battery: { lasts: "61s" } })).toEqual([]);
 });
 
-it("a battery that does not leaves the rest of the start without power", () => {
-  expect(host({})).toEqual(["30 a-01 down", "60 a-01 back"]);
+it("a host is down from the end of a shorter battery until the generator has started", () => {
+  expect(hostEvents({})).toEqual(["30 a-01 down", "60 a-01 back"]);
 });
 
-it("without a battery everything goes down at once, and is back with the generator", () => {
-  expect(host({}, "1 of mains + generator")).toEqual(["0 a-01 down", "60 a-01 back"]);
+it("a host without a battery goes down immediately and returns with the generator", () => {
+  expect(hostEvents({}, "1 of mains + generator")).toEqual(["0 a-01 down", "60 a-01 back"]);
 });
 
-it("one that is always running takes no time", () => {
-  expect(host({ generator: { start: "0s" } }, "1 of mains + generator")).toEqual([]);
+it("a generator without a start time keeps the host up without a battery", () => {
+  expect(hostEvents({ generator: { start: "0s" } }, "1 of mains + generator")).toEqual([]);
 });
 
-it("one that does not start leaves all to the battery, and then to the mains", () => {
+it("if the generator fails to start, the host is down from the end of the battery until the mains return", () => {
   const failures = { dead: { chance: "100%", when: "mains", repair: "5h" } };
-  expect(host({ generator: { start: "1m", failures } })).toEqual(["30 a-01 down", "3600 a-01 back"]);
+  expect(hostEvents({ generator: { start: "1m", failures } })).toEqual(["30 a-01 down", "3600 a-01 back"]);
 });
 
-it("the second of two runs on when the first fails", () => {
+it("a second generator keeps the host up when the first one fails", () => {
   const generator = { count: 2, start: "1m" };
   const script = [{ at: `${T + 600}s`, fail: "generator-1" }];
   const needs = "1 of mains + generator + battery";
-  expect(host({ generator }, needs, script)).toEqual(["30 a-01 down", "60 a-01 back"]);
+  expect(hostEvents({ generator }, needs, script)).toEqual(["30 a-01 down", "60 a-01 back"]);
 });

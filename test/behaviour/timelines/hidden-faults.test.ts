@@ -1,18 +1,21 @@
-/** What breaks on day 10 without anybody knowing, is tested every 15 days, and is needed on day 12. */
+/**
+ * Tests hidden faults. A component fails unnoticed on day 10, is proof-tested every 15 days, and is needed on
+ * day 12.
+ */
 import { expect, test } from "vitest";
-import { DAY, History } from "./history.ts";
-import { type Part, vms, vsphere } from "./story.ts";
+import { DAY, TestTimeline } from "./history.ts";
+import { type Fragment, vms, vsphere } from "./story.ts";
 
 const broken = (tested = "15d") => ({ failures: { dead: { lifetime: "10d", tested, repair: "2h" } } });
 
-function outagesOf(story: Part): string[] {
-  const { outages } = new History({ horizon: "19d", ...story }).run().tables();
+function outagesOf(scenario: Fragment): string[] {
+  const { outages } = new TestTimeline({ horizon: "19d", ...scenario }).run().tables();
   return outages.map(
     ({ start_s, duration_s }) => `day ${Math.floor(start_s / DAY)}: ${Math.round(duration_s / 60)} min`,
   );
 }
 
-const fed = (name: string, standby: Part, script: Part = { at: "12d", fail: "feed-a", for: "5h" }) =>
+const outagesWithStandby = (name: string, standby: Fragment, script: Fragment = { at: "12d", fail: "feed-a", for: "5h" }) =>
   outagesOf({
     domains: { "feed-a": {}, [name]: standby },
     clusters: { c: { platform: "plain", hosts: { host: { needs: `1 of feed-a + ${name}` } } } },
@@ -20,27 +23,27 @@ const fed = (name: string, standby: Part, script: Part = { at: "12d", fail: "fee
     script: [script],
   });
 
-test("a standby feed is repaired from the need on, or from an earlier test", () => {
-  expect(fed("feed-b", broken())).toEqual(["day 12: 120 min"]);
-  expect(fed("feed-b", broken("11d"))).toEqual([]);
+test("the repair of a standby feed starts when it is needed, or at an earlier proof test", () => {
+  expect(outagesWithStandby("feed-b", broken())).toEqual(["day 12: 120 min"]);
+  expect(outagesWithStandby("feed-b", broken("11d"))).toEqual([]);
 });
 
-test("what fails while it carries the load is not hidden", () => {
-  expect(fed("feed-b", broken(), { at: "9d", fail: "feed-a", for: "5d" })).toEqual(["day 10: 120 min"]);
+test("the fault of a feed that is carrying the load is revealed immediately", () => {
+  expect(outagesWithStandby("feed-b", broken(), { at: "9d", fail: "feed-a", for: "5d" })).toEqual(["day 10: 120 min"]);
 });
 
-test("a battery that is dead, dies meanwhile, or fails on demand, carries no longer", () => {
+test("a battery carries no load once it has failed, whether before, during or at the start of the outage", () => {
   const lasts = "6h";
-  expect(fed("battery", { lasts })).toEqual([]);
-  expect(fed("battery", { lasts, ...broken() })).toEqual(["day 12: 300 min"]);
-  expect(fed("battery", { lasts, ...broken() }, { at: "9d20h", fail: "feed-a", for: "5h" })).toEqual([
+  expect(outagesWithStandby("battery", { lasts })).toEqual([]);
+  expect(outagesWithStandby("battery", { lasts, ...broken() })).toEqual(["day 12: 300 min"]);
+  expect(outagesWithStandby("battery", { lasts, ...broken() }, { at: "9d20h", fail: "feed-a", for: "5h" })).toEqual([
     "day 10: 60 min",
   ]);
   const failures = { flat: { chance: "100%", repair: "1d" } };
-  expect(fed("battery", { lasts, needs: "feed-a", failures })).toEqual(["day 12: 300 min"]);
+  expect(outagesWithStandby("battery", { lasts, needs: "feed-a", failures })).toEqual(["day 12: 300 min"]);
 });
 
-test("a witness is missed with the majority", () => {
+test("a failed witness is revealed when the quorum loses its majority", () => {
   expect(
     outagesOf({
       domains: { witness: broken() },
@@ -52,7 +55,7 @@ test("a witness is missed with the majority", () => {
   ).toEqual(["day 12: 120 min"]);
 });
 
-test("a spare host is missed when there is no room", () => {
+test("a failed spare host is revealed when an instance finds no capacity", () => {
   expect(
     outagesOf({
       clusters: {
@@ -64,15 +67,15 @@ test("a spare host is missed when there is no room", () => {
       services: { shop: { needs: "vm" } },
       script: [{ at: "12d", fail: "used", for: "1d" }],
     }),
-  ).toEqual(["day 12: 122 min"]); // Found dead in some 30 s, 2 h of repair, 1 min to start.
+  ).toEqual(["day 12: 122 min"]); // About 30 s of detection, 2 h of repair and 1 min to start.
 });
 
 test.each([
   [{}, 30],
   [broken(), 150],
-  // Tried again each hour.
+  // The restore is retried every hour.
   [{ failures: { dead: { ...broken().failures.dead, repair: "10m" } } }, 90],
-])("a restore needs a backup that works", (backup, minutes) => {
+])("a restore waits until a backup works", (backup, minutes) => {
   expect(
     outagesOf({
       domains: { backup },
@@ -83,8 +86,8 @@ test.each([
   ).toEqual([`day 12: ${minutes} min`]);
 });
 
-test("a path for failover is down until it is tested, or a service in use misses it", () => {
-  const story = (script: readonly Part[]) => ({
+test("a standby service stays down until its proof test, or until an active service needs it", () => {
+  const scenario = (script: readonly Fragment[]) => ({
     clusters: { c: { platform: "plain", hosts: { here: {}, there: {} } } },
     services: {
       failover: { needs: "there", standby: true, ...broken() },
@@ -92,15 +95,15 @@ test("a path for failover is down until it is tested, or a service in use misses
     },
     script,
   });
-  expect(outagesOf(story([{ at: "12d", fail: "there", for: "1d" }]))).toEqual(["day 10: 7320 min"]);
-  expect(outagesOf(story([{ at: "12d", fail: "here", for: "1d" }]))).toEqual([
+  expect(outagesOf(scenario([{ at: "12d", fail: "there", for: "1d" }]))).toEqual(["day 10: 7320 min"]);
+  expect(outagesOf(scenario([{ at: "12d", fail: "here", for: "1d" }]))).toEqual([
     "day 10: 3000 min",
     "day 12: 120 min",
   ]);
 });
 
-test("a generator that a service needs starts once, or fails to; a script can fail the service itself", () => {
-  const story = (failures: Part) => ({
+test("a generator that a service needs gets one start attempt per outage, and a script can fail the service itself", () => {
+  const scenario = (failures: Fragment) => ({
     domains: { feed: { count: 2 }, generator: { start: "1m", failures } },
     clusters: { c: { platform: "plain", hosts: { host: {} } } },
     services: { power: { needs: "1 of feed + generator" } },
@@ -110,8 +113,8 @@ test("a generator that a service needs starts once, or fails to; a script can fa
       { at: "3d", fail: "power", for: "5m" },
     ],
   });
-  expect(outagesOf(story({}))).toEqual(["day 3: 5 min"]);
-  expect(outagesOf(story({ dead: { chance: "100%", repair: "3h" } }))).toEqual([
+  expect(outagesOf(scenario({}))).toEqual(["day 3: 5 min"]);
+  expect(outagesOf(scenario({ dead: { chance: "100%", repair: "3h" } }))).toEqual([
     "day 1: 120 min",
     "day 3: 5 min",
   ]);

@@ -1,6 +1,6 @@
 /**
- * A history that can be read: runs one replication of a scenario and writes down what happens, in words, with the time.
- * Tests give every clock a fixed value and then state the whole story, line by line.
+ * Runs one replication of a scenario and records its events as text with timestamps. Tests fix every timer
+ * and then assert the timeline line by line.
  */
 
 import type { EventName } from "../../../src/engine/mechanisms/events.ts";
@@ -18,64 +18,70 @@ import {
   VIOLATIONS,
 } from "../../../src/tables/tables.ts";
 
-import { modelOf, type Part } from "./story.ts";
+import { modelOf, type Fragment } from "./story.ts";
 
 export const DAY = 24 * 3600;
 
-interface Happening {
+interface TimelineEvent {
   readonly time: number;
   readonly incident: number;
-  /** "vm-1 runs": the name without its cluster, and what it does. */
+  /** The event as text, such as "vm-1 runs". Component names omit the cluster. */
   readonly what: string;
 }
 
-/** Rows of a table by column, names in place of codes where the test needs them. */
+/** One row of a result table, keyed by column name. */
 export type Row<T extends Table> = Record<T["columns"][number]["name"], number>;
 
-export class History {
+/** A simulation of one test scenario, together with a readable log of its events. */
+export class TestTimeline {
   readonly model: Model;
   readonly simulation: Simulation;
-  readonly happened: Happening[] = [];
+  readonly happened: TimelineEvent[] = [];
 
-  constructor(story: Part) {
-    this.model = modelOf(story);
+  constructor(scenario: Fragment) {
+    this.model = modelOf(scenario);
     this.simulation = new Simulation(this.model, { checked: true, conditions: true });
     this.#listen();
   }
 
-  /** Runs from 0 to the horizon; what happened is then in `happened` and in the tables. */
+  /** Runs the replication to its horizon, which fills `happened` and the result tables. */
   run(seed = "story"): this {
     this.simulation.run(seed, 0);
     return this;
   }
 
-  /** Begins, and stops at a time, s; `advance` of the simulation goes on. */
+  /** Starts the replication and stops at `time`, in seconds. Call `simulation.advance` to continue. */
   runUntil(time: number, seed = "story"): this {
     this.simulation.begin(seed, 0);
     this.simulation.advance(time);
     return this;
   }
 
-  /** "offset what" of all that happened from `start` s on and before `end`, as far as it matches. */
+  /**
+   * Returns the matching events from `start` up to but excluding `end`, each as "<seconds after start>
+   * <event>".
+   */
   since(start: number, matching = /./, end = Number.POSITIVE_INFINITY): string[] {
     return this.happened
       .filter(({ time, what }) => time >= start && time < end && matching.test(what))
       .map(({ time, what }) => `${rounded(time - start)} ${what}`);
   }
 
-  /** Times of everything whose description matches, s. */
+  /** Returns the times of all matching events, in seconds. */
   times(matching: RegExp): number[] {
     return this.happened.filter(({ what }) => matching.test(what)).map(({ time }) => time);
   }
 
-  /** Host an instance is on now, without the name of its cluster; "nowhere". */
+  /** Returns the name, without its cluster, of the host that `instance` is on, or "nowhere". */
   hostOf(instance: string): string {
     const { state } = this.simulation.context;
     const host = state.hostOf[this.#index(this.model.instances, instance)];
     return host < 0 ? "nowhere" : short(this.model.hosts[host].name);
   }
 
-  /** Hosts of the instances whose short names begin so, in their order. */
+  /**
+   * Returns the hosts of all instances whose names, without the cluster, start with `prefix`, in model order.
+   */
   hostsOf(prefix: string): string[] {
     return this.model.instances
       .map(({ name }) => short(name))
@@ -83,7 +89,10 @@ export class History {
       .map((name) => this.hostOf(name));
   }
 
-  /** Rows of the tables of this replication; to be asked for once, after `run`. */
+  /**
+   * Returns the rows of the result tables, with cause and component codes replaced by names. It takes the
+   * rows from the simulation, so call it only once, after `run`.
+   */
   tables() {
     const batches = this.simulation.take();
     const rows = <T extends Table>(table: T): Row<T>[] => {
@@ -110,13 +119,13 @@ export class History {
     return { ...row, cause: causes[row.cause] ?? "none", part: short(names[row.part] ?? "none") };
   }
 
-  #index(things: readonly { readonly name: string }[], name: string): number {
-    const index = things.findIndex((thing) => short(thing.name) === name);
+  #index(components: readonly { readonly name: string }[], name: string): number {
+    const index = components.findIndex((component) => short(component.name) === name);
     if (index < 0) throw new Error(`there is no ${name}`);
     return index;
   }
 
-  /** Hears of everything before all others. */
+  /** Hooks into the simulation's events so that they are recorded before other listeners react to them. */
   #listen(): void {
     const { model, simulation } = this;
     const { events, parts, state } = simulation.context;
@@ -124,58 +133,58 @@ export class History {
     const instance = (index: number) => short(model.instances[index].name);
     const host = (index: number) => short(model.hosts[index].name);
     const hostOf = (index: number) => host(state.hostOf[index]);
-    const tell = (what: string) => this.#tell(what);
+    const record = (what: string) => this.#record(what);
     const { incidentOpened } = events;
     events.incidentOpened = (cause, part) => {
-      // Only then it has a number.
+      // Record afterward, because this call assigns the incident its number.
       incidentOpened(cause, part);
-      tell(`incident of ${names[part]}`);
+      record(`incident of ${names[part]}`);
     };
-    before(events, "hostLost", (index) => tell(`${host(index)} down`));
-    before(events, "hostReturned", (index) => tell(`${host(index)} back`));
-    for (const told of [events, simulation.recordOnly]) {
-      before(told, "instanceLost", (index) => tell(`${instance(index)} lost`));
+    before(events, "hostLost", (index) => record(`${host(index)} down`));
+    before(events, "hostReturned", (index) => record(`${host(index)} back`));
+    for (const emitter of [events, simulation.recordOnly]) {
+      before(emitter, "instanceLost", (index) => record(`${instance(index)} lost`));
     }
-    before(events, "instanceStarting", (index) => tell(`${instance(index)} starts on ${hostOf(index)}`));
-    before(events, "instanceRunning", (index) => tell(`${instance(index)} runs`));
-    before(events, "instanceStranded", (index) => tell(`${instance(index)} stranded`));
-    before(events, "restartFailed", (index) => tell(`${instance(index)} not powered on`));
-    before(events, "leaderElected", (index) => tell(`${model.quorums[index].name} elects`));
-    before(events, "quorumLost", (index) => tell(`${model.quorums[index].name} without majority`));
-    before(events, "dataLost", (index) => tell(`${model.quorums[index].name} loses its data`));
-    before(events, "volumeDown", (index) => tell(`volume of ${instance(index)} down`));
-    before(events, "volumeLost", (index) => tell(`volume of ${instance(index)} lost`));
-    before(events, "pieceRebuilt", (index) => tell(`${short(model.stores[index].name)} rebuilt`));
-    before(events, "maintenanceBegan", (index) => tell(`maintenance of ${host(index)}`));
-    before(events, "hostDeclaredDead", (index) => tell(`${host(index)} declared dead`));
+    before(events, "instanceStarting", (index) => record(`${instance(index)} starts on ${hostOf(index)}`));
+    before(events, "instanceRunning", (index) => record(`${instance(index)} runs`));
+    before(events, "instanceStranded", (index) => record(`${instance(index)} stranded`));
+    before(events, "restartFailed", (index) => record(`${instance(index)} not powered on`));
+    before(events, "leaderElected", (index) => record(`${model.quorums[index].name} elects`));
+    before(events, "quorumLost", (index) => record(`${model.quorums[index].name} without majority`));
+    before(events, "dataLost", (index) => record(`${model.quorums[index].name} loses its data`));
+    before(events, "volumeDown", (index) => record(`volume of ${instance(index)} down`));
+    before(events, "volumeLost", (index) => record(`volume of ${instance(index)} lost`));
+    before(events, "pieceRebuilt", (index) => record(`${short(model.stores[index].name)} rebuilt`));
+    before(events, "maintenanceBegan", (index) => record(`maintenance of ${host(index)}`));
+    before(events, "hostDeclaredDead", (index) => record(`${host(index)} declared dead`));
     const { firstQuorum, firstInstance, firstDomain, firstService } = parts;
-    before(simulation.recordOnly, "partChanged", (service) => tell(`${names[service]} down`));
+    before(simulation.recordOnly, "partChanged", (service) => record(`${names[service]} down`));
     before(events, "partChanged", (part, up) => {
-      if (part >= firstService) tell(`${names[part]} ${up ? "up" : "down"}`);
+      if (part >= firstService) record(`${names[part]} ${up ? "up" : "down"}`);
       const isInstance = part >= firstInstance && part < firstDomain;
       if (isInstance || (part >= firstQuorum && part < firstQuorum + model.quorums.length)) {
-        tell(`${names[part]} ${up ? "available" : "unavailable"}`);
+        record(`${names[part]} ${up ? "available" : "unavailable"}`);
       }
     });
   }
 
-  #tell(what: string): void {
+  #record(what: string): void {
     const { now, incident } = this.simulation.context.engine.queue;
     this.happened.push({ time: now, incident, what });
   }
 }
 
-/** Calls `listener` whenever a method of this one object is called, before the method itself. */
+/** Wraps `method` on this particular `object` so that `listener` is called before it. */
 function before(
   object: object,
   method: EventName,
   listener: (subject: number, detail: unknown) => void,
 ): void {
-  const own: unknown = Reflect.get(object, method);
-  if (typeof own !== "function") throw new Error(`there is no ${method} to listen to`);
+  const original: unknown = Reflect.get(object, method);
+  if (typeof original !== "function") throw new Error(`there is no ${method} to listen to`);
   const value = (...parameters: unknown[]): unknown => {
     Reflect.apply(listener, undefined, parameters);
-    return Reflect.apply(own, object, parameters);
+    return Reflect.apply(original, object, parameters);
   };
   Object.defineProperty(object, method, { value });
 }
@@ -184,7 +193,9 @@ function short(name: string): string {
   return name.slice(name.indexOf("/") + 1);
 }
 
-/** Milliseconds: times far from 0 carry no finer difference. */
+/**
+ * Rounds a time in seconds to milliseconds, because differences of large times contain floating-point noise.
+ */
 function rounded(time: number): number {
   return Math.round(time * 1000) / 1000;
 }

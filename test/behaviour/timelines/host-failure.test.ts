@@ -1,29 +1,28 @@
 /**
- * What vSphere HA does when hosts die, second by second. The clocks are those of the HA deep dive
+ * Tests second by second what vSphere HA does when hosts die. The timers are those of the HA deep dive
  * (equelin/vsphere-ha-deepdive, restarting_virtual_machines.md):
- *
- *   secondary dead    T18 with heartbeat datastores, T15 without
- *   preparation       10 to 15 s (yellow-bricks.com/category/bcdr), here 10 s
- *   primary dead      election T10 to T25, restarts from T35
- *   guest start       60 s by the scenario
+ * - A secondary host is declared dead after 18 s with heartbeat datastores, and after 15 s without.
+ * - Preparing restarts takes 10 to 15 s (yellow-bricks.com/category/bcdr), fixed here at 10 s.
+ * - When the primary dies, the election runs from 10 to 25 s, and restarts begin at 35 s.
+ * - Guests start in 60 s, as set by the scenario.
  */
 import { describe, expect, it } from "vitest";
-import { DAY, History } from "./history.ts";
-import { alike, crashing, failure, type Part, vms, vsphere } from "./story.ts";
+import { DAY, TestTimeline } from "./history.ts";
+import { withDefaults, crashing, failure, type Fragment, vms, vsphere } from "./story.ts";
 
 const T = 10 * DAY;
 const RESTARTS = /declared dead|starts on|runs/;
 
-function story(cluster: Part, domains: Part = {}): History {
-  return new History({ horizon: "11d", domains, clusters: { prod: cluster } }).run();
+function run(cluster: Fragment, domains: Fragment = {}): TestTimeline {
+  return new TestTimeline({ horizon: "11d", domains, clusters: { prod: cluster } }).run();
 }
 
-describe("a secondary dies", () => {
+describe("a secondary host that dies", () => {
   const hosts = { a: crashing(1, "10d", "1h"), b: { count: 2 } };
 
-  it("is declared dead at T18; power-ons follow after preparation, and the guests serve after their start", () => {
-    const history = story(vsphere({ hosts, instances: { vm: vms(3) } }));
-    expect(history.since(T)).toEqual([
+  it("is declared dead after 18 s plus preparation, and its VM is available once it has started elsewhere", () => {
+    const timeline = run(vsphere({ hosts, instances: { vm: vms(3) } }));
+    expect(timeline.since(T)).toEqual([
       "0 incident of a-01",
       "0 a-01 down",
       "0 vm-1 unavailable",
@@ -34,28 +33,28 @@ describe("a secondary dies", () => {
       "88 vm-1 available",
       "3600 a-01 back",
     ]);
-    expect(history.happened.filter(({ time }) => time > 0).every(({ incident }) => incident === 0)).toBe(
+    expect(timeline.happened.filter(({ time }) => time > 0).every(({ incident }) => incident === 0)).toBe(
       true,
     );
   });
 
-  it("is declared dead at T15 without heartbeat datastores", () => {
+  it("is declared dead after 15 s plus preparation without heartbeat datastores", () => {
     const recovery = { deadAfter: "15s" };
-    const history = story(vsphere({ hosts, instances: { vm: vms(3) }, policies: { recovery } }));
-    expect(history.since(T, RESTARTS)).toEqual([
+    const timeline = run(vsphere({ hosts, instances: { vm: vms(3) }, policies: { recovery } }));
+    expect(timeline.since(T, RESTARTS)).toEqual([
       "25 a-01 declared dead",
       "25 vm-1 starts on b-01",
       "85 vm-1 runs",
     ]);
   });
 
-  it("has its instances restarted by priority, and one after the other on a host that takes one at a time", () => {
+  it("has its instances restarted one by one in priority order if the target has one start slot", () => {
     const priorities = ["low", "highest", "lowest", "medium", "high"] as const;
     const instances = Object.fromEntries(priorities.map((priority) => [priority, vms(2, { priority })]));
     const oneOther = { a: crashing(1, "10d", "1h"), b: { count: 1 } };
     const recovery = { concurrencyPerHost: 1, handling: "60s" };
-    const history = story(vsphere({ hosts: oneOther, instances, policies: { recovery } }));
-    expect(history.since(T, /starts on/)).toEqual([
+    const timeline = run(vsphere({ hosts: oneOther, instances, policies: { recovery } }));
+    expect(timeline.since(T, /starts on/)).toEqual([
       "28 highest-1 starts on b-01",
       "88 high-1 starts on b-01",
       "148 medium-1 starts on b-01",
@@ -64,17 +63,17 @@ describe("a secondary dies", () => {
     ]);
   });
 
-  it("has all of them started at once when the host takes 32, highest first", () => {
+  it("has all its instances started at once, highest priority first, if the target has 32 start slots", () => {
     const instances = { low: vms(2, { priority: "low" }), high: vms(2, { priority: "high" }) };
     const oneOther = { a: crashing(1, "10d", "1h"), b: { count: 1 } };
-    const history = story(vsphere({ hosts: oneOther, instances }));
-    expect(history.since(T, /starts on/)).toEqual(["28 high-1 starts on b-01", "28 low-1 starts on b-01"]);
+    const timeline = run(vsphere({ hosts: oneOther, instances }));
+    expect(timeline.since(T, /starts on/)).toEqual(["28 high-1 starts on b-01", "28 low-1 starts on b-01"]);
   });
 
-  it("takes its instances back itself when it returns before the verdict", () => {
+  it("restarts its instances itself if it returns before it is declared dead", () => {
     const quick = { a: crashing(1, "10d", "15s"), b: { count: 2 } };
-    const history = story(vsphere({ hosts: quick, instances: { vm: vms(3) } }));
-    expect(history.since(T, /back|declared|starts|runs/)).toEqual([
+    const timeline = run(vsphere({ hosts: quick, instances: { vm: vms(3) } }));
+    expect(timeline.since(T, /back|declared|starts|runs/)).toEqual([
       "15 a-01 back",
       "15 vm-1 starts on a-01",
       "28 a-01 declared dead",
@@ -82,11 +81,11 @@ describe("a secondary dies", () => {
     ]);
   });
 
-  it("waits for the verdict where a returning host starts nothing by itself", () => {
+  it("has its instances restarted only once it is declared dead, if returning hosts start nothing", () => {
     const quick = { a: crashing(1, "10d", "15s"), b: { count: 2 } };
     const recovery = { restartOnReturn: false };
-    const history = story(vsphere({ hosts: quick, instances: { vm: vms(3) }, policies: { recovery } }));
-    expect(history.since(T, /back|declared|starts|runs/)).toEqual([
+    const timeline = run(vsphere({ hosts: quick, instances: { vm: vms(3) }, policies: { recovery } }));
+    expect(timeline.since(T, /back|declared|starts|runs/)).toEqual([
       "15 a-01 back",
       "28 a-01 declared dead",
       "28 vm-1 starts on a-01",
@@ -94,11 +93,11 @@ describe("a secondary dies", () => {
     ]);
   });
 
-  it("leaves instances without recovery, and those with local disks, where they were", () => {
+  it("keeps instances with local disks or without recovery down until it returns", () => {
     const instances = { vm: vms(2), off: vms(2, { recovery: "none" }), local: vms(2, { storage: "local" }) };
     const oneOther = { a: crashing(1, "10d", "1h"), b: { count: 1 } };
-    const history = story(vsphere({ hosts: oneOther, instances }));
-    expect(history.since(T, /-1 (lost|starts|runs)/)).toEqual([
+    const timeline = run(vsphere({ hosts: oneOther, instances }));
+    expect(timeline.since(T, /-1 (lost|starts|runs)/)).toEqual([
       "0 local-1 lost",
       "0 off-1 lost",
       "0 vm-1 lost",
@@ -112,22 +111,22 @@ describe("a secondary dies", () => {
   });
 });
 
-describe("the primary dies", () => {
-  it("is followed by restarts at T35: the election counts, not the 18 s", () => {
+describe("a primary host that dies", () => {
+  it("has its instances restarted after the 35 s of the election instead of the 18 s of detection", () => {
     const hosts = { b: { count: 2 }, a: crashing(1, "10d", "1h") };
-    const history = story(vsphere({ hosts, instances: { vm: vms(3) } }));
-    expect(history.since(T, RESTARTS)).toEqual([
+    const timeline = run(vsphere({ hosts, instances: { vm: vms(3) } }));
+    expect(timeline.since(T, RESTARTS)).toEqual([
       "35 a-01 declared dead",
       "35 vm-3 starts on b-01",
       "95 vm-3 runs",
     ]);
   });
 
-  it("keeps a secondary that dies one second later waiting for the election", () => {
+  it("makes a secondary that dies one second later wait for the election", () => {
     const hosts = { b: crashing(1, "864001s", "1h"), c: { count: 1 }, a: crashing(1, "10d", "1h") };
-    const history = story(vsphere({ hosts, instances: { vm: vms(3) } }));
-    // 1 + 18 + 10 = 29 s, but nobody watches before 35 s.
-    expect(history.since(T, RESTARTS)).toEqual([
+    const timeline = run(vsphere({ hosts, instances: { vm: vms(3) } }));
+    // The secondary's timers would expire at 1 + 18 + 10 = 29 s, but there is no primary until 35 s.
+    expect(timeline.since(T, RESTARTS)).toEqual([
       "35 a-01 declared dead",
       "35 b-01 declared dead",
       "35 vm-3 starts on c-01",
@@ -137,42 +136,42 @@ describe("the primary dies", () => {
     ]);
   });
 
-  it("does not delay the verdict on a host whose own clocks run longer than the election", () => {
+  it("does not delay the detection of a host whose timers expire after the election", () => {
     const hosts = { b: crashing(1, "864010s", "1h"), c: { count: 1 }, a: crashing(1, "10d", "1h") };
-    const history = story(vsphere({ hosts, instances: { vm: vms(3) } }));
-    expect(history.since(T, /declared/)).toEqual(["35 a-01 declared dead", "38 b-01 declared dead"]);
+    const timeline = run(vsphere({ hosts, instances: { vm: vms(3) } }));
+    expect(timeline.since(T, /declared/)).toEqual(["35 a-01 declared dead", "38 b-01 declared dead"]);
   });
 
-  it("makes the next host primary, whose death then costs an election again", () => {
+  it("is succeeded by the next host, whose death then costs another election", () => {
     const hosts = { c: { count: 1 }, b: crashing(1, "864100s", "1h"), a: crashing(1, "10d", "1h") };
-    const history = story(vsphere({ hosts, instances: { vm: vms(3) } }));
-    expect(history.since(T, /declared/)).toEqual(["35 a-01 declared dead", "135 b-01 declared dead"]);
+    const timeline = run(vsphere({ hosts, instances: { vm: vms(3) } }));
+    expect(timeline.since(T, /declared/)).toEqual(["35 a-01 declared dead", "135 b-01 declared dead"]);
   });
 
-  it("is primary no more when it is back", () => {
+  it("is a secondary after it returns", () => {
     const hosts = {
       b: { count: 2 },
       a: { count: 1, failures: { one: failure("10d", "1h"), two: failure("10.1d", "1h") } },
     };
-    const history = story(
+    const timeline = run(
       vsphere({ hosts, instances: { vm: vms(3) }, policies: { recovery: { restartOnReturn: false } } }),
     );
-    expect(history.since(T, /a-01 declared/)).toEqual(["35 a-01 declared dead", "8668 a-01 declared dead"]);
+    expect(timeline.since(T, /a-01 declared/)).toEqual(["35 a-01 declared dead", "8668 a-01 declared dead"]);
   });
 });
 
-describe("failures on top of failures", () => {
+describe("with overlapping host failures, HA", () => {
   it("restarts an instance again when its target dies while it starts", () => {
     const hosts = { a: crashing(1, "10d", "1h"), b: crashing(1, "864040s", "1h"), c: { count: 1 } };
-    const history = story(vsphere({ hosts, instances: { vm: vms(3) } }));
-    expect(history.since(T, /vm-1 (lost|starts|runs)/)).toEqual([
+    const timeline = run(vsphere({ hosts, instances: { vm: vms(3) } }));
+    expect(timeline.since(T, /vm-1 (lost|starts|runs)/)).toEqual([
       "0 vm-1 lost",
       "28 vm-1 starts on b-01",
       "40 vm-1 lost",
       "68 vm-1 starts on c-01",
       "128 vm-1 runs",
     ]);
-    const { incidents, activity } = history.tables();
+    const { incidents, activity } = timeline.tables();
     expect(
       incidents.map(({ part, instances_lost, instances_restarted, recovery_s }) => [
         part,
@@ -181,31 +180,33 @@ describe("failures on top of failures", () => {
         recovery_s,
       ]),
     ).toEqual([
-      // Its instance is the second incident's from 40 s on; the host is back after an hour.
+      // From 40 s on, its instance belongs to the second incident. The host returns after an hour.
       ["a-01", 1, 0, 3600],
       ["b-01", 2, 2, 3600],
     ]);
     expect(activity.restarts).toBe(2);
   });
 
-  it("frees the start slot of an instance that is lost while it starts, and waits for somebody to watch", () => {
-    // b takes one at a time and is powering vm-3 of a on when it dies; back soon, it can start again.
+  it("frees the start slot of an instance that is lost while starting, and waits for a new primary", () => {
+    // Host b has one start slot and dies while it is powering on vm-3 from host a. It returns soon and must
+    // be able to use the slot again.
     const hosts = { a: crashing(1, "10d", "2h"), b: crashing(1, "864040s", "100s") };
     const recovery = { concurrencyPerHost: 1, handling: "60s", restartOnReturn: false };
-    const history = story(vsphere({ hosts, instances: { vm: vms(3) }, policies: { recovery } }));
-    expect(history.since(T, /starts/)).toEqual([
+    const timeline = run(vsphere({ hosts, instances: { vm: vms(3) }, policies: { recovery } }));
+    expect(timeline.since(T, /starts/)).toEqual([
       "28 vm-3 starts on b-01",
-      // b was the last host: nobody watches until it is back and has read the list, 140 + 35.
+      // Host b was the last one, so there is no primary until it has returned and read the protected list:
+      // 140 s + 35 s.
       "175 vm-1 starts on b-01",
       "235 vm-3 starts on b-01",
       "295 vm-2 starts on b-01",
     ]);
   });
 
-  it("declares both dead when a second host dies during the recovery of the first", () => {
+  it("declares both hosts dead if a second one dies during the recovery of the first", () => {
     const hosts = { a: crashing(1, "10d", "1h"), b: crashing(1, "864020s", "1h"), c: { count: 2 } };
-    const history = story(vsphere({ hosts, instances: { vm: vms(4) } }));
-    expect(history.since(T, RESTARTS)).toEqual([
+    const timeline = run(vsphere({ hosts, instances: { vm: vms(4) } }));
+    expect(timeline.since(T, RESTARTS)).toEqual([
       "28 a-01 declared dead",
       "28 vm-1 starts on c-01",
       "48 b-01 declared dead",
@@ -216,12 +217,12 @@ describe("failures on top of failures", () => {
   });
 });
 
-describe("all hosts lose power", () => {
+describe("when all hosts have two power feeds", () => {
   const domains = {
     north: { kind: "feed", failures: { loss: failure("10d", "1h") } },
     south: { kind: "feed", failures: { loss: failure("864600s", "2h") } },
   };
-  const hosts = alike(
+  const hosts = withDefaults(
     { needs: "1 of north + south" },
     {
       slow: { count: 1, start: "15m" },
@@ -230,9 +231,9 @@ describe("all hosts lose power", () => {
     },
   );
 
-  it("only when the second feed goes, and gets it back with the first", () => {
-    const history = story(vsphere({ hosts, instances: { vm: vms(3) } }), domains);
-    expect(history.since(T, /incident|down|back/)).toEqual([
+  it("they go down only when the second feed fails, and return with the first feed that is repaired", () => {
+    const timeline = run(vsphere({ hosts, instances: { vm: vms(3) } }), domains);
+    expect(timeline.since(T, /incident|down|back/)).toEqual([
       "0 incident of north",
       "600 incident of south",
       "600 slow-01 down",
@@ -242,8 +243,8 @@ describe("all hosts lose power", () => {
       "4500 slow-01 back",
       "4800 slower-01 back",
     ]);
-    expect(history.since(T, /starts|runs/)).toEqual([
-      // The first host back is primary, reads the protected list, and restarts all 35 s later.
+    expect(timeline.since(T, /starts|runs/)).toEqual([
+      // The first host to return becomes primary, reads the protected list, and restarts all VMs 35 s later.
       "3935 vm-2 starts on quick-01",
       "3935 vm-1 starts on quick-01",
       "3935 vm-3 starts on quick-01",
@@ -253,11 +254,11 @@ describe("all hosts lose power", () => {
     ]);
   });
 
-  it("strands what does not fit on the first host until the next is back", () => {
+  it("after both fail, VMs that do not fit on the first host to return wait for the next", () => {
     const big = vms(3, { reserved: { memory: "8GiB" }, memory: "40GiB" });
     const instances = { vm: { ...big, reserved: { memory: "40GiB" } } };
-    const history = story(vsphere({ hosts, instances }), domains);
-    expect(history.since(T, /starts|runs|stranded/)).toEqual([
+    const timeline = run(vsphere({ hosts, instances }), domains);
+    expect(timeline.since(T, /starts|runs|stranded/)).toEqual([
       "3935 vm-2 starts on quick-01",
       "3935 vm-1 stranded",
       "3935 vm-3 stranded",
@@ -268,7 +269,7 @@ describe("all hosts lose power", () => {
       "4800 vm-3 starts on slower-01",
       "4860 vm-3 runs",
     ]);
-    const { incidents, activity } = history.tables();
+    const { incidents, activity } = timeline.tables();
     expect(
       incidents.map(({ part, hosts_lost, instances_lost, instances_restarted, instances_stranded }) => [
         part,
@@ -284,10 +285,10 @@ describe("all hosts lose power", () => {
     expect(activity.stranded_instance_s).toBe(4500 - 3935 + 4800 - 3935);
   });
 
-  it("is followed by nothing on its own where hosts do not start what they held, until somebody is primary", () => {
+  it("after both fail, hosts without autostart start nothing until there is a primary", () => {
     const recovery = { restartOnReturn: false };
-    const history = story(vsphere({ hosts, instances: { vm: vms(3) }, policies: { recovery } }), domains);
-    expect(history.since(T, /starts/)).toEqual([
+    const timeline = run(vsphere({ hosts, instances: { vm: vms(3) }, policies: { recovery } }), domains);
+    expect(timeline.since(T, /starts/)).toEqual([
       "3935 vm-1 starts on quick-01",
       "3935 vm-2 starts on quick-01",
       "3935 vm-3 starts on quick-01",

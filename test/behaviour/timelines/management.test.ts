@@ -1,16 +1,19 @@
 /**
- * Detection by a management service, as in Kubernetes, OpenStack and Proxmox: when it watches, when it does not, who
- * restarts what was lost, and what becomes of a host that is silent but runs.
+ * Tests failure detection by a management plane, as in Kubernetes, OpenStack and Proxmox: when its timers
+ * run, who restarts lost instances, and what happens to a host that is silent but still running.
  */
 import { describe, expect, it } from "vitest";
-import { DAY, History } from "./history.ts";
-import { alike, crashing, failure, type Part, vms, vsphere } from "./story.ts";
+import { DAY, TestTimeline } from "./history.ts";
+import { withDefaults, crashing, failure, type Fragment, vms, vsphere } from "./story.ts";
 
 const T = 10 * DAY;
 const HOUR = 3600;
 
-/** Noticed 60 s after its death, restarted 20 s later, handled for 5 s each, started within 60 s. */
-const CLOCKS = {
+/**
+ * A recovery policy with 60 s of detection, 30 s of fencing, 20 s of preparation and 5 s of handling per
+ * instance.
+ */
+const RECOVERY = {
   detection: "management",
   by: "automatic",
   deadAfter: "60s",
@@ -24,18 +27,21 @@ const CLOCKS = {
   operator: "1h",
 };
 
-/** Hosts "h" that run the instances, and one machine each for management, which fail as said. */
-function story(
-  hosts: Part,
+/**
+ * Runs a cluster of `hosts` whose management plane is one separate machine with the failure modes in
+ * `manager`.
+ */
+function run(
+  hosts: Fragment,
   {
     recovery = {},
     instances = { vm: vms(2) },
     manager = {},
     domains = {},
     ...cluster
-  }: Record<string, Part> = {},
-): History {
-  return new History({
+  }: Record<string, Fragment> = {},
+): TestTimeline {
+  return new TestTimeline({
     horizon: "20d",
     domains,
     clusters: {
@@ -44,7 +50,7 @@ function story(
         instances,
         management: "manager",
         ...cluster,
-        policies: { recovery: { ...CLOCKS, ...recovery } },
+        policies: { recovery: { ...RECOVERY, ...recovery } },
       }),
       control: { platform: "plain", hosts: { host: { count: 1, failures: manager } } },
     },
@@ -55,9 +61,9 @@ function story(
 const DYING = { a: crashing(1, "10d", "1h"), b: { count: 2 } };
 const SEEN = /declared|starts|runs|manager|fenced|lost/;
 
-describe("a host dies", () => {
-  it("and management declares it dead, when it is surely off, and restarts what it ran", () => {
-    expect(story(DYING).since(T, SEEN, T + DAY)).toEqual([
+describe("when a host dies", () => {
+  it("management declares it dead after fencing and restarts its instance", () => {
+    expect(run(DYING).since(T, SEEN, T + DAY)).toEqual([
       "0 vm-1 lost",
       "110 a-01 declared dead",
       "110 vm-1 starts on b-02",
@@ -65,9 +71,9 @@ describe("a host dies", () => {
     ]);
   });
 
-  it("while management is down: the clocks begin anew when it is back and watches", () => {
+  it("while management is down, the timers start once management has resumed", () => {
     const manager = { outage: failure("863990s", "30m") };
-    expect(story(DYING, { manager }).since(T - 10, SEEN, T + DAY)).toEqual([
+    expect(run(DYING, { manager }).since(T - 10, SEEN, T + DAY)).toEqual([
       "0 manager down",
       "10 vm-1 lost",
       "1800 manager up",
@@ -77,23 +83,23 @@ describe("a host dies", () => {
     ]);
   });
 
-  it("and management goes before the verdict: nothing is decided until it is back", () => {
+  it("and management fails during detection, the host is not declared dead until management is back", () => {
     const manager = { outage: failure("864060s", "10m") };
-    expect(story(DYING, { manager }).since(T, /declared|manager/, T + DAY)).toEqual([
+    expect(run(DYING, { manager }).since(T, /declared|manager/, T + DAY)).toEqual([
       "60 manager down",
       "660 manager up",
       "785 a-01 declared dead",
     ]);
   });
 
-  it("and management goes after the verdict: what was started comes up, nothing else is", () => {
+  it("and management fails during the restarts, started instances come up and the others wait", () => {
     const manager = { outage: failure("864120s", "10m") };
-    const history = story(DYING, {
+    const timeline = run(DYING, {
       manager,
       instances: { vm: vms(4) },
       recovery: { concurrencyPerLostHost: 1, handling: "20s" },
     });
-    expect(history.since(T, SEEN, T + DAY)).toEqual([
+    expect(timeline.since(T, SEEN, T + DAY)).toEqual([
       "0 vm-4 lost",
       "0 vm-1 lost",
       "110 a-01 declared dead",
@@ -106,9 +112,9 @@ describe("a host dies", () => {
     ]);
   });
 
-  it("while management is down for longer than the repair: the host returns, and waits for it too", () => {
+  it("and is repaired while management is still down, its instance waits for management", () => {
     const manager = { outage: failure("863990s", "2h") };
-    expect(story(DYING, { manager }).since(T - 10, SEEN, T + DAY)).toEqual([
+    expect(run(DYING, { manager }).since(T - 10, SEEN, T + DAY)).toEqual([
       "0 manager down",
       "10 vm-1 lost",
       "7200 manager up",
@@ -118,55 +124,55 @@ describe("a host dies", () => {
   });
 });
 
-describe("management is away for a moment", () => {
-  const blink = (length: string) => ({ outage: failure("864060s", length) });
+describe("a brief management outage", () => {
+  const briefOutage = (length: string) => ({ outage: failure("864060s", length) });
 
-  it("within its grace: nothing begins anew", () => {
-    const history = story(DYING, {
-      manager: blink("10s"),
+  it("does not restart the timers if it is within the grace period", () => {
+    const timeline = run(DYING, {
+      manager: briefOutage("10s"),
       recovery: { managementGrace: "11s" },
     });
-    expect(history.since(T, /declared|vm-1 (starts|runs)/, T + DAY)).toEqual([
+    expect(timeline.since(T, /declared|vm-1 (starts|runs)/, T + DAY)).toEqual([
       "110 a-01 declared dead",
       "110 vm-1 starts on b-02",
       "175 vm-1 runs",
     ]);
   });
 
-  it("beyond its grace: the clocks begin anew when it is back and watches", () => {
-    const history = story(DYING, {
-      manager: blink("12s"),
+  it("restarts the timers once management has resumed, if it exceeds the grace period", () => {
+    const timeline = run(DYING, {
+      manager: briefOutage("12s"),
       recovery: { managementGrace: "11s" },
     });
-    expect(history.since(T, /declared/, T + DAY)).toEqual([`${60 + 12 + 15 + 110} a-01 declared dead`]);
+    expect(timeline.since(T, /declared/, T + DAY)).toEqual([`${60 + 12 + 15 + 110} a-01 declared dead`]);
   });
 });
 
-describe("who restarts", () => {
-  it("nobody: what was lost waits for its host, and starts with it", () => {
-    const history = story(DYING, { recovery: { by: "nobody" } });
-    expect(history.since(T, SEEN, T + DAY)).toEqual([
+describe("lost instances", () => {
+  it("wait for their host and start with it, if nobody restarts them", () => {
+    const timeline = run(DYING, { recovery: { by: "nobody" } });
+    expect(timeline.since(T, SEEN, T + DAY)).toEqual([
       "0 vm-1 lost",
       "3600 vm-1 starts on a-01",
       "3660 vm-1 runs",
     ]);
   });
 
-  it("nobody, and the host does not start it either: an operator does, who has known of the loss for an hour", () => {
-    const history = story(DYING, {
+  it("are started by an operator who was alerted at the loss, if the returning host does not start them", () => {
+    const timeline = run(DYING, {
       recovery: { by: "nobody", restartOnReturn: false },
     });
-    expect(history.since(T, SEEN, T + DAY)).toEqual([
+    expect(timeline.since(T, SEEN, T + DAY)).toEqual([
       "0 vm-1 lost",
       "3600 vm-1 starts on a-01",
       "3665 vm-1 runs",
     ]);
   });
 
-  it("an operator, an hour after the host was noticed", () => {
+  it("are restarted an hour after detection, if restarts are left to operators", () => {
     const hosts = { a: crashing(1, "10d", "5h"), b: { count: 2 } };
-    const history = story(hosts, { recovery: { by: "operator" } });
-    expect(history.since(T, SEEN, T + DAY)).toEqual([
+    const timeline = run(hosts, { recovery: { by: "operator" } });
+    expect(timeline.since(T, SEEN, T + DAY)).toEqual([
       "0 vm-1 lost",
       "110 a-01 declared dead",
       "3710 vm-1 starts on b-02",
@@ -174,14 +180,14 @@ describe("who restarts", () => {
     ]);
   });
 
-  it("an operator, who starts it as soon as there is room", () => {
+  it("that found no capacity are started by an operator as soon as there is some", () => {
     const full = vms(2, { memory: "64GiB", reserved: { memory: "64GiB" } });
     const hosts = { a: crashing(1, "10d", "5h"), b: { count: 1 } };
-    const history = story(hosts, {
+    const timeline = run(hosts, {
       instances: { vm: full },
       recovery: { whenNoRoom: "operator", restartOnReturn: false },
     });
-    expect(history.since(T, /vm-1/, T + DAY).filter((line) => !line.includes("available"))).toEqual([
+    expect(timeline.since(T, /vm-1/, T + DAY).filter((line) => !line.includes("available"))).toEqual([
       "0 vm-1 lost",
       "110 vm-1 stranded",
       "110 vm-1 not powered on",
@@ -192,35 +198,35 @@ describe("who restarts", () => {
     ]);
   });
 
-  it("nobody what has never run: it waits for room, and that is no start that failed", () => {
+  it("that have never run wait for capacity without an operator and without counting as failed restarts", () => {
     const full = vms(2, { memory: "64GiB", reserved: { memory: "64GiB" } });
-    const history = story(
+    const timeline = run(
       { a: { count: 1 }, b: { count: 1, joins: "10d" } },
       { instances: { vm: full }, recovery: { whenNoRoom: "operator" } },
     );
-    expect(history.since(1, /vm-2 (starts|runs)|powered/)).toEqual([
+    expect(timeline.since(1, /vm-2 (starts|runs)|powered/)).toEqual([
       `${T - 1} vm-2 starts on b-01`,
       `${T + 64} vm-2 runs`,
     ]);
-    expect(history.tables().activity.restarts_failed).toBe(0);
+    expect(timeline.tables().activity.restarts_failed).toBe(0);
   });
 
-  it("so many instances of a lost host at once, the next when one has been handled", () => {
+  it("are restarted up to the concurrency limit per lost host, the next as soon as one has been handled", () => {
     const hosts = { a: { count: 1, ...crashing(1, "10d", "5h") }, b: { count: 1 } };
-    const history = story(hosts, {
+    const timeline = run(hosts, {
       instances: { vm: vms(10, { cpu: 1 }) },
       recovery: { concurrencyPerLostHost: 2, handling: "30s" },
     });
-    expect(history.since(T, /starts/, T + DAY).map((line) => Number(line.split(" ")[0]))).toEqual([
+    expect(timeline.since(T, /starts/, T + DAY).map((line) => Number(line.split(" ")[0]))).toEqual([
       110, 110, 140, 140, 170,
     ]);
   });
 });
 
-describe("a host dies and nobody looks", () => {
-  it("somebody starts what it ran on its return if it does not do so itself", () => {
+describe("when a host dies without failure detection", () => {
+  it("an operator starts its instance when it returns, if the host does not", () => {
     const recovery = { detection: "none", restartOnReturn: false, needsManagement: false };
-    expect(story(DYING, { recovery }).since(T, SEEN, T + DAY)).toEqual([
+    expect(run(DYING, { recovery }).since(T, SEEN, T + DAY)).toEqual([
       "0 vm-1 lost",
       "3600 vm-1 starts on a-01",
       "3665 vm-1 runs",
@@ -228,39 +234,39 @@ describe("a host dies and nobody looks", () => {
   });
 });
 
-describe("a host is cut off but runs", () => {
+describe("a running host that is cut off", () => {
   const domains = { net: { kind: "management", failures: { cut: failure("10d", "2h") } } };
   const hosts = { a: { count: 1, needs: "net" }, b: { count: 2 } };
 
-  it("is reset when it is silent for so long, and what it ran is restarted elsewhere", () => {
-    const history = story(hosts, { domains, recovery: { whenSilent: "fence" } });
-    expect(history.since(T, /a-01|vm-1|net/, T + DAY).filter((line) => !line.includes("available"))).toEqual([
+  it("is fenced after the detection timeout, and its instance is restarted elsewhere", () => {
+    const timeline = run(hosts, { domains, recovery: { whenSilent: "fence" } });
+    expect(timeline.since(T, /a-01|vm-1|net/, T + DAY).filter((line) => !line.includes("available"))).toEqual([
       "0 incident of net",
       "90 a-01 down",
       "90 vm-1 lost",
       "110 a-01 declared dead",
       "110 vm-1 starts on b-02",
       "175 vm-1 runs",
-      // Ten minutes of boot later; it is still cut off.
+      // The host returns after ten minutes of booting, but is still cut off.
       "690 a-01 back",
     ]);
-    expect(history.tables().activity.fencings).toBe(1);
+    expect(timeline.tables().activity.fencings).toBe(1);
   });
 
-  it("is left alone if it is back in time", () => {
+  it("is not fenced if it reconnects in time", () => {
     const short = { net: { ...domains.net, failures: { cut: failure("10d", "80s") } } };
-    const history = story(hosts, { domains: short, recovery: { whenSilent: "fence" } });
-    expect(history.since(T, SEEN, T + DAY)).toEqual([]);
-    expect(history.tables().activity.fencings).toBe(0);
+    const timeline = run(hosts, { domains: short, recovery: { whenSilent: "fence" } });
+    expect(timeline.since(T, SEEN, T + DAY)).toEqual([]);
+    expect(timeline.tables().activity.fencings).toBe(0);
   });
 
-  it("and was reset meanwhile: seen again before the verdict it is forgotten, and what it lost is left to people", () => {
+  it("is not declared dead if it resets itself and reconnects in time, so its instance is left to operators", () => {
     const short = { net: { ...domains.net, failures: { cut: failure("10d", "80s") } } };
-    const history = story(alike({ start: "10s" }, hosts), {
+    const timeline = run(withDefaults({ start: "10s" }, hosts), {
       domains: short,
       recovery: { whenSilent: "fence", selfFenceAfter: "40s", restartOnReturn: false },
     });
-    expect(history.since(T, SEEN, T + DAY)).toEqual([
+    expect(timeline.since(T, SEEN, T + DAY)).toEqual([
       "40 vm-1 lost",
       "3640 vm-1 starts on a-01",
       "3705 vm-1 runs",
@@ -268,16 +274,16 @@ describe("a host is cut off but runs", () => {
   });
 
   it("is left alone by a platform that does not fence", () => {
-    const history = story(hosts, { domains });
-    expect(history.since(T, SEEN, T + DAY)).toEqual([]);
+    const timeline = run(hosts, { domains });
+    expect(timeline.since(T, SEEN, T + DAY)).toEqual([]);
   });
 
-  it("resets itself, before anybody else acts, where it does so", () => {
-    const history = story(hosts, {
+  it("resets itself before management acts, if it has a watchdog", () => {
+    const timeline = run(hosts, {
       domains,
       recovery: { whenSilent: "fence", selfFenceAfter: "60s" },
     });
-    expect(history.since(T, /a-01|vm-1|net/, T + DAY).filter((line) => !line.includes("available"))).toEqual([
+    expect(timeline.since(T, /a-01|vm-1|net/, T + DAY).filter((line) => !line.includes("available"))).toEqual([
       "0 incident of net",
       "60 a-01 down",
       "60 vm-1 lost",
@@ -289,17 +295,17 @@ describe("a host is cut off but runs", () => {
   });
 });
 
-describe("management is lost", () => {
-  it("and every host that runs restartable instances resets itself, and starts them when it is back", () => {
+describe("when management is lost and hosts have a watchdog", () => {
+  it("hosts with restartable instances reset themselves, and start them once management is back", () => {
     const manager = { outage: failure("10d", "20m") };
     const instances = { vm: vms(2), pinned: vms(1, { recovery: "none" }) };
     const hosts = { a: { count: 2 }, b: { count: 1 } };
-    const history = story(hosts, {
+    const timeline = run(hosts, {
       manager,
       instances,
       recovery: { selfFenceAfter: "60s" },
     });
-    expect(history.since(T, /^(manager|[ab]-|vm-.*(starts|runs))/, T + DAY)).toEqual([
+    expect(timeline.since(T, /^(manager|[ab]-|vm-.*(starts|runs))/, T + DAY)).toEqual([
       "0 manager down",
       "60 a-01 down",
       "60 a-02 down",
@@ -313,8 +319,8 @@ describe("management is lost", () => {
     ]);
   });
 
-  it("and a host that was cut off as well resets itself though it is in touch again", () => {
-    const history = story(
+  it("a host that was also cut off resets itself even though it has reconnected", () => {
+    const timeline = run(
       { a: { count: 1, needs: "net" }, b: { count: 2 } },
       {
         domains: { net: { kind: "management", failures: { cut: failure("10d", "30s") } } },
@@ -322,19 +328,19 @@ describe("management is lost", () => {
         recovery: { selfFenceAfter: "60s" },
       },
     );
-    expect(history.since(T, /a-01 down/, T + DAY)).toEqual(["60 a-01 down"]);
+    expect(timeline.since(T, /a-01 down/, T + DAY)).toEqual(["60 a-01 down"]);
   });
 
-  it("for less than that: nothing happens", () => {
+  it("no host resets itself if management returns before the watchdog expires", () => {
     const manager = { outage: failure("10d", "59s") };
-    const history = story({ host: { count: 2 } }, { manager, recovery: { selfFenceAfter: "60s" } });
-    expect(history.since(T, /down|starts/, T + DAY)).toEqual(["0 host-01 down", "0 manager down"]);
+    const timeline = run({ host: { count: 2 } }, { manager, recovery: { selfFenceAfter: "60s" } });
+    expect(timeline.since(T, /down|starts/, T + DAY)).toEqual(["0 host-01 down", "0 manager down"]);
   });
 });
 
-describe("management is away for a whole round of maintenance", () => {
-  it("which begins with its return, and the one that was due meanwhile after it, once", () => {
-    const history = new History({
+describe("when management is down for longer than the interval between rollouts", () => {
+  it("the delayed rollout starts on its return, followed by one run of the rollout that fell due meanwhile", () => {
+    const timeline = new TestTimeline({
       horizon: "30d",
       clusters: {
         prod: vsphere({ hosts: { a: { count: 2 } }, management: "manager" }),
@@ -344,25 +350,25 @@ describe("management is away for a whole round of maintenance", () => {
       changes: { patches: { to: "prod", first: "1d", every: "10d", takes: "1h" } },
     }).run();
     const back = 22 * HOUR + 12 * DAY;
-    const begun = history.times(/maintenance of/).filter((time) => time < 21 * DAY);
+    const begun = timeline.times(/maintenance of/).filter((time) => time < 21 * DAY);
     expect(begun.map((time) => (time - back) / HOUR)).toEqual([0, 1, 2, 3]);
   });
 });
 
-describe("too few hosts are healthy", () => {
-  it("and no verdict is given until enough of them are, or people have come", () => {
+describe("when too few hosts are healthy", () => {
+  it("no host is declared dead until enough are healthy, but operators can restart instances earlier", () => {
     const domains = { feed: { failures: { loss: failure("10d", "1h") } } };
     const hosts = { a: crashing(1, "864010s", "1d"), b: { count: 1, needs: "feed" }, c: { count: 1 } };
-    const history = story(hosts, { domains, recovery: { minHealthy: "51%" } });
-    // One of three is healthy until b has booted, ten minutes after the power is back.
-    expect(history.since(T, /declared|starts|back/, T + DAY)).toEqual([
+    const timeline = run(hosts, { domains, recovery: { minHealthy: "51%" } });
+    // Only one of three hosts is healthy until b has booted, ten minutes after power returns.
+    expect(timeline.since(T, /declared|starts|back/, T + DAY)).toEqual([
       "3710 vm-2 starts on c-01",
       "3720 vm-1 starts on c-01",
       "4200 b-01 back",
       "4200 a-01 declared dead",
     ]);
-    const alone = story(hosts, { domains, recovery: { minHealthy: "51%", operator: "never" } });
-    expect(alone.since(T, /declared|starts|back/, T + DAY)).toEqual([
+    const withoutOperator = run(hosts, { domains, recovery: { minHealthy: "51%", operator: "never" } });
+    expect(withoutOperator.since(T, /declared|starts|back/, T + DAY)).toEqual([
       "4200 b-01 back",
       "4200 vm-2 starts on b-01",
       "4200 a-01 declared dead",
@@ -371,9 +377,9 @@ describe("too few hosts are healthy", () => {
   });
 });
 
-describe("management that rests on the instances it restarts", () => {
-  const own = (members: number, operator: string, recovery: Part = {}, failures: Part = {}) =>
-    new History({
+describe("a management plane that runs on instances of the cluster that it manages", () => {
+  const runSelfManaged = (members: number, operator: string, recovery: Fragment = {}, failures: Fragment = {}) =>
+    new TestTimeline({
       horizon: "20d",
       clusters: {
         prod: vsphere({
@@ -381,22 +387,22 @@ describe("management that rests on the instances it restarts", () => {
           instances: { control: vms(members), vm: vms(1) },
           management: "manager",
           rules: { control: { pin: ["control-1", "vm"], to: "a" } },
-          policies: { recovery: { ...CLOCKS, operator, managementGrace: "10s", ...recovery } },
+          policies: { recovery: { ...RECOVERY, operator, managementGrace: "10s", ...recovery } },
         }),
       },
       policies: { quorum: { settle: "200ms" } },
       services: { manager: { quorum: { control: "control" } } },
     }).run();
 
-  it("is started by hand when it is lost with them, and then restarts the rest", () => {
-    const history = own(1, "1h");
-    const up = history.times(/manager up/).filter((time) => time > T)[0] - T;
-    // The operator's hour, 5 s of handling, 60 s of start, an election of at most 2 s.
+  it("is started manually when it is lost, and then restarts the other instances", () => {
+    const timeline = runSelfManaged(1, "1h");
+    const up = timeline.times(/manager up/).filter((time) => time > T)[0] - T;
+    // The operator takes an hour, handling 5 s, the start 60 s, and the election at most 2 s.
     expect(up).toBeGreaterThan(3665);
     expect(up).toBeLessThan(3668);
-    // Only then do the clocks of the host begin: 15 s until management watches, and 110 s.
+    // Only then do the timers for the host start: 15 s until management resumes, plus 110 s.
     expect(
-      history.since(T, /(control|vm)-1 (lost|starts|runs)/).map((line) => line.replace(/\.\d+/, "")),
+      timeline.since(T, /(control|vm)-1 (lost|starts|runs)/).map((line) => line.replace(/\.\d+/, "")),
     ).toEqual([
       "0 vm-1 lost",
       "0 control-1 lost",
@@ -407,18 +413,18 @@ describe("management that rests on the instances it restarts", () => {
     ]);
   });
 
-  it("is started elsewhere by hand though nothing else is, also if people were called in vain the last time", () => {
+  it("is started manually on another host without automatic restarts, even after an earlier false alarm", () => {
     const reboot = failure("8d", "5m");
-    const history = own(1, "1h", { by: "nobody", needsManagement: false }, { reboot });
-    expect(history.since(8 * DAY, /control-1 starts/)).toEqual([
+    const timeline = runSelfManaged(1, "1h", { by: "nobody", needsManagement: false }, { reboot });
+    expect(timeline.since(8 * DAY, /control-1 starts/)).toEqual([
       "300 control-1 starts on a-01",
       `${2 * DAY + 3600} control-1 starts on b-01`,
     ]);
   });
 
-  it("needs nobody's hand while its quorum is there", () => {
-    const history = own(3, "1m");
-    expect(history.since(T, /control-1 (starts|runs)/)).toEqual([
+  it("needs no operator while it keeps its quorum", () => {
+    const timeline = runSelfManaged(3, "1m");
+    expect(timeline.since(T, /control-1 (starts|runs)/)).toEqual([
       "110 control-1 starts on b-02",
       "175 control-1 runs",
     ]);

@@ -1,17 +1,21 @@
 /**
- * A guest that writes faster than the network can carry, while its host is to be emptied: what becomes of it at the
- * timeout, second by second, and what if a host or its network fails in the middle. 1 GB/s, 40 GB of which 8 GB are
- * written again and again, the first byte 5 s after the maintenance began, the timeout 160 s later.
+ * Tests second by second the migration of a guest that dirties memory faster than the network can copy it:
+ * what happens at the timeout, and when a host or its network fails midway. The link carries 1 GB/s, and the
+ * guest has 40 GB with a writable working set of 8 GB. Copying starts 5 s after the drain and times out 160 s
+ * later.
  */
 import { describe, expect, it } from "vitest";
 import { MIGRATION_OUTCOMES } from "../../../src/engine/mechanisms/migration/outcomes.ts";
-import { DAY, History } from "./history.ts";
-import { alike, failure, type Part, vsphere } from "./story.ts";
+import { DAY, TestTimeline } from "./history.ts";
+import { withDefaults, failure, type Fragment, vsphere } from "./story.ts";
 
 const T = 10 * DAY;
 
-/** A host of its own that runs the guest, and two others; whoever has a crash has it so many seconds after T. */
-function story({
+/**
+ * Runs a drain of host a, which has the guest, beside two other hosts. `crash` and `cut` map host names to
+ * the seconds after `T` at which the host crashes or loses its network.
+ */
+function run({
   crash = {},
   migration = {},
   cut = {},
@@ -19,14 +23,14 @@ function story({
   more = {},
 }: {
   readonly crash?: Readonly<Record<string, number>>;
-  readonly migration?: Part;
+  readonly migration?: Fragment;
   readonly cut?: Readonly<Record<string, number>>;
-  /** The first is on host a, the next on b and c. */
+  /** The number of guests. The first runs on host a, and further ones on b and c. */
   readonly guests?: number;
-  readonly more?: Part;
-}): History {
+  readonly more?: Fragment;
+}): TestTimeline {
   const at = (seconds: number) => `${T + seconds}s`;
-  const host = (name: string, memory: string): Part => ({
+  const host = (name: string, memory: string): Fragment => ({
     count: 1,
     memory,
     ...(crash[name] === undefined ? {} : { failures: { crash: failure(at(crash[name]), "1h") } }),
@@ -38,13 +42,13 @@ function story({
       { kind: "network", failures: { cut: failure(at(seconds), "1h") } },
     ]),
   );
-  const history = new History({
+  const timeline = new TestTimeline({
     horizon: "11d",
     domains,
     clusters: {
       prod: vsphere({
-        // The guest goes to the larger of the others.
-        hosts: alike(
+        // The guest migrates to b, the larger of the other two hosts.
+        hosts: withDefaults(
           { network: "8Gbps" },
           { a: host("a", "160GB"), b: host("b", "160GB"), c: host("c", "80GB") },
         ),
@@ -68,44 +72,44 @@ function story({
     services: { guest: { needs: "vm" } },
     ...more,
   });
-  listen(history);
-  return history.run();
+  listen(timeline);
+  return timeline.run();
 }
 
-/** Adds the switch to another host and the end of migrations to what is written down. */
-function listen(history: History): void {
-  const { simulation, model, happened } = history;
+/** Makes `timeline` also record switchovers, the ends of migrations, and hosts that go out of service. */
+function listen(timeline: TestTimeline): void {
+  const { simulation, model, happened } = timeline;
   const { queue } = simulation.context.engine;
   const short = (name: string) => name.slice(name.indexOf("/") + 1);
-  const tell = (what: string) => happened.push({ time: queue.now, incident: queue.incident, what });
+  const record = (what: string) => happened.push({ time: queue.now, incident: queue.incident, what });
   const { events } = simulation.context;
   const ended = events.migrationEnded;
   events.migrationEnded = (instance, source, target, reason, outcome, ...rest) => {
     const [from, to] = [source, target].map((host) => short(model.hosts[host].name));
-    tell(`${short(model.instances[instance].name)} from ${from} to ${to}: ${MIGRATION_OUTCOMES[outcome]}`);
+    record(`${short(model.instances[instance].name)} from ${from} to ${to}: ${MIGRATION_OUTCOMES[outcome]}`);
     ended(instance, source, target, reason, outcome, ...rest);
   };
   const moved = events.instanceMoved;
   events.instanceMoved = (instance, source, downtime) => {
-    tell(
-      `${short(model.instances[instance].name)} is on ${history.hostOf(short(model.instances[instance].name))}`,
+    record(
+      `${short(model.instances[instance].name)} is on ${timeline.hostOf(short(model.instances[instance].name))}`,
     );
     moved(instance, source, downtime);
   };
   const takenOut = events.hostTakenOut;
   events.hostTakenOut = (host) => {
-    tell(`${short(model.hosts[host].name)} taken out`);
+    record(`${short(model.hosts[host].name)} taken out`);
     takenOut(host);
   };
 }
 
-function until(seconds: number, history: History): string[] {
-  return history.since(T, /./, T + seconds);
+function until(seconds: number, timeline: TestTimeline): string[] {
+  return timeline.since(T, /./, T + seconds);
 }
 
 describe("at the timeout", () => {
-  it("the migration is given up, and tried again after the time of maintenance", () => {
-    expect(until(700, story({ migration: { timeoutAction: "abort" } }))).toEqual([
+  it("`abort` cancels the migration, which is retried after the retry interval", () => {
+    expect(until(700, run({ migration: { timeoutAction: "abort" } }))).toEqual([
       "0 incident of a-01",
       "0 maintenance of a-01",
       "165 vm-1 from a-01 to b-01: timed out",
@@ -113,9 +117,9 @@ describe("at the timeout", () => {
     ]);
   });
 
-  it("the guest stands still for the 8 s that the rest takes, and clients notice", () => {
-    const history = story({ migration: { timeoutAction: "pause" } });
-    expect(until(1000, history)).toEqual([
+  it("`pause` stops the guest for the remaining 8 s of copying, which is an outage", () => {
+    const timeline = run({ migration: { timeoutAction: "pause" } });
+    expect(until(1000, timeline)).toEqual([
       "0 incident of a-01",
       "0 maintenance of a-01",
       "165 vm-1 unavailable",
@@ -126,8 +130,8 @@ describe("at the timeout", () => {
       "173 vm-1 is on b-01",
       "173 a-01 taken out",
     ]);
-    // Maintenance of the host it went to brings it back the same way.
-    const { outages, activity } = history.tables();
+    // The maintenance of the target host later migrates the guest back in the same way.
+    const { outages, activity } = timeline.tables();
     expect(outages.map(({ start_s, duration_s }) => [start_s - T, duration_s])).toEqual([
       [165, 8],
       [3938, 8],
@@ -135,25 +139,25 @@ describe("at the timeout", () => {
     expect(activity).toMatchObject({ migrations: 2, migrations_failed: 0, instance_failures: 0 });
   });
 
-  it("the guest runs at the target, and its host is not taken out before all is fetched", () => {
-    const history = story({ migration: { timeoutAction: "post-copy" } });
-    expect(until(1000, history)).toEqual([
+  it("`post-copy` runs the guest on the target, and keeps the source in service until all memory is fetched", () => {
+    const timeline = run({ migration: { timeoutAction: "post-copy" } });
+    expect(until(1000, timeline)).toEqual([
       "0 incident of a-01",
       "0 maintenance of a-01",
       "165.5 vm-1 is on b-01",
       "173.5 vm-1 from a-01 to b-01: completed",
       "173.5 a-01 taken out",
     ]);
-    expect(history.tables().outages).toEqual([]);
+    expect(timeline.tables().outages).toEqual([]);
   });
 
-  it("an etcd leader that stands still for 8 s loses its lease, one that is handed over in 0.5 s does not", () => {
+  it("an etcd leader loses leadership in a pause of 8 s, but not in a post-copy switchover of 0.5 s", () => {
     const api = { policies: { quorum: { settle: "0s" } }, services: { api: { quorum: { etcd: "vm" } } } };
     const elections = (timeoutAction: string) =>
-      story({ more: api, guests: 3, migration: { timeoutAction } }).since(T, /elects|api/, T + 1000);
+      run({ more: api, guests: 3, migration: { timeoutAction } }).since(T, /elects|api/, T + 1000);
     const [down, up, elects, ...rest] = elections("pause");
     expect(down).toBe("165 api down");
-    // The first of two that wait 1 to 2 s each.
+    // The first of two followers, which each wait 1 to 2 s, wins the election.
     expect(elects).toMatch(/^166\.\d+ etcd elects$/);
     expect(up).toMatch(/^166\.\d+ api up$/);
     expect(rest).toEqual([]);
@@ -161,7 +165,7 @@ describe("at the timeout", () => {
   });
 });
 
-describe("the source dies", () => {
+describe("if the source dies", () => {
   const PRE_COPY = [
     "0 a-01 down",
     "0 vm-1 unavailable",
@@ -175,23 +179,23 @@ describe("the source dies", () => {
     "88 guest up",
   ];
 
-  it.each([3, 60, 165.25])("%d s after the beginning: the guest dies with it", (seconds) => {
-    const history = story({ crash: { a: seconds }, migration: { timeoutAction: "post-copy" } });
-    expect(history.since(T + seconds, /./, T + 1000).slice(1)).toEqual(PRE_COPY);
+  it.each([3, 60, 165.25])("%d s after the drain starts, the guest is lost with it", (seconds) => {
+    const timeline = run({ crash: { a: seconds }, migration: { timeoutAction: "post-copy" } });
+    expect(timeline.since(T + seconds, /./, T + 1000).slice(1)).toEqual(PRE_COPY);
   });
 
-  it("while the guest is paused: the guest dies with it", () => {
-    const history = story({ crash: { a: 170 }, migration: { timeoutAction: "pause" } });
+  it("while the guest is paused, the guest is lost with it", () => {
+    const timeline = run({ crash: { a: 170 }, migration: { timeoutAction: "pause" } });
     const unavailable = /unavailable|guest down/;
-    expect(history.since(T + 165, unavailable, T + 170)).toHaveLength(2);
-    expect(history.since(T + 170, /./, T + 1000).slice(1)).toEqual(
+    expect(timeline.since(T + 165, unavailable, T + 170)).toHaveLength(2);
+    expect(timeline.since(T + 170, /./, T + 1000).slice(1)).toEqual(
       PRE_COPY.filter((line) => !unavailable.test(line)),
     );
   });
 
-  it("while memory is fetched from it: the guest dies at the target, and is restarted without waiting for a verdict", () => {
-    const history = story({ crash: { a: 170 }, migration: { timeoutAction: "post-copy" } });
-    expect(until(1000, history)).toEqual([
+  it("during post-copy, the guest is lost on the target and restarts without waiting for detection", () => {
+    const timeline = run({ crash: { a: 170 }, migration: { timeoutAction: "post-copy" } });
+    expect(until(1000, timeline)).toEqual([
       "0 incident of a-01",
       "0 maintenance of a-01",
       "165.5 vm-1 is on b-01",
@@ -207,7 +211,7 @@ describe("the source dies", () => {
       "230 vm-1 available",
       "230 guest up",
     ]);
-    const { incidents, outages, activity } = history.tables();
+    const { incidents, outages, activity } = timeline.tables();
     expect(outages[0]).toMatchObject({
       start_s: T + 170,
       duration_s: 60,
@@ -218,16 +222,16 @@ describe("the source dies", () => {
     expect(activity.migrations_failed).toBe(1);
   });
 
-  it("once all is fetched: nothing happens to the guest", () => {
-    const history = story({ crash: { a: 174 }, migration: { timeoutAction: "post-copy" } });
-    expect(history.since(T + 170, /vm-1|guest/, T + 1000)).toEqual(["3.5 vm-1 from a-01 to b-01: completed"]);
+  it("after post-copy has finished, the guest is unaffected", () => {
+    const timeline = run({ crash: { a: 174 }, migration: { timeoutAction: "post-copy" } });
+    expect(timeline.since(T + 170, /vm-1|guest/, T + 1000)).toEqual(["3.5 vm-1 from a-01 to b-01: completed"]);
   });
 });
 
-describe("the target dies", () => {
-  it.each([60, 165.25])("%d s after the beginning: the guest stays, and goes to another", (seconds) => {
-    const history = story({ crash: { b: seconds }, migration: { timeoutAction: "post-copy" } });
-    expect(history.since(T + seconds, /./, T + 1000)).toEqual([
+describe("if the target dies", () => {
+  it.each([60, 165.25])("%d s after the drain starts, the guest stays on the source and later migrates to another host", (seconds) => {
+    const timeline = run({ crash: { b: seconds }, migration: { timeoutAction: "post-copy" } });
+    expect(timeline.since(T + seconds, /./, T + 1000)).toEqual([
       "0 incident of b-01",
       "0 b-01 down",
       "0 vm-1 from a-01 to b-01: target lost",
@@ -238,9 +242,9 @@ describe("the target dies", () => {
     ]);
   });
 
-  it("while the guest is paused: the guest goes on at its source", () => {
-    const history = story({ crash: { b: 170 }, migration: { timeoutAction: "pause" } });
-    expect(history.since(T + 165, /./, T + 600)).toEqual([
+  it("while the guest is paused, the guest resumes on the source", () => {
+    const timeline = run({ crash: { b: 170 }, migration: { timeoutAction: "pause" } });
+    expect(timeline.since(T + 165, /./, T + 600)).toEqual([
       "0 vm-1 unavailable",
       "0 guest down",
       "5 incident of b-01",
@@ -252,9 +256,9 @@ describe("the target dies", () => {
     ]);
   });
 
-  it("while memory is fetched: the guest dies with it, and is restarted after the verdict", () => {
-    const history = story({ crash: { b: 170 }, migration: { timeoutAction: "post-copy" } });
-    expect(history.since(T + 170, /./, T + 1000)).toEqual([
+  it("during post-copy, the guest is lost with it and restarts after detection", () => {
+    const timeline = run({ crash: { b: 170 }, migration: { timeoutAction: "post-copy" } });
+    expect(timeline.since(T + 170, /./, T + 1000)).toEqual([
       "0 incident of b-01",
       "0 b-01 down",
       "0 vm-1 unavailable",
@@ -271,18 +275,18 @@ describe("the target dies", () => {
   });
 });
 
-describe("the network of a host is cut", () => {
-  it.each(["a", "b"])("before the switch, at host %s: the guest stays at its source", (host) => {
-    const history = story({ cut: { [host]: 60 }, migration: { timeoutAction: "post-copy" } });
-    expect(history.since(T + 60, /vm-1 (from|lost|is)/, T + 400)).toEqual([
+describe("if the network is cut", () => {
+  it.each(["a", "b"])("at host %s before the switchover, the guest stays on the source", (host) => {
+    const timeline = run({ cut: { [host]: 60 }, migration: { timeoutAction: "post-copy" } });
+    expect(timeline.since(T + 60, /vm-1 (from|lost|is)/, T + 400)).toEqual([
       "0 vm-1 from a-01 to b-01: target lost",
     ]);
-    expect(history.since(T, /unavailable/, T + 400)).toEqual(host === "a" ? ["60 vm-1 unavailable"] : []);
+    expect(timeline.since(T, /unavailable/, T + 400)).toEqual(host === "a" ? ["60 vm-1 unavailable"] : []);
   });
 
-  it.each(["a", "b"])("while memory is fetched, at host %s: the guest is lost", (host) => {
-    const history = story({ cut: { [host]: 170 }, migration: { timeoutAction: "post-copy" } });
-    expect(history.since(T + 170, /vm-1 (from|lost|starts|runs)/, T + 1000)).toEqual([
+  it.each(["a", "b"])("at host %s during post-copy, the guest is lost", (host) => {
+    const timeline = run({ cut: { [host]: 170 }, migration: { timeoutAction: "post-copy" } });
+    expect(timeline.since(T + 170, /vm-1 (from|lost|starts|runs)/, T + 1000)).toEqual([
       "0 vm-1 from a-01 to b-01: guest lost",
       "0 vm-1 lost",
       `0 vm-1 starts on ${host === "a" ? "b-01" : "c-01"}`,
@@ -291,14 +295,14 @@ describe("the network of a host is cut", () => {
   });
 });
 
-describe("two hosts are emptied with one migration leaving each at a time", () => {
-  it("and the link of the target is shared by both", () => {
-    // Two guests of 16 GB that write nothing leave a-01, one leaves b-01, all for c-01.
-    const history = new History({
+describe("when two hosts are drained with one outbound migration each at a time", () => {
+  it("both migrations share the link of their target", () => {
+    // Two idle guests of 16 GB leave a-01 and one leaves b-01. All migrate to c-01.
+    const timeline = new TestTimeline({
       horizon: "11d",
       clusters: {
         prod: vsphere({
-          hosts: alike(
+          hosts: withDefaults(
             { network: "8Gbps" },
             { a: { count: 1, memory: "64GB" }, b: { count: 1, memory: "64GB" }, c: { count: 1 } },
           ),
@@ -316,8 +320,8 @@ describe("two hosts are emptied with one migration leaving each at a time", () =
       changes: { patches: { to: "prod", every: "100d", first: "10d", takes: "1h", atOnce: 2 } },
       services: { x: { needs: "x" } },
     });
-    listen(history);
-    expect(history.run().since(T, /is on|taken out/, T + 1000)).toEqual([
+    listen(timeline);
+    expect(timeline.run().since(T, /is on|taken out/, T + 1000)).toEqual([
       "37 y-1 is on c-01",
       "37 x-2 is on c-01",
       "37 b-01 taken out",

@@ -1,16 +1,22 @@
-/** The state of everything at moments of a scripted history. Clocks of the platform as in host-failure.test.ts. */
+/**
+ * Tests snapshots of all component states during a scripted timeline. The platform's timers are listed in
+ * host-failure.test.ts.
+ */
 import { describe, expect, it } from "vitest";
 import { conditionOf } from "../../../src/model/moment.ts";
 import { partNames } from "../../../src/model/parts.ts";
-import { DAY, History } from "./history.ts";
-import { type Part, vms, vsphere } from "./story.ts";
+import { DAY, TestTimeline } from "./history.ts";
+import { type Fragment, vms, vsphere } from "./story.ts";
 
 const T = 3 * DAY;
 
-/** Two hosts in a rack and one in another, a VM on each that votes. */
-function story(script: readonly Part[]): History {
+/**
+ * Returns a timeline, not yet run, of two hosts in one rack and one in another, each with a VM that is an
+ * etcd member.
+ */
+function createTimeline(script: readonly Fragment[]): TestTimeline {
   const hosts = { host: { count: 3, in: ["rack", "net"], start: "10m" } };
-  return new History({
+  return new TestTimeline({
     horizon: "10d",
     only: "script",
     domains: { rack: { count: 2 }, net: { kind: "switch", count: 3 } },
@@ -21,40 +27,43 @@ function story(script: readonly Part[]): History {
   });
 }
 
-/** At a time, s: the parts that are not simply up, and the hosts of the instances. */
-function at({ simulation, model }: History, time: number): string {
+/**
+ * Advances to `time`, in seconds, and formats the components that are not up, followed by the host index of
+ * each instance.
+ */
+function at({ simulation, model }: TestTimeline, time: number): string {
   simulation.advance(time);
   const moment = simulation.moment();
   const names = partNames(model).map((name) => name.replace("prod/", ""));
-  const all = Array.from(moment.conditions, (_, part) => `${names[part]} ${conditionOf(moment, part)}`);
+  const conditions = Array.from(moment.conditions, (_, part) => `${names[part]} ${conditionOf(moment, part)}`);
   return [
-    ...all.filter((one) => !one.endsWith(" up")),
+    ...conditions.filter((condition) => !condition.endsWith(" up")),
     `on ${moment.hosts.filter((host) => host >= 0)}`,
   ].join("; ");
 }
 
-describe("a moment", () => {
-  it("while a rack is lost, and after it: hosts down, then booting; instances lost, starting elsewhere, running", () => {
-    const history = story([{ at: "3d", fail: "rack-1", for: "1h" }]).runUntil(0);
+describe("a state snapshot", () => {
+  it("shows hosts down and then booting, and instances lost, starting and running, as a rack fails and returns", () => {
+    const timeline = createTimeline([{ at: "3d", fail: "rack-1", for: "1h" }]).runUntil(0);
     const [hosts, rest] = ["host-01 down; host-02 down", "rack-1 down; etcd down; api down"];
-    expect(at(history, 0)).toBe("on 0,1,2");
-    expect(at(history, T)).toBe(`${hosts}; vm-1 lost; vm-2 lost; ${rest}; on 0,1,2`);
-    // The primary is alive: dead after 18 s, prepared after 10 more, started in 60.
-    expect(at(history, T + 60)).toBe(`${hosts}; vm-1 starting; vm-2 starting; ${rest}; on 2,2,2`);
-    expect(at(history, T + 1800)).toBe(`${hosts}; rack-1 down; on 2,2,2`);
-    expect(at(history, T + 3660)).toBe("host-01 booting; host-02 booting; on 2,2,2");
+    expect(at(timeline, 0)).toBe("on 0,1,2");
+    expect(at(timeline, T)).toBe(`${hosts}; vm-1 lost; vm-2 lost; ${rest}; on 0,1,2`);
+    // The primary survives, so detection takes 18 s, preparation 10 s and the start 60 s.
+    expect(at(timeline, T + 60)).toBe(`${hosts}; vm-1 starting; vm-2 starting; ${rest}; on 2,2,2`);
+    expect(at(timeline, T + 1800)).toBe(`${hosts}; rack-1 down; on 2,2,2`);
+    expect(at(timeline, T + 3660)).toBe("host-01 booting; host-02 booting; on 2,2,2");
   });
 
-  it("while a host is cut off: it is out of reach, as is what runs on it", () => {
-    const history = story([{ at: "3d", fail: "net-3", for: "1h" }]).runUntil(0);
-    expect(at(history, T + 5)).toBe("host-03 cut-off; vm-3 cut-off; net-3 down; on 0,1,2");
+  it("shows a host without its switch, and that host's instance, as cut off", () => {
+    const timeline = createTimeline([{ at: "3d", fail: "net-3", for: "1h" }]).runUntil(0);
+    expect(at(timeline, T + 5)).toBe("host-03 cut-off; vm-3 cut-off; net-3 down; on 0,1,2");
   });
 
-  it("does not change what follows", () => {
+  it("does not change the rest of the timeline", () => {
     const script = [{ at: "3d", fail: "rack-1", for: "1h" }];
-    const looked = story(script).runUntil(T + 30);
-    looked.simulation.moment();
-    looked.simulation.advance(10 * DAY);
-    expect(looked.happened).toEqual(story(script).runUntil(10 * DAY).happened);
+    const inspected = createTimeline(script).runUntil(T + 30);
+    inspected.simulation.moment();
+    inspected.simulation.advance(10 * DAY);
+    expect(inspected.happened).toEqual(createTimeline(script).runUntil(10 * DAY).happened);
   });
 });

@@ -1,27 +1,39 @@
-/** A host of an inner cluster is an instance of an outer one: what happens below reaches what runs above, layer by layer. */
+/**
+ * Tests nested clusters, whose hosts are instances of an outer cluster. Failures propagate upward layer by
+ * layer.
+ */
 import { describe, expect, it } from "vitest";
-import { DAY, History } from "./history.ts";
-import { crashing, failure, type Part, vms, vsphere } from "./story.ts";
+import { DAY, TestTimeline } from "./history.ts";
+import { crashing, failure, type Fragment, vms, vsphere } from "./story.ts";
 
 const T = 10 * DAY;
-/** Each platform declares a silent host dead after 18 s and restarts what it ran 10 s later. */
-const VERDICT = 28;
+/**
+ * The seconds from a host's failure to the restart of its instances: 18 s of detection plus 10 s of
+ * preparation.
+ */
+const RESTART_DELAY = 28;
 const ETCD = { electionTimeout: "1s", heartbeat: "100ms", settle: "200ms", voteWindow: "0s" };
 const POD = { cpu: 1, memory: "1GiB", start: "5s" };
 const APP = { app: { needs: "pod" } };
 
-/** A cluster on the instances of `group`, its hosts named node-01, node-02, ... */
-function on(group: string, { host = {}, node = "node", ...rest }: Part): Part {
-  return vsphere({ hosts: { [String(node)]: { instances: group, ...(host as Part) } }, ...rest });
+/**
+ * Returns a cluster whose hosts are the instances of `group`, named node-01, node-02 and so on by default.
+ */
+function nestedOn(group: string, { host = {}, node = "node", ...rest }: Fragment): Fragment {
+  return vsphere({ hosts: { [String(node)]: { instances: group, ...(host as Fragment) } }, ...rest });
 }
 
-/** Two pods on two VMs, each on a host of its own: `a`, to which something happens after ten days, and b. */
-function twoLayers(a: Part, { inner = {}, outer = {}, ...more }: Record<string, Part> = {}): History {
-  return new History({
+/**
+ * Returns a timeline of two pods on two VMs on two physical hosts. The parameter `a` defines the first
+ * physical host.
+ */
+function twoLayers(a: Fragment, { inner = {}, outer = {}, ...more }: Record<string, Fragment> = {}): TestTimeline {
+  return new TestTimeline({
     horizon: "11d",
     clusters: {
-      // Written before what it runs on: the order does not matter.
-      inner: on("outer/vm", { instances: { pod: vms(2, POD) }, ...inner }),
+      // The inner cluster is deliberately declared before the cluster that it runs on, since order must not
+      // matter.
+      inner: nestedOn("outer/vm", { instances: { pod: vms(2, POD) }, ...inner }),
       outer: vsphere({ hosts: { a, b: { count: 1 } }, instances: { vm: vms(2) }, ...outer }),
     },
     services: APP,
@@ -29,17 +41,17 @@ function twoLayers(a: Part, { inner = {}, outer = {}, ...more }: Record<string, 
   });
 }
 
-/** One host to which something happens through a domain of this level. */
-function inDomain(level: string): Record<string, Part> {
+/** Returns scenario keys for a domain `thing` of kind `level` that fails for an hour after ten days. */
+function inDomain(level: string): Record<string, Fragment> {
   return { domains: { thing: { kind: level, failures: { outage: failure("10d", "1h") } } } };
 }
 
-describe("a physical host dies", () => {
+describe("when a physical host dies", () => {
   const dies = crashing(1, "10d", "2h");
 
-  it("and an inner platform slow to notice gets its node back first: d1 + b1, then the pod's own start", () => {
-    const history = twoLayers(dies, { inner: { policies: { recovery: { deadAfter: "300s" } } } }).run();
-    expect(history.since(T, /./, T + 300)).toEqual([
+  it("the pod restarts in place after its VM has restarted, if the inner platform is slow to notice", () => {
+    const timeline = twoLayers(dies, { inner: { policies: { recovery: { deadAfter: "300s" } } } }).run();
+    expect(timeline.since(T, /./, T + 300)).toEqual([
       "0 incident of a-01",
       "0 a-01 down",
       "0 vm-1 unavailable",
@@ -48,21 +60,21 @@ describe("a physical host dies", () => {
       "0 pod-1 unavailable",
       "0 app down",
       "0 pod-1 lost",
-      `${VERDICT} a-01 declared dead`,
-      `${VERDICT} vm-1 starts on b-01`,
-      `${VERDICT + 60} vm-1 runs`,
-      `${VERDICT + 60} vm-1 available`,
-      `${VERDICT + 60} node-01 back`,
-      `${VERDICT + 60} pod-1 starts on node-01`,
-      `${VERDICT + 65} pod-1 runs`,
-      `${VERDICT + 65} pod-1 available`,
-      `${VERDICT + 65} app up`,
+      `${RESTART_DELAY} a-01 declared dead`,
+      `${RESTART_DELAY} vm-1 starts on b-01`,
+      `${RESTART_DELAY + 60} vm-1 runs`,
+      `${RESTART_DELAY + 60} vm-1 available`,
+      `${RESTART_DELAY + 60} node-01 back`,
+      `${RESTART_DELAY + 60} pod-1 starts on node-01`,
+      `${RESTART_DELAY + 65} pod-1 runs`,
+      `${RESTART_DELAY + 65} pod-1 available`,
+      `${RESTART_DELAY + 65} app up`,
     ]);
   });
 
-  it("and a quick inner platform moves the pod to another node before its node is back: d2, then its start", () => {
-    const history = twoLayers(dies, { inner: { policies: { recovery: { deadAfter: "8s" } } } }).run();
-    expect(history.since(T, /pod|node|app/)).toEqual([
+  it("the pod moves to another node before its VM is back, if the inner platform is quick to notice", () => {
+    const timeline = twoLayers(dies, { inner: { policies: { recovery: { deadAfter: "8s" } } } }).run();
+    expect(timeline.since(T, /pod|node|app/)).toEqual([
       "0 node-01 down",
       "0 pod-1 unavailable",
       "0 app down",
@@ -72,37 +84,37 @@ describe("a physical host dies", () => {
       "23 pod-1 runs",
       "23 pod-1 available",
       "23 app up",
-      `${VERDICT + 60} node-01 back`,
+      `${RESTART_DELAY + 60} node-01 back`,
     ]);
   });
 
-  it("is one incident through all layers, which ends when the host itself is back", () => {
-    const history = twoLayers(dies).run();
-    const { outages, incidents } = history.tables();
-    expect(history.happened.filter(({ time }) => time >= T).every(({ incident }) => incident === 0)).toBe(
+  it("all layers share one incident, which ends when the physical host returns", () => {
+    const timeline = twoLayers(dies).run();
+    const { outages, incidents } = timeline.tables();
+    expect(timeline.happened.filter(({ time }) => time >= T).every(({ incident }) => incident === 0)).toBe(
       true,
     );
     expect(incidents).toMatchObject([
       { part: "a-01", hosts_lost: 2, instances_lost: 2, instances_restarted: 2, recovery_s: 7200 },
     ]);
-    expect(outages).toMatchObject([{ part: "a-01", incident: 0, start_s: T, duration_s: VERDICT + 5 }]);
+    expect(outages).toMatchObject([{ part: "a-01", incident: 0, start_s: T, duration_s: RESTART_DELAY + 5 }]);
   });
 
-  it("three layers deep, each layer starting when the one below it has", () => {
+  it("each of three layers starts once the layer below it is up", () => {
     const slow = { policies: { recovery: { deadAfter: "10m" } } };
-    const history = new History({
+    const timeline = new TestTimeline({
       horizon: "11d",
       clusters: {
-        top: on("middle/worker", {
+        top: nestedOn("middle/worker", {
           instances: { pod: vms(2, { cpu: 0.5, memory: "512MiB", start: "3s" }) },
           ...slow,
         }),
-        middle: on("bottom/vm", { node: "machine", instances: { worker: vms(2, POD) }, ...slow }),
+        middle: nestedOn("bottom/vm", { node: "machine", instances: { worker: vms(2, POD) }, ...slow }),
         bottom: vsphere({ hosts: { a: dies, b: { count: 1 } }, instances: { vm: vms(2) } }),
       },
       services: APP,
     }).run();
-    expect(history.since(T, /(down|back|runs|starts on .*|lost)$/, T + 600)).toEqual([
+    expect(timeline.since(T, /(down|back|runs|starts on .*|lost)$/, T + 600)).toEqual([
       "0 a-01 down",
       "0 vm-1 lost",
       "0 machine-01 down",
@@ -122,13 +134,13 @@ describe("a physical host dies", () => {
   });
 });
 
-describe("an instance runs but cannot be used", () => {
+describe("when a VM runs but is unusable", () => {
   it.each([
     ["its host's switch is gone", "switch", { recovery: { ha: { isolation: "leave" } } }],
     ["its storage is gone and it hangs", "array", { recovery: { ha: { storageLoss: "wait" } } }],
-  ])("%s: what runs inside is out of reach, but not lost", (_what, level, outer) => {
-    const history = twoLayers({ count: 1, needs: "thing" }, { outer, ...inDomain(level) }).run();
-    expect(history.since(T)).toEqual([
+  ])("because %s, the pod inside is unavailable but not lost", (_what, level, outer) => {
+    const timeline = twoLayers({ count: 1, needs: "thing" }, { outer, ...inDomain(level) }).run();
+    expect(timeline.since(T)).toEqual([
       "0 incident of thing",
       "0 vm-1 unavailable",
       "0 pod-1 unavailable",
@@ -139,8 +151,8 @@ describe("an instance runs but cannot be used", () => {
     ]);
   });
 
-  it("and is noticed by an inner platform that fences: the node is reset and its pod restarted elsewhere", () => {
-    const history = twoLayers(
+  it("an inner platform with fencing resets the node and restarts its pod elsewhere", () => {
+    const timeline = twoLayers(
       { count: 1, needs: "thing" },
       {
         outer: { recovery: { ha: { isolation: "leave" } } },
@@ -148,8 +160,8 @@ describe("an instance runs but cannot be used", () => {
         ...inDomain("switch"),
       },
     ).run();
-    // vm-1 itself runs on all the time: the outer platform leaves it alone.
-    expect(history.since(T, /vm|node|pod-1/)).toEqual([
+    // vm-1 keeps running throughout, because the outer platform leaves it alone.
+    expect(timeline.since(T, /vm|node|pod-1/)).toEqual([
       "0 vm-1 unavailable",
       "0 pod-1 unavailable",
       "20 node-01 down",
@@ -163,8 +175,8 @@ describe("an instance runs but cannot be used", () => {
     ]);
   });
 
-  it("then is lost, and comes back while its new host cannot be reached: down first, then out of reach", () => {
-    const history = new History({
+  it("and is then lost and restarted on a host that is still cut off, its pod runs again but stays unreachable", () => {
+    const timeline = new TestTimeline({
       horizon: "11d",
       domains: { switch: { failures: { outage: failure("10d", "30m") } } },
       clusters: {
@@ -181,7 +193,7 @@ describe("an instance runs but cannot be used", () => {
       },
       services: APP,
     }).run();
-    expect(history.since(T, /vm|node|pod|app/)).toEqual([
+    expect(timeline.since(T, /vm|node|pod|app/)).toEqual([
       "0 vm-1 unavailable",
       "0 pod-1 unavailable",
       "0 app down",
@@ -200,13 +212,13 @@ describe("an instance runs but cannot be used", () => {
   });
 });
 
-describe("the guest system of a node", () => {
-  it("crashes on its own: its instance runs on, and the outer platform sees nothing", () => {
-    const history = new History({
+describe("the guest operating system of a node", () => {
+  it("can crash while its VM keeps running, unnoticed by the outer platform", () => {
+    const timeline = new TestTimeline({
       horizon: "11d",
       clusters: {
         outer: vsphere({ hosts: { host: { count: 2 } }, instances: { vm: vms(1) } }),
-        inner: on("vm", {
+        inner: nestedOn("vm", {
           host: { failures: { kernel: failure("10d", "60s") } },
           instances: { pod: vms(1, POD) },
           policies: { recovery: { restartOnReturn: true } },
@@ -214,25 +226,25 @@ describe("the guest system of a node", () => {
       },
       services: APP,
     }).run();
-    expect(history.since(T, /vm|node|host/, T + 60)).toEqual(["0 incident of node-01", "0 node-01 down"]);
-    expect(history.times(/node-01 back/)).toEqual([T + 60]);
-    expect(history.times(/vm-1/).filter((time) => time > 0)).toEqual([]);
+    expect(timeline.since(T, /vm|node|host/, T + 60)).toEqual(["0 incident of node-01", "0 node-01 down"]);
+    expect(timeline.times(/node-01 back/)).toEqual([T + 60]);
+    expect(timeline.times(/vm-1/).filter((time) => time > 0)).toEqual([]);
   });
 });
 
 describe("maintenance of the outer cluster", () => {
   const patches = { to: "outer", first: "10d", every: "20d", takes: "10m" };
-  /** Voters are what runs in the nodes, or the nodes themselves. */
-  const VOTERS = ["etcd", "inner"];
+  /** The two choices of quorum members: the etcd pods inside the nodes, or the nodes themselves. */
+  const MEMBERS = ["etcd", "inner"];
 
-  it.each(VOTERS)(
-    "migrates nodes while they run: a leader paused for longer than its followers wait is replaced",
-    (voters) => {
+  it.each(MEMBERS)(
+    "live-migrates nodes, and a leader that pauses for longer than the election timeout is replaced",
+    (members) => {
       const run = (electionTimeout: string) =>
-        new History({
+        new TestTimeline({
           horizon: "11d",
           clusters: {
-            inner: on("vm", { instances: { etcd: vms(3, POD) } }),
+            inner: nestedOn("vm", { instances: { etcd: vms(3, POD) } }),
             outer: vsphere({
               hosts: { m: { count: 4 } },
               instances: { vm: vms(3, { dirtyRate: "500MB/s" }) },
@@ -240,23 +252,23 @@ describe("maintenance of the outer cluster", () => {
           },
           changes: { patches },
           policies: { quorum: { ...ETCD, electionTimeout, heartbeat: "0s" } },
-          services: { api: { quorum: { etcd: voters } } },
+          services: { api: { quorum: { etcd: members } } },
         }).run();
       const patient = run("2s");
       expect(patient.since(T, /back/).length).toBe(4);
       expect(patient.since(T, /lost|down|unavailable|elects/)).toEqual([]);
-      // The switch-over takes at most 1 s and here longer than 2 x 20 ms.
+      // The switchover takes at most 1 s, and here longer than twice the election timeout of 20 ms.
       const hasty = run("20ms");
       expect(hasty.since(T, /elects/).length).toBeGreaterThan(0);
       expect(hasty.since(T, /lost|node-0\d down|etcd-\d unavailable/)).toEqual([]);
     },
   );
 
-  it.each(VOTERS)("powers nodes off in good order: a leader hands over, and nothing is elected", (voters) => {
-    const history = new History({
+  it.each(MEMBERS)("powers nodes off gracefully, so the leader hands over without an election", (members) => {
+    const timeline = new TestTimeline({
       horizon: "11d",
       clusters: {
-        inner: on("vm", { instances: { etcd: vms(3, { ...POD, storage: "local", apart: "host" }) } }),
+        inner: nestedOn("vm", { instances: { etcd: vms(3, { ...POD, storage: "local", apart: "host" }) } }),
         outer: vsphere({
           hosts: { m: { count: 3 } },
           instances: { vm: vms(3, { storage: "local" }) },
@@ -265,12 +277,12 @@ describe("maintenance of the outer cluster", () => {
       },
       changes: { patches: { ...patches, blocked: "power-off" } },
       policies: { quorum: ETCD },
-      services: { api: { quorum: { etcd: voters } } },
+      services: { api: { quorum: { etcd: members } } },
     }).run();
-    expect(history.since(T, /etcd-\d lost/).length).toBe(3);
-    expect(history.since(T, /elects|api/)).toEqual([]);
-    // One after the other: a node is back, and its member with it, before the next one goes.
-    expect(history.since(T, /m-01|node-01|etcd-1/, T + 700)).toEqual([
+    expect(timeline.since(T, /etcd-\d lost/).length).toBe(3);
+    expect(timeline.since(T, /elects|api/)).toEqual([]);
+    // Hosts are patched one at a time: a node and its etcd member return before the next node stops.
+    expect(timeline.since(T, /m-01|node-01|etcd-1/, T + 700)).toEqual([
       "0 incident of m-01",
       "0 maintenance of m-01",
       "60 node-01 down",
@@ -283,10 +295,10 @@ describe("maintenance of the outer cluster", () => {
   });
 });
 
-describe("disks of a physical host", () => {
-  it("hold those of the VMs on it, and through them those of what runs inside", () => {
+describe("destroying the disks of a physical host", () => {
+  it("also destroys the disks of its VMs and of the pods inside them", () => {
     const run = (effect: string) =>
-      new History({
+      new TestTimeline({
         horizon: "11d",
         clusters: {
           outer: vsphere({
@@ -297,12 +309,13 @@ describe("disks of a physical host", () => {
             },
             instances: { vm: vms(3, { storage: "local" }) },
           }),
-          inner: on("vm", { instances: { etcd: vms(3, { ...POD, storage: "local", apart: "host" }) } }),
+          inner: nestedOn("vm", { instances: { etcd: vms(3, { ...POD, storage: "local", apart: "host" }) } }),
         },
         policies: { quorum: { ...ETCD, replacement: "4h" } },
         services: { a: { quorum: { pods: "etcd" } }, b: { quorum: { nodes: "inner" } } },
       }).run();
-    // b goes two hours after a, which is back then, with its members if it kept their disks.
+    // Host b fails two hours after host a. By then a is back, and its members vote again if their disks
+    // survived.
     expect(run("down").since(T + 7200, /majority/)).toEqual([]);
     expect(run("destroyed").since(T + 7200, /majority/)).toEqual([
       "0 nodes without majority",
@@ -311,10 +324,13 @@ describe("disks of a physical host", () => {
   });
 });
 
-describe("a management plane inside what it manages", () => {
-  /** Pods in VMs are the management of the cluster that runs the VMs, which restarts nothing without it. */
-  const story = (needsManagement: boolean) =>
-    new History({
+describe("a management plane that runs inside the cluster that it manages", () => {
+  /**
+   * Runs an outer cluster whose management plane is a pod on one of its own VMs, so that it restarts nothing
+   * without that pod.
+   */
+  const run = (needsManagement: boolean) =>
+    new TestTimeline({
       horizon: "11d",
       clusters: {
         outer: vsphere({
@@ -342,8 +358,8 @@ describe("a management plane inside what it manages", () => {
       services: { manager: { needs: "inner/pod" } },
     }).run();
 
-  it("is a circle: a person starts the VM by hand, and what runs inside follows", () => {
-    expect(story(true).since(T, /vm-1|node|pod|manager/)).toEqual([
+  it("is a circular dependency, so an operator starts the VM manually and the pod follows", () => {
+    expect(run(true).since(T, /vm-1|node|pod|manager/)).toEqual([
       "0 vm-1 unavailable",
       "0 vm-1 lost",
       "0 node-01 down",
@@ -361,13 +377,13 @@ describe("a management plane inside what it manages", () => {
     ]);
   });
 
-  it("is the same circle where it is needed for noticing only", () => {
-    expect(story(false).times(/vm-1 starts/)).toEqual([T + 3600]);
+  it("is also a circular dependency if it is needed only to detect failures", () => {
+    expect(run(false).times(/vm-1 starts/)).toEqual([T + 3600]);
   });
 
-  it("is a circle through both layers if what runs inside needs a second VM to be restarted", () => {
+  it("is a circular dependency through both layers if restarting its pod needs a second VM", () => {
     const byManagement = { detection: "management", by: "automatic", needsManagement: true, operator: "1h" };
-    const history = new History({
+    const timeline = new TestTimeline({
       horizon: "11d",
       clusters: {
         outer: vsphere({
@@ -377,7 +393,7 @@ describe("a management plane inside what it manages", () => {
           rules: { start: { pin: ["vm", "control"], to: "a" } },
           policies: { recovery: byManagement },
         }),
-        inner: on("vm", {
+        inner: nestedOn("vm", {
           instances: { pod: vms(1, POD) },
           management: "control",
           policies: { recovery: { ...byManagement, deadAfter: "60s" } },
@@ -385,33 +401,33 @@ describe("a management plane inside what it manages", () => {
       },
       services: { manager: { needs: "inner/pod" }, control: { needs: "outer/control" } },
     }).run();
-    expect(history.since(T, /(vm|control)-1 starts|pod-1 lost/, T + 3700)).toEqual([
+    expect(timeline.since(T, /(vm|control)-1 starts|pod-1 lost/, T + 3700)).toEqual([
       "0 pod-1 lost",
       "3600 control-1 starts on b-01",
       "3600 vm-1 starts on b-01",
     ]);
-    expect(history.times(/manager up/).some((time) => time > T + 3660)).toBe(true);
+    expect(timeline.times(/manager up/).some((time) => time > T + 3660)).toBe(true);
   });
 });
 
-describe("an instance there is no room for at the beginning", () => {
-  /** One VM fits; the host of the other joins after ten days. Each VM has room for one pod. */
-  const story = (inner: Part, pod: Part = {}) =>
-    new History({
+describe("a nested host whose VM does not fit initially", () => {
+  /** Runs a scenario in which only one of two VMs fits until a second host joins after ten days. */
+  const run = (inner: Fragment, pod: Fragment = {}) =>
+    new TestTimeline({
       horizon: "11d",
       clusters: {
         outer: vsphere({
           hosts: { a: { count: 1 }, late: { count: 1, joins: "10d" } },
           instances: { vm: vms(2, { cpu: 10, reserved: { cpu: 10 } }) },
         }),
-        inner: on("vm", { instances: { pod: vms(2, { ...POD, reserved: { cpu: 1 }, ...pod }) }, ...inner }),
+        inner: nestedOn("vm", { instances: { pod: vms(2, { ...POD, reserved: { cpu: 1 }, ...pod }) }, ...inner }),
       },
       services: APP,
     }).run();
 
-  it("is a node that begins down, takes nothing, and is there when it has started", () => {
-    const history = story({}, { cpu: 6, reserved: { cpu: 6 } });
-    expect(history.since(0, /./, T)).toEqual([
+  it("starts down, receives no pods, and comes up once its VM has started", () => {
+    const timeline = run({}, { cpu: 6, reserved: { cpu: 6 } });
+    expect(timeline.since(0, /./, T)).toEqual([
       "0 vm-1 available",
       "0 pod-1 available",
       "0 incident of outer",
@@ -422,7 +438,7 @@ describe("an instance there is no room for at the beginning", () => {
       "0 vm-2 stranded",
       "0 pod-2 stranded",
     ]);
-    expect(history.since(T, /vm|node|pod|app/)).toEqual([
+    expect(timeline.since(T, /vm|node|pod|app/)).toEqual([
       "0 vm-2 starts on late-01",
       "60 vm-2 runs",
       "60 vm-2 available",
@@ -434,17 +450,18 @@ describe("an instance there is no room for at the beginning", () => {
     ]);
   });
 
-  it("is no primary: the one node that is up is, and nobody watches when it goes", () => {
-    const history = story({
+  it("is not the primary, so nothing is detected while the only running node is down", () => {
+    const timeline = run({
       host: { failures: { kernel: failure("5d", "60s") } },
     });
-    // Both nodes crash at the same time of their clocks; the second is not there yet. 35 s after its return the first is primary.
-    expect(history.times(/pod-1 starts on node-01/)[0]).toBe(5 * DAY + 60 + 35);
+    // Both nodes are due to crash at the same time, but the second does not exist yet. The first is primary
+    // again 35 s after its return.
+    expect(timeline.times(/pod-1 starts on node-01/)[0]).toBe(5 * DAY + 60 + 35);
   });
 
-  it("holds no pieces of volumes", () => {
-    const history = story({ storage: { replicated: { copies: 2, witness: 0 } } }, { disk: "1GB" });
-    expect(history.since(0, /pod-1|app/, T + 60)).toEqual(["0 volume of pod-1 down", "0 app down"]);
-    expect(history.times(/pod-1 available/).filter((time) => time >= T + 60).length).toBe(1);
+  it("holds no volume replicas", () => {
+    const timeline = run({ storage: { replicated: { copies: 2, witness: 0 } } }, { disk: "1GB" });
+    expect(timeline.since(0, /pod-1|app/, T + 60)).toEqual(["0 volume of pod-1 down", "0 app down"]);
+    expect(timeline.times(/pod-1 available/).filter((time) => time >= T + 60).length).toBe(1);
   });
 });

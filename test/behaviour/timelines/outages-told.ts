@@ -1,10 +1,13 @@
-/** What tables say of an outage, in words: the ways that led to it, and the phases it went through. */
+/** Summarizes an outage from the result tables: its causal chains and its recovery phases. */
 import { PHASES } from "../../../src/engine/attribution/phases.ts";
-import type { History } from "./history.ts";
+import type { TestTimeline } from "./history.ts";
 
-export type Tables = ReturnType<History["tables"]>;
+export type Tables = ReturnType<TestTimeline["tables"]>;
 
-/** "rack > a-01 > etcd-1 > etcd > api" of each incident that had a part in an outage, with its cause. */
+/**
+ * Returns the cause and causal chain of each incident behind `outage`, such as "feed loss: feed > a-01 >
+ * api".
+ */
 export function chainsOf({ chains }: Tables, outage = 0): string[] {
   const byIncident = new Map<number, string[]>();
   for (const row of chains.filter((candidate) => candidate.outage === outage)) {
@@ -13,7 +16,10 @@ export function chainsOf({ chains }: Tables, outage = 0): string[] {
   return [...byIncident.values()].map(([cause, ...steps]) => `${cause} ${steps.join(" > ")}`);
 }
 
-/** Seconds of an outage by phase, whole milliseconds, those without any left out. */
+/**
+ * Returns the seconds that `outage` spent in each recovery phase, rounded to milliseconds. Empty phases are
+ * omitted.
+ */
 export function phasesOf({ outages }: Tables, outage = 0): Record<string, number> {
   const seconds = PHASES.map(
     (phase) => [phase, Math.round(1000 * outages[outage][`${phase}_s`]) / 1000] as const,

@@ -1,15 +1,15 @@
 /**
- * Proactive HA: a failure is announced two hours before it strikes, five minutes later the cluster reacts. Modes and their
- * meaning as in vSphere (ClusterInfraUpdateHaConfigInfo, vSphere availability: "Proactive HA failures"). A migration
- * takes 10 s here: fixed overhead, memory that copies in no time.
+ * Tests Proactive HA. A failure is announced two hours ahead, and the cluster reacts five minutes later. The
+ * modes are those of vSphere (ClusterInfraUpdateHaConfigInfo; vSphere Availability guide, "Proactive HA
+ * failures"). A migration takes 10 s of fixed overhead, because memory is copied in negligible time.
  */
 import { describe, expect, it } from "vitest";
 import { fixed } from "../../../src/kernel/distributions.ts";
-import { DAY, type History } from "./history.ts";
-import { tellingMigrations } from "./migrations-told.ts";
-import { alike, crashing, failure, type Part, strikes, vms, vsphere } from "./story.ts";
+import { DAY, type TestTimeline } from "./history.ts";
+import { timelineWithMigrations } from "./migrations-told.ts";
+import { withDefaults, crashing, failure, type Fragment, addCommonCause, vms, vsphere } from "./story.ts";
 
-/** The failure of a-01, and the warning of it. */
+/** The times, in seconds, at which host a-01 fails (`T`) and at which that failure is announced (`W`). */
 const T = 10 * DAY;
 const W = T - 2 * 3600;
 const FAST = { network: "1000000Gbps" };
@@ -17,113 +17,114 @@ const ANNOUNCED = { share: "100%", ahead: "2h" };
 const SEVERE = { warning: ANNOUNCED };
 const MODERATE = { warning: { ...ANNOUNCED, severity: "moderate" } };
 
-/** One host that fails at T for an hour, announced so, and two others. */
-function dying(more: Part = SEVERE, common: Part = FAST): Part {
-  return alike(common, { a: { count: 1, failures: { crash: failure("10d", "1h", more) } }, b: { count: 2 } });
+/** Returns two healthy hosts and one that fails at `T` for an hour, with the warning given in `more`. */
+function dying(more: Fragment = SEVERE, common: Fragment = FAST): Fragment {
+  return withDefaults(common, { a: { count: 1, failures: { crash: failure("10d", "1h", more) } }, b: { count: 2 } });
 }
 
-function cluster(mode: string, { policies, ...more }: Part = {}): Part {
+function cluster(mode: string, { policies, ...more }: Fragment = {}): Fragment {
   return vsphere({
     hosts: dying(),
     instances: { vm: vms(3) },
     proactive: mode,
-    policies: { migration: { overhead: "10s" }, proactive: { delay: "5m" }, ...(policies as Part) },
+    policies: { migration: { overhead: "10s" }, proactive: { delay: "5m" }, ...(policies as Fragment) },
     ...more,
   });
 }
 
-function story(prod: Part, more: Part = {}): History {
-  return tellingMigrations({ horizon: "11d", clusters: { prod }, ...more }).run();
+function run(prod: Fragment, more: Fragment = {}): TestTimeline {
+  return timelineWithMigrations({ horizon: "11d", clusters: { prod }, ...more }).run();
 }
 
 const MOVES = /incident|migrates|lost|starts| down| back/;
 
-describe("maintenance", () => {
-  it("empties the host before it fails: nothing is lost", () => {
-    const history = story(cluster("maintenance"));
-    expect(history.since(W, MOVES)).toEqual([
+describe("maintenance mode", () => {
+  it("drains the host before it fails, so no instance is lost", () => {
+    const timeline = run(cluster("maintenance"));
+    expect(timeline.since(W, MOVES)).toEqual([
       "300 incident of a-01",
       "310 vm-1 migrates to b-01: warning",
       "7200 incident of a-01",
       "7200 a-01 down",
       "10800 a-01 back",
     ]);
-    // The reaction is an incident of its own, to which its migrations belong.
-    const incidents = history.happened.filter(({ what }) => /migrates|down/.test(what));
+    // The reaction is a separate incident, which owns the migrations.
+    const incidents = timeline.happened.filter(({ what }) => /migrates|down/.test(what));
     expect(incidents.map(({ incident }) => incident)).toEqual([0, 1]);
-    expect(history.tables().incidents.map(({ cause, hosts_lost }) => [cause, hosts_lost])).toEqual([
+    expect(timeline.tables().incidents.map(({ cause, hosts_lost }) => [cause, hosts_lost])).toEqual([
       ["warning", 0],
       ["host crash", 1],
     ]);
   });
 
-  it("puts nothing on the host until it has failed and come back; then it is as good as any other", () => {
-    // b-01 dies while a-01 is degraded, c-01 after a-01 is back.
+  it("places nothing on the host until it has failed and returned, and then uses it normally", () => {
+    // b-01 dies while a-01 is degraded, and c-01 dies after a-01 has returned.
     const hosts = {
       a: { count: 1, failures: { crash: failure("10d", "1h", SEVERE) } },
       b: crashing(1, "239h", "10h"),
       c: crashing(1, "242h", "1h"),
     };
-    const history = story(cluster("maintenance", { hosts: alike(FAST, hosts) }));
-    expect(history.since(W, /migrates|starts|a-01 back/)).toEqual([
+    const timeline = run(cluster("maintenance", { hosts: withDefaults(FAST, hosts) }));
+    expect(timeline.since(W, /migrates|starts|a-01 back/)).toEqual([
       "310 vm-1 migrates to b-01: warning",
-      // b-01 dies an hour after the warning: a-01 is empty, yet all goes to c-01.
+      // b-01 dies an hour after the warning. Both VMs go to c-01, although a-01 is empty.
       "3628 vm-1 starts on c-01",
       "3628 vm-2 starts on c-01",
       "10800 a-01 back",
-      // c-01 was the primary: 35 s.
+      // c-01 was the primary, so the restarts take 35 s.
       "14435 vm-2 starts on a-01",
       "14435 vm-1 starts on a-01",
       "14435 vm-3 starts on a-01",
     ]);
   });
 
-  it("leaves an instance that finds no room, and moves it as soon as there is some", () => {
+  it("leaves an instance that fits nowhere else, and moves it as soon as there is capacity", () => {
     const full = { cpu: 2, memory: "40GiB", reserved: { memory: "40GiB" }, start: "60s" };
-    // Two hosts for two instances; the third host comes back half an hour after the reaction.
+    // Two instances fill two hosts. The third host returns an hour after the warning.
     const hosts = {
       a: { count: 1, failures: { crash: failure("10d", "1h", SEVERE) } },
       b: { count: 1 },
       c: crashing(1, "230h", "9h"),
     };
-    const history = story(
+    const timeline = run(
       cluster("maintenance", {
-        hosts: alike(FAST, hosts),
+        hosts: withDefaults(FAST, hosts),
         instances: { vm: { count: 2, ...full } },
       }),
     );
-    expect(history.since(W, /migrates|lost|c-01 back/)).toEqual([
+    expect(timeline.since(W, /migrates|lost|c-01 back/)).toEqual([
       "3600 c-01 back",
       "3610 vm-1 migrates to c-01: warning",
     ]);
   });
 
-  it("loses what cannot migrate", () => {
-    const history = story(cluster("maintenance", { instances: { local: vms(3, { storage: "local" }) } }));
-    expect(history.since(W, /migrates|lost/)).toEqual(["7200 local-1 lost"]);
+  it("loses instances that cannot migrate", () => {
+    const timeline = run(cluster("maintenance", { instances: { local: vms(3, { storage: "local" }) } }));
+    expect(timeline.since(W, /migrates|lost/)).toEqual(["7200 local-1 lost"]);
   });
 
-  it("takes another target when the first goes down meanwhile", () => {
+  it("chooses another target if the first one fails during the migration", () => {
     const hosts = {
       a: { count: 1, failures: { crash: failure("10d", "1h", SEVERE) } },
       b: crashing(1, `${W + 400}s`, "20m"),
       c: { count: 1 },
     };
-    const history = story(
+    const timeline = run(
       cluster("maintenance", {
-        hosts: alike(FAST, hosts),
+        hosts: withDefaults(FAST, hosts),
         policies: { migration: { overhead: "10m" } },
       }),
     );
-    expect(history.since(W, /migrates/)).toEqual([
+    expect(timeline.since(W, /migrates/)).toEqual([
       "400 vm-1 migrates to b-01: warning (target lost)",
       "1000 vm-1 migrates to c-01: warning",
     ]);
   });
 
-  it("tries again after a while what does not get through", () => {
-    // 100 GB/s are dirtied while 1.25 GB/s are sent: 8 GiB in 6.872 s after 10 s of overhead, and in 1.374 s the fifth that is written again.
-    const history = story(
+  it("retries a migration that does not converge after the retry interval", () => {
+    // The guest dirties 100 GB/s while 1.25 GB/s are sent. After 10 s of overhead, its 8 GiB take 6.872 s,
+    // and resending the dirty fifth takes 1.374 s.
+    const timeline = run(
       cluster("maintenance", {
         hosts: dying(SEVERE, { network: "10Gbps" }),
         instances: { vm: vms(3, { dirtyRate: "100GB/s" }) },
@@ -133,9 +134,9 @@ describe("maintenance", () => {
         },
       }),
     );
-    const tries = history.times(/migrates to b-01: warning \(not converging\)/);
+    const tries = timeline.times(/migrates to b-01: warning \(not converging\)/);
     expect(tries.map((time) => Math.round(time - W))).toEqual([318, 2136, 3955, 5773]);
-    expect(history.since(W, /lost/)).toEqual(["7200 vm-1 lost"]);
+    expect(timeline.since(W, /lost/)).toEqual(["7200 vm-1 lost"]);
   });
 
   it("waits for the management service", () => {
@@ -144,21 +145,21 @@ describe("maintenance", () => {
       prod: { ...cluster("maintenance"), management: "vcenter" },
       mgmt: { platform: "plain", hosts: manager },
     };
-    const history = tellingMigrations({
+    const timeline = timelineWithMigrations({
       horizon: "11d",
       clusters,
       services: { vcenter: { needs: "mgmt" } },
     }).run();
-    expect(history.since(W, /incident|migrates|lost|host-01 back/, T)).toEqual([
+    expect(timeline.since(W, /incident|migrates|lost|host-01 back/, T)).toEqual([
       "5400 host-01 back",
       "5400 incident of a-01",
       "5410 vm-1 migrates to b-01: warning",
     ]);
   });
 
-  it("comes too late when the failure is sooner than the reaction", () => {
-    const history = story(cluster("maintenance", { policies: { proactive: { delay: "3h" } } }));
-    expect(history.since(W, /incident|migrates|lost|starts/)).toEqual([
+  it("has no effect if the failure comes before the reaction", () => {
+    const timeline = run(cluster("maintenance", { policies: { proactive: { delay: "3h" } } }));
+    expect(timeline.since(W, /incident|migrates|lost|starts/)).toEqual([
       "7200 incident of a-01",
       "7200 vm-1 lost",
       "7228 vm-1 starts on b-01",
@@ -167,11 +168,11 @@ describe("maintenance", () => {
 });
 
 describe("planned maintenance", () => {
-  it("and a warning empty a host together; it stays empty when the work is done, until it has failed", () => {
-    const history = story(cluster("maintenance", { instances: { vm: vms(3), more: vms(3) } }), {
+  it("that overlaps a warning leaves the host empty after the work, until the host has failed", () => {
+    const timeline = run(cluster("maintenance", { instances: { vm: vms(3), more: vms(3) } }), {
       changes: { patches: { to: "prod", every: "30d", first: `${W}s`, takes: "20m" } },
     });
-    expect(history.since(W, /of a-01|a-01 (down|back)/)).toEqual([
+    expect(timeline.since(W, /of a-01|a-01 (down|back)/)).toEqual([
       "0 incident of a-01",
       "0 maintenance of a-01",
       "300 incident of a-01",
@@ -180,93 +181,93 @@ describe("planned maintenance", () => {
       "7200 a-01 down",
       "10800 a-01 back",
     ]);
-    // The round waited for a-01, and nothing went there before its failure.
-    expect(history.since(W, /migrates to a-01/)[0]).toMatch(/^10810 /);
-    const { state } = history.simulation.context;
+    // The rollout waited for a-01, and nothing migrated there before its failure.
+    expect(timeline.since(W, /migrates to a-01/)[0]).toMatch(/^10810 /);
+    const { state } = timeline.simulation.context;
     expect([...state.draining, state.quarantined.count, ...state.announced]).toEqual(Array(7).fill(0));
   });
 
-  it("leaves a host out that is being emptied because of a warning", () => {
-    const history = story(
+  it("skips a host that is being drained because of a warning", () => {
+    const timeline = run(
       cluster("maintenance", { policies: { maintenance: { pauseWhenDegraded: false } } }),
       {
         changes: { patches: { to: "prod", every: "30d", first: `${W + 600}s`, takes: "20m" } },
       },
     );
-    expect(history.since(W, /maintenance of/)).toEqual([
+    expect(timeline.since(W, /maintenance of/)).toEqual([
       "600 maintenance of b-01",
       "1810 maintenance of b-02",
     ]);
   });
 });
 
-describe("quarantine", () => {
-  it("lets go what another host takes under all its rules, and keeps the rest", () => {
+describe("quarantine mode", () => {
+  it("moves only the instances that can go elsewhere without violating a rule", () => {
     const rules = { near: { pin: "vm-1", to: "a" } };
-    const free = story(cluster("quarantine"));
+    const free = run(cluster("quarantine"));
     expect(free.since(W, /migrates|lost/)).toEqual(["310 vm-1 migrates to b-01: warning"]);
-    const kept = story(cluster("quarantine", { rules }));
+    const kept = run(cluster("quarantine", { rules }));
     expect(kept.since(W, /migrates|lost/)).toEqual(["7200 vm-1 lost"]);
-    const emptied = story(cluster("maintenance", { rules }));
-    expect(emptied.since(W, /migrates|lost/)).toEqual(["310 vm-1 migrates to b-01: warning"]);
+    const drained = run(cluster("maintenance", { rules }));
+    expect(drained.since(W, /migrates|lost/)).toEqual(["310 vm-1 migrates to b-01: warning"]);
   });
 
-  it("avoids the host for restarts, unless nothing else has room", () => {
+  it("uses the host for restarts only if no other host has capacity", () => {
     const full = { cpu: 2, memory: "40GiB", reserved: { memory: "40GiB" }, start: "60s" };
-    const one = (mode: string, count: number) => {
-      const hosts = alike(FAST, {
+    const restartsIn = (mode: string, count: number) => {
+      const hosts = withDefaults(FAST, {
         a: { count: 1, failures: { crash: failure("10d", "1h", SEVERE) } },
         b: crashing(1, "239h", "5h"),
         c: { count: 1 },
       });
       const prod = cluster(mode, { hosts, instances: { vm: { count, ...full } } });
-      return story(prod).since(W, /-[23] (stranded|starts)/);
+      return run(prod).since(W, /-[23] (stranded|starts)/);
     };
-    // Two instances, c-01 free: vm-1 goes there, and vm-2, when b-01 dies, finds only a-01.
-    expect(one("quarantine", 2)).toEqual([
+    // There are two instances, and c-01 is free. vm-1 moves there, so vm-2 finds only a-01 when b-01 dies.
+    expect(restartsIn("quarantine", 2)).toEqual([
       "3628 vm-2 starts on a-01",
       "7228 vm-2 stranded",
       "10800 vm-2 starts on a-01",
     ]);
-    expect(one("maintenance", 2)[0]).toBe("3628 vm-2 stranded");
+    expect(restartsIn("maintenance", 2)[0]).toBe("3628 vm-2 stranded");
   });
 
-  it("is what mixed mode does for moderate warnings, maintenance what it does for severe ones", () => {
+  it("is what mixed mode applies to moderate warnings, whereas severe warnings get maintenance mode", () => {
     const rules = { near: { pin: "vm-1", to: "a" } };
-    const lost = (warning: Part) =>
-      story(cluster("mixed", { rules, hosts: dying(warning) })).since(W, /migrates|lost/);
+    const lost = (warning: Fragment) =>
+      run(cluster("mixed", { rules, hosts: dying(warning) })).since(W, /migrates|lost/);
     expect(lost(SEVERE)).toEqual(["310 vm-1 migrates to b-01: warning"]);
     expect(lost(MODERATE)).toEqual(["7200 vm-1 lost"]);
   });
 
-  it("becomes maintenance when a severe warning follows a moderate one", () => {
+  it("becomes maintenance mode when a severe warning follows a moderate one", () => {
     const rules = { near: { pin: "vm-1", to: "a" } };
     const failures = {
       fan: failure("10d", "1h", { warning: { share: "100%", ahead: "5h", severity: "moderate" } }),
       board: failure("10d", "1h", SEVERE),
     };
     const hosts = { a: { count: 1, failures }, b: { count: 2 } };
-    const history = story(cluster("mixed", { rules, hosts: alike(FAST, hosts) }));
-    expect(history.since(W - 3 * 3600, /incident|migrates|lost/, T - W + T)).toEqual([
+    const timeline = run(cluster("mixed", { rules, hosts: withDefaults(FAST, hosts) }));
+    expect(timeline.since(W - 3 * 3600, /incident|migrates|lost/, T - W + T)).toEqual([
       "300 incident of a-01",
       `${3 * 3600 + 300} incident of a-01`,
       `${3 * 3600 + 310} vm-1 migrates to b-01: warning`,
       `${5 * 3600} incident of a-01`,
       `${5 * 3600} incident of a-01`,
     ]);
-    const { state } = history.simulation.context;
+    const { state } = timeline.simulation.context;
     expect([...state.draining, state.quarantined.count, ...state.announced]).toEqual(Array(7).fill(0));
   });
 });
 
-describe("two warnings within the delay", () => {
-  it("are one, as severe as the severer", () => {
+describe("two warnings within the reaction delay", () => {
+  it("cause one reaction, with the higher severity", () => {
     const rules = { near: { pin: "vm-1", to: "a" } };
     const late = { warning: { share: "100%", ahead: "118m", severity: "moderate" } };
     const failures = { board: failure("10d", "1h", SEVERE), fan: failure("10d", "1h", late) };
     const hosts = { a: { count: 1, failures }, b: { count: 2 } };
-    const history = story(cluster("mixed", { rules, hosts: alike(FAST, hosts) }));
-    expect(history.since(W, /incident|migrates|lost/, T)).toEqual([
+    const timeline = run(cluster("mixed", { rules, hosts: withDefaults(FAST, hosts) }));
+    expect(timeline.since(W, /incident|migrates|lost/, T)).toEqual([
       "300 incident of a-01",
       "310 vm-1 migrates to b-01: warning",
     ]);
@@ -274,21 +275,21 @@ describe("two warnings within the delay", () => {
 });
 
 describe("warnings", () => {
-  it("are heard by nobody when the mode is none", () => {
-    expect(story(cluster("none")).since(W, /incident|migrates|lost/)).toEqual([
+  it("are ignored if the mode is none", () => {
+    expect(run(cluster("none")).since(W, /incident|migrates|lost/)).toEqual([
       "7200 incident of a-01",
       "7200 vm-1 lost",
     ]);
   });
 
-  it("come at the beginning of a life that is shorter than the notice", () => {
+  it("are issued at the start of a lifetime that is shorter than the notice", () => {
     const crash = failure("1h", "2h", { warning: { share: "100%", ahead: "5h" } });
     const hosts = { a: { count: 1, failures: { crash } }, b: { count: 2 } };
-    const history = tellingMigrations({
+    const timeline = timelineWithMigrations({
       horizon: "8h",
-      clusters: { prod: cluster("maintenance", { hosts: alike(FAST, hosts) }) },
+      clusters: { prod: cluster("maintenance", { hosts: withDefaults(FAST, hosts) }) },
     }).run();
-    expect(history.since(0, /incident|migrates|a-01 (down|back)/)).toEqual([
+    expect(timeline.since(0, /incident|migrates|a-01 (down|back)/)).toEqual([
       "300 incident of a-01",
       "310 vm-1 migrates to b-01: warning",
       "3600 incident of a-01",
@@ -304,14 +305,15 @@ describe("warnings", () => {
     ]);
   });
 
-  it("do not come for what a common cause strikes before", () => {
+  it("are canceled or fulfilled by a common cause that strikes before the announced failure", () => {
     const struck = (hours: number) =>
-      story(cluster("maintenance"), {
-        engine: strikes({ name: "surge", interval: fixed(hours * 3600), hits: /crash/ }),
+      run(cluster("maintenance"), {
+        engine: addCommonCause({ name: "surge", interval: fixed(hours * 3600), hits: /crash/ }),
       }).since(W - 2 * 3600, /incident of|migrates|lost|a-01 back/, T + 5 * 3600);
-    // An hour before the warning; the next life begins when the repair ends.
+    // The common cause strikes an hour before the warning is due. The next lifetime starts when the repair
+    // ends.
     expect(struck(237)).toEqual(["3600 incident of surge", "3600 vm-1 lost", "7200 a-01 back"]);
-    // Between warning and failure: the warning has come true, and is over.
+    // The common cause strikes between the warning and the failure, which fulfills and ends the warning.
     expect(struck(239)).toEqual([
       "7500 incident of a-01",
       "7510 vm-1 migrates to b-01: warning",
@@ -322,15 +324,15 @@ describe("warnings", () => {
 });
 
 describe("a severe warning", () => {
-  it("is over with the failure: of the next, which is moderate, mixed mode makes a quarantine", () => {
+  it("ends with its failure, so mixed mode only quarantines the host at the next, moderate warning", () => {
     const failures = { crash: failure("10d", "1h", SEVERE), fan: failure("15d", "1h", MODERATE) };
-    const hosts = alike(FAST, { a: { count: 1, failures }, b: { count: 2 } });
-    const history = tellingMigrations({ horizon: "20d", clusters: { prod: cluster("mixed", { hosts }) } });
-    const done = (time: number) => {
-      const { quarantined, draining } = history.runUntil(time).simulation.context.state;
+    const hosts = withDefaults(FAST, { a: { count: 1, failures }, b: { count: 2 } });
+    const timeline = timelineWithMigrations({ horizon: "20d", clusters: { prod: cluster("mixed", { hosts }) } });
+    const modesAt = (time: number) => {
+      const { quarantined, draining } = timeline.runUntil(time).simulation.context.state;
       return [Number(quarantined.has(0)), draining[0]];
     };
-    expect(done(W + 400)).toEqual([0, 1]);
-    expect(done(W + 5 * DAY + 400)).toEqual([1, 0]);
+    expect(modesAt(W + 400)).toEqual([0, 1]);
+    expect(modesAt(W + 5 * DAY + 400)).toEqual([1, 0]);
   });
 });

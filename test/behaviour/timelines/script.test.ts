@@ -1,20 +1,20 @@
-/** Scripted events, second by second. Clocks of the platform as in host-failure.test.ts. */
+/** Tests scripted events second by second. The platform's timers are listed in host-failure.test.ts. */
 import { describe, expect, it } from "vitest";
-import { DAY, History } from "./history.ts";
-import { alike, type Part, vms, vsphere } from "./story.ts";
+import { DAY, TestTimeline } from "./history.ts";
+import { withDefaults, type Fragment, vms, vsphere } from "./story.ts";
 
 const T = 3 * DAY;
 const HOSTS = { host: { count: 3, failures: { crash: { mtbf: "20d", mttr: "1h" } } } };
 
-function story(script: readonly Part[], more: Part = {}): History {
+function run(script: readonly Fragment[], more: Fragment = {}): TestTimeline {
   const cluster = vsphere({ hosts: HOSTS, instances: { vm: vms(3) } });
-  return new History({ horizon: "10d", only: "script", clusters: { prod: cluster }, script, ...more }).run();
+  return new TestTimeline({ horizon: "10d", only: "script", clusters: { prod: cluster }, script, ...more }).run();
 }
 
 describe("a scripted host failure", () => {
-  it("is an incident of its own with all that follows from it, and ends when the script says so", () => {
-    const history = story([{ at: "3d", fail: "prod/host-01", for: "4h" }]);
-    expect(history.since(T)).toEqual([
+  it("is one incident with all its consequences, and lasts for the scripted duration", () => {
+    const timeline = run([{ at: "3d", fail: "prod/host-01", for: "4h" }]);
+    expect(timeline.since(T)).toEqual([
       "0 incident of host-01",
       "0 host-01 down",
       "0 vm-1 unavailable",
@@ -25,8 +25,8 @@ describe("a scripted host failure", () => {
       "88 vm-1 available",
       "14400 host-01 back",
     ]);
-    expect(history.times(/incident/)).toEqual([T]);
-    const { incidents } = history.tables();
+    expect(timeline.times(/incident/)).toEqual([T]);
+    const { incidents } = timeline.tables();
     expect(incidents).toHaveLength(1);
     expect(incidents[0]).toMatchObject({
       cause: "script prod/host-01",
@@ -38,15 +38,15 @@ describe("a scripted host failure", () => {
     });
   });
 
-  it("lasts to the end unless it is said how long", () => {
-    const history = story([{ at: "3d", fail: "prod/host-01" }]);
-    expect(history.since(T, /host-01 (down|back)/)).toEqual(["0 host-01 down"]);
+  it("lasts until the horizon if it has no duration", () => {
+    const timeline = run([{ at: "3d", fail: "prod/host-01" }]);
+    expect(timeline.since(T, /host-01 (down|back)/)).toEqual(["0 host-01 down"]);
   });
 
-  it("comes on top of random failures, which are the same as without it", () => {
-    const failures = (script: readonly Part[]) => {
+  it("leaves the random failures of other hosts unchanged", () => {
+    const failures = (script: readonly Fragment[]) => {
       const cluster = vsphere({ hosts: HOSTS, instances: { vm: vms(3) } });
-      return new History({ horizon: "200d", clusters: { prod: cluster }, script })
+      return new TestTimeline({ horizon: "200d", clusters: { prod: cluster }, script })
         .run()
         .since(0, /host-0[23] (down|back)/);
     };
@@ -57,14 +57,14 @@ describe("a scripted host failure", () => {
 });
 
 describe("several scripted failures", () => {
-  it("keep a part down as long as any of them says so, each as an incident", () => {
-    const history = story([
+  it("keep a component down while any of them lasts, and each is a separate incident", () => {
+    const timeline = run([
       { at: "3d", fail: "prod/host-01", for: "4h" },
       { at: "73h", fail: ["prod/host-01", "prod/host-01"], for: "1h" },
       { at: "75h", fail: "prod/host-01", for: "5h" },
       { at: "5d", fail: "prod/host-01", for: "1h" },
     ]);
-    expect(history.since(T, /incident|host-01 (down|back)/)).toEqual([
+    expect(timeline.since(T, /incident|host-01 (down|back)/)).toEqual([
       "0 incident of host-01",
       "0 host-01 down",
       "3600 incident of host-01",
@@ -76,9 +76,9 @@ describe("several scripted failures", () => {
     ]);
   });
 
-  it("of one line are one incident, which names the first", () => {
-    const history = story([{ at: "3d", fail: ["prod/host-02", "prod/host-01"], for: "1h" }]);
-    const { incidents } = history.tables();
+  it("in one script entry form one incident, which names the first component", () => {
+    const timeline = run([{ at: "3d", fail: ["prod/host-02", "prod/host-01"], for: "1h" }]);
+    const { incidents } = timeline.tables();
     expect(incidents).toHaveLength(1);
     expect(incidents[0]).toMatchObject({
       cause: "script prod/host-02, prod/host-01",
@@ -88,11 +88,11 @@ describe("several scripted failures", () => {
     });
   });
 
-  it("can name a cluster, a group of hosts and all domains of one name", () => {
+  it("can target a cluster, a host group, or all domains of one name", () => {
     const hosts = { a: { count: 2, in: "rack" }, b: { count: 1 } };
-    const cluster = vsphere({ hosts: alike({ failures: {} }, hosts) });
+    const cluster = vsphere({ hosts: withDefaults({ failures: {} }, hosts) });
     const downs = (fail: string) =>
-      new History({
+      new TestTimeline({
         horizon: "10d",
         domains: { rack: { count: 2 } },
         clusters: { prod: cluster },
@@ -116,7 +116,7 @@ describe("several scripted failures", () => {
       "3600 a-01 back",
       "3600 a-02 back",
     ]);
-    // A repaired host serves at once; one whose power is back boots for 10 minutes.
+    // A repaired host serves immediately, whereas a host that regains power boots for 10 minutes.
     expect(downs("rack")).toEqual([
       "0 incident of rack-1",
       "0 a-01 down",
@@ -135,14 +135,14 @@ describe("a scripted failure of a host", () => {
     ["hanging", ["0 vm-1 unavailable", "3600 vm-1 available"]],
     ["isolated", []],
   ])("can have the effect %s", (effect, expected) => {
-    const history = story([{ at: "3d", fail: "prod/host-01", for: "1h", effect }]);
-    expect(history.since(T, /vm-1|down/)).toEqual(expected);
+    const timeline = run([{ at: "3d", fail: "prod/host-01", for: "1h", effect }]);
+    expect(timeline.since(T, /vm-1|down/)).toEqual(expected);
   });
 
-  it("can cut off a place: its hosts see each other, and nobody else sees them", () => {
+  it("can partition a location, which equals partitioning the hosts in it", () => {
     const cluster = vsphere({ hosts: { host: { ...HOSTS.host, in: "site" } }, instances: { vm: vms(3) } });
     const cut = (fail: string | readonly string[]) =>
-      story([{ at: "3d", fail, for: "1h", effect: "partitioned" }], {
+      run([{ at: "3d", fail, for: "1h", effect: "partitioned" }], {
         domains: { site: { count: 3 } },
         clusters: { prod: cluster },
       }).since(T, /vm-|down/);
@@ -150,17 +150,17 @@ describe("a scripted failure of a host", () => {
     expect(cut(["site-1", "site-2"])).toEqual(cut(["prod/host-01", "prod/host-02"]));
   });
 
-  it("can destroy its disks: a quorum member is replaced before it votes again", () => {
+  it("can destroy its disks, so that a quorum member cannot vote until it is replaced", () => {
     const cluster = vsphere({ hosts: HOSTS });
-    const lost = (line: Part) =>
-      new History({
+    const lost = (entry: Fragment) =>
+      new TestTimeline({
         horizon: "10d",
         only: "script",
         clusters: { prod: cluster },
         policies: { quorum: { replacement: "1d", restore: "2d" } },
         services: { api: { quorum: { etcd: "prod" } } },
         script: [
-          { at: "3d", fail: "prod/host-01", for: "1h", ...line },
+          { at: "3d", fail: "prod/host-01", for: "1h", ...entry },
           { at: "76h", fail: "prod/host-02", for: "1h" },
         ],
       })
@@ -172,9 +172,9 @@ describe("a scripted failure of a host", () => {
 });
 
 describe("a scripted crash of a guest", () => {
-  it("has it started again where there is room, without waiting for any detection", () => {
-    const history = story([{ at: "3d", fail: "prod/vm-1" }]);
-    expect(history.since(T)).toEqual([
+  it("restarts it on a host with capacity, without waiting for detection", () => {
+    const timeline = run([{ at: "3d", fail: "prod/vm-1" }]);
+    expect(timeline.since(T)).toEqual([
       "0 incident of vm-1",
       "0 vm-1 unavailable",
       "0 vm-1 lost",
@@ -182,18 +182,18 @@ describe("a scripted crash of a guest", () => {
       "60 vm-1 runs",
       "60 vm-1 available",
     ]);
-    expect(history.tables().incidents[0]).toMatchObject({ cause: "script prod/vm-1", recovery_s: 60 });
+    expect(timeline.tables().incidents[0]).toMatchObject({ cause: "script prod/vm-1", recovery_s: 60 });
   });
 
-  it("has it started on its own host when its disks are there, and does nothing to one that is down", () => {
+  it("restarts it in place if it has local disks, and does nothing if it is already down", () => {
     const cluster = vsphere({ hosts: HOSTS, instances: { vm: vms(3, { storage: "local" }) } });
     const script = [
       { at: "3d", fail: "prod/vm-1" },
       { at: "4d", fail: "prod/host-01", for: "2h" },
       { at: "97h", fail: "prod/vm-1" },
     ];
-    const history = new History({ horizon: "10d", only: "script", clusters: { prod: cluster }, script });
-    expect(history.run().since(T, /vm-1 (lost|starts|runs)/)).toEqual([
+    const timeline = new TestTimeline({ horizon: "10d", only: "script", clusters: { prod: cluster }, script });
+    expect(timeline.run().since(T, /vm-1 (lost|starts|runs)/)).toEqual([
       "0 vm-1 lost",
       "0 vm-1 starts on host-01",
       "60 vm-1 runs",
@@ -208,38 +208,38 @@ describe("scripted maintenance", () => {
   const hosts = { host: { count: 3, network: "10Gbps", failures: {} } };
   const policies = { maintenance: { work: "30m" } };
 
-  it("empties a host, keeps it out of service for the work, and begins no round", () => {
+  it("drains one host and keeps it out of service for the work, without starting a rollout", () => {
     const cluster = vsphere({ hosts, policies, instances: { vm: vms(3) } });
     const script = [{ at: "3d", maintain: "prod/host-02" }];
-    const history = new History({ horizon: "10d", clusters: { prod: cluster }, script }).run();
-    const [begin, back, ...more] = history.since(T, /maintenance|back|lost/);
+    const timeline = new TestTimeline({ horizon: "10d", clusters: { prod: cluster }, script }).run();
+    const [begin, back, ...more] = timeline.since(T, /maintenance|back|lost/);
     expect(begin).toBe("0 maintenance of host-02");
     expect(back).toMatch(/^18\d\d\.?\d* host-02 back$/);
     expect(more).toEqual([]);
-    expect(history.tables().incidents).toMatchObject([{ cause: "maintenance", part: "host-02" }]);
+    expect(timeline.tables().incidents).toMatchObject([{ cause: "maintenance", part: "host-02" }]);
   });
 
-  it("counts among the hosts worked on at once: a round waits for it", () => {
+  it("counts toward the limit of hosts in maintenance, so a rollout waits for it", () => {
     const cluster = vsphere({ hosts, instances: { vm: vms(1) } });
     const changes = { patches: { to: "prod", every: "100d", first: "3d", takes: "30m" } };
     const script = [{ at: "3d", maintain: "prod/host-02" }];
-    const history = new History({ horizon: "10d", clusters: { prod: cluster }, changes, script }).run();
-    expect(history.since(T, /maintenance|back/).map((line) => line.slice(line.indexOf(" ") + 1))).toEqual([
+    const timeline = new TestTimeline({ horizon: "10d", clusters: { prod: cluster }, changes, script }).run();
+    expect(timeline.since(T, /maintenance|back/).map((line) => line.slice(line.indexOf(" ") + 1))).toEqual([
       "maintenance of host-02",
       "host-02 back",
       ...["host-01", "host-02", "host-03"].flatMap((host) => [`maintenance of ${host}`, `${host} back`]),
     ]);
   });
 
-  it("works for hosts of a cluster without instances", () => {
+  it("takes all hosts of a cluster without instances out of service at once", () => {
     const script = [{ at: "3d", maintain: "prod" }];
-    const history = new History({
+    const timeline = new TestTimeline({
       horizon: "10d",
       clusters: { prod: vsphere({ hosts, policies }) },
       services: { all: { needs: "prod" } },
       script,
     }).run();
-    expect(history.since(T, /maintenance|back|all/)).toEqual([
+    expect(timeline.since(T, /maintenance|back|all/)).toEqual([
       "0 maintenance of host-01",
       "0 all down",
       "0 maintenance of host-02",
@@ -252,26 +252,26 @@ describe("scripted maintenance", () => {
   });
 });
 
-describe("an instance that fails for a time", () => {
+describe("an instance with a scripted failure of a given duration", () => {
   const services = { one: { needs: "prod/vm-1" } };
   const broken = { at: "3d", fail: "prod/vm-1", for: "1d" };
 
-  it("is down just so long, and the outage is its own", () => {
-    const { outages } = story([broken], { services }).tables();
+  it("is down for exactly that duration and is the cause of the outage", () => {
+    const { outages } = run([broken], { services }).tables();
     expect(outages).toMatchObject([{ start_s: T, duration_s: DAY, cause: "script prod/vm-1", part: "vm-1" }]);
   });
 
-  it("is not cured by a restart on another host, whose failure is not to blame", () => {
-    const history = story([broken, { at: "80h", fail: "prod/host-01" }], { services });
-    expect(history.since(T, /vm-1 (runs|available)/)).toEqual([
+  it("is not repaired by a restart on another host, and the host failure is not the cause", () => {
+    const timeline = run([broken, { at: "80h", fail: "prod/host-01" }], { services });
+    expect(timeline.since(T, /vm-1 (runs|available)/)).toEqual([
       `${8 * 3600 + 88} vm-1 runs`,
       `${DAY} vm-1 available`,
     ]);
-    expect(history.tables().outages).toMatchObject([{ duration_s: DAY, part: "vm-1" }]);
+    expect(timeline.tables().outages).toMatchObject([{ duration_s: DAY, part: "vm-1" }]);
   });
 
-  it("stays down while it is lost besides", () => {
-    const history = story([broken, { at: `${4 * DAY - 8}s`, fail: "prod/host-01" }], { services });
-    expect(history.tables().outages).toMatchObject([{ duration_s: DAY + 80 }]);
+  it("stays down past the duration if it is also lost with its host", () => {
+    const timeline = run([broken, { at: `${4 * DAY - 8}s`, fail: "prod/host-01" }], { services });
+    expect(timeline.tables().outages).toMatchObject([{ duration_s: DAY + 80 }]);
   });
 });

@@ -1,12 +1,15 @@
-/** Guests that crash, services that fail, people who sleep, and what makes software young. Day 0 is a Monday. */
+/**
+ * Tests guest crashes, service failures, responders' working hours and software rejuvenation. Day 0 is a
+ * Monday.
+ */
 import { describe, expect, test } from "vitest";
-import { DAY, History } from "./history.ts";
-import { type Part, vms, vsphere } from "./story.ts";
+import { DAY, TestTimeline } from "./history.ts";
+import { type Fragment, vms, vsphere } from "./story.ts";
 
 const HOUR = 3600;
 
-const site = (vm: Part, cluster: Part = {}, more: Part = {}) =>
-  new History({
+const run = (vm: Fragment, cluster: Fragment = {}, more: Fragment = {}) =>
+  new TestTimeline({
     horizon: "19d",
     clusters: {
       prod: vsphere({
@@ -23,8 +26,8 @@ const site = (vm: Part, cluster: Part = {}, more: Part = {}) =>
 describe("a guest that crashes", () => {
   const failures = { panic: { lifetime: "10d", noticed: "5m" } };
 
-  test("is noticed, waits for people, is reset and starts", () => {
-    expect(site({ failures }).tables().outages).toMatchObject([
+  test("is noticed, waits for an operator, is reset and starts", () => {
+    expect(run({ failures }).tables().outages).toMatchObject([
       { start_s: 10 * DAY, cause: "vm panic", part: "vm-1", detection_s: 300, operator_s: HOUR, boot_s: 90 },
     ]);
   });
@@ -35,18 +38,18 @@ describe("a guest that crashes", () => {
     [{ platform: { openstack: { hw_watchdog_action: "reset" } } }, 30, 30],
     [{ platform: { proxmox: { watchdog: true } } }, 30, 30],
   ])(
-    "with %j is reset after %i to %i s, unless the platform is to leave it alone",
+    "with %j is reset after %i to %i s, unless its recovery is disabled",
     (cluster, least, most) => {
-      const [{ duration_s }] = site({ failures }, cluster).tables().outages;
+      const [{ duration_s }] = run({ failures }, cluster).tables().outages;
       expect(duration_s - 60).toBeGreaterThanOrEqual(least);
       expect(duration_s - 60).toBeLessThanOrEqual(most);
-      expect(site({ failures, recovery: "none" }, cluster).tables().outages[0].duration_s).toBe(3990);
+      expect(run({ failures, recovery: "none" }, cluster).tables().outages[0].duration_s).toBe(3990);
     },
   );
 
-  test("is cured by the loss of its host; a fault with a repair is not", () => {
+  test("is cleared by the loss of its host, unlike a fault that needs a repair", () => {
     const more = { script: [{ at: "10d1m", fail: "esx-01", for: "1d" }] };
-    const lasted = (fault: Part) => site({ failures: { fault } }, {}, more).tables().outages[0].duration_s;
+    const lasted = (fault: Fragment) => run({ failures: { fault } }, {}, more).tables().outages[0].duration_s;
     expect(lasted({ lifetime: "10d", noticed: "5h" })).toBeLessThan(180);
     expect(lasted({ lifetime: "10d", repair: "5h" })).toBe(5 * HOUR);
   });
@@ -55,7 +58,7 @@ describe("a guest that crashes", () => {
 describe("a lifetime of ten days", () => {
   const failedOn = (renewed: string | undefined, to: string) => {
     const changes = { weekly: { to, every: "7d" }, rare: { to: "vm", every: "1y", first: "2d" } };
-    const { outages } = site({ failures: { leak: { lifetime: "10d", renewed } } }, {}, { changes }).tables();
+    const { outages } = run({ failures: { leak: { lifetime: "10d", renewed } } }, {}, { changes }).tables();
     return outages.filter(({ cause }) => cause === "vm leak").map(({ start_s }) => Math.floor(start_s / DAY));
   };
 
@@ -76,10 +79,10 @@ test.each([
   ["just before work", "31h", { onCall: "3h" }, 2],
   ["Monday night, nobody on call", "22h", {}, 11],
   ["late on Friday, nobody on call", "113.5h", {}, 63],
-])("a service that fails on %s waits for people", (_, lifetime, more, hours) => {
+])("a service that fails on %s waits for the team according to its working hours", (_, lifetime, more, hours) => {
   const people = { team: { hours: "Mon..Fri 08:00..18:00", response: "1h", ...more } };
   const services = { shop: { needs: "vm", failures: { quota: { lifetime, repair: "10m" } } } };
-  const { outages, parts } = site({}, {}, { people, services }).tables();
+  const { outages, parts } = run({}, {}, { people, services }).tables();
   expect(outages[0]).toMatchObject({ cause: "shop quota", operator_s: hours * HOUR, repair_s: 600 });
   expect(parts.at(-1)).toMatchObject({ part: "shop", critical_s: parts[0].failed_s });
 });

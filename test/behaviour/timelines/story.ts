@@ -1,7 +1,7 @@
 /**
- * Scenarios in which only what is written happens: nothing fails by default, and every clock of the platform is fixed.
- * They also say what no scenario can: `policies` and `rules` at a cluster; at the top `policies` of quorums, and `engine`,
- * which changes the model.
+ * Builders for test scenarios in which only the specified failures happen and the platform's timers are
+ * fixed. These scenarios accept keys that real ones do not: `policies` and `rules` on a cluster, top-level
+ * `policies` for quorums, and `engine`, a function that modifies the compiled model.
  */
 import { fixed } from "../../../src/kernel/distributions.ts";
 import type { CommonCause } from "../../../src/model/common-causes.ts";
@@ -11,36 +11,45 @@ import { compile, parseScenario } from "../../../src/scenario/index.ts";
 import { type Policies, withPolicies } from "../../support/policies.ts";
 import { hostRule } from "../../unit/engine/mechanisms/tiny-model.ts";
 
-/** Part of a scenario, in the words of the language. */
-export type Part = Readonly<Record<string, unknown>>;
+/** A fragment of a scenario, written with the keys of the scenario language. */
+export type Fragment = Readonly<Record<string, unknown>>;
 
-type Parts = Readonly<Record<string, Part>>;
+type FragmentsByName = Readonly<Record<string, Fragment>>;
 
-/** Wishes, unless they must be kept; names are those of instances, hosts or groups of them. */
+/**
+ * A host affinity rule, which is soft unless `must` is set. `pin` names instances or their groups, and `to`
+ * names hosts or their groups.
+ */
 interface EngineRule {
   readonly pin: string | readonly string[];
   readonly to: string | readonly string[];
   readonly must?: boolean;
 }
 
-/** A common cause that no scenario says: at exact intervals, or with a trigger of its own. */
-interface Strike extends Partial<Omit<CommonCause, "processes" | "cause">> {
+/**
+ * A common cause that the scenario language cannot express, such as one with fixed intervals or a custom
+ * trigger.
+ */
+interface CommonCauseSpec extends Partial<Omit<CommonCause, "processes" | "cause">> {
   readonly name: string;
-  /** Names of the failures it brings: "prod/a-01 crash". */
+  /** Matches the names of the failure processes that the common cause sets off, such as "prod/a-01 crash". */
   readonly hits: RegExp;
 }
 
-/** The model of a story; `file` is where its scenario would be. Throws ScenarioError as for any scenario. */
-export function modelOf({ policies = {}, engine, ...story }: Part, file = "story.yaml"): Model {
-  const clusters = Object.entries(story.clusters as Parts);
+/**
+ * Compiles a test scenario as if it had been read from `file`. Throws a ScenarioError if the scenario is
+ * invalid.
+ */
+export function modelOf({ policies = {}, engine, ...fragment }: Fragment, file = "story.yaml"): Model {
+  const clusters = Object.entries(fragment.clusters as FragmentsByName);
   const scenario = {
-    ...story,
-    domains: mapped((story.domains as Parts) ?? {}, onlyWritten),
-    clusters: mapped(story.clusters as Parts, ({ policies: _, rules: __, ...cluster }) => ({
+    ...fragment,
+    domains: mapValues((fragment.domains as FragmentsByName) ?? {}, withoutDefaultFailures),
+    clusters: mapValues(fragment.clusters as FragmentsByName, ({ policies: _, rules: __, ...cluster }) => ({
       ...cluster,
-      hosts: mapped(cluster.hosts as Parts, onlyWritten),
+      hosts: mapValues(cluster.hosts as FragmentsByName, withoutDefaultFailures),
       ...(cluster.instances !== undefined && {
-        instances: mapped(cluster.instances as Parts, (one) => ({ failures: "none", ...one })),
+        instances: mapValues(cluster.instances as FragmentsByName, (group) => ({ failures: "none", ...group })),
       }),
     })),
   };
@@ -54,21 +63,21 @@ export function modelOf({ policies = {}, engine, ...story }: Part, file = "story
       name: `${cluster}/${name}`,
     })),
   );
-  const change = (engine as ((model: Model) => Model) | undefined) ?? ((same) => same);
+  const change = (engine as ((model: Model) => Model) | undefined) ?? ((unchanged) => unchanged);
   return change({ ...model, rules: [...model.rules, ...rules] });
 }
 
-/** For `engine`. */
-export function strikes({ hits, ...strike }: Strike): (model: Model) => Model {
+/** Returns a function, for use as a scenario's `engine` key, that adds a common cause to the model. */
+export function addCommonCause({ hits, ...spec }: CommonCauseSpec): (model: Model) => Model {
   return (model) => ({
     ...model,
-    causes: [...model.causes, strike.name],
+    causes: [...model.causes, spec.name],
     commonCauses: [
       ...model.commonCauses,
       {
         interval: fixed(Number.POSITIVE_INFINITY),
         probability: 1,
-        ...strike,
+        ...spec,
         processes: model.processes.flatMap(({ name }, index) => (hits.test(name) ? [index] : [])),
         cause: model.causes.length,
       },
@@ -76,45 +85,46 @@ export function strikes({ hits, ...strike }: Strike): (model: Model) => Model {
   });
 }
 
-function mapped(parts: Parts, change: (part: Part) => Part): Parts {
-  return Object.fromEntries(Object.entries(parts).map(([name, part]) => [name, change(part)]));
+function mapValues(fragments: FragmentsByName, change: (fragment: Fragment) => Fragment): FragmentsByName {
+  return Object.fromEntries(Object.entries(fragments).map(([name, fragment]) => [name, change(fragment)]));
 }
 
-/** Without the failures a thing has by default. */
-function onlyWritten({ failures = {}, ...part }: Part): Part {
-  return { ...part, failures: { from: "none", ...(failures as Part) } };
+/** Returns the definition of a host group or domain with its default failure modes removed. */
+function withoutDefaultFailures({ failures = {}, ...fragment }: Fragment): Fragment {
+  return { ...fragment, failures: { from: "none", ...(failures as Fragment) } };
 }
 
 function engineRule(model: Model, cluster: string, { pin, to, must = false }: EngineRule): Rule {
-  const named = (things: readonly { readonly name: string }[], names: string | readonly string[]) =>
-    [names].flat().flatMap((one) => {
-      const found = things.flatMap(({ name }, index) =>
-        [name, name.replace(/-\d+$/, "")].includes(`${cluster}/${one}`) ? [index] : [],
+  const named = (components: readonly { readonly name: string }[], names: string | readonly string[]) =>
+    [names].flat().flatMap((wanted) => {
+      const found = components.flatMap(({ name }, index) =>
+        [name, name.replace(/-\d+$/, "")].includes(`${cluster}/${wanted}`) ? [index] : [],
       );
-      if (found.length === 0) throw new Error(`there is no ${one}`);
+      if (found.length === 0) throw new Error(`there is no ${wanted}`);
       return found;
     });
   return hostRule("pin", must, named(model.instances, pin), model.hosts.length, named(model.hosts, to));
 }
 
-/** Hosts that have something in common. */
-export function alike(common: Part, hosts: Part): Parts {
-  return mapped(hosts as Parts, (own) => ({ ...common, ...own }));
+/** Returns `groups` with the keys of `common` added to each group that does not set them. */
+export function withDefaults(common: Fragment, groups: Fragment): FragmentsByName {
+  return mapValues(groups as FragmentsByName, (group) => ({ ...common, ...group }));
 }
 
 /**
- * No spare host, no balancing, nothing to manage it; 10 s to prepare restarts, an hour until people act; rounds of
- * maintenance go on without a host that cannot be emptied.
+ * Returns a vSphere cluster with fixed timers and without spare capacity, rebalancing or a management plane.
+ * Preparing restarts takes 10 s, operators respond in an hour, and rollouts skip hosts that cannot be
+ * drained.
  */
-export function vsphere({ hosts, policies = {}, ...rest }: Part): Part {
-  const { recovery, maintenance, ...others } = policies as Parts;
+export function vsphere({ hosts, policies = {}, ...rest }: Fragment): Fragment {
+  const { recovery, maintenance, ...others } = policies as FragmentsByName;
   return {
     platform: "vsphere",
     management: "none",
     rebalancing: "none",
     spare: 0,
-    hosts: mapped(hosts as Parts, (own) =>
-      own.instances === undefined ? { cpu: 16, memory: "64GiB", start: "10m", ...own } : own,
+    hosts: mapValues(hosts as FragmentsByName, (group) =>
+      group.instances === undefined ? { cpu: 16, memory: "64GiB", start: "10m", ...group } : group,
     ),
     policies: {
       recovery: {
@@ -132,17 +142,17 @@ export function vsphere({ hosts, policies = {}, ...rest }: Part): Part {
   };
 }
 
-/** A group of small instances that start within a minute. */
-export function vms(count: number, more: Part = {}): Part {
+/** Returns a group of `count` small instances that start in 60 s. */
+export function vms(count: number, more: Fragment = {}): Fragment {
   return { count, cpu: 2, memory: "8GiB", start: "60s", ...more };
 }
 
-/** A failure at a fixed age, whatever is restarted, and its repair. */
-export function failure(lifetime: string, repair: string, more: Part = {}): Part {
+/** Returns a failure mode with a fixed `lifetime`, which only a repair renews, and a fixed `repair` time. */
+export function failure(lifetime: string, repair: string, more: Fragment = {}): Fragment {
   return { lifetime, renewed: "repair", repair, ...more };
 }
 
-/** One host that crashes at a fixed time, in a group of its own. */
-export function crashing(count: number, lifetime: string, repair: string, more: Part = {}): Part {
+/** Returns a group of `count` hosts that crash after a fixed `lifetime` and return after `repair`. */
+export function crashing(count: number, lifetime: string, repair: string, more: Fragment = {}): Fragment {
   return { count, failures: { crash: failure(lifetime, repair) }, ...more };
 }

@@ -1,16 +1,16 @@
-/** A record of outages, played as it was. */
+/** Tests replaying a recorded outage log as a script. */
 import { writeFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { Simulation } from "../../../src/engine/simulation.ts";
 import { rowsOf } from "../../support/simulate.ts";
 import { useTemporaryFolder } from "../../support/temporary-folder.ts";
 import { range } from "../../unit/text/logs/prometheus.ts";
-import { modelOf, type Part } from "./story.ts";
+import { modelOf, type Fragment } from "./story.ts";
 
 const inFolder = useTemporaryFolder();
 const HOUR = 3600;
 
-function played(csv: string, bounds: Part = {}) {
+function replay(csv: string, bounds: Fragment = {}) {
   writeFileSync(inFolder("outages.csv"), csv);
   const scenario = {
     horizon: "10d",
@@ -34,7 +34,7 @@ function played(csv: string, bounds: Part = {}) {
 }
 
 describe("a recorded trace", () => {
-  it("happens again: times from the first outage, outages at one instant as one incident", () => {
+  it("is replayed relative to its first outage, with simultaneous outages as one incident", () => {
     const csv = [
       "what,from,until",
       "prod/host-02,2026-03-02T00:00:00Z,2026-03-02T03:00:00Z",
@@ -43,7 +43,7 @@ describe("a recorded trace", () => {
       "rack,2026-03-11T00:00:00Z,2026-03-11T00:30:00Z",
       "",
     ].join("\n");
-    const { outages, incidents } = played(csv);
+    const { outages, incidents } = replay(csv);
     expect(outages).toEqual([
       [0, 2],
       [24, 3],
@@ -55,20 +55,20 @@ describe("a recorded trace", () => {
     ]);
   });
 
-  it("can have names of its own, and the same one twice", () => {
+  it("maps logged names to components, also several to one, and rejects a name that is not in the log", () => {
     const csv = ["host,down,up", "esx1.example,0h,2h", "rack,5h,6h", "old-name,24h,25h"].join("\n");
     const names = { "esx1.example": "prod/host-01", "old-name": "prod/host-01" };
-    expect(played(csv, { names, until: "11d" }).outages).toEqual([
+    expect(replay(csv, { names, until: "11d" }).outages).toEqual([
       [0, 2],
       [5, 1],
       [24, 1],
     ]);
-    expect(() => played(csv, { names: { ...names, esx2: "prod/host-02" } })).toThrow(
+    expect(() => replay(csv, { names: { ...names, esx2: "prod/host-02" } })).toThrow(
       /script\.names\.esx2: this name does not occur in "outages.csv"/,
     );
   });
 
-  it("is counted from when the record begins, with outages before and after it left out", () => {
+  it("is replayed relative to `from`, without the outages that start outside the period", () => {
     const rows = [
       "1,10h,20h",
       "2,34h,40h",
@@ -79,8 +79,8 @@ describe("a recorded trace", () => {
       "2,274h,300h",
     ];
     const csv = ["what,from,to", ...rows.map((row) => `prod/host-0${row}`)].join("\n");
-    const { outages } = played(csv, { from: "33h", until: "274h" });
-    // Overlapping outages of one host are one, which lasts until the later end.
+    const { outages } = replay(csv, { from: "33h", until: "274h" });
+    // Overlapping outages of one host merge into one, which lasts until the later end.
     expect(outages).toEqual([
       [1, 6],
       [17, 5],
@@ -88,7 +88,7 @@ describe("a recorded trace", () => {
   });
 });
 
-describe("a log as it was exported", () => {
+describe("an exported log", () => {
   const tickets = `Number,Created At,Resolved At,Host Name
 INC1,03/01/2026 00:00,03/01/2026 02:00,HOST01.corp.example.com
 INC2,03/02/2026 00:00,03/02/2026 01:00,
@@ -96,33 +96,33 @@ INC3,03/10/2026 00:00,,host-02
 `;
   const period = { from: "2026-03-01", until: "2026-03-11", zone: "CET", dates: "us" };
 
-  it("is played in its zone, with its names, and what is open until its end", () => {
-    expect(played(tickets, period).outages).toEqual([
+  it("is replayed with its time zone and host names, and open outages last until its end", () => {
+    expect(replay(tickets, period).outages).toEqual([
       [0, 2],
       [216, 24],
     ]);
   });
 
-  it("may be a range of Prometheus", () => {
+  it("can be the result of a Prometheus range query", () => {
     const series = range(
       { "host-01:9100": `110${"1".repeat(7)}`, "host-02:9100": "1".repeat(10) },
       24 * HOUR,
     );
-    expect(played(series).outages).toEqual([[48, 24]]);
+    expect(replay(series).outages).toEqual([[48, 24]]);
   });
 
-  it("with thousands of names that are not there says which, in three lines; or they are skipped", () => {
-    const strangers = Array.from(
+  it("with thousands of unknown names gives a three-line error, unless they are set to be skipped", () => {
+    const unknownRows = Array.from(
       { length: 3000 },
       (_, i) => `x,3/3/26,3/4/26,\u001b[2Jprinter-${i}${"!".repeat(500)}`,
     );
-    const log = `${tickets}${strangers.join("\n")}`;
+    const log = `${tickets}${unknownRows.join("\n")}`;
     const message = errorOf(log, period);
     expect(message).toMatch(
       /3000 names in the log do not match a single host or domain: "\\u001b\[2Jprinter-0!+…", .* and 2997 more.*skipped\n/,
     );
     expect(message.split("\n")).toHaveLength(3);
-    expect(played(log, { ...period, others: "skipped" }).outages).toHaveLength(2);
+    expect(replay(log, { ...period, others: "skipped" }).outages).toHaveLength(2);
   });
 
   it.each([
@@ -136,12 +136,12 @@ INC3,03/10/2026 00:00,,host-02
     ["no time", "host,start,end\nsecret,secret,secret\n", /outages.csv:2:8 this value is not a valid time/],
     ["no JSON", '{"secret": secret}', /not valid JSON/],
     ["other JSON", '{"secret": "secret"}', /neither a list of incidents/],
-  ])("that is wrong is never quoted: %s", (_, text, what) => {
-    expect(errorOf(text)).toMatch(what);
+  ])("is rejected without quoting its content if it has %s", (_, text, expected) => {
+    expect(errorOf(text)).toMatch(expected);
     expect(errorOf(text)).not.toMatch(/secret/);
   });
 
-  it("says at `names` what is wrong with them", () => {
+  it("with an ambiguous or unknown mapping is rejected with an error at `names`", () => {
     expect(errorOf(tickets, { ...period, names: { host01: "prod" } })).toMatch(
       /names.host01: "prod" refers to several components/,
     );
@@ -151,9 +151,9 @@ INC3,03/10/2026 00:00,,host-02
   });
 });
 
-function errorOf(log: string, more: Part = {}): string {
+function errorOf(log: string, more: Fragment = {}): string {
   try {
-    played(log, more);
+    replay(log, more);
   } catch (error) {
     return (error as Error).message;
   }

@@ -1,17 +1,20 @@
 /**
- * What happens to volumes, event by event. Clocks are those of the products, each given here as one fixed value: vSAN
- * pauses I/O 5 to 7 s, awaits a silent host 60 min and rebuilds at once what a disk error destroyed (VMware vSAN 7.0
- * documentation, GUID-CC944D93 and GUID-9A2DCE0B); Longhorn takes 8 s to give a replica up and awaits it 600 s
- * (longhorn-manager types/setting.go); Ceph waits 20 s and 600 s (osd_heartbeat_grace, mon_osd_down_out_interval).
+ * Tests volumes event by event. The timers are those of the products, each fixed here at one value:
+ * - vSAN pauses I/O for 5 to 7 s, waits 60 min for a silent host, and rebuilds immediately after a disk error
+ *   (VMware vSAN 7.0 documentation, GUID-CC944D93 and GUID-9A2DCE0B).
+ * - Longhorn times out a replica after 8 s and waits 600 s for it (longhorn-manager types/setting.go).
+ * - Ceph waits 20 s and 600 s (osd_heartbeat_grace, mon_osd_down_out_interval).
  */
 import { describe, expect, it } from "vitest";
-import { History } from "./history.ts";
-import { crashing, failure, type Part, vms, vsphere } from "./story.ts";
+import { TestTimeline } from "./history.ts";
+import { crashing, failure, type Fragment, vms, vsphere } from "./story.ts";
 
-/** The first failure of host a, s. */
+/** The time at which host a first fails, in seconds. */
 const T = 100_000;
 
-/** Volumes of 100 GB at 200 MB/s: a rebuild that has its hosts to itself takes 500 s. */
+/**
+ * The datastore policy of vSAN. Volumes have 100 GB, so a rebuild that runs alone at 200 MB/s takes 500 s.
+ */
 const VSAN = {
   replicas: 2,
   witnesses: 1,
@@ -29,24 +32,27 @@ const LONGHORN = { ...VSAN, replicas: 3, witnesses: 0, need: 1, pause: "8s", reb
 
 const CEPH = { ...LONGHORN, layout: "spread", need: 2, pause: "20s", rebuildAfterDiskLoss: "600s" };
 
-/** A host that fails `after` s after T, for `repair` s. */
-function fails(after: number, repair: number, more: Part = {}): Part {
+/** Returns a host that fails `after` seconds after `T` and returns `repair` seconds later. */
+function fails(after: number, repair: number, more: Fragment = {}): Fragment {
   return crashing(1, `${T + after}s`, `${repair}s`, more);
 }
 
-/** Its disks go too. */
-function burns(after: number, repair: number): Part {
+/**
+ * Returns a host that fails `after` seconds after `T`, loses its disks, and returns `repair` seconds later.
+ */
+function burns(after: number, repair: number): Fragment {
   return { count: 1, failures: { fire: failure(`${T + after}s`, `${repair}s`, { effect: "destroyed" }) } };
 }
 
 const STAYS_UP = { count: 1 };
 
 /**
- * Instances that run on the last host, which does not fail. Volumes go where the fewest bytes are: with vSAN the first has
- * its replicas on a and b, its witness on c; the second, on four hosts, its replicas on c and z, its witness on a.
+ * Runs instances on an additional host z, which never fails. Replicas go to the hosts with the fewest bytes.
+ * With vSAN, the first volume therefore has its replicas on a and b and its witness on c. With four hosts,
+ * the second has its replicas on c and z and its witness on a.
  */
-function story(store: Part, hosts: Part, instances = 1): History {
-  return new History({
+function run(store: Fragment, hosts: Fragment, instances = 1): TestTimeline {
+  return new TestTimeline({
     horizon: "2d",
     clusters: {
       prod: vsphere({
@@ -59,9 +65,9 @@ function story(store: Part, hosts: Part, instances = 1): History {
   }).run();
 }
 
-/** What instances and the store see, from T on. */
-function seen(history: History): string[] {
-  return history.since(T, /^vm|^volume|rebuilt/);
+/** Returns the instance, volume and rebuild events from `T` on. */
+function storageEvents(timeline: TestTimeline): string[] {
+  return timeline.since(T, /^vm|^volume|rebuilt/);
 }
 
 describe("a witness at a site without hosts", () => {
@@ -78,15 +84,15 @@ describe("a witness at a site without hosts", () => {
     },
   });
 
-  it("is missed by nobody while both copies are there", () => {
-    // They are on a and b: c, which fails meanwhile, has none, though it is a third host.
-    expect(seen(new History(site(60, 600)).run())).toEqual([]);
+  it("can fail without effect while both replicas are up", () => {
+    // The replicas are on a and b. Host c, which fails meanwhile, holds neither a replica nor the witness.
+    expect(storageEvents(new TestTimeline(site(60, 600)).run())).toEqual([]);
   });
 
-  it("leaves no copy to spare while the site is away", () => {
+  it("makes the loss of either replica an outage while the site is down", () => {
     const hosts = { a: STAYS_UP, b: fails(60, 600) };
-    const told = { ...site(0, 0), clusters: { prod: { ...site(0, 0).clusters.prod, hosts } } };
-    expect(seen(new History(told).run())).toEqual([
+    const scenario = { ...site(0, 0), clusters: { prod: { ...site(0, 0).clusters.prod, hosts } } };
+    expect(storageEvents(new TestTimeline(scenario).run())).toEqual([
       "60 volume of vm-1 down",
       "60 vm-1 unavailable",
       "660 vm-1 available",
@@ -94,9 +100,9 @@ describe("a witness at a site without hosts", () => {
   });
 });
 
-describe("a host is being emptied for work", () => {
-  it("and stays in service when it has the last copy by then", () => {
-    const history = new History({
+describe("a draining host", () => {
+  it("stays in service if it holds the last replica when the drain ends", () => {
+    const timeline = new TestTimeline({
       horizon: "2d",
       clusters: {
         prod: vsphere({
@@ -108,14 +114,14 @@ describe("a host is being emptied for work", () => {
       },
       changes: { patches: { to: "prod", first: `${T}s`, every: "100d", takes: "1h" } },
     }).run();
-    expect(history.since(T, /maintenance of a|^volume/)).toEqual(["0 maintenance of a-01"]);
+    expect(timeline.since(T, /maintenance of a|^volume/)).toEqual(["0 maintenance of a-01"]);
   });
 });
 
 describe("a mirrored volume with a witness (vSAN)", () => {
-  it("pauses, waits an hour, and is rebuilt on another host; a witness takes no time, and stops nothing", () => {
-    const history = story(VSAN, { a: fails(0, 7200), b: STAYS_UP, c: STAYS_UP }, 2);
-    expect(seen(history)).toEqual([
+  it("pauses and is rebuilt elsewhere after an hour, whereas a witness moves instantly and causes no pause", () => {
+    const timeline = run(VSAN, { a: fails(0, 7200), b: STAYS_UP, c: STAYS_UP }, 2);
+    expect(storageEvents(timeline)).toEqual([
       "0 vm-1 unavailable",
       "6 vm-1 available",
       "3600 vsan rebuilt",
@@ -123,18 +129,18 @@ describe("a mirrored volume with a witness (vSAN)", () => {
     ]);
   });
 
-  it("is brought up to date when the host is back just before", () => {
-    // The copy on a counts again 60 s after its return, not before: then b can be spared.
-    const early = story(VSAN, { a: fails(0, 3599), b: fails(3599 + 59, 600), c: STAYS_UP });
-    expect(seen(early)).toEqual([
+  it("is resynchronized instead of rebuilt if the host returns just before the rebuild", () => {
+    // The replica on a is current again 60 s after the host returns. Only then can b fail without an outage.
+    const early = run(VSAN, { a: fails(0, 3599), b: fails(3599 + 59, 600), c: STAYS_UP });
+    expect(storageEvents(early)).toEqual([
       "0 vm-1 unavailable",
       "6 vm-1 available",
       "3658 volume of vm-1 down",
       "3658 vm-1 unavailable",
       "4258 vm-1 available",
     ]);
-    const late = story(VSAN, { a: fails(0, 3599), b: fails(3599 + 61, 600), c: STAYS_UP });
-    expect(seen(late)).toEqual([
+    const late = run(VSAN, { a: fails(0, 3599), b: fails(3599 + 61, 600), c: STAYS_UP });
+    expect(storageEvents(late)).toEqual([
       "0 vm-1 unavailable",
       "6 vm-1 available",
       "3660 vm-1 unavailable",
@@ -142,9 +148,9 @@ describe("a mirrored volume with a witness (vSAN)", () => {
     ]);
   });
 
-  it("gives the rebuild up when the host is back during it", () => {
-    const history = story(VSAN, { a: fails(0, 3700), b: fails(3700 + 61, 600), c: STAYS_UP });
-    expect(seen(history)).toEqual([
+  it("cancels the rebuild if the host returns during it", () => {
+    const timeline = run(VSAN, { a: fails(0, 3700), b: fails(3700 + 61, 600), c: STAYS_UP });
+    expect(storageEvents(timeline)).toEqual([
       "0 vm-1 unavailable",
       "6 vm-1 available",
       "3761 vm-1 unavailable",
@@ -152,10 +158,10 @@ describe("a mirrored volume with a witness (vSAN)", () => {
     ]);
   });
 
-  it("does without the host when it is back after it", () => {
-    // Its third piece is on z by then, and what is on a no longer counts.
-    const history = story(VSAN, { a: fails(0, 4101), b: fails(5000, 600), c: STAYS_UP });
-    expect(seen(history)).toEqual([
+  it("drops the old replica if the host returns after the rebuild", () => {
+    // The rebuilt replica is on z by then, and the replica on a no longer counts.
+    const timeline = run(VSAN, { a: fails(0, 4101), b: fails(5000, 600), c: STAYS_UP });
+    expect(storageEvents(timeline)).toEqual([
       "0 vm-1 unavailable",
       "6 vm-1 available",
       "4100 vsan rebuilt",
@@ -164,9 +170,9 @@ describe("a mirrored volume with a witness (vSAN)", () => {
     ]);
   });
 
-  it("is down when its other copy fails during the rebuild, which goes on when that is back", () => {
-    const history = story(VSAN, { a: fails(0, 86_400), b: fails(3700, 600), c: STAYS_UP });
-    expect(seen(history)).toEqual([
+  it("is down if its other replica fails during the rebuild, which resumes when that replica returns", () => {
+    const timeline = run(VSAN, { a: fails(0, 86_400), b: fails(3700, 600), c: STAYS_UP });
+    expect(storageEvents(timeline)).toEqual([
       "0 vm-1 unavailable",
       "6 vm-1 available",
       "3700 volume of vm-1 down",
@@ -174,8 +180,8 @@ describe("a mirrored volume with a witness (vSAN)", () => {
       "4300 vm-1 available",
       "4700 vsan rebuilt",
     ]);
-    // Though it goes on because b is back, it belongs to the failure of a.
-    const incidents = history.happened.filter(({ what }) => /^incident|rebuilt/.test(what));
+    // The rebuild resumes because b returns, but it belongs to the incident of a.
+    const incidents = timeline.happened.filter(({ what }) => /^incident|rebuilt/.test(what));
     expect(incidents.map(({ incident, what }) => `${incident} ${what}`)).toEqual([
       expect.stringMatching("incident of a-01"),
       expect.stringMatching("incident of b-01"),
@@ -183,52 +189,53 @@ describe("a mirrored volume with a witness (vSAN)", () => {
     ]);
   });
 
-  it("starts over elsewhere when the host it is rebuilt on fails", () => {
-    // Pieces on a, b and c; rebuilt on d (the first of two empty hosts) for 100 s, then on z.
-    const history = story(VSAN, { a: fails(0, 86_400), b: STAYS_UP, c: STAYS_UP, d: fails(3700, 600) });
-    expect(seen(history)).toEqual(["0 vm-1 unavailable", "6 vm-1 available", "4200 vsan rebuilt"]);
+  it("restarts the rebuild on another host if the target fails", () => {
+    // The replicas and witness are on a, b and c. The rebuild runs on d, the first of two empty hosts, for
+    // 100 s, and then on z.
+    const timeline = run(VSAN, { a: fails(0, 86_400), b: STAYS_UP, c: STAYS_UP, d: fails(3700, 600) });
+    expect(storageEvents(timeline)).toEqual(["0 vm-1 unavailable", "6 vm-1 available", "4200 vsan rebuilt"]);
   });
 
-  it("is rebuilt at once when the disks are destroyed", () => {
-    const history = story(VSAN, { a: burns(0, 7200), b: STAYS_UP, c: STAYS_UP });
-    expect(seen(history)).toEqual(["0 vm-1 unavailable", "6 vm-1 available", "500 vsan rebuilt"]);
+  it("is rebuilt immediately if the disks are destroyed", () => {
+    const timeline = run(VSAN, { a: burns(0, 7200), b: STAYS_UP, c: STAYS_UP });
+    expect(storageEvents(timeline)).toEqual(["0 vm-1 unavailable", "6 vm-1 available", "500 vsan rebuilt"]);
   });
 
-  it("has nowhere to be rebuilt on three hosts, until the one that failed is back with new disks", () => {
-    const history = story(VSAN, { a: burns(0, 7200), b: STAYS_UP });
-    expect(seen(history)).toEqual(["0 vm-1 unavailable", "6 vm-1 available", "7700 vsan rebuilt"]);
+  it("cannot be rebuilt on three hosts until the failed host returns with new disks", () => {
+    const timeline = run(VSAN, { a: burns(0, 7200), b: STAYS_UP });
+    expect(storageEvents(timeline)).toEqual(["0 vm-1 unavailable", "6 vm-1 available", "7700 vsan rebuilt"]);
   });
 
-  it("is lost when the disks of both copies are destroyed, and restored from backup", () => {
-    const history = story(VSAN, { a: burns(0, 7200), b: burns(499, 20_000), c: STAYS_UP });
-    expect(seen(history)).toEqual([
+  it("is lost and restored from backup if the disks of both replicas are destroyed", () => {
+    const timeline = run(VSAN, { a: burns(0, 7200), b: burns(499, 20_000), c: STAYS_UP });
+    expect(storageEvents(timeline)).toEqual([
       "0 vm-1 unavailable",
       "6 vm-1 available",
       "499 volume of vm-1 down",
       "499 vm-1 unavailable",
       "499 volume of vm-1 lost",
-      // On a, which is back, and on z in place of b.
+      // The volume is restored onto a, which has returned, and onto z in place of b.
       "14899 vm-1 available",
     ]);
   });
 });
 
-describe("a volume of three copies, one of which is enough (Longhorn)", () => {
-  it("runs on with its last copy, and is rebuilt after 600 s", () => {
-    const history = story(LONGHORN, { a: fails(0, 7200), b: fails(100, 7200), c: STAYS_UP });
-    expect(seen(history)).toEqual([
+describe("a volume with three replicas, of which one suffices (Longhorn)", () => {
+  it("keeps running on its last replica, and is rebuilt after 600 s", () => {
+    const timeline = run(LONGHORN, { a: fails(0, 7200), b: fails(100, 7200), c: STAYS_UP });
+    expect(storageEvents(timeline)).toEqual([
       "0 vm-1 unavailable",
       "8 vm-1 available",
       "100 vm-1 unavailable",
       "108 vm-1 available",
-      // On z; the copy of b has no place until a is back at 7,200 s.
+      // This rebuild goes to z. The replica from b has no target until a returns at 7,200 s.
       "1100 vsan rebuilt",
     ]);
   });
 
-  it("waits for its last copy, since what has been written is on no other", () => {
-    const history = story(LONGHORN, { a: fails(0, 500), b: fails(100, 350), c: fails(200, 600) });
-    expect(seen(history)).toEqual([
+  it("waits for the replica that failed last, because only that one has the latest writes", () => {
+    const timeline = run(LONGHORN, { a: fails(0, 500), b: fails(100, 350), c: fails(200, 600) });
+    expect(storageEvents(timeline)).toEqual([
       "0 vm-1 unavailable",
       "8 vm-1 available",
       "100 vm-1 unavailable",
@@ -239,22 +246,23 @@ describe("a volume of three copies, one of which is enough (Longhorn)", () => {
     ]);
   });
 
-  it("needs no particular copy when all go at once: nothing was written meanwhile", () => {
-    const history = story(LONGHORN, { a: fails(0, 500), b: fails(0, 300), c: fails(5, 400) });
-    expect(seen(history)).toEqual(["0 vm-1 unavailable", "5 volume of vm-1 down", "300 vm-1 available"]);
+  it("resumes with any replica if all fail together, because nothing was written in between", () => {
+    const timeline = run(LONGHORN, { a: fails(0, 500), b: fails(0, 300), c: fails(5, 400) });
+    expect(storageEvents(timeline)).toEqual(["0 vm-1 unavailable", "5 volume of vm-1 down", "300 vm-1 available"]);
   });
 
-  it("has two copies on two hosts", () => {
-    const history = story(LONGHORN, { a: fails(0, 7200) });
-    expect(history.simulation.context.model.stores[0]).toMatchObject({ places: 2 });
-    expect(seen(history)).toEqual(["0 vm-1 unavailable", "8 vm-1 available"]);
+  it("has only two replicas in a cluster of two hosts", () => {
+    const timeline = run(LONGHORN, { a: fails(0, 7200) });
+    expect(timeline.simulation.context.model.stores[0]).toMatchObject({ places: 2 });
+    expect(storageEvents(timeline)).toEqual(["0 vm-1 unavailable", "8 vm-1 available"]);
   });
 });
 
 describe("an instance whose host dies", () => {
-  it("is not started elsewhere before its volume serves", () => {
-    // On a like its first copy; b with the second fails before a is declared dead.
-    const history = new History({
+  it("is not started elsewhere until its volume is available", () => {
+    // The instance and its first replica are on a. Host b, which has the second replica, fails before a is
+    // declared dead.
+    const timeline = new TestTimeline({
       horizon: "2d",
       clusters: {
         prod: vsphere({
@@ -266,7 +274,7 @@ describe("an instance whose host dies", () => {
         }),
       },
     }).run();
-    expect(history.since(T, /^vm|^volume|rebuilt/, T + 10_000)).toEqual([
+    expect(timeline.since(T, /^vm|^volume|rebuilt/, T + 10_000)).toEqual([
       "0 vm-1 unavailable",
       "0 vm-1 lost",
       "10 volume of vm-1 down",
@@ -279,11 +287,11 @@ describe("an instance whose host dies", () => {
   });
 });
 
-describe("volumes spread over all hosts (Ceph)", () => {
-  it("hang together for the grace, and are rebuilt on all hosts that are left", () => {
-    // 2 volumes x 3 copies x 100 GB on 4 hosts: 150 GB to rebuild, by 3 hosts at 200 MB/s: 250 s.
-    const history = story(CEPH, { a: fails(0, 7200), b: fails(851, 600), c: STAYS_UP }, 2);
-    expect(seen(history)).toEqual([
+describe("volumes striped over all hosts (Ceph)", () => {
+  it("all pause for the grace period, and are rebuilt by all remaining hosts", () => {
+    // 2 volumes x 3 replicas x 100 GB on 4 hosts leave 150 GB to rebuild. Three hosts at 200 MB/s take 250 s.
+    const timeline = run(CEPH, { a: fails(0, 7200), b: fails(851, 600), c: STAYS_UP }, 2);
+    expect(storageEvents(timeline)).toEqual([
       "0 vm-1 unavailable",
       "0 vm-2 unavailable",
       "20 vm-1 available",
@@ -296,35 +304,40 @@ describe("volumes spread over all hosts (Ceph)", () => {
     ]);
   });
 
-  it("stop when a second host fails before they are, below min_size", () => {
-    const history = story(CEPH, { a: fails(0, 7200), b: fails(849, 600), c: STAYS_UP, d: STAYS_UP }, 2);
-    // 600 GB on 5 hosts: 120 GB by 4 hosts at 200 MB/s take 150 s, so that all is well again at 750 s.
-    expect(seen(history)).toContain("750 vsan rebuilt");
-    const earlier = story(CEPH, { a: fails(0, 7200), b: fails(700, 1000), c: STAYS_UP, d: STAYS_UP }, 2);
-    expect(seen(earlier).slice(4)).toEqual([
+  it("fall below min_size and stop if a second host fails before the rebuild ends", () => {
+    const timeline = run(CEPH, { a: fails(0, 7200), b: fails(849, 600), c: STAYS_UP, d: STAYS_UP }, 2);
+    // 600 GB on 5 hosts leave 120 GB to rebuild. Four hosts at 200 MB/s take 150 s, so the rebuild ends at
+    // 750 s.
+    expect(storageEvents(timeline)).toContain("750 vsan rebuilt");
+    const earlier = run(CEPH, { a: fails(0, 7200), b: fails(700, 1000), c: STAYS_UP, d: STAYS_UP }, 2);
+    expect(storageEvents(earlier).slice(4)).toEqual([
       "700 volume of vm-1 down",
       "700 volume of vm-2 down",
       "700 vm-1 unavailable",
       "700 vm-2 unavailable",
-      // 40 GB were left at 700 s; three hosts copy them in 67 s, and then only one host is missing.
+      // At 700 s, 40 GB remain. Three hosts copy them in 67 s, after which only one host is missing.
       "766.667 vsan rebuilt",
       "766.667 vm-1 available",
       "766.667 vm-2 available",
-      // The second host, 600 s after it failed: 600 GB on 4 hosts, 150 GB by 3.
+      // The rebuild for the second host starts 600 s after its failure. With 600 GB on 4 hosts, three hosts
+      // copy 150 GB.
       "1550 vsan rebuilt",
     ]);
   });
 
-  it("cannot be rebuilt on as many hosts as there are copies", () => {
-    const history = story(CEPH, { a: fails(0, 7200), b: STAYS_UP }, 1);
-    expect(seen(history)).toEqual(["0 vm-1 unavailable", "20 vm-1 available"]);
+  it("cannot be rebuilt if the cluster has only as many hosts as replicas", () => {
+    const timeline = run(CEPH, { a: fails(0, 7200), b: STAYS_UP }, 1);
+    expect(storageEvents(timeline)).toEqual(["0 vm-1 unavailable", "20 vm-1 available"]);
   });
 });
 
 describe("maintenance of hosts with volumes", () => {
-  /** Each host is emptied and taken out for an hour; each volume has its three pieces on three of four hosts. */
-  function round(maintenance: string, atOnce = 1, store: Part = VSAN): History {
-    return new History({
+  /**
+   * Runs a rollout that drains each of four hosts and takes it out for an hour. Each volume has its replicas
+   * and witness on three of them.
+   */
+  function runRollout(maintenance: string, atOnce = 1, store: Fragment = VSAN): TestTimeline {
+    return new TestTimeline({
       horizon: "1d",
       clusters: {
         prod: vsphere({
@@ -338,38 +351,38 @@ describe("maintenance of hosts with volumes", () => {
     }).run();
   }
 
-  const volumesDown = (history: History) => history.times(/^volume/).length;
-  /** How long hosts began after the one before, s. */
-  const gaps = (history: History) => {
-    const times = history.times(/^maintenance/);
+  const volumesDown = (timeline: TestTimeline) => timeline.times(/^volume/).length;
+  /** Returns the seconds between the starts of maintenance on consecutive hosts. */
+  const gaps = (timeline: TestTimeline) => {
+    const times = timeline.times(/^maintenance/);
     return times.slice(1).map((time, i) => time - times[i]);
   };
 
-  it("waits until the pieces of the host before are up to date", () => {
-    const history = round("while-available");
-    expect(volumesDown(history)).toBe(0);
-    expect(gaps(history)).toHaveLength(3);
-    for (const gap of gaps(history)) {
+  it("waits until the replicas of the previous host are current", () => {
+    const timeline = runRollout("while-available");
+    expect(volumesDown(timeline)).toBe(0);
+    expect(gaps(timeline)).toHaveLength(3);
+    for (const gap of gaps(timeline)) {
       expect(gap).toBeGreaterThan(3660);
       expect(gap).toBeLessThan(3700);
     }
   });
 
-  it("takes one host at a time even if it could take two, since each has pieces of a volume of another", () => {
-    const history = round("while-available", 2);
-    expect(volumesDown(history)).toBe(0);
-    expect(Math.min(...gaps(history))).toBeGreaterThan(3600);
+  it("takes one host at a time even if two are allowed, because any two hosts share a volume", () => {
+    const timeline = runRollout("while-available", 2);
+    expect(volumesDown(timeline)).toBe(0);
+    expect(Math.min(...gaps(timeline))).toBeGreaterThan(3600);
   });
 
-  it("takes volumes down where it does not care", () => {
-    expect(volumesDown(round("anytime"))).toBeGreaterThan(0);
+  it("takes volumes down if its policy ignores them", () => {
+    expect(volumesDown(runRollout("anytime"))).toBeGreaterThan(0);
   });
 
-  it("waits for no copies of another cluster", () => {
+  it("does not wait for replicas in another cluster", () => {
     const store = { ...LONGHORN, rebuildAfter: "never", maintenance: "when-whole" };
-    const cluster = (hosts: Part) =>
+    const cluster = (hosts: Fragment) =>
       vsphere({ hosts, instances: { vm: vms(1) }, storage: "vsan", policies: { store } });
-    const history = new History({
+    const timeline = new TestTimeline({
       horizon: "1d",
       clusters: {
         prod: cluster({ host: { count: 3 } }),
@@ -377,28 +390,29 @@ describe("maintenance of hosts with volumes", () => {
       },
       changes: { patches: { to: "prod", first: "1h", every: "30d" } },
     }).run();
-    expect(history.times(/^maintenance/)).toHaveLength(3);
+    expect(timeline.times(/^maintenance/)).toHaveLength(3);
   });
 
-  it("waits for all copies, or goes on while one is left", () => {
-    // One of three copies is enough; those of a host are current again two hours after it is back.
+  it("waits for all replicas with `when-whole`, but only for the last current one with `while-available`", () => {
+    // One of three replicas suffices. A host's replicas are current again two hours after it returns.
     const store = { ...LONGHORN, rebuildAfter: "never", resync: "2h" };
     const times = (maintenance: string) => {
-      const history = round(maintenance, 1, store);
-      return { begun: history.times(/^maintenance/), back: history.times(/^host.* back/) };
+      const timeline = runRollout(maintenance, 1, store);
+      return { begun: timeline.times(/^maintenance/), back: timeline.times(/^host.* back/) };
     };
     const healthy = times("when-whole");
     expect(healthy.begun.slice(1)).toEqual(healthy.back.slice(0, 3).map((back) => back + 7200));
     const { begun, back } = times("while-available");
     expect(begun[1]).toBe(back[0]);
-    // A volume on the first three hosts has its last current copy on the third now, until the first has caught up.
+    // A volume on the first three hosts now has its last current replica on the third, until the first has
+    // resynchronized.
     expect(begun[2]).toBe(back[0] + 7200);
   });
 });
 
-describe("an external array", () => {
-  it("takes all its volumes down, and nothing else", () => {
-    const history = new History({
+describe("a failed external array", () => {
+  it("takes down its volumes and no others", () => {
+    const timeline = new TestTimeline({
       horizon: "2d",
       domains: { array: { failures: { outage: failure(`${T}s`, "10m") } } },
       clusters: {
@@ -408,7 +422,7 @@ describe("an external array", () => {
         }),
       },
     }).run();
-    expect(history.since(T, /^vm|^other|^volume/, T + 1000)).toEqual([
+    expect(timeline.since(T, /^vm|^other|^volume/, T + 1000)).toEqual([
       "0 volume of vm-1 down",
       "0 vm-1 unavailable",
       "600 vm-1 available",
@@ -416,9 +430,9 @@ describe("an external array", () => {
   });
 });
 
-describe("the storage software of a cluster", () => {
-  it("takes down what has its volumes on the hosts, whatever else there is", () => {
-    const history = new History({
+describe("a failure of a cluster's storage software", () => {
+  it("stops only the instances whose volumes are in the cluster's datastore", () => {
+    const timeline = new TestTimeline({
       horizon: "2d",
       domains: {
         software: { kind: "array", failures: { outage: failure(`${T}s`, "10m") } },
@@ -437,16 +451,16 @@ describe("the storage software of a cluster", () => {
         }),
       },
     }).run();
-    expect(history.since(T, /^vm|^outside|^local|^volume/, T + 1000)).toEqual([
+    expect(timeline.since(T, /^vm|^outside|^local|^volume/, T + 1000)).toEqual([
       "0 vm-1 unavailable",
       "600 vm-1 available",
     ]);
   });
 });
 
-it("a replicated store with two copies bears the loss of one host of three, and with four copies of one, too", () => {
-  const volumes = (copies: number, hosts: Part) => {
-    const history = new History({
+it("a replicated datastore with two or four replicas survives one host failure, and with two replicas not a second", () => {
+  const volumes = (copies: number, hosts: Fragment) => {
+    const timeline = new TestTimeline({
       horizon: "2d",
       clusters: {
         prod: vsphere({
@@ -456,7 +470,7 @@ it("a replicated store with two copies bears the loss of one host of three, and 
         }),
       },
     }).run();
-    return history.since(T, /volume/);
+    return timeline.since(T, /volume/);
   };
   expect(volumes(2, { a: fails(0, 3600) })).toEqual([]);
   expect(volumes(2, { a: fails(0, 3600), b: fails(60, 3600) })).not.toEqual([]);

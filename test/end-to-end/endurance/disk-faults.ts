@@ -1,4 +1,7 @@
-/** The disk, made to fail: stands between quorate and every call by which it writes, within this process. */
+/**
+ * Injects disk faults by intercepting, within this process, every file system call that quorate uses to
+ * write.
+ */
 import fs from "node:fs";
 import { syncBuiltinESMExports } from "node:module";
 
@@ -17,7 +20,10 @@ const CALLS = [
 
 type Call = (...args: unknown[]) => unknown;
 
-/** Does the work. `before` is told of each call that changes or syncs something in `folder`, and what it throws the call does. */
+/**
+ * Runs `work`, and calls `before` ahead of each file system call that changes or syncs something in `folder`.
+ * If `before` throws, the file system call throws that error.
+ */
 export async function withDisk<T>(
   folder: string,
   before: (call: string) => void,
@@ -30,7 +36,8 @@ export async function withDisk<T>(
   const watched = (name: string, args: unknown[]) => {
     const [target, flags] = args;
     const isOurs = descriptors.has(target) || String(target).startsWith(folder);
-    // Files that are only read are left alone; folders are opened to be synced.
+    // Files that are only read are not intercepted. Folders are, because they are opened in order to be
+    // synced.
     const isRead = name === "openSync" && flags === "r" && !fs.existsSync(`${target}/`);
     if (!isOurs || isRead) return real[name](...args);
     // A descriptor is closed even if closing fails.

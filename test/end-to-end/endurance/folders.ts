@@ -1,9 +1,12 @@
-/** Small runs of each kind, and what their folders hold. */
+/** Provides small runs of each kind, and a way to compare their results folders. */
 import { createHash } from "node:crypto";
 import { readdirSync, readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
 
-/** With branches, a rule, a quorum called like its service, and a variant. */
+/**
+ * A scenario with rare-event branches, a placement rule, a quorum with the same name as its service, and a
+ * variant.
+ */
 export const SITE = `horizon: 90d
 domains: {rack: {count: 3, failures: {outage: {mtbf: 2y, repair: 1h..4h}}}}
 clusters:
@@ -19,14 +22,17 @@ variants:
   five: {clusters.prod.hosts.esx.count: 5}
 `;
 
-/** What to type besides the file and `-n`. */
+/** The arguments of each command, apart from the scenario file and `-n`. */
 export const COMMANDS = {
   run: ["run"],
   compare: ["compare"],
   sweep: ["sweep", "--set", "clusters.prod.hosts.esx.count=4,5,6"],
 };
 
-/** By file of a result: its hash. Without what tells how long it took, and how it was asked for. */
+/**
+ * Returns the hash of each result file in `folder`, by file name. It ignores the timing in run.json, and the
+ * request, checksums and temporary files.
+ */
 export function resultIn(folder: string): Record<string, string> {
   const names = readdirSync(folder, { recursive: true, encoding: "utf8" }).sort();
   const files = names.filter(

@@ -1,15 +1,18 @@
-/** Real processes, ended in every way there is: what was finished is kept, and going on comes to the run that was never stopped. */
+/**
+ * Stops real processes in every possible way. Finished work must be kept, and resuming must give the same
+ * result as an uninterrupted run.
+ */
 import { type ChildProcess, spawn } from "node:child_process";
 import { existsSync, readFileSync, rmSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
 import { expect, test } from "vitest";
 import { shellWord } from "../../../src/report/shell-word.ts";
 import { cases, provedTest } from "../../support/cases.ts";
-import { found } from "../../support/found.ts";
+import { reportMeasurement } from "../../support/found.ts";
 import { useTemporaryFolder } from "../../support/temporary-folder.ts";
 import { hasProgram, hasTool } from "../../support/tools.ts";
 import { uniforms } from "../../unit/statistics/random.ts";
-import { finished, PROGRAM, quorate, rowsWritten, start, twoOfThree, writeScenario } from "../quorate.ts";
+import { finished, PROGRAM, quorate, checkpointWritten, start, twoOfThree, writeScenario } from "../quorate.ts";
 import { resultIn } from "./folders.ts";
 
 const inFolder = useTemporaryFolder();
@@ -32,7 +35,7 @@ const shell = (line: string, args: string[]) =>
   });
 const runFile = () => JSON.parse(readFileSync(inFolder("out", "run.json"), "utf8"));
 
-provedTest("kill -9 at moments chosen from a seed, also while it goes on", async () => {
+provedTest("a run that is killed with SIGKILL at random moments, even while resuming, ends with the uninterrupted result", async () => {
   const began = performance.now();
   await finished(start(runOf(1500, "whole"), inFolder()));
   const takes = performance.now() - began;
@@ -54,17 +57,17 @@ provedTest("kill -9 at moments chosen from a seed, also while it goes on", async
     }
     expect(resultIn(inFolder("out"))).toEqual(resultIn(inFolder("whole")));
   }
-  found(`${kills} kills of ${runs} runs`);
+  reportMeasurement(`${kills} kills of ${runs} runs`);
 });
 
-/** As a terminal does: to all of a pipeline. */
-const toAll = (signal: NodeJS.Signals) => (child: ChildProcess) =>
+/** Returns a function that sends `signal` to a whole pipeline, as a terminal does. */
+const signalPipeline = (signal: NodeJS.Signals) => (child: ChildProcess) =>
   process.kill(-(child.pid ?? Number.NaN), signal);
 
 async function expectKept(line: string, stop: (child: ChildProcess) => unknown, code: number): Promise<void> {
   const child = shell(`trap : INT HUP TERM; ${line}; exit \${PIPESTATUS[0]}`, runOf(100_000_000, "out"));
   const end = finished(child);
-  await rowsWritten(inFolder("out"));
+  await checkpointWritten(inFolder("out"));
   const second = await quorate(runOf(5, "out"), inFolder());
   expect([second.code, second.stderr]).toEqual([
     2,
@@ -74,19 +77,19 @@ async function expectKept(line: string, stop: (child: ChildProcess) => unknown, 
   expect((await end).code).toBe(code);
   const { interrupted, replications } = runFile();
   expect([interrupted, replications.finished > 0]).toEqual([true, true]);
-  const all = replications.finished + 10;
-  await quorate(["resume", "out", "-n", `${all}`, ...QUIETLY], inFolder());
-  await quorate(runOf(all, "whole"), inFolder());
+  const total = replications.finished + 10;
+  await quorate(["resume", "out", "-n", `${total}`, ...QUIETLY], inFolder());
+  await quorate(runOf(total, "whole"), inFolder());
   expect(resultIn(inFolder("out"))).toEqual(resultIn(inFolder("whole")));
 }
 
-test("Ctrl-C with a pipe, whose reader ends first, and handed on a second time as npm does", () =>
+test("Ctrl-C keeps the finished work, even if the pipe's reader exits first and the signal is repeated as npm does", () =>
   expectKept(
     '"$@" 2>&1 | tee log',
     async (child) => {
-      toAll("SIGINT")(child);
+      signalPipeline("SIGINT")(child);
       await sleep(20);
-      toAll("SIGINT")(child);
+      signalPipeline("SIGINT")(child);
     },
     130,
   ));
@@ -94,16 +97,16 @@ test("Ctrl-C with a pipe, whose reader ends first, and handed on a second time a
 provedTest.each([
   ["SIGHUP", 129],
   ["SIGTERM", 143],
-] as const)("%s", (signal, code) => expectKept('"$@" 2>&1 | cat', toAll(signal), code));
+] as const)("%s keeps the finished work, and the run can be resumed", (signal, code) => expectKept('"$@" 2>&1 | cat', signalPipeline(signal), code));
 
-test("a reader that is gone changes neither the result nor the exit code", async () => {
+test("a pipe whose reader has exited changes neither the result nor the exit code", async () => {
   const args = runOf(200, "out", "99.99%").filter((word) => word !== "--no-report");
   expect((await finished(shell(`"$@" 2>&1 | true; exit \${PIPESTATUS[0]}`, args))).code).toBe(99);
   expect(existsSync(inFolder("out", "report.html"))).toBe(true);
 });
 
 test.runIf(process.platform === "linux" && hasProgram("script"))(
-  "nor does a terminal that is closed",
+  "closing the terminal does not change the exit code",
   async () => {
     const words = [
       process.execPath,
@@ -115,7 +118,7 @@ test.runIf(process.platform === "linux" && hasProgram("script"))(
       cwd: inFolder(),
       env: { SHELL: "/bin/sh" },
     });
-    await rowsWritten(inFolder("out"));
+    await checkpointWritten(inFolder("out"));
     terminal.kill("SIGKILL");
     while (!existsSync(inFolder("code"))) await sleep(50);
     expect(readFileSync(inFolder("code"), "utf8")).toBe("99\n");
@@ -124,7 +127,7 @@ test.runIf(process.platform === "linux" && hasProgram("script"))(
 
 const hasFullDevice = hasTool("/dev/full", existsSync("/dev/full"), "Linux has this device.");
 
-test.runIf(hasFullDevice)("an answer that cannot be written is no success", async () => {
+test.runIf(hasFullDevice)("a run that cannot write to standard output exits with 2 but keeps its result", async () => {
   const { code, stderr } = await finished(shell('"$@" > /dev/full', runOf(200, "out")));
   expect([code, stderr]).toEqual([2, "quorate: cannot write to standard output (ENOSPC)\n"]);
   expect(runFile().replications.finished).toBe(200);

@@ -9,20 +9,20 @@ import { quorate, twoOfThree, writeScenario } from "../quorate.ts";
 import { COMMANDS, resultIn, SITE } from "./folders.ts";
 
 const inFolder = useTemporaryFolder();
-const typed = (...args: string[]) =>
+const runCommand = (...args: string[]) =>
   quorate([...args, ...(["report", "replay"].includes(args[0]) ? [] : ["-q"])], inFolder());
-const partsIn = (folder: string) =>
+const checkpointsIn = (folder: string) =>
   readdirSync(inFolder(folder, "unfinished"))
     .filter((name) => name.endsWith(".part"))
     .map((name) => inFolder(folder, "unfinished", name));
 
-/** Of a textbook model, quickly. */
+/** Runs a command on a small two-of-three scenario, with plain Monte Carlo and no report. */
 function plain(...args: string[]) {
   writeScenario(
     inFolder("small.yaml"),
     `${twoOfThree("99%")}variants: {five: {clusters.site.hosts.host.count: 5}}`,
   );
-  return typed(args[0], "small.yaml", "--method", "plain", "--no-report", ...args.slice(1));
+  return runCommand(args[0], "small.yaml", "--method", "plain", "--no-report", ...args.slice(1));
 }
 
 function flipBit(path: string, place = 0.5): void {
@@ -31,20 +31,20 @@ function flipBit(path: string, place = 0.5): void {
   writeFileSync(path, bytes);
 }
 
-async function expectPartsToBeTheWhole([command, ...options]: string[], method: string): Promise<void> {
+async function expectShardsToEqualOneRun([command, ...options]: string[], method: string): Promise<void> {
   writeScenario(inFolder("site.yaml"), SITE);
   const run = (...more: string[]) =>
-    typed(command, "site.yaml", "--method", method, ...options, "--no-report", ...more);
-  const resume = (...more: string[]) => typed("resume", "joined", "--no-report", ...more);
+    runCommand(command, "site.yaml", "--method", method, ...options, "--no-report", ...more);
+  const resume = (...more: string[]) => runCommand("resume", "joined", "--no-report", ...more);
   await run("-n", "11", "-o", "whole");
-  for (const part of ["3/3", "1/3", "1/3"]) {
-    const { code, stdout } = await run("-n", "7", "-o", "joined", "--part", part);
+  for (const shard of ["3/3", "1/3", "1/3"]) {
+    const { code, stdout } = await run("-n", "7", "-o", "joined", "--part", shard);
     expect([code, stdout]).toEqual([
       0,
-      `Shard ${part[0]} of 3 is complete. After the last shard, run: quorate resume joined\n`,
+      `Shard ${shard[0]} of 3 is complete. After the last shard, run: quorate resume joined\n`,
     ]);
   }
-  expect((await typed("report", "joined")).stderr).toContain("joined contains an unfinished run");
+  expect((await runCommand("report", "joined")).stderr).toContain("joined contains an unfinished run");
   rmSync(inFolder("site.yaml"));
   expect((await resume()).code).toBe(0);
   expect(existsSync(inFolder("joined", "unfinished"))).toBe(false);
@@ -54,29 +54,29 @@ async function expectPartsToBeTheWhole([command, ...options]: string[], method: 
 }
 
 describe.each(Object.entries(COMMANDS))(
-  "%s: parts, one missing and one twice, joined and made larger",
+  "shards of %s, with one missing and one repeated, that are joined and extended",
   (_, words) => {
-    test("are the run of one machine", () => expectPartsToBeTheWhole(words, "plain"));
-    provedTest("with branches too", () => expectPartsToBeTheWhole(words, "forced"));
+    test("equal a run on one machine", () => expectShardsToEqualOneRun(words, "plain"));
+    provedTest("equal a run on one machine under importance sampling", () => expectShardsToEqualOneRun(words, "forced"));
   },
 );
 
-test("what is there is not simulated again, be it a part or a finished run", async () => {
+test("resume does not simulate replications again that a shard or a finished run already has", async () => {
   await plain("run", "-n", "10", "-o", "out", "--part", "1/2");
-  // Replication 0 is given a number of events that no simulation has.
-  for (const path of partsIn("out")) {
+  // Mark replication 0 with an impossible event count, which simulating it again would overwrite.
+  for (const path of checkpointsIn("out")) {
     const stretches = readCheckpointBlocks(path).map((stretch) => ({ ...stretch, batches: stretch.read() }));
     if (stretches[0].from === 0) stretches[0].batches[1].columns[2][0] = 1e9;
     rmSync(path);
     writeCheckpoint(inFolder("out", "unfinished"), path.split(/[/-]/).at(-2) ?? "", stretches);
   }
   for (const more of [[], ["-n", "20"]]) {
-    const { stdout } = await typed("resume", "out", "--json", "--no-report", ...more);
+    const { stdout } = await runCommand("resume", "out", "--json", "--no-report", ...more);
     expect(JSON.parse(stdout).timing.events).toBeGreaterThan(1e9);
   }
 });
 
-test("of two failing things with one name the tables do not tell which it was, and it is simulated again", async () => {
+test("resume gives the same result as a new run even if two failing components share a name, which the tables cannot distinguish", async () => {
   const fails = "{failures: {outage: {mtbf: 100d, repair: 1h}}}";
   writeScenario(
     inFolder("twins.yaml"),
@@ -86,18 +86,18 @@ test("of two failing things with one name the tables do not tell which it was, a
     ["5", "grown"],
     ["9", "whole"],
   ])
-    await typed("run", "twins.yaml", "--method", "plain", "-n", n, "-o", out);
-  expect((await typed("resume", "grown", "-n", "9")).code).toBe(0);
+    await runCommand("run", "twins.yaml", "--method", "plain", "-n", n, "-o", out);
+  expect((await runCommand("resume", "grown", "-n", "9")).code).toBe(0);
   expect(resultIn(inFolder("grown"))).toEqual(resultIn(inFolder("whole")));
 });
 
-provedTest("--precision ends where a new run does, and never with less than there is", async () => {
+provedTest("resume --precision stops where a new run would, but never with fewer replications than it already has", async () => {
   await plain("run", "--precision", "60%", "-o", "whole");
   await plain("run", "-n", "20", "-o", "grown");
-  await typed("resume", "grown", "--precision", "60%", "--no-report");
+  await runCommand("resume", "grown", "--precision", "60%", "--no-report");
   expect(resultIn(inFolder("grown"))).toEqual(resultIn(inFolder("whole")));
   const replications = async (...more: string[]) =>
-    JSON.parse((await typed("resume", "grown", "--json", "--no-report", ...more)).stdout).replications
+    JSON.parse((await runCommand("resume", "grown", "--json", "--no-report", ...more)).stdout).replications
       .finished;
   const more = JSON.parse(readFileSync(inFolder("whole", "run.json"), "utf8")).replications.finished + 5;
   expect(await replications("-n", `${more}`)).toBe(more);
@@ -105,10 +105,10 @@ provedTest("--precision ends where a new run does, and never with less than ther
 });
 
 provedTest(
-  "branches, ranges, a variant, another horizon and further tables go on as they were asked for",
+  "resume keeps the run's branches, uncertain parameters, variant, horizon and extra tables",
   async () => {
     writeScenario(inFolder("site.yaml"), SITE.replace("mtbf: 2y", "mtbf: {unknown: 1y..3y}"));
-    const asked = [
+    const args = [
       "run",
       "site.yaml",
       "--variant",
@@ -120,17 +120,17 @@ provedTest(
       "--seed",
       "7",
     ];
-    await typed(...asked, "--confidence", "90%", "-n", "12", "-o", "whole");
-    await typed(...asked, "--confidence", "90%", "-n", "5", "-o", "grown");
-    await typed("resume", "grown", "-n", "12");
+    await runCommand(...args, "--confidence", "90%", "-n", "12", "-o", "whole");
+    await runCommand(...args, "--confidence", "90%", "-n", "5", "-o", "grown");
+    await runCommand("resume", "grown", "-n", "12");
     expect(resultIn(inFolder("grown"))).toEqual(resultIn(inFolder("whole")));
   },
 );
 
-test("a page of one result is not put beside the next", async () => {
+test("a report is not written if the result is replaced while it is being read", async () => {
   await plain("run", "-n", "4", "-o", "out");
   const page = writeReport(inFolder("out"));
-  // Its tables stay, so that reading them goes well.
+  // Only run.json changes, so the tables can still be read.
   completeFolder(inFolder("out"), {
     ...JSON.parse(readFileSync(inFolder("out", "run.json"), "utf8")),
     seed: "2",
@@ -139,7 +139,7 @@ test("a page of one result is not put beside the next", async () => {
   expect(existsSync(inFolder("out", "report.html"))).toBe(false);
 });
 
-test("parts of one run are never joined to another, nor dropped for it", async () => {
+test("the shards of one run are never joined to another run or discarded for it", async () => {
   await plain("run", "-n", "4", "-o", "out", "--part", "1/2");
   for (const other of [["run", "--seed", "2"], ["run", "--seed", "2", "--part", "2/2"], ["compare"]]) {
     const { code, stderr } = await plain(...other, "-n", "4", "-o", "out");
@@ -148,7 +148,7 @@ test("parts of one run are never joined to another, nor dropped for it", async (
       expect.stringContaining("contains an unfinished run with a different scenario"),
     ]);
   }
-  expect(partsIn("out")).not.toEqual([]);
+  expect(checkpointsIn("out")).not.toEqual([]);
 });
 
 test.each([
@@ -157,14 +157,14 @@ test.each([
   [["run", "--part", "0/2"], "K/N with K from 1 to N"],
   [["run", "--part", "3/2"], "K/N with K from 1 to N"],
   [["compare", "--part", "1/2", "--precision", "5%"], "cannot be used with"],
-])("%j: %s", async (args, message) => {
+])("the arguments %j are rejected with the message: %s", async (args, message) => {
   expect(await plain(...args)).toMatchObject({ code: 2, stderr: expect.stringContaining(message) });
   expect(existsSync(inFolder("out"))).toBe(false);
 });
 
-describe("what is damaged is named, and not believed", () => {
+describe("a damaged file is rejected by name", () => {
   const expectDamaged = async (args: string[], file: string) => {
-    const { code, stderr } = await typed(...args);
+    const { code, stderr } = await runCommand(...args);
     expect([code, stderr]).toEqual([2, expect.stringContaining(`${file} is damaged`)]);
   };
 
@@ -174,7 +174,7 @@ describe("what is damaged is named, and not believed", () => {
     ["metrics.arrow", ["report", "export"]],
     ["run.json", ["report", "export", "resume", "replay"]],
     ["request.json", ["resume"]],
-  ])("a bit of %s", async (file, commands) => {
+  ])("if a bit of %s is flipped", async (file, commands) => {
     await plain("run", "-n", "4", "-o", "out");
     flipBit(inFolder("out", file));
     for (const command of commands)
@@ -185,25 +185,25 @@ describe("what is damaged is named, and not believed", () => {
   });
 
   test.each([0, 0.002, 0.5, 0.999])(
-    "a bit of a part, at %s of it; without the part it goes on",
+    "if a bit is flipped at the fraction %s of a checkpoint, and resume succeeds without that checkpoint",
     async (place) => {
       await plain("run", "-n", "8", "-o", "out", "--part", "1/2");
-      const [part] = partsIn("out");
-      flipBit(part, place);
+      const [checkpoint] = checkpointsIn("out");
+      flipBit(checkpoint, place);
       await expectDamaged(["resume", "out"], ".part");
-      rmSync(part);
-      expect((await typed("resume", "out", "--no-report")).code).toBe(0);
+      rmSync(checkpoint);
+      expect((await runCommand("resume", "out", "--no-report")).code).toBe(0);
     },
   );
 
-  test("a bit of what parts are of", async () => {
+  test("if the request of an unfinished run is modified", async () => {
     await plain("run", "-n", "8", "-o", "out", "--part", "1/2");
     const path = inFolder("out", "unfinished", "request.json");
     writeFileSync(path, readFileSync(path, "utf8").replace("mttr: 20h", "mttr: 30h"));
     await expectDamaged(["resume", "out"], "request.json");
   });
 
-  test("a table or a variant of another run; a count that is not that of the tables", async () => {
+  test("if a table or variant comes from another run, or the replication count does not match the tables", async () => {
     await plain("compare", "-n", "4", "-o", "out");
     await plain("compare", "-n", "5", "-o", "other");
     cpSync(inFolder("other", "five"), inFolder("out", "five"), { recursive: true });
@@ -218,15 +218,15 @@ describe("what is damaged is named, and not believed", () => {
     await expectDamaged(["export", "out/small", "-f", "csv"], "replications.arrow");
   });
 
-  test("a link is neither read nor written through", async () => {
+  test("if it is a symbolic link, and nothing is written through a link", async () => {
     await plain("run", "-n", "4", "-o", "out");
     writeFileSync(inFolder("secret"), "secret");
     for (const name of ["report.html", "report.html.tmp"])
       symlinkSync(inFolder("secret"), inFolder("out", name));
-    expect((await typed("report", "out")).code).toBe(0);
+    expect((await runCommand("report", "out")).code).toBe(0);
     expect(readFileSync(inFolder("secret"), "utf8")).toBe("secret");
     symlinkSync(inFolder(), inFolder("out", "csv"));
-    expect((await typed("export", "out", "-f", "csv")).stderr).toContain(
+    expect((await runCommand("export", "out", "-f", "csv")).stderr).toContain(
       "csv must be a folder, but is a symbolic link",
     );
     rmSync(inFolder("out", "outages.arrow"));

@@ -1,15 +1,18 @@
-/** A sample of the fuzzer's cases (test/slow/fuzz.test.ts has all), and that it would notice. */
+/**
+ * Runs a sample of the fuzzer's cases, and checks that the fuzzer detects faults. test/slow/fuzz.test.ts runs
+ * all cases.
+ */
 import { expect, test } from "vitest";
 import { violationOf } from "../../../fuzz/violations.ts";
-import { tried } from "../../support/fuzzed.ts";
+import { runFuzzCases } from "../../support/fuzzed.ts";
 import { useTemporaryFolder } from "../../support/temporary-folder.ts";
 
 const inFolder = useTemporaryFolder();
 
-test("mutated files are accepted or refused, and nothing else happens", async () => {
-  const { finds, accepted } = await tried(0, 100, inFolder());
+test("mutated files are either accepted or cleanly rejected", async () => {
+  const { finds, accepted } = await runFuzzCases(0, 100, inFolder());
   expect(finds).toEqual([]);
-  // Or it would try the parser alone.
+  // If too few inputs were accepted, the fuzzer would test only the parser.
   expect(accepted).toBeGreaterThan(15);
 });
 
@@ -28,7 +31,7 @@ test.each([
   { seconds: 31 },
   { megabytes: 1600 },
   { isUntouched: false },
-])("fault %# is one", (fault) => {
+])("the fuzzer detects fault %#", (fault) => {
   expect(violationOf("validate --json", REFUSED)).toBeUndefined();
   expect(violationOf("validate --json", { ...REFUSED, ...fault })).toBeDefined();
 });

@@ -30,11 +30,11 @@ function flagsOf({ options }: Command): (string | undefined)[] {
 
 /** Returns the flags in the arguments of a command, up to the end of that command in a shell line. */
 function flagsIn(args: string): string[] {
-  const [own] = args.replace(/"[^"]*"|'[^']*'/g, "TEXT").split(/[|;&>]| #/);
-  return own.match(/(?<!\S)--?[a-zA-Z][\w-]*/g) ?? [];
+  const [commandArgs] = args.replace(/"[^"]*"|'[^']*'/g, "TEXT").split(/[|;&>]| #/);
+  return commandArgs.match(/(?<!\S)--?[a-zA-Z][\w-]*/g) ?? [];
 }
 
-/** Returns what is unknown in a command line, given without the leading `quorate`. */
+/** Returns the unknown command or flags in `call`, a command line without the leading `quorate`. */
 function unknownInCall(call: string, program: Command): string[] {
   const [name] = /^[a-z][\w-]*/.exec(call) ?? [];
   if (name === "help") return [];
@@ -74,7 +74,7 @@ test.each([
   ["`--fast 2`", "--fast"],
   ["`quorate draw`", "quorate draw"],
   ["`replay --entity`", "quorate replay --entity"],
-])("%j is reported", (text, unknown) => {
+])("the unknown command or flag in %j is reported", (text, unknown) => {
   expect(unknownIn(text)).toEqual([unknown]);
 });
 

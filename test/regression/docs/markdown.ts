@@ -30,12 +30,12 @@ export const PAGES: readonly Page[] = [
   ...filesIn("docs", /\.md$/),
 ];
 
-/** These pages describe 0.1.0 too, so they may name its keys, commands and flags. */
+/** The pages that also describe 0.1.0, and so may name its keys, commands and flags. */
 export const UPGRADE_PAGES: readonly string[] = ["CHANGELOG.md", "docs/guides/upgrade.md"];
 
 const FENCED_BLOCK = /^ *(`{3,}|~{3,})(\w*).*\n([\s\S]*?)^ *\1 *$/gm;
 const INDENTED_BLOCK = /(?<=\n\n)(?: {4}.*(?:\n|$))+/g;
-/** A span can continue on the next line, but not in the next paragraph. */
+/** Matches an inline code span, which can continue on the next line but not in the next paragraph. */
 const CODE_SPAN = /(?<!`)(`+)(?!`)((?:.|\n(?!\n))+?)(?<!`)\1(?!`)/g;
 
 export function codeBlocksIn(text: string): CodeBlock[] {
@@ -59,7 +59,7 @@ export function codeSpansIn(text: string): string[] {
   );
 }
 
-/** An inline link or image, a link definition, and an HTML attribute. */
+/** Patterns for the target of an inline link or image, a link definition, and an HTML attribute. */
 const LINK_FORMS = [/\]\(<?([^)\s>]*)/g, /^\[[^\]^]+\]: +(\S+)/gm, /\b(?:href|src)="([^"]*)"/g];
 
 /** Returns the targets of all links and images. */

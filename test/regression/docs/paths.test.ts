@@ -23,7 +23,10 @@ function pathsIn(text: string): string[] {
   return [...new Set([...text.matchAll(PATH)].map(([, path]) => path.replace(/[./]+$/, "")))];
 }
 
-/** `NAME`, `*` and `**` must match at least one entry. Every alternative in `{a,b}` must exist. */
+/**
+ * Returns whether `path` exists in the repository. `NAME`, `*` and `**` must match at least one entry, and
+ * every alternative in `{a,b}` must exist.
+ */
 function exists(path: string): boolean {
   const [braces, alternatives] = /\{(.*?)\}/.exec(path) ?? [];
   if (braces !== undefined)

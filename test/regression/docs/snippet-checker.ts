@@ -73,14 +73,14 @@ const PLACES: readonly Place[] = [
 
 const SCHEMA: RawMap = jsonSchema();
 
-/** Every key and every enumerated value of the language. */
+/** Every key and every enumerated value of the scenario language. */
 export const SCENARIO_WORDS: ReadonlySet<unknown> = new Set(wordsOf(SCHEMA));
 
 function wordsOf(schema: unknown): unknown[] {
   if (typeof schema !== "object" || schema === null) return [];
   const { properties = {}, enum: values = [], examples = [] } = schema as RawMap;
-  const own = [Object.keys(properties as RawMap), values, examples].flat();
-  return [...own, ...Object.values(schema).flatMap(wordsOf)];
+  const words = [Object.keys(properties as RawMap), values, examples].flat();
+  return [...words, ...Object.values(schema).flatMap(wordsOf)];
 }
 
 /** Whether inline code has the form of a YAML mapping, or of a list that contains one. */
@@ -131,11 +131,14 @@ const KEYS = new Map<string, readonly string[]>(
   PLACES.map(([path]) => [path, schemasAt(path).flatMap(({ properties }) => Object.keys(properties ?? {}))]),
 );
 
-/** Places whose keys are names that the user chooses. */
+/** Matches the scenario paths whose keys are names that the user chooses. */
 const NAMED = /(^|\.)(domains|hosts|instances|services|failures)$/;
-/** Names that may have a single value there, as in `rack: 2`. Otherwise `replicas: 3` would be a domain. */
+/**
+ * The user-chosen names that a snippet may give a single value, as in `rack: 2`. If every name were allowed,
+ * `replicas: 3` would pass as a domain.
+ */
 const SHORTHAND_NAMES = ["room", "rack", "switch", "esx", "worker", "crash", "hardware"];
-/** Places whose keys can be amounts, as in `{90%: down, 10%: destroyed}`. */
+/** Matches the scenario paths whose keys can be amounts, as in `{90%: down, 10%: destroyed}`. */
 const WITH_AMOUNTS = /\.(needs|repair|effect|hits)$/;
 
 /** Whether the keys of the fragment can occur at a place. Loading it at every place would be too slow. */

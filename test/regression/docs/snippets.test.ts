@@ -9,7 +9,7 @@ const OTHER_YAML = ["# Kubernetes Job", "# .github/workflows/availability.yml", 
 
 /** Code that looks like current scenario syntax but is not, by file. */
 const EXEMPT: Readonly<Record<string, readonly string[]>> = {
-  // JavaScript.
+  // These snippets are JavaScript.
   "CHANGELOG.md": ["{variants: null}"],
   "docs/reference/api.md": [
     '{"clusters.prod.hosts.esx.count": 16}',
@@ -17,7 +17,7 @@ const EXEMPT: Readonly<Record<string, readonly string[]>> = {
     "{estimate, lower, upper, confidence, observations, method}",
     'method: "plain"',
   ],
-  // The syntax of 0.1.0. The scenario is a file of that release, and is never edited.
+  // These snippets use the syntax of 0.1.0. The scenario is a file of that release, and is never edited.
   "docs/guides/upgrade.md": ["enabled: false", "strength: should", "whenBack: go-on", "randomFaults: false"],
   "scenarios/same-workload-openstack.yaml": ["recovery.method: none"],
 };
@@ -144,7 +144,7 @@ test("an invalid block, and an invalid span that continues on the next line, are
   ]);
 });
 
-test("internal names are reported on every page, and the keys of 0.1.0 except in the upgrade guide", () => {
+test("internal names are reported on every page, and keys of 0.1.0 on every page but the upgrade guide", () => {
   const text = "Use `diskLoss`, `ageing` or `rule.isSettled`, with `warmUp`, `loadScenario` and `10 kEUR/h`.";
   expect(falseKeys({ path: "page.md", text })).toEqual(["diskLoss", "isSettled", "ageing"]);
   expect(falseKeys({ path: "docs/guides/upgrade.md", text })).toEqual(["isSettled"]);

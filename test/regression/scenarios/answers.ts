@@ -1,10 +1,11 @@
 /**
- * The answer at the head of each scenario file: what its services' availability turned out to be.
+ * Reads and writes the answer in the header of each scenario file: the estimated availability of its
+ * services.
  *
  *     # Answer (95 % intervals of quorate run):
  *     #   kubernetes-api: available 99.9985 % (99.9921 to 99.9997 %)
  *
- * `UPDATE_ANSWERS=1 npm run prove -- answers` writes them anew.
+ * `UPDATE_ANSWERS=1 npm run prove -- answers` regenerates the answers.
  */
 import type { ServiceEstimates } from "../../../src/metrics/estimates/result.ts";
 import type { Model } from "../../../src/model/model.ts";
@@ -12,7 +13,7 @@ import type { Interval } from "../../../src/statistics/interval.ts";
 
 export interface Answer {
   readonly service: string;
-  /** Shares of one. */
+  /** The bounds of the availability interval, as fractions from 0 to 1. */
   readonly lower: number;
   readonly upper: number;
 }
@@ -20,27 +21,30 @@ export interface Answer {
 const HEADING = /^# Answer\b.*$/m;
 const LINE = /^# {3}(?<service>\S+): available.*?\((?<lower>[\d.]+) to (?<upper>[\d.]+) %\)$/;
 
-/** A service as the head calls it: those of variants are `variant/service`. */
-export function calledIn(variant: string | undefined, service: string): string {
+/** Returns the label of a service in the header: its name, or `variant/service` in a variant. */
+export function serviceLabel(variant: string | undefined, service: string): string {
   return variant === undefined ? service : `${variant}/${service}`;
 }
 
-/** Of tenants alike the first stands for all. */
+/**
+ * Returns whether the header lists the service `name`. The first of a set of identical tenants represents
+ * them all.
+ */
 export function isShown({ services }: Model, name: string): boolean {
   const { oneOf } = services.find((service) => service.name === name) ?? {};
   return oneOf === undefined || services.find((service) => service.oneOf === oneOf)?.name === name;
 }
 
-/** What the head of a scenario says; empty without an answer. */
+/** Returns the answers in the header of a scenario, or an empty list if it has none. */
 export function answersIn(text: string): Answer[] {
-  return linesOf(text).flatMap((line) => {
+  return headerLines(text).flatMap((line) => {
     const { service, lower, upper } = LINE.exec(line)?.groups ?? {};
     if (service === undefined) return [];
     return [{ service, lower: Number(lower) / 100, upper: Number(upper) / 100 }];
   });
 }
 
-/** The text with its answer replaced; what else the heading's line says is kept nowhere else. */
+/** Returns `text` with its answer block replaced. Any other text on the block's heading line is lost. */
 export function withAnswers(text: string, services: readonly ServiceEstimates[]): string {
   const lines = text.split("\n");
   const start = lines.findIndex((line) => HEADING.test(line));
@@ -49,17 +53,17 @@ export function withAnswers(text: string, services: readonly ServiceEstimates[])
   while (lines[end].startsWith("#   ")) end++;
   const answer = [
     "# Answer (95 % intervals of quorate run):",
-    ...services.flatMap(({ name, metrics: { availability, availability_infrastructure: alone } }) => [
-      `#   ${name}: available${inWords(availability)}`,
-      ...(alone === undefined || alone.estimate === 1 || inWords(alone) === inWords(availability)
+    ...services.flatMap(({ name, metrics: { availability, availability_infrastructure: infrastructure } }) => [
+      `#   ${name}: available${formatInterval(availability)}`,
+      ...(infrastructure === undefined || infrastructure.estimate === 1 || formatInterval(infrastructure) === formatInterval(availability)
         ? []
-        : [`#     infrastructure only${inWords(alone)}`]),
+        : [`#     infrastructure only${formatInterval(infrastructure)}`]),
     ]),
   ];
   return [...lines.slice(0, start), ...answer, ...lines.slice(end)].join("\n");
 }
 
-function linesOf(text: string): string[] {
+function headerLines(text: string): string[] {
   const lines = text.split("\n");
   return lines.slice(
     0,
@@ -67,11 +71,12 @@ function linesOf(text: string): string[] {
   );
 }
 
-function inWords({ estimate, lower, upper }: Interval): string {
-  // Two digits of the interval's width, or of the unavailability when nothing failed.
+function formatInterval({ estimate, lower, upper }: Interval): string {
+  // Show two significant digits of the interval's width, which is the bound on the unavailability if nothing
+  // failed.
   const width = Math.max(upper - lower, 1e-12);
   const digits = Math.min(10, Math.max(1, Math.ceil(-Math.log10(width)) - 1));
   const percent = (share: number) => (100 * share).toFixed(digits);
-  const found = estimate === 1 ? ", no outage seen" : ` ${percent(estimate)} %`;
-  return `${found} (${percent(lower)} to ${percent(upper)} %)`;
+  const estimateText = estimate === 1 ? ", no outage seen" : ` ${percent(estimate)} %`;
+  return `${estimateText} (${percent(lower)} to ${percent(upper)} %)`;
 }

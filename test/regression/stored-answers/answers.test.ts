@@ -21,7 +21,7 @@ function answers({
 
 const STORED = parseAnswers(answersText(answers({})));
 
-test("a new column or metric needs no new engine version, wherever it stands", () => {
+test("a new column or metric needs no new engine version, whatever its position", () => {
   const now = answers({
     outages: [{ cost: 5, duration_s: 1 }],
     metrics: [metric("new", 1), metric("nines", 3)],

@@ -1,4 +1,7 @@
-/** Stored answers: hashes of results by table and column name, and the rule that ties them to the engine version. */
+/**
+ * Reads, writes and compares stored answers, which are hashes of results by table and column. Answers may
+ * change only with the engine version or the scenario.
+ */
 import { createHash } from "node:crypto";
 
 /** Values by group and name, such as the hash of the column `duration_s` in the group `outages`. */
@@ -6,7 +9,9 @@ export type Digest = Record<string, Record<string, string>>;
 
 export interface Answers {
   readonly engine: number;
-  /** The hash of what the scenario says. Editing a scenario changes its answers without changing the engine. */
+  /**
+   * The hash of the scenario's settings. Editing a scenario changes its answers without changing the engine.
+   */
   readonly input: string;
   readonly digest: Digest;
 }
@@ -26,7 +31,10 @@ export function changedValues(stored: Digest, now: Digest): string[] {
   );
 }
 
-/** Returns what is wrong, if anything. With `isUpdate`, answers may be replaced only for a new engine version or a new input. */
+/**
+ * Returns an error message if `now` conflicts with the `stored` answers. Even with `isUpdate`, answers may be
+ * replaced only for a new engine version or a new input.
+ */
 export function problemWith(
   stored: Answers | undefined,
   now: Answers,

@@ -1,4 +1,4 @@
-/** Digests of results: a hash of every column and every metric, by name and to the last bit. */
+/** Computes digests of results: a bit-exact hash of every column and every metric, by name. */
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { tableFromIPC } from "apache-arrow";
@@ -16,7 +16,10 @@ import { type Digest, hashOf } from "./answers.ts";
 
 type Row = Readonly<Record<string, unknown>>;
 
-/** Simulates plain Monte Carlo replications of a model, with their timelines. */
+/**
+ * Simulates plain Monte Carlo replications of `model`, and returns the digest of their tables, metrics and
+ * timelines.
+ */
 export function digestOf(model: Model, replications: number): Digest {
   const simulation = new Simulation(model, { migrations: true, timeline: true });
   const timelines: ColumnBatch[] = [];
@@ -38,7 +41,7 @@ export function digestOf(model: Model, replications: number): Digest {
   };
 }
 
-/** Reads all tables of a run's folder. */
+/** Returns the digest of all tables in a run's folder. */
 export function digestOfFolder(folder: string): Digest {
   const tables = readdirSync(folder).filter((file) => file.endsWith(".arrow"));
   return Object.assign(
@@ -54,7 +57,10 @@ export function digestOfFolder(folder: string): Digest {
   );
 }
 
-/** The same site with each part failing `times` as often, so that rare events occur within a year or two. */
+/**
+ * Returns `model` with exponential lifetimes that fail `times` times as often, so that rare events occur
+ * within a year or two.
+ */
 export function withFailures(model: Model, times: number): Model {
   const processes = model.processes.map((process) => {
     const lifetime = mean(process.lifetime);
@@ -63,7 +69,10 @@ export function withFailures(model: Model, times: number): Model {
   return { ...model, processes };
 }
 
-/** A hash of the numbers of each metric, and the downtime per year in plain figures, which shows how large a change is. */
+/**
+ * Returns a hash of each metric's values, and the downtime per year as a readable number, which shows how
+ * large a change is.
+ */
 export function metricDigest(rows: readonly Row[]): Digest {
   const byMetric: Record<string, unknown[]> = {};
   for (const { metric, subject, estimate, lower, upper, confidence } of rows) {

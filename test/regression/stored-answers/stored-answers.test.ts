@@ -1,6 +1,7 @@
 /**
- * The results of the scenarios are stored to the last bit with the engine version that made them. Other tests check that they
- * are right; this one fails when they change and ENGINE_VERSION does not, even with UPDATE_ANSWERS=1.
+ * Compares the results of the scenarios, bit for bit, with those stored for the engine version. Other tests
+ * check that the results are correct. This one fails when they change and ENGINE_VERSION does not, even with
+ * UPDATE_ANSWERS=1.
  */
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname } from "node:path";
@@ -28,7 +29,9 @@ function expectStored(name: string, { written, files }: Resolved, digest: Digest
   writeFileSync(file, answersText(now));
 }
 
-/** Every scenario in the current language and every variant of one, called `scenario-variant`. */
+/**
+ * Every bundled scenario in the current language, and each of its variants under the name `scenario-variant`.
+ */
 const scenarios = CURRENT_SCENARIOS.flatMap((file) => {
   const path = `scenarios/${file}`;
   return parseVariants(readFileSync(path, "utf8"), path).map((resolved) => {
@@ -38,13 +41,13 @@ const scenarios = CURRENT_SCENARIOS.flatMap((file) => {
 });
 
 describe("plain Monte Carlo gives the stored answers", () => {
-  it.each(scenarios)("%s", (name, resolved) => {
+  it.each(scenarios)("for %s", (name, resolved) => {
     expectStored(`scenarios/${name}`, resolved, digestOf({ ...compile(resolved), name }, 3));
   });
 });
 
 describe("frequent failures give the stored answers on every platform", () => {
-  it.each(scenarios.filter(([name]) => name.startsWith("same-workload")))("%s", (name, resolved) => {
+  it.each(scenarios.filter(([name]) => name.startsWith("same-workload")))("for %s", (name, resolved) => {
     expectStored(
       `much-fails/${name}`,
       resolved,
@@ -76,7 +79,7 @@ script: [{at: 1h, fail: site-1, effect: destroyed, for: 4h}]
 };
 
 describe("importance sampling gives the stored answers", () => {
-  it.each(Object.entries(SAMPLED))("%s", async (name, text) => {
+  it.each(Object.entries(SAMPLED))("for %s", async (name, text) => {
     const resolved = parseScenario(text, `${name}.yaml`);
     const model = compile(resolved);
     const { result } = await executeRun(runScenario(resolved, model), model, {

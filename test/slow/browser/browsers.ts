@@ -1,4 +1,4 @@
-/** Real browsers for the tests of pages: those of the system, driven by Playwright, with the network off. */
+/** Drives the system's installed browsers with Playwright, offline, for the tests of HTML pages. */
 import { existsSync } from "node:fs";
 import {
   type Browser,
@@ -13,23 +13,25 @@ import { hasTool } from "../../support/tools.ts";
 export const BROWSERS = ["chromium", "firefox"] as const;
 export type BrowserName = (typeof BROWSERS)[number];
 
-const USUAL = {
+const EXECUTABLE_NAMES = {
   chromium: ["chromium", "chromium-browser", "google-chrome"],
   firefox: ["firefox-esr", "firefox"],
 };
 
-/** QUORATE_CHROMIUM and QUORATE_FIREFOX are paths of those that are elsewhere. */
+/**
+ * Returns the path of a browser in /usr/bin, unless QUORATE_CHROMIUM or QUORATE_FIREFOX gives another path.
+ */
 function pathOf(name: BrowserName): string | undefined {
   return (
     process.env[`QUORATE_${name.toUpperCase()}`] ??
-    USUAL[name].map((one) => `/usr/bin/${one}`).find(existsSync)
+    EXECUTABLE_NAMES[name].map((executable) => `/usr/bin/${executable}`).find(existsSync)
   );
 }
 
 export function browserIsMissing(name: BrowserName): boolean {
   const path = pathOf(name);
-  const remedy = `Install it in /usr/bin, or set QUORATE_${name.toUpperCase()} to its path.`;
-  return !hasTool(name, path !== undefined && existsSync(path), remedy);
+  const installHint = `Install it in /usr/bin, or set QUORATE_${name.toUpperCase()} to its path.`;
+  return !hasTool(name, path !== undefined && existsSync(path), installHint);
 }
 
 export function startBrowser(name: BrowserName): Promise<Browser> {
@@ -41,15 +43,21 @@ export function startBrowser(name: BrowserName): Promise<Browser> {
   return chromium.launch({ executablePath, args: ["--no-first-run", ...quiet] });
 }
 
-/** A page that was opened, and all that went wrong or out of the house since. */
+/** An open page, with the errors and outgoing requests that it has caused so far. */
 export interface Visit {
   readonly page: Page;
   readonly context: BrowserContext;
-  /** Console errors and warnings, errors of scripts, dialogs, and requests other than for the page itself. */
+  /**
+   * The page's console errors and warnings, script errors, dialogs, and requests for anything but the page
+   * itself.
+   */
   readonly complaints: readonly string[];
 }
 
-/** Opens a file. Whatever it asks for besides is refused and noted. */
+/**
+ * Opens `url` in an offline context. Any other request that the page makes is blocked and recorded as a
+ * complaint.
+ */
 export async function visit(
   browser: Browser,
   url: string,

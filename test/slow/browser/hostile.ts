@@ -1,4 +1,7 @@
-/** Names that would be markup, a script or an attribute if a page took them for it; "/" and "|" are not allowed in one. */
+/**
+ * Names that would become markup, a script or an attribute if a page did not escape them. A name cannot
+ * contain "/" or "|".
+ */
 export const NAMES = {
   title: `<script>document.title = "taken"</script> & <b>bold</b> "><img src=x onerror=alert(1)>`,
   cluster: `"><img src=x onerror=alert(1)>`,
@@ -7,7 +10,10 @@ export const NAMES = {
   other: `it's \u202e 'any' &amp; \${x} {{y}} 😀 -->`,
 };
 
-/** Two of three hosts have to be up; hosts fail so often that there is something to see everywhere. */
+/**
+ * Returns a two-of-three scenario with the given `names`. Its hosts fail so often that every section of the
+ * report has content.
+ */
 export function scenario(mttr: string, names = NAMES): string {
   const { title, cluster, failure, service, other } = names;
   return JSON.stringify({

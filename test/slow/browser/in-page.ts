@@ -1,6 +1,6 @@
 /**
- * What is looked at inside the page, as text that the browser runs: the tests themselves are compiled without the types
- * of a browser.
+ * Expressions that tests evaluate inside the page. They are strings, because the tests are compiled without
+ * the DOM types.
  */
 
 import { readFileSync } from "node:fs";
@@ -8,12 +8,12 @@ import { createRequire } from "node:module";
 
 export const AXE_SOURCE = readFileSync(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8");
 
-/** Opens all that is folded. */
+/** A script that expands every `details` element. */
 export const OPEN_ALL = `for (const details of document.querySelectorAll("details")) details.open = true`;
 
 export const ALL_TEXT = "document.body.textContent";
 
-/** Attributes that run something. */
+/** An expression for the names of all inline event handler attributes in the page. */
 export const HANDLERS = `[...document.querySelectorAll("*")].flatMap((element) =>
   [...element.attributes].map(({ name }) => name).filter((name) => name.startsWith("on")))`;
 
@@ -21,11 +21,11 @@ export interface ShownChart {
   readonly classes: readonly string[];
   readonly width: number;
   readonly height: number;
-  /** Height of the smallest text, px. */
+  /** The height of the chart's smallest text, in pixels. */
   readonly leastText: number;
 }
 
-/** The charts with those of their drawings that are shown. */
+/** An expression for a `ShownChart` of each chart, which describes only the chart's visible SVG drawings. */
 export const CHARTS = `[...document.querySelectorAll(".chart")].map((chart) => {
   const shown = [...chart.querySelectorAll("svg")].filter((svg) => svg.getClientRects().length > 0);
   const { width, height } = shown[0]?.getBoundingClientRect() ?? { width: 0, height: 0 };
@@ -38,15 +38,18 @@ export const CHARTS = `[...document.querySelectorAll(".chart")].map((chart) => {
   };
 })`;
 
-/** Width of the content and of the window, px. */
+/** An expression for the widths of the content and of the window, in pixels. */
 export const WIDTHS = "[document.documentElement.scrollWidth, window.innerWidth]";
 
-/** Colours of the page and of its text, rgb(...). */
-export const PAPER_AND_INK = `(({ backgroundColor, color }) => [backgroundColor, color])(getComputedStyle(document.body))`;
+/** An expression for the page's background and text colors, as rgb(...) strings. */
+export const PAGE_COLORS = `(({ backgroundColor, color }) => [backgroundColor, color])(getComputedStyle(document.body))`;
 
 export interface Focus {
   readonly element: string;
-  /** Which one of all elements; the body when nothing is focused. */
+  /**
+   * The index of the focused element among all elements. If nothing has the focus, this is the index of the
+   * body.
+   */
   readonly index: number;
   readonly isOutlined: boolean;
 }
@@ -61,7 +64,10 @@ export const FOCUS = `(() => {
   };
 })()`;
 
-/** Violations of all rules of axe-core, or of these, in words; it must have been loaded. */
+/**
+ * Returns an expression that lists the page's violations of the axe-core `rules`, or of all rules by default.
+ * axe-core must already be loaded.
+ */
 export function axeViolations(rules?: readonly string[]): string {
   const options = { resultTypes: ["violations"], ...(rules !== undefined && { runOnly: rules }) };
   return `axe.run(${JSON.stringify(options)}).then(({ violations }) =>

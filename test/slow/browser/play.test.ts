@@ -1,4 +1,4 @@
-/** The page of `quorate play`, used in real browsers and compared with the command line. */
+/** Tests the page of `quorate play` in real browsers, and compares its results with the command line. */
 import { readFileSync, writeFileSync } from "node:fs";
 import type { Browser } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
@@ -8,7 +8,7 @@ import { IncidentNarrative } from "../../../src/report/narrative/incident-narrat
 import { formatAvailability, formatDuration } from "../../../src/text/format/format.ts";
 import { inBrackets } from "../../../src/text/format/rough.ts";
 import { quorate } from "../../end-to-end/quorate.ts";
-import { found } from "../../support/found.ts";
+import { reportMeasurement } from "../../support/found.ts";
 import { useTemporaryFolder } from "../../support/temporary-folder.ts";
 import { BROWSERS, browserIsMissing, startBrowser } from "./browsers.ts";
 import { NAMES, scenario } from "./hostile.ts";
@@ -18,7 +18,10 @@ import { DESK, PHONE, player, scenarioFile } from "./player.ts";
 const inFolder = useTemporaryFolder();
 const REFERENCE = scenarioFile("opencenter-vsphere");
 
-/** From now on `heard` has the events of services that threads send: all digits, of which the page shows few. */
+/**
+ * A script that collects the service events from the page's workers in `window.heard`, with more digits than
+ * the page shows.
+ */
 const LISTEN = `{
   window.heard = [];
   const post = MessagePort.prototype.postMessage;
@@ -28,14 +31,14 @@ const LISTEN = `{
   };
 } 0`;
 
-/** `saved` is promised the text of the next download. */
+/** A script that makes `window.saved` a promise for the text of the next download. */
 const KEEP_SAVED = `window.saved = new Promise((resolve) => {
   URL.createObjectURL = (blob) => (resolve(blob.text()), "#");
   HTMLAnchorElement.prototype.click = () => {};
 }); 0`;
 
 describe.each(BROWSERS)("in %s", (name) => {
-  if (browserIsMissing(name)) return void test.skip("there is none");
+  if (browserIsMissing(name)) return void test.skip("is skipped because the browser is not installed");
   let browser: Browser;
   beforeAll(async () => {
     browser = await startBrowser(name);
@@ -45,7 +48,7 @@ describe.each(BROWSERS)("in %s", (name) => {
     player(browser, inFolder(), [file, "-k", "0"], options);
 
   test.each(["opencenter-vsphere", "two-hundred-servers-openstack", "nested-three-deep"])(
-    "%s: play, break a rack, read the outcome, and have the same from the script on the command line",
+    "an injected rack failure in %s has the same outages as its exported script on the command line",
     async (site) => {
       const { page, press, choose, sees, textOf, select, watches } = await open(scenarioFile(site));
       await press("Play");
@@ -56,13 +59,13 @@ describe.each(BROWSERS)("in %s", (name) => {
       await select("Playback speed", "10×");
       await choose("rack-1");
       await sees(".forecast", / down for \d/);
-      const foreseen = await page.locator(".forecast li").allTextContents();
+      const forecasts = await page.locator(".forecast li").allTextContents();
       await page.evaluate(LISTEN);
       await press("Inject failure");
       await sees(".outcome", "down");
       await watches();
       const [longest] = (await textOf(".outcome")).split(", ");
-      expect(foreseen).toContain(longest);
+      expect(forecasts).toContain(longest);
       await sees(".whole", "Full timeline");
       await press("Export as script");
       const script = page.getByLabel("Script", { exact: true });
@@ -75,16 +78,16 @@ describe.each(BROWSERS)("in %s", (name) => {
       );
       const command = (await textOf("dialog pre")).split(" ").slice(1);
       const { stdout } = await quorate([...command, "--from", "3.65d", "--json"], inFolder());
-      const told: { service: string; start_s: number; duration_s: number }[] = JSON.parse(stdout).outages;
+      const replayed: { service: string; start_s: number; duration_s: number }[] = JSON.parse(stdout).outages;
       const heard: ReplayedEvent[] = JSON.parse(await page.evaluate("JSON.stringify(heard)"));
       expect(
         new IncidentNarrative(heard).outages.map(({ part, from, to }) => `${part} ${from} ${to - from}`).sort(),
-      ).toEqual(told.map(({ service, start_s, duration_s }) => `${service} ${start_s} ${duration_s}`).sort());
-      found(`${told.length} outages of ${site} in ${name} are those of the command line, to the last bit`);
+      ).toEqual(replayed.map(({ service, start_s, duration_s }) => `${service} ${start_s} ${duration_s}`).sort());
+      reportMeasurement(`${replayed.length} outages of ${site} in ${name} are those of the command line, to the last bit`);
     },
   );
 
-  test("vCenter is broken and mended, two hosts at once, one is maintained; all is undone", async () => {
+  test("vCenter can be failed and repaired, two hosts failed at once and one maintained, and all of it undone", async () => {
     const { page, press, choose, sees, select, watches } = await open(REFERENCE);
     await select("Timeline", "injected failures only");
     await select("Playback speed", "10×");
@@ -113,7 +116,7 @@ describe.each(BROWSERS)("in %s", (name) => {
     await sees(".whole", "Full timeline: 0 failures; no outages");
   });
 
-  test("the same rack costs vSphere minutes, and KubeVirt without fencing hours", async () => {
+  test("the same rack failure costs minutes on vSphere and hours on KubeVirt without fencing", async () => {
     const { press, choose, sees, select } = await open(REFERENCE);
     await select("Compare with", "platform kubevirt");
     await choose("rack-1");
@@ -122,7 +125,7 @@ describe.each(BROWSERS)("in %s", (name) => {
     await sees(".close-up", /vsphere.*api down for \d min.*kubevirt.*api down for \d h/);
   });
 
-  test("a change gives the answer of a run of the changed scenario; a wrong one is told and changes nothing", async () => {
+  test("an edit gives the same result as running the edited scenario, and an invalid edit is reported", async () => {
     const { page, press, sees, textOf } = await open(REFERENCE);
     await press("Edit scenario");
     const type = async (text: string) => {
@@ -145,7 +148,7 @@ describe.each(BROWSERS)("in %s", (name) => {
     expect(await textOf(".long-run")).toBe(expected.join("\n"));
   });
 
-  test("the design is saved without what was broken; text replaces fields; a quiet history has no script", async () => {
+  test("the saved scenario omits injected failures, applying YAML resets the fields, and a timeline of injected failures ignores the script", async () => {
     const text = `${readFileSync(REFERENCE, "utf8")}script: [{at: 1h, fail: array, for: 1h}]\n`;
     writeFileSync(inFolder("scripted.yaml"), text);
     const { page, press, choose, sees, select, settles } = await open("scripted.yaml");
@@ -170,10 +173,10 @@ describe.each(BROWSERS)("in %s", (name) => {
     expect(saved).not.toMatch(/rack-1|only:|apart: rack/);
   });
 
-  test("with keys alone", async () => {
+  test("a failure can be injected and inspected with the keyboard alone", async () => {
     const { page, sees } = await open(REFERENCE);
-    const keys = async (...all: string[]) => {
-      for (const key of all) await page.keyboard.press(key);
+    const keys = async (...sequence: string[]) => {
+      for (const key of sequence) await page.keyboard.press(key);
     };
     await page.locator(".service").last().focus();
     await keys("Tab", "ArrowDown", "ArrowDown", "ArrowDown", "ArrowRight", "Enter");
@@ -187,7 +190,7 @@ describe.each(BROWSERS)("in %s", (name) => {
     await sees(".pane > [role=status]", "services down: worker-capacity, management-plane");
   });
 
-  test("names with markup are text, and the policy lets no other script run", async () => {
+  test("markup in names is shown as text, and the content security policy blocks other scripts", async () => {
     writeFileSync(inFolder("hostile.yaml"), scenario("20h"));
     const { page, press, sees, textOf } = await open("hostile.yaml");
     await press("Edit scenario");
@@ -205,11 +208,11 @@ describe.each(BROWSERS)("in %s", (name) => {
     ["desk, light", "opencenter-vsphere", { ...DESK, colorScheme: "light" }],
     ["desk, dark", "two-hundred-servers-openstack", { ...DESK, colorScheme: "dark" }],
     ["phone, dark", "nested-three-deep", { ...PHONE, colorScheme: "dark" }],
-  ] as const)("%s, %s: axe finds nothing, and nothing scrolls sideways", async (_, site, options) => {
+  ] as const)("with the screen %s and the site %s, axe finds no violations and nothing scrolls sideways", async (_, site, options) => {
     const { page, press, choose, sees, select } = await open(scenarioFile(site), options);
     await page.evaluate(`${AXE_SOURCE}; 0`);
     const expectClean = async () => {
-      // Colours take a moment to change.
+      // Wait for color transitions to finish.
       await page.waitForTimeout(700);
       expect(await page.evaluate(axeViolations())).toEqual([]);
       const [content, window] = await page.evaluate<[number, number]>(WIDTHS);

@@ -1,4 +1,4 @@
-/** A person at the page of `quorate play`. */
+/** A page object through which tests use the page of `quorate play` as a person would. */
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import type { Browser, BrowserContextOptions } from "playwright-core";
@@ -9,10 +9,13 @@ import { visit } from "./browsers.ts";
 export const DESK = { viewport: { width: 1400, height: 900 } };
 export const PHONE = { viewport: { width: 360, height: 740 } };
 
-/** Of the repository. */
+/** Returns the path of a bundled scenario. */
 export const scenarioFile = (name: string) => join(REPOSITORY, "scenarios", `${name}.yaml`);
 
-/** Writes the page into a folder and opens it until the test ends, which fails if anything went wrong in it or out of the house. */
+/**
+ * Writes the page into `folder`, opens it until the test ends, and returns helpers to operate it. The test
+ * fails if the page logs an error or makes any request.
+ */
 export async function player(
   browser: Browser,
   folder: string,
@@ -52,7 +55,7 @@ export async function player(
       await page.getByRole("combobox", { name: label }).selectOption({ label: option });
       await settles();
     },
-    /** Until the clock stands still. */
+    /** Waits until playback has paused. */
     watches: () => page.getByRole("button", { name: "Play", exact: true }).waitFor(),
   };
 }

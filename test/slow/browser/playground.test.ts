@@ -1,4 +1,7 @@
-/** docs/playground.html, and the pictures of the documents, which are made from it. UPDATE_DOCS=1 writes them anew. */
+/**
+ * Tests docs/playground.html, from which the documentation's screenshots are taken. UPDATE_DOCS=1 regenerates
+ * both.
+ */
 import { copyFileSync, readFileSync } from "node:fs";
 import type { Browser } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
@@ -31,7 +34,7 @@ describe.skipIf(browserIsMissing("chromium"))("the playground", () => {
     player(browser, inFolder(), SITES.map(scenarioFile), { ...DESK, reducedMotion });
 
   test.each([undefined, "reduce"] as const)(
-    "instances fly unless less motion is wanted: %s",
+    "animates moving instances unless reduced motion is preferred (%s)",
     async (motion) => {
       const { page, choose, press, sees } = await open(motion);
       await page.evaluate("window.flights = 0; Element.prototype.animate = () => flights++; 0");
@@ -42,7 +45,7 @@ describe.skipIf(browserIsMissing("chromium"))("the playground", () => {
     },
   );
 
-  test("is what the program writes now, and each of its sites opens", async () => {
+  test("equals what the program currently writes, and each of its sites opens", async () => {
     const { select, sees } = await open();
     for (const site of SITES.toReversed()) {
       await select("Scenario", site);
@@ -53,7 +56,7 @@ describe.skipIf(browserIsMissing("chromium"))("the playground", () => {
     expect(isSame, "UPDATE_DOCS=1 regenerates it").toBe(true);
   });
 
-  test.runIf(UPDATES)("gives the pictures", async () => {
+  test.runIf(UPDATES)("provides the screenshots for the documentation", async () => {
     const { page, choose, press, select, sees, textOf } = await open("reduce");
     const picture = async (name: string, until: RegExp) => {
       while (!until.test(await textOf(".now"))) await press("Next event");

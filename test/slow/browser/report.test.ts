@@ -1,4 +1,4 @@
-/** The page of a run and of a comparison, as it is in a real browser. */
+/** Tests the HTML reports of a run, a comparison and a sweep in a real browser. */
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -20,7 +20,7 @@ import {
   type Focus,
   HANDLERS,
   OPEN_ALL,
-  PAPER_AND_INK,
+  PAGE_COLORS,
   type ShownChart,
   WIDTHS,
 } from "./in-page.ts";
@@ -59,27 +59,27 @@ afterAll(async () => {
   rmSync(folder, { recursive: true });
 });
 
-/** Opens a page, looks at it, and closes it. */
+/** Opens the page at `path`, calls `inspect` on it, and closes it. */
 async function withPage<T>(
   path: string,
   options: BrowserContextOptions,
-  look: (visited: Visit) => Promise<T>,
+  inspect: (visited: Visit) => Promise<T>,
 ): Promise<T> {
   const visited = await visit(browser, pathToFileURL(path).href, options);
   try {
-    return await look(visited);
+    return await inspect(visited);
   } finally {
     await visited.context.close();
   }
 }
 
-/** Folders of results behind a page. */
+/** The folders of the runs that each kind of report shows. */
 const RESULTS = { run: ["run"], comparison: [join("both", "slow"), join("both", "fast")], sweep: [] };
 
 describe.skipIf(isMissing).each(["run", "comparison", "sweep"] as const)("the report of a %s", (kind) => {
   const path = PAGES[kind];
 
-  test("loads from a file without a network, asks for nothing, and nothing goes wrong", async () => {
+  test("loads from a file without a network, requests or errors", async () => {
     const complaints = await withPage(path, LIGHT, async ({ page, complaints }) => {
       await page.evaluate(OPEN_ALL);
       return complaints;
@@ -94,7 +94,7 @@ describe.skipIf(isMissing).each(["run", "comparison", "sweep"] as const)("the re
     for (const number of numbers) expect(text.replaceAll("\u00a0", " ")).toContain(number);
   });
 
-  test("hostile names are text: no other elements, no attributes that run anything", async () => {
+  test("shows hostile names as text, without creating elements or event handlers", async () => {
     await withPage(path, LIGHT, async ({ page }) => {
       expect(await page.title()).not.toBe("taken");
       const text = await page.evaluate<string>(ALL_TEXT);
@@ -108,12 +108,13 @@ describe.skipIf(isMissing).each(["run", "comparison", "sweep"] as const)("the re
     ["wide", LIGHT],
     ["narrow", NARROW],
   ])(
-    "%s: every chart is there and can be read, and the page does not scroll sideways",
+    "shows every chart legibly in a %s window, without scrolling sideways",
     async (size, options) => {
       await withPage(path, options, async ({ page }) => {
         await page.evaluate(OPEN_ALL);
         const charts = await page.evaluate<ShownChart[]>(CHARTS);
-        // Of each run: by cause, by what was waited for, durations, years; and the differences.
+        // Each run has four charts: causes, recovery phases, durations and years. A comparison adds a chart
+        // of the differences.
         expect(charts.length).toBeGreaterThanOrEqual({ run: 4, comparison: 9, sweep: 1 }[kind]);
         for (const drawing of [".picture", ".close-up"])
           expect(await page.locator(`${drawing}:visible`).count()).toBe(RESULTS[kind].length);
@@ -132,11 +133,11 @@ describe.skipIf(isMissing).each(["run", "comparison", "sweep"] as const)("the re
   test.each([
     ["light", LIGHT, undefined],
     ["dark", DARK, ["color-contrast"]],
-  ])("%s: text stands out from the paper, and axe finds nothing amiss", async (scheme, options, rules) => {
-    // The policy of the page would keep axe out as it keeps out every script.
+  ])("has enough contrast and no axe violations in the %s color scheme", async (scheme, options, rules) => {
+    // The page's content security policy would block axe, as it blocks every script.
     await withPage(path, { ...options, bypassCSP: true }, async ({ page }) => {
       await page.evaluate(OPEN_ALL);
-      const [paper, ink] = (await page.evaluate<[string, string]>(PAPER_AND_INK)).map(brightness);
+      const [paper, ink] = (await page.evaluate<[string, string]>(PAGE_COLORS)).map(brightness);
       expect(paper > ink).toBe(scheme === "light");
       expect(Math.abs(paper - ink)).toBeGreaterThan(0.7);
       await page.addScriptTag({ content: AXE_SOURCE });
@@ -144,7 +145,7 @@ describe.skipIf(isMissing).each(["run", "comparison", "sweep"] as const)("the re
     });
   });
 
-  test("keys reach every link and all that can be opened, and show where they are", async () => {
+  test("lets the keyboard reach every link and collapsed section, with a visible focus", async () => {
     await withPage(path, LIGHT, async ({ page }) => {
       const reached = new Map<number, Focus>();
       for (;;) {
@@ -163,14 +164,14 @@ describe.skipIf(isMissing).each(["run", "comparison", "sweep"] as const)("the re
   test.each([
     [1280, 800],
     [390, 844],
-  ])("at %d x %d, the answer and the start of a chart are on the first screen", async (width, height) => {
+  ])("shows the answer and the start of a chart on the first screen at %d x %d", async (width, height) => {
     await withPage(path, { viewport: { width, height } }, async ({ page }) => {
       for (const selector of ["#answer", ".chart"])
         expect((await page.locator(selector).first().boundingBox())?.y, selector).toBeLessThan(height);
     });
   });
 
-  test("the navigation and a link to a section's id both reveal a folded section", async () => {
+  test("reveals a collapsed section from the navigation and from a link to its id", async () => {
     const id = kind === "comparison" ? "again" : "reproduce";
     await withPage(path, LIGHT, async ({ page }) => {
       const isShown = () => page.evaluate(`document.querySelector("#${id}-content pre").checkVisibility()`);
@@ -184,7 +185,7 @@ describe.skipIf(isMissing).each(["run", "comparison", "sweep"] as const)("the re
     });
   });
 
-  test("a key opens what is folded", async () => {
+  test("opens a collapsed section with the Enter key", async () => {
     await withPage(path, LIGHT, async ({ page }) => {
       await page.locator("summary").first().focus();
       await page.keyboard.press("Enter");
@@ -192,19 +193,22 @@ describe.skipIf(isMissing).each(["run", "comparison", "sweep"] as const)("the re
     });
   });
 
-  test("prints on several sheets, dark on white even where the screen is dark", async () => {
+  test("prints on several pages, dark on white even in the dark color scheme", async () => {
     await withPage(path, DARK, async ({ page }) => {
       const pdf = (await page.pdf({ format: "A4" })).toString("latin1");
       expect(pdf.match(/\/Type\s*\/Page\b/g)?.length).toBeGreaterThan(1);
       await page.emulateMedia({ media: "print", colorScheme: "dark" });
-      const [paper, ink] = (await page.evaluate<[string, string]>(PAPER_AND_INK)).map(brightness);
+      const [paper, ink] = (await page.evaluate<[string, string]>(PAGE_COLORS)).map(brightness);
       expect(paper).toBeGreaterThan(0.9);
       expect(ink).toBeLessThan(0.3);
     });
   });
 });
 
-/** Estimates and intervals of every service, as people read them. */
+/**
+ * Returns the formatted estimates and intervals of every service's availability, nines and downtime in the
+ * metrics table `file`.
+ */
 function numbersOf(file: string): string[] {
   const formats = {
     availability: formatAvailability,
@@ -220,7 +224,7 @@ function numbersOf(file: string): string[] {
   });
 }
 
-/** Mean of red, green and blue, 0 to 1, of a colour such as "rgb(20, 24, 28)". */
+/** Returns the mean of the red, green and blue of a color such as "rgb(20, 24, 28)", from 0 to 1. */
 function brightness(color: string): number {
   const [red, green, blue] = (color.match(/[\d.]+/g) ?? []).map(Number);
   return (red + green + blue) / (3 * 255);

@@ -1,10 +1,13 @@
-/** Jupyter, where it is installed: its kernels, and the execution of a notebook in one of them. */
+/** Detects Jupyter's installed kernels and executes notebooks in them. */
 import { execFileSync, spawn } from "node:child_process";
 import { finished } from "../../end-to-end/quorate.ts";
 import { hasPython, hasTool, PYTHON } from "../../support/tools.ts";
 import { type Notebook, pathOf, readNotebook } from "./notebook.ts";
 
-/** `hasTool` for nbconvert and one of Jupyter's kernels. */
+/**
+ * Returns whether nbconvert and the Jupyter kernel `name` are installed. Like `hasTool`, it throws in CI if
+ * they are not.
+ */
 export function hasKernel(name: string): boolean {
   if (!hasPython("nbconvert", "jupyter_client")) return false;
   const list = execFileSync(PYTHON, ["-m", "jupyter_client.kernelspecapp", "list", "--json"], {
@@ -15,10 +18,13 @@ export function hasKernel(name: string): boolean {
   return hasTool(`the Jupyter kernel ${name}`, isInstalled, ".ci/notebooks installs it.");
 }
 
-/** Executes one of the examples on a comparison, and returns the executed copy. */
-export async function executed(name: string, comparison: string, folder: string): Promise<Notebook> {
+/**
+ * Executes the example notebook `name` on the results in `comparison`, and returns the executed copy, which
+ * it writes to `folder`.
+ */
+export async function executeNotebook(name: string, comparison: string, folder: string): Promise<Notebook> {
   const args = ["--to", "notebook", "--execute", pathOf(name), "--output-dir", folder];
-  // Without NO_COLOR, values that Deno shows have escape codes in them.
+  // Without NO_COLOR, the values that Deno displays contain escape codes.
   const env = { ...process.env, QUORATE_RUN: comparison, NO_COLOR: "1" };
   const { code, stderr } = await finished(spawn(PYTHON, ["-m", "nbconvert", ...args], { env }));
   if (code !== 0) throw new Error(stderr);

@@ -1,15 +1,17 @@
-/** Notebooks as files: what Jupyter's format (nbformat 4.5) asks for, and the parts of it that tests look at. */
+/**
+ * Reads, validates and writes notebook files in Jupyter's format (nbformat 4.5), as far as the tests need it.
+ */
 import { readFileSync, writeFileSync } from "node:fs";
 import { z } from "zod";
 import { REPOSITORY } from "../../end-to-end/quorate.ts";
 
-/** Text, whole or as lines with their ends. */
+/** Multiline text, which a notebook stores as one string or as a list of lines with their line endings. */
 const text = z.union([z.string(), z.array(z.string())]).transform((lines) => [lines].flat().join(""));
 const metadata = z.record(z.string(), z.unknown());
 const data = z.record(z.string(), text);
 const id = z.string().regex(/^[a-zA-Z0-9_-]{1,64}$/);
 
-// Keys in Jupyter's order, in which they are written again.
+// The keys are in Jupyter's order, because the notebook is written back in this order.
 const output = z.discriminatedUnion("output_type", [
   z.strictObject({ data, metadata, output_type: z.literal("display_data") }),
   z.strictObject({ output_type: z.literal("stream"), name: z.enum(["stdout", "stderr"]), text }),
@@ -46,48 +48,50 @@ const notebook = z.strictObject({
 export type Notebook = z.infer<typeof notebook>;
 type CodeCell = Extract<Notebook["cells"][number], { cell_type: "code" }>;
 
-/** What was shown, by media type. */
+/** The content of one cell output, by media type. */
 export type Shown = Readonly<Record<string, string>>;
 
-/** Path of one of the examples. */
+/** Returns the path of the example notebook `name`. */
 export function pathOf(name: string): string {
   return `${REPOSITORY}examples/notebooks/${name}`;
 }
 
-/** Throws an error that says where the file is not a notebook. */
+/** Reads the notebook at `path`. If the file is invalid, throws an error that locates the problem. */
 export function readNotebook(path: string): Notebook {
   return notebook.parse(JSON.parse(readFileSync(path, "utf8")));
 }
 
 export function codeCells({ cells }: Notebook): CodeCell[] {
-  return cells.filter((one) => one.cell_type === "code");
+  return cells.filter((candidate) => candidate.cell_type === "code");
 }
 
-/** Everything that its code cells have shown, in order; what a kernel says on its own in streams is left out. */
-export function shownIn(of: Notebook): Shown[] {
-  return codeCells(of).flatMap(({ outputs }) =>
-    outputs.flatMap((one) => (one.output_type === "display_data" ? [one.data] : [])),
+/** Returns the displayed outputs of all code cells in order, without the kernel's stream output. */
+export function shownIn(document: Notebook): Shown[] {
+  return codeCells(document).flatMap(({ outputs }) =>
+    outputs.flatMap((cellOutput) => (cellOutput.output_type === "display_data" ? [cellOutput.data] : [])),
   );
 }
 
-/** Writes a notebook again with what its code cells show now, by the id of the cell. */
+/**
+ * Rewrites the notebook at `path` with new outputs. `shown` has the outputs of each code cell, by cell id.
+ */
 export function writeShown(path: string, shown: ReadonlyMap<string, readonly Shown[]>): void {
   let executed = 0;
   const { cells, ...rest } = readNotebook(path);
-  const written = cells.map((one) => {
-    const source = linesOf(one.source);
-    if (one.cell_type === "markdown") return { ...one, source };
-    const outputs = (shown.get(one.id) ?? []).map((own) => ({
-      data: Object.fromEntries(Object.entries(own).map(([type, content]) => [type, linesOf(content)])),
+  const written = cells.map((original) => {
+    const source = linesOf(original.source);
+    if (original.cell_type === "markdown") return { ...original, source };
+    const outputs = (shown.get(original.id) ?? []).map((display) => ({
+      data: Object.fromEntries(Object.entries(display).map(([type, content]) => [type, linesOf(content)])),
       metadata: {},
       output_type: "display_data",
     }));
-    return { ...one, execution_count: ++executed, outputs, source };
+    return { ...original, execution_count: ++executed, outputs, source };
   });
   writeFileSync(path, `${JSON.stringify({ cells: written, ...rest }, null, 1)}\n`);
 }
 
-/** As Jupyter writes text: one line to a line of the file, for the sake of differences between versions. */
+/** Splits text into lines as Jupyter stores it, which keeps diffs readable. */
 function linesOf(whole: string): string[] {
   return whole.split(/(?<=\n)/);
 }

@@ -1,7 +1,8 @@
 /**
- * The example notebooks: valid, short, and true. The TypeScript one runs as a module everywhere and in Deno's kernel where
- * that is installed; the Python one is compiled, and executed where Jupyter, pandas and matplotlib are. QUORATE_PYTHON says
- * which Python has them (../tools.ts).
+ * Checks that the example notebooks are valid, small and correct. The TypeScript notebook always runs as a
+ * module, and also in Deno's kernel if that is installed. The Python notebook is compiled, and is executed if
+ * Jupyter, pandas and matplotlib are installed. QUORATE_PYTHON selects the Python to use
+ * (test/support/tools.ts).
  */
 import { execFileSync } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
@@ -13,14 +14,14 @@ import type { Table } from "../../../src/tables/table.ts";
 import { DIFFERENCES, METRICS } from "../../../src/tables/tables.ts";
 import { quorate, REPOSITORY } from "../../end-to-end/quorate.ts";
 import { hasPython, PYTHON } from "../../support/tools.ts";
-import { executed, hasKernel } from "./jupyter.ts";
+import { executeNotebook, hasKernel } from "./jupyter.ts";
 import { codeCells, pathOf, readNotebook, type Shown, shownIn, writeShown } from "./notebook.ts";
 import { compileCells, runCells } from "./typescript-module.ts";
 
 const IN_TYPESCRIPT = "voters-typescript.ipynb";
 const IN_PYTHON = "voters-python.ipynb";
 const SERVICE = "three-members";
-/** Cells with a figure. */
+/** The ids of the cells that display a figure. */
 const FIGURES = ["differences-figure", "survival-figure", "causes-figure"];
 const UPDATE = "UPDATE_ANSWERS=1 npm run prove -- notebooks regenerates it";
 
@@ -30,7 +31,7 @@ const folder = mkdtempSync(join(tmpdir(), "quorate-notebooks-"));
 const comparison = join(folder, "comparison");
 let shown: Map<string, Shown[]>;
 
-/** The command that a notebook tells to begin with, without the program and its `--out`. */
+/** Returns the arguments of the command that a notebook tells its reader to run first, without `--out`. */
 function commandOf(name: string): string[] {
   const [title] = readNotebook(pathOf(name)).cells;
   const [, command] =
@@ -39,8 +40,8 @@ function commandOf(name: string): string[] {
   return command.split(/[\s\\]+/);
 }
 
-const markdownOf = (all: readonly Shown[]) => all.flatMap((one) => one["text/markdown"] ?? []);
-const figuresOf = (all: readonly Shown[]) => all.flatMap((one) => one["image/svg+xml"] ?? []);
+const markdownOf = (outputs: readonly Shown[]) => outputs.flatMap((output) => output["text/markdown"] ?? []);
+const figuresOf = (outputs: readonly Shown[]) => outputs.flatMap((output) => output["image/svg+xml"] ?? []);
 
 beforeAll(async () => {
   const { code, stderr } = await quorate(
@@ -55,26 +56,26 @@ beforeAll(async () => {
 });
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-describe.each([IN_TYPESCRIPT, IN_PYTHON])("%s", (name) => {
-  it("is a notebook as Jupyter wants it, small enough to be looked at on a web page", () => {
+describe.each([IN_TYPESCRIPT, IN_PYTHON])("the notebook %s", (name) => {
+  it("is valid for Jupyter and small enough to view on a web page", () => {
     const { cells } = readNotebook(pathOf(name));
     expect(new Set(cells.map(({ id }) => id)).size).toBe(cells.length);
     expect(statSync(pathOf(name)).size).toBeLessThan(500_000);
   });
 
-  it("says how to make the folder it reads, with the command that is run here", () => {
+  it("gives the same command for creating its results folder that these tests run", () => {
     expect(commandOf(name)).toEqual(commandOf(IN_TYPESCRIPT));
   });
 });
 
 describe("the TypeScript notebook", () => {
-  it("shows, run as one module, what was committed", () => {
-    const all = [...shown.values()].flat();
+  it("reproduces its committed outputs when it is run as one module", () => {
+    const outputs = [...shown.values()].flat();
     if (process.env.UPDATE_ANSWERS !== undefined) writeShown(pathOf(IN_TYPESCRIPT), shown);
-    else expect(all, UPDATE).toEqual(shownIn(readNotebook(pathOf(IN_TYPESCRIPT))));
+    else expect(outputs, UPDATE).toEqual(shownIn(readNotebook(pathOf(IN_TYPESCRIPT))));
   });
 
-  it.each(FIGURES)("shows %s as docs/guides/analyze.md does", (cell) => {
+  it.each(FIGURES)("produces the same %s as docs/guides/analyze.md shows", (cell) => {
     const [figure, ...others] = figuresOf(shown.get(cell) ?? []);
     const image = join(REPOSITORY, "docs", "images", `voters-${cell}.svg`);
     expect(others).toEqual([]);
@@ -82,9 +83,10 @@ describe("the TypeScript notebook", () => {
     else expect(`${figure}\n`, UPDATE).toBe(readFileSync(image, "utf8"));
   });
 
-  // An output gets lost between this kernel and nbconvert now and then: in 5 of 48 executions on a busy machine.
-  it.runIf(hasDeno)("shows the same in Deno's kernel", { retry: 3 }, async () => {
-    const inKernel = await executed(IN_TYPESCRIPT, comparison, join(folder, "deno"));
+  // Retry, because an output is occasionally lost between this kernel and nbconvert (in 5 of 48 executions on
+  // a busy machine).
+  it.runIf(hasDeno)("has the same outputs in Deno's kernel", { retry: 3 }, async () => {
+    const inKernel = await executeNotebook(IN_TYPESCRIPT, comparison, join(folder, "deno"));
     expect(shownIn(inKernel)).toEqual([...shown.values()].flat());
   });
 });
@@ -96,7 +98,7 @@ describe("the Python notebook", () => {
     execFileSync(PYTHON, ["-c", program], { input: JSON.stringify(cells) });
   });
 
-  it.runIf(hasJupyter)("tells, executed, the same numbers as the TypeScript notebook", async () => {
+  it.runIf(hasJupyter)("reports the same numbers as the TypeScript notebook when it is executed", async () => {
     const hasReader = hasPython("pyarrow");
     const tables = ["differences", "metrics", "outages", "replications"].join(",");
     if (!hasReader)
@@ -104,13 +106,13 @@ describe("the Python notebook", () => {
     console.log(
       `${IN_PYTHON}: executed, tables read ${hasReader ? "with pyarrow" : "as CSV, there is no pyarrow"}`,
     );
-    const inKernel = shownIn(await executed(IN_PYTHON, comparison, join(folder, "python")));
+    const inKernel = shownIn(await executeNotebook(IN_PYTHON, comparison, join(folder, "python")));
     expect(markdownOf(inKernel)).toEqual(markdownOf([...shown.values()].flat()));
     expect(figuresOf(inKernel).length).toBe(FIGURES.length);
   });
 });
 
-/** Cells of a Markdown table by row, the heading left out. */
+/** Returns the cells of a Markdown table by row, without its heading. */
 function rowsOf(table: string): string[][] {
   const lines = table.split("\n").slice(2);
   return lines.map((line) =>
@@ -121,18 +123,18 @@ function rowsOf(table: string): string[][] {
   );
 }
 
-/** "−6.4 min" in s. */
+/** Converts a duration such as "−6.4 min" to seconds. */
 function secondsOf(text: string): number {
   const [value, unit] = text.replace("−", "-").split(" ");
   return Number(value) * { s: 1, min: 60, h: 3600, d: 86_400 }[unit as "s" | "min" | "h" | "d"];
 }
 
-/** Two digits are off by 5 % at most. */
+/** Asserts that `seconds` is within 5 % of `exact`, the largest error from rounding to two digits. */
 function expectRounded(seconds: number, exact: number): void {
   expect(Math.abs(seconds - exact)).toBeLessThan(0.05 * Math.abs(exact));
 }
 
-/** Number of the row in which columns of names have these values. */
+/** Returns the index of the first row whose name columns have the `wanted` values, or -1 if there is none. */
 function rowWhere<T extends Table>(
   { rows, columns, names }: ReadTable<T>,
   wanted: Record<string, string>,
@@ -143,12 +145,12 @@ function rowWhere<T extends Table>(
   return Array.from({ length: rows }, (_, row) => row).find(matches) ?? -1;
 }
 
-describe("what the notebooks tell is what the tables of the comparison say", () => {
-  it("of differences, with their intervals and verdicts", async () => {
+describe("the notebooks agree with the comparison's tables", () => {
+  it("on the differences, their intervals and their verdicts", async () => {
     const differences = await readTable(join(comparison, "differences.arrow"), DIFFERENCES);
     const rows = rowsOf(markdownOf(shown.get("differences-table") ?? [])[0]);
     expect(rows.length).toBe(3);
-    const told = markdownOf(shown.get("conclusion") ?? [])[0];
+    const conclusion = markdownOf(shown.get("conclusion") ?? [])[0];
     for (const [variant, than, difference, interval, ...counts] of rows) {
       const row = rowWhere(differences, { service: SERVICE, metric: "downtime_per_year", variant, than });
       const { estimate, lower, upper, replications, verdict } = differences.columns;
@@ -162,13 +164,13 @@ describe("what the notebooks tell is what the tables of the comparison say", () 
         differences.names.verdict[verdict[row]] === "undecided"
           ? `There is no significant difference between **${variant}** and ${than}`
           : `**${variant}** has ${difference.replace("−", "")} ${estimate[row] < 0 ? "less" : "more"} downtime per year than ${than}`;
-      expect(told).toContain(words);
+      expect(conclusion).toContain(words);
     }
   });
 
-  it("of outages and their causes", async () => {
+  it("on the outages and their root causes", async () => {
     const rows = rowsOf(markdownOf(shown.get("survival-table") ?? [])[0]);
-    const told = markdownOf(shown.get("conclusion") ?? [])[0];
+    const conclusion = markdownOf(shown.get("conclusion") ?? [])[0];
     for (const [variant, , rate, median, longest] of rows) {
       const metrics = await readTable(join(comparison, variant, "metrics.arrow"), METRICS);
       const estimateOf = (metric: string) =>
@@ -179,7 +181,7 @@ describe("what the notebooks tell is what the tables of the comparison say", () 
       const [, cause, share, seconds] =
         new RegExp(
           `The main root cause for \\*\\*${variant}\\*\\* is (.*): (\\d+) % of its downtime, (.*) per year`,
-        ).exec(told) ?? [];
+        ).exec(conclusion) ?? [];
       expect(Number(share) / 100).toBeCloseTo(estimateOf(`downtime_share/${cause}`), 2);
       expectRounded(
         secondsOf(seconds),

@@ -1,4 +1,6 @@
-/** Every query that the documents and the report publish is run, and its result is compared with metrics.arrow. */
+/**
+ * Runs every query that the documentation and the report publish, and compares its result with metrics.arrow.
+ */
 import { execFileSync } from "node:child_process";
 import {
   mkdirSync,
@@ -28,7 +30,10 @@ const documents = [
   ...readdirSync(join(REPOSITORY, "docs"), { recursive: true }).map((name) => `docs/${name}`),
 ];
 
-/** The code blocks that read a table. Those in R and Julia only open one, which the last test checks. */
+/**
+ * The documentation's code blocks that read a table. Those in R and Julia only open a table and are not run,
+ * as the last test checks.
+ */
 const queries = documents
   .filter((file) => file.endsWith(".md"))
   .flatMap((file) =>
@@ -40,7 +45,9 @@ const queries = documents
   )
   .filter(({ language, code }) => language !== "" && /\.(arrow|parquet)["']|json\/\w+\.json/.test(code));
 
-/** Runs the code, and prints the value of its last line as JSON. */
+/**
+ * A Python program that runs the code on its standard input and prints the value of the last line as JSON.
+ */
 const RUNNER = `
 import ast, json, sys
 *body, last = ast.parse(sys.stdin.read()).body
@@ -62,7 +69,7 @@ function metricOf(run: string, name: string): Record<string, number> {
   return Object.fromEntries(rows.map(({ subject, estimate }) => [subject, estimate]));
 }
 
-/** The amounts of each service must add up to its metric `downtime_per_year`. */
+/** Asserts that the `amounts` of each service add up to its `downtime_per_year` metric in `run`. */
 function expectDowntime(amounts: [service: string, seconds: number][], run = RUN): void {
   const metrics = Object.entries(metricOf(run, "downtime_per_year"));
   expect(metrics.some(([, seconds]) => seconds > 0)).toBe(true);
@@ -88,7 +95,8 @@ afterAll(() => rmSync(folder, { recursive: true, force: true }));
 async function checkPython(code: string): Promise<void> {
   if (code.includes("timeline.arrow")) {
     writeScenario(join(folder, "small.yaml"), twoOfThree().replace("1000h", "300h"));
-    // One replication of one year has the downtime per year of a run of that replication alone.
+    // Replay one replication of one year, whose downtime equals the downtime per year of a run of only that
+    // replication.
     await command("run small.yaml --horizon 1y -n 1 --method plain -o one -q --no-report");
     await command("replay one -k 0 --arrow timeline.arrow -q");
     const rows: { part: string; duration_s: number }[] = python(code);
@@ -142,15 +150,15 @@ const CHECKS = {
   sh: { canRun: hasProgram("jq"), check: checkJq },
 };
 
-describe.each(Object.entries(CHECKS))("queries in %s", (language, { canRun, check }) => {
+describe.each(Object.entries(CHECKS))("among the queries in %s", (language, { canRun, check }) => {
   test.runIf(canRun).each(queries.filter((query) => query.language === language))(
-    "$file, number %#",
+    "number %#, in $file, agrees with the run",
     ({ code }) => check(code),
   );
 });
 
 test.runIf(hasLibraries).each([RUN, "0.1.0/run", "0.2.0/sampled"])(
-  "the query in the report of %s",
+  "the query in the report of %s agrees with metrics.arrow",
   async (run) => {
     if (run !== RUN) {
       const [release] = run.split("/");
@@ -166,7 +174,7 @@ test.runIf(hasLibraries).each([RUN, "0.1.0/run", "0.2.0/sampled"])(
   },
 );
 
-test("no query is in a language that is not run", () => {
+test("no query that aggregates is in a language that these tests do not run", () => {
   const others = queries.filter(({ language }) => !(language in CHECKS));
   expect(others.filter(({ code }) => /sum|mean|group|aggregate|combine/i.test(code))).toEqual([]);
   expect(queries.length - others.length).toBeGreaterThan(10);

@@ -1,4 +1,4 @@
-/** The cells of a TypeScript notebook as one module: checked and translated by the compiler, run by Node without Jupyter. */
+/** Compiles the cells of a TypeScript notebook as one module, and runs it with Node instead of Jupyter. */
 
 import { spawn } from "node:child_process";
 import { mkdirSync, symlinkSync, writeFileSync } from "node:fs";
@@ -6,7 +6,10 @@ import { join } from "node:path";
 import { type Finished, finished, REPOSITORY } from "../../end-to-end/quorate.ts";
 import { codeCells, type Notebook, type Shown } from "./notebook.ts";
 
-/** What the notebook uses of Deno's kernel, here a line of JSON per thing shown, with its cell. */
+/**
+ * A stub for the part of Deno's kernel that the notebook uses. It prints each displayed output, with its cell
+ * id, as a line of JSON.
+ */
 const KERNEL = `let cell = "";
 const Deno = {
   jupyter: {
@@ -29,7 +32,10 @@ const COMPILER_OPTIONS = {
   rootDir: ".",
 };
 
-/** Writes the module into an empty folder and compiles it; `stdout` has the compiler's complaints. */
+/**
+ * Writes the notebook's cells as a module into the empty `folder` and compiles it. The result's `stdout` has
+ * any compiler errors.
+ */
 export function compileCells(notebook: Notebook, folder: string): Promise<Finished> {
   const cells = codeCells(notebook).map(({ id, source }) => `cell = ${JSON.stringify(id)};\n${source}`);
   mkdirSync(folder, { recursive: true });
@@ -44,7 +50,9 @@ export function compileCells(notebook: Notebook, folder: string): Promise<Finish
   return finished(spawn(process.execPath, [compiler, "-p", folder]));
 }
 
-/** Runs what was compiled on a comparison; returns what it showed, by the id of the cell. */
+/**
+ * Runs the module compiled in `folder` on the results in `comparison`, and returns its outputs by cell id.
+ */
 export async function runCells(folder: string, comparison: string): Promise<Map<string, Shown[]>> {
   const env = { ...process.env, QUORATE_RUN: comparison };
   const child = spawn(process.execPath, [join(folder, "out", "cells.js")], { env });

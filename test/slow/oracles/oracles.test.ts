@@ -1,6 +1,7 @@
 /**
- * The oracles checked against each other: closed form against solver, solver against values worked out by hand (in the
- * comments), each pair derived in different ways. Rates are per hour where an hour is convenient.
+ * Checks the oracles against each other: closed forms against the solver, and the solver against the worked
+ * examples in the comments. The two sides of each check are derived in different ways. Rates are per hour
+ * where that is convenient.
  */
 import { describe, expect, test } from "vitest";
 import * as balancing from "../../validation/oracles/balancing.ts";
@@ -21,14 +22,14 @@ import * as queue from "../../validation/oracles/restart-queue.ts";
 import * as domains from "../../validation/oracles/shared-domains.ts";
 import * as restart from "../../validation/oracles/vm-restart.ts";
 
-/** Relative closeness: |a/b - 1| <= tolerance. */
+/** Asserts that `actual` is within the relative `tolerance` of `expected`. */
 function near(actual: number, expected: number, tolerance = 1e-10): void {
   expect(Math.abs(actual - expected), `${actual} should be near ${expected}`).toBeLessThanOrEqual(
     tolerance * Math.abs(expected),
   );
 }
 
-/** Simpson's rule. */
+/** Integrates `f` by Simpson's rule. */
 function integrate(f: (x: number) => number, from: number, to: number, cells = 2000): number {
   const h = (to - from) / (2 * cells);
   let sum = f(from) + f(to);
@@ -37,19 +38,20 @@ function integrate(f: (x: number) => number, from: number, to: number, cells = 2
 }
 
 describe("Markov chains", () => {
-  // 0 -> 1 at 2, 1 -> 0 at 1, 1 -> 2 at 3, 2 -> 0 at 4. Balance: 2 p0 = 4 p1 (out of 1), 3 p1 = 4 p2: p = (8, 4, 3)/15.
+  // The rates are 2 for 0 -> 1, 1 for 1 -> 0, 3 for 1 -> 2, and 4 for 2 -> 0. The balance equations 2 p0 = 4
+  // p1 and 3 p1 = 4 p2 give p = (8, 4, 3)/15.
   const q = markov.generator(3, (i, j) =>
     i === 0 && j === 1 ? 2 : i === 1 ? (j === 0 ? 1 : 3) : j === 0 ? 4 : 0,
   );
 
-  test("stationary distribution: by hand, by elimination, without subtractions", () => {
+  test("Gaussian elimination and the GTH algorithm both give the known stationary distribution", () => {
     [8 / 15, 4 / 15, 3 / 15].forEach((p, i) => {
       near(markov.stationary(q)[i], p);
       near(markov.stationaryGth(q)[i], p);
     });
   });
 
-  test("mean time to absorption by hand: t1 = 1/4 + t0/4, t0 = 1/2 + t1, so t0 = 1 and t1 = 1/2", () => {
+  test("the mean times to absorption solve t1 = 1/4 + t0/4 and t0 = 1/2 + t1", () => {
     const t = markov.meanTimeToAbsorption(q, (i) => i === 2);
     near(t[0], 1);
     near(t[1], 0.5);
@@ -68,7 +70,7 @@ describe("Markov chains", () => {
     ).toThrow("singular");
   });
 
-  test("pivoting: a zero on the diagonal is no obstacle", () => {
+  test("the linear solver pivots around a zero on the diagonal", () => {
     expect(
       markov.solveLinear(
         [
@@ -80,7 +82,7 @@ describe("Markov chains", () => {
     ).toEqual([1, 2]);
   });
 
-  test("transient of two states is u (1 - exp(-(l+m) t)), also over thousands of jumps and for tiny probabilities", () => {
+  test("the transient solution for two states is u (1 - exp(-(l+m) t)), even over thousands of jumps and for tiny probabilities", () => {
     for (const [l, m, t] of [
       [0.3, 0.7, 2],
       [1e-9, 1, 5],
@@ -98,22 +100,22 @@ describe("Markov chains", () => {
     }
   });
 
-  test("transient forgets its start", () => {
+  test("the transient solution converges to the stationary distribution", () => {
     const { distribution } = markov.transient(q, [0, 0, 1], 100);
     distribution.forEach((p, i) => {
       near(p, markov.stationary(q)[i]);
     });
   });
 
-  test("frequency of a cut is the same both ways", () => {
+  test("the flows into and out of a set of states are equal", () => {
     const pi = markov.stationary(q);
     const inside = (i: number) => i === 1;
     const outside = (i: number) => i !== 1;
     near(markov.crossings(q, pi, inside, outside), markov.crossings(q, pi, outside, inside));
-    near(markov.crossings(q, pi, outside, inside), 16 / 15); // 2 p0
+    near(markov.crossings(q, pi, outside, inside), 16 / 15); // The flow into state 1 is 2 p0.
   });
 
-  test("explored chain: a walk on 0..3, states found in order, duplicate transitions added up", () => {
+  test("exploring a random walk finds its states in order and adds up duplicate transitions", () => {
     const { states, q: walk } = markov.explore<number>(
       0,
       (s) => [
@@ -130,11 +132,11 @@ describe("Markov chains", () => {
   });
 });
 
-describe("k of n, independent", () => {
+describe("independent k-of-n systems", () => {
   const units = { n: 3, need: 2, failureRate: 0.02, repairRate: 0.5 };
   const u = 0.02 / 0.52;
 
-  test("2 of 3 and 3 of 5 polynomials", () => {
+  test("the unavailabilities of 2 of 3 and 3 of 5 match their polynomials", () => {
     near(kofn.tailUnavailability(3, 2, 0.1), 0.028);
     near(kofn.tailUnavailability(5, 3, 0.1), 0.00856);
     near(kofn.tailUnavailability(5, 3, u), 10 * u ** 3 - 15 * u ** 4 + 6 * u ** 5);
@@ -142,13 +144,13 @@ describe("k of n, independent", () => {
     expect(kofn.tailUnavailability(3, 2, 0)).toBe(0);
   });
 
-  test("unlike units: 2 of (a, b, c) by hand", () => {
-    // ab + ac + bc - 2abc at 0.1, 0.2, 0.3: 0.02 + 0.03 + 0.06 - 0.012
-    near(kofn.unlikeUnavailability(2, [0.1, 0.2, 0.3]), 0.098);
-    near(kofn.unlikeUnavailability(3, [0.1, 0.1, 0.1, 0.1, 0.1]), 0.00856);
+  test("units with different unavailabilities match a worked example", () => {
+    // The formula ab + ac + bc - 2abc at 0.1, 0.2 and 0.3 gives 0.02 + 0.03 + 0.06 - 0.012.
+    near(kofn.heterogeneousUnavailability(2, [0.1, 0.2, 0.3]), 0.098);
+    near(kofn.heterogeneousUnavailability(3, [0.1, 0.1, 0.1, 0.1, 0.1]), 0.00856);
   });
 
-  test("long run agrees with the chain; 2 of 3 outage lasts (l + 3 m)/(6 m^2)", () => {
+  test("the long-run statistics match the Markov chain, and a 2-of-3 outage lasts (l + 3 m)/(6 m^2)", () => {
     for (const many of [
       units,
       { ...units, n: 5, need: 3 },
@@ -164,7 +166,7 @@ describe("k of n, independent", () => {
     near(kofn.meanOutage(units), (0.02 + 1.5) / 1.5);
   });
 
-  test("interval figures from all up agree with the integral over independent units", () => {
+  test("the interval statistics from all units up match the integral over independent units", () => {
     for (const T of [0.5, 10, 500]) {
       const at = (t: number) => kofn.unitUnavailabilityAt(t, 0.02, 0.5);
       const got = kofn.intervalUnavailability(units, T);
@@ -178,7 +180,7 @@ describe("k of n, independent", () => {
     }
   });
 
-  test("failure processes in series: clocks that go on, clocks that pause (three-state chain)", () => {
+  test("failure modes in series match the product formula if their clocks keep running, and a three-state chain if they pause", () => {
     near(kofn.seriesUnavailability([0.1, 0.2]), 0.28);
     const paused = markov.generator(3, (i, j) =>
       i === 0 ? [0, 0.1, 0.03][j] : j === 0 ? [0, 2, 0.5][i] : 0,
@@ -196,14 +198,15 @@ describe("k of n, independent", () => {
 describe("limited crews", () => {
   const units = { n: 2, need: 1, failureRate: 0.25, repairRate: 1, crews: 1 };
 
-  test("two machines, one crew, x = l/m: weights 1, 2x, 2x^2", () => {
+  test("two machines with one crew have the state weights 1, 2x and 2x^2, where x = l/m", () => {
     near(crews.crewedUnavailability(units), 0.125 / 1.625);
     near(crews.crewedOutageFrequency(units), (0.5 / 1.625) * 0.25);
     near(crews.crewedMeanOutage(units), 1);
-    near(crews.meanTimeDown(units), 0.75 / (0.25 * 2.5)); // E down = (0.5 + 2 x 0.125)/1.625, E up = (2 + 0.5)/1.625
+    // On average, (0.5 + 2 x 0.125)/1.625 machines are down and (2 + 0.5)/1.625 are up.
+    near(crews.meanTimeDown(units), 0.75 / (0.25 * 2.5)); 
   });
 
-  test("agrees with the chain for several n and c; with a crew for each it is the binomial", () => {
+  test("the closed form matches the Markov chain for several sizes, and is binomial with a crew for each machine", () => {
     for (const n of [3, 5, 6])
       for (const c of [1, 2, 3, Number.POSITIVE_INFINITY]) {
         const many = { n, need: Math.floor(n / 2) + 1, failureRate: 0.1, repairRate: 0.7, crews: c };
@@ -219,7 +222,7 @@ describe("limited crews", () => {
 describe("common cause", () => {
   const base = { n: 3, need: 2, failureRate: 0.03, repairRate: 0.4, shockRate: 0.01, hitProbability: 1 };
 
-  test("inclusion and exclusion agrees with the chain: share and frequency", () => {
+  test("inclusion-exclusion matches the Markov chain in unavailability and outage frequency", () => {
     for (const hitProbability of [0, 0.1, 0.5, 1])
       for (const [n, need] of [
         [1, 1],
@@ -234,13 +237,14 @@ describe("common cause", () => {
       }
   });
 
-  test("one unit sees l + s p; no shocks is k of n", () => {
+  test("a single unit fails at the rate l + s p, and without shocks the model is k of n", () => {
     near(shocks.allUpProbability(1, { ...base, hitProbability: 0.5 }), 0.4 / 0.435);
     near(shocks.shockedUnavailability({ ...base, shockRate: 0 }), kofn.unavailability(base));
   });
 
-  test("two units that only fail together, by hand", () => {
-    // states 0,1,2 down; 0 -> 2 at s, 1 -> 2 at s, 2 -> 1 at 2m, 1 -> 0 at m: p0 s = p1 m; p2 2m = s (p0 + p1).
+  test("two units that only fail together match a worked example", () => {
+    // With 0, 1 or 2 units down, the rates are s for 0 -> 2 and 1 -> 2, 2m for 2 -> 1, and m for 1 -> 0. So
+    // p0 s = p1 m and p2 2m = s (p0 + p1).
     const s = 0.2;
     const m = 0.5;
     const p = [1, s / m, (s * (1 + s / m)) / (2 * m)];
@@ -248,7 +252,7 @@ describe("common cause", () => {
     near(shocks.shockedUnavailability(units), p[2] / (p[0] + p[1] + p[2]));
   });
 
-  test("chain on which units are down, not on how many, agrees (2^3 states)", () => {
+  test("the closed form matches a chain on all 8 sets of units that can be down", () => {
     const units = { ...base, hitProbability: 0.3 };
     const q = markov.generator(8, (from, to) => {
       const back = from & ~to;
@@ -270,8 +274,8 @@ describe("shared domains", () => {
   const host = { meanUp: 95, meanDown: 5 };
   const on = (...list: number[]) => [{ need: 1, domains: list }];
 
-  test("2 + 1 over two domains: hand value, formula, enumeration", () => {
-    // 0.1 + 0.9 (0.1 x 0.0975 + 0.9 x 0.00725)
+  test("the formula and the enumeration match a worked example of hosts split 2 + 1 over two domains", () => {
+    // The expected value is 0.1 + 0.9 (0.1 x 0.0975 + 0.9 x 0.00725).
     near(domains.twoPlusOneUnavailability(0.1, 0.1, 0.05), 0.1146475);
     const site = {
       domains: [rack, rack],
@@ -285,7 +289,7 @@ describe("shared domains", () => {
     near(domains.siteUnavailability(site), 0.1146475);
   });
 
-  test("one of two feeds: formula and enumeration", () => {
+  test("the formula for one of two feeds matches the enumeration", () => {
     const site = {
       domains: [rack, { meanUp: 80, meanDown: 20 }],
       need: 3,
@@ -295,7 +299,7 @@ describe("shared domains", () => {
     near(domains.twoFeedsUnavailability(0.1, 0.2, 1, 1, 0.5), 0.51);
   });
 
-  test("racks: convolution and enumeration; perfect racks are k of n", () => {
+  test("the convolution over racks matches the enumeration, and is k of n for perfect racks", () => {
     const sizes = [3, 2, 2];
     const site = {
       domains: [rack, rack, rack],
@@ -304,11 +308,11 @@ describe("shared domains", () => {
     };
     near(domains.siteUnavailability(site), domains.racksUnavailability(sizes, 4, 0.1, 0.05));
     near(domains.racksUnavailability(sizes, 4, 0, 0.05), kofn.tailUnavailability(7, 4, 0.05));
-    // three racks of one: each host down with 1 - 0.9 x 0.95 = 0.145
+    // With one host per rack, each host is down with probability 1 - 0.9 x 0.95 = 0.145.
     near(domains.racksUnavailability([1, 1, 1], 2, 0.1, 0.05), kofn.tailUnavailability(3, 2, 0.145));
   });
 
-  test("outage frequency agrees with a chain on all parts (2 domains, 3 hosts)", () => {
+  test("the outage frequency matches a chain on all states of 2 domains and 3 hosts", () => {
     const site = {
       domains: [rack, { meanUp: 300, meanDown: 30 }],
       need: 2,
@@ -334,7 +338,7 @@ describe("shared domains", () => {
     near(domains.siteOutageFrequency(site), chain.frequency);
   });
 
-  test("outage frequency of hosts without domains is that of k of n", () => {
+  test("the outage frequency of hosts without domains equals that of k of n", () => {
     const site = {
       domains: [],
       need: 2,
@@ -346,14 +350,14 @@ describe("shared domains", () => {
 });
 
 describe("first passage", () => {
-  test("closed forms, recursion and linear system", () => {
+  test("the closed forms, the recursion and the linear system agree", () => {
     const l = 0.03;
     const m = 0.8;
-    const all = Number.POSITIVE_INFINITY;
+    const unlimited = Number.POSITIVE_INFINITY;
     const cases = [
-      { n: 3, need: 2, crews: all, expected: passage.meanTimeToLossTwoOfThree(l, m) },
+      { n: 3, need: 2, crews: unlimited, expected: passage.meanTimeToLossTwoOfThree(l, m) },
       { n: 3, need: 2, crews: 1, expected: passage.meanTimeToLossTwoOfThree(l, m) },
-      { n: 5, need: 3, crews: all, expected: passage.meanTimeToLossThreeOfFive(l, m) },
+      { n: 5, need: 3, crews: unlimited, expected: passage.meanTimeToLossThreeOfFive(l, m) },
       { n: 5, need: 3, crews: 1, expected: passage.meanTimeToLossThreeOfFiveOneCrew(l, m) },
       { n: 4, need: 4, crews: 1, expected: 1 / (4 * l) },
     ];
@@ -365,27 +369,27 @@ describe("first passage", () => {
     near(passage.meanTimeToLossTwoOfThree(1, 1), 1);
   });
 
-  test("mean is the integral of the survival", () => {
+  test("the mean is the integral of the survival function", () => {
     const units = { n: 3, need: 2, failureRate: 0.5, repairRate: 1, crews: 1 };
     const survival = (t: number) => 1 - passage.probabilityOfLossBy(units, t);
     near(integrate(survival, 0, 50, 400), passage.meanTimeToLoss(units), 1e-6);
   });
 
-  test("all needed: first failure is exponential of n l", () => {
+  test("if all units are needed, the time to the first loss is exponential with rate n l", () => {
     const units = { n: 4, need: 4, failureRate: 0.1, repairRate: 1, crews: 1 };
     near(passage.probabilityOfLossBy(units, 3), 1 - Math.exp(-1.2));
   });
 });
 
 describe("moments", () => {
-  test("gamma: factorials, sqrt(pi), Gamma(1 + 1/0.7)", () => {
+  test("the gamma function matches factorials, sqrt(pi) and reference values", () => {
     near(moments.gamma(5), 24, 1e-13);
     near(moments.gamma(0.5), Math.sqrt(Math.PI), 1e-13);
     near(moments.gamma(1 + 1 / 0.7), 1.2658235060572833, 1e-13);
     near(moments.gamma(1e-3), 999.4237724845955, 1e-12);
   });
 
-  test("Weibull and lognormal moments are the integrals of their laws", () => {
+  test("Weibull and lognormal moments match the integrals of their distributions", () => {
     near(moments.weibullMean(1, 7), 7, 1e-12);
     near(moments.weibullSecondMoment(1, 7), 98, 1e-12);
     const scale = moments.weibullScale(2, 1);
@@ -412,15 +416,16 @@ describe("moments", () => {
 });
 
 describe("renewal", () => {
-  test("deterministic cycles by hand: 10 up, 3 down", () => {
+  test("fixed cycles of 10 up and 3 down match worked examples", () => {
     expect(renewal.deterministicCycles(10, 3, 9)).toEqual({ downtime: 0, failures: 0 });
     expect(renewal.deterministicCycles(10, 3, 12)).toEqual({ downtime: 2, failures: 1 });
     expect(renewal.deterministicCycles(10, 3, 13)).toEqual({ downtime: 3, failures: 1 });
-    expect(renewal.deterministicCycles(10, 3, 50)).toEqual({ downtime: 10, failures: 4 }); // 36..39, then 49..50
+    // The last two outages are from 36 to 39 and from 49 to 50.
+    expect(renewal.deterministicCycles(10, 3, 50)).toEqual({ downtime: 10, failures: 4 }); 
     expect(renewal.deterministicCycles(10, 3, 10)).toEqual({ downtime: 0, failures: 1 });
   });
 
-  test("exponential: expected failures from the formula and from the chain", () => {
+  test("the formula for the expected failures with exponential times matches the Markov chain", () => {
     const chain = markov.generator(2, (i) => (i === 0 ? 0.1 : 0.6));
     near(
       renewal.expectedFailuresExponential(0.1, 0.6, 25),
@@ -428,46 +433,49 @@ describe("renewal", () => {
     );
   });
 
-  test("renewal function: Poisson is l t; Erlang-2 is l t/2 - 1/4 + exp(-2 l t)/4", () => {
+  test("the renewal function is l t for a Poisson process, and l t/2 - 1/4 + exp(-2 l t)/4 for Erlang-2", () => {
     const poisson = renewal.renewalFunction((x) => -Math.expm1(-0.5 * x), 0, 10, 800);
     near(renewal.expectedFailures(poisson), 5, 1e-5);
     const erlang = renewal.renewalFunction((x) => 1 - Math.exp(-x) * (1 + x), 0, 6, 800);
     near(renewal.expectedFailures(erlang), 3 - 0.25 + Math.exp(-12) / 4, 1e-5);
-    near(renewal.renewalAsymptote(6, 2, 6), 2.75); // mean 2, E X^2 = 6
+    // This Erlang-2 distribution has the mean 2 and the second moment 6.
+    near(renewal.renewalAsymptote(6, 2, 6), 2.75); 
   });
 
-  test("renewal function of a deterministic law counts renewals; with a repair it counts cycles", () => {
+  test("the renewal function of a fixed lifetime counts renewals, or cycles if repairs take time", () => {
     const step = (x: number) => (x >= 2.995 ? 1 : 0);
     const without = renewal.renewalFunction(step, 0, 10, 1000);
     near(renewal.expectedFailures(without), 3, 1e-9);
-    const m = renewal.renewalFunction(step, 1, 13, 1300); // failures at 3, 7, 11
+    const m = renewal.renewalFunction(step, 1, 13, 1300); // The failures are at 3, 7 and 11.
     near(renewal.expectedFailures(m), 3, 1e-9);
     near(renewal.expectedDowntime(m, 1), 3, 0.01);
   });
 
-  test("fixed repair, exponential lifetime: two failures at most by hand", () => {
-    // R = 4, T = 6, l = 0.3: M(6) = F(6) + P(X1 + X2 <= 2) = 1 - exp(-1.8) + 1 - exp(-0.6)(1.6)
+  test("a fixed repair and an exponential lifetime match a worked example with at most two failures", () => {
+    // With R = 4, T = 6 and l = 0.3, M(6) = F(6) + P(X1 + X2 <= 2) = 1 - exp(-1.8) + 1 - 1.6 exp(-0.6).
     const m = renewal.renewalFunction((x) => -Math.expm1(-0.3 * x), 4, 6, 1200);
     near(renewal.expectedFailures(m), 2 - Math.exp(-1.8) - 1.6 * Math.exp(-0.6), 1e-5);
-    // first outage E min(4, (6 - X)+) = int_2^6 F; second starts at S = 4 + X1 + X2 <= 6: int_0^2 Erlang-2 cdf
+    // The first outage lasts E[min(4, max(0, 6 - X))], which is the integral of F from 2 to 6. The second
+    // starts at 4 + X1 + X2 <= 6, and adds the integral of the Erlang-2 CDF from 0 to 2.
     const first = integrate((x) => -Math.expm1(-0.3 * x), 2, 6);
     const second = integrate((x) => 1 - Math.exp(-0.3 * x) * (1 + 0.3 * x), 0, 2);
     near(renewal.expectedDowntime(m, 4), first + second, 1e-4);
   });
 
-  test("in the long run the downtime share is R/(mean + R), Weibull 0.7", () => {
+  test("the long-run unavailability with a Weibull lifetime of shape 0.7 is R/(mean + R)", () => {
     const scale = moments.weibullScale(0.7, 1);
     const cdf = (x: number) => moments.weibullCdf(x, 0.7, scale);
     const m = renewal.renewalFunction(cdf, 0.25, 60, 3000);
     const late = renewal.expectedDowntime(m, 0.25);
     const half = renewal.expectedDowntime({ step: m.step, values: m.values.slice(0, 1501) }, 0.25);
     near((late - half) / 30, renewal.longRunUnavailability(1, 0.25), 2e-3);
-    // a new unit with a decreasing hazard fails more at first
+    // A new unit with a decreasing hazard fails more often at first.
     expect(renewal.expectedFailures(m)).toBeGreaterThan(60 / 1.25);
   });
 
-  test("boot after repair: three-state chain with an exponential boot in place of the fixed one", () => {
-    // fails while booting too; E exp(-l b) replaces exp(-l b), so E min(X, B) = 1/(l + beta) for an exponential B
+  test("the formula for booting after a repair matches a three-state chain when the boot time is exponential", () => {
+    // The unit can also fail while it boots. For an exponential boot time B with rate beta, E[exp(-l B)]
+    // replaces exp(-l b), so E[min(X, B)] = 1/(l + beta).
     const [l, m, beta] = [0.1, 0.5, 2];
     const q = markov.generator(
       3,
@@ -489,9 +497,9 @@ describe("renewal", () => {
 });
 
 describe("restart of an instance", () => {
-  test("moving with failures during restart: chain with exponential detection and restart", () => {
+  test("the formula with failures during a restart matches a chain with exponential detection and restart times", () => {
     const [l, delta, rho] = [0.2, 3, 1.5];
-    // up, detecting, restarting
+    // The states are up, detecting and restarting.
     const q = markov.generator(
       3,
       (i, j) =>
@@ -504,7 +512,7 @@ describe("restart of an instance", () => {
     near(restart.movingUnavailability(l, 1 / delta, rho / (rho + l)), 1 - markov.stationary(q)[0]);
   });
 
-  test("tends to (d + r)/(MTTF + d + r) for rare failures; exact without a restart time", () => {
+  test("the unavailability tends to (d + r)/(MTTF + d + r) for rare failures, and equals it without a restart time", () => {
     near(
       restart.movingUnavailability(1e-6, 20, Math.exp(-60e-6)),
       restart.restartUnavailability(1e6, 20, 60),
@@ -513,31 +521,32 @@ describe("restart of an instance", () => {
     near(restart.movingUnavailability(0.01, 20, 1), restart.restartUnavailability(100, 20, 0));
   });
 
-  test("residual life: exponential is the mean, deterministic half of it, Weibull 0.7 about 1.57 of it", () => {
+  test("the mean residual life is 1 times the mean if exponential, 0.5 times if fixed, and about 1.57 times for Weibull shape 0.7", () => {
     near(restart.meanResidualLife(5, 50), 5);
     near(restart.meanResidualLife(5, 25), 2.5);
     const scale = moments.weibullScale(0.7, 1);
     const survival = (x: number) => 1 - moments.weibullCdf(x, 0.7, scale);
-    const byIntegral = integrate((y) => y * y * 2 * y * survival(y * y), 0, 9, 4000); // int x S(x) dx with x = y^2
+    // This is the integral of x S(x) dx, with the substitution x = y^2.
+    const byIntegral = integrate((y) => y * y * 2 * y * survival(y * y), 0, 9, 4000); 
     near(restart.meanResidualLife(1, moments.weibullSecondMoment(0.7, scale)), byIntegral, 1e-6);
     near(byIntegral, 1.57, 1e-3);
     near(restart.restartOnAgedHostUnavailability(5, 50, 1, 2), 3 / 8);
   });
 
-  test("detection by a peer: mean over host failures", () => {
+  test("the mean detection time and the primary's share of host failures match worked examples", () => {
     near(restart.mixedDetection(4, 20, 40), 25);
     near(restart.primaryShareOfFailures(4, 1e-9, 1), 0.25, 1e-8);
-    // n = 2, u = 1/2: some host up 3/4 of the time, one host up on average
+    // With n = 2 and u = 1/2, some host is up for 3/4 of the time, and one host is up on average.
     near(restart.primaryShareOfFailures(2, 1, 1), 0.75);
   });
 
-  test("one restarted instance meets the primary more often: 2/n for quick repairs, always with two hosts", () => {
+  test("a restarted instance is on the primary with probability 2/n for quick repairs, and always with two hosts", () => {
     near(restart.primaryShareOfInstance(2, 0.1, 1), 1);
     for (const n of [3, 4, 8])
       near(restart.primaryShareOfInstance(n, 1e-7, 1), restart.primaryShareOfInstanceQuickRepair(n), 1e-5);
   });
 
-  test("primary and instance: chain on where they are (3 labelled hosts) agrees", () => {
+  test("the primary's share matches a chain on the locations of primary and instance among 3 labeled hosts", () => {
     interface Where {
       up: readonly number[];
       vm: number;
@@ -575,14 +584,14 @@ describe("restart of an instance", () => {
 });
 
 describe("restart queue", () => {
-  test("seven instances, three at a time, 10 s: 3 x 10, 3 x 20, 1 x 30", () => {
+  test("seven boots of 10 s, three at a time, finish after 10, 20 and 30 s", () => {
     expect([1, 3, 4, 6, 7].map((j) => queue.completionTime(j, 3, 10))).toEqual([10, 10, 20, 20, 30]);
     near(queue.meanCompletion(7, 3, 10), 120 / 7);
     near(queue.meanWait(7, 3, 10), 50 / 7);
     near(queue.meanWait(6, 6, 10) + 1, 1);
   });
 
-  test("formula, list schedule and spread over hosts agree", () => {
+  test("the formula, list scheduling and round-robin assignment to hosts agree", () => {
     for (const [b, h, c] of [
       [20, 3, 2],
       [9, 4, 1],
@@ -596,7 +605,7 @@ describe("restart queue", () => {
     }
   });
 
-  test("unlike boots by hand; exponential boots against a chain", () => {
+  test("boots of different lengths match a worked example, and exponential boots match a Markov chain", () => {
     expect(queue.listSchedule([5, 1, 1, 4], 2)).toEqual([5, 1, 2, 6]);
     const left = markov.generator(6, (i, j) => (j === i - 1 ? Math.min(i, 2) * 0.5 : 0));
     near(queue.meanMakespanExponential(5, 2, 0.5), markov.meanTimeToAbsorption(left, (i) => i === 0)[5]);
@@ -607,7 +616,7 @@ describe("loss of data and disks", () => {
   const l = 0.01;
   const m = 0.6;
 
-  test("closed forms and linear system", () => {
+  test("the closed forms match the linear system", () => {
     near(loss.meanTimeToDataLoss(2, l, m, 1), loss.meanTimeToDataLossTwo(l, m));
     near(loss.meanTimeToDataLoss(2, l, m, 9), loss.meanTimeToDataLossTwo(l, m));
     near(loss.meanTimeToDataLoss(3, l, m, 9), loss.meanTimeToDataLossThreeParallel(l, m));
@@ -615,11 +624,12 @@ describe("loss of data and disks", () => {
     near(loss.meanTimeToDataLoss(3, 1, 0, 1), 11 / 6);
   });
 
-  test("fixed rebuild: none, endless, and an Erlang rebuild of many stages in a chain", () => {
+  test("the formula for a fixed rebuild time matches an endless rebuild and a chain with many Erlang stages", () => {
     near(loss.meanTimeToDataLossTwoFixedRebuild(0.5, 1e9), 3);
     const stages = 400;
     const rebuild = 4;
-    // 0: both good; 1..stages: stage of the rebuild; stages + 1: lost
+    // In state 0 both copies are intact, states 1 to `stages` are the stages of the rebuild, and the last
+    // state is data loss.
     const q = markov.generator(stages + 2, (i, j) => {
       if (i === 0) return j === 1 ? 2 * l : 0;
       if (i > stages) return 0;
@@ -643,7 +653,7 @@ describe("loss of data and disks", () => {
     restored: "lost" as const,
   };
 
-  test("no disk is ever lost: k of n", () => {
+  test("a quorum that never loses a disk is a k-of-n system", () => {
     const units = { n: 5, need: 3, failureRate: 0.05, repairRate: 0.5 };
     const result = disks.diskLoss({ ...quorum, n: 5, lossProbability: 0 });
     near(result.unavailability, kofn.unavailability(units));
@@ -651,7 +661,7 @@ describe("loss of data and disks", () => {
     expect(result.majorityLostFrequency).toBe(0);
   });
 
-  test("one member by hand: down l(1-q)/m or lost l q/w per unit of time up", () => {
+  test("a single member is down for l(1-q)/m and lost for l q/w per unit of uptime", () => {
     const result = disks.diskLoss({ ...quorum, n: 1 });
     const down = (0.05 * 0.8) / 0.5;
     const lost = (0.05 * 0.2) / 0.1;
@@ -660,9 +670,10 @@ describe("loss of data and disks", () => {
     near(result.majorityLostShare, lost / (1 + down + lost));
   });
 
-  test("every failure takes the disk, three members: four states by hand", () => {
-    // lost 0,1,2,3: 0 -> 1 at 3l, 1 -> 0 at r, 1 -> 2 at 2l, 2 -> 3 at l, 2 and 3 -> 0 at w.
-    // p1 (r + 2l) = 3l p0, p2 (l + w) = 2l p1, p3 w = l p2 with l = 0.05, r = 0.8, w = 0.1
+  test("three members whose every failure destroys the disk match a worked example with four states", () => {
+    // The states are 0 to 3 lost disks. The rates are 3l for 0 -> 1, r for 1 -> 0, 2l for 1 -> 2, l for 2 ->
+    // 3, and w for 2 -> 0 and 3 -> 0. So p1 (r + 2l) = 3l p0, p2 (l + w) = 2l p1 and p3 w = l p2, with l =
+    // 0.05, r = 0.8 and w = 0.1.
     const p1 = 0.15 / 0.9;
     const p2 = (0.1 * p1) / 0.15;
     const p3 = 0.5 * p2;
@@ -675,7 +686,7 @@ describe("loss of data and disks", () => {
     }
   });
 
-  test("chain on each member's state (3^3 states) agrees, replacements one by one or together", () => {
+  test("the counting chain matches a chain on all 27 member states, with serial or parallel replacements", () => {
     for (const replacementsAtOnce of [1, 3]) {
       const after = (s: string) => {
         const up = [...s].filter((c) => c === "u").length;
@@ -719,8 +730,9 @@ describe("loss of data and disks", () => {
 describe("pre-copy", () => {
   const guest = { memory: 1000, dirtyRate: 10, workingSet: 1000, downtimeTarget: 0.15 };
 
-  test("by hand: 1000 bytes at 100/s, 10/s dirtied, 15 bytes fit", () => {
-    // rounds 1000, 100; 10 left fits: 1110 bytes, 11.1 s, pause 0.1 s
+  test("a migration of 1000 bytes at 100 bytes/s, with 10 bytes/s dirtied, matches a worked example", () => {
+    // The rounds send 1000 and 100 bytes, and the last 10 fit the limit of 15. That is 1110 bytes in 11.1 s,
+    // with a pause of 0.1 s.
     expect(precopy.preCopy(guest, 100, 2)).toEqual({
       converged: true,
       rounds: 2,
@@ -728,7 +740,7 @@ describe("pre-copy", () => {
       time: 13.1,
       downtime: 0.1,
     });
-    // working set 60: rounds 1000, 60; 6 left fits
+    // With a working set of 60, the rounds send 1000 and 60 bytes, and the last 6 fit.
     expect(precopy.preCopy({ ...guest, workingSet: 60 }, 100, 0)).toMatchObject({
       rounds: 2,
       bytes: 1066,
@@ -736,7 +748,7 @@ describe("pre-copy", () => {
     });
   });
 
-  test("round by round agrees with the geometric sum", () => {
+  test("the round-by-round calculation matches the geometric sum", () => {
     for (const dirtyRate of [1, 30, 77, 95, 99.5])
       for (const bandwidth of [100, 123]) {
         const a = precopy.preCopy({ ...guest, dirtyRate }, bandwidth, 1);
@@ -751,7 +763,7 @@ describe("pre-copy", () => {
       }
   });
 
-  test("D >= B does not converge, unless the working set fits the pause or all of the memory does", () => {
+  test("a guest that dirties as fast as the link converges only if its working set or all its memory fits the pause", () => {
     expect(precopy.preCopy({ ...guest, dirtyRate: 100 }, 100, 0).converged).toBe(false);
     expect(precopy.preCopy({ ...guest, dirtyRate: 200, workingSet: 16 }, 100, 0).converged).toBe(false);
     expect(precopy.preCopy({ ...guest, dirtyRate: 200, workingSet: 14 }, 100, 0)).toMatchObject({
@@ -771,7 +783,7 @@ describe("pre-copy", () => {
     });
   });
 
-  test("fluid of one migration is the round-by-round one; the stream limit binds", () => {
+  test("the fluid model of one migration matches the round-by-round calculation at the stream's bandwidth limit", () => {
     const expected = precopy.preCopy({ ...guest, dirtyRate: 43 }, 100, 0);
     const [alone] = shared.migrateSharing(
       [{ guest: { ...guest, dirtyRate: 43 }, start: 0 }],
@@ -786,9 +798,9 @@ describe("pre-copy", () => {
     near(alone.downtime, expected.downtime, 0.05);
   });
 
-  test("two at once have half the link each; one after the other the whole", () => {
+  test("two simultaneous migrations get half the link each, and two successive ones the whole link", () => {
     const half = precopy.preCopy(guest, 50, 0);
-    for (const one of shared.migrateSharing(
+    for (const outcome of shared.migrateSharing(
       [
         { guest, start: 0 },
         { guest, start: 0 },
@@ -798,8 +810,8 @@ describe("pre-copy", () => {
       1e-3,
       100,
     )) {
-      expect(one.rounds).toBe(half.rounds);
-      near(one.end, half.time, 1e-3);
+      expect(outcome.rounds).toBe(half.rounds);
+      near(outcome.end, half.time, 1e-3);
     }
     const whole = precopy.preCopy(guest, 100, 0);
     const [first, second] = shared.migrateSharing(
@@ -816,7 +828,7 @@ describe("pre-copy", () => {
     near(second.end, 20 + whole.time, 1e-3);
   });
 
-  test("quiet guests, the second later, by hand", () => {
+  test("two idle guests with staggered starts match a worked example", () => {
     const quiet = { ...guest, dirtyRate: 0 };
     const expected = shared.twoQuietMigrations(1000, 100, 4);
     expect(expected).toEqual({ first: 16, second: 20 });
@@ -834,9 +846,11 @@ describe("pre-copy", () => {
     near(second.end, 20, 1e-3);
   });
 
-  test("a second one halfway through round 0, by hand", () => {
-    // B = 100, M = 1000, D = 10. At 5 s the second joins: 500 left at 50/s, round 0 of the first ends at 15 s, 150 dirtied,
-    // round 1 to 18 s, 30 dirtied, round 2 to 18.6 s, 6 dirtied <= 50 x 0.15 = 7.5: stopped, to 18.72 s.
+  test("a second migration that starts halfway through round 0 matches a worked example", () => {
+    // The link carries 100 bytes/s, and each guest has 1000 bytes and dirties 10 bytes/s. When the second
+    // starts at 5 s, the first has 500 left at 50/s. Its round 0 ends at 15 s with 150 dirtied, round 1 at 18
+    // s with 30, and round 2 at 18.6 s with 6. That is below 50 x 0.15 = 7.5, so it stops and finishes at
+    // 18.72 s.
     const [first, second] = shared.migrateSharing(
       [
         { guest, start: 0 },
@@ -849,15 +863,16 @@ describe("pre-copy", () => {
     );
     expect(first.rounds).toBe(3);
     near(first.end, 18.72, 1e-4);
-    // The second has sent 686 at 18.72; 314 left at 100/s: round 0 ends at 21.86 after 16.86 s, 168.6 dirtied, to 23.546 s,
-    // 16.86 dirtied > 15, to 23.7146 s, 1.686 stopped, to 23.73146 s.
+    // At 18.72 s, the second has sent 686 bytes and has 314 left at 100/s. Its round 0 ends at 21.86 s, after
+    // 16.86 s, with 168.6 dirtied. Round 1 ends at 23.546 s with 16.86, which is above 15, and round 2 at
+    // 23.7146 s with 1.686. It then stops and finishes at 23.73146 s.
     expect(second.rounds).toBe(3);
     near(second.end, 23.73146, 1e-4);
   });
 });
 
 describe("leader election", () => {
-  test("minimum of f uniforms: mean and variance are the integrals of the law", () => {
+  test("the mean and variance of the first timeout match the integrals of its distribution", () => {
     for (const f of [1, 2, 4]) {
       const survive = (x: number) => 1 - election.firstTimeoutCdf(x, f, 3);
       near(3 + integrate(survive, 3, 6), election.firstTimeoutMean(f, 3), 1e-9);
@@ -869,23 +884,24 @@ describe("leader election", () => {
     near(election.firstCandidateMean(2, 1, 0.1), 4 / 3 - 0.05);
   });
 
-  test("split vote: two followers by area, f by integral", () => {
+  test("the probability of a split vote matches an area for two followers and an integral for four", () => {
     near(election.splitVoteProbability(2, 1, 0.1), 1 - 0.81);
     expect(election.splitVoteProbability(1, 1, 0.1)).toBe(0);
-    // P(gap > w) = int f(x) P(all others beyond x + w)
+    // P(gap > w) is the integral of f times the probability that all other timers expire after x + w.
     near(
       1 - election.splitVoteProbability(4, 1, 0.1),
       integrate((x) => 4 * (1 - x - 0.1) ** 3, 0, 0.9),
     );
   });
 
-  test("mean election: expected total from the first attempt's equation", () => {
-    // E = mean + split E, then less half a heartbeat, plus settling
+  test("the mean election time solves the first-attempt equation", () => {
+    // The total time E satisfies E = (mean attempt) + P(split) E. Half a heartbeat is then subtracted, and
+    // the settling time added.
     const split = election.splitVoteProbability(2, 1, 0.1);
     near(election.meanElection(2, 1, 0.1, 0.1, 0.2), 4 / 3 / (1 - split) - 0.05 + 0.2);
   });
 
-  test("extra unavailability: exact chain against second and first order", () => {
+  test("the first- and second-order unavailability from elections match the exact chain if members are rarely down", () => {
     const units = { n: 3, need: 2, failureRate: 0.001, repairRate: 0.25 };
     const E = 1e-4;
     const extra = election.unavailabilityWithElections(units, 1 / E) - kofn.unavailability(units);
@@ -893,7 +909,7 @@ describe("leader election", () => {
     near(extra, election.extraUnavailabilityFirstOrder(0.001, E), 0.02);
   });
 
-  test("with members often down the first order is wrong and the second is not", () => {
+  test("only the second-order approximation holds if members are often down", () => {
     const units = { n: 3, need: 2, failureRate: 0.1, repairRate: 0.25 };
     const E = 1e-3;
     const extra = election.unavailabilityWithElections(units, 1 / E) - kofn.unavailability(units);
@@ -903,17 +919,17 @@ describe("leader election", () => {
 });
 
 describe("balancing", () => {
-  test("imbalance, priority and tolerance by hand", () => {
+  test("imbalance, priority and tolerated imbalance match worked examples", () => {
     near(balancing.imbalance([0.2, 0.4, 0.6, 0.8]), Math.sqrt(0.05));
     expect(balancing.imbalance([0.5, 0.5])).toBe(0);
-    expect(balancing.movePriority(0.1, 4)).toBe(4); // 6 - 2
+    expect(balancing.movePriority(0.1, 4)).toBe(4); // The priority is 6 - ceil(2).
     expect(balancing.movePriority(0.101, 4)).toBe(3);
     expect(balancing.movePriority(0, 4)).toBe(6);
     near(balancing.toleratedImbalance(3, 4), 0.1);
     expect(balancing.toleratedImbalance(5, 9)).toBe(0);
   });
 
-  test("a move is applied exactly above the tolerated imbalance", () => {
+  test("a move is made exactly when the imbalance exceeds the tolerated value", () => {
     for (const threshold of [1, 2, 3, 4, 5])
       for (const hosts of [2, 3, 4, 9, 16]) {
         const edge = balancing.toleratedImbalance(threshold, hosts);
@@ -922,17 +938,19 @@ describe("balancing", () => {
       }
   });
 
-  test("fewest moves from one host by hand", () => {
+  test("the fewest moves from one host match worked examples", () => {
     expect(balancing.compositions(4, 3)).toHaveLength(15);
-    // 6 on one of 3: (2,2,2) is even, 4 moves; 1 move (5,1,0) has deviation sqrt(14/3) = 2.16; (4,1,1) sqrt 2
+    // With 6 instances on one of 3 hosts, the even (2,2,2) takes 4 moves. One move gives (5,1,0), with a
+    // deviation of sqrt(14/3) = 2.16, and two give (4,1,1), with sqrt(2).
     expect(balancing.fewestMovesFromOneHost(6, 3, 1, 0)).toBe(4);
     expect(balancing.fewestMovesFromOneHost(6, 3, 1, 1.42)).toBe(2);
-    expect(balancing.fewestMovesFromOneHost(6, 3, 1, 1.41)).toBe(3); // (3,2,1) or (3,1,2): sqrt(2/3)
+    // Three moves give (3,2,1) or (3,1,2), with a deviation of sqrt(2/3).
+    expect(balancing.fewestMovesFromOneHost(6, 3, 1, 1.41)).toBe(3); 
     expect(balancing.fewestMovesFromOneHost(5, 2, 0.1, 0)).toBe(-1);
     expect(balancing.fewestMovesFromOneHost(5, 2, 0.1, 0.05)).toBe(2);
   });
 
-  test("greedy needs as many moves as the best", () => {
+  test("the greedy balancer needs no more moves than the optimum", () => {
     for (const counts of [
       [8, 0, 0, 0],
       [5, 3, 0],
@@ -947,14 +965,14 @@ describe("balancing", () => {
 });
 
 describe("capacity", () => {
-  const room = (cores: number, memory: number) => ({ cores, memory });
+  const resources = (cores: number, memory: number) => ({ cores, memory });
 
-  test("fragmentation: enough in all, not in one place", () => {
-    const hosts = [room(4, 8), room(4, 8)];
-    const three = [room(3, 1), room(3, 1), room(2, 1)];
+  test("instances do not fit if the free capacity is sufficient in total but fragmented", () => {
+    const hosts = [resources(4, 8), resources(4, 8)];
+    const three = [resources(3, 1), resources(3, 1), resources(2, 1)];
     expect(capacity.placement(hosts, three, capacity.noRules(2, 3))).toBeNull();
     expect(capacity.mostPlaceable(hosts, three, capacity.noRules(2, 3))).toBe(2);
-    const fits = [room(3, 1), room(3, 1), room(1, 6), room(1, 7)];
+    const fits = [resources(3, 1), resources(3, 1), resources(1, 6), resources(1, 7)];
     expect(capacity.placements(hosts, fits, capacity.noRules(2, 4), 100)).toEqual([
       [0, 1, 0, 1],
       [0, 1, 1, 0],
@@ -963,16 +981,16 @@ describe("capacity", () => {
     ]);
   });
 
-  test("both resources count", () => {
-    expect(capacity.placement([room(8, 4)], [room(1, 3), room(1, 2)], capacity.noRules(1, 2))).toBeNull();
-    expect(capacity.placement([room(8, 5)], [room(1, 3), room(1, 2)], capacity.noRules(1, 2))).toEqual([
+  test("memory limits the placement even if there are enough cores", () => {
+    expect(capacity.placement([resources(8, 4)], [resources(1, 3), resources(1, 2)], capacity.noRules(1, 2))).toBeNull();
+    expect(capacity.placement([resources(8, 5)], [resources(1, 3), resources(1, 2)], capacity.noRules(1, 2))).toEqual([
       0, 0,
     ]);
   });
 
-  test("separation by rack, pinning", () => {
-    const hosts = Array.from({ length: 3 }, () => room(4, 4));
-    const ones = Array.from({ length: 3 }, () => room(1, 1));
+  test("anti-affinity by rack and pinning restrict the placements", () => {
+    const hosts = Array.from({ length: 3 }, () => resources(4, 4));
+    const ones = Array.from({ length: 3 }, () => resources(1, 1));
     const none = capacity.noRules(3, 3);
     const apart = { ...none, separate: [[0, 1, 2]] };
     expect(capacity.placements(hosts, ones, none, 1000)).toHaveLength(27);
@@ -984,14 +1002,15 @@ describe("capacity", () => {
     expect(capacity.mostPlaceable(hosts, ones, { ...apart, placeOfHost: [0, 0, 1] })).toBe(2);
   });
 
-  test("surviving a host: with and without moving the others", () => {
+  test("surviving the loss of a host can require moving the other instances", () => {
     expect(capacity.subsets(4, 2)).toHaveLength(6);
-    const hosts = Array.from({ length: 3 }, () => room(4, 4));
-    const instances = [room(3, 1), room(2, 1), room(2, 1)];
+    const hosts = Array.from({ length: 3 }, () => resources(4, 4));
+    const instances = [resources(3, 1), resources(2, 1), resources(2, 1)];
     const none = capacity.noRules(3, 3);
     expect(capacity.survivesAny(hosts, instances, none, 1)).toBe(true);
     expect(capacity.survivesAny(hosts, instances, none, 2)).toBe(false);
-    // 3 on host 0, 2 on host 1, 2 on host 2; host 0 dies: 2 + 2 would have to move together first
+    // Hosts 0, 1 and 2 use 3, 2 and 2 cores. If host 0 fails, its instance fits only if the other two first
+    // move onto one host.
     expect(capacity.restartsFit(hosts, instances, [0, 1, 2], none, [0])).toBe(false);
     expect(capacity.restartsFit(hosts, instances, [0, 1, 1], none, [0])).toBe(true);
     expect(capacity.restartsFit(hosts, instances, [0, 1, 2], { ...none, allowed: [[], [1], []] }, [1])).toBe(

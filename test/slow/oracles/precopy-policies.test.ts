@@ -16,9 +16,10 @@ function alone(guest: Guest, policy: Policy) {
   return migrateUnder(policy, [{ guest, start: 0 }], 100, () => 0, 1e-3, 1000)[0];
 }
 
-describe("rounds of a throttled guest", () => {
-  it("by hand", () => {
-    // Half of what round 0 sends is dirtied, not more; then all of it, twice; from there 0.96 and 0.84 of it, each twice.
+describe("the rounds of a throttled guest", () => {
+  it("match a worked example", () => {
+    // Round 0 dirties exactly half of what it sends, which does not trigger throttling. The next two rounds
+    // dirty all that they send, the next two 0.96 of it, and the next two 0.84.
     const rounds = throttledRounds(GUEST, 100);
     expect(rounds.slice(0, 4)).toEqual([1600, 800, 800, 800]);
     expect(rounds[4]).toBeCloseTo(800 * 0.96, 9);
@@ -27,7 +28,7 @@ describe("rounds of a throttled guest", () => {
     expect(rounds[7]).toBeCloseTo(800 * 0.96 * 0.96 * 0.84 * 0.84, 9);
   });
 
-  it("are those of pre-copy while nothing is throttled", () => {
+  it("equal those of plain pre-copy if throttling never starts", () => {
     const quiet = { ...GUEST, dirtyRate: 49 };
     const { rounds, time, downtime } = preCopy(quiet, 100, 3);
     expect(throttledPreCopy(quiet, 100, 3)).toMatchObject({
@@ -38,8 +39,8 @@ describe("rounds of a throttled guest", () => {
   });
 });
 
-describe("the fluid", () => {
-  it("agrees with the rounds, throttled and not", () => {
+describe("the fluid model", () => {
+  it("agrees with the round-by-round calculation, with and without throttling", () => {
     for (const [guest, policy] of [
       [{ ...GUEST, dirtyRate: 60 }, NEVER],
       [GUEST, { ...NEVER, throttles: true }],
@@ -53,7 +54,7 @@ describe("the fluid", () => {
     }
   });
 
-  it("has left at a timeout what the closed form says", () => {
+  it("has as much left to send at a timeout as the closed form predicts", () => {
     for (const timeout of [7, 15.3, 30.7, 77]) {
       const left = leftUnconverged(GUEST, 100, timeout);
       const paused = alone(GUEST, { ...NEVER, timeout, action: "pause" });

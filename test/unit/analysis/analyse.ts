@@ -1,4 +1,4 @@
-/** A contingency analysis in this process. */
+/** Test helpers that run a contingency analysis in this process, without worker threads. */
 import {
   type Candidate,
   type CandidateKind,
@@ -19,31 +19,34 @@ export interface Analysis {
   readonly batches: readonly ContingencyBatch[];
 }
 
-/** Tries all sets of a site of up to `size` parts. */
+/** Simulates the failure of every set of up to `size` components of `site`. */
 export function analyse(
   site: Model,
   size: number,
   kinds: readonly CandidateKind[] = ["hosts", "domains"],
   times: Partial<ContingencyTimes> = {},
 ): Analysis {
-  const given = { at: HOUR, apart: 0, duration: 24 * HOUR, ...times };
-  const { model, candidates } = contingencyModel(site, kinds, given, size);
-  const simulator = new ContingencySimulator({ model, seed: "test", ...given });
+  const timing = { at: HOUR, apart: 0, duration: 24 * HOUR, ...times };
+  const { model, candidates } = contingencyModel(site, kinds, timing, size);
+  const simulator = new ContingencySimulator({ model, seed: "test", ...timing });
   const record = new ContingencyRecord(
     candidates,
     model.services.map(({ name }) => name),
   );
-  const batches = Array.from({ length: size + 1 }, (_, of) =>
+  const batches = Array.from({ length: size + 1 }, (_, setSize) =>
     simulator.run({
-      size: of,
-      sets: Int32Array.from([...setsOf(candidates.length, of, given.apart > 0)].flat()),
+      size: setSize,
+      sets: Int32Array.from([...setsOf(candidates.length, setSize, timing.apart > 0)].flat()),
     }),
   );
   for (const batch of batches) record.add(batch);
   return { candidates, record, services: record.byService(), batches };
 }
 
-/** Names of the parts of the sets that lose, or interrupt, a service, each sorted. */
+/**
+ * Returns the sorted names of the component sets that cause a sustained ("losing") or temporary
+ * ("interrupting") outage of `service`.
+ */
 export function setsIn(
   { candidates, services }: Analysis,
   service: number,

@@ -1,4 +1,4 @@
-/** What each data set gives, simulated, against what its source states. */
+/** Simulates each field data set, and compares the results with the statistics that its source reports. */
 import { readdirSync, readFileSync } from "node:fs";
 import { beforeAll, describe, expect, test } from "vitest";
 import { FIELD_DATA } from "../../../src/catalog/field-data/index.ts";
@@ -8,7 +8,10 @@ import { expectMean } from "../../validation/closed-forms/expect-exact.ts";
 
 const HOUR = 3600;
 
-/** Single hosts, or single domains of a kind, with a service for the first. */
+/**
+ * Returns a scenario with `count` independent hosts or domains of the given `kind`. Its one service needs all
+ * the hosts, or the first domain.
+ */
 function site(kind: string, failures: string, { count = 1, horizon = "1y" } = {}): string {
   const isHost = kind === "host";
   return `
@@ -23,7 +26,7 @@ services:
 `;
 }
 
-/** Names of the incidents' causes, and how many there were of each. */
+/** Returns the number of simulated incidents for each cause, by name. */
 function countsByCause(text: string, { incidents }: Simulated): Map<string, number> {
   const { causes } = compile(parseScenario(text, "s.yaml"));
   const counts = new Map(causes.map((cause) => [cause, 0]));
@@ -31,7 +34,10 @@ function countsByCause(text: string, { incidents }: Simulated): Map<string, numb
   return counts;
 }
 
-/** 1 for each part (by part) that failed in a year, else 0. */
+/**
+ * Returns one indicator per component and replication: 1 for each that had a failure, and 0 for the rest. The
+ * ones come first.
+ */
 function failedInYear({ incidents, count }: Simulated, parts: number): number[] {
   const failed = new Set<number>();
   incidents.part.forEach((part, row) => {
@@ -40,14 +46,16 @@ function failedInYear({ incidents, count }: Simulated, parts: number): number[] 
   return Array.from({ length: count * parts }, (_, i) => (i < failed.size ? 1 : 0));
 }
 
-/** A number of independent events within 4 standard errors of a Poisson number's mean. */
-function expectPoisson(events: number, expected: number, what: string): void {
+/**
+ * Asserts that a count of independent `events` is within 4 standard errors of the Poisson mean `expected`.
+ */
+function expectPoisson(events: number, expected: number, label: string): void {
   const z = (events - expected) / Math.sqrt(expected);
-  expect(Math.abs(z), `${what}: ${events} for ${expected.toFixed(0)}`).toBeLessThan(4);
+  expect(Math.abs(z), `${label}: ${events} for ${expected.toFixed(0)}`).toBeLessThan(4);
 }
 
-describe("all", () => {
-  test("files are registered, names are unique and can be written without quotes", () => {
+describe("every data set", () => {
+  test("is registered under the name of its file, which is unique and needs no quotes in YAML", () => {
     const files = readdirSync("src/catalog/field-data").filter(
       (file) => !["index.ts", "data-set.ts", "fact.ts"].includes(file),
     );
@@ -57,16 +65,16 @@ describe("all", () => {
   });
 
   test.each(FIELD_DATA.map((data) => [data.name, data] as const))(
-    "%s is complete and valid",
+    "is complete and valid: %s",
     (name, data) => {
       expect(data.citation.length).toBeGreaterThan(20);
       for (const text of [...data.says, ...data.leavesOut]) expect(text.length).toBeGreaterThan(10);
       for (const [kind, failures] of Object.entries(data.kinds)) {
-        const own = (of: string) => `failures: ${of === kind ? name : "none"}`;
+        const failuresFor = (owner: string) => `failures: ${owner === kind ? name : "none"}`;
         const software = `
-clusters: {c: {platform: kind, hosts: {h: {failures: none}}, instances: {vm: {${own("instance")}}}}}
-changes: {release: {to: shop, every: 7d, ${own("change")}}}
-services: {shop: {needs: vm, ${own("service")}}}`;
+clusters: {c: {platform: kind, hosts: {h: {failures: none}}, instances: {vm: {${failuresFor("instance")}}}}}
+changes: {release: {to: shop, every: 7d, ${failuresFor("change")}}}
+services: {shop: {needs: vm, ${failuresFor("service")}}}`;
         const { processes } = compile(
           parseScenario(software.includes(name) ? software : site(kind, name), "s.yaml"),
         );
@@ -84,7 +92,7 @@ describe("google-cluster-year", () => {
     result = simulate(text, years);
   });
 
-  test("the scenario has the events of the talk, within their Poisson error", () => {
+  test("has as many events of each kind as the source talk reports, within the Poisson error", () => {
     const counts = countsByCause(text, result);
     const yearly = {
       "host machine": 1000,
@@ -103,25 +111,25 @@ describe("google-cluster-year", () => {
     }
   });
 
-  test("they take as many machines as the talk says", () => {
+  test("takes down as many machines per event as the source talk reports", () => {
     const { causes } = compile(parseScenario(text, "s.yaml"));
-    const most = (cause: string) => {
+    const maxHostsLost = (cause: string) => {
       const index = causes.indexOf(cause);
       return Math.max(
         ...result.incidents.hosts_lost.filter((_, row) => result.incidents.cause[row] === index),
       );
     };
-    expect(most("host machine")).toBe(1);
-    expect(most("rack outage")).toBe(40);
-    expect(most("tor packet-loss")).toBe(40);
+    expect(maxHostsLost("host machine")).toBe(1);
+    expect(maxHostsLost("rack outage")).toBe(40);
+    expect(maxHostsLost("tor packet-loss")).toBe(40);
     for (const cause of ["power outage", "row move"]) {
-      expect(most(cause)).toBeGreaterThanOrEqual(500);
-      expect(most(cause)).toBeLessThanOrEqual(1000);
+      expect(maxHostsLost(cause)).toBeGreaterThanOrEqual(500);
+      expect(maxHostsLost(cause)).toBeLessThanOrEqual(1000);
     }
-    expect(most("cooling overheating")).toBeGreaterThan(1900);
+    expect(maxHostsLost("cooling overheating")).toBeGreaterThan(1900);
   });
 
-  test("and last as long: 1 to 6 h, 6 h, 1 to 2 days, 30 min, 2 min, 1 h", () => {
+  test("has events that last as long as the source talk reports: 1 to 6 h, 6 h, 1 to 2 days, 30 min, 2 min and 1 h", () => {
     const { causes } = compile(parseScenario(text, "s.yaml"));
     const ranges: [string, number, number][] = [
       ["power outage", 6, 6],
@@ -132,30 +140,32 @@ describe("google-cluster-year", () => {
       ["router failure", 1, 1],
       ["rack outage", 1, 6],
     ];
-    for (const [cause, least, most] of ranges) {
+    for (const [cause, minHours, maxHours] of ranges) {
       const index = causes.indexOf(cause);
       const recoveries = [...result.incidents.recovery_s]
         .filter((_, row) => result.incidents.cause[row] === index && result.incidents.hosts_lost[row] >= 30)
         .filter((seconds) => !Number.isNaN(seconds))
         .sort((a, b) => a - b);
-      // Another failure in the meantime can keep a machine down for longer: the middle ones tell.
+      // An overlapping failure can keep a machine down for longer, so only the quartiles are checked.
       const [low, high] = [0.25, 0.75].map((p) => recoveries[Math.floor(p * recoveries.length)] / HOUR);
-      expect(low, cause).toBeGreaterThanOrEqual(0.99 * least);
-      expect(high, cause).toBeLessThanOrEqual(1.2 * most);
+      expect(low, cause).toBeGreaterThanOrEqual(0.99 * minHours);
+      expect(high, cause).toBeLessThanOrEqual(1.2 * maxHours);
     }
   });
 });
 
-test("lanl-2005: a node runs for 1,780 h on average and is then away for 5.92 h", () => {
+test("lanl-2005: a node runs for 1,780 h on average and is then down for 5.92 h", () => {
   const result = simulate(site("host", "lanl-2005", { horizon: "40y" }), 100);
   const repairs = durations(result);
   expect(repairs.length).toBeGreaterThan(17_000);
-  // The lognormal's mean of 5.93 h is the archive's 5.92 h but for rounding of the percentile; error 5.5 / sqrt(19,000).
+  // The lognormal's mean of 5.93 h differs from the archive's 5.92 h only because its percentile is rounded.
+  // The standard error is 5.5 / sqrt(19,000).
   expect(Math.abs(mean(repairs) / HOUR / 5.92 - 1)).toBeLessThan(4 * 0.02);
-  // As many are shorter than the median of 1.05 h as are longer.
+  // Half of the repairs are shorter than the median of 1.05 h.
   const shorter = repairs.filter((seconds) => seconds < 1.05 * HOUR).length;
   expect(Math.abs(shorter - repairs.length / 2) / Math.sqrt(repairs.length / 4)).toBeLessThan(4);
-  // A falling hazard: new nodes fail more often at first, so there are a few more than time / mean of them.
+  // The hazard rate decreases, so new nodes fail more often, and there are slightly more failures than the
+  // horizon divided by the mean cycle time.
   const perNode = outagesBegun(result);
   expect(mean(perNode) / ((40 * 8760) / 1785.9)).toBeGreaterThan(0.96);
   expect(mean(perNode) / ((40 * 8760) / 1785.9)).toBeLessThan(1.05);
@@ -176,7 +186,7 @@ describe("microsoft-servers-2010", () => {
     expect(Math.abs(share - 0.78) / Math.sqrt((0.78 * 0.22) / (disks + others))).toBeLessThan(4);
   });
 
-  test("a disk takes its data along, nothing else does", () => {
+  test("a disk failure loses the host's data, and other failures do not", () => {
     const { processes } = compile(parseScenario(site("host", "microsoft-servers-2010"), "s.yaml"));
     expect(processes.map(({ name, diskLoss }) => [name, diskLoss])).toEqual([
       ["shop/host-01 disk", 1],
@@ -188,7 +198,7 @@ describe("microsoft-servers-2010", () => {
 describe("google-storage-2010", () => {
   const result = simulate(site("host", "google-storage-2010", { horizon: "20y" }), 200);
 
-  test("less than 10 % of the times a node is away are longer than 15 min, and not much less", () => {
+  test("between 5 % and 10 % of node outages last longer than 15 min", () => {
     const long = durations(result).filter((seconds) => seconds > 900).length;
     const share = long / durations(result).length;
     const error = Math.sqrt((share * (1 - share)) / durations(result).length);
@@ -196,13 +206,13 @@ describe("google-storage-2010", () => {
     expect(share).toBeGreaterThan(0.05);
   });
 
-  test("a node fails every 4.3 months, a rack every 10.2 years", () => {
+  test("a node fails every 4.3 months, and a rack every 10.2 years", () => {
     expectMean(outagesBegun(result), (20 * 12) / 4.3);
     const racks = simulate(site("rack", "google-storage-2010", { horizon: "102y", count: 2 }), 100);
     expectMean(outagesBegun(racks), 10);
   });
 
-  test("with a beta factor 37 % of the failures of a node come in bursts of its rack", () => {
+  test("with a beta factor, 37 % of node failures occur in bursts within a rack", () => {
     const text = `
 horizon: 10y
 domains: {rack: {count: 5, failures: none}}
@@ -223,7 +233,7 @@ services: {all: {needs: shop}}
       if (hosts > 1) inBursts += hosts;
       else alone += hosts;
     }
-    // Bursts of 10 count as one each: some 5,000 of them.
+    // A burst of 10 nodes is a single independent event, and the sample has about 5,000 of them.
     expect(Math.abs(inBursts / (alone + inBursts) - 0.37)).toBeLessThan(0.02);
   });
 });
@@ -232,21 +242,21 @@ test.each([
   ["switch", 0.05],
   ["network", 0.1],
   ["load-balancer", 0.2],
-])("network-2011: of the %ss a share of %d fails in a year, for minutes or hours", (kind, share) => {
+])("network-2011: a %s fails within a year with probability %d", (kind, share) => {
   const text = site(kind, "network-2011", { count: 2000 });
   const result = simulate(text, 20);
   expectMean(failedInYear(result, 2000), share, 0.03);
 });
 
-test("disk-drive-stats: 1.57 % of the drives fail in a year; of 12 one does in 17 %", () => {
-  const one = simulate(site("host", "disk-drive-stats", { count: 5000 }), 20);
-  expectMean(failedInYear(one, 5000), 0.0157, 0.03);
+test("disk-drive-stats: 1.57 % of drives fail in a year, and 17 % of hosts with 12 drives lose at least one", () => {
+  const singleDrive = simulate(site("host", "disk-drive-stats", { count: 5000 }), 20);
+  expectMean(failedInYear(singleDrive, 5000), 0.0157, 0.03);
   const twelve = "{from: disk-drive-stats, disk: {count: 12, effect: {91.7%: down, 8.3%: destroyed}}}";
-  const many = simulate(site("host", twelve, { count: 2000 }), 20);
-  expectMean(failedInYear(many, 2000), 1 - (1 - 0.0157) ** 12, 0.02);
+  const twelveDrives = simulate(site("host", twelve, { count: 2000 }), 20);
+  expectMean(failedInYear(twelveDrives, 2000), 1 - (1 - 0.0157) ** 12, 0.02);
 });
 
-test("hypervisor-host-default: what a host has that says nothing, but for those that stay off", () => {
+test("hypervisor-host-default equals the default failures of a host, except for no-start", () => {
   const failures = "clusters.prod.hosts.host.failures";
   const text = readFileSync("scenarios/opencenter-vsphere.yaml", "utf8");
   const load = (changes = {}) => parseScenario(text, "s.yaml", changes);
@@ -256,7 +266,7 @@ test("hypervisor-host-default: what a host has that says nothing, but for those 
   expect(compile(named).processes).toEqual(compile(load({ [failures]: { "no-start": "none" } })).processes);
 });
 
-test("meta-gpu-2024: 419 interruptions in 54 days on 2,048 hosts of 8 GPUs", () => {
+test("meta-gpu-2024: 2,048 hosts with 8 GPUs each have 419 interruptions in 54 days", () => {
   const text = site("host", "{from: meta-gpu-2024, interruption: {repair: 1s}}", {
     count: 2048,
     horizon: "54d",
@@ -265,7 +275,7 @@ test("meta-gpu-2024: 419 interruptions in 54 days on 2,048 hosts of 8 GPUs", () 
   expectPoisson(simulate(text, runs).incidents.cause.length, 419 * runs, "interruptions");
 });
 
-test("uptime-survey-2024: 53 % of the sites have an outage in three years, of all outages 54 % by power", () => {
+test("uptime-survey-2024: 53 % of sites have an outage in three years, and power causes 54 % of outages", () => {
   const text = site("site", "uptime-survey-2024", { horizon: "3y", count: 500 });
   const result = simulate(text, 20);
   expectMean(failedInYear(result, 500), 0.53, 0.03);

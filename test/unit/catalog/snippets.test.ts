@@ -10,7 +10,7 @@ import { register as registerPlatforms } from "../../../src/cli/platforms.ts";
 import { starterText } from "../../../src/cli/starters/starter.ts";
 import { compile, parseScenario } from "../../../src/scenario/index.ts";
 
-/** Returns every string in a platform or a data set, except the values of facts. */
+/** Returns every string in a platform or a data set, except the values of sourced defaults. */
 function textsIn(node: unknown): string[] {
   if (typeof node === "string") return [node];
   if (typeof node !== "object" || node === null) return [];

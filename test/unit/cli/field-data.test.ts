@@ -9,7 +9,7 @@ afterEach(() => {
   vi.restoreAllMocks();
 });
 
-/** Runs the command; returns what it printed. */
+/** Runs `quorate field-data` with the arguments `words`, and returns its standard output. */
 async function fieldData(...words: string[]): Promise<string> {
   let printed = "";
   vi.spyOn(process.stdout, "write").mockImplementation((text) => {
@@ -22,9 +22,9 @@ async function fieldData(...words: string[]): Promise<string> {
   return printed;
 }
 
-function factsIn(facts: DefaultTree, prefix = ""): [string, SourcedDefault][] {
+function sourcedDefaultsIn(facts: DefaultTree, prefix = ""): [string, SourcedDefault][] {
   return Object.entries(facts).flatMap(([key, child]): [string, SourcedDefault][] =>
-    isSourcedDefault(child) ? [[`${prefix}${key}`, child]] : factsIn(child, `${prefix}${key}.`),
+    isSourcedDefault(child) ? [[`${prefix}${key}`, child]] : sourcedDefaultsIn(child, `${prefix}${key}.`),
   );
 }
 
@@ -48,7 +48,7 @@ test.each(FIELD_DATA.map((data) => [data.name, data] as const))(
     for (const part of [data.citation, ...data.says, ...data.leavesOut]) expect(words).toContain(part);
     for (const [kind, failures] of Object.entries(data.kinds)) {
       expect(text).toContain(`Failures of each ${kind}\n`);
-      for (const [path, { source, isAssumed }] of factsIn(failures)) {
+      for (const [path, { source, isAssumed }] of sourcedDefaultsIn(failures)) {
         expect(text).toContain(`\n  - ${path}: `);
         expect(words).toContain(`${isAssumed ? "Assumption" : "Source"}: ${source}`);
       }
@@ -56,7 +56,7 @@ test.each(FIELD_DATA.map((data) => [data.name, data] as const))(
   },
 );
 
-test("--json: the list, or one data set", async () => {
+test("prints the list, or one data set, as JSON with --json", async () => {
   const list = JSON.parse(await fieldData("--json"));
   expect(list.version).toBe(1);
   expect(list.fieldData[1]).toMatchObject({

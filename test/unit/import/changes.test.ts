@@ -1,4 +1,4 @@
-/** What is said to have changed between two imports. */
+/** Tests the report of what has changed between two imports. */
 import { expect, test } from "vitest";
 import { changesBetween, newSinglePoints } from "../../../src/import/changes.ts";
 import { compile, parseScenario } from "../../../src/scenario/index.ts";
@@ -76,7 +76,7 @@ test.each<[string, Record<string, Rows>, string[], string[]]>([
     ],
     [],
   ],
-])("%s", async (_, sheets, changes, fragile) => {
+])("the changes and new single points of failure are reported for the case \"%s\"", async (_, sheets, changes, fragile) => {
   const [before, now] = [await stateOf(SHEETS), await stateOf(sheets)];
   expect(changesBetween(before, now)).toEqual(changes);
   expect(newSinglePoints(before.model, now.model)).toEqual(fragile);

@@ -1,6 +1,6 @@
-/** Files that are wrong, odd or hostile. */
+/** Tests importing files that are invalid, unusual or malicious. */
 import { describe, expect, test } from "vitest";
-import { counted, useImport } from "./imported.ts";
+import { totalsOf, useImport } from "./imported.ts";
 import { list, node } from "./site.ts";
 import { partsOf, workbook, zip } from "./workbook.ts";
 
@@ -8,19 +8,19 @@ const { imported, refusal, inFolder, write } = useImport();
 
 const SHEET = "xl/worksheets/sheet1.xml";
 const text = (value: string, at = "") => `<c ${at && `r="${at}"`} t="inlineStr"><is><t>${value}</t></is></c>`;
-const HEADER = `<row>${["VM", "CPUs", "Memory", "Host"].map((one) => text(one)).join("")}</row>`;
+const HEADER = `<row>${["VM", "CPUs", "Memory", "Host"].map((heading) => text(heading)).join("")}</row>`;
 const vm = (name = text("web"), cpu = "<c><v>2</v></c>") =>
   `<row>${name}${cpu}<c><v>4096</v></c>${text("esx1")}</row>`;
-const ONE = { "vm-2x4": { count: 1, cpu: 2 } };
+const SINGLE_VM = { "vm-2x4": { count: 1, cpu: 2 } };
 
-describe("of a workbook only the values are read", () => {
+describe("the workbook reader", () => {
   const read = async (bytes: Buffer) => {
     const { at, text } = await imported({ "a.xlsx": bytes });
-    expect(at("clusters.standalone-esx1.instances")).toMatchObject(ONE);
+    expect(at("clusters.standalone-esx1.instances")).toMatchObject(SINGLE_VM);
     return text;
   };
 
-  test("texts in runs, entities, prefixes, cells that do not say where they are", async () => {
+  test("handles rich text runs, entities, namespace prefixes and cells without a reference", async () => {
     const name =
       '<c t="inlineStr"><is><r><t>R&amp;</t></r><r><t><![CDATA[D]]></t></r><rPh><t>no</t></rPh></is></c>';
     const parts = partsOf({ vInfo: HEADER + vm(name) });
@@ -29,7 +29,7 @@ describe("of a workbook only the values are read", () => {
     );
   });
 
-  test("of a formula the value that was saved with it; no link, entity or macro is followed", async () => {
+  test("uses the saved value of a formula, and follows no link, entity or macro", async () => {
     const [secret] = write({ "secret.xml": partsOf({ vHost: `<row>${text("hunter2")}</row>` })[SHEET] });
     const formula = `<c><f>WEBSERVICE("file://${secret}")+[1]x!A1</f><v>2</v></c>`;
     const parts = partsOf({ vInfo: HEADER + vm(text("&secret;"), formula), vHost: "" });
@@ -45,7 +45,7 @@ describe("of a workbook only the values are read", () => {
     expect(await read(zip(hostile))).toContain("# &secret;\n");
   });
 
-  test("entities that would grow to gigabytes stay as they are", async () => {
+  test("does not expand entities that would grow to gigabytes", async () => {
     const entities = Array.from(
       { length: 10 },
       (_, i) => `<!ENTITY e${i + 1} "${`&e${i};`.repeat(10)}">`,
@@ -56,7 +56,7 @@ describe("of a workbook only the values are read", () => {
     ).toContain("# &e10;\n");
   });
 
-  test("cells in the last row and column cost no more than others", async () => {
+  test("handles cells in the last row and column as cheaply as others", async () => {
     const far = Array.from(
       { length: 2000 },
       (_, i) => `<row r="${1_046_577 + i}">${text("x", `XFD${1_046_577 + i}`)}</row>`,
@@ -68,12 +68,12 @@ describe("of a workbook only the values are read", () => {
     );
   });
 
-  test("a sheet that is not needed is not unpacked", async () => {
+  test("does not decompress a sheet that is not needed", async () => {
     await read(zip(partsOf({ vInfo: HEADER + vm(), vDisk: "" }), { "xl/worksheets/sheet2.xml": 4e9 }));
   });
 });
 
-test("a bomb is refused, whether it tells its size or not", async () => {
+test("a zip bomb is rejected, whether or not it declares its true size", async () => {
   const parts = partsOf({ vInfo: HEADER + vm() + " ".repeat(20e6) });
   expect(await refusal({ "a.xlsx": zip(parts) })).toBe(
     "a.xlsx: cannot read the workbook: it expands to 20 MB, and the limit is 300 MB or 100 times the compressed size; export it as CSV files",
@@ -122,11 +122,11 @@ test.each<[string, string | Buffer | object, RegExp]>([
   ],
   ["places alone", "host,rack\nesx1,a", /^a: the files contain only host locations/],
   ["an empty list", [], /^a: the files list no hosts/],
-])("%s", async (_, content, message) => {
+])("a file is rejected with a specific message if it is %s", async (_, content, message) => {
   expect(await refusal({ a: content })).toMatch(message);
 });
 
-test("names cannot write lines of their own, or be words of the language", async () => {
+test("imported names cannot inject lines or be mistaken for keywords of the scenario language", async () => {
   const names = [
     "none",
     "a/b|c",
@@ -154,7 +154,7 @@ test("names cannot write lines of their own, or be words of the language", async
     "a.xlsx": workbook({ vInfo }),
     "b.xlsx": workbook({ Sheet1: places }),
   });
-  expect(counted(model)).toMatchObject({ hosts: 2 * names.length, vms: 2 * names.length + 1 });
+  expect(totalsOf(model)).toMatchObject({ hosts: 2 * names.length, vms: 2 * names.length + 1 });
   expect(text).not.toMatch(/^script|[^\n\P{Cc}]/mu);
   expect(text).not.toContain(inFolder());
 });

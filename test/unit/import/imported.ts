@@ -1,4 +1,4 @@
-/** Imports files that a test makes up, and tells what the estate comes to once it is compiled. */
+/** Imports synthetic export files for a test, and summarizes the compiled estate. */
 import { mkdirSync, writeFileSync } from "node:fs";
 import { dirname } from "node:path";
 import { expect } from "vitest";
@@ -9,7 +9,7 @@ import { valueAt } from "../../../src/scenario/paths.ts";
 import { simulate } from "../../support/simulate.ts";
 import { useTemporaryFolder } from "../../support/temporary-folder.ts";
 
-/** By their names; what is neither text nor bytes is written as JSON. */
+/** File contents by file name. A value that is neither a string nor a buffer is written as JSON. */
 export type Files = Readonly<Record<string, string | Buffer | object>>;
 
 const GIB = 2 ** 30;
@@ -25,7 +25,10 @@ export function useImport() {
     });
   const textOf = async (files: Files, isAnonymous = false) =>
     (await importEstate(write(files), isAnonymous)).text;
-  /** It validates, all its instances find room, and a month of it runs. */
+  /**
+   * Imports `files`, and checks that the estate is valid, that all its instances can be placed, and that it
+   * can be simulated for a month.
+   */
   const imported = async (files: Files, isAnonymous = false) => {
     const estate = await importEstate(write(files), isAnonymous);
     const resolved = parseScenario(estate.text, "estate.yaml", { horizon: "30d" });
@@ -34,7 +37,7 @@ export function useImport() {
     const at = (path: string) => valueAt(resolved.written, path.split("."));
     return { ...estate, model, at, comments: estate.text.replace(/\n#\s+(?!- )/g, " ") };
   };
-  /** The message that the files are refused with, without their folder. */
+  /** Returns the error message with which `files` are rejected, without the temporary folder's path. */
   const refusal = (files: Files) =>
     importEstate(write(files)).then(
       () => "not refused",
@@ -43,9 +46,9 @@ export function useImport() {
   return { inFolder, write, textOf, imported, refusal };
 }
 
-/** What there is in all; the memory of hosts is what they have for instances, GiB. */
-export function counted({ hosts, instances, groups, rules }: Model) {
-  const sum = (all: readonly number[]) => all.reduce((total, one) => total + one, 0);
+/** Returns the totals of a model. `hostGib` is the host memory that is available to instances, in GiB. */
+export function totalsOf({ hosts, instances, groups, rules }: Model) {
+  const sum = (values: readonly number[]) => values.reduce((total, value) => total + value, 0);
   const sizes = instances.map(({ group }) => groups[group]);
   return {
     hosts: hosts.length,
@@ -62,17 +65,20 @@ export function counted({ hosts, instances, groups, rules }: Model) {
   };
 }
 
-/** What a host is in and needs, at any depth: `a01`, `1 of feed-a + feed-b`. */
-export function around({ hosts, domains }: Model, name: string): string[] {
-  const host = hosts.find((one) => one.name.endsWith(`/${name}`));
-  const told = (requirements: Model["domains"][number]["requirements"]): string[] =>
-    requirements.flatMap(({ need, domains: some }) =>
-      some.length > 1
-        ? `${need} of ${some
-            .map((one) => domains[one].name)
+/**
+ * Returns the domains that the host `name` is in or depends on, at any depth, such as `a01` or `1 of feed-a +
+ * feed-b`.
+ */
+export function domainsOfHost({ hosts, domains }: Model, name: string): string[] {
+  const host = hosts.find((candidate) => candidate.name.endsWith(`/${name}`));
+  const labelsOf = (requirements: Model["domains"][number]["requirements"]): string[] =>
+    requirements.flatMap(({ need, domains: indices }) =>
+      indices.length > 1
+        ? `${need} of ${indices
+            .map((index) => domains[index].name)
             .sort()
             .join(" + ")}`
-        : [domains[some[0]].name, ...told(domains[some[0]].requirements)],
+        : [domains[indices[0]].name, ...labelsOf(domains[indices[0]].requirements)],
     );
-  return host === undefined ? ["no such host"] : [...new Set(told(host.requirements))].sort();
+  return host === undefined ? ["no such host"] : [...new Set(labelsOf(host.requirements))].sort();
 }

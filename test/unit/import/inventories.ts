@@ -121,7 +121,7 @@ export const FORMATS = ["rvtools", "govc", "proxmox", "openstack", "nutanix", "k
 
 export const inventory = fc.record({
   clusters: fc.array(cluster, { minLength: 1, maxLength: 5 }),
-  /** For places, zones, supplies and Kubernetes clusters. */
+  /** Names for locations, zones, switches, power feeds and Kubernetes clusters. */
   labels: fc.array(name, { minLength: 12, maxLength: 12 }),
   places: fc.constantFrom("none", "csv", "netbox"),
   hasZones: fc.boolean(),
@@ -132,30 +132,33 @@ export type Inventory = typeof inventory extends fc.Arbitrary<infer T> ? T : nev
 type Estate = ReturnType<typeof resolved>;
 type Cluster = Estate["clusters"][number];
 
-/** With a unique name and ID for every host and VM. */
+/**
+ * Returns the generated inventory with a unique name and ID for every host and VM, and with its references
+ * resolved.
+ */
 function resolved({ clusters, labels, hasZones, ...others }: Inventory) {
   return {
     ...others,
     labels,
-    clusters: clusters.map((given, c) => {
-      const hosts = given.hosts.map((entry, h) => ({
+    clusters: clusters.map((generated, c) => {
+      const hosts = generated.hosts.map((entry, h) => ({
         ...entry,
-        name: `${given.hostStem.trim()}${100 * c + h + 1}`,
+        name: `${generated.hostStem.trim()}${100 * c + h + 1}`,
         id: `host-${c}-${h}`,
         zone: hasZones ? labels[entry.zone] : undefined,
       }));
-      const vms = given.vms.map((entry, v) => ({
+      const vms = generated.vms.map((entry, v) => ({
         ...entry,
         name: `guest-${c}-${v}`,
         id: `vm-${c}-${v}`,
         host: hosts[entry.host % hosts.length],
       }));
-      const rules = given.rules.map((entry, r) => ({
+      const rules = generated.rules.map((entry, r) => ({
         ...entry,
         vms: vms.filter((member) => member.rule === r),
         hosts: hosts.slice(entry.host % hosts.length),
       }));
-      return { ...given, id: `cluster-${c}`, hosts, vms, rules };
+      return { ...generated, id: `cluster-${c}`, hosts, vms, rules };
     }),
   };
 }
@@ -358,7 +361,7 @@ function kubevirt(clusters: readonly Cluster[]): Files {
   return { "kubevirt.json": list([...clusters.flatMap(machines), ...instances]) };
 }
 
-/** A file of nodes for each Kubernetes cluster that runs on the VMs. */
+/** Returns a file of nodes for each Kubernetes cluster that runs on the VMs. */
 function guestClusters({ clusters, kubernetesClusters, labels }: Estate): Files {
   const files = Array.from({ length: kubernetesClusters }, (_, k) => {
     const nodes = clusters
@@ -395,15 +398,15 @@ function places({ clusters, labels, places: kind }: Estate): Files {
   return { "places.csv": csv([["host", "site", "rack", "switches", "feeds"], ...rows]) };
 }
 
-export function exportsOf(given: Inventory, format: (typeof FORMATS)[number]): Files {
-  const estate = resolved(given);
+export function exportsOf(generated: Inventory, format: (typeof FORMATS)[number]): Files {
+  const estate = resolved(generated);
   const { clusters } = estate;
-  const each = (fileOf: (entry: Cluster) => object) =>
+  const filePerCluster = (fileOf: (entry: Cluster) => object) =>
     Object.fromEntries(clusters.map((entry) => [`${entry.id}.json`, fileOf(entry)]));
-  if (format === "nodes") return { ...each((entry) => list(machines(entry))), ...places(estate) };
+  if (format === "nodes") return { ...filePerCluster((entry) => list(machines(entry))), ...places(estate) };
   const platform =
     format === "govc"
-      ? { ...rvtools(clusters), ...each(govc) }
+      ? { ...rvtools(clusters), ...filePerCluster(govc) }
       : { rvtools, proxmox, openstack, nutanix, kubevirt }[format](clusters);
   return { ...platform, ...guestClusters(estate), ...places(estate) };
 }

@@ -1,4 +1,7 @@
-/** Nodes and places joined to the hosts and VMs of a site; the lines to fill in; anonymous names. */
+/**
+ * Tests joining Kubernetes nodes and locations to a site's hosts and VMs, the placeholder lines of the first
+ * scenario, and anonymized names.
+ */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { firstScenario } from "../../../src/import/write/scenario.ts";
@@ -6,19 +9,19 @@ import { compile, parseScenario } from "../../../src/scenario/index.ts";
 import { singlePointWarnings } from "../../../src/warnings/single-point-warnings.ts";
 import { warningsOn } from "../../../src/warnings/warnings.ts";
 import { cases } from "../../support/cases.ts";
-import { around, counted, type Files, useImport } from "./imported.ts";
+import { domainsOfHost, totalsOf, type Files, useImport } from "./imported.ts";
 import { CONTROL, list, node, siteNodes, sitePlaces, siteSheets, siteVms, uuidOf } from "./site.ts";
 import { csv, type Rows, workbook } from "./workbook.ts";
 
 const { imported, textOf, refusal } = useImport();
-const BOOK = { "rv.xlsx": workbook(siteSheets()) };
-const SITE = { ...BOOK, "nodes.json": siteNodes() };
+const WORKBOOK = { "rv.xlsx": workbook(siteSheets()) };
+const SITE = { ...WORKBOOK, "nodes.json": siteNodes() };
 const ZONE = "topology.kubernetes.io/zone";
 
-describe("nodes", () => {
-  test("are found by providerID, and become groups, a quorum and two services that are marked as assumed", async () => {
+describe("Kubernetes nodes", () => {
+  test("are matched to VMs by providerID, and become groups, a quorum and two services that are marked as assumed", async () => {
     const { model, at, text, checks } = await imported(SITE);
-    expect(counted(model)).toMatchObject({ hosts: 8, vms: 72, vcpus: 272, apart: ["3 should", "2 should"] });
+    expect(totalsOf(model)).toMatchObject({ hosts: 8, vms: 72, vcpus: 272, apart: ["3 should", "2 should"] });
     expect(at("clusters.prod.instances")).toMatchObject({
       "control-plane": { count: 3, spread: "host", in: { esx01: 1, esx03: 1, esx05: 1 } },
       "worker-8x32": { count: 12 },
@@ -31,7 +34,7 @@ describe("nodes", () => {
     expect(checks).toEqual([]);
   });
 
-  test("also in capitals, with the first bytes the other way round, or by the UUID that the guest reads", async () => {
+  test("are also matched by an uppercase or byte-swapped UUID, or by the guest's systemUUID", async () => {
     const { items } = siteNodes();
     const odd = [
       node("node-1", CONTROL, "vsphere://00001142-B2A1-D4C3-E5F6-0123456789AB"),
@@ -41,17 +44,17 @@ describe("nodes", () => {
       },
     ];
     const bare = [...odd, ...items.slice(2)].map((item) => ({ ...item, kind: undefined }));
-    expect(await textOf({ ...BOOK, "n.json": { kind: "NodeList", items: bare } })).toBe(await textOf(SITE));
+    expect(await textOf({ ...WORKBOOK, "n.json": { kind: "NodeList", items: bare } })).toBe(await textOf(SITE));
   });
 
-  test("else by name; one whose VM is off is left out, one without a VM is a machine", async () => {
+  test("are otherwise matched by name, excluded if their VM is off, and treated as bare metal if they have no VM", async () => {
     const nodes = list([
       node("K8S-CP1.corp.example.com", CONTROL),
       node("old1"),
       node("gpu-1"),
       node("k8s-w1"),
     ]);
-    const { at, checks, comments } = await imported({ ...BOOK, "n.json": nodes });
+    const { at, checks, comments } = await imported({ ...WORKBOOK, "n.json": nodes });
     expect(comments).toMatch(
       /No VM matches the providerID of 2 Kubernetes nodes \(.*\), so VMs were matched by name/,
     );
@@ -62,7 +65,7 @@ describe("nodes", () => {
     expect(at("services.kubernetes-workers.needs")).toBe("80% of prod/worker-8x32 + metal/worker-8x31");
   });
 
-  test("etcd on nodes of its own, and two clusters", async () => {
+  test("can run etcd separately from the API servers, and can form two clusters", async () => {
     const role = (name: string, i: number) =>
       node(`n${i}`, { [`node-role.kubernetes.io/${name}`]: "true" }, `vsphere://${uuidOf(i)}`);
     const shop = list([
@@ -74,7 +77,7 @@ describe("nodes", () => {
       role("worker", 5),
     ]);
     const { at } = await imported({
-      ...BOOK,
+      ...WORKBOOK,
       "shop-nodes-2026-01-31.json": shop,
       "lab.json": list([role("control-plane", 6)]),
     });
@@ -86,31 +89,31 @@ describe("nodes", () => {
     });
   });
 
-  test("zones become domains of their hosts, and groups that stay in them", async () => {
+  test("turn their zones into failure domains of their hosts, and into groups that stay in those zones", async () => {
     const { model, at } = await imported({
-      ...BOOK,
+      ...WORKBOOK,
       "n.json": siteNodes(({ host }) => ({ [ZONE]: `z${Math.ceil(host / 2)}` })),
     });
-    expect(around(model, "esx04")).toEqual(["z2"]);
+    expect(domainsOfHost(model, "esx04")).toEqual(["z2"]);
     expect(at("clusters.prod.instances")).toMatchObject({
       "control-plane": { apart: "zone" },
       "worker-8x32-z2": { count: 4, in: ["z2", { esx03: 2, esx04: 2 }] },
     });
   });
 
-  test("hosts without nodes are in the zone of their rack, and none whose nodes disagree is in any", async () => {
+  test("pass their zone on to other hosts in the rack, but give no zone to a host whose nodes disagree", async () => {
     const zoned = siteNodes(({ host }) => ({ [ZONE]: `z${Math.ceil(host / 2)}` })).items;
-    const racks = await imported({ ...BOOK, "n.json": list(zoned.slice(0, 3)), "p.csv": csv(sitePlaces()) });
-    expect(around(racks.model, "esx04")).toEqual(["a02", "hall", "z2"]);
-    const mixed = await imported({ ...BOOK, "n.json": siteNodes(({ name }) => ({ [ZONE]: name })) });
+    const racks = await imported({ ...WORKBOOK, "n.json": list(zoned.slice(0, 3)), "p.csv": csv(sitePlaces()) });
+    expect(domainsOfHost(racks.model, "esx04")).toEqual(["a02", "hall", "z2"]);
+    const mixed = await imported({ ...WORKBOOK, "n.json": siteNodes(({ name }) => ({ [ZONE]: name })) });
     expect(mixed.model.domains).toEqual([]);
   });
 
-  test("alone they are a cluster of bare metal, and it is said that they look like VMs", async () => {
+  test("become a bare-metal cluster if imported alone, with a warning that they may be VMs", async () => {
     const { model, checks } = await imported({
       "n.json": siteNodes(({ host }) => ({ [ZONE]: `z${host % 2}` })),
     });
-    expect(counted(model)).toMatchObject({ hosts: 15, cores: 120, vms: 0 });
+    expect(totalsOf(model)).toMatchObject({ hosts: 15, cores: 120, vms: 0 });
     expect(singlePointWarnings(model)[0].message).toMatch(
       /^z1 is a single point of failure: it holds 3 of 3 quorum members of etcd/,
     );
@@ -118,28 +121,28 @@ describe("nodes", () => {
   });
 });
 
-describe("places", () => {
+describe("location data", () => {
   const withPlaces = (rows: Rows) => ({ ...SITE, "places.csv": csv(rows) });
 
-  test("where the voters run today decides what they share", async () => {
+  test("determines the single points of failure from where the quorum members run now", async () => {
     const racks = { "places.csv": csv(sitePlaces().map(([host, , rack]) => [host, rack])) };
-    const fates = async (voters: number[]) => {
+    const singlePointsFor = async (memberHosts: number[]) => {
       const { model } = await imported({
         ...SITE,
         ...racks,
-        "rv.xlsx": workbook(siteSheets(siteVms(voters))),
+        "rv.xlsx": workbook(siteSheets(siteVms(memberHosts))),
       });
       return singlePointWarnings(model)
         .map(({ message }) => message)
         .join(" ");
     };
-    expect(await fates([1, 3, 5])).not.toContain("quorum members");
-    expect(await fates([1, 5, 6])).toContain(
+    expect(await singlePointsFor([1, 3, 5])).not.toContain("quorum members");
+    expect(await singlePointsFor([1, 5, 6])).toContain(
       "a03 is a single point of failure: it holds 2 of 3 quorum members of etcd",
     );
   });
 
-  test("any spelling of a host, columns by other names, a row for each feed, a room told once", async () => {
+  test("accepts any spelling of a host, alternative column names, one row per feed and a room that is given once", async () => {
     const { model, checks } = await imported(
       withPlaces([
         ["Device", "Hall", "Cabinet", "ToR", "PDU A", "PDU B"],
@@ -150,25 +153,25 @@ describe("places", () => {
         ["printer", "South", "9", "", "", ""],
       ]),
     );
-    expect(around(model, "esx02")).toEqual(["1 of feed-a + feed-b", "1 of sw1 + sw2", "north", "rack-1"]);
-    expect(around(model, "esx03")).toEqual(["feed-c", "rack-2", "south", "sw3"]);
+    expect(domainsOfHost(model, "esx02")).toEqual(["1 of feed-a + feed-b", "1 of sw1 + sw2", "north", "rack-1"]);
+    expect(domainsOfHost(model, "esx03")).toEqual(["feed-c", "rack-2", "south", "sw3"]);
     expect(checks).toEqual([expect.stringMatching(/^The location data omits 5 hosts \(.*\) out of 8\./)]);
   });
 
-  test("a host in two racks is refused at its cell", async () => {
+  test("is rejected at the conflicting cell if it puts a host in two racks", async () => {
     expect(await refusal(withPlaces([...sitePlaces(), ["ESX02", "hall", "b7"]]))).toBe(
       'places.csv:10:12 rack: "b7" conflicts with an earlier row for this host; a host can be in only one rack',
     );
   });
 
-  test("whatever the list, hosts share a place in the model if and only if they do in it, and need what it says", async () => {
-    const some = (...names: string[]) => fc.subarray(names).map((all) => all.join(";"));
+  test("gives every host exactly the room, rack, switches and feeds that a random table lists", async () => {
+    const subsetOf = (...names: string[]) => fc.subarray(names).map((subset) => subset.join(";"));
     const row = fc.tuple(
       fc.constantFrom("r1", "r2"),
       fc.constantFrom("k1", "k2"),
       fc.constantFrom("z1", "z2", "z1"),
-      some("s1", "s2", "s3"),
-      some("f1", "f2"),
+      subsetOf("s1", "s2", "s3"),
+      subsetOf("f1", "f2"),
     );
     const rows = fc.tuple(
       fc.array(row, { minLength: 1, maxLength: 4 }),
@@ -176,23 +179,23 @@ describe("places", () => {
     );
     await fc.assert(
       fc.asyncProperty(rows, async ([kinds, picks]) => {
-        const told = picks.map((pick) => kinds[pick % kinds.length]);
+        const locations = picks.map((pick) => kinds[pick % kinds.length]);
         const { model } = await imported(
           withPlaces([
             ["host", "room", "rack", "zone", "switches", "feeds"],
-            ...told.map((cells, i) => [`esx0${i + 1}`, ...cells]),
+            ...locations.map((cells, i) => [`esx0${i + 1}`, ...cells]),
           ]),
         );
-        const all = told.map((_, i) => around(model, `esx0${i + 1}`));
-        const racks = all.map((own) => own.filter((one) => /k\d$/.test(one)).join());
-        for (const [i, [room, rack, , switches, feeds]] of told.entries()) {
+        const domainsByHost = locations.map((_, i) => domainsOfHost(model, `esx0${i + 1}`));
+        const racks = domainsByHost.map((hostDomains) => hostDomains.filter((domain) => /k\d$/.test(domain)).join());
+        for (const [i, [room, rack, , switches, feeds]] of locations.entries()) {
           const needs = [switches, feeds].flatMap((names) =>
             names.includes(";") ? `1 of ${names.replaceAll(";", " + ")}` : names || [],
           );
-          expect(all[i].filter((one) => /[sf]\d$/.test(one))).toEqual(needs.sort());
-          expect(all[i].filter((one) => /^r\d$/.test(one))).toEqual([room]);
-          expect(racks.map((one) => one === racks[i])).toEqual(
-            told.map((other) => other[0] === room && other[1] === rack),
+          expect(domainsByHost[i].filter((domain) => /[sf]\d$/.test(domain))).toEqual(needs.sort());
+          expect(domainsByHost[i].filter((domain) => /^r\d$/.test(domain))).toEqual([room]);
+          expect(racks.map((domain) => domain === racks[i])).toEqual(
+            locations.map((other) => other[0] === room && other[1] === rack),
           );
         }
       }),
@@ -230,7 +233,7 @@ describe("places", () => {
       device(null, 1),
     ];
 
-    test("feeds are their panels, racks are in their locations", async () => {
+    test("maps feeds to their power panels, and puts racks in their locations", async () => {
       const racks = page([
         { id: 1, name: "R1", site: named(1, "Main"), location: named(1, "Row 1") },
         { id: 2, name: "R2", site: named(1, "Main"), location: named(2, "Cage") },
@@ -240,15 +243,15 @@ describe("places", () => {
         "https://netbox.example.com/?offset=4",
       );
       const { model, checks } = await imported({
-        ...BOOK,
+        ...WORKBOOK,
         "d.json": page(devices),
         "r.json": racks,
         "f.json": feeds,
       });
-      expect(around(model, "esx01")).toEqual(["1 of panel-1 + panel-2", "main", "r1", "row-1", "tor-1"]);
-      expect(around(model, "esx03")).toEqual(["cage", "main", "panel-1", "r2", "tor-2"]);
+      expect(domainsOfHost(model, "esx01")).toEqual(["1 of panel-1 + panel-2", "main", "r1", "row-1", "tor-1"]);
+      expect(domainsOfHost(model, "esx03")).toEqual(["cage", "main", "panel-1", "r2", "tor-2"]);
       expect(checks[0]).toBe("The NetBox export (f.json) is incomplete. Add the remaining pages.");
-      expect(await refusal({ ...BOOK, "f.json": feeds })).toMatch(
+      expect(await refusal({ ...WORKBOOK, "f.json": feeds })).toMatch(
         /add the response of \/api\/dcim\/devices\/$/,
       );
     });
@@ -268,7 +271,7 @@ test.each<[string, Files, string[]]>([
     { "p.csv": csv(sitePlaces().map((row, i) => [...row, i === 0 ? "feeds" : "A+B"])) },
     ["switches", "storage arrays"],
   ],
-])("with %s, the lines to fill in work once their # is gone", async (_, files, kinds) => {
+])("with %s, the placeholder lines of the first scenario work once they are uncommented", async (_, files, kinds) => {
   const estate = await imported({ ...SITE, ...files });
   const scenario = firstScenario(estate);
   const over = (text: string) => parseScenario(text, "scenario.yaml", {}, { "estate.yaml": estate.text });
@@ -277,11 +280,11 @@ test.each<[string, Files, string[]]>([
   const filled = over(scenario.replace(/^# /gm, ""));
   const model = compile(filled);
   expect(warningsOn(filled, model)).toEqual([]);
-  expect(around(model, "esx08").join()).toMatch(/1 of feed.*1 of switch.*array/);
+  expect(domainsOfHost(model, "esx08").join()).toMatch(/1 of feed.*1 of switch.*array/);
   expect(model.services[0].objective).toBeCloseTo(0.9995, 9);
 });
 
-test("anonymous: no name of the files is left, and it is the same estate", async () => {
+test("an anonymous import contains no name from the files, and describes the same estate", async () => {
   const places = sitePlaces()
     .slice(0, -1)
     .map((row, i) => [
@@ -290,20 +293,20 @@ test("anonymous: no name of the files is left, and it is the same estate", async
     ]);
   const nodes = siteNodes(({ host }) => ({ [ZONE]: `elbe${host % 2}` }));
   const files = {
-    ...BOOK,
+    ...WORKBOOK,
     "acme.json": nodes,
     "secret.json": list([node("gpu-box")]),
     "acme.csv": csv(places),
   };
-  const [open, hidden] = [await imported(files), await imported(files, true)];
+  const [original, anonymized] = [await imported(files), await imported(files, true)];
   const NAMES =
     /esx|corp|example|prod|test|k8s|sql|keep-cp|app\d|vc01|hall|a0\d|hamburg|cisco|vattenfall|elbe|acme|secret|gpu|node-/i;
-  expect(open.text).toMatch(NAMES);
-  expect([hidden.text, firstScenario(hidden), ...hidden.checks].join()).not.toMatch(NAMES);
-  expect(counted(hidden.model)).toEqual(counted(open.model));
-  const shape = ({ model }: typeof open) => [
+  expect(original.text).toMatch(NAMES);
+  expect([anonymized.text, firstScenario(anonymized), ...anonymized.checks].join()).not.toMatch(NAMES);
+  expect(totalsOf(anonymized.model)).toEqual(totalsOf(original.model));
+  const shape = ({ model }: typeof original) => [
     model.domains.map(({ level, requirements }) => [level, requirements]),
     model.hosts.map(({ requirements }) => JSON.stringify(requirements)).sort(),
   ];
-  expect(shape(hidden)).toEqual(shape(open));
+  expect(shape(anonymized)).toEqual(shape(original));
 });

@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import type { Model } from "../../../src/model/model.ts";
 import { compile, parseScenario } from "../../../src/scenario/index.ts";
-import { around, useImport } from "./imported.ts";
+import { domainsOfHost, useImport } from "./imported.ts";
 import { CONTROL, hostName, list, node, type SiteVm, siteSheets, uuidOf } from "./site.ts";
 import { workbook } from "./workbook.ts";
 
@@ -17,7 +17,7 @@ const SIZES: SiteVm[] = [1, 2, 4, 8, 16].flatMap((cpu, i) =>
 
 const rvtools = (vms: SiteVm[], hosts = 3) => workbook(siteSheets(vms, hosts, () => CLUSTER));
 
-/** The terms of a service, as "need of parts". */
+/** Returns the terms of a service, each formatted as "k of n". */
 function termsOf({ services }: Model, service: string): string[] {
   const { terms = [] } = services.find(({ name }) => name === service) ?? {};
   return terms.map(({ need, parts }) => `${need} of ${parts.length}`);
@@ -33,13 +33,13 @@ test("the service of a cluster with many groups needs all its VMs, and an overla
   ]);
 });
 
-test("80% of the workers is taken over all their groups together", async () => {
+test("the requirement of 80% of the workers applies to all their groups together", async () => {
   const nodes = list(SIZES.map(({ name }, i) => node(name, {}, `vsphere://${uuidOf(i)}`)));
   const { model } = await imported({ "rvtools.xlsx": rvtools(SIZES), "nodes.json": nodes });
   expect(termsOf(model, "kubernetes-workers")).toEqual(["20 of 25"]);
 });
 
-test("the API needs a quorum and any one of its servers, however many groups they are", async () => {
+test("the API needs a quorum and any one of its servers, however many groups they form", async () => {
   const servers = Array.from({ length: 30 }, (_, i) =>
     node(`api${i}`, CONTROL, undefined, [`${8 + i}`, "64Gi"]),
   );
@@ -55,7 +55,7 @@ test("a host needs any one of its switches, however long their names are", async
   );
   const places = `host,switches\n${hostName(1)},${switches.join(";")}\n`;
   const { model } = await imported({ "rvtools.xlsx": rvtools(SIZES.slice(0, 2)), "places.csv": places });
-  expect(around(model, "esx01")).toEqual([`1 of ${switches.toSorted().join(" + ")}`]);
+  expect(domainsOfHost(model, "esx01")).toEqual([`1 of ${switches.toSorted().join(" + ")}`]);
 });
 
 test("a group whose name would be too long gets a shorter one", async () => {
@@ -75,7 +75,7 @@ test("a group whose name would be too long gets a shorter one", async () => {
   expect(groups.filter(({ name }) => name.includes("𠀀"))).toHaveLength(2);
 });
 
-test("an estate over a limit is refused with its size and the limit", async () => {
+test("an estate over a limit is rejected with its size and the limit", async () => {
   const hosts = Array.from({ length: 1001 }, (_, i) => `esx${i},8,65536`);
   const files = {
     "RVTools_tabvInfo.csv": "VM,Powerstate,CPUs,Memory,Host\nvm,poweredOn,1,1024,esx1\n",
@@ -86,7 +86,7 @@ test("an estate over a limit is refused with its size and the limit", async () =
   );
 });
 
-test("reservations that exceed the hosts are refused with a hint at missing hosts", async () => {
+test("reservations that exceed the hosts' capacity are rejected with a hint about missing hosts", async () => {
   const vms = SIZES.slice(0, 3).map((vm) => ({ ...vm, host: 1, gib: 400, reservedMib: 400 * 1024 }));
   expect(await refusal({ "rvtools.xlsx": rvtools(vms, 1) })).toMatch(
     /are reserved, but the cluster has .*; check that the files list all hosts of the cluster$/,

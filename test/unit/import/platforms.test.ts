@@ -1,15 +1,18 @@
-/** OpenStack, KubeVirt, Harvester, Proxmox and Nutanix, each counted against what its files list. */
+/**
+ * Imports exports of OpenStack, KubeVirt, Harvester, Proxmox and Nutanix, and compares the totals with what
+ * the files list.
+ */
 import { describe, expect, test } from "vitest";
-import { around, counted, useImport } from "./imported.ts";
+import { domainsOfHost, totalsOf, useImport } from "./imported.ts";
 import { CONTROL, list, node } from "./site.ts";
 
 const { imported, textOf, refusal } = useImport();
 const GIB = 2 ** 30;
-const some = <T>(count: number, make: (number: number) => T) =>
+const numbered = <T>(count: number, make: (number: number) => T) =>
   Array.from({ length: count }, (_, i) => make(i + 1));
 
-describe("OpenStack", () => {
-  const hypervisors = some(4, (n) => ({
+describe("an OpenStack import", () => {
+  const hypervisors = numbered(4, (n) => ({
     ID: n,
     "Hypervisor Hostname": `cmp${n}.cloud.example`,
     "Hypervisor Type": "QEMU",
@@ -17,7 +20,7 @@ describe("OpenStack", () => {
     vCPUs: 16,
     "Memory MB": 131_072,
   }));
-  const servers = some(25, (n) => ({
+  const servers = numbered(25, (n) => ({
     ID: `id-${n}`,
     Name: `vm-${n}`,
     Status: n === 25 ? "SHUTOFF" : "ACTIVE",
@@ -48,9 +51,9 @@ describe("OpenStack", () => {
     "5.json": aggregates,
   };
 
-  test("hypervisors, servers, flavors, groups and zones; three controllers are added", async () => {
+  test("reads hypervisors, servers, flavors, groups and zones, and adds three controllers", async () => {
     const { model, at, leftOut, summary } = await imported(FILES);
-    expect(counted(model)).toMatchObject({
+    expect(totalsOf(model)).toMatchObject({
       hosts: 4 + 3,
       cores: 7 * 16,
       vms: 24,
@@ -59,13 +62,14 @@ describe("OpenStack", () => {
       apart: ["3 must", "2 should"],
     });
     expect([summary, leftOut]).toEqual(["1 cluster, 4 hosts, 24 VMs", "1 powered off"]);
-    expect(around(model, "cmp4")).toEqual(["az-b"]);
+    expect(domainsOfHost(model, "cmp4")).toEqual(["az-b"]);
     expect(at("clusters.cloud.instances.vm-8x16-az-b")).toMatchObject({ count: 10, in: "az-b" });
-    // A host has 48 vCPUs on 16 cores; half of 64 cores are 18 % of 174 vCPUs.
+    // A host has 48 vCPUs on 16 cores, so the overcommit ratio is 4. Half of the 64 cores is 18 % of the 174
+    // vCPUs.
     expect(at("clusters.cloud")).toMatchObject({ overcommit: { cpu: 4 }, demand: "18%" });
   });
 
-  test("as older and newer clients list them", async () => {
+  test("gives the same estate for the output formats of older and newer clients", async () => {
     const other = {
       ...FILES,
       "2.json": servers.map(({ "Flavor Name": Flavor, "Flavor ID": _, ...server }) => ({
@@ -82,9 +86,9 @@ describe("OpenStack", () => {
     expect(await textOf(other)).toBe(await textOf(FILES));
   });
 
-  test("without sizes it says where they are", async () => {
+  test("explains where to get the sizes if the files lack them", async () => {
     const { checks } = await imported({
-      "1.json": hypervisors.map(({ vCPUs: _, "Memory MB": __, ...one }) => one),
+      "1.json": hypervisors.map(({ vCPUs: _, "Memory MB": __, ...hypervisor }) => hypervisor),
       "2.json": servers,
       "4.json": [],
     });
@@ -96,36 +100,36 @@ describe("OpenStack", () => {
     expect(await refusal({ "3.json": flavors })).toMatch(/add the output of "openstack hypervisor list/);
   });
 
-  test("a cloud that is full to the brim has room for all, by limits that are eased", async () => {
+  test("relaxes the overcommit limit of a completely full cloud so that all VMs fit", async () => {
     const sizes = [63, 63, 42, 42, 42];
-    const full = some(10, (n) => ({
+    const full = numbered(10, (n) => ({
       ...servers[0],
       ID: n,
       "Flavor ID": n % 5,
       Host: `cmp${(n % 5 < 2 ? 1 : 3) + (n % 2)}`,
       "Availability Zone": "nova",
     }));
-    const all = sizes.map((gib, ID) => ({ ID, Name: "", RAM: gib * 1024, VCPUs: 1 }));
-    const { at, checks } = await imported({ "1.json": hypervisors, "2.json": full, "3.json": all });
+    const fullFlavors = sizes.map((gib, ID) => ({ ID, Name: "", RAM: gib * 1024, VCPUs: 1 }));
+    const { at, checks } = await imported({ "1.json": hypervisors, "2.json": full, "3.json": fullFlavors });
     expect(at("clusters.cloud.overcommit.memory")).toBe(1.2);
     expect(checks).toEqual([
       "Relaxed the overcommit or admission control limits of 1 cluster (cloud) so that all running VMs can be placed.",
     ]);
   });
 
-  test("nodes are its servers", async () => {
-    const nodes = list(some(6, (n) => node(`n${n}`, n <= 3 ? CONTROL : {}, `openstack:///id-${n}`)));
+  test("matches Kubernetes nodes to its servers", async () => {
+    const nodes = list(numbered(6, (n) => node(`n${n}`, n <= 3 ? CONTROL : {}, `openstack:///id-${n}`)));
     const { model } = await imported({ ...FILES, "n.json": nodes });
     expect(model.quorums[0].members.map(({ index }) => model.instances[index].name)).toEqual(
-      some(3, (n) => `cloud/control-plane-${n}`),
+      numbered(3, (n) => `cloud/control-plane-${n}`),
     );
   });
 });
 
-describe("KubeVirt", () => {
+describe("a KubeVirt import", () => {
   const nodes = (labels: Record<string, string> = {}) =>
     list(
-      some(6, (n) =>
+      numbered(6, (n) =>
         node(
           `metal${n}`,
           {
@@ -163,14 +167,14 @@ describe("KubeVirt", () => {
   });
   const SMALL = { domain: { resources: { requests: { memory: "2Gi" } } } };
   const ITEMS = [
-    ...some(2, (n) => [machine(`db${n}`, DB), instance(`db${n}`, 3 + n, DB, { app: "db" })]).flat(),
+    ...numbered(2, (n) => [machine(`db${n}`, DB), instance(`db${n}`, 3 + n, DB, { app: "db" })]).flat(),
     machine("stopped", SMALL, { running: false }),
     instance("bare", 6, { ...SMALL, nodeSelector: { gpu: "yes" } }),
   ];
 
-  test("VMs and their instances are one; sizes, eviction, rules; control planes take none", async () => {
+  test("merges each VM with its instance, reads sizes, eviction and rules, and keeps VMs off the control plane", async () => {
     const { model, at, leftOut } = await imported({ "v.json": list(ITEMS), "n.json": nodes() });
-    expect(counted(model)).toMatchObject({
+    expect(totalsOf(model)).toMatchObject({
       hosts: 6,
       cores: 6 * 31,
       vms: 3,
@@ -187,16 +191,16 @@ describe("KubeVirt", () => {
     expect((await imported({ "all.json": list([...ITEMS, ...nodes().items]) })).model).toEqual(model);
   });
 
-  test("control planes that run VMs go on doing so", async () => {
+  test("allows VMs on control plane nodes that already run some", async () => {
     const { model } = await imported({
-      "v.json": list(some(6, (n) => instance(`db${n}`, n, DB, { app: "db" }))),
+      "v.json": list(numbered(6, (n) => instance(`db${n}`, n, DB, { app: "db" }))),
       "n.json": nodes(),
     });
-    expect(counted(model).apart).toEqual(["6 must"]);
+    expect(totalsOf(model).apart).toEqual(["6 must"]);
     expect(model.rules.flatMap(({ allowed }) => [...allowed])).not.toContain(0);
   });
 
-  test("without nodes the hosts are those that instances name; without instances VMs go by their types", async () => {
+  test("infers hosts from instances if nodes are missing, and sizes from instance types if instances are missing", async () => {
     expect((await imported({ "v.json": list(ITEMS) })).checks).toEqual([
       expect.stringMatching(/size of 3 hosts.*kubectl get nodes/),
     ]);
@@ -206,7 +210,7 @@ describe("KubeVirt", () => {
       spec: { cpu: { guest: 2 }, memory: { guest: "8Gi" } },
     };
     const typed = list([type, machine("a", { domain: {} }, { instancetype: { name: "u1.large" } })]);
-    expect(counted((await imported({ "v.json": typed, "n.json": nodes() })).model)).toMatchObject({
+    expect(totalsOf((await imported({ "v.json": typed, "n.json": nodes() })).model)).toMatchObject({
       vms: 1,
       vcpus: 2,
       gib: 8,
@@ -214,29 +218,29 @@ describe("KubeVirt", () => {
     expect(await refusal({ "v.json": typed })).toMatch(/^v.json: no VM in this file is assigned to a host/);
   });
 
-  test("Harvester, whose wish for all VMs is no rule, with a guest cluster", async () => {
-    const wish = {
+  test("ignores Harvester's default soft anti-affinity, and finds a guest cluster", async () => {
+    const softRule = {
       podAffinityTerm: term({ matchExpressions: [{ key: "harvesterhci.io/creator", operator: "Exists" }] }),
     };
     const spec = {
       domain: {
         resources: { limits: { cpu: "4", memory: "8Gi" }, requests: { cpu: "250m", memory: "5461Mi" } },
       },
-      affinity: { podAntiAffinity: { preferredDuringSchedulingIgnoredDuringExecution: [wish] } },
+      affinity: { podAntiAffinity: { preferredDuringSchedulingIgnoredDuringExecution: [softRule] } },
     };
-    const vms = list(some(5, (n) => instance(`g${n}`, n, spec, { "harvesterhci.io/creator": "harvester" })));
-    const guest = list(some(5, (n) => node(`guest${n}`, n <= 3 ? CONTROL : {}, `harvester://uid-g${n}`)));
+    const vms = list(numbered(5, (n) => instance(`g${n}`, n, spec, { "harvesterhci.io/creator": "harvester" })));
+    const guest = list(numbered(5, (n) => node(`guest${n}`, n <= 3 ? CONTROL : {}, `harvester://uid-g${n}`)));
     const { model, at } = await imported({
       "v.json": vms,
       "n.json": nodes({ "harvesterhci.io/managed": "true" }),
       "guest.json": guest,
     });
-    expect(counted(model)).toMatchObject({ hosts: 6, vms: 5, vcpus: 20, gib: 40, apart: [] });
+    expect(totalsOf(model)).toMatchObject({ hosts: 6, vms: 5, vcpus: 20, gib: 40, apart: [] });
     expect(at("services.kubernetes-api")).toEqual({ quorum: { etcd: "harvester/control-plane" } });
   });
 });
 
-describe("Proxmox", () => {
+describe("a Proxmox import", () => {
   const guest = (vmid: number, more: object = {}) => ({
     type: "qemu",
     vmid,
@@ -252,22 +256,22 @@ describe("Proxmox", () => {
   });
   const RESOURCES = [
     { type: "pool", pool: "p" },
-    ...some(3, (n) => ({ type: "node", node: `pve${n}`, maxcpu: 48, maxmem: 256 * GIB, status: "online" })),
+    ...numbered(3, (n) => ({ type: "node", node: `pve${n}`, maxcpu: 48, maxmem: 256 * GIB, status: "online" })),
     { type: "storage", node: "pve1", plugintype: "rbd", content: "images,rootdir", shared: 1 },
-    ...some(4, (n) => guest(100 + n)),
+    ...numbered(4, (n) => guest(100 + n)),
     guest(105, { type: "lxc", hastate: undefined }),
     guest(106, { status: "stopped" }),
     guest(107, { status: "stopped", template: 1 }),
   ];
 
-  test("nodes, guests, HA, Ceph and rules, from pvesh or over HTTP", async () => {
+  test("reads nodes, guests, HA, Ceph and rules, from either pvesh or the HTTP API", async () => {
     const rules = [
       { type: "resource-affinity", rule: "apart", affinity: "negative", resources: "vm:101,vm:102" },
       { type: "node-affinity", rule: "near", strict: 1, nodes: "pve1:2,pve2", resources: "vm:103" },
       { type: "node-affinity", rule: "off", strict: 1, nodes: "pve3", resources: "vm:104", disable: 1 },
     ];
     const { model, at, leftOut, text } = await imported({ "a.json": RESOURCES, "b.json": rules });
-    expect(counted(model)).toEqual({
+    expect(totalsOf(model)).toEqual({
       hosts: 3,
       cores: 144,
       hostGib: 3 * 254,
@@ -288,22 +292,22 @@ describe("Proxmox", () => {
     expect(await textOf({ "a.json": { data: RESOURCES }, "b.json": { data: rules } })).toBe(text);
   });
 
-  test("a node that is offline is like the others", async () => {
+  test("gives an offline node the size of the other nodes", async () => {
     const { model, checks } = await imported({
       "a.json": [...RESOURCES, { type: "node", node: "pve4", status: "offline" }],
     });
-    expect(counted(model)).toMatchObject({ hosts: 4, cores: 192 });
+    expect(totalsOf(model)).toMatchObject({ hosts: 4, cores: 192 });
     expect(checks).toEqual([expect.stringMatching(/size of 1 host \(pve4\)/)]);
   });
 });
 
-test("Nutanix: hosts and pages of VMs", async () => {
+test("a Nutanix import reads hosts and pages of VMs, and reports missing pages", async () => {
   const page = (data: object[], totalAvailableResults: number) => ({
     data,
     metadata: { totalAvailableResults },
   });
   const hosts = page(
-    some(3, (n) => ({
+    numbered(3, (n) => ({
       extId: `h${n}`,
       hostName: `ahv${n}`,
       cluster: { uuid: "c", name: "Edge" },
@@ -312,7 +316,7 @@ test("Nutanix: hosts and pages of VMs", async () => {
     })),
     3,
   );
-  const vms = some(5, (n) => ({
+  const vms = numbered(5, (n) => ({
     extId: `v${n}`,
     name: `v${n}`,
     cluster: { extId: "c" },
@@ -324,7 +328,7 @@ test("Nutanix: hosts and pages of VMs", async () => {
   }));
   const files = { "h.json": hosts, "1.json": page(vms.slice(0, 3), 5) };
   const { model, leftOut, checks } = await imported({ ...files, "2.json": page(vms.slice(2), 5) });
-  expect(counted(model)).toMatchObject({ hosts: 3, cores: 3 * (32 - 8), vms: 4, vcpus: 16, gib: 32 });
+  expect(totalsOf(model)).toMatchObject({ hosts: 3, cores: 3 * (32 - 8), vms: 4, vcpus: 16, gib: 32 });
   expect([model.hosts[0].name, leftOut, checks]).toEqual(["edge/ahv1", "1 powered off", []]);
   expect((await imported(files)).checks).toEqual([
     "The Nutanix export (1.json) has only 3 of 5 entries. Add the remaining pages.",

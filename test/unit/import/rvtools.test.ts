@@ -1,28 +1,32 @@
-/** RVTools in all its forms, and govc beside it, counted against the site that they tell of. */
+/**
+ * Imports RVTools exports in all their formats, with and without govc output, and compares the result with
+ * the site that they describe.
+ */
 import { describe, expect, test } from "vitest";
 import { mapValues } from "../../../src/scenario/paths.ts";
-import { counted, useImport } from "./imported.ts";
+import { totalsOf, useImport } from "./imported.ts";
 import { hostName, type SiteVm, siteSheets, siteVms } from "./site.ts";
 import { csv, type Rows, workbook } from "./workbook.ts";
 
 const { imported, textOf, refusal } = useImport();
 const SHEETS = siteSheets();
-const book = (sheets: Record<string, Rows>) => ({ "rv.xlsx": workbook(sheets) });
-const withVms = (...vms: SiteVm[]) => book(siteSheets([...siteVms(), ...vms]));
+const asWorkbook = (sheets: Record<string, Rows>) => ({ "rv.xlsx": workbook(sheets) });
+const withVms = (...vms: SiteVm[]) => asWorkbook(siteSheets([...siteVms(), ...vms]));
 
 const without = (rows: Rows, ...headings: string[]) =>
   rows.map((row) => row.filter((_, i) => !headings.includes(String(rows[0][i]))));
 const changed = (rows: Rows, heading: string, to: (cell: Rows[0][0], row: number) => Rows[0][0]) =>
   rows.map((row, r) => row.map((cell, i) => (r > 0 && rows[0][i] === heading ? to(cell, r) : cell)));
-const headed = (to: (heading: string, sheet: string) => string) =>
-  mapValues(SHEETS, ([head, ...rows], sheet) => [head.map((one) => to(String(one), sheet)), ...rows]);
+const withHeadings = (to: (heading: string, sheet: string) => string) =>
+  mapValues(SHEETS, ([head, ...rows], sheet) => [head.map((heading) => to(String(heading), sheet)), ...rows]);
 const asFiles = (text: (rows: Rows) => string | Buffer, sheets = SHEETS) =>
   Object.fromEntries(Object.values(sheets).map((rows, i) => [`export/${i}.csv`, text(rows)]));
 
-test("a workbook means the site: hosts, cores, memory, VMs, rules, HA and DRS", async () => {
-  const { model, at, leftOut, checks } = await imported(book(SHEETS));
-  // 3 x 4 + 12 x 8 + 2 x 16 + 10 x 4 + 30 x 2 + 4 + 14 x 2 vCPUs; 48 + 384 + 256 + 160 + 232 + 21 + 56 GiB
-  expect(counted(model)).toEqual({
+test("a workbook yields the site's hosts, cores, memory, VMs, rules, HA and DRS settings", async () => {
+  const { model, at, leftOut, checks } = await imported(asWorkbook(SHEETS));
+  // vCPUs: 3 x 4 + 12 x 8 + 2 x 16 + 10 x 4 + 30 x 2 + 4 + 14 x 2.
+  // Memory in GiB: 48 + 384 + 256 + 160 + 232 + 21 + 56.
+  expect(totalsOf(model)).toEqual({
     hosts: 8,
     cores: 256,
     hostGib: 4096,
@@ -51,27 +55,27 @@ test("a workbook means the site: hosts, cores, memory, VMs, rules, HA and DRS", 
   ]);
 });
 
-describe("demand is that of the file", () => {
-  test("12 % of 192 cores are 9 % of 244 vCPUs", async () => {
-    expect((await imported(book(SHEETS))).at("clusters.prod.demand")).toBe("9%");
+describe("the CPU demand", () => {
+  test("comes from the hosts' usage: 12 % of 192 cores is 9 % of 244 vCPUs", async () => {
+    expect((await imported(asWorkbook(SHEETS))).at("clusters.prod.demand")).toBe("9%");
   });
 
-  test("without the hosts' usage that of the VMs: 500 of 2,500 MHz", async () => {
+  test("comes from the VMs' usage, 500 of 2,500 MHz, if the hosts' usage is missing", async () => {
     expect(
-      (await imported(book({ ...SHEETS, vHost: without(SHEETS.vHost, "CPU usage %") }))).at(
+      (await imported(asWorkbook({ ...SHEETS, vHost: without(SHEETS.vHost, "CPU usage %") }))).at(
         "clusters.prod.demand",
       ),
     ).toBe("20%");
   });
 
-  test("without either no more than the hosts can serve", async () => {
+  test("is limited to what the hosts can serve if both usages are missing", async () => {
     const vHost = changed(without(SHEETS.vHost, "CPU usage %"), "# Cores", () => 16);
-    // Half of 96 cores for 244 vCPUs.
-    expect((await imported(book({ vInfo: SHEETS.vInfo, vHost }))).at("clusters.prod.demand")).toBe("20%");
+    // Half of the 96 cores is 20 % of the 244 vCPUs.
+    expect((await imported(asWorkbook({ vInfo: SHEETS.vInfo, vHost }))).at("clusters.prod.demand")).toBe("20%");
   });
 });
 
-describe("the same estate, to the byte, from", () => {
+describe("the estate is identical, byte for byte,", () => {
   const DATABASE: Record<string, string> = {
     "vHost Host": "Name",
     "vHost Speed": "CpuMhz",
@@ -89,12 +93,12 @@ describe("the same estate, to the byte, from", () => {
     VM: "VMName",
     "VM ID": "ObjectID",
   };
-  const database = headed(
+  const database = withHeadings(
     (heading, sheet) =>
       sheet + (DATABASE[`${sheet} ${heading}`] ?? DATABASE[heading] ?? heading.replaceAll(" ", "")),
   );
   const old = Object.entries(
-    headed((heading) => heading.replace("MiB", "MB").replace("SMBIOS UUID", "UUID")),
+    withHeadings((heading) => heading.replace("MiB", "MB").replace("SMBIOS UUID", "UUID")),
   );
   const grouping = (locale: string) => (rows: Rows) =>
     rows.map((row) => row.map((cell) => (typeof cell === "number" ? cell.toLocaleString(locale) : cell)));
@@ -104,9 +108,9 @@ describe("the same estate, to the byte, from", () => {
   test.each<[string, Parameters<typeof textOf>[0]]>([
     [
       "version 3: tabvInfo, MB, UUID",
-      book(Object.fromEntries(old.map(([name, rows]) => [`tab${name}`, rows]))),
+      asWorkbook(Object.fromEntries(old.map(([name, rows]) => [`tab${name}`, rows]))),
     ],
-    ["the names of its database", book(database)],
+    ["the names of its database", asWorkbook(database)],
     ["these as CSV", asFiles(csv, database)],
     [
       "CSV files of any name, beside others of the export",
@@ -118,17 +122,17 @@ describe("the same estate, to the byte, from", () => {
     ["CSV below a title", asFiles((rows) => `sep=,\nExported on Friday, by night\n\n${csv(rows)}`)],
     [
       "sheets below a title, with empty rows",
-      book(mapValues(SHEETS, (rows) => [["Inventory", "2026"], [], ...rows, [], [""]])),
+      asWorkbook(mapValues(SHEETS, (rows) => [["Inventory", "2026"], [], ...rows, [], [""]])),
     ],
     [
       "rows and columns in another order",
-      book(
+      asWorkbook(
         mapValues(SHEETS, ([head, ...rows]) => [head, ...rows.toReversed()].map((row) => row.toReversed())),
       ),
     ],
     [
       "hosts in other spellings",
-      book({
+      asWorkbook({
         ...SHEETS,
         vInfo: changed(SHEETS.vInfo, "Host", (host, row) =>
           row % 2 ? String(host).toUpperCase() : String(host).slice(0, 5),
@@ -137,7 +141,7 @@ describe("the same estate, to the byte, from", () => {
     ],
     [
       "blanks of other kinds",
-      book({
+      asWorkbook({
         ...SHEETS,
         vInfo: changed(
           SHEETS.vInfo,
@@ -146,20 +150,20 @@ describe("the same estate, to the byte, from", () => {
         ),
       }),
     ],
-    ["the same workbook twice", { ...book(SHEETS), "copy.xlsx": workbook(SHEETS) }],
-  ])("%s", async (_, files) => {
-    expect(await textOf(files)).toBe(await textOf(book(SHEETS)));
+    ["the same workbook twice", { ...asWorkbook(SHEETS), "copy.xlsx": workbook(SHEETS) }],
+  ])("when imported from %s", async (_, files) => {
+    expect(await textOf(files)).toBe(await textOf(asWorkbook(SHEETS)));
   });
 });
 
-describe("what is odd is one sentence, and a scenario all the same", () => {
-  test("host names that are anonymous in one sheet only", async () => {
+describe("an irregular export still yields a scenario, with a note where needed,", () => {
+  test("if host names are anonymized in only one sheet", async () => {
     const vHost = changed(
       changed(SHEETS.vHost, "Host", (_, row) => `10.0.0.${row}`),
       "Datacenter",
       () => "dc-x",
     );
-    const { checks, model } = await imported(book({ ...SHEETS, vHost }));
+    const { checks, model } = await imported(asWorkbook({ ...SHEETS, vHost }));
     expect(checks).toEqual([
       expect.stringMatching(/^The hosts of 72 VMs .* are missing from the vHost sheet, .*by cluster\.$/),
     ]);
@@ -169,34 +173,34 @@ describe("what is odd is one sentence, and a scenario all the same", () => {
     ]);
   });
 
-  test("a vHost with neither memory nor clusters, and none at all", async () => {
-    const few = await imported(
-      book({ vInfo: SHEETS.vInfo, vHost: without(SHEETS.vHost, "# Memory", "Cluster") }),
+  test("if the vHost sheet lacks memory and clusters, or is missing", async () => {
+    const partial = await imported(
+      asWorkbook({ vInfo: SHEETS.vInfo, vHost: without(SHEETS.vHost, "# Memory", "Cluster") }),
     );
-    expect(few.checks).toEqual([
+    expect(partial.checks).toEqual([
       expect.stringMatching(
         /^The exports do not give the memory of 8 hosts .*"# Memory" to the vHost sheet\.$/,
       ),
     ]);
-    expect(few.model.clusters.map(({ hosts }) => hosts.length)).toEqual([6, 2]);
+    expect(partial.model.clusters.map(({ hosts }) => hosts.length)).toEqual([6, 2]);
     const none = await imported({ "vms.csv": csv(SHEETS.vInfo) });
     expect(none.checks).toEqual([expect.stringMatching(/^The exports do not give the size of 8 hosts/)]);
-    expect(counted(none.model)).toMatchObject({ hosts: 8, vms: 72 });
+    expect(totalsOf(none.model)).toMatchObject({ hosts: 8, vms: 72 });
   });
 
-  test("rows that are there twice, VMs without a size, agents of vCLS", async () => {
+  test("if it has duplicate rows, VMs without a size and vCLS agents", async () => {
     const { vInfo } = siteSheets([
       ...siteVms(),
       { name: "vCLS-1", host: 1, cpu: 1, gib: 1 },
       { name: "orphan", host: 1, cpu: 0, gib: 0 },
     ]);
-    const { checks, leftOut, model } = await imported(book({ ...SHEETS, vInfo: [...vInfo, vInfo[20]] }));
+    const { checks, leftOut, model } = await imported(asWorkbook({ ...SHEETS, vInfo: [...vInfo, vInfo[20]] }));
     expect(checks).toEqual(["Ignored 1 duplicate row (app3) in the vInfo sheet."]);
     expect(leftOut).toContain("1 vCLS agent, 1 without a size");
     expect(model.instances).toHaveLength(72);
   });
 
-  test("a VM with more vCPUs than a host has cores, local disks, no HA, a rule to keep together", async () => {
+  test("if it has an oversized VM, local disks, a VM without HA and an affinity rule", async () => {
     const { at, comments } = await imported(
       withVms(
         { name: "giant", host: 1, cpu: 48, gib: 64 },
@@ -213,9 +217,9 @@ describe("what is odd is one sentence, and a scenario all the same", () => {
     expect(comments).toMatch(/1 VM-VM affinity rule \(pair\)/);
   });
 
-  test("a vInfo without power states and the names of rules", async () => {
+  test("if the vInfo sheet lacks power states and rule names", async () => {
     const { checks } = await imported(
-      book({ ...SHEETS, vInfo: without(SHEETS.vInfo, "Powerstate", "Cluster rule name(s)") }),
+      asWorkbook({ ...SHEETS, vInfo: without(SHEETS.vInfo, "Powerstate", "Cluster rule name(s)") }),
     );
     expect(checks).toEqual([
       expect.stringMatching(/no Powerstate for 77 VMs/),
@@ -223,7 +227,7 @@ describe("what is odd is one sentence, and a scenario all the same", () => {
     ]);
   });
 
-  test("a VM under two rules", async () => {
+  test("if a VM is subject to two rules", async () => {
     const twice: SiteVm = {
       name: "both",
       host: 6,
@@ -232,11 +236,11 @@ describe("what is odd is one sentence, and a scenario all the same", () => {
       rule: ["Anti Affinity, Anti Affinity", "keep-cp-apart, SQL nodes"],
     };
     const { model, comments } = await imported(withVms(twice));
-    expect(counted(model).apart).toEqual(["4 should", "2 should"]);
+    expect(totalsOf(model).apart).toEqual(["4 should", "2 should"]);
     expect(comments).toMatch(/Applied 1 rule \(SQL nodes\) only partially/);
   });
 
-  test("hosts outside any cluster, and one cluster's name in two vCenters", async () => {
+  test("if hosts are outside any cluster, and two vCenters use the same cluster name", async () => {
     const other = mapValues(SHEETS, (rows) =>
       changed(
         changed(rows, "VI SDK Server", () => "vc02"),
@@ -245,10 +249,10 @@ describe("what is odd is one sentence, and a scenario all the same", () => {
       ),
     );
     const merged = mapValues(SHEETS, (rows, name) => [
-      ...changed(rows, "Cluster", (one) => (one === "Test" ? undefined : one)),
+      ...changed(rows, "Cluster", (cluster) => (cluster === "Test" ? undefined : cluster)),
       ...other[name].slice(1),
     ]);
-    const { model } = await imported(book(merged));
+    const { model } = await imported(asWorkbook(merged));
     expect(model.clusters.map(({ hosts, instances }) => `${hosts.length} ${instances.length}`)).toEqual([
       "6 58",
       "6 58",
@@ -258,13 +262,13 @@ describe("what is odd is one sentence, and a scenario all the same", () => {
     ]);
   });
 
-  test("vSAN with fault domains", async () => {
+  test("if it has vSAN fault domains", async () => {
     const sheets = siteSheets(siteVms().map((vm) => ({ ...vm, datastore: "hci" })));
     const vHost = sheets.vHost.map((row, i) => [
       ...row,
       i === 0 ? "vSAN Fault Domain Name" : `fd${Math.ceil(i / 2)}`,
     ]);
-    const { at, model } = await imported(book({ ...sheets, vHost }));
+    const { at, model } = await imported(asWorkbook({ ...sheets, vHost }));
     expect(at("clusters.prod")).toMatchObject({
       storage: { vsan: { apart: "rack" } },
       instances: { "vm-4x16": { disk: "50GiB" } },
@@ -275,7 +279,7 @@ describe("what is odd is one sentence, and a scenario all the same", () => {
 
 test.each<[Parameters<typeof refusal>[0], string]>([
   [
-    book({ ...SHEETS, vInfo: without(SHEETS.vInfo, "Memory") }),
+    asWorkbook({ ...SHEETS, vInfo: without(SHEETS.vInfo, "Memory") }),
     'rv.xlsx: the sheet vInfo has no column "Memory"; export it with all columns',
   ],
   [
@@ -283,11 +287,11 @@ test.each<[Parameters<typeof refusal>[0], string]>([
     'RVTools_tabvInfo.csv: the file has no column "CPUs"; export it with all columns',
   ],
   [
-    book({ vHost: SHEETS.vHost }),
+    asWorkbook({ vHost: SHEETS.vHost }),
     "rv.xlsx: the RVTools export has no vInfo sheet with the columns VM, CPUs and Memory; export all sheets",
   ],
   [
-    book({ ...SHEETS, vInfo: changed(SHEETS.vInfo, "CPUs", (cpu, row) => (row === 4 ? "eight" : cpu)) }),
+    asWorkbook({ ...SHEETS, vInfo: changed(SHEETS.vInfo, "CPUs", (cpu, row) => (row === 4 ? "eight" : cpu)) }),
     'rv.xlsx:vInfo!E5 CPUs: "eight" is not a valid number; use a value such as 4 or 8192',
   ],
   [
@@ -295,14 +299,14 @@ test.each<[Parameters<typeof refusal>[0], string]>([
     'a.csv:3:7 Memory: "8 GB" is not a valid number; use a value such as 4 or 8192',
   ],
   [
-    { ...book(SHEETS), "new.xlsx": workbook(siteSheets(siteVms([1, 2, 3]))) },
+    { ...asWorkbook(SHEETS), "new.xlsx": workbook(siteSheets(siteVms([1, 2, 3]))) },
     `new.xlsx and rv.xlsx both list the host ${hostName(1)}; import only the newer export`,
   ],
-])("what cannot be read is one sentence: %#", async (files, message) => {
+])("an unusable export is rejected with one sentence (case %#)", async (files, message) => {
   expect(await refusal(files)).toBe(message);
 });
 
-describe("govc", () => {
+describe("govc output", () => {
   const refs = (type: string, ...numbers: number[]) =>
     numbers.map((number) => ({ type, value: `${type}-${number}` }));
   const config = (policy: object, more: object = {}) => ({
@@ -339,16 +343,16 @@ describe("govc", () => {
     ],
     ...more,
   });
-  const answer = (val: object) => [{ name: "configurationEx", op: "assign", val }];
-  const files = (val: object) => ({ ...book(SHEETS), "rules.json": answer(val) });
+  const govcOutput = (val: object) => [{ name: "configurationEx", op: "assign", val }];
+  const files = (val: object) => ({ ...asWorkbook(SHEETS), "rules.json": govcOutput(val) });
 
-  test("its rules, HA and DRS take the place of those of RVTools, in the cluster that has its VMs", async () => {
+  test("overrides the rules, HA and DRS settings of RVTools in the cluster that contains its VMs", async () => {
     const { model, at } = await imported(files(config({ failoverLevel: 2 })));
-    expect(counted(model)).toMatchObject({ vms: 72, apart: ["3 must"] });
+    expect(totalsOf(model)).toMatchObject({ vms: 72, apart: ["3 must"] });
     expect(at("clusters.prod")).toMatchObject({
       recovery: { ha: { isolation: "shut-down", monitoring: true } },
       rebalancing: { drs: { threshold: 2 } },
-      // Slots as large as the reservation of sql1 would hold 16 VMs.
+      // Slots as large as the reservation of sql1 would hold only 16 VMs, so the slot policy is not used.
       spare: 2,
       instances: {
         "vm-16x128-bound": { count: 2, in: ["esx02", "esx04", "esx06"] },
@@ -363,11 +367,11 @@ describe("govc", () => {
     [{ failoverLevel: 1, memoryFailoverResourcesPercent: 50, autoComputePercentages: false }, 3],
     [{ failoverLevel: 1, memoryFailoverResourcesPercent: 99 }, 5],
     [{ failoverHosts: refs("host", 6) }, { dedicated: 1 }],
-  ])("admission control %j", async (policy, spare) => {
+  ])("converts the admission control policy %j to spare hosts", async (policy, spare) => {
     expect((await imported(files(config(policy)))).at("clusters.prod.spare")).toEqual(spare);
   });
 
-  test("before version 0.32: capitals, and no types", async () => {
+  test("is also read in the format before version 0.32, with capitalized keys and no type names", async () => {
     const now = files(config({ failoverLevel: 1 }));
     const old = JSON.stringify(now["rules.json"])
       .replace(/"_typeName":"\w+",/g, "")
@@ -375,12 +379,12 @@ describe("govc", () => {
     expect(await textOf({ ...now, "rules.json": old })).toBe(await textOf(now));
   });
 
-  test("one that names no VM goes by the name of its file", async () => {
-    const bare = answer(config({}, { rule: null, group: null, dasVmConfig: null }));
-    expect(await refusal({ ...book(SHEETS), "rules.json": bare })).toMatch(
+  test("is matched to a cluster by its file name if it names no VM", async () => {
+    const bare = govcOutput(config({}, { rule: null, group: null, dasVmConfig: null }));
+    expect(await refusal({ ...asWorkbook(SHEETS), "rules.json": bare })).toMatch(
       /^rules.json: cannot determine which cluster/,
     );
-    expect((await imported({ ...book(SHEETS), "Test.json": bare })).at("clusters.test.rebalancing")).toEqual({
+    expect((await imported({ ...asWorkbook(SHEETS), "Test.json": bare })).at("clusters.test.rebalancing")).toEqual({
       drs: { threshold: 2 },
     });
     expect(await refusal({ "Test.json": bare })).toMatch(/add the RVTools export$/);

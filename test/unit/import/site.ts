@@ -1,4 +1,7 @@
-/** A made-up site of vSphere with a Kubernetes cluster on it, as RVTools, kubectl and a list of places tell it. */
+/**
+ * A synthetic vSphere site that runs a Kubernetes cluster, as described by RVTools, kubectl and a location
+ * table.
+ */
 import type { Rows } from "./workbook.ts";
 
 const SERVER = "vc01.corp.example.com";
@@ -18,12 +21,15 @@ export interface SiteVm {
 export const hostName = (host: number) => `esx${String(host).padStart(2, "0")}.corp.example.com`;
 export const uuidOf = (i: number) => `4211${String(i).padStart(4, "0")}-a1b2-c3d4-e5f6-0123456789ab`;
 
-/** Hosts 1 to 6 are the cluster Prod, 7 and 8 Test. The control planes are on `voters`. */
-export function siteVms(voters = [1, 3, 5]): SiteVm[] {
-  const some = (count: number, make: (i: number) => SiteVm) =>
+/**
+ * Returns the site's VMs. Hosts 1 to 6 form the cluster Prod, and hosts 7 and 8 the cluster Test. The control
+ * plane VMs run on `controlPlaneHosts`.
+ */
+export function siteVms(controlPlaneHosts = [1, 3, 5]): SiteVm[] {
+  const vmsOf = (count: number, make: (i: number) => SiteVm) =>
     Array.from({ length: count }, (_, i) => make(i));
   return [
-    ...voters.map(
+    ...controlPlaneHosts.map(
       (host, i): SiteVm => ({
         name: `k8s-cp${i + 1}`,
         host,
@@ -33,8 +39,8 @@ export function siteVms(voters = [1, 3, 5]): SiteVm[] {
         rule: ["Anti Affinity", "keep-cp-apart"],
       }),
     ),
-    ...some(12, (i) => ({ name: `k8s-w${i + 1}`, host: 1 + (i % 6), cpu: 8, gib: 32 })),
-    ...some(2, (i) => ({
+    ...vmsOf(12, (i) => ({ name: `k8s-w${i + 1}`, host: 1 + (i % 6), cpu: 8, gib: 32 })),
+    ...vmsOf(2, (i) => ({
       name: `sql${i + 1}`,
       host: 2 + 2 * i,
       cpu: 16,
@@ -42,28 +48,28 @@ export function siteVms(voters = [1, 3, 5]): SiteVm[] {
       reservedMib: 131_072,
       rule: ["Anti Affinity", "SQL nodes"],
     })),
-    ...some(40, (i) => ({
+    ...vmsOf(40, (i) => ({
       name: `app${i + 1}`,
       host: 1 + (i % 6),
       cpu: i % 4 === 0 ? 4 : 2,
       gib: i % 4 === 0 ? 16 : i % 10 === 1 ? 6 : 8,
     })),
     { name: "vc01", host: 6, cpu: 4, gib: 21 },
-    ...some(14, (i) => ({ name: `test${i + 1}`, host: 7 + (i % 2), cpu: 2, gib: 4 })),
-    ...some(5, (i) => ({ name: `old${i + 1}`, host: 7, cpu: 2, gib: 4, state: "off" })),
+    ...vmsOf(14, (i) => ({ name: `test${i + 1}`, host: 7 + (i % 2), cpu: 2, gib: 4 })),
+    ...vmsOf(5, (i) => ({ name: `old${i + 1}`, host: 7, cpu: 2, gib: 4, state: "off" })),
     { name: "ubuntu-24.04", host: 1, cpu: 2, gib: 4, state: "template" },
     { name: "dr-copy", host: 2, cpu: 2, gib: 4, state: "placeholder" },
   ];
 }
 
-/** The sheets of RVTools 4. */
+/** Returns the sheets that RVTools 4 would export for the site. */
 export function siteSheets(
   vms = siteVms(),
   hosts = 8,
   clusterOf = (host: number): string => (host <= 6 ? "Prod" : "Test"),
 ): Record<string, Rows> {
   const flag = (is: boolean) => (is ? "True" : "False");
-  const all = Array.from({ length: hosts }, (_, i) => i + 1);
+  const hostNumbers = Array.from({ length: hosts }, (_, i) => i + 1);
   return {
     vInfo: [
       [
@@ -154,7 +160,7 @@ export function siteSheets(
         "Object ID",
         "VI SDK Server",
       ],
-      ...all.map((host) => [
+      ...hostNumbers.map((host) => [
         hostName(host),
         "Hamburg",
         clusterOf(host),
@@ -168,7 +174,7 @@ export function siteSheets(
     ],
     vNIC: [
       ["Host", "Network Device", "Speed", "VI SDK Server"],
-      ...all.flatMap((host) => [
+      ...hostNumbers.flatMap((host) => [
         [hostName(host), "vmnic0", 25_000, SERVER],
         [hostName(host), "vmnic1", 0, SERVER],
       ]),
@@ -201,7 +207,7 @@ export const CONTROL = { "node-role.kubernetes.io/control-plane": "" };
 
 export const list = (items: readonly object[]) => ({ apiVersion: "v1", kind: "List", items });
 
-/** The nodes are called otherwise than their VMs. */
+/** Returns the site's Kubernetes nodes, whose names differ from those of their VMs. */
 export function siteNodes(labels: (vm: SiteVm) => Record<string, string> = () => ({}), vms = siteVms()) {
   return list(
     vms
@@ -212,7 +218,7 @@ export function siteNodes(labels: (vm: SiteVm) => Record<string, string> = () =>
   );
 }
 
-/** Two hosts in each rack. */
+/** Returns a location table with two hosts in each rack. */
 export function sitePlaces(): Rows {
   return [
     ["host", "room", "rack"],
@@ -220,7 +226,10 @@ export function sitePlaces(): Rows {
   ];
 }
 
-/** So many VMs of many sizes, 25 on a host and 16 hosts in a cluster, with as many columns as RVTools has. */
+/**
+ * Returns the sheets of a site with `count` VMs of many sizes, 25 per host and 16 hosts per cluster. The
+ * sheets have as many columns as a real RVTools export.
+ */
 export function largeSheets(count: number): Record<string, Rows> {
   const hosts = Math.ceil(count / 25);
   const vms = Array.from(

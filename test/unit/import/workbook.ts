@@ -1,16 +1,21 @@
-/** Writes .xlsx and CSV files for tests, also such as no spreadsheet would. */
+/**
+ * Writes .xlsx and CSV files for tests, including malformed files that no spreadsheet program would write.
+ */
 import { crc32, deflateRawSync } from "node:zlib";
 
 export type Rows = readonly (readonly (string | number | undefined)[])[];
 
-/** A zip archive; `claimed` is a size that parts say of themselves in place of the true one. */
+/**
+ * Returns a ZIP archive of `parts`. `claimed` gives, by path, a false uncompressed size to declare in the
+ * headers.
+ */
 export function zip(
   parts: Readonly<Record<string, string | Buffer>>,
   claimed: Record<string, number> = {},
 ): Buffer {
-  const numbers = (...all: [bytes: number, value: number][]) =>
+  const numbers = (...fields: [bytes: number, value: number][]) =>
     Buffer.concat(
-      all.map(([bytes, value]) =>
+      fields.map(([bytes, value]) =>
         Buffer.from(Array.from({ length: bytes }, (_, i) => (value >>> (8 * i)) & 255)),
       ),
     );
@@ -53,7 +58,10 @@ const MAIN = `xmlns="${SCHEMAS}/spreadsheetml/2006/main"`;
 const RELATIONS = `${SCHEMAS}/officeDocument/2006/relationships`;
 const TYPES = "application/vnd.openxmlformats-officedocument.spreadsheetml";
 
-/** The parts of a workbook. A sheet is its rows, or the XML inside its sheetData. */
+/**
+ * Returns the files of an .xlsx archive, by path. Each sheet is given as rows, or as the XML inside its
+ * sheetData element.
+ */
 export function partsOf(sheets: Readonly<Record<string, Rows | string>>): Record<string, string> {
   const texts = new Map<string, number>();
   const letters = (column: number): string =>
@@ -70,29 +78,29 @@ export function partsOf(sheets: Readonly<Record<string, Rows | string>>): Record
           `<row r="${r + 1}">${row.map((value, c) => cell(value, letters(c) + (r + 1))).join("")}</row>`,
       )
       .join("");
-  const all = Object.entries(sheets).map(([name, rows], i) => ({
+  const worksheets = Object.entries(sheets).map(([name, rows], i) => ({
     name,
     id: i + 1,
     xml: typeof rows === "string" ? rows : xmlOf(rows),
   }));
-  const each = (make: (sheet: (typeof all)[number]) => string) => all.map(make).join("");
+  const joinSheets = (make: (sheet: (typeof worksheets)[number]) => string) => worksheets.map(make).join("");
   const related = (inner: string) =>
     `<Relationships xmlns="${SCHEMAS}/package/2006/relationships">${inner}</Relationships>`;
   const shared = [...texts.keys()].map(
     (text) => `<si><t>${text.replaceAll("&", "&amp;").replaceAll("<", "&lt;")}</t></si>`,
   );
   return {
-    "[Content_Types].xml": `<Types xmlns="${SCHEMAS}/package/2006/content-types"><Default Extension="rels" ContentType="application/vnd.openxmlformats-package.relationships+xml"/><Override PartName="/xl/workbook.xml" ContentType="${TYPES}.sheet.main+xml"/><Override PartName="/xl/sharedStrings.xml" ContentType="${TYPES}.sharedStrings+xml"/>${each(({ id }) => `<Override PartName="/xl/worksheets/sheet${id}.xml" ContentType="${TYPES}.worksheet+xml"/>`)}</Types>`,
+    "[Content_Types].xml": `<Types xmlns="${SCHEMAS}/package/2006/content-types"><Default Extension="rels" ContentType="application/vnd.openxmlformats-package.relationships+xml"/><Override PartName="/xl/workbook.xml" ContentType="${TYPES}.sheet.main+xml"/><Override PartName="/xl/sharedStrings.xml" ContentType="${TYPES}.sharedStrings+xml"/>${joinSheets(({ id }) => `<Override PartName="/xl/worksheets/sheet${id}.xml" ContentType="${TYPES}.worksheet+xml"/>`)}</Types>`,
     "_rels/.rels": related(
       `<Relationship Id="w" Type="${RELATIONS}/officeDocument" Target="xl/workbook.xml"/>`,
     ),
-    "xl/workbook.xml": `<workbook ${MAIN} xmlns:r="${RELATIONS}"><sheets>${each(({ name, id }) => `<sheet name="${name}" sheetId="${id}" r:id="r${id}"/>`)}</sheets></workbook>`,
+    "xl/workbook.xml": `<workbook ${MAIN} xmlns:r="${RELATIONS}"><sheets>${joinSheets(({ name, id }) => `<sheet name="${name}" sheetId="${id}" r:id="r${id}"/>`)}</sheets></workbook>`,
     "xl/_rels/workbook.xml.rels": related(
-      `${each(({ id }) => `<Relationship Id="r${id}" Type="${RELATIONS}/worksheet" Target="worksheets/sheet${id}.xml"/>`)}<Relationship Id="s" Type="${RELATIONS}/sharedStrings" Target="sharedStrings.xml"/>`,
+      `${joinSheets(({ id }) => `<Relationship Id="r${id}" Type="${RELATIONS}/worksheet" Target="worksheets/sheet${id}.xml"/>`)}<Relationship Id="s" Type="${RELATIONS}/sharedStrings" Target="sharedStrings.xml"/>`,
     ),
     "xl/sharedStrings.xml": `<sst ${MAIN}>${shared.join("")}</sst>`,
     ...Object.fromEntries(
-      all.map(({ id, xml }) => [
+      worksheets.map(({ id, xml }) => [
         `xl/worksheets/sheet${id}.xml`,
         `<worksheet ${MAIN}><sheetData>${xml}</sheetData></worksheet>`,
       ]),

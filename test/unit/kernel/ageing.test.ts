@@ -8,7 +8,7 @@ import {
 } from "../../../src/kernel/distributions.ts";
 import { Streams } from "../../../src/kernel/streams.ts";
 
-/** Hazard 2 until 1, none until 3, 0.5 until 10, then 4. */
+/** A bathtub curve with the hazard 2 until age 1, 0 until age 3, 0.5 until age 10, and 4 afterward. */
 const BATHTUB = piecewiseHazard([1, 3, 10], [2, 0, 0.5, 4]);
 
 function fresh(seed: string): Streams {
@@ -25,7 +25,7 @@ describe("sampleFromAge", () => {
     }
   });
 
-  test.each([0, 0.4, 1, 2.9, 3, 9.999, 10, 1e6])("inverts the hazard cumulated since age %d", (age) => {
+  test.each([0, 0.4, 1, 2.9, 3, 9.999, 10, 1e6])("inverts the cumulative hazard from age %d", (age) => {
     const [draws, uniforms] = [fresh("y"), fresh("y")];
     for (let i = 0; i < 200; i++) {
       const remaining = sampleFromAge(BATHTUB, age, draws, 0);
@@ -34,7 +34,7 @@ describe("sampleFromAge", () => {
     }
   });
 
-  test("an older part of rising hazard fails no later on the same draw", () => {
+  test("gives an older component with a rising hazard no more remaining life for the same draw", () => {
     const rising = piecewiseHazard([1, 2, 3], [0.1, 0.2, 0.4, 0.8]);
     const ages = [0, 0.5, 1, 1.7, 2.2, 3, 50];
     for (let i = 0; i < 200; i++) {
@@ -52,7 +52,7 @@ test("cumulativeHazard is the integral of the hazard", () => {
   }
 });
 
-/** Of the bathtub between two ages, written out. */
+/** Returns the integral of the hazard of `BATHTUB` from age `from` to age `to`, in closed form. */
 function integral(from: number, to: number): number {
   const upTo = (age: number) =>
     2 * Math.min(age, 1) + 0.5 * Math.max(0, Math.min(age, 10) - 3) + 4 * Math.max(0, age - 10);

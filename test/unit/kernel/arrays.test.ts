@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { StateArrays } from "../../../src/kernel/arrays.ts";
 
-test("a snapshot holds all arrays and can be restored again and again", () => {
+test("a snapshot holds all arrays and can be restored repeatedly", () => {
   const arrays = new StateArrays();
   const times = arrays.float64(2);
   const counts = arrays.int32(1);
@@ -20,14 +20,14 @@ test("a snapshot holds all arrays and can be restored again and again", () => {
   }
 });
 
-test("arrays start at 0 and are refused a length that is none", () => {
+test("arrays start filled with 0, and an invalid length is rejected", () => {
   const arrays = new StateArrays();
   expect(arrays.int32(0)).toHaveLength(0);
   expect([...arrays.float64(2), ...arrays.int32(2), ...arrays.uint8(2)]).toEqual([0, 0, 0, 0, 0, 0]);
   for (const n of [-1, 1.5, Number.NaN]) expect(() => arrays.int32(n)).toThrow(RangeError);
 });
 
-test("a snapshot from before an array was added is refused", () => {
+test("a snapshot from before an array was added is rejected", () => {
   const arrays = new StateArrays();
   arrays.int32(1);
   const snapshot = arrays.snapshot();
@@ -35,7 +35,7 @@ test("a snapshot from before an array was added is refused", () => {
   expect(() => arrays.restore(snapshot)).toThrow("the snapshot has 1 arrays, the state has 2");
 });
 
-test("the way back to a mark leaves all as a snapshot has it, also from marks within marks", () => {
+test("rolling back to a mark restores the exact state at that mark, also with nested marks", () => {
   const step = fc.tuple(fc.constantFrom("mark", "back", "write", "write", "push", "pop"), fc.nat(9));
   fc.assert(
     fc.property(fc.array(step, { minLength: 60, maxLength: 99 }), fc.constantFrom(1, 40), (steps, width) => {
@@ -45,19 +45,19 @@ test("the way back to a mark leaves all as a snapshot has it, also from marks wi
       const journal = arrays.journal(10, width);
       const rows = [journal.float64(), journal.int32()];
       const times = arrays.times(10, Number.NaN);
-      const all = () => [used, stack, ...rows, Array.from({ length: 10 }, (_, i) => times.of(i))].join();
+      const contents = () => [used, stack, ...rows, Array.from({ length: 10 }, (_, i) => times.of(i))].join();
       const marks: string[] = [];
       steps.forEach(([what, row], value) => {
         if (what === "mark") {
-          marks.push(all());
+          marks.push(contents());
           arrays.mark();
         } else if (what === "back" && marks.length > 0) {
           arrays.rollBack();
-          expect(all()).toBe(marks.pop());
+          expect(contents()).toBe(marks.pop());
         } else if (what === "push") stack[used[0]++] = value;
         else if (what === "pop" && used[0] > 0) stack[--used[0]] = Infinity;
         else {
-          // Several times, and so often that the notes have to grow.
+          // Write the row repeatedly, and often enough that the undo log has to grow.
           for (let i = 0; i < 2 * width; i++) times.set(row, value + i);
           journal.changing(row);
           for (const array of rows) array.fill(value, row * width, (row + 1) * width);

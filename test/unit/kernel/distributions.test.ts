@@ -28,7 +28,10 @@ function samplesOf(d: Distribution, seed = "distributions"): Float64Array {
   return Float64Array.from({ length: SAMPLES }, () => sample(d, streams, 0));
 }
 
-/** Kolmogorov-Smirnov statistic times sqrt(n); above 2.2 with probability 1.2e-4 when the cdf is right. */
+/**
+ * Returns the Kolmogorov-Smirnov statistic times sqrt(n). If `cdf` is correct, it exceeds 2.2 with a
+ * probability of 1.2e-4.
+ */
 function kolmogorovSmirnov(values: Float64Array, cdf: (x: number) => number): number {
   const sorted = values.slice().sort();
   const n = sorted.length;
@@ -40,9 +43,12 @@ function kolmogorovSmirnov(values: Float64Array, cdf: (x: number) => number): nu
   return distance * Math.sqrt(n);
 }
 
-// Distribution functions written for the test, from the textbooks and by other means than the code under test.
+// The following distribution functions come from textbooks and use other methods than the code under test.
 
-/** P(a, x), by its power series (Abramowitz and Stegun 6.5.29), which needs no gamma function of our own. */
+/**
+ * Returns the regularized incomplete gamma function P(a, x) by its power series (Abramowitz and Stegun
+ * 6.5.29), without using the project's gamma function.
+ */
 function gammaCdf(shape: number, x: number): number {
   let term = 1;
   let sum = 1;
@@ -53,14 +59,14 @@ function gammaCdf(shape: number, x: number): number {
   return (sum * x ** shape * Math.exp(-x)) / factorial(shape);
 }
 
-/** shape! for shapes that are whole or half. */
+/** Returns the factorial of `shape`, which must be an integer or half-integer. */
 function factorial(shape: number): number {
   if (shape === 0) return 1;
   if (shape === 0.5) return Math.sqrt(Math.PI) / 2;
   return shape * factorial(shape - 1);
 }
 
-/** erf(x) = P(1/2, x^2) */
+/** Returns the standard normal distribution function, using erf(x) = P(1/2, x^2). */
 function normalCdf(z: number): number {
   const tail = z === 0 ? 0 : gammaCdf(0.5, (z * z) / 2) / 2;
   return z < 0 ? 0.5 - tail : 0.5 + tail;
@@ -88,7 +94,7 @@ const cases: Case[] = [
     cdf: (x) => 1 - Math.exp(-((x / 3) ** 2)),
   },
   {
-    // gamma(1 + 1/k) = 2! and 4!.
+    // With shape k = 0.5, the moments use gamma(1 + 1/k) = 2! and gamma(1 + 2/k) = 4!.
     name: "weibull, infant mortality",
     d: weibull(0.5, 3),
     mean: 6,
@@ -134,7 +140,8 @@ const cases: Case[] = [
   {
     name: "piecewise hazard, bathtub",
     d: piecewiseHazard([1, 4], [0.5, 0.1, 1]),
-    // Integrals of S and of 2 t S over the three pieces, worked out by hand.
+    // The moments are the closed-form integrals of S and of 2 t S over the three pieces, where S is the
+    // survival function.
     ...bathtubMoments(),
     cdf: (x) =>
       1 - Math.exp(-(0.5 * Math.min(x, 1) + 0.1 * Math.max(0, Math.min(x, 4) - 1) + Math.max(0, x - 4))),
@@ -149,7 +156,8 @@ const cases: Case[] = [
   {
     name: "piecewise hazard, a pause between",
     d: piecewiseHazard([1, 2], [1, 0, 1]),
-    // Integrals of S and of 2 t S: 1 - 1/e, 1/e, 1/e and 2 - 4/e, 3/e, 6/e.
+    // With the survival function S, the three pieces have the integrals 1 - 1/e, 1/e and 1/e of S, and 2 -
+    // 4/e, 3/e and 6/e of 2 t S.
     mean: 1 + Math.exp(-1),
     variance: 2 + 5 * Math.exp(-1) - (1 + Math.exp(-1)) ** 2,
     cdf: (x) => 1 - Math.exp(-Math.min(x, 1) - Math.max(0, x - 2)),
@@ -164,8 +172,9 @@ const cases: Case[] = [
 ];
 
 function bathtubMoments(): { mean: number; variance: number } {
-  // Over a piece of length l and rate r that starts at t0 with survival s: the integral of S is s (1 - e) / r and that
-  // of 2 t S is 2 s ((t0 + 1 / r) (1 - e) - l e) / r, where e = exp(-r l).
+  // Consider a piece of length l and rate r that starts at t0 with survival s, and let e = exp(-r l). The
+  // integral of the survival function S over it is s (1 - e) / r, and that of 2 t S is 2 s ((t0 + 1 / r) (1 -
+  // e) - l e) / r.
   const s1 = Math.exp(-0.5);
   const s2 = s1 * Math.exp(-0.3);
   const e1 = Math.exp(-0.5);
@@ -183,7 +192,7 @@ describe.each(cases)("$name", ({ d, mean: expectedMean, variance, cdf }) => {
     expect(mean(d)).toBeCloseTo(expectedMean, 9);
   });
 
-  test("samples have the mean and the variance (z-scores)", () => {
+  test("samples have the expected mean and variance (z-scores)", () => {
     const average = values.reduce((sum, x) => sum + x, 0) / SAMPLES;
     const squares = values.map((x) => (x - expectedMean) ** 2);
     const averageSquare = squares.reduce((sum, x) => sum + x, 0) / SAMPLES;
@@ -198,11 +207,11 @@ describe.each(cases)("$name", ({ d, mean: expectedMean, variance, cdf }) => {
 });
 
 describe("distributions", () => {
-  test("the Kolmogorov-Smirnov test would notice a wrong parameter", () => {
+  test("with a parameter that is 3 % off fail the Kolmogorov-Smirnov test", () => {
     expect(kolmogorovSmirnov(samplesOf(exponential(1)), exponentialCdf(1.03))).toBeGreaterThan(2.2);
   });
 
-  test("certain values", () => {
+  test("that are degenerate always return the same value", () => {
     expect(new Set(samplesOf(fixed(3)))).toEqual(new Set([3]));
     expect(new Set(samplesOf(exponential(Infinity)))).toEqual(new Set([Infinity]));
     expect(new Set(samplesOf(exponential(0)))).toEqual(new Set([0]));
@@ -213,7 +222,7 @@ describe("distributions", () => {
     expect([mean(fixed(3)), mean(exponential(Infinity)), mean(exponential(0))]).toEqual([3, Infinity, 0]);
   });
 
-  test("empirical takes each value equally often, repeated ones more often", () => {
+  test("that are empirical draw each value in proportion to how often it is listed", () => {
     const d = empirical([5, 1, 5, 2]);
     expect(mean(d)).toBe(13 / 4);
     const values = samplesOf(d);
@@ -228,7 +237,7 @@ describe("distributions", () => {
     expect(values.filter((x) => ![1, 2, 5].includes(x))).toHaveLength(0);
   });
 
-  test("a hazard that ends leaves the rest for ever", () => {
+  test("whose hazard drops to 0 give the survivors an infinite lifetime", () => {
     const d = piecewiseHazard([2], [0.5, 0]);
     expect(mean(d)).toBe(Infinity);
     const never = samplesOf(d).filter((x) => x === Infinity).length;
@@ -236,7 +245,7 @@ describe("distributions", () => {
     expect(Math.abs(never - SAMPLES * p) / Math.sqrt(SAMPLES * p * (1 - p))).toBeLessThan(4);
   });
 
-  test("lognormal quantiles: the distribution found has them", () => {
+  test("that are lognormal and defined by a quantile have that quantile", () => {
     const byMedian = lognormalQuantile(10, 0.95, 40);
     expect(lognormalCdf(byMedian.a, byMedian.b)(40)).toBeCloseTo(0.95, 12);
     expect(byMedian.a).toBe(10);
@@ -249,7 +258,7 @@ describe("distributions", () => {
     expect(lognormalQuantile(10, 0.9, 10).b).toBe(0);
   });
 
-  test("longer parameters give longer times from the same draws", () => {
+  test("with a larger mean give longer times for the same draws", () => {
     const shorter = samplesOf(weibullMean(0.8, 10));
     const longer = samplesOf(weibullMean(0.8, 11));
     expect(shorter.every((x, i) => x < longer[i])).toBe(true);
@@ -286,7 +295,7 @@ describe("distributions", () => {
     ["p of 1", () => lognormalQuantile(1, 1, 2), "p must be between 0 and 1, got 1"],
     ["quantile on the wrong side", () => lognormalQuantile(10, 0.95, 9), "no lognormal distribution"],
     ["quantile too far from the mean", () => lognormalMeanQuantile(10, 0.9, 23), "no lognormal distribution"],
-  ])("refuses: %s", (_, make, message) => {
+  ])("reject invalid parameters: %s", (_, make, message) => {
     expect(make).toThrow(RangeError);
     expect(make).toThrow(message);
   });

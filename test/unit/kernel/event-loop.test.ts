@@ -4,7 +4,7 @@ import { runUntil } from "../../../src/kernel/event-loop.ts";
 import { EventQueue } from "../../../src/kernel/event-queue.ts";
 import { Timers } from "../../../src/kernel/timers.ts";
 
-/** Two machines that fail after 3 and are repaired after 1, with a log of what happened. */
+/** Sets up two machines that fail after 3 time units and are repaired after 1, with a log of their events. */
 function machines() {
   const log: string[] = [];
   const timers = new Timers();
@@ -27,14 +27,14 @@ function machines() {
 }
 
 describe("runUntil", () => {
-  test("fires what is due, the horizon included, and leaves now there", () => {
+  test("fires all events up to and including the horizon, and leaves the clock at the horizon", () => {
     const { log, queue, run } = machines();
     expect(run(7)).toBe(5);
     expect(log).toEqual(["3 fail 0", "4 fail 1", "4 repair 0 of 0", "5 repair 1 of 1", "7 fail 0"]);
     expect([queue.now, queue.incident, queue.pendingCount]).toEqual([7, -1, 2]);
   });
 
-  test("in two halves is the same as in one go", () => {
+  test("gives the same result in two calls as in one", () => {
     const whole = machines();
     const halves = machines();
     const events = whole.run(100);
@@ -43,7 +43,7 @@ describe("runUntil", () => {
     expect(halves.log).toEqual(whole.log);
   });
 
-  test("goes on from a snapshot as it did before", () => {
+  test("continues identically from a snapshot", () => {
     const { log, arrays, run } = machines();
     run(20);
     const snapshot = arrays.snapshot();
@@ -74,7 +74,7 @@ describe("runUntil", () => {
     expect(seen).toEqual(["3 0 1", "4 1 2", "4 2 3", "5 3 4"]);
   });
 
-  test("refuses a horizon in the past", () => {
+  test("rejects a horizon in the past", () => {
     const { run } = machines();
     run(10);
     expect(() => run(9)).toThrow("horizon 9 is before now, 10");
@@ -84,7 +84,7 @@ describe("runUntil", () => {
 });
 
 describe("Timers", () => {
-  test("numbers blocks one after the other", () => {
+  test("numbers blocks consecutively", () => {
     const timers = new Timers();
     const nothing = () => {};
     expect([timers.block(2, nothing), timers.block(0, nothing), timers.block(3, nothing)]).toEqual([0, 2, 2]);
@@ -94,7 +94,7 @@ describe("Timers", () => {
     expect([...timers.subjects]).toEqual([0, 1, 0, 1, 2]);
   });
 
-  test("refuses blocks that come too late, bad counts and too many kinds", () => {
+  test("rejects blocks that are added too late, invalid counts and too many kinds", () => {
     const timers = new Timers();
     for (const count of [-1, 0.5]) expect(() => timers.block(count, () => {})).toThrow(RangeError);
     for (let kind = 0; kind < 256; kind++) timers.block(1, () => {});

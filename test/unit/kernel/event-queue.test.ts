@@ -12,8 +12,8 @@ interface Entry {
   incident: number;
 }
 
-/** The queue as one would write it on a blackboard: a list, sorted by (time, order of scheduling) when asked. */
-class BlackboardQueue {
+/** A naive reference queue: a list that is sorted by time and order of scheduling on each query. */
+class ReferenceQueue {
   entries: Entry[] = [];
   order = 0;
   now = 0;
@@ -41,12 +41,12 @@ class BlackboardQueue {
     return first.timer;
   }
 
-  copy(): BlackboardQueue {
-    return Object.assign(new BlackboardQueue(), this);
+  copy(): ReferenceQueue {
+    return Object.assign(new ReferenceQueue(), this);
   }
 }
 
-// Few distinct delays, so that events at one instant are the rule.
+// There are few distinct delays, so that simultaneous events are common.
 const delay = fc.constantFrom(0, 0, 1, 1, 2, 3, 5, 8, 13, Infinity);
 const timer = fc.nat(TIMERS - 1);
 const action = fc.oneof(
@@ -60,7 +60,7 @@ const action = fc.oneof(
   },
   { weight: 1, arbitrary: fc.record({ name: fc.constant("snapshot" as const) }) },
   { weight: 1, arbitrary: fc.record({ name: fc.constant("restore" as const) }) },
-  // Many moves of one timer leave many dead entries: this is what makes the queue compact itself.
+  // Rescheduling one timer many times leaves many dead entries, which makes the queue compact itself.
   { weight: 1, arbitrary: fc.record({ name: fc.constant("storm" as const), timer, delay }) },
 );
 type Action = typeof action extends fc.Arbitrary<infer A> ? A : never;
@@ -68,7 +68,7 @@ type Action = typeof action extends fc.Arbitrary<infer A> ? A : never;
 class Pair {
   arrays = new StateArrays();
   queue = new EventQueue(this.arrays, TIMERS);
-  model = new BlackboardQueue();
+  model = new ReferenceQueue();
   saved = { snapshot: this.arrays.snapshot(), model: this.model.copy() };
 
   apply(a: Action): void {
@@ -116,7 +116,7 @@ class Pair {
     expect(queue.now).toBe(model.now);
     expect(queue.incident).toBe(model.incident);
     expect(queue.pendingCount).toBe(model.entries.length);
-    // Looking may tidy up inside, so it must not be done after each step only.
+    // Peeking may clean up the queue internally, so some runs must go without it.
     if (peek) expect(queue.peekTime()).toBe(model.first()?.time ?? Infinity);
     for (let t = 0; t < TIMERS; t++) {
       const entry = model.entries.find((e) => e.timer === t);
@@ -141,7 +141,7 @@ describe("EventQueue", () => {
     );
   });
 
-  test("sorts many timers, ties in the order of scheduling", () => {
+  test("sorts many timers, with ties in the order of scheduling", () => {
     const timers = 5000;
     const queue = new EventQueue(new StateArrays(), timers);
     const expected: { timer: number; time: number; order: number }[] = [];
@@ -157,14 +157,14 @@ describe("EventQueue", () => {
     expect(queue.now).toBe(700);
   });
 
-  test("moving a timer to the time it has puts it behind the others of that time", () => {
+  test("puts a timer behind the others of its time when it is rescheduled for the same time", () => {
     const queue = new EventQueue(new StateArrays(), 3);
     for (const t of [0, 1, 2]) queue.schedule(t, 5);
     queue.schedule(0, 5);
     expect([queue.pop(), queue.pop(), queue.pop()]).toEqual([1, 2, 0]);
   });
 
-  test("an event scheduled for now comes after those already waiting for now", () => {
+  test("puts an event scheduled for now after those that are already due", () => {
     const queue = new EventQueue(new StateArrays(), 3);
     queue.schedule(0, 1);
     queue.schedule(1, 1);
@@ -173,7 +173,7 @@ describe("EventQueue", () => {
     expect([queue.pop(), queue.pop()]).toEqual([1, 2]);
   });
 
-  test("consequences carry the incident of their cause", () => {
+  test("gives each event the incident that was current when it was scheduled", () => {
     const queue = new EventQueue(new StateArrays(), 4);
     queue.schedule(0, 1);
     expect(queue.incident).toBe(-1);
@@ -194,7 +194,7 @@ describe("EventQueue", () => {
     expect(queue.now).toBe(11);
   });
 
-  test("refuses times before now, NaN, and timers that do not exist, and stays as it was", () => {
+  test("rejects past times, NaN and unknown timers, without changing its state", () => {
     const queue = new EventQueue(new StateArrays(), 2);
     queue.schedule(0, 3);
     queue.pop();
@@ -207,7 +207,7 @@ describe("EventQueue", () => {
     expect([queue.isPending(2), queue.pendingCount]).toEqual([false, 0]);
   });
 
-  test("keeps thousands of simultaneous events in order while some are cancelled, moved and added", () => {
+  test("keeps thousands of simultaneous events in order while some are canceled, moved and added", () => {
     const timers = 4000;
     const queue = new EventQueue(new StateArrays(), timers);
     const order = Array.from({ length: timers / 2 }, (_, i) => (i * 7919) % (timers / 2));
@@ -217,7 +217,7 @@ describe("EventQueue", () => {
     const popped: number[] = [];
     for (let timer = queue.pop(); timer >= 0; timer = queue.pop()) {
       popped.push(timer);
-      // Each of the first events moves one that waits to the end and adds a new one at the same instant.
+      // Each of the first 500 events moves a waiting event to the end and adds a new one at the same instant.
       const moved = expected[popped.length + 100];
       if (popped.length > 500 || moved === undefined) continue;
       queue.schedule(moved, 5);
@@ -229,11 +229,11 @@ describe("EventQueue", () => {
     expect(queue.now).toBe(5);
   });
 
-  test("refuses to wrap its sequence number", () => {
+  test("throws instead of letting its sequence number overflow", () => {
     const arrays = new StateArrays();
     const queue = new EventQueue(arrays, 2);
     const state = arrays.snapshot();
-    // The next sequence number is the first double that starts at 2, the number of timers rounded up.
+    // The sequence counter is found by its initial value of 2, which is the number of timers rounded up.
     const doubles = new Float64Array(state[0].copies[0].buffer);
     doubles[doubles.indexOf(2)] = Number.MAX_SAFE_INTEGER - 4;
     arrays.restore(state);
@@ -243,7 +243,7 @@ describe("EventQueue", () => {
     }).toThrow("too many schedule calls");
   });
 
-  test("advances to a time before the next event only", () => {
+  test("advances its clock neither backward nor past the next event", () => {
     const queue = new EventQueue(new StateArrays(), 1);
     queue.schedule(0, 5);
     queue.advanceTo(4);
@@ -254,7 +254,7 @@ describe("EventQueue", () => {
     expect(queue.now).toBe(5);
   });
 
-  test("a queue without timers is empty", () => {
+  test("is empty if it has no timers", () => {
     const queue = new EventQueue(new StateArrays(), 0);
     expect([queue.pop(), queue.peekTime(), queue.pendingCount]).toEqual([-1, Infinity, 0]);
   });

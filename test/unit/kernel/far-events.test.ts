@@ -1,4 +1,7 @@
-/** Queues large enough that later events are put aside: the order must be that of a sorted list all the same. */
+/**
+ * Tests event queues so large that distant events are stored separately. Events must still come in sorted
+ * order.
+ */
 import seedrandom from "seedrandom";
 import { describe, expect, test } from "vitest";
 import { StateArrays } from "../../../src/kernel/arrays.ts";
@@ -13,7 +16,7 @@ function drain(queue: EventQueue): number[] {
   return popped;
 }
 
-/** The pending timers of a reference: time and order of scheduling by timer. */
+/** Returns the timers of `reference` sorted by time, and then by order of scheduling. */
 function sorted(reference: ReadonlyMap<number, readonly [time: number, order: number]>): number[] {
   return [...reference]
     .sort(([, [timeA, orderA]], [, [timeB, orderB]]) => timeA - timeB || orderA - orderB)
@@ -21,7 +24,7 @@ function sorted(reference: ReadonlyMap<number, readonly [time: number, order: nu
 }
 
 describe("a queue of sixty thousand events", () => {
-  test("pops them as a sorted list would, with ties, moves and cancellations", () => {
+  test("pops them in sorted order despite ties, moves and cancellations", () => {
     const random = seedrandom.tychei("far events");
     const queue = new EventQueue(new StateArrays(), TIMERS);
     const reference = new Map<number, [number, number]>();
@@ -32,7 +35,7 @@ describe("a queue of sixty thousand events", () => {
         reference.delete(timer);
         continue;
       }
-      // Half of the times are whole numbers, many of them equal.
+      // Half of the times are integers, so many of them are equal.
       const time = random.double() < 0.5 ? Math.floor(random.double() * 50) : random.double() * 50;
       queue.schedule(timer, time);
       reference.set(timer, [time, order]);
@@ -41,16 +44,16 @@ describe("a queue of sixty thousand events", () => {
     expect(drain(queue)).toEqual(sorted(reference));
   });
 
-  test("all at one time come in the order they were scheduled in", () => {
+  test("pops them in the order of scheduling if all have the same time", () => {
     const queue = new EventQueue(new StateArrays(), TIMERS);
     for (let timer = TIMERS - 1; timer >= 0; timer--) queue.schedule(timer, 1);
     expect(drain(queue)).toEqual(Array.from({ length: TIMERS }, (_, i) => TIMERS - 1 - i));
   });
 
-  test("keeps events of one time in order while more are scheduled for it", () => {
+  test("keeps simultaneous events in order while more are scheduled for the same time", () => {
     const random = seedrandom.tychei("far ties");
     const queue = new EventQueue(new StateArrays(), TIMERS);
-    // The reference: for each whole time its timers, first come first served.
+    // The reference lists the timers of each integer time in the order of scheduling.
     const due: number[][] = Array.from({ length: 1_000 }, () => []);
     const schedule = (timer: number, time: number) => {
       queue.schedule(timer, time);
@@ -72,7 +75,7 @@ describe("a queue of sixty thousand events", () => {
     expect(queue.now).toBe(now);
   });
 
-  test("goes on the same from a snapshot, and never backwards in time", () => {
+  test("continues identically from a snapshot, and never goes back in time", () => {
     const random = seedrandom.tychei("far snapshot");
     const arrays = new StateArrays();
     const queue = new EventQueue(arrays, TIMERS);

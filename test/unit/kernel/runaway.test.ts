@@ -2,7 +2,10 @@ import { expect, test } from "vitest";
 import { Engine } from "../../../src/kernel/engine.ts";
 import { runUntil } from "../../../src/kernel/event-loop.ts";
 
-/** Events of a timer that sets itself again and again until the horizon, s. */
+/**
+ * Returns the number of events of a timer that reschedules itself after `pause(now)` until `horizon`, in
+ * seconds.
+ */
 function eventsUntil(horizon: number, pause: (now: number) => number): number {
   const engine = new Engine();
   const { timers } = engine;
@@ -18,17 +21,17 @@ test("millions of events are all counted", () => {
   expect(eventsUntil(3_500_000, () => 1)).toBe(3_500_000);
 });
 
-test("a bad day at the beginning of a long history is borne", () => {
+test("a burst of 1.5 million events at the start of a long replication is tolerated", () => {
   expect(eventsUntil(1e12, (now) => (now < 1_500_000 ? 1 : 1e12))).toBe(1_500_000);
 });
 
-test("a pace that would come to billions is given up after two million", () => {
+test("an event rate that would reach billions of events is aborted after two million", () => {
   expect(() => eventsUntil(1e9, () => 1)).toThrow(
     "2 million events in the first 0.2 % of its simulated time",
   );
 });
 
-test("time that stands still is noticed, also at the very end", () => {
+test("a clock that stops advancing is detected, even just before the horizon", () => {
   expect(() => eventsUntil(1000, (now) => (now < 999 ? 1 : 0))).toThrow(
     "stopped advancing after 2 million events",
   );

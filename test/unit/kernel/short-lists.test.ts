@@ -7,7 +7,7 @@ import { ShortLists } from "../../../src/kernel/short-lists.ts";
 const MEMBERS = 12;
 const OWNERS = 2;
 
-test("each owner has its members in ascending order, whatever comes and goes", () => {
+test("each owner's members stay in ascending order through any additions and removals", () => {
   fc.assert(
     fc.property(fc.array(fc.integer({ min: 0, max: MEMBERS - 1 }), { maxLength: 60 }), (touched) => {
       const lists = new ShortLists(new StateArrays(), OWNERS, MEMBERS);
@@ -22,7 +22,7 @@ test("each owner has its members in ascending order, whatever comes and goes", (
       }
       expected.forEach((members, owner) => {
         const found: number[] = [];
-        for (let one = lists.first(owner); one !== NONE; one = lists.next(one)) found.push(one);
+        for (let member = lists.first(owner); member !== NONE; member = lists.next(member)) found.push(member);
         expect(found).toEqual([...members].toSorted((a, b) => a - b));
         expect(lists.count(owner)).toBe(members.size);
       });

@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { sortPositions } from "../../../src/kernel/sort-positions.ts";
 
-test("positions stand by rising value, the first of equals first", () => {
+test("positions are sorted by ascending value, with ties in their original order", () => {
   fc.assert(
     fc.property(
       fc.array(fc.constantFrom(0, 0.1, 0.11, 0.12, 1, 2, 9, Infinity), { maxLength: 40 }),

@@ -13,7 +13,10 @@ function draws(streams: Streams, stream: number, n: number): number[] {
   return Array.from({ length: n }, () => streams.uniform(stream));
 }
 
-/** z-score of the correlation of pairs of independent uniforms: sum of (u - 1/2)(v - 1/2) has variance n / 144. */
+/**
+ * Returns the z-score of the correlation of `pairs`. For n independent pairs of uniforms, the sum of (u -
+ * 1/2)(v - 1/2) has the variance n / 144.
+ */
 function correlationZ(pairs: Iterable<readonly [number, number]>): number {
   let sum = 0;
   let n = 0;
@@ -24,7 +27,7 @@ function correlationZ(pairs: Iterable<readonly [number, number]>): number {
   return (12 * sum) / Math.sqrt(n);
 }
 
-// Recorded once. If one of these changes, every result ever published changes with it.
+// These golden values must never change, because every published result would change with them.
 const GOLDEN_KEY = [1278347696, -1830752470, -90804014, -1855585716];
 const GOLDEN_FIRST = [0.43859313484777307, 0.17171003728664525, 0.704751414557058];
 const GOLDEN_SECOND = [0.47255639508981895, 0.958031430702272, 0.30395468450455865];
@@ -32,11 +35,14 @@ const GOLDEN_SECOND = [0.47255639508981895, 0.958031430702272, 0.303954684504558
 const PAIRS = 100_000;
 const names = Array.from({ length: PAIRS + 1 }, (_, i) => `host-${i}|crash`);
 
-/** The recipe of the documentation, written with 32-bit arithmetic on a seedrandom object instead of flat arrays. */
+/**
+ * Returns a reference generator that is seeded by the documented recipe, using seedrandom objects instead of
+ * flat arrays.
+ */
 function documentedGenerator(name: string, seed: string, replication: number): seedrandom.PRNG {
   const key = seedrandom.tychei(`quorate/1|stream|${name}|`, { state: true }).state();
-  const own = seedrandom.tychei(`quorate/1|${seed}|rep=${replication}`, { state: true }).state();
-  const state = { a: key.a ^ own.a, b: key.b ^ own.b, c: key.c ^ own.c, d: key.d ^ own.d };
+  const replicationKey = seedrandom.tychei(`quorate/1|${seed}|rep=${replication}`, { state: true }).state();
+  const state = { a: key.a ^ replicationKey.a, b: key.b ^ replicationKey.b, c: key.c ^ replicationKey.c, d: key.d ^ replicationKey.d };
   const generator = seedrandom.tychei("", { state });
   for (let round = 0; round < 20; round++) generator.int32();
   return generator;
@@ -52,14 +58,14 @@ describe("streams", () => {
     }
   });
 
-  test("stay the same for ever", () => {
+  test("produce the recorded golden values", () => {
     expect([...streamKey("host-1|crash")]).toEqual(GOLDEN_KEY);
     const streams = streamsOf(["host-1|crash", "host-2|crash"], "2026", 3);
     expect(draws(streams, 0, 3)).toEqual(GOLDEN_FIRST);
     expect(draws(streams, 1, 3)).toEqual(GOLDEN_SECOND);
   });
 
-  test("do not depend on other streams or on who draws first", () => {
+  test("do not depend on other streams or on the order of draws", () => {
     const alone = draws(streamsOf(["b"]), 0, 50);
     const among = streamsOf(["a", "b", "c"]);
     draws(among, 0, 17);
@@ -68,7 +74,7 @@ describe("streams", () => {
     expect([...first, ...draws(among, 1, 30)]).toEqual(alone);
   });
 
-  test("start again with reseed, and differ between seeds and replications", () => {
+  test("restart when reseeded, and differ between seeds and replications", () => {
     const streams = streamsOf(["a"], "s", 1);
     const first = draws(streams, 0, 5);
     streams.reseed("s", 2);
@@ -79,7 +85,7 @@ describe("streams", () => {
     expect(draws(streams, 0, 5)).toEqual(first);
   });
 
-  test("go on from a snapshot", () => {
+  test("continue identically from a snapshot", () => {
     const arrays = new StateArrays();
     const streams = new Streams(arrays, ["a", "b"]);
     streams.reseed("s", 1);
@@ -91,14 +97,14 @@ describe("streams", () => {
     expect([draws(streams, 0, 5), draws(streams, 1, 5)]).toEqual(expected);
   });
 
-  test("of one name have numbers of their own, and the first those that it has alone", () => {
+  test("with the same name draw different numbers, and the first draws what it would alone", () => {
     const twice = streamsOf(["a", "a"]);
     const alone = draws(streamsOf(["a"]), 0, 5);
     expect(draws(twice, 0, 5)).toEqual(alone);
     expect(draws(twice, 1, 5)).not.toEqual(alone);
   });
 
-  test("refuse streams and replications that do not exist", () => {
+  test("reject an invalid stream index or replication number", () => {
     const streams = streamsOf(["a"]);
     expect(() => streams.uniform(1)).toThrow(RangeError);
     expect(() => streams.uniform(-1)).toThrow(RangeError);
@@ -107,10 +113,10 @@ describe("streams", () => {
   });
 
   test("are uniform (chi-square, 100 cells, 1e6 draws of one stream and the first draws of 1e5 streams)", () => {
-    const one = streamsOf(["a"], "chi", 0);
+    const single = streamsOf(["a"], "chi", 0);
     const many = streamsOf(names, "chi", 0);
     const samples = [
-      Float64Array.from({ length: 1_000_000 }, () => one.uniform(0)),
+      Float64Array.from({ length: 1_000_000 }, () => single.uniform(0)),
       Float64Array.from(names, (_, stream) => many.uniform(stream)),
     ];
     for (const sample of samples) {
@@ -118,16 +124,16 @@ describe("streams", () => {
       for (const u of sample) cells[Math.floor(u * 100)]++;
       const expected = sample.length / 100;
       const chiSquare = cells.reduce((sum, count) => sum + (count - expected) ** 2 / expected, 0);
-      // 99 degrees of freedom: mean 99, variance 198.
+      // With 99 degrees of freedom, the statistic has the mean 99 and the variance 198.
       expect(Math.abs(chiSquare - 99) / Math.sqrt(198)).toBeLessThan(4.5);
     }
   });
 
-  test("are not correlated: serially, between neighbouring names, replications, seeds", () => {
-    const one = streamsOf(["a"], "correlation", 0);
-    let last = one.uniform(0);
+  test("are uncorrelated serially and between neighboring names, replications and seeds", () => {
+    const single = streamsOf(["a"], "correlation", 0);
+    let last = single.uniform(0);
     const serial = Array.from({ length: PAIRS }, () => {
-      const pair = [last, one.uniform(0)] as const;
+      const pair = [last, single.uniform(0)] as const;
       last = pair[1];
       return pair;
     });
@@ -137,12 +143,12 @@ describe("streams", () => {
     const seconds = names.map((_, stream) => many.uniform(stream));
 
     const byReplication = Array.from({ length: PAIRS + 1 }, (_, i) => {
-      one.reseed("correlation", i);
-      return one.uniform(0);
+      single.reseed("correlation", i);
+      return single.uniform(0);
     });
     const bySeed = Array.from({ length: PAIRS + 1 }, (_, i) => {
-      one.reseed(String(i), 0);
-      return one.uniform(0);
+      single.reseed(String(i), 0);
+      return single.uniform(0);
     });
 
     const z = {
@@ -157,17 +163,17 @@ describe("streams", () => {
     for (const [what, value] of Object.entries(z)) expect(Math.abs(value), what).toBeLessThan(4.5);
   });
 
-  test("do not collide: first 64 bits of drawn numbers over 1e6 (name, replication) pairs", () => {
+  test("do not collide in their first 64 bits over 1e6 pairs of name and replication", () => {
     const REPLICATIONS = 100;
-    const some = names.slice(0, 10_000);
-    const streams = new Streams(new StateArrays(), some);
-    const seen = new BigUint64Array(REPLICATIONS * some.length);
+    const usedNames = names.slice(0, 10_000);
+    const streams = new Streams(new StateArrays(), usedNames);
+    const seen = new BigUint64Array(REPLICATIONS * usedNames.length);
     const words = new Uint32Array(seen.buffer);
     let at = 0;
     for (let replication = 0; replication < REPLICATIONS; replication++) {
       streams.reseed("collisions", replication);
-      for (let stream = 0; stream < some.length; stream++) {
-        // Two numbers of 53 bits, of which the first 32 are kept: 64 bits of the stream.
+      for (let stream = 0; stream < usedNames.length; stream++) {
+        // Keep the first 32 bits of each of two 53-bit numbers, which gives 64 bits of the stream.
         words[at++] = Math.floor(streams.uniform(stream) * 2 ** 32);
         words[at++] = Math.floor(streams.uniform(stream) * 2 ** 32);
       }
@@ -179,14 +185,16 @@ describe("streams", () => {
     const similar = names
       .slice(0, 20_000)
       .flatMap((name) => [name, `${name} `, [...name].reverse().join("")]);
-    // All orders of seven characters, all bit patterns of sixteen, runs of one character, trailing NULs.
+    // Add all permutations of seven characters, all 16-bit patterns, runs of one character, and trailing
+    // NULs.
     similar.push(...permutations("1234|ab").map((name) => `p${name}`));
     for (let i = 0; i < 1 << 16; i++) similar.push(`b${i.toString(2).padStart(16, "0")}`);
     for (let i = 0; i < 200; i++) similar.push("z".repeat(i), `n${"\0".repeat(i)}`);
     const distinct = [...new Set(similar)];
     const keys = new BigUint64Array(distinct.length);
     const words = new Int32Array(keys.buffer);
-    // Any 64 of the 128 bits must do; these are the ones that differ least after a seeding round.
+    // Any 64 of the 128 key bits must be unique. These 64 are the ones that differ least after a seeding
+    // round.
     distinct.forEach((name, i) => {
       words.set(streamKey(name).subarray(2), 2 * i);
     });

@@ -14,7 +14,7 @@ test.each([
   ["Sat..Mon", "0,24 120,168"],
   ["00:00..24:00", "0,168"],
   [["Mon 10:00..12:00", "Mon 09:00..11:00"], "9,12"],
-])("%s are the hours %s of the week", (written, expected) => {
+])("parses %s as the hours %s of the week", (written, expected) => {
   expect(
     read(written)
       .map((span) => span.map((time) => time / HOUR))
@@ -23,7 +23,7 @@ test.each([
 });
 
 test.each(["", "weekdays", "Mon 25:00..26:00", "Mon 08:00..08:00", "9..17", 8, "Mon 08:61..09:00"])(
-  "%j is refused",
+  "rejects %j as working hours",
   (written) => {
     const reading = new ReadContext();
     read(written, reading);
@@ -31,12 +31,12 @@ test.each(["", "weekdays", "Mon 25:00..26:00", "Mon 08:00..08:00", "9..17", 8, "
   },
 );
 
-test("against counting hour by hour", () => {
+test("nextOpen and afterHours match counting hour by hour", () => {
   const nights = read("Thu..Sun 22:00..04:00");
   const isOpen = (hour: number) => (hour + 2) % 24 < 6 && Math.floor((hour + 146) / 24) % 7 >= 3;
   const open = [...Array(1500).keys()].filter(isOpen);
   for (let hour = 0; hour < 340; hour++) {
-    const later = open.filter((one) => one >= hour);
+    const later = open.filter((openHour) => openHour >= hour);
     const found = [
       nextOpen(nights, hour * HOUR),
       ...[0, 5, 24, 61].map((n) => addWorkingTime(nights, hour * HOUR, n * HOUR)),

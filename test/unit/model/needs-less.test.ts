@@ -19,22 +19,22 @@ const SERVICES: { terms: Term[] }[] = [
   { terms: [{ need: 1, parts: hosts(7) }] },
 ];
 
-test("less of the same, fewer terms, and what is itself needed need less", () => {
+test("a service needs less if it requires fewer of the same components, has fewer terms, or is required by the other", () => {
   const needsLess = implicationTestOf(SERVICES);
   const pairs = SERVICES.flatMap((_, less) =>
     SERVICES.flatMap((_, more) => (needsLess(less, more) ? [`${less}<${more}`] : [])),
   );
-  // Two of four hosts are there when three of these and another one are.
+  // If three of five hosts are up, then at least two of any four of them are up.
   expect(pairs).toEqual(["0<3", "1<0", "1<2", "1<3", "2<0", "2<3", "3<4", "5<4"]);
 });
 
-test("a service without known needs is not compared, nor one that counts a part twice", () => {
+test("does not compare a service whose needs are unknown or that counts a component twice", () => {
   expect(implicationTestOf([{}, {}])(0, 1)).toBe(false);
   const twice = { terms: [{ need: 2, parts: hosts(0, 0, 1) }] };
   expect(implicationTestOf([{ terms: [{ need: 2, parts: hosts(0, 1) }] }, twice])(0, 1)).toBe(false);
 });
 
-test("what needs less is up in every state in which the other is: 2,000 random pairs, all states of six hosts", () => {
+test("a service that needs less is up whenever the other is, for 2,000 random pairs and all states of six hosts", () => {
   const uniform = uniforms("needs less");
   const termOf = (): Term => {
     const parts = hosts(...[0, 1, 2, 3, 4, 5].filter(() => uniform() < 0.6));

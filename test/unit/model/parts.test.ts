@@ -23,8 +23,8 @@ const model = modelOf({
   services: { api: { quorum: { etcd: "vm" } }, web: { needs: "api" } },
 });
 
-describe("parts", () => {
-  it("are numbered kind by kind, as the names of all parts are listed", () => {
+describe("components", () => {
+  it("are numbered kind by kind, in the order of partNames", () => {
     const parts = new Parts(model);
     const names = partNames(model);
     const named = (kind: "host" | "instance" | "domain" | "quorum" | "service", index: number) =>
@@ -44,7 +44,7 @@ describe("parts", () => {
     expect(parts.count).toBe(parts.firstCommonCause);
   });
 
-  it("have causes that are those of the failures, and the engine's own", () => {
+  it("have unique cause names that include their failure modes and the engine's built-in causes", () => {
     const causes = causeNames(model);
     expect(new Set(causes).size).toBe(causes.length);
     for (const cause of ["maintenance", "rebalancing", "not yet started", "warning"] as const) {
@@ -57,7 +57,7 @@ describe("parts", () => {
 });
 
 describe("flattened lists", () => {
-  it("are the lists one after the other, and where each begins and ends", () => {
+  it("hold the concatenated items and the offset at which each list starts and ends", () => {
     const { start, items } = flatten([[3, 1], [], [7], []]);
     expect([...start]).toEqual([0, 2, 2, 3, 3]);
     expect([...items]).toEqual([3, 1, 7]);

@@ -1,4 +1,4 @@
-/** What the threads of the page do, without a browser. */
+/** Tests the code that the playground's worker threads run, without a browser. */
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import type { LiveEstimate } from "../../../src/analysis/live/live-estimate.ts";
@@ -7,7 +7,7 @@ import { type PlaygroundDesign, PlaygroundSimulator } from "../../../src/playgro
 import { compile, parseScenario } from "../../../src/scenario/index.ts";
 import { provedTest } from "../../support/cases.ts";
 
-const HISTORY = { seed: "1", replication: 0 };
+const REPLICATION = { seed: "1", replication: 0 };
 
 function design(name: string, more: Partial<PlaygroundDesign> = {}): PlaygroundDesign {
   return {
@@ -20,7 +20,7 @@ function design(name: string, more: Partial<PlaygroundDesign> = {}): PlaygroundD
   };
 }
 
-provedTest("the answer sharpens to that of a run, to the last bit", async () => {
+provedTest("the progressive estimate ends exactly equal to that of a run", async () => {
   const simulator = new PlaygroundSimulator(design("textbook-two-of-three"));
   const answers: LiveEstimate[] = [];
   await simulator.refineEstimate(
@@ -43,29 +43,29 @@ provedTest("the answer sharpens to that of a run, to the last bit", async () => 
 });
 
 test.each(["opencenter-vsphere", "openstack-reference", "nested-three-deep"])(
-  "the knobs of %s change nothing where they stand",
+  "setting the editable settings of %s to their current values leaves the model unchanged",
   (name) => {
-    const { settings, model } = new PlaygroundSimulator(design(name)).begin(HISTORY);
+    const { settings, model } = new PlaygroundSimulator(design(name)).begin(REPLICATION);
     const set = settings
       .filter(({ value }) => value !== "")
       .map(({ path, value }) => [path, /^\d+$/.test(value) ? Number(value) : value]);
     expect(set.length).toBeGreaterThan(8);
     const rates = set.filter(([path]) => !String(path).endsWith("recovery"));
     expect(
-      new PlaygroundSimulator(design(name, { overrides: Object.fromEntries(rates) })).begin(HISTORY).model,
+      new PlaygroundSimulator(design(name, { overrides: Object.fromEntries(rates) })).begin(REPLICATION).model,
     ).toEqual(model);
   },
 );
 
-test("on another platform, choices that it lacks give way, and are named", () => {
+test("switching platforms drops and lists the settings that the new platform does not support", () => {
   const { model, leftOut } = new PlaygroundSimulator(design("nested-three-deep", { platform: "openstack" })).begin(
-    HISTORY,
+    REPLICATION,
   );
   expect(model.clusters.map(({ platform }) => platform)).toEqual(["openstack", "openshift", "kubevirt"]);
   expect(leftOut).toEqual(["clusters.site.recovery"]);
 });
 
-test("the scenario that is saved has the variant, the changes and the script", () => {
+test("the saved scenario includes the variant, the overrides and the script", () => {
   const overrides = { "clusters.prod.hosts.host.count": 15, script: [{ at: "1d", fail: "array" }] };
   const simulator = new PlaygroundSimulator(design("same-workload", { variant: "openstack", overrides }));
   const { script, scenario } = simulator.exportYaml([
@@ -80,7 +80,7 @@ test("the scenario that is saved has the variant, the changes and the script", (
   ]);
 });
 
-test("a domain that is called like a group of hosts can stand in the script", () => {
+test("the script can refer to a domain that has the same name as a group of hosts", () => {
   const { scenario } = new PlaygroundSimulator(design("openshift-foundation")).exportYaml([
     { verb: "fail", part: "hall-1", at: 1 },
   ]);

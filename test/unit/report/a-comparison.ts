@@ -1,4 +1,6 @@
-/** A comparison in a folder, as `quorate compare` leaves it, made in this process. */
+/**
+ * A test helper that runs a comparison in this process and stores it in a folder as `quorate compare` does.
+ */
 import { join } from "node:path";
 import { compareVariants } from "../../../src/analysis/compare/comparison.ts";
 import type { FinishedRun } from "../../../src/runner/active-run.ts";
@@ -7,7 +9,10 @@ import { writeRows } from "../../../src/storage/write-rows.ts";
 import { DIFFERENCES } from "../../../src/tables/tables.ts";
 import { runInto } from "./a-run.ts";
 
-/** Runs the scenario texts, by name, on common random numbers; the folder of each is named after its place. */
+/**
+ * Runs the scenarios in `texts`, keyed by name, with common random numbers. Their results go to the
+ * subfolders v0, v1 and so on.
+ */
 export async function compareInto(
   folder: string,
   texts: Readonly<Record<string, string>>,

@@ -1,4 +1,4 @@
-/** Runs of scenarios into folders, in this process. */
+/** A test helper that runs a scenario in this process and stores the result in a folder. */
 import { BranchingSimulation } from "../../../src/engine/rare-events/branching-simulation.ts";
 import { Simulation } from "../../../src/engine/simulation.ts";
 import { tuneBranches, withBranches } from "../../../src/runner/pool/branches.ts";
@@ -8,21 +8,21 @@ import type { FinishedRun } from "../../../src/runner/active-run.ts";
 import { compile, parseScenario } from "../../../src/scenario/index.ts";
 import { LocalRunner } from "../../support/simulator.ts";
 
-export interface RunInto {
+export interface RunIntoOptions {
   readonly replications?: number;
   readonly seed?: string;
   readonly variant?: string;
-  /** That of the scenario. */
+  /** The name of the scenario. */
   readonly name?: string;
-  /** Failures are made to happen. */
+  /** Whether to use importance sampling with forced failures. */
   readonly isForced?: boolean;
 }
 
-/** Runs a scenario text into a folder. */
+/** Runs the scenario `text` and stores the result in `folder`. */
 export async function runInto(
   folder: string,
   text: string,
-  { replications = 20, seed = "1", variant, name = "small", isForced = false }: RunInto = {},
+  { replications = 20, seed = "1", variant, name = "small", isForced = false }: RunIntoOptions = {},
 ): Promise<FinishedRun> {
   const resolved = parseScenario(text, `${name}.yaml`, {}, {}, variant);
   const model = compile(resolved);
@@ -54,7 +54,7 @@ export async function runInto(
   return finished;
 }
 
-/** Two of three hosts, down for some hours in most years. */
+/** A scenario whose main service needs two of three hosts and is down for some hours in most years. */
 export const TWO_OF_THREE = `title: Two of three
 horizon: 2y
 clusters:

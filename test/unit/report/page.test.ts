@@ -14,11 +14,14 @@ import { formatAvailability, formatDurationInterval } from "../../../src/text/fo
 import { compareInto } from "./a-comparison.ts";
 import { runInto, TWO_OF_THREE } from "./a-run.ts";
 
-/** In any text, and what of it a name may hold. */
+/**
+ * Markup to inject: `NASTY_TITLE` goes into free text, and `NASTY` has only the characters that a name may
+ * contain.
+ */
 const NASTY_TITLE = `</title></style></script><script>alert(1)</script>`;
 const NASTY = `<script>alert(1)<img src=x onerror="alert(2)">'\\"& --><!--`;
 
-/** Names, titles and causes that hold markup wherever a scenario takes any text. */
+/** Returns a scenario with markup in every name, title and cause that accepts arbitrary text. */
 function nastyScenario(name: string, hosts = 3): string {
   const text = JSON.stringify;
   return `title: ${text(`${NASTY_TITLE}${NASTY} ${name}`)}
@@ -59,14 +62,14 @@ const spaced = (text?: string | null) => text?.replaceAll("\u00a0", " ") ?? "";
 const documentOf = (kind: keyof typeof pages) => parseHTML(pages[kind]).document;
 
 describe.each(["run", "comparison"] as const)("the page of a %s", (kind) => {
-  test("holds nothing that runs or loads, whatever names are", () => {
+  test("contains nothing that executes or loads a resource, even if names contain markup", () => {
     const document = documentOf(kind);
-    const parts = [...document.querySelectorAll("*")];
-    const tags = new Set(parts.map(({ tagName }) => tagName.toLowerCase()));
+    const elements = [...document.querySelectorAll("*")];
+    const tags = new Set(elements.map(({ tagName }) => tagName.toLowerCase()));
     for (const tag of ["script", "img", "iframe", "object", "embed", "link", "base", "form"]) {
       expect(tags.has(tag), tag).toBe(false);
     }
-    const attributes = parts.flatMap((part) => [...part.attributes]);
+    const attributes = elements.flatMap((element) => [...element.attributes]);
     expect(attributes.filter(({ name }) => /^on/i.test(name))).toEqual([]);
     const targets = attributes.filter(({ name }) => /^(href|src|xlink:href)$/.test(name));
     expect(targets.every(({ value }) => value.startsWith("#"))).toBe(true);
@@ -79,7 +82,7 @@ describe.each(["run", "comparison"] as const)("the page of a %s", (kind) => {
     for (const style of document.querySelectorAll("style")) expect(style.textContent).not.toContain("alert");
   });
 
-  test("says names as they are", () => {
+  test("shows names verbatim", () => {
     const document = documentOf(kind);
     expect(document.querySelector("h1")?.textContent).toContain(NASTY);
     expect(document.querySelector("pre code")?.textContent).toBeTruthy();
@@ -89,15 +92,15 @@ describe.each(["run", "comparison"] as const)("the page of a %s", (kind) => {
     );
   });
 
-  test("is complete: headings in order, unique ids, tables and charts with their words", () => {
+  test("has ordered headings, unique ids, and labeled tables and charts", () => {
     const document = documentOf(kind);
     const levels = [...document.querySelectorAll("h1,h2,h3,h4")].map(({ tagName }) => Number(tagName[1]));
     expect(levels.filter((level) => level === 1)).toHaveLength(1);
     for (const [i, level] of levels.entries()) expect(level - (levels[i - 1] ?? 0)).toBeLessThanOrEqual(1);
     const ids = [...document.querySelectorAll("[id]")].map(({ id }) => id);
     expect(ids.filter((id, i) => ids.indexOf(id) !== i)).toEqual([]);
-    for (const part of document.querySelectorAll("[aria-labelledby],[aria-describedby]")) {
-      const named = `${part.getAttribute("aria-labelledby") ?? ""} ${part.getAttribute("aria-describedby") ?? ""}`;
+    for (const element of document.querySelectorAll("[aria-labelledby],[aria-describedby]")) {
+      const named = `${element.getAttribute("aria-labelledby") ?? ""} ${element.getAttribute("aria-describedby") ?? ""}`;
       for (const id of named.trim().split(/ +/)) expect(ids).toContain(id);
     }
     for (const table of document.querySelectorAll("table")) {
@@ -122,12 +125,12 @@ describe.each(["run", "comparison"] as const)("the page of a %s", (kind) => {
     expect(document.querySelector(".skip")?.getAttribute("href")).toBe("#main");
   });
 
-  test("has no holes where numbers should be", () => {
+  test("contains no NaN, undefined or similar placeholder", () => {
     const text = documentOf(kind).querySelector("main")?.textContent ?? "";
     expect(text).not.toMatch(/NaN|undefined|\[object|Infinity|null/);
   });
 
-  test("is small and always the same", async () => {
+  test("is under 1 MB and identical when written again", async () => {
     expect(pages[kind].length).toBeLessThan(1_000_000);
     const again = join(folder, `${kind}-again.html`);
     const { file, size } = await writeReport(join(folder, kind), again);
@@ -137,8 +140,8 @@ describe.each(["run", "comparison"] as const)("the page of a %s", (kind) => {
   });
 });
 
-describe("the numbers of the page", () => {
-  test("are those of metrics.arrow", async () => {
+describe("on the report page", () => {
+  test("availability and downtime match metrics.arrow", async () => {
     const results = await readResults(run);
     if (results.kind !== "run") throw new Error("several");
     const rows = [
@@ -158,15 +161,15 @@ describe("the numbers of the page", () => {
     });
   });
 
-  test("every metric that has a name for people is there, service by service", () => {
-    const all = documentOf("run").querySelector("[aria-label='All metrics of each service']");
-    const labels = [...(all?.querySelectorAll("th[scope=row]") ?? [])].map((head) => head.textContent);
+  test("metrics are listed under their labels for each service", () => {
+    const metricsTable = documentOf("run").querySelector("[aria-label='All metrics of each service']");
+    const labels = [...(metricsTable?.querySelectorAll("th[scope=row]") ?? [])].map((head) => head.textContent);
     for (const label of ["nines of availability", "mean outage duration", "median downtime per year"]) {
-      expect(labels.filter((one) => one === label)).toHaveLength(2);
+      expect(labels.filter((text) => text === label)).toHaveLength(2);
     }
   });
 
-  test("the answer and its chart come first, and the detail is folded under the ids of earlier releases", () => {
+  test("the answer and its chart come first, and details are collapsed under the ids of earlier releases", () => {
     const headings = [...documentOf("run").querySelectorAll("main h2")].filter(({ id }) => id !== "warnings");
     const idsOf = (isFolded: boolean) =>
       headings
@@ -201,7 +204,7 @@ describe("the numbers of the page", () => {
     );
   });
 
-  test("every variant of a comparison is folded below its verdict, and only the baseline is printed", () => {
+  test("every variant of a comparison is collapsed below its verdict, and only the baseline is printed", () => {
     const variants = ["v1", "v2"].map((id) =>
       documentOf("comparison").querySelector(`#${id}-title`)?.closest("details"),
     );
@@ -211,7 +214,7 @@ describe("the numbers of the page", () => {
       expect(details?.querySelector(".gist")?.textContent).toMatch(/The SLO is \w+/);
   });
 
-  test("what is assumed in all variants stands in the first one alone", () => {
+  test("assumptions that all variants share are listed only under the first", () => {
     const [first, second] = ["v1", "v2"].map((id) =>
       documentOf("comparison").querySelector(`#${id}-assumptions-content`),
     );
@@ -223,7 +226,7 @@ describe("the numbers of the page", () => {
     expect(second?.textContent).toMatch(/The other \d+ inputs are the same as in .*, and are listed there\./);
   });
 
-  test("variants of one file have its text once, and each says whose it is", async () => {
+  test("variants of one file show its text once, and the others refer to the first", async () => {
     const text = `${TWO_OF_THREE}variants:\n  four:\n    clusters.site.hosts.host.count: 4\n`;
     const both = join(folder, "variants");
     await runInto(join(both, "a"), text);
@@ -237,15 +240,15 @@ describe("the numbers of the page", () => {
     );
   });
 
-  test("availability is drawn beside its objective, where the objective says", () => {
+  test("availability charts show each service's SLO", () => {
     const chart = documentOf("run").querySelector("#services-content figure svg.wide");
     expect(chart?.querySelector("desc")?.textContent).toMatch(/^api.*SLO 99\.9 %\. any: /);
-    expect([...(chart?.querySelectorAll("text") ?? [])].map((one) => one.textContent)).toContain("SLO");
+    expect([...(chart?.querySelectorAll("text") ?? [])].map((element) => element.textContent)).toContain("SLO");
     const compared = documentOf("comparison").querySelector("#side-by-side-content figure svg.wide desc");
     expect(compared?.textContent?.match(/SLO 99\.9 %/g)).toHaveLength(2);
   });
 
-  test("of many variants each is shown against the first", async () => {
+  test("all pairs of up to five variants are shown, and more variants are shown only against the first", async () => {
     const names = ["a", "b", "c", "d", "e", "f"];
     const pairs = (count: number) =>
       names
@@ -266,7 +269,7 @@ test("each availability is compared with its own SLO, and colored by the verdict
   expect(dots.map((dot) => dot.getAttribute("fill"))).toEqual(["var(--bad)", "var(--accent)"]);
 });
 
-test("files that a scenario reads are named where it is run again", async () => {
+test("the instructions for repeating a run name the files that the scenario reads", async () => {
   const results = await readResults(run);
   if (results.kind !== "run") throw new Error("several");
   const files = { "fans.csv": "1", "data/psus.csv": "2" };
@@ -281,7 +284,7 @@ test("files that a scenario reads are named where it is run again", async () => 
   expect(textOf(commandBlocks(commands, [results.run]))).not.toContain("The scenario reads");
 });
 
-test("numbers stay on a line with their units and intervals, and words do not", () => {
+test("non-breaking spaces join numbers to their units and intervals, but not to other words", () => {
   expect(unbroken("41 min (12 … 70) less, with 95 % confidence, than 3 hosts")).toBe(
     "41\u00a0min (12\u00a0…\u00a070) less, with 95\u00a0% confidence, than 3 hosts",
   );

@@ -3,33 +3,36 @@ import { RunAccumulator } from "../../../src/metrics/accumulators/run-accumulato
 import { estimate } from "../../../src/metrics/estimates/estimate.ts";
 import { FIRST_PILOT_REPLICATION, planReplications } from "../../../src/runner/pilot.ts";
 import { decidingService, precisionReached, precisionWarnings } from "../../../src/runner/precision.ts";
-import { GivenSimulator, HOUR, LocalRunner, NAMELESS, YEAR } from "../../support/simulator.ts";
+import { StubSimulator, HOUR, LocalRunner, STUB_MODEL, YEAR } from "../../support/simulator.ts";
 import { exponential, uniforms } from "../statistics/random.ts";
 
 const model = (services: number) => ({
   services: Array.from({ length: services }, (_, i) => ({ name: `service ${i}`, objective: Number.NaN })),
   causes: ["power"],
-  ...NAMELESS,
+  ...STUB_MODEL,
   instances: 0,
   warmUp: 0,
   horizon: YEAR,
 });
 
-/** Service 0 is down in every year, for one to three hours; service 1 in every eighth, service 2 never. */
-const sometimes = (services: number) => () =>
-  new GivenSimulator((replication) => {
-    const own = { service: 0, duration: (1 + (replication % 3)) * HOUR, cause: 0 };
+/**
+ * Returns a simulator factory in which service 0 is down for one to three hours every year, service 1 is down
+ * in every eighth year, and service 2 is never down.
+ */
+const simulatorFactory = (services: number) => () =>
+  new StubSimulator((replication) => {
+    const frequent = { service: 0, duration: (1 + (replication % 3)) * HOUR, cause: 0 };
     const rare = { service: 1, duration: HOUR * (1 + (replication % 5)), cause: 0 };
-    return replication % 8 === 0 && services > 1 ? [own, rare] : [own];
+    return replication % 8 === 0 && services > 1 ? [frequent, rare] : [frequent];
   }, services);
 
-const no = async () => {};
+const noDelay = async () => {};
 
 describe("planReplications", () => {
   const goal = { precision: 0.1, maximum: 20_000 };
 
-  test("runs on replication numbers of its own, in sizes that depend on nothing else", async () => {
-    const runner = new LocalRunner(sometimes(1), 2, no);
+  test("runs the pilot on a separate range of replication numbers, with a fixed size", async () => {
+    const runner = new LocalRunner(simulatorFactory(1), 2, noDelay);
     const plan = await planReplications(runner, model(1), "s", goal, 0.95);
     expect(plan?.pilotReplications).toBe(64);
     expect(plan?.services).toEqual([
@@ -39,28 +42,29 @@ describe("planReplications", () => {
     expect(Math.max(...runner.tasks.map(({ to }) => to))).toBe(FIRST_PILOT_REPLICATION + 64);
   });
 
-  test("grows until every service has failed often enough; the rarest decides", async () => {
-    const one = await planReplications(new LocalRunner(sometimes(1), 2, no), model(1), "s", goal, 0.95);
-    const both = await planReplications(new LocalRunner(sometimes(2), 2, no), model(2), "s", goal, 0.95);
-    // Ten failures of the rarer service are in 128 replications; a tenth of what they ask for takes 512.
+  test("grows the pilot until every service has failed often enough, so the rarest decides", async () => {
+    const single = await planReplications(new LocalRunner(simulatorFactory(1), 2, noDelay), model(1), "s", goal, 0.95);
+    const both = await planReplications(new LocalRunner(simulatorFactory(2), 2, noDelay), model(2), "s", goal, 0.95);
+    // 128 replications include ten failures of the rarer service, but the pilot must grow to 512 to be a
+    // tenth of the planned run.
     expect(both?.pilotReplications).toBe(512);
     expect(both?.pilotReplications).toBeGreaterThanOrEqual((both?.replications ?? 0) / 10);
-    expect(both?.replications).toBeGreaterThan(10 * (one?.replications ?? 0));
+    expect(both?.replications).toBeGreaterThan(10 * (single?.replications ?? 0));
   });
 
   test("does not depend on the batch size or the number of workers", async () => {
     const plans = await Promise.all(
       [1, 5, undefined].map((batchSize, i) =>
-        planReplications(new LocalRunner(sometimes(2), i + 1), model(2), "s", goal, 0.95, { batchSize }),
+        planReplications(new LocalRunner(simulatorFactory(2), i + 1), model(2), "s", goal, 0.95, { batchSize }),
       ),
     );
     expect(plans[1]).toEqual(plans[0]);
     expect(plans[2]).toEqual(plans[0]);
   });
 
-  test("runs the most allowed when a service never fails, and says so", async () => {
+  test("plans the maximum, and no count for the service, when a service never fails", async () => {
     const plan = await planReplications(
-      new LocalRunner(sometimes(3), 2, no),
+      new LocalRunner(simulatorFactory(3), 2, noDelay),
       model(3),
       "s",
       { precision: 0.1, maximum: 1024 },
@@ -71,34 +75,34 @@ describe("planReplications", () => {
     expect(plan && decidingService(plan)?.service).toBe("service 1");
   });
 
-  test("is given up when stopped", async () => {
+  test("returns no plan when aborted", async () => {
     const stop = new AbortController();
     stop.abort();
     const options = { signal: stop.signal };
-    const plan = await planReplications(new LocalRunner(sometimes(3)), model(3), "s", goal, 0.95, options);
+    const plan = await planReplications(new LocalRunner(simulatorFactory(3)), model(3), "s", goal, 0.95, options);
     expect(plan).toBeUndefined();
   });
 });
 
-describe("the precision of several services", () => {
-  test("is reached by both in nine of ten runs, of which the harder one decides", async () => {
+describe("the requested precision", () => {
+  test("is reached for both of two services in nine of ten runs, and the rarer service sets the run's size", async () => {
     const runs = 50;
     const reached = [0, 0];
     const deciding = [0, 0];
-    const given = model(2);
+    const twoServices = model(2);
     for (let run = 0; run < runs; run++) {
-      // Service 0 is down in every year, service 1 in one of four, both for exponential times.
+      // Service 0 is down in every year and service 1 in one year of four, both for exponential durations.
       const outages = (replication: number) => {
         const uniform = uniforms(`reach ${run} ${replication}`);
         const often = { service: 0, duration: exponential(uniform, 2) * HOUR, cause: 0 };
         const rare = { service: 1, duration: exponential(uniform, 2) * HOUR, cause: 0 };
         return uniform() < 0.25 ? [often, rare] : [often];
       };
-      const runner = new LocalRunner(() => new GivenSimulator(outages, 2), 1, no);
-      const plan = await planReplications(runner, given, "s", { precision: 0.4, maximum: 20_000 }, 0.95);
+      const runner = new LocalRunner(() => new StubSimulator(outages, 2), 1, noDelay);
+      const plan = await planReplications(runner, twoServices, "s", { precision: 0.4, maximum: 20_000 }, 0.95);
       if (plan === undefined) throw new Error("not planned");
-      const record = new RunAccumulator(given);
-      const simulator = new GivenSimulator(outages, 2);
+      const record = new RunAccumulator(twoServices);
+      const simulator = new StubSimulator(outages, 2);
       for (let replication = 0; replication < plan.replications; replication++) {
         simulator.run("s", replication);
       }
@@ -122,7 +126,7 @@ describe("the precision of several services", () => {
 
 describe("precisionWarnings", () => {
   const record = new RunAccumulator(model(3));
-  const simulator = sometimes(3)();
+  const simulator = simulatorFactory(3)();
   for (let replication = 0; replication < 64; replication++) simulator.run("s", replication);
   record.add(simulator.take());
   const { services } = estimate(record, 0.95);
@@ -132,7 +136,7 @@ describe("precisionWarnings", () => {
     services: [{ service: `service ${service}`, precision, ...(replications && { replications }) }],
   });
 
-  test("tell what was reached beside what was asked, and nothing when it was", () => {
+  test("reports the requested and the reached precision, and nothing if the request was met", () => {
     expect(precisionWarnings(plan(0, 0.2, 64), services)).toEqual([]);
     expect(precisionWarnings(plan(0, 0.05, 64), services)).toEqual([
       {
@@ -145,7 +149,7 @@ describe("precisionWarnings", () => {
     ]);
   });
 
-  test("tell of services that would take more than allowed, or never fail", () => {
+  test("reports services that need more than the maximum number of replications, or never fail", () => {
     expect(precisionWarnings(plan(1, 0.05), services)[0].message).toMatch(
       /^service 1: .* needs more than the maximum of 64 replications. The run reached ±\d+ %/,
     );

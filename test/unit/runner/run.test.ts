@@ -1,4 +1,4 @@
-/** Runs go on until they know what they were asked to. */
+/** Checks that a run continues until it reaches the requested precision. */
 import { expect, test } from "vitest";
 import { Simulation } from "../../../src/engine/simulation.ts";
 import { precisionReached } from "../../../src/runner/precision.ts";
@@ -8,7 +8,10 @@ import type { PlannedRun } from "../../../src/runner/active-run.ts";
 import { compile, parseScenario } from "../../../src/scenario/index.ts";
 import { LocalRunner } from "../../support/simulator.ts";
 
-/** One host that is down so often in a year, planned for ±10 % by a pilot that took 30 replications to be enough. */
+/**
+ * Returns a planned run of one host that has `outages` outages a year. The plan assumes that 30 replications
+ * reach ±10 %, and allows up to `maximum`.
+ */
 function planned(outages: number, maximum: number): PlannedRun {
   const host = `{failures: {crash: {mtbf: ${8760 / outages}h, mttr: 1h}}}`;
   const resolved = parseScenario(
@@ -34,21 +37,22 @@ function planned(outages: number, maximum: number): PlannedRun {
   };
 }
 
-test("a run that falls short goes on, and so do those it is compared with", async () => {
+test("a run that misses its precision is extended, and so are the runs that it is compared with", async () => {
   const [easy, hard] = await runPlanned([planned(100, 5000), planned(2, 5000)]);
-  // A Poisson number of exponential times varies by 2 / 2 of its squared mean: (1.96 / 0.1)^2 = 384 are needed.
+  // For a Poisson number of exponential durations with mean count 2, the squared coefficient of variation is
+  // 2 / 2, so (1.96 / 0.1)^2 = 384 replications are needed.
   expect(hard.accumulator.replications).toBeGreaterThan(384 / 1.5);
   expect(hard.accumulator.replications).toBeLessThan(384 * 2);
   expect(precisionReached(hard.result.services[0])).toBeLessThanOrEqual(0.1);
   expect(easy.result.run.replications).toEqual(hard.result.run.replications);
 });
 
-test("one that does not ends as planned", async () => {
+test("a run that reaches its precision ends as planned", async () => {
   const [{ accumulator }] = await runPlanned([planned(100, 5000)]);
   expect(accumulator.replications).toBe(30);
 });
 
-test("none goes beyond the most that are allowed, and says that they were too few", async () => {
+test("a run stops at the maximum number of replications, and warns that they were too few", async () => {
   const [{ result }] = await runPlanned([planned(2, 100)]);
   expect(result.run).toMatchObject({
     replications: { asked: 100, finished: 100 },

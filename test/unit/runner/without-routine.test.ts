@@ -12,7 +12,7 @@ const CAUSES: Record<number, "warning" | "maintenance" | "rollout"> = {
   8: "rollout",
 };
 
-test("of routine those incidents are kept that took something down, or that a chain or a broken rule names", () => {
+test("keeps a routine incident only if it took something down, or if a causal chain or rule violation refers to it", () => {
   const model = tinyModel({ hosts: [], groups: [] });
   const [incidents, chains, violations] = [
     new ColumnLog(INCIDENTS),

@@ -1,4 +1,7 @@
-/** Where things are today: instances that begin on given hosts, and hosts with names but no place. */
+/**
+ * Tests initial placement: instances that start on specified hosts, and hosts that have names but no
+ * location.
+ */
 import { expect, test } from "vitest";
 import { Simulation } from "../../../src/engine/simulation.ts";
 import { modelFor, simulate, totals } from "../../support/simulate.ts";
@@ -15,24 +18,24 @@ clusters:
 services: {any: {needs: 1 of vm}}
 ${more}`;
 
-function hostsAtFirst(group: string): string[] {
+function initialHosts(group: string): string[] {
   const model = modelFor(site(group), {});
   return [...new Simulation(model).context.state.hostOf].map((host) => model.hosts[host].name.slice(5));
 }
 
-test("instances begin where they are told to, those beyond that where there is room", () => {
-  expect(hostsAtFirst("{count: 3, in: {d: 2, b: 1}}")).toEqual(["d", "d", "b"]);
-  expect(hostsAtFirst("{count: 3, in: {right: 2}}")).toEqual(["c", "d", "a"]);
-  expect(hostsAtFirst("{count: 1, in: {d: 2, b: 1}}")).toEqual(["d"]);
+test("instances start on the specified hosts, and any others wherever there is free capacity", () => {
+  expect(initialHosts("{count: 3, in: {d: 2, b: 1}}")).toEqual(["d", "d", "b"]);
+  expect(initialHosts("{count: 3, in: {right: 2}}")).toEqual(["c", "d", "a"]);
+  expect(initialHosts("{count: 1, in: {d: 2, b: 1}}")).toEqual(["d"]);
 });
 
-test("a rule that must hold goes before that, a wish does not", () => {
-  expect(hostsAtFirst("{count: 2, in: {d: 2}, apart: rack}")).toEqual(["d", "a"]);
-  expect(hostsAtFirst("{count: 2, in: [left, {b: 1, d: 1}]}")).toEqual(["b", "a"]);
-  expect(hostsAtFirst("{count: 2, in: {d: 2}, spread: host}")).toEqual(["d", "d"]);
+test("a hard rule overrides the initial placement, but a soft rule does not", () => {
+  expect(initialHosts("{count: 2, in: {d: 2}, apart: rack}")).toEqual(["d", "a"]);
+  expect(initialHosts("{count: 2, in: [left, {b: 1, d: 1}]}")).toEqual(["b", "a"]);
+  expect(initialHosts("{count: 2, in: {d: 2}, spread: host}")).toEqual(["d", "d"]);
 });
 
-test("they are restarted elsewhere, unlike those that must be there", () => {
+test("initially placed instances restart on other hosts, unlike pinned instances", () => {
   const script = "only: script\nscript: [{at: 1d, fail: right, for: 10h}]";
   const downtime = (group: string) => totals(simulate(site(group, script), 1), "downtime_s")[0];
   expect(downtime("{count: 2, in: {c: 1, d: 1}}")).toBeGreaterThan(30);
@@ -40,14 +43,14 @@ test("they are restarted elsewhere, unlike those that must be there", () => {
   expect(downtime("{count: 2, in: [c, d]}")).toBeGreaterThan(36_000);
 });
 
-test("what is no host, and no number, is told", () => {
+test("an unknown host or a non-numeric count in an initial placement is rejected", () => {
   expect(() => modelFor(site("{in: {e: 1}}"), {})).toThrow(/instances\.vm\.in\.e: .*"e"/);
   expect(() => modelFor(site("{in: {a: some}}"), {})).toThrow(
     /specify the initial number of instances per host/,
   );
 });
 
-test("hosts in none have their names and need nothing", () => {
+test("hosts listed under \"none\" keep their names and depend on no domain", () => {
   const { hosts } = modelFor("clusters: {c: {platform: plain, hosts: {h: {in: {none: n08..n10}}}}}", {});
   expect(hosts.map(({ name, requirements }) => [name, requirements])).toEqual([
     ["c/n08", []],

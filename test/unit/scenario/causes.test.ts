@@ -1,4 +1,4 @@
-/** What is told of wrong, or doubtful, failures of software, changes and hours. */
+/** Tests the errors and warnings for invalid or questionable software failures, changes and working hours. */
 import { expect, test } from "vitest";
 import { compile, parseScenario } from "../../../src/scenario/index.ts";
 import { warningsOn } from "../../../src/warnings/warnings.ts";
@@ -33,7 +33,7 @@ test.each([
   [{ [VM]: { bug: { mtbf: "1y", hits: { "10%": "rack" } } } }, "write {10%: all}"],
   [{ [VM]: { stuck: { noticed: "1h" } } }, "does not apply to a failure at instance startup"],
   [{ [VM]: "software-default", "clusters.c.platform": "plain" }, "nothing resets a hung guest on plain"],
-])("%j is refused: %s", (overrides, message) => {
+])("%j is rejected with the message: %s", (overrides, message) => {
   expect(() => compile(parseScenario(SITE, "s.yaml", overrides))).toThrow(message);
 });
 
@@ -59,7 +59,7 @@ test.each([
     },
     "write to: inner",
   ],
-])("%j does not reach what is in it: %s", (overrides, message) => {
+])("%j gets a warning that it does not affect the components inside: %s", (overrides, message) => {
   const resolved = parseScenario(SITE, "s.yaml", overrides);
   expect(warningsOn(resolved, compile(resolved))).toMatchObject([
     { message: expect.stringContaining(message) },

@@ -12,7 +12,7 @@ afterEach(() => {
   vi.restoreAllMocks();
 });
 
-/** Runs one command; returns what it printed and the exit code it asks for. */
+/** Runs one command in this process, and returns its output and exit code. */
 async function quorate(...words: string[]) {
   const printed = { out: "", error: "" };
   vi.spyOn(process.stdout, "write").mockImplementation((text) => {
@@ -53,12 +53,12 @@ Default failure rates: feed outage every 5y, rack outage every 25y, tor outage
   expect([error, code]).toEqual(["", 0]);
 });
 
-test("validate takes off what the platform keeps: three nodes of 64 GB leave 168 GB for Harvester's guests", async () => {
+test("validate subtracts the platform's reservation: three 64 GB nodes leave 168 GB for Harvester's guests", async () => {
   const { out } = await quorate("validate", "scenarios/harvester-three-nodes.yaml");
   expect(out).toMatch(/^site \(harvester\) +3 +42 +168 GB/m);
 });
 
-test("validate --json is one object, also when a file is wrong", async () => {
+test("validate --json prints one object, even if a file is invalid", async () => {
   const { out, code } = await quorate(
     "validate",
     "--json",
@@ -74,14 +74,14 @@ test("validate --json is one object, also when a file is wrong", async () => {
   expect(code).toBe(2);
 });
 
-test("a wrong file goes to stderr with exit code 2", async () => {
+test("validate reports an invalid file on stderr, with exit code 2", async () => {
   const { out, error, code } = await quorate("validate", "package.json");
   expect(out).toBe("");
   expect(error).toMatch(/^package\.json:\d+:\d+ /);
   expect(code).toBe(2);
 });
 
-test("explain prints every value, or JSON", async () => {
+test("explain prints every value, as text or as JSON", async () => {
   expect((await quorate("explain", REFERENCE)).out).toMatch(
     /deadAfter +18s +platform default +(\[\d+\])[\s\S]*\n +\1 [^[]*Source:\s+vSphere\s+HA/,
   );

@@ -10,9 +10,9 @@ function model(text: string): Model {
   return compile(parseScenario(text, "s.yaml"));
 }
 
-function named<T extends { readonly name: string }>(things: readonly T[], name: string): T {
-  const found = things.find((thing) => thing.name === name);
-  if (found === undefined) throw new Error(`no ${name} among ${things.map((thing) => thing.name)}`);
+function named<T extends { readonly name: string }>(items: readonly T[], name: string): T {
+  const found = items.find((item) => item.name === name);
+  if (found === undefined) throw new Error(`no ${name} among ${items.map((item) => item.name)}`);
   return found;
 }
 
@@ -51,7 +51,7 @@ describe("the reference scenario", () => {
     expect(vcenter.reservedMemory / infrastructure.reservedMemory).toBeCloseTo(21 / 16, 12);
   });
 
-  test("puts hosts into racks in blocks, on either feed, behind their rack's switch, on the array", () => {
+  test("puts hosts into racks in blocks, and makes each depend on either feed, its rack's switch and the array", () => {
     const domainNames = (host: number) =>
       reference.hosts[host].requirements.map(({ effect, need, domains }) => {
         return `${effect} ${need} of ${domains.map((domain) => reference.domains[domain].name)}`;
@@ -67,7 +67,7 @@ describe("the reference scenario", () => {
     expect(domainNames(19)[2]).toBe("cut-off 1 of tor-4");
   });
 
-  test("has the failure processes and causes people read", () => {
+  test("has the expected failure processes, and causes with readable names", () => {
     expect(reference.processes).toHaveLength(2 + 4 + 4 + 1 + 3 * 20 + 64 + 2 * 4);
     expect(reference.causes).toEqual([
       ...["feed outage", "rack outage", "tor outage", "array outage"],
@@ -80,12 +80,12 @@ describe("the reference scenario", () => {
     ]);
     const hardware = named(reference.processes, "prod/host-03 hardware");
     expect(hardware).toMatchObject({ owner: "host", subject: 2, crew: 0, diskLoss: 0 });
-    // AFR 8 %: -ln(0.92) failures a year.
+    // An annualized failure rate of 8 % is -ln(0.92) failures per year.
     expect(mean(hardware.lifetime)).toBeCloseTo((8760 * 3600) / -Math.log(0.92), 0);
     expect(mean(hardware.repair)).toBeCloseTo(24 * 3600, 6);
   });
 
-  test("has what the services need", () => {
+  test("has the requirements, objectives and quorum of its services", () => {
     const [api, workers, management] = reference.services;
     expect(api.terms.map(({ need, parts }) => [need, parts.length])).toEqual([[1, 1]]);
     expect(api.objective).toBeCloseTo(0.999, 12);
@@ -115,7 +115,7 @@ describe("the reference scenario", () => {
 });
 
 test.each(["two-of-three", "machine-repair", "common-cause"])(
-  "textbook-%s compiles to bare machines",
+  "textbook-%s compiles to hosts without instances, recovery, migration or boot time",
   (name) => {
     const compiled = compile(loadScenario(`scenarios/textbook-${name}.yaml`));
     const [cluster] = compiled.clusters;
@@ -132,7 +132,7 @@ test.each(["two-of-three", "machine-repair", "common-cause"])(
 describe("hosts", () => {
   const GROUPS = "old: {count: 2, cpu: 8, in: rack}\n      new:\n        count: 2\n";
 
-  test("of each group are dealt out over the racks", () => {
+  test("of each group are distributed over the racks", () => {
     const compiled = model(SMALL.replace("host:\n        count: 4\n", GROUPS));
     expect(compiled.hosts.map(({ name, cores }) => [name, cores])).toEqual([
       ["prod/old-01", 8],
@@ -146,14 +146,14 @@ describe("hosts", () => {
     expect(rackOf).toEqual(["rack-1", "rack-2", "rack-1", "rack-2"]);
   });
 
-  test("with EVC all offer the oldest CPU generation", () => {
+  test("all offer the oldest CPU generation if EVC is on", () => {
     const newer = SMALL.replace("host:\n        count: 4\n", `${GROUPS}        generation: 2\n`);
     const generations = (text: string) => model(text).hosts.map(({ cpuClass }) => cpuClass);
     expect(generations(newer.replace("management: none", "evc: false"))).toEqual([1, 1, 2, 2]);
     expect(generations(newer.replace("management: none", "evc: true"))).toEqual([1, 1, 1, 1]);
   });
 
-  test("behind a slow network migrate four at a time, else eight", () => {
+  test("migrate four instances at a time on a slow network, and eight otherwise", () => {
     const slow = SMALL.replace("cpu: 16", "cpu: 16\n        network: 1Gbps");
     expect(model(slow).clusters[0].migration.perNetwork).toBe(4);
     expect(model(SMALL).clusters[0].migration.perNetwork).toBe(8);
@@ -167,7 +167,7 @@ describe("hosts", () => {
 });
 
 describe("instances", () => {
-  test("with a reservation of their own leave the rest of the pool to the others", () => {
+  test("with an explicit reservation leave the rest of their pool's reservation to the others", () => {
     const compiled = model(
       SMALL.replace(
         "web: {count: 4, cpu: 2, memory: 4GiB}",
@@ -178,7 +178,7 @@ describe("instances", () => {
     expect(named(compiled.groups, "prod/cp").reservedCpu).toBeCloseTo(3.5 / 3, 12);
   });
 
-  test("claim a part of a core for each vCPU where cores are overcommitted, but whole ones if they are pinned", () => {
+  test("reserve a fraction of a core per vCPU under overcommitment, but whole cores if they are pinned", () => {
     const size = "cpu: 4, memory: 4GB";
     const { groups } = model(`
 clusters:
@@ -192,7 +192,7 @@ clusters:
     expect(groups.map(({ reservedCpu }) => reservedCpu)).toEqual([1, 4]);
   });
 
-  test("have priorities", () => {
+  test("get the rank of their restart priority, with 0 as the highest", () => {
     const compiled = model(
       SMALL.replace("count: 3, ", "count: 3, priority: highest, ").replace(
         "cpu: 2, ",
@@ -203,23 +203,23 @@ clusters:
   });
 });
 
-describe("where instances may be", () => {
-  const apart = (words: string) => model(SMALL.replace("apart: host", words)).rules;
+describe("placement rules", () => {
+  const rulesWith = (setting: string) => model(SMALL.replace("apart: host", setting)).rules;
 
-  test("apart: places are numbered from 0, hosts or domains also through others", () => {
+  test("number the hosts or domains of an anti-affinity rule from 0", () => {
     expect([...model(SMALL).rules[0].placeOfHost]).toEqual([0, 1, 2, 3]);
-    const [wish] = apart("spread: rack");
-    expect(wish).toMatchObject({ must: false, places: 2 });
-    expect([...wish.placeOfHost]).toEqual([0, 0, 1, 1]);
+    const [softRule] = rulesWith("spread: rack");
+    expect(softRule).toMatchObject({ must: false, places: 2 });
+    expect([...softRule.placeOfHost]).toEqual([0, 0, 1, 1]);
   });
 
-  test("in: hosts and domains", () => {
-    const [rule] = apart("in: [host-01, rack-2]");
+  test("allow the hosts and domains that \"in\" lists", () => {
+    const [rule] = rulesWith("in: [host-01, rack-2]");
     expect([...rule.allowed]).toEqual([1, 0, 1, 1]);
     expect(rule.instances).toEqual([0, 1, 2]);
   });
 
-  test("not on a host that only votes for a store, which has no copies either", () => {
+  test("keep instances and replicas off a host that is only a datastore's witness", () => {
     const { rules, stores } = model(
       SMALL.replace("management: none", "management: none\n    storage: {vsan: {witness: prod/host-04}}"),
     );
@@ -233,7 +233,7 @@ describe("where instances may be", () => {
     expect(stores[0]).toMatchObject({ placeOfHost: Int32Array.of(0, 1, 2, -1) });
   });
 
-  test("a place for each host of the model when there are several clusters", () => {
+  test("have an entry for every host of the model if there are several clusters", () => {
     const second = "  more: {platform: plain, hosts: {host: {count: 2}}}\nservices:";
     const [rule] = model(SMALL.replace("services:", second)).rules;
     expect([...rule.placeOfHost]).toEqual([0, 1, 2, 3, -1, -1]);
@@ -241,7 +241,7 @@ describe("where instances may be", () => {
 });
 
 describe("names", () => {
-  test("of groups need their cluster when two clusters have them", () => {
+  test("of groups must include the cluster if two clusters use the same name", () => {
     const second =
       "  more: {platform: vsphere, management: none, hosts: {host: {count: 2, cpu: 8, memory: 64GB}}, instances: {cp: {cpu: 1, memory: 1GB}}}\nservices:";
     const text = SMALL.replace("services:", second);
@@ -250,19 +250,19 @@ describe("names", () => {
     expect(model(full).quorums[0].members).toHaveLength(3);
   });
 
-  test("may hold spaces, quotes and dots", () => {
+  test("may contain spaces, quotes and dots", () => {
     const text = SMALL.replaceAll(/\bgold\b/g, `"the 'gold' v1.2"`).replaceAll("etcd", '"etcd.main"');
     expect(model(text).clusters[0].pools[0].name).toBe("the 'gold' v1.2");
   });
 });
 
-test("shares of a set are rounded up, without the noise of floating point", () => {
+test("a required percentage is rounded up to whole components, without floating-point error", () => {
   const need = (share: string) =>
     model(SMALL.replace("50%", share)).services[1].terms.find(({ parts }) => parts.length === 4)?.need;
   expect([need("50%"), need("51%"), need("75%"), need("100%"), need("1%")]).toEqual([2, 3, 3, 4, 1]);
 });
 
-test("the model holds plain data only: it can be handed to a worker", () => {
+test("the model is plain data, so it can be sent to a worker thread", () => {
   const compiled = model(SMALL);
   expect(structuredClone(compiled)).toEqual(compiled);
 });

@@ -1,15 +1,18 @@
-/** Which hosts carry a platform's own control plane, and which hosts take instances. */
+/** Tests which hosts run a platform's control plane, and which hosts accept instances. */
 import { expect, test } from "vitest";
 import { compile, parseScenario } from "../../../src/scenario/index.ts";
 
-/** Voters of the platform's own service, and the hosts the VM may be on, by their names without the cluster's. */
+/**
+ * Returns the hosts that are quorum members of the platform's control plane (`carry`) and the hosts that may
+ * run the VM (`take`), by their names without the cluster prefix.
+ */
 function rolesIn(platform: string, hosts: string, more = "") {
   const text = `
 clusters: {c: {platform: ${platform}, hosts: {${hosts}}, instances: {vm: {cpu: 1, memory: 1GB}}${more}}}
 services: {s: {needs: vm}}
 `;
-  const { hosts: all, quorums, rules } = compile(parseScenario(text, "s.yaml"));
-  const names = all.map(({ name }) => name.slice(2));
+  const { hosts: modelHosts, quorums, rules } = compile(parseScenario(text, "s.yaml"));
+  const names = modelHosts.map(({ name }) => name.slice(2));
   const pin = rules.find(({ kind }) => kind === "pin");
   return {
     carry: quorums[0]?.members.map(({ index }) => names[index]),
@@ -20,7 +23,7 @@ services: {s: {needs: vm}}
 const FIVE = ["n-01", "n-02", "n-03", "n-04", "n-05"];
 
 test.each(["controller", "controllers", "control-plane", "Masters", "rack1_control"])(
-  "hosts called %s are the controllers, and no others",
+  "the hosts of a group named %s are the only controllers",
   (name) => {
     const controllers = [1, 2, 3].map((n) => `${name}-0${n}`);
     for (const platform of ["openstack", "kubevirt"])
@@ -31,7 +34,7 @@ test.each(["controller", "controllers", "control-plane", "Masters", "rack1_contr
   },
 );
 
-test("a name that only holds the letters means nothing", () => {
+test("a group name that merely contains \"control\" does not make its hosts the controllers", () => {
   expect(rolesIn("kubevirt", "uncontrolled: {count: 1}, n: {count: 5}").carry).toEqual([
     "uncontrolled-01",
     "n-02",
@@ -39,7 +42,7 @@ test("a name that only holds the letters means nothing", () => {
   ]);
 });
 
-test("otherwise three hosts are, if that leaves two for instances", () => {
+test("without named controllers, three hosts are chosen, and are dedicated only if two others remain for instances", () => {
   const carry = ["n-01", "n-02", "n-04"];
   expect(rolesIn("kubevirt", "n: {count: 5}")).toEqual({ carry, take: ["n-03", "n-05"] });
   const four = FIVE.slice(0, 4);
@@ -47,23 +50,23 @@ test("otherwise three hosts are, if that leaves two for instances", () => {
   expect(rolesIn("openstack", "n: {count: 1}")).toEqual({ carry: ["n-01"], take: ["n-01"] });
 });
 
-test("one other host is enough beside controllers that are called so, and without any they take all", () => {
+test("named controllers are dedicated if there is at least one other host, and otherwise run the instances too", () => {
   const master = ["master-01", "master-02", "master-03"];
   expect(rolesIn("openstack", "master: {count: 3}, n: {count: 1}").take).toEqual(["n-01"]);
   expect(rolesIn("openstack", "master: {count: 3}")).toEqual({ carry: master, take: master });
 });
 
-test("hosts that join later cannot have carried it from the beginning", () => {
+test("hosts that join later are not chosen as controllers", () => {
   const { carry } = rolesIn("kubevirt", "new: {count: 2, joins: 30d}, n: {count: 5}");
   expect(carry).toEqual(["n-01", "n-02", "n-04"]);
 });
 
-test("on Harvester they take instances too, and a cluster with a management of its own spares no host", () => {
+test("controllers also run instances on Harvester, and no host is dedicated with `management: none`", () => {
   expect(rolesIn("harvester", "master: {count: 3}, n: {count: 5}").take).toHaveLength(8);
   expect(rolesIn("kubevirt", "master: {count: 3}, n: {count: 5}", ", management: none").take).toHaveLength(8);
 });
 
-test("what a person calls galera is meant before the database of OpenStack's own control plane", () => {
+test("a user's group named galera takes precedence over the database of OpenStack's control plane", () => {
   const needed = (instances: string) => {
     const text = `
 clusters: {c: {platform: openstack, hosts: {n: {count: 5}}, instances: {${instances}: {count: 3, cpu: 1, memory: 1GB}}}}

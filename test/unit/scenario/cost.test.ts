@@ -6,7 +6,7 @@ const YEAR = 8760 * 3600;
 
 const costOf = (text: string) => compile(parseScenario(text, "s.yaml")).cost;
 
-describe("amounts of money", () => {
+describe("parseMoney", () => {
   test.each([
     ["50 kUSD", { currency: "USD", amount: 50_000 }],
     ["2.5MEUR", { currency: "EUR", amount: 2_500_000 }],
@@ -14,7 +14,7 @@ describe("amounts of money", () => {
     ["180 kUSD/y", { currency: "USD", amount: 180_000, per: YEAR }],
     ["1 CHF / month", { currency: "CHF", amount: 1, per: YEAR / 12 }],
     ["10 USD/h", { currency: "USD", amount: 10, per: 3600 }],
-  ])("%s", (text, money) => {
+  ])("parses %s", (text, money) => {
     expect(parseMoney(text, "any")).toEqual(money);
   });
 
@@ -30,18 +30,18 @@ describe("amounts of money", () => {
     ["5 USD/yr", "did you mean /y?"],
     ["5 USD/fortnight", "expected one of: /min, /h, /d, /w, /month, /y"],
     [`${"9".repeat(400)} USD`, "is too large"],
-  ])("%s is refused", (text, message) => {
+  ])("rejects %s", (text, message) => {
     expect(() => parseMoney(text, "any")).toThrow(message);
   });
 
-  test("what downtime costs is for a time", () => {
+  test("requires a period for the cost of downtime", () => {
     expect(() => parseMoney("10 kUSD", "per time")).toThrow("10 kUSD has no period; write a number");
     expect(parseMoney("10 kUSD/h", "per time")).toEqual({ currency: "USD", amount: 10_000, per: 3600 });
   });
 });
 
-describe("costs of a scenario", () => {
-  test("are summed up over the horizon: once, per time, and so many of them; a range may be saved", () => {
+describe("the costs of a scenario", () => {
+  test("add up one-time, recurring and per-component amounts over the horizon, and treat a range from 0 as optional", () => {
     const cost = costOf(`horizon: 2y
 people: {engineers: {count: 3, cost: 10 kUSD/y}}
 domains: {switch: {count: 2, cost: 1 kUSD/month}}
@@ -68,7 +68,7 @@ services:
     });
   });
 
-  test("are of each of several services alike, and not of another whose name begins so", () => {
+  test("apply to each of several identical services, but not to another service with the same name prefix", () => {
     const services =
       "services: {shop: {count: 2, needs: site, downtime: 1 USD/h}, shop-window: {needs: site}}";
     const cost = costOf(`clusters: {site: {platform: plain, hosts: {machine: {}}}}\n${services}`);
@@ -81,7 +81,7 @@ services:
   api: {needs: site${downtime}}
 `;
 
-  test("are of each there is, also of what is per place or told by name", () => {
+  test("count every component, including those created with \"per\" or listed by name", () => {
     const cost = costOf(`
 domains: {rack: {count: 3}, switch: {count: 2, per: rack, cost: 1 USD}}
 clusters:
@@ -96,7 +96,7 @@ clusters:
     ]);
   });
 
-  test("are not needed", () => {
+  test("are optional", () => {
     expect(costOf(site("evc: false"))).toBeUndefined();
   });
 
@@ -105,7 +105,7 @@ clusters:
     [site("cost: {a: 1 USD, b: 1 EUR}"), /one currency, but this is in EUR and the first is in USD/],
     [site("cost: 1 USD", ", downtime: 1 EUR/h"), /one currency, but this is in EUR and the first is in USD/],
     [site("cost: 1 USD", ", downtime: 5"), /5 has no currency; did you mean 5 USD\/h\?/],
-  ])("%s: %s", (text, message) => {
+  ])("are rejected in %s with the message %s", (text, message) => {
     expect(() => costOf(text)).toThrow(message);
   });
 });

@@ -19,7 +19,7 @@ services: {shop: {needs: 1 of worker}}
 changes: {patches: {to: prod, every: 30d}}
 `) as RawMap;
 
-/** The entry of each named map that receives the examples. */
+/** For each map of user-chosen names, the entry of `BASE` in which the examples are tried. */
 const ENTRIES: Readonly<Record<string, string>> = {
   people: "engineers",
   domains: "switch",

@@ -7,12 +7,12 @@ const values = valuesOf(SMALL);
 const at = (path: string, among = values) => among.find((value) => value.path === path);
 
 describe("explain", () => {
-  test("tells what the user set", () => {
+  test("reports the values that the user set", () => {
     expect(at("clusters.prod.hosts.host.cpu")).toMatchObject({ value: "16", origin: "set by you" });
     expect(at("clusters.prod.hosts.host.cpu")?.source).toBeUndefined();
   });
 
-  test("tells what a platform does by itself, with its source", () => {
+  test("reports a platform default with its source", () => {
     expect(at("clusters.prod.policies.recovery.deadAfter")).toMatchObject({
       value: "18s",
       origin: "platform default",
@@ -21,7 +21,7 @@ describe("explain", () => {
     });
   });
 
-  test("calls an assumption an assumption", () => {
+  test("labels an assumed default as an assumption", () => {
     expect(at("clusters.prod.hosts.host.start")).toMatchObject({ value: "10m", origin: "assumption" });
     expect(at("services.api.quorum.etcd.restore")?.origin).toBe("assumption");
     const usual = valuesOf(SMALL.replace("from: none, crash", "psu"));
@@ -31,29 +31,29 @@ describe("explain", () => {
     });
   });
 
-  test("tells how soon a battery is full again, and a room cool, where there is one", () => {
+  test("lists the recharge factor only for domains that have a ride-through time", () => {
     const domains = "domains: {battery: {}, cooling: {lasts: 5m}, switch: {lasts: 5s}, feed: {}}";
-    const told = valuesOf(`${domains}\nclusters: {prod: {platform: plain, hosts: {host: {}}}}`);
-    expect(at("domains.battery.recharge", told)).toMatchObject({ value: "10", origin: "default" });
-    expect(at("domains.cooling.recharge", told)).toMatchObject({ value: "1", origin: "assumption" });
-    expect(at("domains.switch.recharge", told)).toMatchObject({ value: "0" });
-    expect(at("domains.feed.recharge", told)).toBeUndefined();
+    const listed = valuesOf(`${domains}\nclusters: {prod: {platform: plain, hosts: {host: {}}}}`);
+    expect(at("domains.battery.recharge", listed)).toMatchObject({ value: "10", origin: "default" });
+    expect(at("domains.cooling.recharge", listed)).toMatchObject({ value: "1", origin: "assumption" });
+    expect(at("domains.switch.recharge", listed)).toMatchObject({ value: "0" });
+    expect(at("domains.feed.recharge", listed)).toBeUndefined();
   });
 
-  test("tells general defaults", () => {
+  test("reports general defaults", () => {
     expect(at("horizon")).toMatchObject({ value: "1y", origin: "default" });
   });
 
-  test("an own value takes the place of a default, and only of that", () => {
-    const own = valuesOf(SMALL, { "clusters.prod.hosts.host.network": "1Gbps" });
-    expect(at("clusters.prod.hosts.host.network", own)).toMatchObject({
+  test("replaces a default with the user's value, and lists no additional value", () => {
+    const overridden = valuesOf(SMALL, { "clusters.prod.hosts.host.network": "1Gbps" });
+    expect(at("clusters.prod.hosts.host.network", overridden)).toMatchObject({
       value: "1Gbps",
       origin: "set by you",
     });
-    expect(own).toHaveLength(values.length);
+    expect(overridden).toHaveLength(values.length);
   });
 
-  test("every value of the reference has an origin, a meaning, and a source unless set by the user", () => {
+  test("gives every value of the reference scenario a meaning, and a source unless the user set it", () => {
     for (const { path, origin, source, meaning } of loadScenario("scenarios/opencenter-vsphere.yaml")
       .values) {
       expect(meaning, path).toBeTruthy();
@@ -61,7 +61,7 @@ describe("explain", () => {
     }
   });
 
-  test("values of one section stand together, each path once", () => {
+  test("groups values by section, and lists each path once", () => {
     const sections = values.map(({ section }) => section);
     const runs = sections.filter((section, i) => section !== sections[i - 1]);
     expect(new Set(runs).size).toBe(runs.length);
@@ -69,7 +69,7 @@ describe("explain", () => {
   });
 });
 
-test("names are told with what they stand for", () => {
+test("each name in a scenario is listed with the components that it resolves to", () => {
   const racks = SMALL.replace("net: {kind: network, in: rack-1}", "net: {kind: network, count: 2, in: rack}");
   expect(Object.fromEntries(resolveNames(parseScenario(racks, "s.yaml")))).toMatchObject({
     "domains.rack.needs": "feed-1, feed-2",
@@ -85,7 +85,7 @@ test("names are told with what they stand for", () => {
   });
 });
 
-test("rates that decide without being said are known", () => {
+test("the default failure rates that are in effect are listed", () => {
   expect(defaultRates(parseScenario(SMALL, "s.yaml"))).toEqual([
     { cause: "feed outage", rate: "every 5y" },
     { cause: "net outage", rate: "10% a year" },

@@ -1,4 +1,4 @@
-/** Failures: those that things have by default, what is laid over them, and what several have in common. */
+/** Tests how failure modes are compiled: defaults, overrides of the defaults, common causes and triggers. */
 import { describe, expect, test } from "vitest";
 import { cumulativeHazard, mean } from "../../../src/kernel/distributions.ts";
 import type { Model } from "../../../src/model/model.ts";
@@ -20,20 +20,20 @@ changes:
 const model = (host: string, domains?: string): Model =>
   compile(parseScenario(site(host, domains), "s.yaml"));
 
-/** Failures a year and mean time to repair in hours of one process. */
+/** Returns the failures per year and the mean time to repair, in hours, of the process `name`. */
 function rate(compiled: Model, name: string): [number, number] {
   const found = compiled.processes.find((process) => process.name === name);
   if (found === undefined) throw new Error(`no ${name} among ${compiled.processes.map((p) => p.name)}`);
   return [YEAR / mean(found.lifetime), mean(found.repair) / 3600];
 }
-/** Of one host, by itself. */
-const names = (compiled: Model, of = "esx-01") =>
+/** Returns the names of one host's failure processes, except those that occur only at startup. */
+const names = (compiled: Model, host = "esx-01") =>
   compiled.processes
-    .filter(({ name, atStart }) => name.includes(of) && atStart === undefined)
+    .filter(({ name, atStart }) => name.includes(host) && atStart === undefined)
     .map(({ name }) => name);
 
-describe("what is said lies over what there is by default", () => {
-  test("key by key", () => {
+describe("the default failure modes", () => {
+  test("are overridden key by key", () => {
     const [before, after] = [model("age: 0s"), model("failures: {crash: {mtbf: 2y}}")];
     expect(names(after)).toEqual(["prod/esx-01 crash", "prod/esx-01 hardware"]);
     expect(rate(after, "prod/esx-01 crash")[0]).toBeCloseTo(0.5, 6);
@@ -45,11 +45,11 @@ describe("what is said lies over what there is by default", () => {
     ["0%", /failures\.crash\.afr: 0% must be greater than zero/],
     ["[1%, 0%]", /failures\.crash\.afr\.1: 0% must be greater than zero/],
     ["seldom", /failures\.crash\.afr: "seldom"/],
-  ])("a rate that cannot be is told where it stands: %s", (afr, message) => {
+  ])("reject the invalid rate %s at its path", (afr, message) => {
     expect(() => model(`failures: {crash: {afr: ${afr}}}`)).toThrow(message);
   });
 
-  test("a host that crashed is back after as long as it is said to start", () => {
+  test("use the host's start time as the repair time of a crash", () => {
     expect(rate(model("start: 25m"), "prod/esx-01 crash")).toEqual([0.1, 25 / 60]);
     expect(rate(model("start: 25m, failures: {crash: {repair: 1h}}"), "prod/esx-01 crash")[1]).toBe(1);
     expect(names(model("start: 25m, failures: none"))).toEqual([]);
@@ -57,18 +57,18 @@ describe("what is said lies over what there is by default", () => {
     expect(() => model("start: 25")).not.toThrow(/repair:/);
   });
 
-  test("none takes one away, or all", () => {
+  test("can be removed with \"none\", individually or all at once", () => {
     expect(names(model("failures: {hardware: none}"))).toEqual(["prod/esx-01 crash"]);
     expect(names(model("failures: none"))).toEqual([]);
   });
 
-  test("something of its own comes on top, alone with `from: none`", () => {
+  test("are extended by a custom failure mode, or replaced by it with `from: none`", () => {
     const psu = "psu: {afr: 1%, repair: 4h}";
     expect(names(model(`failures: {${psu}}`))).toHaveLength(3);
     expect(names(model(`failures: {from: none, ${psu}}`))).toEqual(["prod/esx-01 psu"]);
   });
 
-  test("published rates take the place of the usual ones", () => {
+  test("are replaced by those of a named field data set", () => {
     const lanl = names(model("failures: lanl-2005"));
     expect(lanl).not.toContain("prod/esx-01 crash");
     expect(names(model("failures: {from: lanl-2005, psu: {afr: 1%, repair: 4h}}"))).toHaveLength(
@@ -76,23 +76,23 @@ describe("what is said lies over what there is by default", () => {
     );
   });
 
-  test("so many times as often, all or one: rates and chances, not repairs", () => {
+  test("can be scaled together or individually, which changes rates and probabilities but not repair times", () => {
     const hazard = -Math.log(1 - 0.08);
-    const all = model("failures: 3x");
-    expect(rate(all, "prod/esx-01 crash")[0]).toBeCloseTo(0.3, 5);
-    expect(rate(all, "prod/esx-01 hardware")[0]).toBeCloseTo(3 * hazard, 5);
-    expect(rate(all, "prod/esx-01 hardware")[1]).toBe(rate(model("age: 0s"), "prod/esx-01 hardware")[1]);
-    expect(all.processes.find(({ name }) => name === "prod/esx-01 no-start")?.atStart?.chance).toBeCloseTo(
+    const allScaled = model("failures: 3x");
+    expect(rate(allScaled, "prod/esx-01 crash")[0]).toBeCloseTo(0.3, 5);
+    expect(rate(allScaled, "prod/esx-01 hardware")[0]).toBeCloseTo(3 * hazard, 5);
+    expect(rate(allScaled, "prod/esx-01 hardware")[1]).toBe(rate(model("age: 0s"), "prod/esx-01 hardware")[1]);
+    expect(allScaled.processes.find(({ name }) => name === "prod/esx-01 no-start")?.atStart?.chance).toBeCloseTo(
       0.03,
     );
-    const one = model("failures: {hardware: 0.5x}");
-    expect(rate(one, "prod/esx-01 hardware")[0]).toBeCloseTo(hazard / 2, 5);
-    expect(rate(one, "prod/esx-01 crash")[0]).toBeCloseTo(0.1, 5);
-    const [lanl, often] = ["lanl-2005", "{from: 2x lanl-2005}"].map((from) => model(`failures: ${from}`));
-    expect(rate(often, "prod/esx-01 node")[0] / rate(lanl, "prod/esx-01 node")[0]).toBeCloseTo(2, 5);
+    const hardwareScaled = model("failures: {hardware: 0.5x}");
+    expect(rate(hardwareScaled, "prod/esx-01 hardware")[0]).toBeCloseTo(hazard / 2, 5);
+    expect(rate(hardwareScaled, "prod/esx-01 crash")[0]).toBeCloseTo(0.1, 5);
+    const [lanl, doubled] = ["lanl-2005", "{from: 2x lanl-2005}"].map((from) => model(`failures: ${from}`));
+    expect(rate(doubled, "prod/esx-01 node")[0] / rate(lanl, "prod/esx-01 node")[0]).toBeCloseTo(2, 5);
   });
 
-  test("a domain fails by its kind", () => {
+  test("of a domain depend on its kind", () => {
     const compiled = model("age: 0s", "rack: {count: 2, needs: tor}, tor: {kind: switch}, array: {}");
     expect(rate(compiled, "rack-1 outage")[0]).toBeCloseTo(1 / 25, 6);
     expect(rate(compiled, "tor outage")[0]).toBeCloseTo(-Math.log(0.95), 4);
@@ -100,7 +100,7 @@ describe("what is said lies over what there is by default", () => {
   });
 });
 
-test("rates by year of age begin at the age, and the last goes on", () => {
+test("failure rates by year of age start at the component's age, and the last rate applies from then on", () => {
   const compiled = model("age: 1y, failures: {from: none, disk: {afr: [10%, 20%], repair: 1h}}");
   const [{ lifetime, age }] = compiled.processes.filter(({ owner }) => owner === "host");
   expect(age).toBe(YEAR);
@@ -112,49 +112,49 @@ test("rates by year of age begin at the age, and the last goes on", () => {
   ]);
 });
 
-test("how often is a mean time or a rate", () => {
-  const said = (mtbf: string) => model(`failures: {from: none, crash: {mtbf: ${mtbf}, repair: 1h}}`);
+test("mtbf accepts a mean time or a rate", () => {
+  const modelWith = (mtbf: string) => model(`failures: {from: none, crash: {mtbf: ${mtbf}, repair: 1h}}`);
   for (const same of ["3 months", "4 per year", "4/y", "4 a year", "every 3 months", "once in 3 months"])
-    expect(rate(said(same), "prod/esx-01 crash")).toEqual([expect.closeTo(4, 6), 1]);
+    expect(rate(modelWith(same), "prod/esx-01 crash")).toEqual([expect.closeTo(4, 6), 1]);
 });
 
-test("hosts are repaired by the first people, others by those that are named", () => {
+test("the first team repairs hosts by default, and a domain is repaired only by a team that it names", () => {
   const compiled = model("age: 0s", "rack: {count: 2, failures: {outage: {by: electricians}}}, feed: {}");
   const crews = (name: string) => compiled.processes.find((process) => process.name === name)?.crew;
   expect([crews("prod/esx-01 hardware"), crews("rack-1 outage"), crews("feed outage")]).toEqual([0, 1, -1]);
 });
 
-describe("what several have in common", () => {
+describe("a common cause", () => {
   const shared = (hits: string) =>
     model(`failures: {from: none, crash: {mtbf: 1y, repair: 1h, hits: ${hits}}}`);
 
-  test("one in ten takes all in its rack: the rate of each host stays", () => {
+  test("can take down a whole rack in 10% of failures without changing each host's total rate", () => {
     const { commonCauses, processes } = shared("{10%: rack}");
     const named = commonCauses.map((cause) => cause.processes.map((process) => processes[process].name));
     expect(named).toEqual([
       ["prod/esx-01 crash, common cause", "prod/esx-02 crash, common cause"],
       ["prod/esx-03 crash, common cause", "prod/esx-04 crash, common cause"],
     ]);
-    const [alone] = processes.filter(({ owner }) => owner === "host");
-    expect(YEAR / mean(alone.lifetime) + YEAR / mean(commonCauses[0].interval)).toBeCloseTo(1, 2);
+    const [independent] = processes.filter(({ owner }) => owner === "host");
+    expect(YEAR / mean(independent.lifetime) + YEAR / mean(commonCauses[0].interval)).toBeCloseTo(1, 2);
   });
 
-  test("with shocks that hit each with a chance", () => {
+  test("can be a shock in each rack that hits each host with some probability", () => {
     const { commonCauses } = shared("{shocks: {mtbf: 5y, chance: 30%}, among: rack}");
     expect(commonCauses).toHaveLength(2);
     expect(mean(commonCauses[0].interval)).toBeCloseTo(5 * YEAR, 0);
   });
 });
 
-test("what something else sets off happens then, not by itself", () => {
+test("a triggered failure has no rate of its own, and its trigger must exist", () => {
   const surge = "failures: {from: none, surge: {chance: 5%, when: feed, after: 5m, repair: 1d}}";
   const compiled = model(surge, "rack: {count: 2, needs: feed}, feed: {}");
   expect(rate(compiled, "prod/esx-01 surge")[0]).toBe(0);
   expect(() => model("failures: {surge: {chance: 5%, when: fed, repair: 1d}}")).toThrow(/"fed"/);
 });
 
-describe("what sets off a failure is the nearest", () => {
-  /** Who is hit after what. */
+describe("the trigger of a failure", () => {
+  /** Returns each common cause, formatted as "triggering domains: affected processes". */
   function hits(domains: string, hosts: string): string[] {
     const text = `
 domains: {${domains}}
@@ -168,27 +168,27 @@ clusters: {prod: {platform: plain, hosts: {esx: {count: 2, ${hosts}}}}}
   }
   const heat = "failures: {from: none, heat: {chance: 10%, when: cooling, after: 5m, repair: 1d}}";
 
-  test("that of one's own room", () => {
+  test("is the matching domain in the host's room", () => {
     expect(hits("room: {count: 2}, cooling: {count: 2, in: room}", `in: room, ${heat}`)).toEqual([
       "cooling-1: prod/esx-01 heat",
       "cooling-2: prod/esx-02 heat",
     ]);
   });
 
-  test("what one needs, wherever it is", () => {
+  test("is a domain that the host depends on, wherever that is located", () => {
     const rooms = "room: {count: 2}, cooling: {count: 3}";
     expect(hits(rooms, `in: room, needs: 1 of cooling-2 + cooling-3, ${heat}`)).toEqual([
       "cooling-2,cooling-3: prod/esx-01 heat,prod/esx-02 heat",
     ]);
   });
 
-  test("any, where none is nearer", () => {
+  test("is any matching domain if none is nearer than the others", () => {
     expect(hits("room: {count: 2}, cooling: {count: 2}", `in: room, ${heat}`)).toEqual([
       "cooling-1,cooling-2: prod/esx-01 heat,prod/esx-02 heat",
     ]);
   });
 
-  test("for domains, too: feeds trip each other within a room, or from room to room if each has one", () => {
+  test("is also the nearest for domains: feeds trip each other within a room, or across rooms if each room has one", () => {
     const trip = "failures: {trip: {chance: 10%, when: feed, repair: 1h}}";
     expect(hits(`room: {count: 2}, feed: {count: 4, in: room, ${trip}}`, "in: room")).toEqual([
       "feed-1,feed-2: feed-1 trip,feed-2 trip",

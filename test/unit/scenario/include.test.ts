@@ -1,4 +1,7 @@
-/** `include`: two files are one scenario, and each problem is told in the file that has it. */
+/**
+ * Tests `include`, which merges two files into one scenario and reports each problem in the file that
+ * contains it.
+ */
 import { writeFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import {
@@ -28,7 +31,7 @@ services:
   web: {needs: 50% of web}
 `;
 
-const over = (text: string, estate = ESTATE, variant?: string) =>
+const withInclude = (text: string, estate = ESTATE, variant?: string) =>
   parseScenario(`include: estate.yaml\n${text}`, "site/mine.yaml", {}, { "estate.yaml": estate }, variant);
 
 const messageOf = (read: () => unknown) => {
@@ -40,11 +43,11 @@ const messageOf = (read: () => unknown) => {
   throw new Error("it was read");
 };
 
-test("alone it is the scenario that is included", () => {
-  expect(compile(over(""))).toEqual(compile(parseScenario(ESTATE, "mine.yaml")));
+test("a file with only an include is the included scenario", () => {
+  expect(compile(withInclude(""))).toEqual(compile(parseScenario(ESTATE, "mine.yaml")));
 });
 
-describe("what both files name is one thing", () => {
+describe("entries with the same name in both files", () => {
   const esx = (text: string) => `clusters: {prod: {hosts: {esx: ${text}}}}`;
 
   test.each([
@@ -69,34 +72,34 @@ describe("what both files name is one thing", () => {
       "clusters: {prod: {recovery: {ha: {monitoring: true}}}}",
       { clusters: { prod: { recovery: { ha: { isolation: "power-off", monitoring: true } } } } },
     ],
-  ])("%s", (_, text, expected) => {
-    expect(over(text).written).toMatchObject(expected);
+  ])("are merged in the case \"%s\"", (_, text, expected) => {
+    expect(withInclude(text).written).toMatchObject(expected);
   });
 
-  test("another choice, other places and another rate take the place of the included ones", () => {
-    const { prod } = over("clusters: {prod: {recovery: {none: {autostart: true}}}}").scenario.clusters;
+  test("take a different choice, location or rate from the including file", () => {
+    const { prod } = withInclude("clusters: {prod: {recovery: {none: {autostart: true}}}}").scenario.clusters;
     expect(prod.recovery.name).toBe("none");
-    expect(compile(over(esx("{in: {rack-2: [x, y]}}"))).hosts.map(({ name }) => name)).toEqual([
+    expect(compile(withInclude(esx("{in: {rack-2: [x, y]}}"))).hosts.map(({ name }) => name)).toEqual([
       "prod/x",
       "prod/y",
     ]);
-    const { failures } = over(esx("{failures: {crash: {afr: 5%}}}")).scenario.clusters.prod.hosts.esx;
+    const { failures } = withInclude(esx("{failures: {crash: {afr: 5%}}}")).scenario.clusters.prod.hosts.esx;
     expect(Object.keys(failures)).toContain("psu");
   });
 
-  test("none takes a thing away, and a variant changes what is included", () => {
-    expect(compile(over("services: {web: none}")).services.map(({ name }) => name)).toEqual([
+  test("can be removed with \"none\", and changed by a variant", () => {
+    expect(compile(withInclude("services: {web: none}")).services.map(({ name }) => name)).toEqual([
       "management-plane",
     ]);
-    const more = over("variants: {more: {clusters.prod.instances.web.count: 9}}", ESTATE, "more");
+    const more = withInclude("variants: {more: {clusters.prod.instances.web.count: 9}}", ESTATE, "more");
     expect(more.scenario.clusters.prod.instances?.web).toMatchObject({ count: 9, cpu: 2 });
   });
 });
 
-describe("a problem is told where it is written", () => {
-  test("in the included file without its line, in the scenario with it", () => {
+describe("a problem is reported in the file that contains it,", () => {
+  test("with a quoted line for the scenario but not for the included file", () => {
     const message = messageOf(() =>
-      over(`horizon: soon${"\n# a line of the scenario".repeat(10)}`, ESTATE.replace("cpu: 2", "cpu: many")),
+      withInclude(`horizon: soon${"\n# a line of the scenario".repeat(10)}`, ESTATE.replace("cpu: 2", "cpu: many")),
     );
     const lines = message.split("\n");
     expect(lines[0]).toMatch(/^site\/mine\.yaml:2:10 horizon: /);
@@ -119,9 +122,9 @@ describe("a problem is told where it is written", () => {
     ["cpu: 2", "start: 4", /: … has no unit/],
     ["of web", "of hunter2", /"…"/],
     [" of web", " hunter2", /needs: /],
-  ])("in the included file without what is wrong there: case %#", (right, wrong, said) => {
-    const message = messageOf(() => compile(over("", ESTATE.replace(right, wrong))));
-    expect(message).toMatch(said);
+  ])("without revealing the invalid text of an included file (case %#)", (original, invalid, expected) => {
+    const message = messageOf(() => compile(withInclude("", ESTATE.replace(original, invalid))));
+    expect(message).toMatch(expected);
     expect(message).not.toContain("hunter2");
   });
 
@@ -132,21 +135,21 @@ describe("a problem is told where it is written", () => {
     ["an alias of a map", "start: &a {hunter2: 1}\n        diskTimeout: *a"],
     ["a merge", "<<: {cpu: hunter2}"],
     ["a key in a merge", "<<: {hunter2: 1}"],
-  ])("nor if that stands in %s", (_, wrong) => {
-    const estate = `clusters:\n  prod:\n    platform: plain\n    hosts: {esx: 2}\n    instances:\n      web:\n        ${wrong}\n`;
-    const message = messageOf(() => compile(over("", estate)));
+  ])("without revealing invalid included text that is inside %s", (_, invalid) => {
+    const estate = `clusters:\n  prod:\n    platform: plain\n    hosts: {esx: 2}\n    instances:\n      web:\n        ${invalid}\n`;
+    const message = messageOf(() => compile(withInclude("", estate)));
     expect(message).toMatch(/^site\/estate\.yaml:\d+:\d+ clusters\.prod\.instances\.web/);
     expect(message).not.toContain("hunter2");
   });
 
-  test("what only shows when it is put together, and warnings", () => {
-    expect(messageOf(() => compile(over("", ESTATE.replace("of web", "of wbe"))))).toMatch(
+  test("even if it is a compile error or a warning", () => {
+    expect(messageOf(() => compile(withInclude("", ESTATE.replace("of web", "of wbe"))))).toMatch(
       /^site\/estate\.yaml:12:16 [^\n]*$/,
     );
-    expect(messageOf(() => compile(over("services: {web: {needs: wbe}}")))).toMatch(
+    expect(messageOf(() => compile(withInclude("services: {web: {needs: wbe}}")))).toMatch(
       /^site\/mine\.yaml:2:25 /,
     );
-    const idle = over("domains: {cooling: {}}", ESTATE.replace("rack: 2", "rack: 2\n  feed: 2"));
+    const idle = withInclude("domains: {cooling: {}}", ESTATE.replace("rack: 2", "rack: 2\n  feed: 2"));
     const places = warningsOn(idle, compile(idle)).map(({ file, line, path }) => `${file}:${line} ${path}`);
     expect(places).toEqual(
       expect.arrayContaining(["site/mine.yaml:2 domains.cooling", "site/estate.yaml:3 domains.feed"]),
@@ -164,7 +167,7 @@ describe("a problem is told where it is written", () => {
       "include: mine.yaml\ndomains: {rack: 2}",
       /mine\.yaml:1:1 include: this key is not allowed in an included file/,
     ],
-  ])("%s", (text, expected) => {
+  ])("and the invalid include in %s is rejected", (text, expected) => {
     writeFileSync(inFolder("estate.yaml"), ESTATE);
     writeFileSync(inFolder("mine.yaml"), text);
     expect(messageOf(() => parseVariants(text, inFolder("mine.yaml")))).toMatch(expected);
@@ -178,13 +181,13 @@ test.each([
   "a: *hunter2",
   "services: {hunter2: {environment: hunter2}}",
   "clusters: [{name: hunter2}]\nhunter2: hunter2",
-])("what is no scenario is refused without its content: %j", (secret) => {
-  const message = messageOf(() => over("", secret));
+])("an included file that is not a scenario is rejected without revealing its content: %j", (secret) => {
+  const message = messageOf(() => withInclude("", secret));
   expect(message).toMatch(/^site\/mine\.yaml:1:10 include: "estate.yaml" is not a scenario: /);
   expect(message).not.toContain("hunter2");
 });
 
-test("the included text goes with the scenario, and into its hash", () => {
+test("the included text is stored with the scenario, and is part of its hash", () => {
   writeFileSync(inFolder("estate.yaml"), ESTATE);
   writeFileSync(inFolder("mine.yaml"), "include: estate.yaml");
   const { asWritten, files, source, written } = loadScenario(inFolder("mine.yaml"));
@@ -193,8 +196,8 @@ test("the included text goes with the scenario, and into its hash", () => {
   expect(scenarioHash(source.text, files)).not.toBe(scenarioHash(source.text, {}));
 });
 
-test("ranges at the same line and column of the two files are two", () => {
+test("ranges at the same line and column of the two files are separate uncertain parameters", () => {
   const feed = (name: string) => `domains: {feed-${name}: {failures: {outage: {mtbf: {unknown: 2y..9y}}}}}`;
-  const { ranges } = over(feed("a"), `#\n${feed("b")}\nclusters: {c: {platform: plain, hosts: {h: 1}}}`);
+  const { ranges } = withInclude(feed("a"), `#\n${feed("b")}\nclusters: {c: {platform: plain, hosts: {h: 1}}}`);
   expect(new Set(ranges.map(({ input }) => input)).size).toBe(2);
 });

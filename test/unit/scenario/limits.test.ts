@@ -1,4 +1,7 @@
-/** Scenarios that ask for the impossible end soon, in one error; the largest sites do not. */
+/**
+ * A scenario that exceeds a limit fails quickly with a single error, while the largest realistic sites still
+ * run.
+ */
 import { writeFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { Simulation } from "../../../src/engine/simulation.ts";
@@ -9,8 +12,8 @@ import { useTemporaryFolder } from "../../support/temporary-folder.ts";
 
 const inFolder = useTemporaryFolder();
 
-const many = (count: number, one: (i: number) => string, between = ", ") =>
-  Array.from({ length: count }, (_, i) => one(i)).join(between);
+const repeated = (count: number, itemOf: (i: number) => string, separator = ", ") =>
+  Array.from({ length: count }, (_, i) => itemOf(i)).join(separator);
 
 function site({
   top = "",
@@ -38,17 +41,17 @@ function errorOf(text: string): ScenarioError {
 }
 
 const bomb = (line: (before: string) => string) =>
-  `a0: &a0 {x: 1}\n${many(30, (i) => `a${i + 1}: &a${i + 1} ${line(`*a${i}`)}`, "\n")}`;
+  `a0: &a0 {x: 1}\n${repeated(30, (i) => `a${i + 1}: &a${i + 1} ${line(`*a${i}`)}`, "\n")}`;
 const rooms = (count: number, word: string) =>
-  `r0: {kind: room}, ${many(count, (i) => `r${i + 1}: {kind: room, ${word}: r${i}}`)}`;
+  `r0: {kind: room}, ${repeated(count, (i) => `r${i + 1}: {kind: room, ${word}: r${i}}`)}`;
 
 const IMPOSSIBLE: Record<string, [text: string, message: RegExp]> = {
   "aliases of aliases": [
-    bomb((before) => `[${many(9, () => before)}]`),
+    bomb((before) => `[${repeated(9, () => before)}]`),
     /500,000 values after YAML aliases are expanded/,
   ],
   "merges of merges": [
-    bomb((before) => `{<<: [${many(9, () => before)}]}`),
+    bomb((before) => `{<<: [${repeated(9, () => before)}]}`),
     /500,000 values after YAML aliases are expanded/,
   ],
   "an alias of what it is in": ["a: &a [*a]", /this alias has no anchor/],
@@ -59,7 +62,7 @@ const IMPOSSIBLE: Record<string, [text: string, message: RegExp]> = {
   "a long amount": [site({ top: `warmUp: ${"1h".repeat(400)}` }), /too long for a duration/],
   "what is no map or list": [site({ top: "title: !!binary aGk=" }), /tag \(!!\) is not supported/],
   "a key that maps have": [site({ top: "only: {toString: 1}" }), /cannot be a key/],
-  "many variants": [site({ top: `variants: {${many(101, (i) => `v${i}: {}`)}}` }), /at most 100 variants/],
+  "many variants": [site({ top: `variants: {${repeated(101, (i) => `v${i}: {}`)}}` }), /at most 100 variants/],
   "a horizon of aeons": [site({ top: "horizon: 1e9y" }), /the maximum is 10000y/],
   "a count": [site({ hosts: "count: 1e9" }), /too large/],
   "a count in a place": [site({ hosts: "in: {rack-1: 1e9}" }), /50,000 hosts/],
@@ -78,12 +81,12 @@ const IMPOSSIBLE: Record<string, [text: string, message: RegExp]> = {
     /500,000 instances/,
   ],
   "kinds per themselves": [
-    site({ domains: many(14, (i) => `r${i}: {kind: rack, per: rack}`) }),
+    site({ domains: repeated(14, (i) => `r${i}: {kind: rack, per: rack}`) }),
     /200,000 domains/,
   ],
   "a chain of places": [site({ domains: rooms(120, "in") }), /chain is more than 100 levels deep/],
   "a chain of services": [
-    site({ services: `s0: {needs: vm}, ${many(120, (i) => `s${i + 1}: {needs: s${i}}`)}` }),
+    site({ services: `s0: {needs: vm}, ${repeated(120, (i) => `s${i + 1}: {needs: s${i}}`)}` }),
     /chain is more than 100 levels deep/,
   ],
   "failures without end": [
@@ -97,7 +100,7 @@ const IMPOSSIBLE: Record<string, [text: string, message: RegExp]> = {
   "rounds in no time": [site({ top: "changes: {p: {to: c, every: 1ms}}" }), /a million rollouts/],
 };
 
-/** These take seconds. */
+/** Over-limit scenarios that take seconds to reject, and so run only with the slow tests. */
 const LARGE: typeof IMPOSSIBLE = {
   "a million words": [`#\n`.repeat(500_001), /exceeds the size limit here/],
   "all needing all": [
@@ -106,13 +109,13 @@ const LARGE: typeof IMPOSSIBLE = {
   ],
 };
 
-function isRefused(_: string, [text, message]: [string, RegExp]): void {
+function expectRejected(_: string, [text, message]: [string, RegExp]): void {
   const { problems } = errorOf(text);
   expect(problems.map((problem) => problem.message)).toEqual([expect.stringMatching(message)]);
 }
 
-test.each(Object.entries(IMPOSSIBLE))("%s", isRefused);
-provedTest.each(Object.entries(LARGE))("%s", isRefused);
+test.each(Object.entries(IMPOSSIBLE))("a scenario with %s is rejected with a single error", expectRejected);
+provedTest.each(Object.entries(LARGE))("a scenario with %s is rejected with a single error", expectRejected);
 
 provedTest("16,384 hosts, each with its power supplies, and 200,000 instances are simulated", () => {
   const text = site({
@@ -124,14 +127,14 @@ provedTest("16,384 hosts, each with its power supplies, and 200,000 instances ar
   expect(new Simulation(modelOf(text)).run("1", 0)).toBeGreaterThan(0);
 });
 
-test("thousands of long mistakes are told in less than 4 kB, and counted", () => {
-  const { message, problems } = errorOf(site({ top: many(2000, (i) => `${"€".repeat(200)}${i}: 1`, "\n") }));
+test("thousands of long errors are reported in less than 4 kB, with a count of those omitted", () => {
+  const { message, problems } = errorOf(site({ top: repeated(2000, (i) => `${"€".repeat(200)}${i}: 1`, "\n") }));
   expect(Buffer.byteLength(message)).toBeLessThan(3400);
-  const told = message.match(/^s\.yaml/gm)?.length ?? 0;
-  expect([problems.length, message.split("\n").at(-1)]).toEqual([2000, `... and ${2000 - told} more`]);
+  const printed = message.match(/^s\.yaml/gm)?.length ?? 0;
+  expect([problems.length, message.split("\n").at(-1)]).toEqual([2000, `... and ${2000 - printed} more`]);
 });
 
-test("changes from outside have the limits of the text", () => {
+test("overrides are subject to the same limits as the file", () => {
   const deep = JSON.parse(`${"[".repeat(20_000)}${"]".repeat(20_000)}`);
   for (const changes of [
     { only: deep },
@@ -142,14 +145,14 @@ test("changes from outside have the limits of the text", () => {
     expect(() => parseScenario(site({}), "s.yaml", changes)).toThrow(/^s.yaml:\S+ override: /);
 });
 
-test("people can be called like their cluster", () => {
+test("a team can have the same name as a cluster", () => {
   expect(new Simulation(modelOf(site({ top: "people: {c: {response: 1h}}" }))).run("1", 0)).toBeGreaterThan(
     0,
   );
 });
 
 test("an anchor can be used hundreds of times", () => {
-  const domains = `first: &rack {kind: rack}, ${many(300, (i) => `r${i}x: *rack`)}`;
+  const domains = `first: &rack {kind: rack}, ${repeated(300, (i) => `r${i}x: *rack`)}`;
   expect(modelOf(site({ domains })).domains.length).toBeGreaterThan(300);
 });
 
@@ -159,8 +162,8 @@ test("thousands of hosts can have a common cause", () => {
   expect(jointFailure?.weights.at(-1)).toBeCloseTo(0.1 / 3.6e6, 15);
 });
 
-provedTest("a history with too many events is given up early, by the worker threads too", async () => {
-  const top = `changes: {${many(20, (i) => `p${i}: {to: s, every: 40s, takes: 1s}`)}}`;
+provedTest("a replication with too many events is aborted early, also in worker threads", async () => {
+  const top = `changes: {${repeated(20, (i) => `p${i}: {to: s, every: 40s, takes: 1s}`)}}`;
   writeFileSync(inFolder("s.yaml"), site({ top, services: "s: {count: 5, needs: 1 of h}" }));
   const { code, stderr } = await quorate(["run", "s.yaml", "-q", "-n", "2", "--method", "plain"], inFolder());
   expect([code, stderr]).toEqual([

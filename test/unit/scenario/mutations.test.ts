@@ -5,8 +5,11 @@ import { compile, loadScenario, parseScenario, ScenarioError } from "../../../sr
 import { cases } from "../../support/cases.ts";
 import { SMALL } from "./texts.ts";
 
-/** A scenario is either right or gives a ScenarioError whose problems lie in the file. */
-function isHandled(text: string, overrides = {}): void {
+/**
+ * Asserts that `text` either compiles or throws a ScenarioError whose problems have positions inside the
+ * file.
+ */
+function expectHandled(text: string, overrides = {}): void {
   try {
     const model = compile(parseScenario(text, "s.yaml", overrides));
     expect(model.hosts.length).toBeGreaterThan(0);
@@ -25,7 +28,7 @@ function isHandled(text: string, overrides = {}): void {
 
 type Tree = Record<string, unknown>;
 
-/** Paths of everything in a tree, maps and lists too. */
+/** Returns the path of every node in a tree, including maps and lists. */
 function pathsOf(value: unknown): string[][] {
   if (typeof value !== "object" || value === null) return [];
   return Object.entries(value).flatMap(([key, child]) => [
@@ -134,40 +137,40 @@ function mutate(tree: Tree, { path, what, value, key, from }: Mutation): void {
   if (what === "rename" || what === "remove") delete map[last];
 }
 
-test("any mutation of a right scenario is either right or a ScenarioError", () => {
+test("any mutation of a valid scenario either compiles or throws a ScenarioError", () => {
   fc.assert(
     fc.property(fc.array(mutation, { minLength: 1, maxLength: 3 }), (mutations) => {
       const tree = parse(SMALL) as Tree;
-      for (const one of mutations) mutate(tree, one);
-      isHandled(stringify(tree));
+      for (const change of mutations) mutate(tree, change);
+      expectHandled(stringify(tree));
     }),
     { numRuns: cases(100), seed: 20260 },
   );
 });
 
-test("any edit of the text is either right or a ScenarioError", () => {
-  const piece = fc.oneof(
+test("any edit of the text either compiles or throws a ScenarioError", () => {
+  const insertion = fc.oneof(
     fc.string({ maxLength: 4 }),
     fc.constantFrom(": ", "\n", "  ", "- ", "{", "}", "&a ", "*a", "!!map ", "|", "\t"),
   );
   fc.assert(
-    fc.property(fc.nat(SMALL.length), fc.nat(30), piece, (start, length, text) => {
-      isHandled(SMALL.slice(0, start) + text + SMALL.slice(start + length));
+    fc.property(fc.nat(SMALL.length), fc.nat(30), insertion, (start, length, text) => {
+      expectHandled(SMALL.slice(0, start) + text + SMALL.slice(start + length));
     }),
     { numRuns: cases(100), seed: 20261 },
   );
 });
 
-test("any override is either right or a ScenarioError", () => {
+test("any override either compiles or throws a ScenarioError", () => {
   fc.assert(
     fc.property(fc.constantFrom(...paths), oddValue, (path, value) => {
-      isHandled(SMALL, { [path.map((key) => JSON.stringify(key)).join(".")]: value });
+      expectHandled(SMALL, { [path.map((key) => JSON.stringify(key)).join(".")]: value });
     }),
     { numRuns: cases(50), seed: 20262 },
   );
 });
 
-test("what is written as JSON is the same scenario", () => {
+test("a scenario written as JSON compiles to the same model", () => {
   const { source } = loadScenario("scenarios/opencenter-vsphere.yaml");
   const json = JSON.stringify(source.document.toJS());
   expect(compile(parseScenario(json, "s.yaml"))).toEqual(compile(parseScenario(source.text, "s.yaml")));

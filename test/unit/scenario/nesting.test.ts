@@ -1,4 +1,7 @@
-/** Hosts that are instances: what they are like, and what cannot be, with its place in the file. */
+/**
+ * Tests nested hosts, which are instances of another cluster: their properties, and the position of each
+ * error in the file.
+ */
 import { describe, expect, test } from "vitest";
 import { fixed } from "../../../src/kernel/distributions.ts";
 import { compile, parseScenario, ScenarioError } from "../../../src/scenario/index.ts";
@@ -24,7 +27,10 @@ services:
   control: {quorum: {etcd: inner}}
 `;
 
-/** TEXT with one piece replaced; « marks where a problem is expected. */
+/**
+ * Returns `TEXT` with `original` replaced, and the position of the « in `replacement`, which marks the
+ * expected problem.
+ */
 function marked(original: string, replacement: string) {
   expect(TEXT.split(original)).toHaveLength(2);
   const text = TEXT.replace(original, () => replacement);
@@ -45,7 +51,7 @@ const hostsOf = (text: string) => {
   }));
 };
 
-test("a nested host has the size of its instance, less what the platform keeps, and no failures of its own", () => {
+test("a nested host has the size of its instance minus the platform's reservation, and no failure modes of its own", () => {
   const hosts = hostsOf(TEXT);
   expect(hosts.map(({ name, is }) => `${name}: ${is}`)).toEqual([
     "inner/node-01: outer/vm-1",
@@ -55,14 +61,14 @@ test("a nested host has the size of its instance, less what the platform keeps, 
     "outer/esx-02: ",
     "outer/esx-03: ",
   ]);
-  // KubeVirt keeps one core and some memory of each node.
+  // KubeVirt reserves one core and some memory on each node.
   const bare = hostsOf(TEXT.replace("outer/vm}", "vm, reserved: {cpu: 0, memory: 0B}}"));
   expect(bare[0]).toMatchObject({ cores: 4, memory: 16 * 1024 ** 3, boot: fixed(45) });
   expect(hosts[0].cores).toBe(3);
   expect(compiled(TEXT).processes.filter(({ name }) => name.startsWith("inner/"))).toEqual([]);
 });
 
-test("several groups of instances and servers beside them", () => {
+test("a cluster can mix nested hosts from several instance groups with physical hosts", () => {
   const groups =
     "{control: {instances: [outer/small, vm], reserved: {cpu: 0, memory: 0B}}, metal: {count: 2, cpu: 8, memory: 8GiB}}";
   const mixed = compiled(TEXT.replace("{node: {instances: outer/vm}}", groups));
@@ -77,11 +83,11 @@ test("several groups of instances and servers beside them", () => {
     ["inner/metal-01", undefined, 7],
     ["inner/metal-02", undefined, 7],
   ]);
-  const own = mixed.processes.filter(({ owner, subject }) => owner === "host" && subject < 6);
-  expect([...new Set(own.map(({ subject }) => subject))]).toEqual([4, 5]);
+  const hostProcesses = mixed.processes.filter(({ owner, subject }) => owner === "host" && subject < 6);
+  expect([...new Set(hostProcesses.map(({ subject }) => subject))]).toEqual([4, 5]);
 });
 
-describe("what cannot be", () => {
+describe("invalid nesting is rejected", () => {
   const cases: [what: string, original: string, replacement: string, message: RegExp][] = [
     ["an unknown group", "outer/vm}", "«outer/vms}", /"outer\/vms"; did you mean "outer\/vm"\?/],
     ["one of several unknown", "outer/vm}", "[outer/small, «vmm]}", /"vmm"/],
@@ -99,7 +105,7 @@ describe("what cannot be", () => {
     ],
   ];
 
-  test.each(cases)("%s", (_what, original, replacement, message) => {
+  test.each(cases)("at its position in the case \"%s\"", (_what, original, replacement, message) => {
     const { text, line, column } = marked(original, replacement);
     let found: unknown;
     try {
@@ -112,7 +118,7 @@ describe("what cannot be", () => {
     expect(found.problems.map((problem) => [problem.line, problem.column])).toContainEqual([line, column]);
   });
 
-  test("a circle through several clusters", () => {
+  test("if several clusters run on each other in a cycle", () => {
     const text = TEXT.replace(
       "{esx: {count: 3, cpu: 16, memory: 64GiB, in: rack}}",
       "{esx: {instances: inner/pod}}",
@@ -120,7 +126,7 @@ describe("what cannot be", () => {
     expect(() => compiled(text)).toThrow(/runs on itself/);
   });
 
-  test("one group as the hosts of two clusters", () => {
+  test("if one instance group provides the hosts of two clusters", () => {
     const text = TEXT.replace(
       "  outer:\n",
       "  other:\n    platform: plain\n    hosts: {node: {instances: outer/vm}}\n  outer:\n",

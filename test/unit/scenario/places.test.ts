@@ -1,4 +1,6 @@
-/** Where things are and what they need: names, numbers in front of them, and the near one. */
+/**
+ * Tests how locations and dependencies are resolved: names, k-of-n amounts and the nearest matching domain.
+ */
 import { describe, expect, test } from "vitest";
 import { compile, parseScenario } from "../../../src/scenario/index.ts";
 
@@ -10,30 +12,30 @@ clusters: {prod: {platform: plain, hosts: {${hosts}}}}
   const compiled = compile(parseScenario(text, "s.yaml"));
   return compiled.hosts.map(({ requirements }) =>
     requirements
-      .map(({ effect, need, domains: of }) => {
-        const names = of.map((domain) => compiled.domains[domain].name).join("+");
-        return `${effect} ${of.length === 1 ? "" : `${need} of `}${names}`;
+      .map(({ effect, need, domains: required }) => {
+        const names = required.map((domain) => compiled.domains[domain].name).join("+");
+        return `${effect} ${required.length === 1 ? "" : `${need} of `}${names}`;
       })
       .join(", "),
   );
 }
 
-describe("hosts are in", () => {
-  test("places of one kind, in order and evenly", () => {
+describe("hosts are distributed over domains", () => {
+  test("in order and evenly by default", () => {
     expect(hostsOf("rack: {count: 2}", "esx: {count: 5, in: rack}")).toEqual([
       ...["down rack-1", "down rack-1", "down rack-1", "down rack-2", "down rack-2"],
     ]);
   });
 
-  test("so many in each", () => {
+  test("by explicit counts, which must add up to the group's count", () => {
     const racks = hostsOf("rack: {count: 2}", "esx: {count: 4, in: {rack-1: 1, rack-2: 3}}");
     expect(racks).toEqual(["down rack-1", "down rack-2", "down rack-2", "down rack-2"]);
     expect(() => hostsOf("rack: {count: 2}", "esx: {count: 4, in: {rack-1: 1, rack-2: 2}}")).toThrow(/4/);
   });
 });
 
-describe("so many for each", () => {
-  test("two switches per rack are those of the rack", () => {
+describe("with \"per\",", () => {
+  test("each rack depends on its own two switches", () => {
     const domains = "rack: {count: 2, needs: 1 of switch}, switch: {count: 2, per: rack}";
     expect(hostsOf(domains, "esx: {count: 2, in: rack}")).toEqual([
       "down rack-1, cut-off 1 of switch-1+switch-2",
@@ -41,7 +43,7 @@ describe("so many for each", () => {
     ]);
   });
 
-  test("two hosts per rack, in racks that are per room", () => {
+  test("hosts can be created per rack, in racks that are created per room", () => {
     const domains = "room: {count: 2}, rack: {count: 2, per: room}, switch: {per: rack}";
     const hosts = hostsOf(domains, "esx: {count: 2, per: rack, needs: switch}");
     const rack = (number: number) => `down rack-${number}, cut-off switch-${number}`;
@@ -53,27 +55,27 @@ describe("so many for each", () => {
     expect(() => hostsOf("rack: {}", "esx: {per: rack, in: rack}")).toThrow(/remove "in"/);
   });
 
-  test("hosts have power supplies of their own, each on a feed near the host", () => {
+  test("each host gets its own power supplies, each on the feed nearest to the host", () => {
     const text = `
 domains: {rack: {count: 2}, feed: {per: rack}, main: {kind: feed}, psu-a: {per: esx, needs: feed}, psu-b: {per: esx, needs: main}}
 clusters: {prod: {platform: plain, hosts: {old: {count: 1}, esx: {count: 2, in: rack, needs: 1 of psu-a + psu-b}}}}
 `;
     const { domains, hosts } = compile(parseScenario(text, "s.yaml"));
     const needs = ({ requirements }: Pick<(typeof hosts)[0], "requirements">) =>
-      requirements.map((one) => one.domains.map((domain) => domains[domain].name).join("+"));
+      requirements.map((requirement) => requirement.domains.map((domain) => domains[domain].name).join("+"));
     expect(hosts.map(needs)).toEqual([[], ["rack-1", "psu-a-1+psu-b-1"], ["rack-2", "psu-a-2+psu-b-2"]]);
     const supplies = domains.filter(({ level }) => level === "power-supply");
     expect(supplies.map(needs)).toEqual([["feed-1"], ["feed-2"], ["main"], ["main"]]);
   });
 
-  test("two of them in each host under one name", () => {
+  test("every host of every group can get two power supplies under one name", () => {
     expect(hostsOf("psu: {count: 2, per: host}", "a: {needs: 1 of psu}, b: {needs: 1 of psu}")).toEqual([
       "down 1 of psu-1+psu-2",
       "down 1 of psu-3+psu-4",
     ]);
   });
 
-  test("fewer than there are places is an error that says so", () => {
+  test("an unknown target or an additional \"in\" is rejected, and too low a count with \"in\" suggests \"per\"", () => {
     const domains = "rack: {count: 4}, switch: {count: 2, in: rack}";
     expect(() => hostsOf(domains, "esx: {in: rack}")).toThrow(
       /a count of 2 cannot cover the 4 domains of "rack".*per: rack/,
@@ -90,8 +92,8 @@ clusters:
   });
 });
 
-describe("what a place needs, its hosts need", () => {
-  test("the near one of what is in places, one of what is not", () => {
+describe("the dependencies of a host", () => {
+  test("include those of its rack, which resolve to the nearest domain if it has a location", () => {
     const domains =
       "feed: {count: 2}, switch: {count: 2, in: rack}, rack: {count: 2, needs: [switch, 1 of feed]}";
     expect(hostsOf(domains, "esx: {count: 2, in: rack}")).toEqual([
@@ -100,7 +102,7 @@ describe("what a place needs, its hosts need", () => {
     ]);
   });
 
-  test("what the host says of it holds: a battery of its own", () => {
+  test("override those of its rack, so that a host can add a battery", () => {
     const text = `
 domains: {feed: {count: 2}, battery: {lasts: 5m}, rack: {needs: 1 of feed}}
 clusters: {prod: {platform: plain, hosts: {esx: {in: rack, needs: 1 of feed + battery}}}}
@@ -109,7 +111,7 @@ clusters: {prod: {platform: plain, hosts: {esx: {in: rack, needs: 1 of feed + ba
     expect(requirements).toMatchObject([{ domains: [3] }, { domains: [0, 1], after: { a: 300 } }]);
   });
 
-  test("what stands in for another lasts and recharges as that does", () => {
+  test("may be alternatives only if they have the same ride-through time and recharge factor", () => {
     const two = (more: string) => () =>
       hostsOf(`feed-a: {lasts: 10m}, feed-b: {${more}}`, "esx: {needs: 1 of feed-a + feed-b}");
     expect(two("lasts: 10m")).not.toThrow();
@@ -117,7 +119,7 @@ clusters: {prod: {platform: plain, hosts: {esx: {in: rack, needs: 1 of feed + ba
     expect(two("lasts: 10m, recharge: 3")).toThrow(/must have the same "lasts", "recharge"/);
   });
 
-  test("names are found as people write them", () => {
+  test("can be named with a space instead of a hyphen", () => {
     const [host] = hostsOf(
       "rack: {count: 2}, switch: {count: 2}",
       "esx: {count: 1, in: rack 2, needs: switch 1}",
@@ -130,7 +132,7 @@ test.each([
   ["3 over three zones: any two apart", "count: 3", "separate", undefined],
   ["5 over three zones: at most two in one", "count: 5", "spread", 1],
   ["3 that may be in two of them", "count: 3, in: [zone-1, zone-2]", "spread", 1],
-])("instances are spread, %s", (_, group, kind, maxSkew) => {
+])("spread compiles to the expected soft rule for %s", (_, group, kind, maxSkew) => {
   const text = `
 domains: {zone: {count: 3}}
 clusters: {prod: {platform: plain, hosts: {esx: {count: 2, per: zone}}, instances: {vm: {${group}, spread: zone}}}}
@@ -139,7 +141,7 @@ clusters: {prod: {platform: plain, hosts: {esx: {count: 2, per: zone}}, instance
   expect([rule.kind, rule.must, rule.maxSkew]).toEqual([kind, false, maxSkew]);
 });
 
-test("a place counts for a spread by the hosts there that may run the instances", () => {
+test("a spread rule considers only the hosts that may run its instances", () => {
   const { rules } = compile(
     parseScenario(
       `

@@ -1,4 +1,7 @@
-/** What a platform brings, what can be chosen of it, and what administrators tune. */
+/**
+ * Tests what a platform adds to a scenario, the choices that it offers, and the settings that administrators
+ * can tune.
+ */
 import { describe, expect, test } from "vitest";
 import { PLATFORMS } from "../../../src/catalog/platforms/index.ts";
 import { mean } from "../../../src/kernel/distributions.ts";
@@ -19,18 +22,18 @@ services:
 const model = (platform: string, more = "") => compile(parseScenario(site(platform, more), "s.yaml"));
 const recovery = (platform: string, more = "") => model(platform, more).clusters[0].recovery;
 
-describe("a platform brings what it cannot do without", () => {
+describe("a platform adds its management plane", () => {
   test.each([
     ["vsphere", ["vcenter"]],
     ["openstack", ["galera", "rabbitmq"]],
     ["proxmox", ["corosync"]],
     ["kubevirt", ["platform-etcd"]],
-  ])("%s: %j", (platform, parts) => {
+  ])("on %s, where it consists of %j", (platform, parts) => {
     const { services, quorums, groups, clusters } = model(platform);
     expect(services.map(({ name }) => name)).toEqual(["workers", "management-plane"]);
     expect(services[clusters[0].management].name).toBe("management-plane");
-    const there = [...quorums, ...groups].map(({ name }) => name).join(" ");
-    for (const part of parts) expect(there).toContain(part);
+    const names = [...quorums, ...groups].map(({ name }) => name).join(" ");
+    for (const part of parts) expect(names).toContain(part);
   });
 
   test("unless the cluster names another service, or none", () => {
@@ -39,8 +42,8 @@ describe("a platform brings what it cannot do without", () => {
   });
 });
 
-describe("a choice is its name", () => {
-  test("with its own settings inside", () => {
+describe("a choice of the platform", () => {
+  test("is selected by name, with its settings nested under that name", () => {
     expect(recovery("openstack").by).not.toBe("automatic");
     expect(recovery("openstack", "recovery: masakari")).toMatchObject({
       by: "automatic",
@@ -50,7 +53,7 @@ describe("a choice is its name", () => {
     expect(tuned.concurrencyPerLostHost).toBe(8);
   });
 
-  test("every choice of every platform can be written", () => {
+  test("compiles for every option of every platform", () => {
     for (const { name, recovery, rebalancing, storage } of PLATFORMS) {
       for (const [key, choices] of Object.entries({ recovery, rebalancing, storage })) {
         for (const choice of Object.keys(choices)) model(name, `${key}: ${choice}`);
@@ -58,12 +61,12 @@ describe("a choice is its name", () => {
     }
   });
 
-  test("one that the platform lacks is an error with those it has", () => {
+  test("is rejected with the available options if the platform lacks it", () => {
     expect(() => model("proxmox", "recovery: masakari")).toThrow(/expected one of: ha-manager, none, people/);
   });
 });
 
-test("administrators tune a platform by the product's own names", () => {
+test("a platform is tuned with the product's own option names", () => {
   const usual = recovery("openstack", "recovery: people");
   const slower = recovery("{openstack: {service_down_time: 120s}}", "recovery: people");
   expect(mean(slower.deadAfter) - mean(usual.deadAfter)).toBeCloseTo(60, 6);
@@ -72,7 +75,7 @@ test("administrators tune a platform by the product's own names", () => {
   expect(() => model("{openstack: {service_downtime: 120s}}")).toThrow(/did you mean "service_down_time"/);
 });
 
-test("services that are alike have instances of their own", () => {
+test("identical services each get their own instances", () => {
   const text = site("plain", "management: none")
     .replace("worker: {", "tenant-etcd: {count: 3, cpu: 1, memory: 1GB, per: tenant}, worker: {")
     .concat("  tenant: {count: 2, quorum: {etcd: tenant-etcd}}\n  one: {needs: 1 of tenant}\n");
@@ -84,7 +87,7 @@ test("services that are alike have instances of their own", () => {
   ]);
 });
 
-test("a script says what happens when; nothing else does, with `only: script`", () => {
+test("a script compiles to timed failures and maintenance, and is rejected if it names an unknown host", () => {
   const script = `only: script\nscript:\n  - {at: 10h, fail: prod/esx-01, for: 2h}\n  - {at: 20h, maintain: prod/esx-02}\n`;
   const {
     script: events,

@@ -12,11 +12,14 @@ function problemsOf(text: string, overrides = {}): ScenarioError {
   throw new Error("the scenario was accepted");
 }
 
-test("the scenario the cases below start from is right", () => {
+test("the base scenario of the cases below is valid", () => {
   expect(compile(parseScenario(SMALL, "s.yaml")).instances).toHaveLength(7);
 });
 
-/** What is replaced in SMALL, by what (with the mark), and what is to be said. */
+/**
+ * Each case has a label, the text to replace in `SMALL`, its replacement with « at the expected position, and
+ * the expected message.
+ */
 const CASES: [what: string, original: string, replacement: string, message: RegExp][] = [
   ["bare duration", "mttr: 4h", "mttr: «4", /4 has no unit; did you mean 4s\?/],
   ["bare size", "memory: 128GiB", "memory: «128", /128 has no unit; did you mean 128GiB\?/],
@@ -393,8 +396,8 @@ clusters:
   ["bad indentation", "people:\n", "« people:\n", /same column/],
 ];
 
-describe("each problem is reported where it is, with the remedy", () => {
-  test.each(CASES)("%s", (_, original, replacement, message) => {
+describe("a problem is reported at its position, with a suggestion,", () => {
+  test.each(CASES)("in the case \"%s\"", (_, original, replacement, message) => {
     const { text, line, column } = marked(original, replacement);
     const error = problemsOf(text);
     expect(error.message).toMatch(message);
@@ -404,7 +407,7 @@ describe("each problem is reported where it is, with the remedy", () => {
   });
 });
 
-test("what YAML merges is there, and can be changed", () => {
+test("a YAML merge key supplies values, which can be overridden", () => {
   const text = SMALL.replace("web: {count", "web: &web {count").replace(
     "services:\n",
     "      more: {<<: *web, count: 2}\nservices:\n",
@@ -412,8 +415,8 @@ test("what YAML merges is there, and can be changed", () => {
   expect(compile(parseScenario(text, "s.yaml")).instances).toHaveLength(9);
 });
 
-describe("the printed text", () => {
-  test("has file, position, path, message, and the wrong value with a caret", () => {
+describe("the error message", () => {
+  test("has the file, position, path and description, and the invalid value with a caret", () => {
     const { message } = problemsOf(SMALL.replace("cpu: 16", "cpu: many"));
     expect(message).toBe(
       [
@@ -440,7 +443,7 @@ describe("the printed text", () => {
     expect(message).not.toContain("hunter2");
   });
 
-  test("lists all problems of a file at once, in its order", () => {
+  test("lists all problems of a file at once, in the order of their lines", () => {
     const text = SMALL.replace("mttr: 4h", "mttr: 4")
       .replace("cpu: 16", "cpuu: 16")
       .replace("{mtbf: 1y,", "{mtbf: 1y, fit: 5,")
@@ -448,14 +451,14 @@ describe("the printed text", () => {
     expect(problemsOf(text).problems.map(({ line }) => line)).toEqual([4, 15, 19, 26]);
   });
 
-  test("lists all that does not fit together at once", () => {
+  test("lists all unresolved references at once", () => {
     const text = SMALL.replace("{etcd: cp}", "{etcd: x}")
       .replace("apart: host", "apart: x")
       .replace("by: engineers", "by: x");
     expect(problemsOf(text).problems.map(({ line }) => line)).toEqual([19, 23, 26]);
   });
 
-  test("lists wrong names together with wrong keys, but none of what only stands at a wrong place", () => {
+  test("lists unknown names along with unknown keys, except names that may be defined under a misplaced key", () => {
     const text = SMALL.replace("cpu: 16", "cpuu: 16")
       .replace("{etcd: cp}", "{etcd: cpp}")
       .replace("needs: net", "needs: wires")
@@ -469,11 +472,11 @@ describe("the printed text", () => {
     ]);
   });
 
-  test("says the same thing of many hosts once", () => {
+  test("reports a problem that many hosts share only once", () => {
     expect(problemsOf(SMALL.replace("by: engineers", "by: x")).problems).toHaveLength(1);
   });
 
-  test("points at the key of what should hold a missing value", () => {
+  test("points at the parent key of a missing value", () => {
     const { problems } = problemsOf(`${SMALL}changes:\n  patches: {to: prod}\n`);
     expect(problems[0]).toMatchObject({
       line: 29,
@@ -483,7 +486,7 @@ describe("the printed text", () => {
     });
   });
 
-  test("of a file of 0.1.0 that lacks its name has five lines, and how to convert it", () => {
+  test("lists five problems and a hint to convert for a file of 0.1.0 that has no name", () => {
     const text = `randomFaults: false
 replications: 10
 crews: {engineers: {size: 1}}
@@ -495,10 +498,10 @@ services: {all: {requires: [{hosts: prod, atLeast: 1}]}}
     expect(problems).toHaveLength(6);
     expect(problems[0].message).toBe("this key is from version 0.1.0; write `only: script`");
     expect(problems[5].message).toContain('upgrade it with "quorate convert s.yaml"');
-    const alone = problemsOf(
+    const singleOldKey = problemsOf(
       "clusters: {prod: {platform: plain, hosts: {a: {}}}}\nservices: {all: {requires: [{hosts: prod, atLeast: 1}]}}",
     );
-    expect(alone.problems[0]).toMatchObject({
+    expect(singleOldKey.problems[0]).toMatchObject({
       line: 2,
       message: "this key is from version 0.1.0; write `needs: 1 of prod`",
     });
@@ -514,13 +517,13 @@ services: {all: {requires: [{hosts: prod, atLeast: 1}]}}
     ["? {a: 1}\n: 2\n", /s\.yaml:1:3 a key must be a name/],
     ["clusters: {}\n", /at least one cluster/],
     ["clusters: {a: {platform: plain, hosts: {}}}\n", /at least one host/],
-  ])("survives %j", (text, message) => {
+  ])("explains the malformed file %j", (text, message) => {
     expect(problemsOf(text).message).toMatch(message);
   });
 });
 
 describe("overrides", () => {
-  test("set values by path, also where there was none, and inside a choice that was a name", () => {
+  test("set values by path, even where the file has no value or only the name of a choice", () => {
     const text = SMALL.replace("management: none", "management: none\n    recovery: ha");
     const overrides = {
       "clusters.prod.hosts.host.count": 6,
@@ -531,7 +534,7 @@ describe("overrides", () => {
     expect(model.clusters[0].recovery.isolationResponse).toBe("power-off");
   });
 
-  test("are checked like the file", () => {
+  test("are validated like the file", () => {
     expect(problemsOf(SMALL, { "clusters.prod.hosts.host.count": 0 }).message).toMatch(
       /s\.yaml:14:.*too small/,
     );

@@ -1,4 +1,7 @@
-/** docs/reference/scenario.md has every key of the language, and examples that are right; UPDATE_DOCS=1 writes its tables anew. */
+/**
+ * docs/reference/scenario.md lists every key of the scenario language, and its examples are valid.
+ * UPDATE_DOCS=1 regenerates its tables.
+ */
 import { readFileSync, writeFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { parse, stringify } from "yaml";
@@ -13,7 +16,10 @@ import { type Settings, shortText, type Type } from "../../../src/scenario/schem
 const FILE = "docs/reference/scenario.md";
 const written = readFileSync(FILE, "utf8");
 
-/** Keys of the things of a path: `clusters.hosts` are those of each group of hosts of each cluster. */
+/**
+ * Returns the keys of the entries at `path`. For example, `clusters.hosts` gives the keys of a host group in
+ * a cluster.
+ */
 function settingsAt(path: string): Settings {
   let type: Type<unknown> | undefined = scenario;
   for (const key of path.split(".")) type = type?.settings?.[key].type.each;
@@ -40,7 +46,7 @@ function startText({ chance, after }: DefaultTree): string {
   return isSourcedDefault(after) ? `stops after \`${shortText(after.value)}\`` : `${chance.value} of starts fail`;
 }
 
-/** Kinds that are alike share a row. */
+/** Returns the table of domain kinds. Kinds with the same effect and default failures share a row. */
 function kindsTable(): string {
   const rows = new Map<string, string[]>();
   for (const [kind, { effect, failures }] of Object.entries(KINDS)) {
@@ -63,28 +69,28 @@ const TABLES: Readonly<Record<string, () => string>> = {
   "keys of script lines": () => keysTable(line.settings ?? {}),
 };
 
-/** The page with the tables below its markers as the language has them. */
+/** Returns the page with the table below each marker regenerated from the scenario schema. */
 function page(): string {
-  return written.replace(/<!-- (.*?) -->\n(\|.*\n)*/g, (_, what: string) => {
-    const table = TABLES[what] ?? (() => keysTable(settingsAt(what.replace("keys of ", ""))));
-    return `<!-- ${what} -->\n${table()}\n`;
+  return written.replace(/<!-- (.*?) -->\n(\|.*\n)*/g, (_, marker: string) => {
+    const table = TABLES[marker] ?? (() => keysTable(settingsAt(marker.replace("keys of ", ""))));
+    return `<!-- ${marker} -->\n${table()}\n`;
   });
 }
 
-test(`${FILE} has the keys there are`, () => {
+test(`${FILE} lists the current keys of the scenario language`, () => {
   if (process.env.UPDATE_DOCS !== undefined) writeFileSync(FILE, page());
   else expect(written).toBe(page());
 });
 
 const OUTAGES = "host,down,up\nesx-03,2025-03-01,2025-03-02\nesx-03,2026-04-01,2026-04-02\n";
-const [whole, ...parts] = [...written.matchAll(/```yaml\n([\s\S]*?)```/g)].map(([, yaml]) => yaml);
+const [firstExample, ...fragments] = [...written.matchAll(/```yaml\n([\s\S]*?)```/g)].map(([, yaml]) => yaml);
 
-test("the first example is a whole scenario", () => {
-  expect(compile(parseScenario(whole, "first.yaml")).services).toHaveLength(3);
+test("the first example is a complete scenario", () => {
+  expect(compile(parseScenario(firstExample, "first.yaml")).services).toHaveLength(3);
 });
 
-test.each(parts)("with this in it, too:\n%s", (part) => {
-  const text = stringify(merged(parse(whole) as RawMap, parse(part) as RawMap));
+test.each(fragments)("the first example stays valid when it is merged with %s", (fragment) => {
+  const text = stringify(merged(parse(firstExample) as RawMap, parse(fragment) as RawMap));
   const read = (variant?: string) =>
     parseScenario(text, "part.yaml", {}, { "outages.csv": OUTAGES }, variant);
   for (const variant of [undefined, ...read().variants]) compile(read(variant));

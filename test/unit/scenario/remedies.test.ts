@@ -1,4 +1,7 @@
-/** A message never recommends what is refused next: what it says to write is accepted where it is to stand. */
+/**
+ * An error message never suggests something invalid: the line that it proposes is accepted at the place where
+ * it belongs.
+ */
 import { describe, expect, test } from "vitest";
 import { parse } from "yaml";
 import { compile, parseScenario } from "../../../src/scenario/index.ts";
@@ -27,43 +30,49 @@ changes: {patches: {to: prod, every: 30d}}
 script: [{at: 1h, fail: rack-1}]
 `) as RawMap;
 
-function findingsOf(tree: RawMap): Diagnostic[] {
+function diagnosticsOf(tree: RawMap): Diagnostic[] {
   const reading = new ReadContext();
   new ConfigNode(reading, [], tree, managementDefaults(tree)).read(scenario);
   return reading.diagnostics;
 }
 
-/** Maps over maps; anything else takes the place of what is there. */
-function lay(under: RawMap, over: RawMap): void {
+/**
+ * Merges `over` into `under` in place. Maps are merged recursively, and any other value replaces the existing
+ * one.
+ */
+function mergeInto(under: RawMap, over: RawMap): void {
   for (const [key, value] of Object.entries(over)) {
-    if (isMap(under[key]) && isMap(value)) lay(under[key], value);
+    if (isMap(under[key]) && isMap(value)) mergeInto(under[key], value);
     else under[key] = value;
   }
 }
 
 const isBelow = (path: KeyPath, above: KeyPath) => above.every((key, i) => String(path[i]) === String(key));
 
-/** What the message about a wrong key says to write, or undefined; fails if that is refused where it is to stand. */
-function checkRemedy(at: KeyPath, key: string, value: unknown): string | undefined {
+/**
+ * Returns the line that the error for an unknown `key` at the path `at` suggests, or undefined if it suggests
+ * none. Fails the test if the suggested line is itself rejected.
+ */
+function checkSuggestion(at: KeyPath, key: string, value: unknown): string | undefined {
   const tree = structuredClone(BASE);
   const place = valueAt(tree, at) as RawMap;
   if (Object.hasOwn(place, key)) return undefined;
   place[key] = value;
-  const wrong = findingsOf(tree).find(
+  const diagnostic = diagnosticsOf(tree).find(
     ({ path, atKey }) => atKey && pathText(path) === pathText([...at, key]),
   );
-  const [, line, beside] = /write `(.*?)`( at the top level)?/.exec(wrong?.message ?? "") ?? [];
-  // Of words of 0.1.0 `quorate convert` knows more.
-  if (wrong === undefined || line === undefined || wrong.isOld) return undefined;
+  const [, line, atTopLevel] = /write `(.*?)`( at the top level)?/.exec(diagnostic?.message ?? "") ?? [];
+  // Keys of 0.1.0 are skipped, because `quorate convert` handles them more completely.
+  if (diagnostic === undefined || line === undefined || diagnostic.isOld) return undefined;
   delete place[key];
-  const remedy = parse(line) as RawMap;
-  expect(remedy, "what was written is proposed").not.toEqual({ [key]: value });
-  const target = beside === undefined ? at : [];
-  lay(valueAt(tree, target) as RawMap, remedy);
-  // Of what excludes each other the other one must go.
-  const refused = findingsOf(tree).filter(
+  const suggestion = parse(line) as RawMap;
+  expect(suggestion, "what was written is proposed").not.toEqual({ [key]: value });
+  const target = atTopLevel === undefined ? at : [];
+  mergeInto(valueAt(tree, target) as RawMap, suggestion);
+  // Conflicts between mutually exclusive keys are ignored, because the user would remove the other key.
+  const refused = diagnosticsOf(tree).filter(
     ({ path, message }) =>
-      Object.keys(remedy).some((word) => isBelow(path, [...target, word])) &&
+      Object.keys(suggestion).some((word) => isBelow(path, [...target, word])) &&
       !message.startsWith("only one of"),
   );
   const shown = `${[...at, key].join(".")}: ${shortText(value)} -> ${line}`;
@@ -74,7 +83,7 @@ function checkRemedy(at: KeyPath, key: string, value: unknown): string | undefin
   return line;
 }
 
-/** What holds things by their names, which have no other word. */
+/** The keys of maps whose entries have user-chosen names, so that no key inside them is unknown. */
 const BY_NAME = [
   "people",
   "domains",
@@ -88,12 +97,12 @@ const BY_NAME = [
   "recovery",
 ];
 
-/** Every map of the base in which keys have a meaning. */
+/** Returns the path of every map in `value` whose keys are keywords rather than user-chosen names. */
 function placesIn(value: unknown, path: KeyPath = []): KeyPath[] {
-  if (Array.isArray(value)) return value.flatMap((one, i) => placesIn(one, [...path, i]));
+  if (Array.isArray(value)) return value.flatMap((child, i) => placesIn(child, [...path, i]));
   if (!isMap(value)) return [];
   const isByName = BY_NAME.includes(String(path.at(-1))) && !BY_NAME.includes(String(path.at(-2)));
-  const inner = Object.entries(value).flatMap(([key, one]) => placesIn(one, [...path, key]));
+  const inner = Object.entries(value).flatMap(([key, child]) => placesIn(child, [...path, key]));
   return isByName ? inner : [path, ...inner];
 }
 
@@ -105,26 +114,26 @@ const WORDS = [
 ];
 const VALUES = [5, "2y", "10%", "rack-1", { count: 3 }, { every: "2y", for: "1h" }, ["rack-1"]];
 
-/** Every word with every value. */
+/** Every combination of a word that users may try as a key with a sample value. */
 const WRITTEN = VALUES.flatMap((_, n) =>
   WORDS.map((word, i) => [word, VALUES[(i + n) % VALUES.length]] as const),
 );
 
 test.each(PLACES.map((place, i) => [place.join(".") || "the top", place, i] as const))(
-  "whatever is written at %s by another word",
+  "the lines suggested for unknown keys at %s are valid",
   (_, place, first) => {
-    // Some at each place, others at the next.
-    const each = Math.ceil(WRITTEN.length / cases(60));
-    const lines = WRITTEN.filter((_, i) => i % each === first % each).map(([word, value]) =>
-      checkRemedy(place, word, value),
+    // Each place checks a different subset of the combinations.
+    const stride = Math.ceil(WRITTEN.length / cases(60));
+    const lines = WRITTEN.filter((_, i) => i % stride === first % stride).map(([word, value]) =>
+      checkSuggestion(place, word, value),
     );
     expect(lines.filter((line) => line !== undefined).length).toBeGreaterThan(0);
   },
 );
 
-test("the example of each key of the language can be written there", () => {
+test("the example value of every key is valid at that key", () => {
   const tree = structuredClone(BASE);
-  const given = new ConfigNode(new ReadContext(), [], tree, managementDefaults(tree));
+  const root = new ConfigNode(new ReadContext(), [], tree, managementDefaults(tree));
   const check = (type: Type<unknown>, at: ConfigNode) => {
     for (const [key, { type: inner }] of Object.entries(type.settings ?? {})) {
       const example = exampleOf(inner);
@@ -137,10 +146,10 @@ test("the example of each key of the language can be written there", () => {
     if (type.each !== undefined)
       check(type.each, at.at(Object.keys(isMap(at.written) ? at.written : {})[0] ?? "thing"));
   };
-  check(scenario, given);
+  check(scenario, root);
 });
 
-describe("what people wrote is answered with the line that is right", () => {
+describe("the exact replacement line is suggested", () => {
   test.each([
     [[], "rooms", { "room-a": {}, "room-b": {} }, "domains: {room-a: {}, room-b: {}}"],
     [[], "hosts", 5, "clusters: {prod: {hosts: {esx: 5}}}"],
@@ -158,13 +167,13 @@ describe("what people wrote is answered with the line that is right", () => {
     [["domains", "rack", "failures", "outage"], "rate", "8% per year", "afr: 8% per year"],
     [["clusters", "prod", "instances", "web"], "rack", [2, 2, 1], "spread: rack"],
     [["clusters", "prod", "hosts", "host"], "domain", "rack-1", "in: rack-1"],
-  ] as [KeyPath, string, unknown, string][])("%j %s: %j", (at, key, value, line) => {
-    expect(checkRemedy(at, key, value)).toBe(line);
+  ] as [KeyPath, string, unknown, string][])("at %j for %s: %j", (at, key, value, line) => {
+    expect(checkSuggestion(at, key, value)).toBe(line);
   });
 });
 
-describe("what no single line says is said in words, each of which is right", () => {
-  const wrong = (text: string) => {
+describe("advice that takes more than one line leads to a valid scenario", () => {
+  const errorOf = (text: string) => {
     try {
       compile(parseScenario(text, "s.yaml"));
       return "";
@@ -175,54 +184,54 @@ describe("what no single line says is said in words, each of which is right", ()
   const offices = "domains: {office: {count: 3}, small-site: {}}\n";
   const edge = "platform: proxmox, hosts: {pve: 2}";
 
-  test("a cluster for each office", () => {
+  test("for a cluster in each office", () => {
     const [, first, second] =
       /entry for each: (.*), then (.*})$/m.exec(
-        wrong(`${offices}clusters: {edge: {per: office, ${edge}}}`),
+        errorOf(`${offices}clusters: {edge: {per: office, ${edge}}}`),
       ) ?? [];
     const model = compile(parseScenario(`${offices}clusters:\n  ${first}\n  ${second}\n`, "s.yaml"));
     const places = model.hosts.map(({ requirements }) => model.domains[requirements[0].domains[0]].name);
     expect(places).toEqual(["office-1", "office-1", "office-2", "office-2"]);
   });
 
-  test("a third voter", () => {
+  test("for a third quorum member", () => {
     const [, domains, quorum] =
-      /`(domains: .*?)`.*`(quorum: .*?)`/.exec(wrong(`clusters: {edge: {witness: cloud, ${edge}}}`)) ?? [];
-    expect(wrong(`${domains}\nclusters: {edge: {${edge}}}\nservices: {management-plane: {${quorum}}}`)).toBe(
+      /`(domains: .*?)`.*`(quorum: .*?)`/.exec(errorOf(`clusters: {edge: {witness: cloud, ${edge}}}`)) ?? [];
+    expect(errorOf(`${domains}\nclusters: {edge: {${edge}}}\nservices: {management-plane: {${quorum}}}`)).toBe(
       "",
     );
     expect(
-      wrong(
+      errorOf(
         `${offices}clusters: {edge: {${edge}}}\nservices: {s: {quorum: {corosync: pve, witness: small-site}}}`,
       ),
     ).toMatch(/list all members together/);
   });
 
-  test("what a platform offers, beside where it is chosen", () => {
+  test("for a platform's option that is written outside its choice", () => {
     const site = (platform: string, more: string) =>
       `${offices}clusters: {edge: {platform: ${platform}, hosts: {esx: 4}, ${more}}}`;
-    const right = (platform: string, line: string, more: string) => {
-      expect(wrong(site(platform, more))).toContain(`write \`${line}\``);
-      expect(wrong(site(platform, line))).toBe("");
+    const expectSuggestion = (platform: string, line: string, more: string) => {
+      expect(errorOf(site(platform, more))).toContain(`write \`${line}\``);
+      expect(errorOf(site(platform, line))).toBe("");
     };
-    right("openstack", "recovery: masakari", "masakari: true");
-    right("vsphere", "rebalancing: {drs: {threshold: 2}}", "drs: {threshold: 2}");
-    right("vsphere", "storage: {vsan: {witness: small-site}}", "storage: vsan, witness: small-site");
+    expectSuggestion("openstack", "recovery: masakari", "masakari: true");
+    expectSuggestion("vsphere", "rebalancing: {drs: {threshold: 2}}", "drs: {threshold: 2}");
+    expectSuggestion("vsphere", "storage: {vsan: {witness: small-site}}", "storage: vsan, witness: small-site");
   });
 
-  test("two places that lose touch", () => {
+  test("for a network partition between two sites", () => {
     const cluster = `clusters: {edge: {${edge}, hosts: {pve: {count: 2, in: site}}}}`.replace(
       " hosts: {pve: 2},",
       "",
     );
-    const message = wrong(`domains: {site: 2, link: {between: [site-1, site-2]}}\n${cluster}`);
+    const message = errorOf(`domains: {site: 2, link: {between: [site-1, site-2]}}\n${cluster}`);
     const [, script] = /`(script: .*?)`/.exec(message) ?? [];
-    expect(wrong(`domains: {site: 2}\n${cluster}\n${script}`)).toBe("");
+    expect(errorOf(`domains: {site: 2}\n${cluster}\n${script}`)).toBe("");
   });
 
-  test("only a battery", () => {
+  test("for a host that depends only on a battery", () => {
     const power = (needs: string) =>
-      wrong(
+      errorOf(
         `domains: {mains: {}, ups: {needs: mains}}\nclusters: {edge: {platform: proxmox, hosts: {pve: {needs: ${needs}}}}}`,
       );
     const [, both] = /that it backs up: (.*)$/m.exec(power("ups")) ?? [];
@@ -230,31 +239,31 @@ describe("what no single line says is said in words, each of which is right", ()
     expect(power(both)).toBe("");
   });
 
-  test("two controllers of an array", () => {
-    const message = wrong(`domains: {array: {controllers: 2}}\nclusters: {edge: {storage: array, ${edge}}}`);
+  test("for an array with two controllers", () => {
+    const message = errorOf(`domains: {array: {controllers: 2}}\nclusters: {edge: {storage: array, ${edge}}}`);
     const [, domains, needs] = /`domains: {(.*?)}`.*`(needs: .*?)`/.exec(message) ?? [];
     expect(
-      wrong(`domains: {${domains}, array: {${needs}}}\nclusters: {edge: {storage: array, ${edge}}}`),
+      errorOf(`domains: {${domains}, array: {${needs}}}\nclusters: {edge: {storage: array, ${edge}}}`),
     ).toBe("");
   });
 
-  test("another word for a kind of place", () => {
+  test("for a synonym of a domain kind", () => {
     const zones = (word: string) =>
       `domains: {az1: {}, az2: {}}\nclusters: {c: {platform: plain, hosts: {n: {per: ${word}}}}}`;
-    expect(wrong(zones("az"))).toMatch(/no domain "az"; did you mean "zone"/);
-    expect(wrong(zones("zone"))).toBe("");
+    expect(errorOf(zones("az"))).toMatch(/no domain "az"; did you mean "zone"/);
+    expect(errorOf(zones("zone"))).toBe("");
   });
 
-  test("nobody is told to write a name that is none", () => {
+  test("and never suggests an undefined name", () => {
     const power = (value: string) =>
-      wrong(`domains: {rack: {power: ${value}}, feed: {}}\nclusters: {edge: {${edge}}}`);
+      errorOf(`domains: {rack: {power: ${value}}, feed: {}}\nclusters: {edge: {${edge}}}`);
     expect(power("feed")).toMatch(/write `needs: feed`/);
     expect(power("2 feeds")).toMatch(/the key for this is `needs`/);
   });
 
-  test("instances per place", () => {
-    const message = wrong(`clusters: {edge: {${edge}, instances: {vm: {per: host}}}}`);
+  test("for instances that are declared per host", () => {
+    const message = errorOf(`clusters: {edge: {${edge}, instances: {vm: {per: host}}}}`);
     const [, line] = /write (count: 2, apart: host)/.exec(message) ?? [];
-    expect(wrong(`clusters: {edge: {${edge}, instances: {vm: {${line}}}}}`)).toBe("");
+    expect(errorOf(`clusters: {edge: {${edge}, instances: {vm: {${line}}}}}`)).toBe("");
   });
 });

@@ -2,7 +2,7 @@ import { readdirSync } from "node:fs";
 import { expect, test } from "vitest";
 import { compile, jsonSchema, loadScenario, scenarioHash } from "../../../src/scenario/index.ts";
 
-test("the schema requires what has no default, and describes units", () => {
+test("the schema requires the keys that have no default, and describes units", () => {
   const schema = jsonSchema();
   expect(schema.$schema).toBe("https://json-schema.org/draft/2020-12/schema");
   expect(schema).toMatchObject({ if: { required: ["include"] }, else: { required: ["clusters"] } });
@@ -13,7 +13,7 @@ test("the schema requires what has no default, and describes units", () => {
   expect(properties.horizon.description).toContain("simulated time per replication");
 });
 
-test("every scenario of the repository is right and names its schema", () => {
+test("every bundled scenario is valid and names its schema", () => {
   const files = readdirSync("scenarios").filter((file) => file.endsWith(".yaml"));
   expect(files.length).toBeGreaterThanOrEqual(4);
   for (const file of files) {
@@ -23,7 +23,7 @@ test("every scenario of the repository is right and names its schema", () => {
   }
 });
 
-test("the hash names the text and the files that were read with it", () => {
+test("the scenario hash covers the text and the files that were read with it, in any order", () => {
   expect(scenarioHash("abc", {})).toBe("ba7816bf8f01cfea414140de5dae2223b00361a396177a9cb410ff61f20015ad");
   const withFile = scenarioHash("abc", { "a.csv": "1", "b.csv": "2" });
   expect(withFile).toBe(scenarioHash("abc", { "b.csv": "2", "a.csv": "1" }));

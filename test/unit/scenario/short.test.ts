@@ -1,4 +1,4 @@
-/** What may be written short is the same as written out. */
+/** Shorthand forms mean the same as their long forms, and surprising defaults are reported in notes. */
 import { expect, test } from "vitest";
 import { compile, notesOn, parseScenario, parseVariants } from "../../../src/scenario/index.ts";
 
@@ -30,14 +30,14 @@ services:
   tenant: {count: 2, needs: worker}
 `;
 
-test("a number is a count, and nothing is one with its defaults", () => {
+test("a bare number is a count, and an empty entry is a single component with defaults", () => {
   const short = model(SHORT);
   expect(short.hosts.map(({ name }) => name)).toContain("prod/esx-06");
   expect(short.domains.map(({ name }) => name)).toEqual(["rack-1", "rack-2", "room-a"]);
   expect({ ...short, hosts: [] }).toEqual({ ...model(LONG), hosts: [] });
 });
 
-test("a variant can change what is written short", () => {
+test("an override can change an entry that is written in shorthand", () => {
   const changes = { "domains.rack.count": 3, "domains.room-a.start": "1m", "clusters.prod.hosts.esx.cpu": 8 };
   const { domains, hosts } = model(SHORT, changes);
   expect(domains.map(({ name }) => name)).toEqual(["rack-1", "rack-2", "rack-3", "room-a"]);
@@ -49,14 +49,14 @@ const notes = (text: string) => {
   return notesOn(base, variants);
 };
 
-test("the size of instances that nobody said is said aloud, as room hangs on it", () => {
+test("a note lists the instance groups that use the default size, because capacity depends on it", () => {
   expect(notes(SHORT.replace("worker: 5", "worker: {count: 5, cpu: 2}"))).toEqual([
     "these instance groups use the default size: worker (16GB), single (4 vCPUs, 16GB)",
   ]);
   expect(notes(LONG)).toEqual([]);
 });
 
-test("a variant that loses HA with its platform is told, unless it says so itself", () => {
+test("a note flags a variant whose platform has no HA, unless the variant sets the recovery itself", () => {
   const openstack = `${LONG}variants: {other: {clusters.prod.platform: openstack}}\n`;
   expect(notes(openstack)).toEqual([
     expect.stringMatching(/^variant other: openstack does not restart.*masakari/),

@@ -35,7 +35,7 @@ export interface Marked {
   readonly column: number;
 }
 
-/** SMALL with one piece replaced; the replacement holds the mark. */
+/** Returns `SMALL` with `original` replaced, and the position of the « that `replacement` must contain. */
 export function marked(original: string, replacement: string): Marked {
   if (SMALL.split(original).length !== 2) throw new Error(`${original} is not there exactly once`);
   if (!replacement.includes("«")) throw new Error("the replacement has no mark");

@@ -1,4 +1,4 @@
-/** Times that differ, as people write them: what is drawn from, or what would be right. */
+/** Tests how durations and their distributions are parsed, and the errors for invalid ones. */
 import { expect, test } from "vitest";
 import { fixed, mean } from "../../../src/kernel/distributions.ts";
 import { ConfigNode, ReadContext } from "../../../src/scenario/schema/config-node.ts";
@@ -25,13 +25,13 @@ test.each([
   [{ weibull: { shape: 3, mean: "40d" } }, 40 * 24 * HOUR],
   [{ gamma: { shape: 2, mean: "3h" } }, 3 * HOUR],
   [{ empirical: ["1h", "2h", "9h"] }, 4 * HOUR],
-])("%j has its mean", (written, expected) => {
+])("%j is a distribution with the expected mean", (written, expected) => {
   const { value, messages } = read(written);
   expect(messages).toEqual([]);
   expect(mean(value) / expected).toBeCloseTo(1, 6);
 });
 
-test("one time is always that time", () => {
+test("a single duration is a fixed time", () => {
   expect(read("30s").value).toEqual(fixed(30));
 });
 
@@ -42,6 +42,6 @@ test.each([
   ["20m..10m", "20m is longer than 10m"],
   [600, "600 has no unit; did you mean 600s?"],
   [{ lognormal: "1h" }, "is not a duration or distribution; write 4h, 10m..15m"],
-])("%j is refused", (written, message) => {
+])("%j is rejected", (written, message) => {
   expect(read(written).messages.join("; ")).toContain(message);
 });

@@ -26,7 +26,7 @@ function problemsOf(variants: string, base = BASE): { line: number; path: string
   throw new Error("nothing was found wrong");
 }
 
-it("makes a scenario of each variant, named after it, with its changes", () => {
+it("each variant becomes a scenario with its own name and its changes applied", () => {
   const [base, larger, bare] = parseVariants(
     `${BASE}variants:
   larger:
@@ -51,17 +51,17 @@ it("makes a scenario of each variant, named after it, with its changes", () => {
   expect(base.scenario.variants).toBeUndefined();
 });
 
-it("puts changes from outside over those of the variant", () => {
+it("overrides take precedence over the changes of a variant", () => {
   const text = `${BASE}variants: {larger: {clusters.site.hosts.machine.count: 5}}`;
   const resolved = parseScenario(text, "base.yaml", { "clusters.site.hosts.machine.count": 7 }, {}, "larger");
   expect(compile(resolved).hosts.length).toBe(7);
 });
 
-it("leaves a scenario as it is when a variant changes another", () => {
+it("a variant leaves the base scenario unchanged", () => {
   const text = `${BASE}variants: {larger: {clusters.site.hosts.machine.count: 5}}`;
-  const [alone] = parseVariants(BASE, "base.yaml");
+  const [withoutVariants] = parseVariants(BASE, "base.yaml");
   const [base] = parseVariants(text, "base.yaml");
-  expect(base.raw).toEqual(alone.raw);
+  expect(base.raw).toEqual(withoutVariants.raw);
 });
 
 test.each([
@@ -85,22 +85,22 @@ test.each([
   ["it is empty", "  a:\n", 15, "expected a map of paths"],
   ["it is named as the scenario is", "  base: {}\n", 15, "is the name of the baseline"],
   ["it takes away what is needed", "  a:\n    clusters.site.platform: null\n", 16, "is missing"],
-])("says where the fault is when %s", (_, variants, line, message) => {
+])("a problem in a variant is reported at its line when %s", (_, variants, line, message) => {
   const problems = problemsOf(`variants:\n${variants}`);
   expect(problems[0].line).toBe(line);
   expect(problems[0].message).toContain(message);
 });
 
-it("does not let a path reach what every object has", () => {
+it("a variant's path cannot reach the object prototype", () => {
   expect(problemsOf(`variants: {a: {clusters.__proto__.count: 5}}\n`)[0].message).toContain("__proto__");
 });
 
-it("refuses a variant that is not in the scenario", () => {
+it("a variant that the scenario does not define is rejected", () => {
   expect(() => parseScenario(BASE, "base.yaml", {}, {}, "other")).toThrow('there is no variant "other"');
 });
 
 it.each(["{clusters: {site: {hosts: {machine: {count: 5}}}}}", "{clusters.site.hosts.machine: {count: 5}}"])(
-  "says by which path a value in maps is changed, rather than drop what else they hold: %s",
+  "a variant that would drop sibling keys is rejected with the full path to use: %s",
   (changes) => {
     expect(() => parseVariants(`${BASE}variants: {more: ${changes}}`, "base.yaml")).toThrow(
       "with its full path: clusters.site.hosts.machine.count: 5",
@@ -108,7 +108,7 @@ it.each(["{clusters: {site: {hosts: {machine: {count: 5}}}}}", "{clusters.site.h
   },
 );
 
-test("what is wrong in the scenario and in any variant is told at once, each thing once", () => {
+test("the problems of the base scenario and of all variants are reported together, each only once", () => {
   const variants = `variants:
   a: {clusters.site.hosts.machine.cpu: many}
   b: {clusters.site.hots: 5, clusters.site.platform: vsphere}
@@ -119,21 +119,21 @@ test("what is wrong in the scenario and in any variant is told at once, each thi
   expect(() => parseVariants(text, "base.yaml")).not.toThrow("in variant");
 });
 
-test("what only a variant makes wrong elsewhere names it", () => {
+test("a problem that a variant causes in the base scenario names that variant", () => {
   const text = `${BASE.replace("plain", "vsphere\n    recovery: ha")}variants: {other: {clusters.site.platform: openstack}}\n`;
   expect(() => parseVariants(text, "base.yaml")).toThrow(
     /^base\.yaml:5:15 in variant other: clusters\.site\.recovery: "ha" is not valid here/,
   );
 });
 
-test("the advice for an empty section in a variant is accepted", () => {
+test("the suggestion for an empty section in a variant is valid", () => {
   const [{ message }] = problemsOf("variants: {other: {services: {}}}\n");
   const [, advice] = /write (.*)$/.exec(message) ?? [];
   expect(advice).toBe("services: null");
   expect(parseVariants(`${BASE}variants: {other: {${advice}}}\n`, "base.yaml")).toHaveLength(2);
 });
 
-test("the advice for a cluster's key in a variant names its path, and does not repeat a value that may be invalid", () => {
+test("the suggestion for a cluster's key in a variant names its path, and omits the possibly invalid value", () => {
   const [{ message }] = problemsOf("variants: {other: {recovery: masakari}}\n");
   expect(message).toBe("this key belongs to a cluster; its path is clusters.site.recovery");
 });

@@ -5,9 +5,10 @@ import { hallMeanInterval, studentMeanInterval } from "../../../src/statistics/m
 import { momentsOf } from "../../../src/statistics/moments.ts";
 import { downtimeFraction, meanDowntimeFraction, uniforms } from "./random.ts";
 
-test("no downtime: 1 - alpha^(1/n), never zero", () => {
+test("bounds the unavailability by 1 - alpha^(1/n), not zero, when there is no downtime", () => {
   const interval = availabilityInterval(new Float64Array(59), 0.95);
-  // 0.95^59 = 0.0485 < 0.05 < 0.95^58 = 0.0510: 59 successes show a share of 95 %, as acceptance plans know.
+  // 0.95^59 = 0.0485 < 0.05 < 0.95^58 = 0.0510, so 59 successes demonstrate 95 % reliability, as in
+  // acceptance sampling.
   expect(interval.upper).toBeLessThan(0.05);
   expect(availabilityInterval(new Float64Array(58), 0.95).upper).toBeGreaterThan(0.05);
   expect(interval.upper).toBeCloseTo(1 - Math.exp(Math.log(0.05) / 59), 14);
@@ -15,7 +16,7 @@ test("no downtime: 1 - alpha^(1/n), never zero", () => {
   expect(interval.method).toMatch(/one-sided/);
 });
 
-test("equal downtime everywhere does not pass for certainty", () => {
+test("gives an interval of positive width when all replications have the same downtime", () => {
   const interval = availabilityInterval(new Float64Array(60).fill(0.2), 0.95);
   const other = 1 - Math.exp(Math.log(0.05) / 59);
   expect(interval.lower).toBeCloseTo(0.2 * (1 - other), 12);
@@ -23,7 +24,7 @@ test("equal downtime everywhere does not pass for certainty", () => {
   expect(availabilityInterval(new Float64Array([0.2]), 0.95)).toMatchObject({ lower: 0, upper: 1 });
 });
 
-test("otherwise Hall's interval, within [0, 1]", () => {
+test("uses Hall's interval, clamped to [0, 1], when downtimes vary", () => {
   const few = Float64Array.from([0, 0, 0, 0.9, 0, 0]);
   expect(availabilityInterval(few, 0.95).upper).toBe(1);
   expect(availabilityInterval(few, 0.95).lower).toBeGreaterThanOrEqual(0);
@@ -31,7 +32,7 @@ test("otherwise Hall's interval, within [0, 1]", () => {
   expect(availabilityInterval(mild, 0.9)).toEqual(hallMeanInterval(momentsOf(mild), 0.9));
 });
 
-test("expected shares may come out above 1; what follows from them may not", () => {
+test("accepts weighted shares above 1, but clamps the estimate and its bounds to 1", () => {
   expect(availabilityInterval(Float64Array.from([0.2, 1.4, 0.9, 1.2]), 0.95)).toMatchObject({
     estimate: expect.closeTo(0.925, 12),
     upper: 1,
@@ -40,7 +41,7 @@ test("expected shares may come out above 1; what follows from them may not", () 
   expect(availabilityInterval(Float64Array.from([1.2, 1.3]), 0.95).estimate).toBe(1);
 });
 
-test("what is not a share is refused", () => {
+test("rejects an empty sample and negative or NaN shares", () => {
   expect(() => availabilityInterval(new Float64Array(0), 0.95)).toThrow(RangeError);
   expect(() => availabilityInterval(Float64Array.from([-0.01]), 0.95)).toThrow(/negative, got -0.01/);
   expect(() => availabilityInterval(Float64Array.from([Number.NaN, 0]), 0.95)).toThrow(RangeError);
@@ -48,7 +49,7 @@ test("what is not a share is refused", () => {
 
 const runs = 400;
 
-/** How many of `runs` intervals lay above or below the truth. */
+/** Counts the intervals that lie entirely above, and entirely below, the true value. */
 function misses(intervals: Interval[], truth: number): { above: number; below: number } {
   return {
     above: intervals.filter((interval) => interval.lower > truth).length,
@@ -56,8 +57,8 @@ function misses(intervals: Interval[], truth: number): { above: number; below: n
   };
 }
 
-describe("coverage on a year of an exponential on/off unit, 400 runs, seeds fixed", () => {
-  // Four standard deviations of a share of 0.95 in 400 runs.
+describe("in 400 seeded runs of a unit with exponential up and down times", () => {
+  // Four standard errors of a proportion of 0.95 in 400 runs.
   const band = 4 * Math.sqrt((0.95 * 0.05) / runs);
   const cases = [
     { mtbfH: 1000, mttrH: 10, replications: 50 },
@@ -66,7 +67,7 @@ describe("coverage on a year of an exponential on/off unit, 400 runs, seeds fixe
     { mtbfH: 87_600, mttrH: 10, replications: 200 },
   ];
   for (const { mtbfH, mttrH, replications } of cases) {
-    test(`MTBF ${mtbfH} h, MTTR ${mttrH} h, ${replications} replications`, () => {
+    test(`the interval covers the true unavailability in 95 % of runs with MTBF ${mtbfH} h, MTTR ${mttrH} h and ${replications} replications`, () => {
       const uniform = uniforms(`coverage ${mtbfH} ${replications}`);
       const truth = meanDowntimeFraction(mtbfH, mttrH);
       const hall: Interval[] = [];
@@ -81,13 +82,14 @@ describe("coverage on a year of an exponential on/off unit, 400 runs, seeds fixe
       const studentMisses = misses(student, truth);
       const coverage = 1 - (hallMisses.above + hallMisses.below) / runs;
       expect(Math.abs(coverage - 0.95)).toBeLessThan(band);
-      // The side that matters, an upper bound that is too low: nominally 2.5 %, plus four standard deviations.
+      // The miss that matters is an upper bound that is too low. Allow the nominal 2.5 % plus four standard
+      // errors.
       expect(hallMisses.below / runs).toBeLessThan(0.025 + 4 * Math.sqrt((0.025 * 0.975) / runs));
       expect(hallMisses.below).toBeLessThanOrEqual(studentMisses.below);
     });
   }
 
-  test("plain t fails where outages are rare, which is why it is not used", () => {
+  test("Student's t interval is too low too often when outages are rare, and Hall's is not", () => {
     const uniform = uniforms("t fails");
     const truth = meanDowntimeFraction(87_600, 10);
     let student = 0;

@@ -10,8 +10,10 @@ import { uniforms } from "./random.ts";
 
 type Draw = (design: number, replication: number) => number;
 
-/** Twenty designs, of which the first is best, run to the end again and again: results of all runs. */
-function runs(count: number, indifference: number, draws: () => Draw): BestResult[] {
+/**
+ * Runs `count` selections among twenty designs, of which the first is the best, and returns their results.
+ */
+function runSelections(count: number, indifference: number, draws: () => Draw): BestResult[] {
   return Array.from({ length: count }, () => {
     const selection = new BestSelection({ designs: 20, confidence: 0.95, indifference });
     drive(selection, draws());
@@ -19,8 +21,8 @@ function runs(count: number, indifference: number, draws: () => Draw): BestResul
   });
 }
 
-/** That 95 % or more are right is not contradicted at 99.9 %. */
-function expectRate(results: readonly BestResult[]): void {
+/** Asserts that the results are consistent, at the 99.9 % level, with at least 95 % correct selections. */
+function expectCorrectSelectionRate(results: readonly BestResult[]): void {
   const right = results.filter(({ selected, decided }) => selected === 0 && decided).length;
   expect(clopperPearsonInterval(right, results.length, 0.998).upper).toBeGreaterThan(0.95);
 }
@@ -29,52 +31,54 @@ function meanObservations(results: readonly BestResult[]): number {
   return results.reduce((total, { observations }) => total + observations, 0) / results.length / 20;
 }
 
-test("finds the true best of twenty at the promised rate: all others worse by just the indifference, normal", () => {
+test("selects the best of twenty at the stated rate when the others are worse by exactly the indifference zone, with normal data", () => {
   const uniform = uniforms("best normal");
-  // Of variance 4, so that the first decision does not settle it.
-  const results = runs(cases(20), 0.3, () => (design) => (design === 0 ? 0 : 0.3) + 2 * normal(uniform));
-  expectRate(results);
+  // The variance is 4, so that the first decision does not end the selection.
+  const results = runSelections(cases(20), 0.3, () => (design) => (design === 0 ? 0 : 0.3) + 2 * normal(uniform));
+  expectCorrectSelectionRate(results);
   expect(meanObservations(results)).toBeLessThan(1500);
 });
 
-test("finds the true best of twenty at the promised rate: all others worse by just the indifference, outages", () => {
+test("selects the best of twenty at the stated rate when the others are worse by exactly the indifference zone, with compound Poisson data", () => {
   const uniform = uniforms("best slippage");
-  expectRate(runs(cases(15), 0.3, () => (design) => compoundPoisson(uniform, design === 0 ? 1 : 1.3, 1)));
+  expectCorrectSelectionRate(runSelections(cases(15), 0.3, () => (design) => compoundPoisson(uniform, design === 0 ? 1 : 1.3, 1)));
 });
 
-test("finds the true best of twenty where the others fail rarely, but long", () => {
+test("selects the best of twenty when the others have rare, long outages", () => {
   const uniform = uniforms("best rare");
-  // Mean 1 against 1.5: an outage in 20 years, of 30 hours on average.
+  // The best design has a mean of 1. The others have a mean of 1.5: one outage in 20 years, lasting 30 hours
+  // on average.
   const draw: Draw = (design) =>
     design === 0 ? compoundPoisson(uniform, 1, 1) : compoundPoisson(uniform, 0.05, 30);
-  expectRate(runs(cases(5), 0.5, () => draw));
+  expectCorrectSelectionRate(runSelections(cases(5), 0.5, () => draw));
 });
 
-test("finds the true best of twenty with common outages, in a fraction of what independent ones take", () => {
+test("selects the best of twenty with few replications when the designs share outages", () => {
   const uniform = uniforms("best common");
-  const results = runs(cases(6), 0.05, () => {
+  const results = runSelections(cases(6), 0.05, () => {
     const common: number[] = [];
     return (design, j) => {
       common[j] ??= compoundPoisson(uniform, 1, 1);
       return common[j] + compoundPoisson(uniform, design === 0 ? 0.02 : 0.07, 1);
     };
   });
-  expectRate(results);
+  expectCorrectSelectionRate(results);
   // The variance of a difference is 2 (0.02 + 0.07) with common outages, 2 (1.02 + 1.07) without.
   expect(meanObservations(results)).toBeLessThan(1500);
 });
 
-test("spends replications where they decide: ever worse designs take a sixth of equal allocation", () => {
+test("needs under a sixth of the replications of equal allocation when designs are progressively worse", () => {
   const uniform = uniforms("best easy");
-  const results = runs(cases(6), 0.1, () => (design) => compoundPoisson(uniform, 1 + 0.3 * design, 1));
-  expectRate(results);
-  // Equal allocation that tells two designs of variance 2 apart: n = (z sqrt(2 + 2.2) / 0.1)^2 each, with the
-  // Bonferroni quantile of 19 comparisons, z^2 = the chi-square quantile of 1 - 2 (0.05 / 19).
+  const results = runSelections(cases(6), 0.1, () => (design) => compoundPoisson(uniform, 1 + 0.3 * design, 1));
+  expectCorrectSelectionRate(results);
+  // To separate two designs of variance about 2, equal allocation needs n = (z sqrt(2 + 2.2) / 0.1)^2
+  // replications each. z is the Bonferroni quantile for 19 comparisons, so z^2 is the chi-square quantile at
+  // 1 - 2 (0.05 / 19).
   const equal = (chiSquareQuantile(1 - (2 * 0.05) / 19, 1) * 4.2) / 0.01;
   expect(meanObservations(results)).toBeLessThan(equal / 6);
 });
 
-test("decisions do not depend on how observations are handed over", () => {
+test("makes the same decisions however the observations are batched", () => {
   const uniform = uniforms("best chunks");
   const values = Array.from({ length: 5 }, (_, design) =>
     Float64Array.from({ length: 20_000 }, () => compoundPoisson(uniform, 1 + 0.1 * design, 1)),
@@ -96,7 +100,7 @@ test("decisions do not depend on how observations are handed over", () => {
   expect(atOnce.wanted()).toEqual([]);
 });
 
-test("designs that never differ: one is given up as alike, and the other selected", () => {
+test("drops one of two designs that never differ as identical, and selects the other", () => {
   const uniform = uniforms("best alike");
   const same: number[] = [];
   const selection = new BestSelection({ designs: 3, confidence: 0.95, indifference: 0.1 });
@@ -109,14 +113,14 @@ test("designs that never differ: one is given up as alike, and the other selecte
   expect(designs.map(({ status }) => status)).toEqual(["eliminated", "standing", "alike"]);
 });
 
-test("where nothing happened in any design nothing is decided, up to the cap", () => {
+test("stays undecided up to the replication limit if no design has any downtime", () => {
   const selection = new BestSelection({ designs: 2, confidence: 0.95, indifference: 1, maximum: 5000 });
   drive(selection, () => 0);
   expect(selection.result()).toMatchObject({ selected: 0, decided: false, observations: 10_000 });
   expect(selection.wanted()).toEqual([]);
 });
 
-test("the cap leaves what stands, and the least mean among it", () => {
+test("picks the remaining design with the lowest mean at the replication limit, without deciding", () => {
   const uniform = uniforms("best cap");
   const selection = new BestSelection({ designs: 3, confidence: 0.95, indifference: 0.02, maximum: 300 });
   expect(selection.result()).toMatchObject({ decided: false, observations: 0 });
@@ -128,15 +132,16 @@ test("the cap leaves what stands, and the least mean among it", () => {
   expect(designs.map(({ observations }) => observations)).toEqual([300, 300, 100]);
 });
 
-test("the margin is Kim and Nelson's with the error halved, and closes", () => {
-  // h^2 = 99 (0.01^(-2/99) - 1); S^2 = 4 and three more of size 5 in 100; W = (h^2 S^2 / (delta n) - delta) / 2.
+test("the decision margin is Kim and Nelson's with half the error probability, and shrinks to 0", () => {
+  // h^2 = 99 (0.01^(-2/99) - 1). S^2 is 4 plus three extra observations of size 5 in 100, or 4.75. The margin
+  // is W = (h^2 S^2 / (delta n) - delta) / 2.
   const h2 = 99 * (Math.exp((2 / 99) * Math.log(100)) - 1);
   const margin = decisionMargin({ observations: 100, variance: 4, largest: 5 }, 0.5, 0.01);
   expect(margin).toBeCloseTo((h2 * 4.75) / (0.5 * 100) / 2 - 0.25, 10);
   expect(decisionMargin({ observations: 1000, variance: 4, largest: 5 }, 0.5, 0.01)).toBe(0);
 });
 
-test("bad options and observations are refused", () => {
+test("rejects invalid options and observations", () => {
   const good = { designs: 2, confidence: 0.95, indifference: 1 };
   expect(() => new BestSelection({ ...good, designs: 0 })).toThrow(RangeError);
   expect(() => new BestSelection({ ...good, confidence: 1 })).toThrow(RangeError);

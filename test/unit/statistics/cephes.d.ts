@@ -1,23 +1,26 @@
-/** The part of the package that is used; its own declarations are out of reach of its "exports" map. */
+/**
+ * Types for the functions of the cephes package that the tests use. Its "exports" map hides the declarations
+ * that it ships.
+ */
 declare module "cephes" {
-  /** resolved when the WebAssembly code is ready */
+  /** Resolves when the WebAssembly code is ready. */
   export const compiled: Promise<void>;
-  /** P(B <= k), B binomial(n, p) */
+  /** Returns P(B <= `k`) for a binomial variable B with `n` trials and success probability `p`. */
   export function bdtr(k: number, n: number, p: number): number;
-  /** the x whose upper incomplete gamma function Q(a, x) is q */
+  /** Returns the x at which the regularized upper incomplete gamma function Q(`a`, x) equals `q`. */
   export function igami(a: number, q: number): number;
-  /** the x whose incomplete beta function I_x(a, b) is p */
+  /** Returns the x at which the regularized incomplete beta function I_x(`a`, `b`) equals `p`. */
   export function incbi(a: number, b: number, p: number): number;
-  /** log(gamma(x)) */
+  /** Returns log(gamma(`x`)). */
   export function lgam(x: number): number;
-  /** standard normal distribution function */
+  /** Returns the standard normal distribution function at `z`. */
   export function ndtr(z: number): number;
-  /** standard normal quantile */
+  /** Returns the `p` quantile of the standard normal distribution. */
   export function ndtri(p: number): number;
-  /** digamma: the derivative of log(gamma(x)) */
+  /** Returns the digamma function, which is the derivative of log(gamma(`x`)). */
   export function psi(x: number): number;
-  /** Student t quantile with k degrees of freedom */
+  /** Returns the `p` quantile of Student's t distribution with `k` degrees of freedom. */
   export function stdtri(k: number, p: number): number;
-  /** Hurwitz zeta: the sum of (k + q)^-x over k = 0, 1, 2, ... */
+  /** Returns the Hurwitz zeta function, which is the sum of (k + `q`)^-`x` over k = 0, 1, 2, ... */
   export function zeta(x: number, q: number): number;
 }

@@ -25,7 +25,7 @@ for (const { name, draw } of [
     },
   },
 ]) {
-  test(`finds the cheapest that meets the limit at the promised rate, all at the tolerance: ${name}`, () => {
+  test(`selects the cheapest feasible design at the stated rate when all are at the edge of the tolerance: ${name}`, () => {
     const uniform = uniforms(`cheapest ${name}`);
     const runs = cases(50);
     let right = 0;
@@ -35,17 +35,17 @@ for (const { name, draw } of [
       const { selected, decided } = selection.result();
       if (selected === 6 && decided) right++;
     }
-    // That 95 % or more are right is not contradicted at 99.9 %.
+    // The results must be consistent, at the 99.9 % level, with at least 95 % correct selections.
     expect(clopperPearsonInterval(right, runs, 0.998).upper).toBeGreaterThan(0.95);
   });
 }
 
-test("tests from the cheapest up, spends nothing on dearer ones, and little on clear cases", () => {
+test("checks designs in order of cost, spends little on clear misses and nothing on designs beyond the selected one", () => {
   const uniform = uniforms("cheapest clear");
   const selection = new CheapestSelection(options);
   drive(selection, (design) => compoundPoisson(uniform, 8 / (1 << design), 1));
   const { selected, decided, designs, observations } = selection.result();
-  // Means 8, 4, 2, 1 (in the tolerance), 0.5, ...
+  // The means are 8, 4, 2, 1 (within the tolerance), 0.5 and so on.
   expect(decided).toBe(true);
   expect([3, 4]).toContain(selected);
   expect(designs.slice(0, 3).map((design) => design.status)).toEqual(["misses", "misses", "misses"]);
@@ -57,26 +57,26 @@ test("tests from the cheapest up, spends nothing on dearer ones, and little on c
   expect(observations).toBe(designs.reduce((total, design) => total + design.observations, 0));
 });
 
-test("none meets the limit", () => {
+test("selects nothing if no design meets the limit", () => {
   const uniform = uniforms("cheapest none");
   const selection = new CheapestSelection({ ...options, designs: 3 });
   drive(selection, () => compoundPoisson(uniform, 3, 1));
   expect(selection.result()).toMatchObject({ selected: undefined, decided: true, observations: 300 });
 });
 
-test("a design without any outage is decided once others showed how long one can be", () => {
+test("accepts a design without outages only after other designs have shown how long an outage can be", () => {
   const uniform = uniforms("cheapest perfect");
   const selection = new CheapestSelection({ ...options, designs: 2 });
   drive(selection, (design) => (design === 0 ? compoundPoisson(uniform, 3, 1) : 0));
   expect(selection.result()).toMatchObject({ selected: 1, decided: true });
-  // Not before 1,000 histories without an outage.
+  // A design without outages is not judged before 1,000 replications.
   expect(selection.result().designs[1]?.observations).toBeGreaterThanOrEqual(1000);
   const alone = new CheapestSelection({ ...options, designs: 1, maximum: 3000 });
   drive(alone, () => 0);
   expect(alone.result()).toMatchObject({ selected: undefined, decided: false, observations: 3000 });
 });
 
-test("the cap passes an undecided design over, and says so", () => {
+test("skips a design that is undecided at the replication limit, and reports the selection as undecided", () => {
   const uniform = uniforms("cheapest cap");
   const selection = new CheapestSelection({ ...options, tolerance: 0.1, designs: 4, maximum: 400 });
   drive(selection, (design) => compoundPoisson(uniform, [5, 1, 0.1, 0.1][design] as number, 1));
@@ -87,7 +87,7 @@ test("the cap passes an undecided design over, and says so", () => {
   expect(selection.wanted()).toEqual([]);
 });
 
-test("decisions do not depend on how observations are handed over", () => {
+test("makes the same decisions however the observations are batched", () => {
   const uniform = uniforms("cheapest chunks");
   const values = [1.6, 0.5].map((mean) =>
     Float64Array.from({ length: 5000 }, () => compoundPoisson(uniform, mean, 1)),
@@ -101,7 +101,7 @@ test("decisions do not depend on how observations are handed over", () => {
   expect(asked.result()).toMatchObject({ selected: 1, decided: true });
 });
 
-test("bad options are refused", () => {
+test("rejects invalid options", () => {
   expect(() => new CheapestSelection({ ...options, designs: 1.5 })).toThrow(RangeError);
   expect(() => new CheapestSelection({ ...options, tolerance: 0 })).toThrow(
     /tolerance must be positive, got 0/,

@@ -3,33 +3,35 @@ import { compoundPoissonMasses } from "../../../src/statistics/compound-poisson.
 
 const total = (cells: Float64Array) => cells.reduce((sum, cell) => sum + cell, 0);
 
-/** P(N <= most), N Poisson. */
-function poissonCdf(rate: number, most: number): number {
+/** Returns P(N <= `limit`) for a Poisson variable N with mean `rate`. */
+function poissonCdf(rate: number, limit: number): number {
   let term = Math.exp(-rate);
   let sum = term;
-  for (let n = 1; n <= most; n++) {
+  for (let n = 1; n <= limit; n++) {
     term *= rate / n;
     sum += term;
   }
   return sum;
 }
 
-test("amounts all alike: so many of them as Poisson's law says", () => {
+test("sums of equal amounts follow the Poisson distribution", () => {
   const expected = { amounts: Float64Array.from([3]), counts: Float64Array.from([5]), periods: 2 };
-  for (const most of [0, 1, 2, 5]) {
-    expect(total(compoundPoissonMasses(expected, 3 * most))).toBeCloseTo(poissonCdf(2.5, most), 12);
+  for (const limit of [0, 1, 2, 5]) {
+    expect(total(compoundPoissonMasses(expected, 3 * limit))).toBeCloseTo(poissonCdf(2.5, limit), 12);
   }
-  // More than half an amount beyond a whole number of them adds nothing.
+  // A limit between two multiples of the amount gives the probability of the lower multiple, even if the
+  // upper one is closer.
   expect(total(compoundPoissonMasses(expected, 5))).toBeCloseTo(poissonCdf(2.5, 1), 12);
 });
 
-test("exponential amounts: the sum over numbers n of Poisson's times Erlang's law", () => {
+test("sums of exponential amounts follow a Poisson mixture of Erlang distributions", () => {
   const rate = 1.7;
-  const many = 20_000;
-  const amounts = Float64Array.from({ length: many }, (_, i) => -Math.log(1 - (i + 0.5) / many));
-  const expected = { amounts, counts: new Float64Array(many).fill(rate), periods: many };
+  const size = 20_000;
+  const amounts = Float64Array.from({ length: size }, (_, i) => -Math.log(1 - (i + 0.5) / size));
+  const expected = { amounts, counts: new Float64Array(size).fill(rate), periods: size };
   for (const x of [0.1, 1, 4]) {
-    // Of n amounts the sum is at most x when a Poisson process of rate 1 has n points or more by then.
+    // The sum of n amounts is at most x exactly when a Poisson process of rate 1 has at least n points by
+    // time x.
     let exact = Math.exp(-rate);
     let poisson = exact;
     for (let n = 1; n < 60; n++) {
@@ -40,20 +42,21 @@ test("exponential amounts: the sum over numbers n of Poisson's times Erlang's la
   }
 });
 
-test("so many amounts that none at all is out of the range of numbers", () => {
+test("handles a rate so high that the probability of no amounts underflows", () => {
   const expected = { amounts: Float64Array.from([1]), counts: Float64Array.from([2000]), periods: 1 };
-  // Poisson of mean 2,000 is nearly normal, with a standard deviation of 45; a cell of the grid is 4.
+  // A Poisson distribution with mean 2,000 is nearly normal, with a standard deviation of 45. The grid
+  // spacing is 4.
   expect(Math.abs(total(compoundPoissonMasses(expected, 2000)) - 0.5)).toBeLessThan(0.02);
   expect(Math.abs(total(compoundPoissonMasses(expected, 2045)) - 0.841)).toBeLessThan(0.02);
   expect(total(compoundPoissonMasses(expected, 2000 + 10 * Math.sqrt(2000)))).toBeCloseTo(1, 6);
 });
 
-test("amounts below zero in number take back what was counted before", () => {
-  const given = {
+test("a negative count cancels part of an earlier count of the same amount", () => {
+  const withNegative = {
     amounts: Float64Array.from([1, 1, 4]),
     counts: Float64Array.from([0.5, -0.2, 0.2]),
     periods: 1,
   };
-  const meant = { amounts: Float64Array.from([1, 4]), counts: Float64Array.from([0.3, 0.2]), periods: 1 };
-  expect(total(compoundPoissonMasses(given, 4.5))).toBeCloseTo(total(compoundPoissonMasses(meant, 4.5)), 12);
+  const net = { amounts: Float64Array.from([1, 4]), counts: Float64Array.from([0.3, 0.2]), periods: 1 };
+  expect(total(compoundPoissonMasses(withNegative, 4.5))).toBeCloseTo(total(compoundPoissonMasses(net, 4.5)), 12);
 });

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { effectiveNumber, replicationsHolding } from "../../../src/statistics/concentration.ts";
 
-test("how few replications hold how much", () => {
+test("replicationsHolding returns the fewest replications that account for a share of the total", () => {
   const values = Float64Array.from([0, 5, 1, 0, 3, 1]);
   expect(replicationsHolding(values, 0.5)).toBe(1);
   expect(replicationsHolding(values, 0.51)).toBe(2);
@@ -10,7 +10,7 @@ test("how few replications hold how much", () => {
   expect(() => replicationsHolding(values, 50)).toThrow(RangeError);
 });
 
-test("values that are equal count as many, and one that is all of the sum as one", () => {
+test("effectiveNumber is n for n equal values, and 1 if a single value is the whole sum", () => {
   expect(effectiveNumber(new Float64Array(40).fill(3))).toBeCloseTo(40, 12);
   expect(effectiveNumber(Float64Array.from([5, 0, 0]))).toBe(1);
   expect(effectiveNumber(Float64Array.from([2, 1, 1]))).toBeCloseTo(16 / 6, 12);

@@ -24,19 +24,19 @@ const reference = JSON.parse(readFileSync(new URL("reference-quantiles.json", im
   rows: [keyof typeof functions, number[], number][];
 };
 
-/** Relative error allowed: what the docstrings promise. */
+/** Returns the relative error that the function's documentation allows. */
 function toleranceOf(name: keyof typeof functions, values: number[]): number {
   if (name === "chi2" && (values[1] as number) > 4000) return 3e-6;
   return name === "binomial" ? 1e-8 : 4e-10;
 }
 
-test("no chi-square quantile fails, up to millions of events", () => {
+test("chi-square quantiles are positive for up to ten million degrees of freedom", () => {
   for (let k = 1; k < 1e7; k = k < 8000 ? k + 7 : Math.ceil(k * 1.05)) {
     for (const p of [0.0005, 0.025, 0.5, 0.975, 0.9995]) expect(chiSquareQuantile(p, k)).toBeGreaterThan(0);
   }
 });
 
-describe("against SciPy", () => {
+describe("matches SciPy for the distribution", () => {
   for (const name of Object.keys(functions) as (keyof typeof functions)[]) {
     test(name, () => {
       const rows = reference.rows.filter(([kind]) => kind === name);
@@ -51,7 +51,7 @@ describe("against SciPy", () => {
   }
 });
 
-test("the values every textbook prints", () => {
+test("quantiles match the values in textbook tables", () => {
   expect(normalQuantile(0.975)).toBeCloseTo(1.96, 3);
   expect(studentQuantile(0.975, 10)).toBeCloseTo(2.228, 3);
   expect(studentQuantile(0.95, 1)).toBeCloseTo(6.314, 3);
@@ -59,7 +59,7 @@ test("the values every textbook prints", () => {
   expect(chiSquareQuantile(0.05, 10)).toBeCloseTo(3.94, 2);
 });
 
-test("closed forms: t with 1 and 2 degrees of freedom, chi-square with 2, beta(1, b), odd symmetry", () => {
+test("quantiles match closed forms for t with 1 and 2 degrees of freedom, chi-square with 2 and beta(1, b), and the normal is symmetric", () => {
   const probability = fc.double({ min: 0.001, max: 0.999, noNaN: true });
   fc.assert(
     fc.property(probability, fc.double({ min: 0.5, max: 1e5, noNaN: true }), (p, b) => {
@@ -74,7 +74,7 @@ test("closed forms: t with 1 and 2 degrees of freedom, chi-square with 2, beta(1
   );
 });
 
-// SciPy 1.17.1, binom.cdf.
+// The exact values are from binom.cdf in SciPy 1.17.1.
 const binomialBeyond = [
   { successes: 998586, trials: 2000000, chance: 0.5, exact: 0.022804657338881446 },
   { successes: 1000000, trials: 2000000, chance: 0.5, exact: 0.5002820947565123 },
@@ -87,7 +87,7 @@ const binomialBeyond = [
   { successes: 200445, trials: 20000000, chance: 0.01, exact: 0.8416315838805187 },
 ];
 
-test("beyond a million trials the normal approximation is off by no more than Edgeworth's terms", () => {
+test("beyond a million trials, the error of the normal approximation is within the Edgeworth terms", () => {
   for (const { successes, trials, chance, exact } of binomialBeyond) {
     const sigma = Math.sqrt(trials * chance * (1 - chance));
     const edgeworth = (0.4 * Math.abs(1 - 2 * chance)) / (6 * sigma);
@@ -97,7 +97,7 @@ test("beyond a million trials the normal approximation is off by no more than Ed
   }
 });
 
-test("what makes no sense is refused", () => {
+test("quantile functions reject invalid arguments, and binomialCdf is 0 or 1 beyond its range", () => {
   for (const p of [0, 1, -1, Number.NaN]) expect(() => normalQuantile(p)).toThrow(RangeError);
   expect(() => studentQuantile(0.9, 0)).toThrow(RangeError);
   expect(() => studentQuantile(0.9, 1.5)).toThrow(RangeError);
@@ -107,12 +107,12 @@ test("what makes no sense is refused", () => {
   expect(binomialCdf(5, 5, 0.5)).toBe(1);
 });
 
-test("as Cephes has them, at random arguments", async () => {
+test("distributions and special functions match Cephes at random arguments", async () => {
   await cephes.compiled;
   const between = (least: number, most: number) =>
     fc.integer({ min: 0, max: 1e6 }).map((i) => least * (most / least) ** (i / 1e6));
-  const close = (own: number, other: number, least = 0) =>
-    expect(Math.abs(own - other)).toBeLessThan(1e-8 * Math.max(least, Math.abs(other)));
+  const close = (actual: number, expected: number, least = 0) =>
+    expect(Math.abs(actual - expected)).toBeLessThan(1e-8 * Math.max(least, Math.abs(expected)));
   fc.assert(
     fc.property(
       between(1e-5, 0.49),

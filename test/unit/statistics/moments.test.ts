@@ -22,8 +22,9 @@ function expectSame(actual: Moments, expected: Moments, size: number): void {
   expect(Math.abs(actual.m3 - expected.m3)).toBeLessThan(1e-10 * size * size * size * expected.count);
 }
 
-test("a sample worked by hand", () => {
-  // Mean 4; deviations -3, -2, 0, 5: squares 38, cubes -27 - 8 + 125 = 90.
+test("moments, variance and skewness match a worked example", () => {
+  // The mean is 4 and the deviations are -3, -2, 0 and 5. Their squares sum to 38, and their cubes to -27 - 8
+  // + 125 = 90.
   expect(momentsOf([1, 2, 4, 9])).toEqual({ count: 4, mean: 4, m2: 38, m3: 90 });
   expect(variance(momentsOf([1, 2, 4, 9]))).toBeCloseTo(38 / 3, 14);
   expect(skewness(momentsOf([1, 2, 4, 9]))).toBeCloseTo(90 / 4 / (9.5 * Math.sqrt(9.5)), 14);
@@ -31,7 +32,7 @@ test("a sample worked by hand", () => {
   expect(variance(momentsOf([7]))).toBeNaN();
 });
 
-test("streamed and computed at once agree", () => {
+test("moments accumulated one value at a time match those computed at once", () => {
   const numbers = fc.array(fc.double({ min: -1000, max: 1000, noNaN: true }), {
     minLength: 1,
     maxLength: 40,
@@ -44,6 +45,6 @@ test("streamed and computed at once agree", () => {
   );
 });
 
-test("equal values have no spread at all, also where their sum is rounded", () => {
+test("equal values have exactly zero variance, even if their sum is rounded", () => {
   expect(momentsOf(new Float64Array(1000).fill(0.1)).m2).toBe(0);
 });

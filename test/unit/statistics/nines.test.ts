@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { availabilityInterval } from "../../../src/statistics/availability.ts";
 import { complementInterval, nines, ninesInterval } from "../../../src/statistics/nines.ts";
 
-test("nines count the nines", () => {
+test("nines is -log10 of the unavailability", () => {
   expect(nines(0.001)).toBeCloseTo(3, 12);
   expect(nines(0.05)).toBeCloseTo(1.30103, 5);
   expect(Object.is(nines(1), 0)).toBe(true);
@@ -10,7 +10,7 @@ test("nines count the nines", () => {
   expect(() => nines(1.5)).toThrow(RangeError);
 });
 
-test("the bounds change places", () => {
+test("converting an unavailability interval to nines or availability swaps its bounds", () => {
   const unavailability = {
     estimate: 0.001,
     lower: 0.0001,
@@ -27,7 +27,7 @@ test("the bounds change places", () => {
   expect(complementInterval(unavailability)).toMatchObject({ estimate: 0.999, lower: 0.99, upper: 0.9999 });
 });
 
-test("no downtime seen still has a finite lower bound on the nines", () => {
+test("the nines have a finite lower bound even if no downtime was seen", () => {
   const interval = ninesInterval(availabilityInterval(new Float64Array(2995), 0.95));
   expect(interval.estimate).toBe(Infinity);
   expect(interval.lower).toBeCloseTo(3, 3);

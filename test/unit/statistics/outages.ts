@@ -5,12 +5,15 @@ export function normal(uniform: () => number): number {
   return normalQuantile(Math.max(uniform(), Number.MIN_VALUE));
 }
 
-/** Lognormal of the given mean: exp(sigma z - sigma^2 / 2) times the mean. */
+/** Draws a lognormal variate as `mean` * exp(`sigma` z - `sigma`^2 / 2), where z is standard normal. */
 export function lognormal(uniform: () => number, mean: number, sigma: number): number {
   return mean * Math.exp(sigma * normal(uniform) - (sigma * sigma) / 2);
 }
 
-/** Downtime of a year with a Poisson number of outages of exponential length; its mean is outages * mean. */
+/**
+ * Draws a year's downtime from a Poisson number of outages with exponential durations. The expected downtime
+ * is `outages` * `mean`.
+ */
 export function compoundPoisson(uniform: () => number, outages: number, mean: number): number {
   let down = 0;
   for (let time = exponential(uniform, 1); time < outages; time += exponential(uniform, 1)) {

@@ -1,4 +1,7 @@
-/** The interval from sums is that from the values. */
+/**
+ * Checks that a share's interval computed from running sums equals the one computed from the individual
+ * values.
+ */
 import { describe, expect, it } from "vitest";
 import { type PairSums, shareOfSums } from "../../../src/statistics/pair-sums.ts";
 import { shareInterval } from "../../../src/statistics/share.ts";
@@ -19,7 +22,7 @@ function sumsOf(parts: Float64Array, wholes: Float64Array): PairSums {
 }
 
 describe("shareOfSums", () => {
-  it("agrees with shareInterval, replications without anything included", () => {
+  it("agrees with shareInterval, even if some replications have a total of 0", () => {
     const random = uniforms("pair sums");
     for (const size of [2, 7, 60]) {
       const wholes = Float64Array.from({ length: size }, (_, i) => (i % 3 === 2 ? 0 : 1000 * random()));
@@ -33,7 +36,7 @@ describe("shareOfSums", () => {
     }
   });
 
-  it("gives bounds where the share is all, nothing, or known from one replication", () => {
+  it("gives bounds when the share is 0 or 1, or rests on at most one replication", () => {
     const wholes = Float64Array.of(4, 0, 5, 6);
     for (const parts of [wholes, new Float64Array(4)]) {
       const expected = shareInterval(parts, wholes, 0.95);
@@ -42,8 +45,8 @@ describe("shareOfSums", () => {
         upper: expected.upper,
       });
     }
-    const one = shareOfSums(sumsOf(Float64Array.of(1), Float64Array.of(4)), 0.95);
-    expect(one).toMatchObject({ estimate: 0.25, lower: 0, upper: 1 });
+    const single = shareOfSums(sumsOf(Float64Array.of(1), Float64Array.of(4)), 0.95);
+    expect(single).toMatchObject({ estimate: 0.25, lower: 0, upper: 1 });
     expect(shareOfSums(sumsOf(new Float64Array(3), new Float64Array(3)), 0.95)).toMatchObject({
       lower: 0,
       upper: 1,

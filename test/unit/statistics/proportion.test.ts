@@ -2,7 +2,8 @@ import { expect, test } from "vitest";
 import { binomialCdf } from "../../../src/statistics/distributions.ts";
 import { clopperPearsonInterval, wilsonInterval } from "../../../src/statistics/proportion.ts";
 
-// SciPy 1.17.1, binomtest(k, n).proportion_ci(method="wilson" | "exact"); 81 of 263 is Newcombe's example (1998).
+// The bounds are from binomtest(k, n).proportion_ci(method="wilson" | "exact") in SciPy 1.17.1. The case of
+// 81 in 263 is Newcombe's example (1998).
 const reference = [
   { k: 0, n: 20, wilson: [0, 0.16112515805281935], exact: [0, 0.16843347098308548] },
   {
@@ -26,7 +27,7 @@ const reference = [
   { k: 20, n: 20, wilson: [0.8388748419471808, 1], exact: [0.8315665290169145, 1] },
 ] as const;
 
-test("Wilson and Clopper-Pearson are SciPy's", () => {
+test("Wilson and Clopper-Pearson intervals match SciPy's", () => {
   for (const { k, n, wilson, exact } of reference) {
     const score = wilsonInterval(k, n, 0.95);
     expect(score.lower).toBeCloseTo(wilson[0], 10);
@@ -38,7 +39,10 @@ test("Wilson and Clopper-Pearson are SciPy's", () => {
   }
 });
 
-/** Exact coverage at one chance: the probability of all counts whose interval contains it. */
+/**
+ * Returns the exact coverage at the success probability `chance`: the total probability of the counts whose
+ * interval contains it.
+ */
 function coverage(interval: typeof wilsonInterval, n: number, chance: number): number {
   let sum = 0;
   for (let k = 0; k <= n; k++) {
@@ -48,7 +52,7 @@ function coverage(interval: typeof wilsonInterval, n: number, chance: number): n
   return sum;
 }
 
-test("Clopper-Pearson never covers less than promised, Wilson does so on average", () => {
+test("Clopper-Pearson always reaches the nominal coverage, and Wilson reaches it on average", () => {
   const chances = Array.from({ length: 97 }, (_, i) => 0.02 + i / 100);
   expect(Math.min(...chances.map((p) => coverage(clopperPearsonInterval, 40, p)))).toBeGreaterThanOrEqual(
     0.95,
@@ -57,7 +61,7 @@ test("Clopper-Pearson never covers less than promised, Wilson does so on average
   expect(wilson.reduce((a, b) => a + b) / wilson.length).toBeCloseTo(0.95, 2);
 });
 
-test("impossible counts are refused", () => {
+test("rejects impossible counts", () => {
   for (const [k, n] of [
     [3, 2],
     [-1, 2],

@@ -1,6 +1,8 @@
 import seedrandom from "seedrandom";
 
-/** Uniform numbers in [0, 1) from a name: the same on every machine. */
+/**
+ * Returns a generator of uniform variates in [0, 1) that gives the same sequence for `seed` on every machine.
+ */
 export function uniforms(seed: string): () => number {
   const generator = seedrandom.tychei(seed);
   return () => generator.double();
@@ -10,10 +12,13 @@ export function exponential(uniform: () => number, mean: number): number {
   return -mean * Math.log1p(-uniform());
 }
 
-/** Hours of a year. */
+/** The length of a year in hours. */
 export const horizonH = 8760;
 
-/** Share of a year that an exponential on/off unit is down, starting up. */
+/**
+ * Draws the fraction of a year for which a unit with exponential up and down times is down. The unit starts
+ * up, and both means are in hours.
+ */
 export function downtimeFraction(uniform: () => number, mtbfH: number, mttrH: number): number {
   let down = 0;
   for (let time = exponential(uniform, mtbfH); time < horizonH; time += exponential(uniform, mtbfH)) {
@@ -24,7 +29,10 @@ export function downtimeFraction(uniform: () => number, mtbfH: number, mttrH: nu
   return down / horizonH;
 }
 
-/** Its expectation: the mean over the year of u (1 - exp(-(l + m) t)), u = l / (l + m). */
+/**
+ * Returns the expected value of `downtimeFraction`: the mean over the year of u (1 - exp(-(l + m) t)), where
+ * l and m are the failure and repair rates and u = l / (l + m).
+ */
 export function meanDowntimeFraction(mtbfH: number, mttrH: number): number {
   const failure = 1 / mtbfH;
   const total = failure + 1 / mttrH;

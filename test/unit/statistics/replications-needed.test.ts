@@ -5,31 +5,32 @@ import { nextPilotSize, pilotIsEnough } from "../../../src/statistics/pilot.ts";
 import { replicationsNeeded } from "../../../src/statistics/replications-needed.ts";
 import { downtimeFraction, meanDowntimeFraction, uniforms } from "./random.ts";
 
-test("twice the precision takes four times the replications, a little less for the tail already seen", () => {
+test("halving the interval's width takes slightly less than four times the replications", () => {
   const uniform = uniforms("scaling");
   const pilot = Float64Array.from({ length: 4096 }, () => downtimeFraction(uniform, 1000, 10));
   const coarse = replicationsNeeded(pilot, 0.02, 0.95).replications;
   const fine = replicationsNeeded(pilot, 0.01, 0.95).replications;
   expect(fine / coarse).toBeGreaterThan(3.7);
   expect(fine / coarse).toBeLessThan(4);
-  // Compound Poisson with 8.67 exponential repairs a year: the squared cv is 2 / 8.67. The margin is some percent.
+  // Downtime is compound Poisson with 8.67 exponential repairs a year, so its squared coefficient of
+  // variation is 2 / 8.67. The safety margin adds a few percent.
   const known = (1.96 / 0.01) * (1.96 / 0.01) * (2 / 8.67);
   expect(fine / known).toBeGreaterThan(1);
   expect(fine / known).toBeLessThan(1.12);
 });
 
-test("the margin covers the luck of the pilot and that of the run, which has fewer replications for less precision", () => {
+test("the safety margin covers the sampling error of both the pilot and the run", () => {
   const uniform = uniforms("margin");
   const pilot = Float64Array.from({ length: 1000 }, () => downtimeFraction(uniform, 1000, 10));
   const [coarse, fine] = [0.1, 0.02].map((precision) => replicationsNeeded(pilot, precision, 0.95));
   const squaredMargin = ({ squaredCv, squaredCvUpper }: typeof fine) =>
     Math.log(squaredCvUpper / squaredCv) ** 2;
-  // Of log(variance / mean^2): 1 / n of each.
+  // The variance of log(variance / mean^2) is proportional to 1 / n, for the pilot and for the run.
   const expected = (1 / 1000 + 1 / coarse.replications) / (1 / 1000 + 1 / fine.replications);
   expect(squaredMargin(coarse) / squaredMargin(fine)).toBeCloseTo(expected, 9);
 });
 
-test("minimum, maximum, and nothing to plan with", () => {
+test("applies the minimum and maximum, plans the maximum if the pilot is all zeros, and rejects invalid input", () => {
   const equal = new Float64Array(64).fill(0.5);
   expect(replicationsNeeded(equal, 0.1, 0.95)).toMatchObject({
     replications: 30,
@@ -48,7 +49,7 @@ test("minimum, maximum, and nothing to plan with", () => {
   expect(() => replicationsNeeded(Float64Array.from([1, -1]), 0.1, 0.95)).toThrow(RangeError);
 });
 
-test("a pilot is enough with 30 replications, 10 not zero, and a tenth of the run", () => {
+test("a pilot is large enough with 30 replications, 10 nonzero values and a tenth of the run's size", () => {
   const withNonZero = (length: number, nonZero: number) =>
     Float64Array.from({ length }, (_, i) => (i < nonZero ? 1 : 0));
   expect(pilotIsEnough(withNonZero(29, 29))).toBe(false);
@@ -58,13 +59,16 @@ test("a pilot is enough with 30 replications, 10 not zero, and a tenth of the ru
   expect(pilotIsEnough(withNonZero(30, 10), 301)).toBe(false);
 });
 
-test("pilots grow at fixed sizes up to the cap", () => {
+test("pilots grow through fixed sizes up to the limit", () => {
   expect([0, 64, 128, 300].map((size) => nextPilotSize(size, 1024))).toEqual([64, 128, 256, 512]);
   expect(nextPilotSize(1024, 1024)).toBeUndefined();
   expect(nextPilotSize(0, 63)).toBeUndefined();
 });
 
-/** The whole rule: pilots until they are enough, then N fresh replications. */
+/**
+ * Applies the two-stage stopping rule: grows the pilot until it is large enough, then draws the planned
+ * number of new replications.
+ */
 function twoStageRun(draw: () => number, precision: number) {
   let pilot = new Float64Array(0);
   let planned = 0;
@@ -81,7 +85,7 @@ for (const { mtbfH, precision } of [
   { mtbfH: 1000, precision: 0.1 },
   { mtbfH: 8760, precision: 0.2 },
 ]) {
-  test(`two stages leave no bias and keep the coverage: MTBF ${mtbfH} h, +-${precision}, 400 runs`, () => {
+  test(`the two-stage rule is unbiased and keeps its coverage in 400 runs with MTBF ${mtbfH} h and precision +-${precision}`, () => {
     const uniform = uniforms(`stopping ${mtbfH}`);
     const truth = meanDowntimeFraction(mtbfH, 10);
     const runs = 400;

@@ -2,9 +2,10 @@ import seedrandom from "seedrandom";
 import { describe, expect, test } from "vitest";
 import { shareInterval } from "../../../src/statistics/share.ts";
 
-describe("share of a part in a whole", () => {
+describe("shareInterval", () => {
   test("covers the true share about 95 % of the time", () => {
-    // Part: mean 0.5 x 2, rest: mean 0.25 x 4, both exponential when they happen, so the true share is 1/2.
+    // The part has mean 0.5 x 2 and the rest 0.25 x 4, so the true share is 1/2. Both are exponential when
+    // they occur.
     const random = seedrandom.tychei("share");
     const happens = (probability: number, mean: number) =>
       random.double() < probability ? -Math.log(random.double()) * mean : 0;
@@ -20,18 +21,19 @@ describe("share of a part in a whole", () => {
     expect(Math.abs(covered - 0.95 * runs)).toBeLessThan(deviation);
   });
 
-  test("equals hand computation for two replications", () => {
-    // X = 4, Y = 4; linear terms 2 (1/4 - 3/4) = -1 and 2 (3/4 - 1/4) = 1: variance 2, error 1, t(0.975, 1) = 12.706.
+  test("matches a worked example with two replications", () => {
+    // X = 4 and Y = 4. The linearized terms are 2 (1/4 - 3/4) = -1 and 2 (3/4 - 1/4) = 1, so the variance is
+    // 2 and the standard error 1. t(0.975, 1) = 12.706.
     const interval = shareInterval(Float64Array.of(1, 3), Float64Array.of(4, 4), 0.95);
     expect(interval.estimate).toBe(0.5);
     expect(interval.upper).toBeCloseTo(1 / (1 + Math.exp(-12.7062)), 9);
   });
 
-  test("is a bound where the part is all or nothing", () => {
-    const all = Float64Array.of(1, 2, 3, 4);
-    expect(shareInterval(all, all, 0.95)).toMatchObject({ estimate: 1, upper: 1 });
-    expect(shareInterval(all, all, 0.95).lower).toBeLessThan(0.5);
-    expect(shareInterval(new Float64Array(4), all, 0.95)).toMatchObject({ estimate: 0, lower: 0 });
+  test("gives a one-sided bound when the share is 0 or 1", () => {
+    const wholes = Float64Array.of(1, 2, 3, 4);
+    expect(shareInterval(wholes, wholes, 0.95)).toMatchObject({ estimate: 1, upper: 1 });
+    expect(shareInterval(wholes, wholes, 0.95).lower).toBeLessThan(0.5);
+    expect(shareInterval(new Float64Array(4), wholes, 0.95)).toMatchObject({ estimate: 0, lower: 0 });
     expect(shareInterval(new Float64Array(4), new Float64Array(4), 0.95)).toMatchObject({
       lower: 0,
       upper: 1,

@@ -2,7 +2,8 @@ import { expect, test } from "vitest";
 import { survivalCurve, survivalQuantile } from "../../../src/statistics/survival.ts";
 import { exponential, uniforms } from "./random.ts";
 
-// Remission in weeks under 6-MP; E. J. Freireich et al., Blood 21 (1963) 699-716. Negative: censored.
+// Weeks of remission under 6-MP, from E. J. Freireich et al., Blood 21 (1963) 699-716. Negative values are
+// censored.
 const freireich = [6, 6, 6, 7, 10, 13, 16, 22, 23, -6, -9, -10, -11, -17, -19, -20, -25, -32, -32, -34, -35];
 const durations = Float64Array.from(freireich, Math.abs);
 const ended = Uint8Array.from(freireich, (weeks) => (weeks > 0 ? 1 : 0));
@@ -12,7 +13,7 @@ function expectAll(actual: Float64Array, expected: number[]): void {
   for (const [i, value] of expected.entries()) expect(actual[i]).toBeCloseTo(value, 8);
 }
 
-test("Freireich's trial, with the log-log band of SciPy's ecdf (and of every textbook)", () => {
+test("the Kaplan-Meier curve and log-log band of Freireich's trial match SciPy's ecdf", () => {
   const curve = survivalCurve(durations, ended, 0.95);
   expect([...curve.times]).toEqual([6, 7, 10, 13, 16, 22, 23]);
   expect([...curve.atRisk]).toEqual([21, 17, 15, 12, 11, 7, 6]);
@@ -33,16 +34,16 @@ test("Freireich's trial, with the log-log band of SciPy's ecdf (and of every tex
   expect(survivalQuantile(curve, 0.6).estimate).toBe(Infinity);
 });
 
-test("without censoring it is the share that lasts longer", () => {
+test("without censoring, the curve is the share of durations that are longer", () => {
   const curve = survivalCurve(Float64Array.from([3, 1, 4, 2]), new Uint8Array(4).fill(1), 0.95);
   expectAll(curve.survival, [0.75, 0.5, 0.25, 0]);
   expect(curve.lower[3]).toBe(0);
   expect(curve.upper[3]).toBe(curve.upper[2]);
-  // 3/4 * 2/3 is not quite a half in floating point; the median is 2 all the same.
+  // 3/4 * 2/3 is not exactly one half in floating point, but the median must still be 2.
   expect(survivalQuantile(curve, 0.5).estimate).toBe(2);
 });
 
-test("with nothing but censored durations nothing is known of quantiles", () => {
+test("quantiles are infinite when all durations are censored", () => {
   const curve = survivalCurve(Float64Array.from([3, 1]), new Uint8Array(2), 0.95);
   expect(curve.times.length).toBe(0);
   expect(survivalQuantile(curve, 0.5)).toMatchObject({
@@ -52,7 +53,7 @@ test("with nothing but censored durations nothing is known of quantiles", () => 
   });
 });
 
-test("censoring does not bias, and median and curve are covered; 400 runs", () => {
+test("the intervals of the median and the curve keep their coverage under censoring in 400 runs", () => {
   const uniform = uniforms("survival");
   const runs = 400;
   let median = 0;
@@ -78,7 +79,7 @@ test("censoring does not bias, and median and curve are covered; 400 runs", () =
   expect(Math.abs(atOne / runs - 0.95)).toBeLessThan(band);
 });
 
-test("what is not a duration is refused", () => {
+test("rejects negative durations and arrays of different lengths", () => {
   expect(() => survivalCurve(Float64Array.from([-1]), new Uint8Array(1), 0.95)).toThrow(RangeError);
   expect(() => survivalCurve(Float64Array.from([1]), new Uint8Array(2), 0.95)).toThrow(/2 for 1/);
 });

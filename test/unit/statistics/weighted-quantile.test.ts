@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { weightedQuantileInterval } from "../../../src/statistics/weighted-quantile.ts";
 import { exponential, uniforms } from "./random.ts";
 
-test("a value that counts three times is as good as three of them", () => {
+test("a value with weight 3 is equivalent to three copies of it", () => {
   const weighted = {
     values: Float64Array.from([1, 2, 3, 4, 5, 6]),
     weights: Float64Array.from([3, 1, 1, 2, 1, 1]),
@@ -22,8 +22,8 @@ test("a value that counts three times is as good as three of them", () => {
   expect(weightedQuantileInterval(weighted, 0.6, 0.95).estimate).toBe(4);
 });
 
-/** Exponential durations drawn three times as long as they are, each with the weight that makes up for it. */
-test.each([0.5, 0.95])("coverage of the %d quantile of durations drawn too long, 300 runs", (probability) => {
+/** Exponential durations with mean 1 are sampled with mean 3, and weighted by their likelihood ratio. */
+test.each([0.5, 0.95])("the interval of the %d quantile keeps its coverage under importance sampling in 300 runs", (probability) => {
   const uniform = uniforms(`weighted quantile ${probability}`);
   const truth = -Math.log(1 - probability);
   const runs = 300;

@@ -24,7 +24,7 @@ function batchOf(name: string, values: number[]): RecordBatch {
   return new RecordBatch(schema, new RecordBatch({ [name]: data }).data);
 }
 
-/** Rows that a reader of the stream format finds, 0 if it does not recognise the bytes. */
+/** Returns the number of rows that an Arrow stream reader finds in `bytes`, or 0 if it cannot parse them. */
 function streamedRows(bytes: Uint8Array): number {
   try {
     return [...RecordBatchStreamReader.from(bytes)].reduce((rows, batch) => rows + batch.numRows, 0);
@@ -34,7 +34,7 @@ function streamedRows(bytes: Uint8Array): number {
 }
 
 describe("ArrowFileWriter", () => {
-  test("counts what it wrote and gives the file its name at the end", () => {
+  test("counts rows and batches, and creates the final file only when it is closed", () => {
     const path = inFolder("a.arrow");
     const batch = batchOf("a", [1, 2, 3]);
     const writer = new ArrowFileWriter(path, batch.schema);
@@ -49,28 +49,29 @@ describe("ArrowFileWriter", () => {
     expect(existsSync(path)).toBe(true);
   });
 
-  test("throws at another schema, where the library would drop the rows in silence", () => {
+  test("throws for a batch with a different schema, which the library would silently drop", () => {
     const writer = new ArrowFileWriter(inFolder("a.arrow"), batchOf("a", []).schema);
     expect(() => writer.write(batchOf("b", [1]))).toThrow(/schema of a record batch differs/);
     expect(readdirSync(inFolder())).toEqual([]);
   });
 
-  test("fails at once where no file can be made", () => {
+  test("throws immediately if the file cannot be created", () => {
     expect(() => new ArrowFileWriter(inFolder("none", "a.arrow"), batchOf("a", []).schema)).toThrow(
       /no such file or folder/,
     );
   });
 
-  test("is still needed: the library's own writer leaves out the schema message", () => {
+  test("is still needed, because the library's file writer omits the schema message", () => {
     const table = tableFromArrays({ a: Int32Array.of(1, 2) });
     const asStream = RecordBatchStreamWriter.writeAll(table).toUint8Array(true);
     const asFile = RecordBatchFileWriter.writeAll(table).toUint8Array(true);
     expect(streamedRows(asStream)).toBe(2);
-    // When this fails, arrow-js #51 is fixed: remove StreamableFileWriter._writeSchema.
+    // If this assertion fails, apache/arrow-js issue 51 has been fixed, and StreamableFileWriter._writeSchema
+    // can be removed.
     expect(streamedRows(asFile.subarray(8))).toBe(0);
   });
 
-  test("starts with the magic and the schema message", () => {
+  test("starts the file with the magic bytes and the schema message", () => {
     const batch = batchOf("a", [1]);
     const writer = new ArrowFileWriter(inFolder("a.arrow"), batch.schema);
     writer.close();

@@ -37,7 +37,7 @@ describe("ColumnLog", () => {
     expect(batch.columns[8]).toEqual(Uint8Array.from({ length: 1000 }, (_, i) => i % 2));
   });
 
-  test("a new row is blank, also after growth and where an older row was removed", () => {
+  test("starts each new row blank, even after growing or removing older rows", () => {
     const log = new ColumnLog(INCIDENTS, 2);
     for (let pass = 0; pass < 3; pass++) {
       for (let i = 0; i < 5; i++) {
@@ -56,7 +56,7 @@ describe("ColumnLog", () => {
     }
   });
 
-  test("an open row can be changed after later rows were added", () => {
+  test("allows a row to be changed after later rows were added", () => {
     const log = new ColumnLog(INCIDENTS, 1);
     const open = log.add();
     for (let i = 0; i < 10; i++) log.add();
@@ -66,7 +66,7 @@ describe("ColumnLog", () => {
     expect([...log.take().columns[column]]).toEqual([3, ...Array(10).fill(0)]);
   });
 
-  test("truncate drops the rows from there on and refuses to lengthen", () => {
+  test("drops the rows beyond the length passed to truncate, and rejects a greater length", () => {
     const log = new ColumnLog(TIMES);
     for (let i = 0; i < 4; i++) log.columns.duration_s[log.add()] = i;
     log.truncate(2);
@@ -76,7 +76,7 @@ describe("ColumnLog", () => {
     expect([...log.take().columns[4]]).toEqual([0, 1, 9]);
   });
 
-  test("take gives copies of exactly the rows, and keeps the log's own", () => {
+  test("returns exact-size copies from take, and reuses its own arrays", () => {
     const log = new ColumnLog(TIMES, 64);
     const arrays = { ...log.columns };
     for (let i = 0; i < 3; i++) log.columns.start_s[log.add()] = i;
@@ -91,7 +91,7 @@ describe("ColumnLog", () => {
     expect(log.columns.start_s).toBe(arrays.start_s);
   });
 
-  test("an empty log gives an empty batch", () => {
+  test("returns an empty batch when it is empty", () => {
     const batch = new ColumnLog(TIMES).take();
     expect(batch.rows).toBe(0);
     expect(batch.columns.map((column) => column.length)).toEqual(Array(9).fill(0));

@@ -21,7 +21,7 @@ import { ACTIVITY, OUTAGES, TABLES, TIMELINE } from "../../../src/tables/tables.
 const FILE = "docs/reference/results.md";
 const DOCUMENTED: readonly Table[] = [...TABLES, TIMELINE];
 
-/** These columns are described once. The section of each table only names them. */
+/** The columns that are described once, under "Common columns". The section of each table only names them. */
 const COMMON: readonly Column[] = [
   shared.VARIANT,
   shared.REPLICATION,
@@ -60,7 +60,10 @@ function tableSection(table: Table): string {
   return `${table.description}\n\nCommon columns: ${nameList(common)}.\n\n${columnsTable(specific)}`;
 }
 
-/** The two bounds of an interval share the row of the estimate that precedes them. */
+/**
+ * Formats `columns` as a Markdown table. The two bounds of an interval share the row of the estimate that
+ * precedes them.
+ */
 function columnsTable(columns: readonly Column[]): string {
   const rows = columns.flatMap((column, i) => {
     if (isBound(column)) return [];
@@ -80,7 +83,7 @@ function nameList(items: readonly { readonly name: string }[]): string {
   return items.map(({ name }) => `\`${name}\``).join(", ");
 }
 
-/** `suffix` is appended to the name of every metric in the catalog. */
+/** Formats a catalog of metrics as a Markdown table, with `suffix` appended to each metric's name. */
 function metricsTable(
   catalog: MetricCatalog<never>,
   families: Readonly<Record<string, MetricFamily<never>>> = {},
@@ -96,7 +99,10 @@ function metricsTable(
   ].join("\n");
 }
 
-/** Annual rates of the counters in activity.arrow share one row, because that table describes each counter. */
+/**
+ * Formats the platform's metrics as a Markdown table. The annual rates of the counters in activity.arrow
+ * share one row, because that table's section describes each counter.
+ */
 function platformTable(): string {
   const isRate = (metric: string) => ACTIVITY.columns.some(({ name }) => metric === `${name}_per_year`);
   const rates = Object.keys(PLATFORM_METRICS).filter(isRate);
@@ -106,7 +112,10 @@ function platformTable(): string {
   return `${metricsTable(Object.fromEntries(others))}\n| ${names} | 1/year | ${description} |`;
 }
 
-/** Replaces everything from a heading to the end of the first table in its section, which may not exist yet. */
+/**
+ * Replaces everything from `heading` to the end of the first table in its section with `content`. The table
+ * may not exist yet.
+ */
 function updated(text: string, heading: string, content: string): string {
   const sections = text.split(/^(?=###? )/m);
   const index = sections.findIndex((section) => section.startsWith(`${heading}\n`));

@@ -38,8 +38,8 @@ test.each([
   ],
   ["importance sampling", RARE, "-n 5"],
   ["parameter uncertainty", twoOfThree().replace("1000h", "{unknown: 500h..2000h}"), "-n 10 --method plain"],
-])("the sum of downtime_per_year_s per service is the metric, with %s", async (_, text, flags) => {
-  const all = await downtimesOf(text, flags);
-  expect(all[0].metric).toBeGreaterThan(0);
-  for (const { sum, metric } of all) expect(Math.abs(sum - metric)).toBeLessThanOrEqual(1e-9 * metric);
+])("downtime_per_year_s sums to each service's downtime metric, with %s", async (_, text, flags) => {
+  const services = await downtimesOf(text, flags);
+  expect(services[0].metric).toBeGreaterThan(0);
+  for (const { sum, metric } of services) expect(Math.abs(sum - metric)).toBeLessThanOrEqual(1e-9 * metric);
 });

@@ -1,6 +1,9 @@
 import { DuckDBInstance } from "@duckdb/node-api";
 
-/** Rows that DuckDB, in memory, answers a query with: an independent reader of CSV and Parquet. */
+/**
+ * Runs `sql` in an in-memory DuckDB and returns the rows. The tests use DuckDB as an independent reader of
+ * CSV and Parquet.
+ */
 export async function queryWithDuckDb(sql: string): Promise<unknown[][]> {
   const instance = await DuckDBInstance.create();
   const connection = await instance.connect();
@@ -12,7 +15,7 @@ export async function queryWithDuckDb(sql: string): Promise<unknown[][]> {
   }
 }
 
-/** A text or path as SQL has it. */
+/** Quotes a text or path as an SQL string literal. */
 export function quoted(text: string): string {
   return `'${text.replaceAll("'", "''")}'`;
 }

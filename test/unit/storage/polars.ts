@@ -2,9 +2,11 @@ import { readFileSync } from "node:fs";
 import { hasTool } from "../../support/tools.ts";
 
 /**
- * Polars, the independent Arrow reader these tests trust: apache-arrow reads back its own mistakes happily.
+ * The Polars module, or undefined if it is not installed. The tests use it as an independent Arrow reader,
+ * because apache-arrow would accept its own mistakes.
  *
- * Its native part asks for Node 22 but runs on Node 20. The lock file omits that condition, so that `npm ci` installs it.
+ * Its native part declares that it needs Node 22, but runs on Node 20. The lock file omits that requirement,
+ * so that `npm ci` installs it.
  */
 const polars = await import("nodejs-polars").then(
   (module) => module.default,
@@ -24,7 +26,10 @@ export interface PolarsTable {
   values: Record<string, unknown[]>;
 }
 
-/** Reads an Arrow file with Polars, from a Buffer: by path it would only recognise *.ipc. */
+/**
+ * Reads an Arrow file with Polars. The file is passed as a Buffer, because Polars accepts only paths that end
+ * in .ipc.
+ */
 export function readWithPolars(path: string): PolarsTable {
   return tableOf((polars) => polars.readIPC(readFileSync(path)));
 }

@@ -1,4 +1,7 @@
-/** Results of the current format know which engine made them, whatever the package version is. */
+/**
+ * Checks that results in the current format record the engine version that produced them, independently of
+ * the package version.
+ */
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { parseHTML } from "linkedom";
 import { expect, test } from "vitest";
@@ -22,7 +25,10 @@ function changeManifest(change: (run: Record<string, object>) => object): void {
   completeFolder(inFolder("run"), change(jsonIn(inFolder("run/run.json"))));
 }
 
-/** Makes the stored run look as if its scenario compiled to another model today, as it does after a change of a default. */
+/**
+ * Edits the stored scenario and sets the stored engine version, so that the run appears to compile to a
+ * different model now, as it would after a default changed.
+ */
 function changeScenario(from: string, to: string, engine: number): void {
   const text = textOf("run/scenario.yaml").replace(from, to);
   writeFileSync(inFolder("run/scenario.yaml"), text);
@@ -61,7 +67,7 @@ test("run.json, request.json and every table name the format and the engine", as
   }
 });
 
-test("another package version with the same engine reuses the parts of an unfinished run", async () => {
+test("another package version with the same engine reuses the checkpoints of an unfinished run", async () => {
   const resolved = parseScenario(twoOfThree(), "small.yaml");
   const model = compile(resolved);
   const design = { scenario: runScenario(resolved, model), model };
@@ -73,14 +79,14 @@ test("another package version with the same engine reuses the parts of an unfini
     workers: 1,
     migrations: false,
   } as const;
-  const parts = () => readdirSync(inFolder("run/unfinished")).filter((name) => name.endsWith(".part"));
+  const checkpoints = () => readdirSync(inFolder("run/unfinished")).filter((name) => name.endsWith(".part"));
   const share = (version: string) =>
     runShard("run", [design], { ...options, version, folder: inFolder("run"), part: { number: 1, of: 2 } });
   await share("0.3.0-earlier");
-  const first = parts();
+  const first = checkpoints();
   await share("0.3.0-later");
   expect(first).not.toEqual([]);
-  expect(parts()).toEqual(first);
+  expect(checkpoints()).toEqual(first);
   expect(await command("resume run -q --no-report")).toMatchObject({ stderr: "" });
   await executeRun(design.scenario, model, {
     ...options,
@@ -116,7 +122,7 @@ test("the report shows the stored inputs and timeline after the engine has chang
   }
 });
 
-test("replay notices other outages even if the engine number is the same", async () => {
+test("replay detects outages that differ from the stored ones even if the engine version is the same", async () => {
   await runSmall();
   const replay = async (): Promise<string> =>
     (await command("replay run --worst two-of-three -q")).stdout.replaceAll(/\s+/g, " ");
@@ -136,14 +142,14 @@ test("replay does not warn about a run of this engine, in replications or branch
     .filter((row) => row.branch !== null)
     .slice(0, 4);
   expect(branches).toHaveLength(4);
-  for (const which of [
+  for (const flags of [
     "--worst any",
     "-k 0",
     "-k 1",
     ...branches.map((row) => `-k ${row.replication} --branch ${row.branch}`),
   ]) {
-    const { run, warnings } = JSON.parse((await command(`replay run ${which} --json -q`)).stdout);
-    expect([run.matches_stored_outages, warnings], which).toEqual([true, []]);
+    const { run, warnings } = JSON.parse((await command(`replay run ${flags} --json -q`)).stdout);
+    expect([run.matches_stored_outages, warnings], flags).toEqual([true, []]);
   }
 });
 

@@ -11,7 +11,7 @@ import { HOSTS, SAMPLE, sampleBatch, sampleRows } from "./sample-table.ts";
 const inFolder = useTemporaryFolder();
 
 describe("readTable", () => {
-  test("gives back the arrays that were written, over several record batches", async () => {
+  test("returns the arrays that were written, across several record batches", async () => {
     const batch = sampleBatch(sampleRows(200));
     const writer = new TableWriter(inFolder("s.arrow"), SAMPLE, { hosts: HOSTS }, { seed: "7" }, 60);
     writer.append(batch);
@@ -32,7 +32,7 @@ describe("readTable", () => {
     expect(read.columns.done).toEqual(new Uint8Array(0));
   });
 
-  test("says what is wrong with a file", async () => {
+  test("rejects a file that is missing, truncated, not Arrow or of another table, with the reason", async () => {
     new TableWriter(inFolder("s.arrow"), SAMPLE, { hosts: HOSTS }, {}).close();
     writeFileSync(inFolder("text.arrow"), "replication,downtime\n1,2\n");
     writeFileSync(inFolder("cut.arrow"), "ARROW1\0\0\xff\xff\xff\xff\x40", "latin1");
@@ -42,11 +42,11 @@ describe("readTable", () => {
     await expect(readTable(inFolder("cut.arrow"), OUTAGES)).rejects.toThrow(ResultsError);
   });
 
-  test("believes no list that is longer than its message", async () => {
+  test("rejects a list whose declared length exceeds its message", async () => {
     const writer = new TableWriter(inFolder("s.arrow"), SAMPLE, { hosts: HOSTS }, {});
     writer.append(sampleBatch(sampleRows(77)));
     writer.close();
-    // The number of columns stands before the length of the first.
+    // In the message, the number of columns directly precedes the length of the first column.
     const first = "\x4d\0\0\0\0\0\0\0";
     const [columns, more] = [`${String.fromCharCode(SAMPLE.columns.length)}\0\0\0`, "\xff\xff\xff\x7f"];
     const bytes = readFileSync(inFolder("s.arrow"), "latin1");
@@ -54,7 +54,7 @@ describe("readTable", () => {
     await expect(readTable(inFolder("s.arrow"), SAMPLE)).rejects.toThrow(/s\.arrow is damaged/);
   });
 
-  test("believes no more rows than there are values", async () => {
+  test("rejects a row count that exceeds the stored values", async () => {
     const writer = new TableWriter(inFolder("s.arrow"), SAMPLE, { hosts: HOSTS }, {});
     writer.append(sampleBatch(sampleRows(77)));
     writer.close();
@@ -83,7 +83,7 @@ describe("writeRows", () => {
     method: "t",
   };
 
-  test("collects the names from the rows", async () => {
+  test("builds the name dictionaries from the rows", async () => {
     const rows = [row, { ...row, subject: "etcd", lower: null }, { ...row, metric: "nines" }];
     expect(await writeRows(inFolder("m.arrow"), METRICS, rows, {})).toEqual({ rows: 3 });
     const { columns, names } = await readTable(inFolder("m.arrow"), METRICS);
@@ -102,7 +102,7 @@ describe("writeRows", () => {
     expect((await readTable(inFolder("m.arrow"), METRICS)).rows).toBe(0);
   });
 
-  test("refuses a value of the wrong kind", async () => {
+  test("rejects a value of the wrong type", async () => {
     const wrong = [{ ...row, replications: "200" }];
     await expect(writeRows(inFolder("m.arrow"), METRICS, wrong, {})).rejects.toThrow(
       /replications is uint32/,

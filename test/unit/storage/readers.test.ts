@@ -1,4 +1,4 @@
-/** Every table, with values of every kind in every column, as readers other than the library that wrote it see it. */
+/** Checks that independent readers see every table as it was written, with random values in every column. */
 import { readFileSync } from "node:fs";
 import { tableFromIPC } from "apache-arrow";
 import fc from "fast-check";
@@ -26,7 +26,9 @@ const VALUES: Readonly<Record<Column["type"], fc.Arbitrary<CellValue>>> = {
   name: fc.constantFrom(...NAMES),
 };
 
-/** Values by column: some null wherever a column allows it, the same each time. */
+/**
+ * Returns reproducible random values for each column of `table`, including nulls where a column allows them.
+ */
 function randomColumns(table: Table): Record<string, CellValue[]> {
   return Object.fromEntries(
     table.columns.map(({ name, type, nullable }, index) => {
@@ -50,7 +52,10 @@ async function write(table: Table, columns: Readonly<Record<string, readonly Cel
   return path;
 }
 
-/** What readTable gives, with its codes, zeros and ones, and marks of null as plain values. */
+/**
+ * Reads a table with `readTable`, and converts its dictionary codes, 0/1 flags and null markers to plain
+ * values.
+ */
 async function readBack(path: string, table: Table): Promise<Record<string, CellValue[]>> {
   const { columns, names } = await readTable<Table>(path, table);
   const plain = ({ name, type, nullable }: Column, value: number): CellValue => {
@@ -66,21 +71,21 @@ async function readBack(path: string, table: Table): Promise<Record<string, Cell
   );
 }
 
-/** A file repeats the column `part` under its deprecated name. */
+/** Adds the column `component`, the deprecated name under which a stored file repeats the column `part`. */
 const asStored = (columns: Record<string, CellValue[]>) =>
   "part" in columns ? { ...columns, component: columns.part } : columns;
 
-const ALL: readonly Table[] = [...TABLES, TIMELINE];
+const ALL_TABLES: readonly Table[] = [...TABLES, TIMELINE];
 
-describe.each(ALL)("$file", (table) => {
-  test.runIf(hasPolars)("read by Polars is what was written, and what we read ourselves", async () => {
+describe.each(ALL_TABLES)("$file", (table) => {
+  test.runIf(hasPolars)("is read back unchanged by Polars and by readTable", async () => {
     const columns = randomColumns(table);
     const path = await write(table, columns);
     expect(readWithPolars(path).values).toEqual(asStored(columns));
     expect(await readBack(path, table)).toEqual(columns);
   });
 
-  test("as Parquet, read by DuckDB, is what was written", async () => {
+  test("is read back unchanged by DuckDB after export to Parquet", async () => {
     const columns = randomColumns(table);
     const source = { name: table.name, variant: "", path: await write(table, columns) };
     const [{ path }] = await exportTables([source], { format: "parquet", folder: inFolder() });
@@ -90,7 +95,7 @@ describe.each(ALL)("$file", (table) => {
     );
   });
 
-  test("says what it is, of which run, and what its columns are", async () => {
+  test("has metadata that describes the table, its run and its columns", async () => {
     const path = await write(table, randomColumns(table));
     const { schema } = tableFromIPC(readFileSync(path));
     const { name, description } = table;

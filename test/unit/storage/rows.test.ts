@@ -28,9 +28,9 @@ const KNOWN = {
   method: "given",
 } as const;
 
-test("rows come back as they were computed; what does not exist is NaN, an infinite bound, or null in the file", async () => {
-  const nothing = { correlation: Infinity, variance_saved: -Infinity, replications_needed: Infinity };
-  const rows = [KNOWN, { ...KNOWN, ...nothing, lower: Number.NaN, upper: Number.NaN }].map((row) =>
+test("rows are read back unchanged, and a missing value is NaN or an infinite bound in memory and null in the file", async () => {
+  const nonFinite = { correlation: Infinity, variance_saved: -Infinity, replications_needed: Infinity };
+  const rows = [KNOWN, { ...KNOWN, ...nonFinite, lower: Number.NaN, upper: Number.NaN }].map((row) =>
     rowOf(DIFFERENCES, row),
   );
   expect(rows).toEqual([
@@ -51,17 +51,17 @@ test("rows come back as they were computed; what does not exist is NaN, an infin
   expect([columns.lower[1], columns.replications_needed[1]]).toEqual([Number.NaN, -1]);
 });
 
-test("a name that is missing is null", async () => {
+test("a missing name is read back as null", async () => {
   const { service, unit, estimate, lower, upper, confidence, method } = KNOWN;
-  const what = { service, parameter: "a.b", measure: "change", unit } as const;
+  const subject = { service, parameter: "a.b", measure: "change", unit } as const;
   const interval = { estimate, lower, upper, confidence, method };
-  const rows = ["5h", null].map((value) => rowOf(SENSITIVITY, { ...what, value, ...interval }));
+  const rows = ["5h", null].map((value) => rowOf(SENSITIVITY, { ...subject, value, ...interval }));
   const path = inFolder("sensitivity.arrow");
   await writeRows(path, SENSITIVITY, rows, {});
   expect((await readRows(path, SENSITIVITY)).map(({ value }) => value)).toEqual(["5h", null]);
 });
 
-test("but not where there has to be one", async () => {
+test("a null in a required name column is rejected as damage", async () => {
   const lax = {
     ...DIFFERENCES,
     columns: DIFFERENCES.columns.map((column) => ({ ...column, nullable: true })),

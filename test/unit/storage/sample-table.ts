@@ -19,7 +19,7 @@ export const SAMPLE = {
 
 export const HOSTS = ["host-a", "höst-b", "", "host d"];
 
-/** One row in plain values, as a reader should see it. */
+/** One row of the sample table in plain values, as a reader should see it. */
 export type SampleRow = [
   number,
   number | null,
@@ -31,7 +31,7 @@ export type SampleRow = [
   string | null,
 ];
 
-/** Rows that differ from each other in every column, with nulls at different places. */
+/** Returns `count` rows that vary in every column, with nulls in different places. */
 export function sampleRows(count: number): SampleRow[] {
   return Array.from({ length: count }, (_, i) => [
     i / 3,
@@ -45,7 +45,7 @@ export function sampleRows(count: number): SampleRow[] {
   ]);
 }
 
-/** The same rows as a worker thread would send them: written out by hand, without the code under test. */
+/** Encodes `rows` as the column batch that a worker thread would send, without using the code under test. */
 export function sampleBatch(rows: readonly SampleRow[]): ColumnBatch {
   const code = (name: string | null) => (name === null ? -1 : HOSTS.indexOf(name));
   return {

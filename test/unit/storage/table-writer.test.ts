@@ -19,7 +19,7 @@ function writeSample(path: string, batches: readonly ColumnBatch[], rowsPerRecor
   return writer.close().rows;
 }
 
-/** Cuts rows into batches of the given sizes, over and over until none is left. */
+/** Splits `rows` into batches, cycling through `sizes` until no rows are left. */
 function cut(rows: readonly SampleRow[], sizes: readonly number[]): ColumnBatch[] {
   const batches: ColumnBatch[] = [];
   let start = 0;
@@ -37,7 +37,7 @@ function columnsOf(rows: readonly SampleRow[]): Record<string, unknown[]> {
   );
 }
 
-test("a name that stands for several codes is written once, as pandas demands, and reads back as it is", async () => {
+test("a name that has several codes is written once, as pandas requires, and is read back correctly", async () => {
   const table = {
     ...SAMPLE,
     columns: [{ name: "host", type: "name", dictionary: "hosts", description: "Host." }],
@@ -51,8 +51,8 @@ test("a name that stands for several codes is written once, as pandas demands, a
   expect([...columns.host].map((code) => names.host[code])).toEqual(["api", "prod", "api", "b", "api"]);
 });
 
-describe.runIf(hasPolars)("read by Polars", () => {
-  test("values, nulls, names and booleans over several record batches", () => {
+describe.runIf(hasPolars)("Polars reads back", () => {
+  test("the values, nulls, names and booleans of several record batches", () => {
     const rows = sampleRows(300);
     const path = inFolder("sample.arrow");
     expect(writeSample(path, cut(rows, [11, 0, 130]), 70)).toBe(300);
@@ -71,7 +71,7 @@ describe.runIf(hasPolars)("read by Polars", () => {
     ]);
   });
 
-  test("columns that are null throughout, and only in some record batches", () => {
+  test("columns that are null throughout, or only in some record batches", () => {
     const rows = sampleRows(30).map((row, i): SampleRow => {
       const [size, end, offset, , count, done, host] = row;
       return [size, i < 10 ? null : end, offset, null, count, done, host, null];
@@ -81,7 +81,7 @@ describe.runIf(hasPolars)("read by Polars", () => {
     expect(readWithPolars(path).values).toEqual(columnsOf(rows));
   });
 
-  test("random rows, cut at random, in random record batches", () => {
+  test("random rows that were appended in random pieces and written in random record batches", () => {
     const int32 = fc.integer({ min: -(2 ** 31), max: 2 ** 31 - 1 });
     const row: fc.Arbitrary<SampleRow> = fc.tuple(
       fc.double({ noNaN: true }),
@@ -124,12 +124,12 @@ describe("the bytes of a file", () => {
   });
 
   test("do not depend on the bit pattern of a NaN that stands for null", () => {
-    const [one, other] = [sampleBatch(sampleRows(4)), sampleBatch(sampleRows(4))];
-    const bits = new DataView(other.columns[1].buffer);
+    const [standard, altered] = [sampleBatch(sampleRows(4)), sampleBatch(sampleRows(4))];
+    const bits = new DataView(altered.columns[1].buffer);
     bits.setBigUint64(8, 0xfff8_0000_0000_0123n, true);
-    expect(other.columns[1][1]).toBeNaN();
-    writeSample(inFolder("one.arrow"), [one]);
-    writeSample(inFolder("other.arrow"), [other]);
+    expect(altered.columns[1][1]).toBeNaN();
+    writeSample(inFolder("one.arrow"), [standard]);
+    writeSample(inFolder("other.arrow"), [altered]);
     expect(digest(inFolder("other.arrow"))).toBe(digest(inFolder("one.arrow")));
   });
 
@@ -141,7 +141,7 @@ describe("the bytes of a file", () => {
     expect(lengths).toEqual([ROWS_PER_RECORD_BATCH, ROWS_PER_RECORD_BATCH, 18_928]);
   });
 
-  test("after the magic are a stream with the same rows", () => {
+  test("form an Arrow stream with the same rows after the magic number", () => {
     const rows = sampleRows(100);
     const path = inFolder("sample.arrow");
     writeSample(path, [sampleBatch(rows)], 40);
@@ -150,7 +150,7 @@ describe("the bytes of a file", () => {
     expect(offsets).toEqual(rows.map((row) => row[2]));
   });
 
-  test("carry the run in the schema and units and descriptions in the fields", () => {
+  test("hold the run's metadata in the schema, and units and descriptions in the fields", () => {
     const path = inFolder("sample.arrow");
     writeSample(path, []);
     const { schema } = RecordBatchFileReader.from(readFileSync(path)).open();
@@ -177,8 +177,8 @@ describe("the bytes of a file", () => {
   });
 });
 
-describe("a file that is not completed", () => {
-  test("is not there under its name, before and after it is given up", () => {
+describe("an unfinished file", () => {
+  test("never appears under its final name, before or after it is aborted", () => {
     const path = inFolder("sample.arrow");
     const writer = new TableWriter(path, SAMPLE, { hosts: HOSTS }, {}, 10);
     writer.append(sampleBatch(sampleRows(25)));
@@ -190,7 +190,7 @@ describe("a file that is not completed", () => {
     expect(() => writer.close()).toThrow(/already closed or aborted/);
   });
 
-  test("leaves the file of an earlier run as it was", () => {
+  test("leaves the file of an earlier run unchanged", () => {
     const path = inFolder("sample.arrow");
     writeFileSync(path, "earlier");
     const writer = new TableWriter(path, SAMPLE, { hosts: HOSTS }, {}, 10);
@@ -203,7 +203,7 @@ describe("a file that is not completed", () => {
   });
 });
 
-describe("rows that do not fit are refused and the file is given up", () => {
+describe("the writer throws and leaves no file", () => {
   const good = sampleBatch(sampleRows(3));
   const replaced = (index: number, column: ColumnBatch["columns"][number]): ColumnBatch => ({
     ...good,
@@ -227,13 +227,13 @@ describe("rows that do not fit are refused and the file is given up", () => {
     ["a negative code", replaced(7, Int32Array.of(0, -2, 1)), /sample\.spare.*index -2/],
     ["a missing name", replaced(6, Int32Array.of(0, -1, 1)), /sample\.host.*missing/],
     ["a missing number", replaced(0, Float64Array.of(0, Number.NaN, 1)), /sample\.size_s.*missing/],
-  ])("%s", (_, batch, message) => {
+  ])("for rows with %s", (_, batch, message) => {
     const writer = new TableWriter(inFolder("sample.arrow"), SAMPLE, { hosts: HOSTS }, {}, 3);
     expect(() => writer.append(batch)).toThrow(message);
     expect(readdirSync(inFolder())).toEqual([]);
   });
 
-  test("a list of names that was not given", () => {
+  test("if a column's dictionary was not supplied", () => {
     const create = () => new TableWriter(inFolder("sample.arrow"), SAMPLE, {}, {});
     expect(create).toThrow(/sample\.host: no list of names "hosts"/);
     expect(readdirSync(inFolder())).toEqual([]);

@@ -14,14 +14,14 @@ const SUFFIX_OF_UNIT: Record<string, string> = {
 };
 
 describe.each(TABLES)("table $name", (table) => {
-  test("has a file of its name and columns with distinct names", () => {
+  test("is stored in a file of the same name, and has unique snake_case column names", () => {
     expect(table.file).toBe(`${table.name}.arrow`);
     const names = table.columns.map((column) => column.name);
     expect(new Set(names).size).toBe(names.length);
     for (const name of names) expect(name).toMatch(/^[a-z]+(_[a-z]+)*$/);
   });
 
-  test("names the unit of a column in its suffix and only there is one", () => {
+  test("has a unit suffix on exactly the columns that have a unit", () => {
     for (const column of table.columns) {
       if (column.unit === undefined) expect(column.name).not.toMatch(/_(s|bytes)$/);
       else expect(column.name.endsWith(SUFFIX_OF_UNIT[column.unit])).toBe(true);
@@ -32,7 +32,7 @@ describe.each(TABLES)("table $name", (table) => {
     for (const { description } of [table, ...table.columns]) expect(description).toMatch(/^[A-Z].*\.$/);
   });
 
-  test("gives names, and nothing else, a dictionary; only types that can say null are nullable", () => {
+  test("has dictionaries on exactly the name columns, and is nullable only in types that can represent null", () => {
     for (const column of table.columns) {
       expect(column.dictionary !== undefined).toBe(column.type === "name");
       if (column.nullable) expect(["float64", "int32", "name"]).toContain(column.type);

@@ -5,7 +5,7 @@ import { useTemporaryFolder } from "../../support/temporary-folder.ts";
 
 const inFolder = useTemporaryFolder();
 
-test("has its name only when told so, and replaces what had it", () => {
+test("replaces the existing file only when rename is called", () => {
   const path = inFolder("a.csv");
   writeFileSync(path, "before");
   const file = new AtomicFile(path);
@@ -19,7 +19,7 @@ test("has its name only when told so, and replaces what had it", () => {
   expect(readdirSync(inFolder())).toEqual(["a.csv"]);
 });
 
-test("text longer than what is collected, between bytes, keeps its place", () => {
+test("writes text that is longer than its buffer in the right order", () => {
   const file = new AtomicFile(inFolder("a.txt"));
   const long = "€".repeat(700_000);
   file.write(long);
@@ -31,7 +31,7 @@ test("text longer than what is collected, between bytes, keeps its place", () =>
   expect(file.bytes).toBe(4_200_003);
 });
 
-test("abort leaves what had the name, and may come at any time", () => {
+test("leaves the existing file unchanged when aborted, even twice", () => {
   writeFileSync(inFolder("a.csv"), "before");
   const file = new AtomicFile(inFolder("a.csv"));
   file.write("after");
@@ -41,7 +41,7 @@ test("abort leaves what had the name, and may come at any time", () => {
   expect(readdirSync(inFolder())).toEqual(["a.csv"]);
 });
 
-test("says which file cannot be written, and why", () => {
+test("reports which file cannot be written, and why", () => {
   expect(() => new AtomicFile(inFolder("none", "a.csv"))).toThrow(
     /none.a\.csv cannot be written: no such file/,
   );

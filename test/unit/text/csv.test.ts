@@ -7,7 +7,7 @@ function cellsOf(text: string): (readonly string[])[] {
   return [csv.header.cells, ...csv.rows.map(({ cells }) => cells)];
 }
 
-describe("cells", () => {
+describe("parseCsv returns the cells", () => {
   test.each<[string, string, string[][]]>([
     [
       "plain",
@@ -83,12 +83,12 @@ describe("cells", () => {
         ["1", "2", "", ""],
       ],
     ],
-  ])("%s", (_, text, expected) => {
+  ])("in the case \"%s\"", (_, text, expected) => {
     expect(cellsOf(text)).toEqual(expected);
   });
 });
 
-test("the header can be below a title, and below Excel's line on the separator", () => {
+test("the header can follow a title and Excel's sep= line", () => {
   const csv = parseCsv("sep=;\nIncidents, 2025\n\nhost;start\na;1,5\n", (cells) => cells.includes("start"));
   expect(csv).toMatchObject({
     header: { cells: ["host", "start"] },
@@ -97,14 +97,14 @@ test("the header can be below a title, and below Excel's line on the separator",
   expect(cellsOf("sep=;\na;a\n")).toEqual([["a", "a"]]);
 });
 
-describe("problems, with their place", () => {
+describe("parseCsv reports the position of the problem", () => {
   test.each<[string, string, RegExp, number, number]>([
     ["nothing", "", /empty/, 1, 1],
     ["a quote that is not closed", 'a,b\n1,"2\n3,4\n', /not closed/, 2, 3],
     ["text after a quoted cell", 'a\n"1"2\n', /after a quoted cell/, 2, 4],
     ["one cell too many", "a\n1\n1,5\n", /2 cells, but the header has 1/, 3, 3],
     ["lines that end as on old Macs", "a\r1\r1,5\r", /2 cells/, 3, 3],
-  ])("%s", (_, text, message, line, column) => {
+  ])("for %s", (_, text, message, line, column) => {
     const csv = parseCsv(text);
     if (!("message" in csv)) throw new Error("no problem found");
     expect(csv.message).toMatch(message);
@@ -112,7 +112,7 @@ describe("problems, with their place", () => {
   });
 });
 
-test("a cell's place counts lines within quotes and not the byte order mark", () => {
+test("a cell's position counts line breaks inside quotes, and ignores the byte order mark", () => {
   const text = '\uFEFFa,b\n"x\ny",1\n2,3\n';
   const csv = parseCsv(text);
   if ("message" in csv) throw new Error(csv.message);

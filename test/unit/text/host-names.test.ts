@@ -3,32 +3,32 @@ import { hostFinder, hostSpellings } from "../../../src/text/host-names.ts";
 
 const hostsAmong = (...names: string[]) => new Set(hostSpellings(names).values()).size;
 
-describe("spellings of hosts", () => {
-  test("case, domain and a final dot make no other host; the fullest name stands for all", () => {
+describe("hostSpellings", () => {
+  test("maps names that differ only in case, domain suffix or a final dot to the most complete name", () => {
     const names = ["esx07", "ESX07", "esx07.corp.example.com", "esx07.corp", "Esx07.corp.example.com."];
     const spellings = hostSpellings([...names, "esx08"]);
     expect(names.map((name) => spellings.get(name))).toEqual(names.map(() => "esx07.corp.example.com"));
     expect(spellings.get("esx08")).toBe("esx08");
   });
 
-  test("two domains are two hosts, and a name that may be either is neither", () => {
+  test("keeps hosts in different DNS domains apart, and merges an ambiguous short name with neither", () => {
     expect(hostsAmong("esx07.site-a.example.com", "esx07.site-b.example.com")).toBe(2);
     expect(hostsAmong("esx07.site-a.example.com", "esx07.site-b.example.com", "ESX07.site-b")).toBe(2);
     expect(hostsAmong("esx07.site-a.example.com", "esx07.site-b.example.com", "esx07", "ESX07")).toBe(3);
   });
 
-  test("addresses, and names that are none of DNS, are not cut", () => {
+  test("does not shorten IP addresses or names that are not DNS names", () => {
     expect(hostsAmong("10.0.0.1", "10.0.0", "10")).toBe(3);
     expect(hostsAmong("St. Louis", "St")).toBe(2);
     expect(hostsAmong("esx7", "esx70")).toBe(2);
   });
 
-  test("a name of very many labels is no trouble", () => {
+  test("handles a name with 50,000 labels", () => {
     expect(hostsAmong("a.".repeat(50_000), "a")).toBe(1);
   });
 });
 
-describe("names among known ones", () => {
+describe("hostFinder", () => {
   const find = hostFinder([
     "esx01",
     "esx07.site-a.example.com",
@@ -49,7 +49,7 @@ describe("names among known ones", () => {
     ["DB", ["DB"]],
     ["Db", ["db", "DB"]],
     ["", []],
-  ])("%j means %j", (name, meant) => {
-    expect(find(name)).toEqual(meant);
+  ])("resolves %j to %j", (name, expected) => {
+    expect(find(name)).toEqual(expected);
   });
 });

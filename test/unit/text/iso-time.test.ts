@@ -11,8 +11,8 @@ test.each([
   ["2026-03-01T12:34:56-0530", "2026-03-01T18:04:56Z", true],
   ["2026-03-01 12:34:56 UTC", "2026-03-01T12:34:56Z", true],
   ["2024-02-29T00:00Z", "2024-02-29T00:00:00Z", true],
-])("%s is %s", (text, same, hasZone) => {
-  expect(parseIsoTime(text)).toEqual({ seconds: Date.parse(same) / 1000, hasZone });
+])("%s is parsed as %s", (text, utc, hasZone) => {
+  expect(parseIsoTime(text)).toEqual({ seconds: Date.parse(utc) / 1000, hasZone });
 });
 
 test.each([
@@ -25,6 +25,6 @@ test.each([
   "01/03/2026",
   "2026-3-1",
   "now",
-])("%j is no time", (text) => {
+])("%j is not a valid time", (text) => {
   expect(parseIsoTime(text)).toBeUndefined();
 });

@@ -7,7 +7,7 @@ const value = (text: string, dimension: Dimension) => {
   return "value" in parsed ? parsed.value : parsed.problem;
 };
 
-describe("numbers with units", () => {
+describe("in numbers with units,", () => {
   test.each([
     ["250ms", "duration", 0.25],
     ["30s", "duration", 30],
@@ -62,16 +62,16 @@ describe("numbers with units", () => {
     ["fast", "bandwidth", /is not a bandwidth/],
     ["1e400s", "duration", /too large/],
     ["", "size", /is not a size/],
-  ] as const)("%s as a %s is refused with the remedy", (text, dimension, message) => {
+  ] as const)("%s is rejected as a %s, with a helpful message", (text, dimension, message) => {
     expect(value(text, dimension)).toMatch(message);
   });
 
-  test("a bare fraction is taken for a percentage without its sign", () => {
+  test("a bare number gets a suggestion with a unit, and a fraction as a percentage", () => {
     expect(bareNumber(0.9995, "percentage").problem).toContain("99.95%");
     expect(bareNumber(2, "duration", "h").problem).toContain("2h");
   });
 
-  test("examples are valid and match the pattern given to editors", () => {
+  test("the examples are valid and match the pattern for editors", () => {
     for (const dimension of ["duration", "size", "bandwidth", "percentage", "eventRate"] as const) {
       for (const example of unitExamples(dimension)) {
         expect(value(example, dimension)).toBeTypeOf("number");
@@ -86,11 +86,11 @@ describe("numbers with units", () => {
     ["1 in 50", "percentage"],
     ["4 per year", "eventRate"],
     ["once a year", "eventRate"],
-  ] as const)("%s matches the pattern, too", (text, dimension) => {
+  ] as const)("%s also matches the pattern for editors", (text, dimension) => {
     expect(text).toMatch(new RegExp(unitPattern(dimension)));
   });
 
-  test("any text gives a number or a problem", () => {
+  test("any text gives either a finite number or a problem", () => {
     fc.assert(
       fc.property(fc.string(), fc.constantFrom("duration", "size", "percentage"), (text, dimension) => {
         const parsed = parseUnit(text, dimension);

@@ -1,4 +1,7 @@
-/** The catalog, and the table of codes in the manual. UPDATE_DOCS=1 regenerates that table. */
+/**
+ * Tests the catalog of warnings, and the table of their codes in the manual. UPDATE_DOCS=1 regenerates that
+ * table.
+ */
 import { readFileSync, writeFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { CATALOG, type WarningFinding, kindOf, toWarning, type WarningCode } from "../../../src/warnings/catalog.ts";
@@ -8,7 +11,7 @@ const FILE = "docs/reference/warnings.md";
 const MEMORY = { requested_bytes: 2e9, capacity_bytes: 1e9 };
 const LOSS = { lost: 2, members: 4, member_kind: "instance", needed: 3 };
 
-/** The type requires an example for every code. */
+/** An example of each warning. The mapped type makes the compiler require one for every code. */
 const EXAMPLES: { [Code in WarningCode]: Omit<WarningFinding<Code>, "code"> } = {
   interrupted: { parts: [], figures: { finished: 3, asked: 2000 } },
   "control-plane-hosts": { parts: ["c/a", "b"], figures: { platform: "kubevirt" } },
@@ -58,7 +61,7 @@ const EXAMPLES: { [Code in WarningCode]: Omit<WarningFinding<Code>, "code"> } = 
 
 const example = (code: WarningCode): Warning => toWarning({ code, ...EXAMPLES[code] } as WarningFinding);
 
-test("every code has a complete message that names its parts", () => {
+test("every code has a complete message that names its components", () => {
   const codes = Object.values(CATALOG).flatMap(Object.keys) as WarningCode[];
   expect(codes).toEqual(Object.keys(EXAMPLES));
   for (const code of codes) {
@@ -70,13 +73,13 @@ test("every code has a complete message that names its parts", () => {
   }
 });
 
-test("figures survive JSON: absent ones are dropped and infinite ones become text", () => {
+test("a warning's figures are safe for JSON: undefined values are dropped and infinite values become text", () => {
   const figures = { precision: 0.05, reached: undefined, maximum: Infinity };
   const warning = toWarning({ code: "precision-not-reached", parts: ["api"], figures });
   expect(warning.figures).toStrictEqual({ precision: 0.05, maximum: "Infinity" });
 });
 
-test("a line starts with the location, if there is one", () => {
+test("a warning's line starts with its location, if it has one", () => {
   const warning = example("note");
   const location = { file: "site.yaml", line: 3, column: 9, path: "script" };
   expect(warningLine(warning)).toBe("One row was skipped.");

@@ -1,4 +1,4 @@
-/** One site that nothing is said of, and what each change of it brings up. */
+/** Starts from a site without warnings, and checks which warnings each change to it produces. */
 import { expect, test } from "vitest";
 import { compile, parseScenario } from "../../../src/scenario/index.ts";
 import { singlePointWarnings } from "../../../src/warnings/single-point-warnings.ts";
@@ -15,7 +15,7 @@ clusters:
       vm: {count: 77, cpu: 1, memory: 10GB}
 services: {api: {quorum: {etcd: voter}}}
 `;
-const [VM, VOTER, HOSTS] = ["clusters.c.instances.vm", "clusters.c.instances.voter", "clusters.c.hosts.h"];
+const [VM, MEMBER, HOSTS] = ["clusters.c.instances.vm", "clusters.c.instances.voter", "clusters.c.hosts.h"];
 
 type Case = [changes: Record<string, unknown>, ...said: string[]];
 
@@ -35,30 +35,30 @@ test.each<Case>([
   ],
   [{ services: null }, "no service"],
   [
-    { [`${VOTER}.apart`]: "room" },
+    { [`${MEMBER}.apart`]: "room" },
     "8: Anti-affinity puts the 3 instances of voter in all 3 eligible failure domains",
   ],
-  [{ [`${VOTER}.apart`]: "rack" }],
-  [{ [`${VOTER}.apart`]: "room", [`${VOTER}.storage`]: "local" }],
+  [{ [`${MEMBER}.apart`]: "rack" }],
+  [{ [`${MEMBER}.apart`]: "room", [`${MEMBER}.storage`]: "local" }],
   [
     { "clusters.c.platform": "kubevirt", "clusters.c.management": "api" },
     "5: api runs on the cluster that it manages",
   ],
   [{ "clusters.c.management": "api" }],
   [
-    { domains: null, [`${HOSTS}.in`]: null, [`${VOTER}.spread`]: null },
+    { domains: null, [`${HOSTS}.in`]: null, [`${MEMBER}.spread`]: null },
     "2: The scenario has no failure domains",
   ],
-])("warnings with %j", (changes, ...said) => {
+])("the changes %j produce exactly the expected warnings", (changes, ...expected) => {
   const resolved = parseScenario(SITE, "s.yaml", changes);
   const warnings = warningsOn(resolved, compile(resolved)).map(({ line, message }) => `${line}: ${message}`);
-  expect(warnings).toEqual(said.map((text) => expect.stringContaining(text)));
+  expect(warnings).toEqual(expected.map((text) => expect.stringContaining(text)));
 });
 
 const IN_ONE_ROOM = {
-  [`${VOTER}.in`]: "room-1",
-  [`${VOTER}.spread`]: null,
-  [`${VOTER}.apart`]: "rack",
+  [`${MEMBER}.in`]: "room-1",
+  [`${MEMBER}.spread`]: null,
+  [`${MEMBER}.apart`]: "rack",
   "domains.rack.count": 12,
 };
 const ON_ARRAY = { "clusters.c.storage": "array" };
@@ -67,7 +67,7 @@ test.each<Case>([
   [{}],
   [{ "domains.room": 2 }, "rack-1 is a single point of failure: it holds 2 of 3 quorum members of etcd."],
   [
-    { "domains.room": 2, [`${VOTER}.apart`]: "rack" },
+    { "domains.room": 2, [`${MEMBER}.apart`]: "rack" },
     "room-1 is a single point of failure: it holds 2 of 3 quorum members of etcd.",
   ],
   [
@@ -85,7 +85,7 @@ test.each<Case>([
     { "services.most": { needs: "9 of h" } },
     "room-1 to room-3 are single points of failure: each holds 4 of 12 hosts of most, and 9 must be up.",
   ],
-])("single points of failure with %j", (changes, ...said) => {
+])("the changes %j produce exactly the expected single points of failure", (changes, ...expected) => {
   const warnings = singlePointWarnings(compile(parseScenario(SITE, "s.yaml", changes)));
-  expect(warnings.map(({ message }) => message)).toEqual(said);
+  expect(warnings.map(({ message }) => message)).toEqual(expected);
 });

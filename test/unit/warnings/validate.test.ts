@@ -53,7 +53,7 @@ test("the terminal shows the same warnings within 80 columns", async () => {
   expect(text.split("\n").filter((line) => line.length > 80)).toEqual([]);
 });
 
-test("the warnings of the reference scenario have figures and fit five lines", () => {
+test("the warnings of the reference scenario have their figures, and fit in five lines", () => {
   const singlePoints = singlePointWarnings(compile(loadScenario("scenarios/opencenter-vsphere.yaml")));
   expect(singlePoints).toMatchObject([
     { parts: ["rack-1", "etcd"], figures: { points: 1, lost: 3, members: 3, needed: 2 } },
@@ -64,6 +64,6 @@ test("the warnings of the reference scenario have figures and fit five lines", (
     { code: "single-storage-array", parts: ["array", "etcd", "worker-capacity"] },
   ]);
   const figures = { cause: "array outage", rate: "every 10y" };
-  const all = [...singlePoints, toWarning({ code: "depends-on-default", parts: ["array"], figures })];
-  expect(all.flatMap((warning) => wrap(warningLine(warning), 78)).length).toBeLessThanOrEqual(5);
+  const warnings = [...singlePoints, toWarning({ code: "depends-on-default", parts: ["array"], figures })];
+  expect(warnings.flatMap((warning) => wrap(warningLine(warning), 78)).length).toBeLessThanOrEqual(5);
 });

@@ -1,20 +1,25 @@
-/** What is valid and perhaps not meant, at its line; and what is meant, which nobody is warned of. */
+/**
+ * A valid scenario that is probably not what the user meant gets a warning at its line, and a deliberate one
+ * gets none.
+ */
 import { describe, expect, test } from "vitest";
 import { compile, parseScenario } from "../../../src/scenario/index.ts";
 import { capacityOf, largestLosses } from "../../../src/warnings/capacity.ts";
 import { warningsOn } from "../../../src/warnings/warnings.ts";
 
-/** These are in plausible.test.ts. */
-const OF_ANY_SMALL_SITE = ["no-failure-domains", "no-failover-memory"];
+/**
+ * Warning codes that almost any small site triggers. They are ignored here, and tested in plausible.test.ts.
+ */
+const IGNORED_CODES = ["no-failure-domains", "no-failover-memory"];
 
 function warningsIn(text: string, files: Readonly<Record<string, string>> = {}): string[] {
   const resolved = parseScenario(text, "s.yaml", {}, files);
   return warningsOn(resolved, compile(resolved))
-    .filter(({ code }) => !OF_ANY_SMALL_SITE.includes(code))
+    .filter(({ code }) => !IGNORED_CODES.includes(code))
     .map(({ line, path, message }) => `${line} ${path}: ${message}`);
 }
 
-/** Hosts of 10 cores and 100 GB for so many VMs of 10 GB, and domains. */
+/** Returns a scenario with `vms` VMs of 10 GB each. `SIZE` in `hosts` stands for 10 cores and 100 GB. */
 function site(platform: string, hosts: string, vms: number, domains = "") {
   const size = "cpu: 10, memory: 100GB, reserved: {cpu: 0, memory: 0B}";
   return `
@@ -28,8 +33,8 @@ services: {s: {needs: all of vm}}
 `;
 }
 
-describe("room", () => {
-  test("three of six hosts carry KubeVirt's control plane: 30 of 40 VMs fit on the others", () => {
+describe("the capacity check", () => {
+  test("warns that only 30 of 40 VMs fit when KubeVirt's control plane takes three of six hosts", () => {
     expect(warningsIn(site("kubevirt", "n: {count: 6, SIZE}", 40))).toEqual([
       expect.stringMatching(
         /^6 clusters.c.hosts: The kubevirt control plane reserves c\/n-01, n-03 and n-05 by default,/,
@@ -38,20 +43,20 @@ describe("room", () => {
     ]);
   });
 
-  test("nothing is said of controllers that are called so, nor of what fits", () => {
+  test("does not warn if the controllers are named explicitly and all VMs fit", () => {
     expect(warningsIn(site("kubevirt", "n: {count: 3, SIZE}, controllers: {count: 3, SIZE}", 30))).toEqual(
       [],
     );
   });
 
-  test("vSphere starts more than there is memory for, and 28 VMs and vCenter of 21 GB have 1.5 times as much", () => {
+  test("warns that 28 VMs and a 21 GB vCenter request 1.5 times the memory, which vSphere allows", () => {
     const warnings = warningsIn(site("vsphere", "n: {count: 2, SIZE}", 28));
     expect(warnings).toEqual([
       expect.stringMatching(/^7 clusters.c.instances: The instances of c request 1.5 times the memory/),
     ]);
   });
 
-  test("what the loss of the largest host leaves: 20 of 25 fit", () => {
+  test("finds that 20 of 25 VMs fit after the largest host is lost", () => {
     const model = compile(
       parseScenario(site("nutanix", "n: {count: 2, SIZE}, m: {cpu: 20, memory: 200GB}", 25), "s.yaml"),
     );
@@ -64,17 +69,17 @@ describe("room", () => {
     expect(largestLosses(model)[0]).toMatchObject({ host: "m-01", homeless: 5 });
   });
 
-  test("room that is kept free for a lost host is there for what it ran", () => {
+  test("uses the capacity reserved for failover for the VMs of a lost host", () => {
     const text = site("nutanix", "n: {count: 3, SIZE}", 18).replace("    hosts:", "    spare: 1\n    hosts:");
     const model = compile(parseScenario(text, "s.yaml"));
     expect(largestLosses(model)[0]).toMatchObject({ host: "n-01", homeless: 0 });
   });
 });
 
-describe("no effect", () => {
+describe("a warning about a setting without effect is given", () => {
   const hosts = "n: {count: 2, SIZE, in: rack}";
 
-  test("a domain that nothing is in or needs", () => {
+  test("for a domain that nothing is in or depends on", () => {
     const idle = warningsIn(site("plain", hosts, 1, "rack: {count: 2}, ups: {}, feed: {count: 2}"));
     expect(idle).toEqual([
       expect.stringMatching(/^2 domains.ups: Nothing is in ups/),
@@ -85,12 +90,12 @@ describe("no effect", () => {
     );
   });
 
-  test("a link that is only made to fail", () => {
+  test("for a domain that only the script refers to", () => {
     const text = `${site("plain", hosts, 1, "rack: {count: 2}, link: {}")}script: [{at: 1d, fail: link, for: 20m}]`;
     expect(warningsIn(text)).toEqual([expect.stringMatching(/^2 domains.link: Nothing is in link/)]);
   });
 
-  test("a failure whose cause is over before it comes", () => {
+  test("for a failure whose trigger is repaired before the delay ends", () => {
     const text = (repair: string) =>
       site(
         "plain",
@@ -103,7 +108,7 @@ describe("no effect", () => {
   });
 });
 
-test("four racks that may each use any of four feeds, or need them all", () => {
+test("racks that may each use any of four feeds, or that need all feeds, get a warning", () => {
   const pairs = (needs: string, count: number) =>
     warningsIn(
       site(
@@ -122,7 +127,7 @@ test("four racks that may each use any of four feeds, or need them all", () => {
   expect(pairs("1 of feed", 2)).toEqual([]);
 });
 
-test("a record that is played among failures at random", () => {
+test("replaying an outage log together with random failures gets a warning", () => {
   const files = { "o.csv": "host,down,up\nn-01,2025-02-01,2025-02-02\nn-02,2025-12-01,2025-12-02\n" };
   const played = (more: string) =>
     warningsIn(`${site("proxmox", "n: {count: 3, SIZE}", 1)}horizon: 30d\nscript: o.csv\n${more}`, files);
@@ -130,13 +135,13 @@ test("a record that is played among failures at random", () => {
   expect(played("only: script")).toEqual([]);
 });
 
-test("rows of a record that are skipped are counted", () => {
+test("the skipped rows of an outage log are counted in a warning", () => {
   const files = { "o.csv": "host,down,up\nn-01,2025-02-01,2025-12-02\n,2025-03-01,2025-03-02\n" };
   const text = `${site("proxmox", "n: {count: 3, SIZE}", 1)}horizon: 30d\nscript: o.csv\nonly: script`;
   expect(warningsIn(text, files)).toEqual([expect.stringMatching(/script: Skipped 1 row with no host/)]);
 });
 
-test("two voters, which are a majority only together", () => {
+test("a quorum of two members gets a warning, unlike a quorum of one or three", () => {
   const voting = (count: number) =>
     warningsIn(
       site("plain", "n: {count: 3, SIZE}", count).replace("{needs: all of vm}", "{quorum: {postgres: vm}}"),
@@ -145,7 +150,7 @@ test("two voters, which are a majority only together", () => {
   expect([...voting(1), ...voting(3)]).toEqual([]);
 });
 
-test("copies of a stretched cluster that are apart by host only", () => {
+test("a stretched cluster gets a warning if its replicas are separated only by the default of one per host", () => {
   const stretched = (storage: string, hosts = "n: {count: 4, SIZE, in: site}") =>
     warningsIn(
       site("vsphere", hosts, 2, "site: {count: 2}, office: {}").replace(
@@ -156,19 +161,19 @@ test("copies of a stretched cluster that are apart by host only", () => {
   expect(stretched("witness: office")).toEqual([
     expect.stringMatching(/^6 clusters.c.storage: .*in one site\. .* apart: site\.$/),
   ]);
-  const one = "{count: 1, SIZE";
+  const singleHost = "{count: 1, SIZE";
   for (const clear of [
     stretched("witness: office, apart: site"),
     stretched("witness: office, apart: host"),
     stretched("witness: 1"),
-    // Each host is a place of its own, or all are in one.
-    stretched("witness: office", `a: ${one}, in: site-1}, b: ${one}, in: site-2}`),
+    // No warning is needed if each site has a single host, or if all hosts are in one site.
+    stretched("witness: office", `a: ${singleHost}, in: site-1}, b: ${singleHost}, in: site-2}`),
     stretched("witness: office", "n: {count: 4, SIZE, in: site-1}"),
   ])
     expect(clear).toEqual([]);
 });
 
-test("how many are needed, where that can be read in two ways", () => {
+test("a requirement whose amount is ambiguous gets a warning", () => {
   const needing = (needs: string) =>
     warningsIn(
       site("plain", "n: {count: 3, SIZE}", 4)
@@ -185,22 +190,22 @@ test("how many are needed, where that can be read in two ways", () => {
     expect(needing(clear)).toEqual([]);
 });
 
-test("room that is kept free for reservations, of which there are none", () => {
+test("explicit failover capacity gets a warning if no instance has a reservation", () => {
   const kept = (more: string) =>
     warningsIn(site("vsphere", "n: {count: 3, SIZE}", 3).replace("    hosts:", `    ${more}\n    hosts:`));
   expect(kept("spare: 1")).toEqual([expect.stringMatching(/^6 clusters.c.spare: .*overcommit: {memory: 1}/)]);
-  // One host is kept free unless told, and nobody counts on it.
+  // One spare host is the default, which gets no warning because the user did not ask for it.
   expect(kept("management: none")).toEqual([]);
   expect(kept("spare: 1\n    overcommit: {memory: 1}")).toEqual([]);
 });
 
-test("what wears out in years, of which few do in the first", () => {
+test("a wear-out failure gets a warning if the simulated period is too early to show its long-run rate", () => {
   const worn = (lifetime: string, more = "") =>
     warningsIn(
       `${site("plain", `n: {count: 3, SIZE, failures: {wear: {lifetime: ${lifetime}, repair: 1d}}}`, 1)}${more}`,
     );
   const weibull = "{weibull: {shape: 2, mean: 3y}}";
-  // 1 - exp(-(gamma(1.5) / 3)^2) = 8 % fail in the first year, 33 % in a late one.
+  // 1 - exp(-(gamma(1.5) / 3)^2) = 8 % fail in the first year, compared with 33 % per year in the long run.
   expect(worn(weibull)).toEqual([expect.stringMatching(/^6 .*wear.lifetime: n starts new/)]);
   expect(worn(weibull, "horizon: 10y")).toEqual([]);
   expect(worn(weibull, "horizon: 2y\nwarmUp: 1y")).toEqual([]);

@@ -1,10 +1,10 @@
 import { describe, expect, test } from "vitest";
 import { runTask } from "../../../workers/task.ts";
-import { GivenSimulator } from "../../support/simulator.ts";
+import { StubSimulator } from "../../support/simulator.ts";
 
 describe("runTask", () => {
   test("returns the rows of its replications as plain data", () => {
-    const simulator = new GivenSimulator((replication) => [{ duration: replication, cause: 0 }]);
+    const simulator = new StubSimulator((replication) => [{ duration: replication, cause: 0 }]);
     const result = runTask(() => simulator, { seed: "s", from: 3, to: 5 });
     if (!result.ok) throw new Error(result.message);
     expect(result.value).toMatchObject({ from: 3, to: 5, events: 20 });
@@ -22,8 +22,8 @@ describe("runTask", () => {
     });
   });
 
-  test("returns what failed as data, with the replication", () => {
-    const simulator = new GivenSimulator((replication) => {
+  test("returns an error as data, with the number of the replication that failed", () => {
+    const simulator = new StubSimulator((replication) => {
       if (replication === 4) throw new RangeError("no");
       return [];
     });
@@ -31,7 +31,7 @@ describe("runTask", () => {
     expect(result).toMatchObject({ ok: false, replication: 4, message: "no" });
   });
 
-  test("also what fails before the first replication", () => {
+  test("returns an error as data if it occurs before the first replication", () => {
     const broken = () => {
       throw new Error("cannot be built");
     };

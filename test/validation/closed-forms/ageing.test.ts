@@ -1,4 +1,7 @@
-/** Failures by calendar age, which no repair makes new: a Poisson process whose rate is the hazard at the age of the part. */
+/**
+ * Tests failures that depend on calendar age, which repairs do not reset. They form a nonhomogeneous Poisson
+ * process whose rate is the hazard at the component's age.
+ */
 import { describe, expect, test } from "vitest";
 import { cases } from "../../support/cases.ts";
 import { firstOutages, outagesBegun, simulate, unavailability } from "../../support/simulate.ts";
@@ -14,34 +17,40 @@ services: {line: {needs: shop}}
 `;
 }
 
-/** Failures per year of age 0, 1, 2, 3 and later, from the AFRs 80, 95, 50, 99 %: each -ln(1 - afr). */
+/**
+ * The annual failure rates at ages of 0, 1, 2, and 3 or more years. `YEARLY` has the matching hazards per
+ * year, -ln(1 - AFR).
+ */
 const AFRS = "afr: [80%, 95%, 50%, 99%]";
 const YEARLY = [0.8, 0.95, 0.5, 0.99].map((afr) => -Math.log(1 - afr));
 
-/** Expected failures between two ages, y, by adding up small pieces of time. */
+/**
+ * Returns the expected number of failures between two ages in years, by integrating the hazard numerically.
+ */
 function expectedFailures(from: number, to: number): number {
-  const pieces = 100_000;
-  const length = (to - from) / pieces;
+  const steps = 100_000;
+  const length = (to - from) / steps;
   let total = 0;
-  for (let i = 0; i < pieces; i++) {
+  for (let i = 0; i < steps; i++) {
     const age = from + (i + 0.5) * length;
     total += YEARLY[Math.min(Math.floor(age), 3)] * length;
   }
   return total;
 }
 
-describe("with repairs that take no time to speak of", () => {
-  test.each([0, 1, 2.5, 7])("failures within 4 years from age %d y: the integral of the hazard", (age) => {
+describe("with negligible repair times", () => {
+  test.each([0, 1, 2.5, 7])("the number of failures in 4 years from age %d y has the integral of the hazard as its mean and variance", (age) => {
     const begun = outagesBegun(simulate(shop(`${AFRS}, repair: 1s`, { age: `${age}y` }), cases(1200)));
     const exact = expectedFailures(age, age + 4);
     expectMean(begun, exact);
-    // As many as the mean: the variance of a Poisson number. Its estimate has a standard error of some sqrt(2 / 6000).
+    // The variance of a Poisson count equals its mean. The relative standard error of its estimate from n
+    // replications is sqrt((2 + 1 / mean) / n).
     const mean = begun.reduce((sum, n) => sum + n, 0) / begun.length;
     const variance = begun.reduce((sum, n) => sum + (n - mean) * (n - mean), 0) / (begun.length - 1);
     expect(Math.abs(variance / exact - 1)).toBeLessThan(4 * Math.sqrt((2 + 1 / exact) / begun.length));
   });
 
-  test("numbers in years that follow each other are those of the ages", () => {
+  test("the number of failures in each successive year matches the hazard at that age", () => {
     const { outages, count } = simulate(
       shop(`${AFRS}, repair: 1s`, { age: "1.5y", horizon: "3y" }),
       cases(800),
@@ -59,7 +68,7 @@ describe("with repairs that take no time to speak of", () => {
   });
 });
 
-test("the first failure comes as the remaining life says: Kolmogorov-Smirnov, from three ages", () => {
+test("the time to the first failure follows the residual life distribution at three ages (Kolmogorov-Smirnov test)", () => {
   for (const age of [0, 0.5, 2.25]) {
     const text = shop(`${AFRS}, repair: 1s`, { age: `${age}y`, horizon: "10y" });
     const first = firstOutages(simulate(text, cases(600)))
@@ -67,17 +76,17 @@ test("the first failure comes as the remaining life says: Kolmogorov-Smirnov, fr
       .sort((a, b) => a - b);
     const distance = Math.max(
       ...first.map((x, i) => {
-        const exact = 1 - Math.exp(-cumulative(age, age + x));
+        const exact = 1 - Math.exp(-cumulativeHazard(age, age + x));
         return Math.max(Math.abs(exact - i / first.length), Math.abs(exact - (i + 1) / first.length));
       }),
     );
-    // 1.95 / sqrt(n) is exceeded once in a thousand times.
+    // The Kolmogorov-Smirnov distance exceeds 1.95 / sqrt(n) by chance once in a thousand times.
     expect(distance * Math.sqrt(first.length)).toBeLessThan(1.95);
   }
 });
 
-/** The integral of the hazard, year by year. */
-function cumulative(from: number, to: number): number {
+/** Returns the exact integral of the hazard between two ages in years. */
+function cumulativeHazard(from: number, to: number): number {
   let total = 0;
   for (let year = Math.floor(from); year < to; year++) {
     total += (Math.min(year + 1, to) - Math.max(year, from)) * YEARLY[Math.min(year, 3)];
@@ -85,8 +94,9 @@ function cumulative(from: number, to: number): number {
   return total;
 }
 
-test("repairs that take long: while it is repaired it cannot fail, and grows older", () => {
-  // Up with hazard h at time t, down for exactly R: with u the probability of being up, u'(t) = -h(t) u(t) + h(t-R) u(t-R).
+test("a host keeps aging during a long repair, but cannot fail again until it is repaired", () => {
+  // The host has the hazard h(t), and each repair takes exactly R. The probability u of being up then
+  // satisfies u'(t) = -h(t) u(t) + h(t-R) u(t-R).
   const hazard = (t: number) => -Math.log(1 - (t < 1 ? 0.9 : 0.999));
   const repair = 0.1;
   const step = 1e-4;
@@ -104,7 +114,7 @@ test("repairs that take long: while it is repaired it cannot fail, and grows old
   expectMean(unavailability(simulate(text, cases(800))), downtime / 2);
 });
 
-test("new, until the first failure, it is what a lifetime of that hazard is", () => {
+test("a new aging host first fails at the same time as a host whose lifetime has the same hazard", () => {
   const steps = YEARLY.map((rate, i) => `{${i < 3 ? `until: ${i + 1}y, ` : ""}mtbf: ${8760 / rate}h}`);
   const ageing = firstOutages(simulate(shop(`${AFRS}, repair: 1h`), 200));
   const renewed = firstOutages(simulate(shop(`lifetime: {hazard: [${steps}]}, repair: 1h`), 200));
@@ -112,8 +122,8 @@ test("new, until the first failure, it is what a lifetime of that hazard is", ()
   expect(Math.max(...ageing.map((time, i) => Math.abs(time - renewed[i])))).toBeLessThan(0.01);
 });
 
-test("a common cause does not make it new either", () => {
-  // Four shocks a year; the third year has the hazard of that age all the same.
+test("a common-cause failure does not reset a host's age", () => {
+  // Despite four shocks a year, the third year must still have the hazard of that age.
   const shocks = "hits: {shocks: {mtbf: 2190h, chance: 100%}}";
   const text = shop(`afr: [1%, 1%, 99.9%, 1%], repair: 1s, ${shocks}`, { horizon: "3y" });
   const { outages, count } = simulate(text, cases(500));
@@ -124,7 +134,7 @@ test("a common cause does not make it new either", () => {
   expectMean(third, 4 - Math.log(0.001));
 });
 
-test("domains age too, and hosts of several generations at once", () => {
+test("a domain and hosts of different generations each fail at the rate for their age", () => {
   const text = `
 horizon: 1y
 domains:

@@ -1,4 +1,7 @@
-/** Bad patches and mistakes during maintenance: how many fail, how often two are out at once. */
+/**
+ * Tests how many hosts fail from bad patches and operator errors during maintenance, and how often two are
+ * down at once.
+ */
 import { expect, test } from "vitest";
 import { causeNames, partNames } from "../../../src/model/parts.ts";
 import { compile, parseScenario } from "../../../src/scenario/index.ts";
@@ -8,8 +11,8 @@ import { expectMean } from "./expect-exact.ts";
 
 const N = 5;
 const REPLICATIONS = cases(60);
-/** A round a day, the first after one; none at the horizon. */
-const ROUNDS = 59;
+/** There is one rollout a day, starting after the first day, and none at the horizon. */
+const ROLLOUTS = 59;
 
 function site(change: string, host = ""): string {
   return `
@@ -24,48 +27,53 @@ function patch(bug: string): string {
   return `failures: {bug: {repair: 10m, ${bug}}}`;
 }
 
-/** Of one cause: hosts that each incident took down, by replication. */
+/**
+ * Returns the number of hosts that each incident with the given `cause` took down, grouped by replication.
+ */
 function lossesBy(text: string, cause: string, { incidents, count }: Simulated): number[][] {
   const code = causeNames(compile(parseScenario(text, "test.yaml"))).indexOf(cause);
-  const found = Array.from({ length: count }, (): number[] => []);
+  const losses = Array.from({ length: count }, (): number[] => []);
   incidents.hosts_lost.forEach((lost, row) => {
-    if (incidents.cause[row] === code) found[incidents.replication[row]].push(lost);
+    if (incidents.cause[row] === code) losses[incidents.replication[row]].push(lost);
   });
-  return found;
+  return losses;
 }
 
 function sum(values: readonly number[]): number {
   return values.reduce((total, value) => total + value, 0);
 }
 
-function expectShare(count: number, of: number, share: number): void {
-  expect(Math.abs(count - of * share) / Math.sqrt(of * share * (1 - share))).toBeLessThan(4);
+function expectShare(count: number, trials: number, share: number): void {
+  expect(Math.abs(count - trials * share) / Math.sqrt(trials * share * (1 - share))).toBeLessThan(4);
 }
 
-test("of n hosts p n s fail per round, and a share p (1 - (1 - s)^n) of the rounds is an incident", () => {
+test("on average p n s of n hosts fail per rollout, and a share p (1 - (1 - s)^n) of rollouts causes an incident", () => {
   const text = site(patch("chance: 20%, after: {40%: 3h, 60%: never}, noticed: never"));
   const losses = lossesBy(text, "patches bug", simulate(text, REPLICATIONS));
-  expectMean(losses.map(sum), ROUNDS * N * 0.2 * 0.4);
+  expectMean(losses.map(sum), ROLLOUTS * N * 0.2 * 0.4);
   const missed = 0.6 * 0.6 * 0.6 * 0.6 * 0.6;
-  expectShare(losses.flat().length, REPLICATIONS * ROUNDS, 0.2 * (1 - missed));
+  expectShare(losses.flat().length, REPLICATIONS * ROLLOUTS, 0.2 * (1 - missed));
 });
 
-test("two are out at once when a host fails while the next is worked on: p (1 - (1 - s)^(n - 1)) of the rounds", () => {
+test("two hosts are down at once if one fails while the next is patched: in p (1 - (1 - s)^(n - 1)) of rollouts that stop at once", () => {
   const text = site(patch("chance: 20%, after: {30%: 20m, 70%: never}, noticed: 12h"));
-  const rounds = outagesBegun(simulate(text, REPLICATIONS));
-  // Each of the first four can do it, so a round can have several such outages.
-  expectMean(rounds, ROUNDS * 0.2 * (N - 1) * 0.3);
-  const only = site(patch("chance: 20%, after: {30%: 20m, 70%: never}, noticed: 0s"));
-  // Stopped with the first failure, it has one at most: the last of the five does not count.
+  const outages = outagesBegun(simulate(text, REPLICATIONS));
+  // Each of the first four hosts can fail while the next is patched, so one rollout can cause several
+  // outages.
+  expectMean(outages, ROLLOUTS * 0.2 * (N - 1) * 0.3);
+  const stoppedAtOnce = site(patch("chance: 20%, after: {30%: 20m, 70%: never}, noticed: 0s"));
+  // A rollout that stops at the first failure causes at most one outage. A failure of the fifth host causes
+  // none.
   const missed = 0.7 * 0.7 * 0.7 * 0.7;
-  expectMean(outagesBegun(simulate(only, REPLICATIONS)), ROUNDS * 0.2 * (1 - missed));
+  expectMean(outagesBegun(simulate(stoppedAtOnce, REPLICATIONS)), ROLLOUTS * 0.2 * (1 - missed));
 });
 
-test("notice races against the failures of the hosts that are left", () => {
+test("the number of hosts lost matches a race between noticing the bad patch and further failures", () => {
   const bug = patch("chance: 100%, after: {exponential: 2h}, noticed: {exponential: 1h}");
   const text = site(`atOnce: ${N}, ${bug}`);
   const losses = lossesBy(text, "patches bug", simulate(text, REPLICATIONS)).flat();
-  // After the first, with j left: the next at rate j / 2h, the notice at rate 1 / 1h.
+  // After the first failure, with j hosts left, the next fails at the rate j / 2h and the patch is noticed at
+  // the rate 1 / 1h.
   let reached = 1;
   for (let lost = 1; lost <= N; lost++) {
     const next = (N - lost) / 2;
@@ -74,25 +82,25 @@ test("notice races against the failures of the hosts that are left", () => {
   }
 });
 
-const slip = (chance: string) => `failures: {slip: {chance: ${chance}, when: patches, repair: 10m}}`;
+const operatorError = (chance: string) => `failures: {slip: {chance: ${chance}, when: patches, repair: 10m}}`;
 
-test("each host worked on is lost with the probability of a mistake", () => {
-  const text = site("", slip("5%"));
+test("each host under maintenance is lost with the probability of an operator error", () => {
+  const text = site("", operatorError("5%"));
   const errors = lossesBy(text, "operator error", simulate(text, REPLICATIONS)).flat();
-  expectShare(errors.length, REPLICATIONS * ROUNDS * N, 0.05);
+  expectShare(errors.length, REPLICATIONS * ROLLOUTS * N, 0.05);
   expect(new Set(errors)).toEqual(new Set([1]));
 });
 
-test("a mistake hits each of the others alike", () => {
-  const text = site("", slip("50%, hits: another"));
+test("an operator error that hits another host is equally likely to hit each host", () => {
+  const text = site("", operatorError("50%, hits: another"));
   const { incidents } = simulate(text, REPLICATIONS);
   const model = compile(parseScenario(text, "test.yaml"));
   const error = causeNames(model).indexOf("operator error");
   const hit = partNames(model).map(
     (_, part) =>
-      incidents.part.filter((found, row) => found === part && incidents.cause[row] === error).length,
+      incidents.part.filter((failed, row) => failed === part && incidents.cause[row] === error).length,
   );
-  const all = sum(hit);
-  expectShare(all, REPLICATIONS * ROUNDS * N, 0.5);
-  for (let host = 0; host < N; host++) expectShare(hit[host], all, 1 / N);
+  const total = sum(hit);
+  expectShare(total, REPLICATIONS * ROLLOUTS * N, 0.5);
+  for (let host = 0; host < N; host++) expectShare(hit[host], total, 1 / N);
 });

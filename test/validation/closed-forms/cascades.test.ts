@@ -1,4 +1,7 @@
-/** Cascades against closed forms: how far they go, and how often they are stopped in time. */
+/**
+ * Compares cascading failures with closed forms for how far they spread and how often a repair stops them in
+ * time.
+ */
 import { describe, expect, test } from "vitest";
 import { cases } from "../../support/cases.ts";
 import { simulate } from "../../support/simulate.ts";
@@ -12,8 +15,9 @@ const MTBF = 100 * HOUR;
 describe.each([
   { n: 4, p: 0.3 },
   { n: 5, p: 0.15 },
-])("$n feeds, of which each that trips trips each other that is still up with probability $p", ({ n, p }) => {
-  // Each has failures of its own; overloads are over before the next of these.
+])("with $n feeds, where a tripped feed trips each remaining feed with probability $p", ({ n, p }) => {
+  // Each feed also fails independently. Repairs are so short that a cascade is over before the next such
+  // failure.
   const text = `
 horizon: ${HORIZON}s
 domains:
@@ -27,7 +31,7 @@ services: {line: {needs: 1 of site}}
 `;
   const { incidents } = simulate(text, REPLICATIONS);
 
-  test("as many go as in the chain binomial model of epidemics", () => {
+  test("the number of feeds lost follows the chain binomial model of epidemics", () => {
     const count = incidents.hosts_lost.length;
     expect(count).toBeGreaterThan(4_000);
     finalSizes(n - 1, p).forEach((share, i) => {
@@ -39,24 +43,27 @@ services: {line: {needs: 1 of site}}
 });
 
 /**
- * Reed and Frost: probability that of `others` in the end 0, 1, ... are hit when one begins and each one hit hits each other
- * with probability p. With P_j the probability that all of j are hit when they are all there is, exactly k of n are hit with
- * probability C(n, k) P_k q^((k + 1) (n - k)): those k, and all k + 1 miss the rest.
+ * Returns the final size distribution of the Reed-Frost epidemic: the probabilities that 0, 1, ... of
+ * `others` units are eventually hit, if one further unit starts the cascade and each hit unit hits each other
+ * unit with probability `p`.
+ *
+ * Let q = 1 - p, and let P_j be the probability that all are hit in a population of j. Then exactly k of n
+ * are hit with probability C(n, k) P_k q^((k + 1) (n - k)): those k are all hit, and all k + 1 miss the rest.
  */
 function finalSizes(others: number, p: number): number[] {
-  const all: number[] = [];
+  const allHit: number[] = [];
   const power = (x: number, times: number) =>
     Array.from({ length: times }, () => x).reduce((a, b) => a * b, 1);
   const missed = (hit: number, rest: number) => power(1 - p, (hit + 1) * rest);
   for (let j = 0; j <= others; j++) {
     let fewer = 0;
-    for (let k = 0; k < j; k++) fewer += choose(j, k) * all[k] * missed(k, j - k);
-    all.push(1 - fewer);
+    for (let k = 0; k < j; k++) fewer += choose(j, k) * allHit[k] * missed(k, j - k);
+    allHit.push(1 - fewer);
   }
-  return all.map((whole, k) => choose(others, k) * whole * missed(k, others - k));
+  return allHit.map((whole, k) => choose(others, k) * whole * missed(k, others - k));
 }
 
-describe("a repair races against the spread", () => {
+describe("when a repair races against the spread of a cascade", () => {
   const n = 4;
   const repair = 2 * HOUR;
   const spread = HOUR;
@@ -69,13 +76,14 @@ clusters: {site: {platform: plain, hosts: {host: {count: ${n}, failures: {heat: 
 services: {line: {needs: 1 of site}}
 `;
     const { incidents } = simulate(text, REPLICATIONS);
-    // What comes last in a history is cut off.
+    // Incidents near the end of a replication are left out, because the horizon may cut them short.
     return [...incidents.hosts_lost].filter((_, row) => incidents.start_s[row] < HORIZON - MTBF);
   };
 
-  test("and spares what has not been reached", () => {
+  test("hosts that the cascade has not reached by the repair are spared", () => {
     const seen = hits();
-    // With j hit, the next comes at rate (n - j) / spread and the repair at 1 / repair.
+    // With k hosts hit, the next is hit at the rate (n - k) / spread, and the repair ends at the rate 1 /
+    // repair.
     let reached = 1;
     for (let k = 0; k <= n; k++) {
       const next = (n - k) / spread;

@@ -10,7 +10,7 @@ describe.each([
   { n: 3, need: 2, probability: 1 },
   { n: 3, need: 2, probability: 0.4 },
   { n: 5, need: 3, probability: 0.6 },
-])("shocks that fail each of $n hosts with probability $probability", ({ n, need, probability }) => {
+])("with shocks that fail each of $n hosts with probability $probability", ({ n, need, probability }) => {
   const result = simulate(
     `
 horizon: 8500h
@@ -37,11 +37,11 @@ services: {line: {needs: ${need} of shop}}
     hitProbability: probability,
   };
 
-  test("unavailability", () => {
+  test("the unavailability matches the exact value", () => {
     expectMean(unavailability(result), exact.shockedUnavailability(units));
   });
 
-  test("outage frequency", () => {
+  test("the outage frequency matches the exact value", () => {
     const perSecond = outagesBegun(result).map((outages) => outages / (8_000 * HOUR));
     expectMean(perSecond, exact.shockedOutageFrequency(units));
   });

@@ -7,7 +7,10 @@ import { expectMean } from "./expect-exact.ts";
 
 const DAY = 24 * 3600;
 
-/** Three instances of 2 vCPUs on one host of `cores`, for 20 days; `profile`: how their demand varies. */
+/**
+ * Simulates three instances of 2 vCPUs on one host with `cores` cores for 20 days. `profile` overrides how
+ * their demand varies.
+ */
 function oneHost(cores: number, demand: string, profile: Partial<DemandProfile> = {}, replications = 1) {
   const text = `
 horizon: 20d
@@ -24,37 +27,37 @@ clusters:
   return simulate(text, replications, { change, checked: replications === 1 });
 }
 
-describe("CPU that instances ask for and do not get", () => {
-  test("constant demand above the host's cores: the difference, all the time", () => {
+describe("unmet CPU demand", () => {
+  test("equals the excess of a constant demand over the host's cores", () => {
     const { activity } = oneHost(4, "90%");
     expect(activity.demanded_cpu_core_s[0] / (20 * DAY)).toBeCloseTo(5.4, 9);
     expect(activity.unmet_cpu_core_s[0] / (20 * DAY)).toBeCloseTo(1.4, 9);
   });
 
-  test("a daily curve averages out, and its peak is denied: sum over the hours of a day", () => {
+  test("equals the hourly sum of a daily curve's excess over the cores, and total demand equals the curve's mean", () => {
     const { activity } = oneHost(4, "30%..90%", { noise: 0 });
     let unmet = 0;
     for (let hour = 0; hour < 24; hour++) {
-      const asked = 6 * 0.6 * (1 + 0.5 * Math.cos((2 * Math.PI * (hour - 14)) / 24));
-      unmet += Math.max(0, asked - 4) / 24;
+      const demanded = 6 * 0.6 * (1 + 0.5 * Math.cos((2 * Math.PI * (hour - 14)) / 24));
+      unmet += Math.max(0, demanded - 4) / 24;
     }
     expect(activity.demanded_cpu_core_s[0] / (20 * DAY)).toBeCloseTo(3.6, 6);
     expect(activity.unmet_cpu_core_s[0] / (20 * DAY)).toBeCloseTo(unmet, 6);
   });
 
-  test("what is denied at rare peaks is that of instances which each draw every hour of their own", () => {
+  test("matches, at rare peaks, a reference in which each instance draws its demand every hour", () => {
     const random = seedrandom("own hours");
     const noises = [0, 0, 0];
     const hours = 2_400_000;
     let unmet = 0;
     for (let hour = 0; hour < hours; hour++) {
       const usual = 2 * (0.6 + 0.2 * Math.cos((2 * Math.PI * (hour - 14)) / 24));
-      let asked = 0;
+      let demanded = 0;
       for (let i = 0; i < 3; i++) {
         noises[i] = 0.9 * noises[i] + Math.sqrt(12 * (1 - 0.81)) * (random.quick() - 0.5);
-        asked += Math.max(0, Math.min(2, usual * (1 + 0.2 * noises[i])));
+        demanded += Math.max(0, Math.min(2, usual * (1 + 0.2 * noises[i])));
       }
-      unmet += Math.max(0, asked - 5) / hours;
+      unmet += Math.max(0, demanded - 5) / hours;
     }
     const { activity } = oneHost(5, "40%..80%", {}, 200);
     expectMean(
@@ -63,14 +66,15 @@ describe("CPU that instances ask for and do not get", () => {
     );
   });
 
-  test("noise leaves the mean and has the stated coefficient of variation", () => {
+  test("comes from demand whose noise preserves the mean and has the stated coefficient of variation", () => {
     const { activity } = oneHost(8, "50%", { noise: 0.2, correlation: 0 }, 100);
     const means = Array.from(activity.demanded_cpu_core_s, (sum) => sum / (20 * DAY));
     expectMean(means, 3);
-    // 480 independent hours of three instances: the mean of a replication varies by 20 % / sqrt(480 x 3).
+    // With 480 independent hours of three instances, a replication's mean varies by 20 % / sqrt(480 x 3).
     const variance = mean(means.map((x) => (x - 3) * (x - 3)));
     const ratio = Math.sqrt(variance) / (3 * (0.2 / Math.sqrt(480 * 3)));
-    // Itself known to 1 / sqrt(2 x 500) = 3 %.
+    // The tolerance is four standard errors of a deviation that is estimated from 500 values: 1 / sqrt(2 x
+    // 500) = 3 %.
     expect(Math.abs(ratio - 1)).toBeLessThan(4 * 0.032);
   });
 });

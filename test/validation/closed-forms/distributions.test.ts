@@ -1,4 +1,7 @@
-/** Lifetimes and repairs that are not exponential: with a repairer for each only their means matter in the long run. */
+/**
+ * Tests lifetimes and repair times that are not exponential. With independent repairs, only their means
+ * matter in the long run.
+ */
 import { describe, expect, test } from "vitest";
 import { cases } from "../../support/cases.ts";
 import { outagesBegun, simulate, totals, unavailability } from "../../support/simulate.ts";
@@ -23,7 +26,10 @@ services: {line: {needs: ${need} of shop}}
 `;
 }
 
-/** Mean of a lifetime with hazard 1/20 per h for 10 h, 1/200 until 100 h, then 1/30: the integral of the survival. */
+/**
+ * Returns the mean of a lifetime whose hazard per hour is 1/20 until 10 h, 1/200 until 100 h, and 1/30 after
+ * that. The mean is the integral of the survival function, in hours.
+ */
 function bathtubMean(): number {
   const afterFirst = Math.exp(-10 / 20);
   const afterSecond = afterFirst * Math.exp(-90 / 200);
@@ -64,31 +70,31 @@ const CASES: [string, string, number, number][] = [
   ],
 ];
 
-describe.each(CASES)("two of three hosts: %s", (_, failure, meanUp, meanDown) => {
+describe.each(CASES)("two of three hosts (%s)", (_, failure, meanUp, meanDown) => {
   const result = simulate(
     site(3, 2, `horizon: ${HOURS_OBSERVED + 2000}h\nwarmUp: 2000h`, failure),
     cases(100),
   );
   const units: Units = { n: 3, need: 2, failureRate: 1 / (meanUp * HOUR), repairRate: 1 / (meanDown * HOUR) };
 
-  test("unavailability", () => {
+  test("match the binomial unavailability", () => {
     expectMean(unavailability(result), tailUnavailability(3, 2, meanDown / (meanUp + meanDown)));
   });
 
-  test("outage frequency", () => {
+  test("match the outage frequency of exponential times with the same means", () => {
     const perSecond = outagesBegun(result).map((outages) => outages / (HOURS_OBSERVED * HOUR));
     expectMean(perSecond, outageFrequency(units));
   });
 });
 
-test("fixed lifetime and repair: every cycle counted exactly", () => {
+test("a fixed lifetime and repair time give exactly the expected outages and downtime", () => {
   const result = simulate(site(1, 1, "horizon: 1001h", "lifetime: 90h, repair: 10h"), 1);
   const { downtime, failures } = deterministicCycles(90, 10, 1001);
   expect(totals(result, "outages")).toEqual([failures]);
   expect(totals(result, "downtime_s")[0]).toBeCloseTo(downtime * HOUR, 3);
 });
 
-describe("one host, Weibull lifetime, fixed repair, from new: the renewal equation", () => {
+describe("one new host with a Weibull lifetime and a fixed repair time", () => {
   const shape = 2;
   const hours = 250;
   const repair = 20;
@@ -104,11 +110,11 @@ describe("one host, Weibull lifetime, fixed repair, from new: the renewal equati
   const scale = weibullScale(shape, 100);
   const m = renewalFunction((x) => weibullCdf(x, shape, scale), repair, hours, 2000);
 
-  test("failures", () => {
+  test("fails as often as the renewal equation predicts", () => {
     expectMean(totals(result, "outages"), expectedFailures(m));
   });
 
-  test("downtime", () => {
+  test("has the downtime that the renewal equation predicts", () => {
     expectMean(
       totals(result, "downtime_s").map((seconds) => seconds / HOUR),
       expectedDowntime(m, repair),

@@ -16,7 +16,7 @@ import { expectMean, expectRatio } from "./expect-exact.ts";
 const HOUR = 3600;
 const HOURS_OBSERVED = 8_000;
 
-/** A part with exponential lifetime and repair, hours. */
+/** Returns the mean up and down times of a component in seconds, given `mtbf` and `mttr` in hours. */
 function part(mtbf: number, mttr: number) {
   return { meanUp: mtbf * HOUR, meanDown: mttr * HOUR };
 }
@@ -37,7 +37,7 @@ const outage = (mtbf: number, mttr: number) => `failures: {outage: {mtbf: ${mtbf
 
 const FAILING = "failures: {breakdown: {mtbf: 100h, mttr: 5h}}";
 
-describe("hosts on two feeds of which one is enough", () => {
+describe("hosts that need one of two feeds", () => {
   const result = simulate(
     scenario(`feed: {count: 2, ${outage(60, 8)}}`, `host: {count: 3, needs: 1 of feed, ${FAILING}}`, 2),
     cases(100),
@@ -47,12 +47,12 @@ describe("hosts on two feeds of which one is enough", () => {
   const host = { ...HOST, requirements: [both] };
   const site: Site = { domains: [feed, feed], hosts: [host, host, host], need: 2 };
 
-  test("unavailability: both feeds, else k of n", () => {
+  test("match the exact unavailability, being down if both feeds or too many hosts have failed", () => {
     const u = downShare(feed);
     expectMean(unavailability(result), twoFeedsUnavailability(u, u, 3, 2, downShare(HOST)));
   });
 
-  test("outage frequency and mean outage", () => {
+  test("match the exact outage frequency and mean outage duration", () => {
     const begun = outagesBegun(result);
     expectMean(
       begun.map((outages) => outages / (HOURS_OBSERVED * HOUR)),
@@ -62,8 +62,8 @@ describe("hosts on two feeds of which one is enough", () => {
   });
 });
 
-describe("racks of hosts", () => {
-  test("three racks of two hosts, four of six needed: convolution", () => {
+describe("hosts in racks", () => {
+  test("match the unavailability by convolution when four of six in three racks are needed", () => {
     const result = simulate(
       scenario(`rack: {count: 3, ${outage(200, 10)}}`, `host: {count: 6, in: rack, ${FAILING}}`, 4),
       cases(100),
@@ -72,7 +72,7 @@ describe("racks of hosts", () => {
     expectMean(unavailability(result), exact);
   });
 
-  test("two racks holding two and one of three hosts", () => {
+  test("match the exact unavailability when three hosts are split two to one between racks", () => {
     const result = simulate(
       scenario(
         `rack-a: {${outage(200, 10)}}, rack-b: {${outage(50, 10)}}`,
@@ -90,7 +90,7 @@ describe("racks of hosts", () => {
   });
 });
 
-describe("domains in domains", () => {
+describe("four hosts in separate racks in two rooms", () => {
   const result = simulate(
     scenario(
       `room: {count: 2, ${outage(300, 20)}}, rack: {count: 4, in: room, ${outage(200, 10)}}`,
@@ -111,17 +111,17 @@ describe("domains in domains", () => {
     need: 2,
   };
 
-  test("two rooms of two racks of one host: condition on all domains", () => {
+  test("match the unavailability from conditioning on the state of all domains", () => {
     expectMean(unavailability(result), siteUnavailability(site));
   });
 
-  test("outage frequency", () => {
+  test("match the exact outage frequency", () => {
     const perSecond = outagesBegun(result).map((outages) => outages / (HOURS_OBSERVED * HOUR));
     expectMean(perSecond, siteOutageFrequency(site));
   });
 });
 
-test("a host boots for 2 h when its power is back, and the power may fail meanwhile", () => {
+test("a host that boots for 2 h after each power loss, which may recur meanwhile, matches the exact unavailability", () => {
   const result = simulate(scenario(`feed: {${outage(20, 1)}}`, "host: {in: feed, start: 2h}", 1), cases(100));
   expectMean(unavailability(result), bootAfterRepairUnavailability(1 / 20, 1, 2));
 });

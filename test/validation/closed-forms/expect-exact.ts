@@ -1,20 +1,27 @@
 /**
- * An estimate against its exact value: within 4 standard errors, and with a standard error small enough for the
- * comparison to mean something: 5 %, so that a fifth too much or too little is noticed; of ten times as many histories in
- * `npm run prove` 6 %. By chance alone one comparison in 16,000 fails; seeds are fixed, so none does.
+ * Asserts that an estimate is within 4 standard errors of its exact value. The standard error must also be
+ * small enough for the comparison to mean something: by default under 5 %, so that a bias of a fifth is
+ * noticed, or of 6 % with ten times as many replications in `npm run prove`. One comparison in 16,000 would
+ * fail by chance, but the seeds are fixed.
  */
 import { expect } from "vitest";
-import { compared } from "../../support/found.ts";
+import { recordZScore } from "../../support/found.ts";
 import { mean, standardError } from "../../support/simulate.ts";
 
-const Z_MOST = 4;
+const Z_MAX = 4;
 
-/** The mean of independent observations. `precision`: most standard error allowed, relative to the exact value. */
+/**
+ * Asserts that the mean of independent observations matches `exact`. `precision` is the largest standard
+ * error allowed, relative to `exact`.
+ */
 export function expectMean(observations: readonly number[], exact: number, precision = 0.05): void {
   check(observations, 0, exact, precision);
 }
 
-/** The ratio of the means of numerators and denominators, which come in independent pairs (one per replication). */
+/**
+ * Asserts that the ratio of the means of `numerators` and `denominators` matches `exact`. The values must
+ * come in independent pairs, one per replication.
+ */
 export function expectRatio(
   numerators: readonly number[],
   denominators: readonly number[],
@@ -25,11 +32,14 @@ export function expectRatio(
   check(residuals, exact * mean(denominators), 0, precision);
 }
 
-/** `scale`: what the precision is relative to, where it is not the expected mean. */
+/**
+ * Asserts that the mean of `observations` matches `expected`. `precision` is relative to `scale`, or to
+ * `expected` if `scale` is 0.
+ */
 function check(observations: readonly number[], scale: number, expected: number, precision: number): void {
   const error = standardError(observations);
   const z = (mean(observations) - expected) / error;
-  compared(z);
-  expect(Math.abs(z), `${z.toFixed(2)} standard errors off`).toBeLessThan(Z_MOST);
+  recordZScore(z);
+  expect(Math.abs(z), `${z.toFixed(2)} standard errors off`).toBeLessThan(Z_MAX);
   expect(error / (scale === 0 ? expected : scale), "relative standard error").toBeLessThan(precision);
 }

@@ -1,4 +1,7 @@
-/** Importance measures and minimal cut sets of systems whose parts fail independently, against enumeration. */
+/**
+ * Compares the importance measures and minimal cut sets of systems of independent components with state
+ * enumeration.
+ */
 
 import { describe, expect, test } from "vitest";
 import { Simulation } from "../../../src/engine/simulation.ts";
@@ -12,10 +15,13 @@ import { importanceOf, minimalCuts, type System, systemUnavailability } from "..
 
 const HORIZON = 8_000;
 const REPLICATIONS = cases(120);
-/** Wrong by chance once in 30,000 comparisons; seeds are fixed. */
+/** At this confidence level, one comparison in 30,000 would fail by chance. The seeds are fixed. */
 const CONFIDENCE = 0.99997;
 
-/** One host a and three hosts b with repairs of 10 h and these times between failures, h; the network has 200 h and 4 h. */
+/**
+ * The MTBF of host a and of the three hosts b, in hours. Their repairs take 10 h. The network has an MTBF of
+ * 200 h and an MTTR of 4 h.
+ */
 const MTBF = { a: 90, b: 40 };
 const UNAVAILABLE = [10 / 100, 10 / 50, 10 / 50, 10 / 50, 4 / 204];
 
@@ -48,10 +54,10 @@ services:
     .join("\n  ")}
 `;
 
-const { model, record } = recorded(SCENARIO);
+const { model, record } = simulateAndRecord(SCENARIO);
 const PARTS = ["shop/a-01", "shop/b-01", "shop/b-02", "shop/b-03", "network"];
 
-function recorded(scenario: string) {
+function simulateAndRecord(scenario: string) {
   const model = compile(parseScenario(scenario, "importance.yaml"));
   const record = new RunAccumulator(summarizeModel(model));
   const simulation = new Simulation(model);
@@ -62,36 +68,39 @@ function recorded(scenario: string) {
   return { model, record };
 }
 
-/** `precision`: half the interval's width, relative to the exact value, that the comparison is to be worth something. */
+/**
+ * Asserts that the confidence interval contains `exact`, and that its half-width relative to `exact` is below
+ * `precision`, so that the comparison means something.
+ */
 function expectCovered({ lower, upper }: Estimate, exact: number, precision = 0.25): void {
   expect(lower).toBeLessThan(exact);
   expect(upper).toBeGreaterThan(exact);
   expect((upper - lower) / 2 / exact).toBeLessThan(precision);
 }
 
-describe.each(Object.entries(SYSTEMS))("%s", (name, { works }) => {
+describe.each(Object.entries(SYSTEMS))("in the %s system", (name, { works }) => {
   const system = { unavailability: UNAVAILABLE, works };
-  const service = model.services.findIndex((one) => one.name === name);
+  const service = model.services.findIndex((candidate) => candidate.name === name);
   const cutSets = cutSetsFor(service, record);
 
-  test.each(PARTS)("importance of %s", (part) => {
+  test.each(PARTS)("the importance measures of %s match state enumeration", (part) => {
     const unit = PARTS.indexOf(part);
-    const one = importanceFor(service, record, CONFIDENCE).find((row) => row.part === part);
+    const estimate = importanceFor(service, record, CONFIDENCE).find((row) => row.part === part);
     const exact = importanceOf(system, unit);
     if (exact.birnbaum === 0) {
-      expect(one).toBeUndefined();
+      expect(estimate).toBeUndefined();
       return;
     }
-    if (one === undefined) throw new Error(`${part} is not there`);
-    expect(one.failed_share / UNAVAILABLE[unit]).toBeCloseTo(1, 1);
-    expectCovered(measureOf(one, "birnbaum"), exact.birnbaum);
-    expectCovered(measureOf(one, "fussell_vesely"), exact.fussellVesely);
-    expectCovered(measureOf(one, "risk_achievement_worth"), exact.riskAchievement);
-    expectCovered(measureOf(one, "risk_reduction_worth"), exact.riskReduction);
-    expectCovered(savedBy(one), exact.saved * 8760 * 3600);
+    if (estimate === undefined) throw new Error(`${part} is not there`);
+    expect(estimate.failed_share / UNAVAILABLE[unit]).toBeCloseTo(1, 1);
+    expectCovered(measureOf(estimate, "birnbaum"), exact.birnbaum);
+    expectCovered(measureOf(estimate, "fussell_vesely"), exact.fussellVesely);
+    expectCovered(measureOf(estimate, "risk_achievement_worth"), exact.riskAchievement);
+    expectCovered(measureOf(estimate, "risk_reduction_worth"), exact.riskReduction);
+    expectCovered(savedBy(estimate), exact.saved * 8760 * 3600);
   });
 
-  test("the sets seen are the minimal cut sets, and their downtime is all of it", () => {
+  test("the observed cut sets are the minimal cut sets and account for all downtime", () => {
     const exact = minimalCuts(system).map((cut) =>
       cut
         .map((unit) => PARTS[unit])
@@ -114,8 +123,8 @@ describe.each(Object.entries(SYSTEMS))("%s", (name, { works }) => {
   });
 });
 
-test("a room surely takes down what is in it, though that is back long after the room", () => {
-  const { record } = recorded(`
+test("a room has a Birnbaum importance of 1 even if its hosts are back long after its repair", () => {
+  const { record } = simulateAndRecord(`
 horizon: 10000h
 domains: {room: {failures: {fire: {mtbf: 1000h, repair: 1h}}}}
 clusters: {shop: {platform: plain, hosts: {a: {count: 2, in: room, start: 9h, failures: none}}}}
@@ -123,40 +132,41 @@ services: {all: {needs: shop}}
 `);
   const [room] = importanceFor(0, record, CONFIDENCE);
   expect(room).toMatchObject({ part: "room", birnbaum: 1, fussell_vesely: 1 });
-  // Failed for 1 h in 1,001 h; each time the service is down for 10 h, unless the room fails again before.
+  // The room is failed for 1 h in 1,001 h. Each failure takes the service down for 10 h, unless the room
+  // fails again sooner.
   expect(room.failed_share * 1001).toBeCloseTo(1, 1);
   const unavailability = room.saved_s_per_year / (8760 * 3600);
   expect(unavailability / room.failed_share).toBeGreaterThan(9.8);
-  // Always failed, it would keep the service down all the time.
+  // If the room were always failed, the service would always be down.
   expect(room.risk_achievement_worth * unavailability).toBeCloseTo(1, 9);
 });
 
-describe("a part counts as failed while it is so itself, whatever it is", () => {
+describe("the time in which a component counts as failed", () => {
   const importance = (scenario: string) =>
-    importanceFor(0, recorded(`horizon: 1000h\n${scenario}`).record, CONFIDENCE);
+    importanceFor(0, simulateAndRecord(`horizon: 1000h\n${scenario}`).record, CONFIDENCE);
   const birnbaum = (scenario: string) =>
     Object.fromEntries(importance(scenario).map((row) => [row.part, row.birnbaum]));
   const cluster = (more: string) =>
     `clusters: {shop: {platform: plain, hosts: {a: {count: 2, start: 5h, ${more}}}, instances: {vm: {count: 1, start: 1h}}}}`;
   const services = "services: {all: {needs: vm}}";
 
-  test("a common cause: while a host is that it hit, not while guests start after it", () => {
+  test("lasts for a common cause until the hosts that it hit are repaired, not until their guests have started", () => {
     const shocks = "failures: {bug: {mtbf: 200h, repair: 5h, hits: {beta: 100%}}}";
     const [cause] = importance([cluster(shocks), services].join("\n"));
     expect(cause.part).not.toBe("shop/a-01");
     expect(cause.birnbaum).toBe(1);
-    // Five hours of repair and one until the guest has started.
+    // The service is down for five hours of repair and one hour in which the guest starts.
     const down = cause.saved_s_per_year / (8760 * 3600);
     expect(down / cause.failed_share).toBeCloseTo(6 / 5, 1);
     expect(down / cause.failed_share).toBeGreaterThan(1.15);
   });
 
-  test("a guest that crashed", () => {
+  test("covers the crash of a guest, whose Birnbaum importance is 1", () => {
     const script = "only: script\nscript: [{at: 10h, fail: vm-1}]";
     expect(birnbaum([script, cluster(""), services].join("\n"))).toEqual({ "shop/vm-1": 1 });
   });
 
-  test("a host that was only worked on never did", () => {
+  test("excludes maintenance, so a host that never failed has no Birnbaum importance", () => {
     const changes =
       "only: script\nchanges: {patches: {to: shop, every: 400h, takes: 1h, blocked: power-off}}";
     const values = birnbaum([changes, cluster(""), services].join("\n"));

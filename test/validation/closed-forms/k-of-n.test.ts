@@ -6,7 +6,10 @@ import { expectMean, expectRatio } from "./expect-exact.ts";
 
 const HOUR = 3600;
 
-/** Each host fails after `mtbf` h on average and is repaired in 10 h. */
+/**
+ * Returns a scenario that needs `need` of `n` hosts. Each host fails after `mtbf` hours and is repaired in 10
+ * h, on average.
+ */
 function site(n: number, need: number, times: string, mtbf = 100): string {
   return `
 ${times}
@@ -25,39 +28,39 @@ describe.each([
   [3, 5],
   [1, 2],
   [4, 4],
-])("%i of %i hosts with independent repair, in the long run", (need, n) => {
+])("in the long run, %i of %i independently repaired hosts", (need, n) => {
   const result = simulate(site(n, need, "horizon: 8500h\nwarmUp: 500h"), cases(100));
 
-  test("unavailability: binomial tail", () => {
+  test("match the binomial unavailability", () => {
     expectMean(unavailability(result), exact.unavailability(units(n, need)));
   });
 
-  test("outage frequency: units just enough, and one of them fails", () => {
+  test("have outages at the rate at which a host fails while just enough are up", () => {
     const perSecond = outagesBegun(result).map((outages) => outages / (8_000 * HOUR));
     expectMean(perSecond, exact.outageFrequency(units(n, need)));
   });
 
-  test("mean outage: unavailability over frequency", () => {
+  test("have a mean outage duration of unavailability divided by outage frequency", () => {
     expectRatio(totals(result, "downtime_s"), outagesBegun(result), exact.meanOutage(units(n, need)));
   });
 });
 
-describe("two of three hosts in the first hours, from all up", () => {
+describe("in the first hours after starting with all hosts up, two of three hosts", () => {
   const hours = 12;
   const result = simulate(site(3, 2, `horizon: ${hours}h`, 40), cases(8000));
   const interval = exact.intervalUnavailability(units(3, 2, 40), hours * HOUR);
 
-  test("interval unavailability, well below the long run's", () => {
+  test("match the interval unavailability, which is well below the long-run value", () => {
     expect(interval.unavailability).toBeLessThan(0.6 * exact.unavailability(units(3, 2, 40)));
     expectMean(unavailability(result), interval.unavailability);
   });
 
-  test("outages begun", () => {
+  test("match the expected number of outages", () => {
     expectMean(totals(result, "outages"), interval.expectedOutages);
   });
 });
 
-test("failure processes of one host are in series, each on its own clock", () => {
+test("the failure modes of one host act in series, each with an independent clock", () => {
   const result = simulate(
     `
 horizon: 4200h
@@ -79,11 +82,11 @@ services: {line: {needs: shop}}
 });
 
 test.each([
-  // Of every ten one is still good after a year: exp(-rate year) = 0.1.
+  // One in ten survives a year, so exp(-rate x 1 year) = 0.1.
   ["afr: 90%", Math.log(10)],
   ["fit: 500000", (500_000 / 1e9) * 8760],
   ["mtbf: 100d", 3.65],
-])("%s is a rate per year of 8,760 h", (rate, perYear) => {
+])("%s gives the matching number of failures per year of 8,760 h", (rate, perYear) => {
   const result = simulate(
     `
 horizon: 10y

@@ -20,10 +20,11 @@ interface Migrated {
 }
 
 /**
- * Empties host 1 at 1 h, with `count` instances on it (16 GB), since the others join later; links of 1 GB/s.
- * `workingSet`: what it writes again and again, bytes.
+ * Drains the first host at 1 h and returns the resulting migrations. All `count` instances of 16 GB are on
+ * that host, because the other hosts join later. Links carry 1 GB/s. `workingSet` is the memory that a guest
+ * rewrites, in bytes.
  */
-function emptying(
+function drainHost(
   count: number,
   { dirtyRate, workingSet }: Pick<Guest, "dirtyRate" | "workingSet">,
   migration: Policies["migration"],
@@ -58,14 +59,14 @@ changes: {patches: {to: prod, every: 2h, takes: 10h}}
   }));
 }
 
-describe("one migration on a link of its own", () => {
+describe("a single migration on a dedicated link", () => {
   test.each<[string, number, number, number]>([
     ["rounds that shrink", 400, 100, 0.5],
     ["a working set that binds", 700, 10, 0.5],
     ["a pause that takes the first rest", 400, 100, 7],
     ["hardly any writing", 1, 20, 0.5],
     ["writing faster than the link, but little of it", 2000, 2.5, 0.5],
-  ])("%s: pre-copy round by round", (_, megabytes, workingSetPercent, target) => {
+  ])("matches round-by-round pre-copy (%s)", (_, megabytes, workingSetPercent, target) => {
     const guest: Guest = {
       memory: 16 * GB,
       dirtyRate: megabytes * 1e6,
@@ -74,7 +75,7 @@ describe("one migration on a link of its own", () => {
     };
     const exact = preCopy(guest, GB, 6);
     expect(exact.converged).toBe(true);
-    const [migrated] = emptying(1, guest, { downtimeTarget: `${target}s`, overhead: "6s" });
+    const [migrated] = drainHost(1, guest, { downtimeTarget: `${target}s`, overhead: "6s" });
     expect(migrated.start).toBe(3600);
     expect(migrated.duration).toBeCloseTo(exact.time, 6);
     expect(migrated.downtime).toBeCloseTo(exact.downtime, 6);
@@ -83,22 +84,22 @@ describe("one migration on a link of its own", () => {
     expect(migrated.outcome).toBe(COMPLETED);
   });
 
-  test("a guest that dirties faster than the link is given up", () => {
+  test("is aborted if the guest dirties memory faster than the link can copy it", () => {
     const guest = { memory: 16 * GB, dirtyRate: 1.5 * GB, workingSet: 8 * GB, downtimeTarget: 0.5 };
     expect(preCopy(guest, GB, 6).converged).toBe(false);
-    const all = emptying(1, guest, { overhead: "6s", whenNotConverging: "abort" });
-    expect(all.length).toBeGreaterThan(1);
-    expect(all.every(({ outcome }) => outcome === NOT_CONVERGING)).toBe(true);
+    const migrations = drainHost(1, guest, { overhead: "6s", whenNotConverging: "abort" });
+    expect(migrations.length).toBeGreaterThan(1);
+    expect(migrations.every(({ outcome }) => outcome === NOT_CONVERGING)).toBe(true);
   });
 });
 
-describe("a guest that dirties faster than the link", () => {
-  /** Writes half of its 16 GB, or all of it, at 1.2 GB/s. */
+describe("the migration of a guest that dirties memory quickly", () => {
+  /** A guest that rewrites half of its 16 GB at 1.2 GB/s. `ALL` rewrites all of it. */
   const HALF: Guest = { memory: 16 * GB, dirtyRate: 1.2 * GB, workingSet: 8 * GB, downtimeTarget: 0.5 };
   const ALL: Guest = { ...HALF, workingSet: 16 * GB };
 
-  const one = (guest: Guest, policy: Policies["migration"]) =>
-    emptying(1, guest, { overhead: "6s", ...policy })[0];
+  const migrateGuest = (guest: Guest, policy: Policies["migration"]) =>
+    drainHost(1, guest, { overhead: "6s", ...policy })[0];
 
   test.each<[string, Guest]>([
     ["all of its memory", ALL],
@@ -107,9 +108,9 @@ describe("a guest that dirties faster than the link", () => {
     ["so little that it is throttled once", { ...ALL, dirtyRate: 0.6 * GB }],
     ["so little that it is not throttled", { ...ALL, dirtyRate: 0.49 * GB }],
     ["so much that only the most helps", { ...HALF, dirtyRate: 40 * GB }],
-  ])("auto-converge takes 20 %, then 10 % more: writing %s", (_, guest) => {
+  ])("matches auto-converge, which throttles by 20 % and then in steps of 10 % (writing %s)", (_, guest) => {
     const exact = throttledPreCopy(guest, GB, 6);
-    const migrated = one(guest, { whenNotConverging: "throttle" });
+    const migrated = migrateGuest(guest, { whenNotConverging: "throttle" });
     expect(migrated.duration).toBeCloseTo(exact.time, 5);
     expect(migrated.downtime).toBeCloseTo(exact.downtime, 6);
     expect(migrated.rounds).toBe(exact.rounds);
@@ -117,9 +118,10 @@ describe("a guest that dirties faster than the link", () => {
     expect(migrated.outcome).toBe(COMPLETED);
   });
 
-  // 16 GB in 16 s, then 8 GB again and again: 30 s is in the second of those rounds, 12 s still in round 0.
+  // Round 0 sends 16 GB in 16 s, and each later round sends 8 GB. A timeout of 12 s falls in round 0, and one
+  // of 30 s in round 2.
   test.each([30, 12, 16.5, 400])("times out %d s after the first byte", (timeout) => {
-    const migrated = one(HALF, { whenNotConverging: "go-on", timeoutPerByte: `${timeout / 16}s/GB` });
+    const migrated = migrateGuest(HALF, { whenNotConverging: "go-on", timeoutPerByte: `${timeout / 16}s/GB` });
     expect(migrated.outcome).toBe(TIMED_OUT);
     expect(migrated.duration).toBeCloseTo(6 + timeout, 6);
     expect(migrated.downtime).toBe(0);
@@ -127,8 +129,8 @@ describe("a guest that dirties faster than the link", () => {
     expect(migrated.rounds).toBe(roundsUnconverged(HALF, GB, timeout));
   });
 
-  test("small memory counts as the least the timeout counts", () => {
-    const migrated = one(HALF, {
+  test("times out as for `timeoutLeastMemory` if the guest has less memory than that", () => {
+    const migrated = migrateGuest(HALF, {
       whenNotConverging: "go-on",
       timeoutPerByte: "2s/GB",
       timeoutLeastMemory: "40GB",
@@ -136,10 +138,10 @@ describe("a guest that dirties faster than the link", () => {
     expect(migrated.duration).toBeCloseTo(6 + 80, 6);
   });
 
-  test.each([30, 12, 16.5, 400])("is paused after %d s until all is sent", (timeout) => {
+  test.each([30, 12, 16.5, 400])("pauses the guest after a timeout of %d s until all memory is sent", (timeout) => {
     const left = leftUnconverged(HALF, GB, timeout);
     const timeoutPerByte = `${timeout / 16}s/GB`;
-    const migrated = one(HALF, { whenNotConverging: "go-on", timeoutPerByte, timeoutAction: "pause" });
+    const migrated = migrateGuest(HALF, { whenNotConverging: "go-on", timeoutPerByte, timeoutAction: "pause" });
     expect(migrated.outcome).toBe(COMPLETED);
     expect(migrated.downtime).toBeCloseTo(left / GB, 6);
     expect(migrated.duration).toBeCloseTo(6 + timeout + left / GB, 6);
@@ -147,10 +149,10 @@ describe("a guest that dirties faster than the link", () => {
     expect(migrated.rounds).toBe(roundsUnconverged(HALF, GB, timeout));
   });
 
-  test.each([30, 12, 16.5, 400])("runs at the target after %d s and fetches the rest", (timeout) => {
+  test.each([30, 12, 16.5, 400])("switches to post-copy after a timeout of %d s and fetches the remaining memory", (timeout) => {
     const left = leftUnconverged(HALF, GB, timeout);
     const timeoutPerByte = `${timeout / 16}s/GB`;
-    const migrated = one(HALF, { whenNotConverging: "go-on", timeoutPerByte, timeoutAction: "post-copy" });
+    const migrated = migrateGuest(HALF, { whenNotConverging: "go-on", timeoutPerByte, timeoutAction: "post-copy" });
     expect(migrated.outcome).toBe(COMPLETED);
     expect(migrated.downtime).toBeCloseTo(0.5, 6);
     expect(migrated.duration).toBeCloseTo(6 + timeout + 0.5 + left / GB, 6);
@@ -158,61 +160,65 @@ describe("a guest that dirties faster than the link", () => {
     expect(migrated.rounds).toBe(roundsUnconverged(HALF, GB, timeout));
   });
 
-  test("a guest that would have converged is caught by a timeout in the middle of a round", () => {
-    // 16 GB in 16 s, 8 GB in 8 s; 2 s into the round of 4 GB: 2 GB to send, 1 GB dirtied.
+  test("times out in the middle of a round even if it would have converged", () => {
+    // The first rounds send 16 GB in 16 s and 8 GB in 8 s. Two seconds into the round of 4 GB, 2 GB are
+    // unsent and 1 GB is newly dirty.
     const guest: Guest = { ...ALL, dirtyRate: 0.5 * GB };
-    const paused = one(guest, { timeoutPerByte: "1.625s/GB", timeoutAction: "pause" });
+    const paused = migrateGuest(guest, { timeoutPerByte: "1.625s/GB", timeoutAction: "pause" });
     expect(paused).toMatchObject({ rounds: 3, outcome: COMPLETED });
     expect(paused.downtime).toBeCloseTo(3, 6);
     expect(paused.duration).toBeCloseTo(6 + 26 + 3, 6);
   });
 });
 
-describe("migrations that share the link of their source", () => {
+describe("when migrations share the link of their source host", () => {
   const QUIET = { dirtyRate: 0, workingSet: 0 };
 
-  test("two quiet guests at once take twice as long", () => {
-    const all = emptying(2, QUIET, {});
-    expect(all).toHaveLength(2);
-    for (const { duration } of all) expect(duration).toBeCloseTo(32, 6);
+  test("two idle guests that move at once take twice as long", () => {
+    const migrations = drainHost(2, QUIET, {});
+    expect(migrations).toHaveLength(2);
+    for (const { duration } of migrations) expect(duration).toBeCloseTo(32, 6);
   });
 
-  test("the second begins later: the first has the link to itself until then", () => {
+  test("the first migration has the whole link until the second begins", () => {
     const overhead = { empirical: ["0s", "5s"] };
     const { first, second } = twoQuietMigrations(16 * GB, GB, 5);
     const pairs = new Set<string>();
     for (let replication = 0; replication < 12; replication++) {
-      const all = emptying(2, QUIET, { overhead }, `pair ${replication}`);
-      const rounded = all.map(({ duration }) => Math.round(duration * 1e6) / 1e6);
+      const migrations = drainHost(2, QUIET, { overhead }, `pair ${replication}`);
+      const rounded = migrations.map(({ duration }) => Math.round(duration * 1e6) / 1e6);
       pairs.add(rounded.toSorted((a, b) => a - b).join(" "));
     }
     expect([...pairs].sort()).toEqual([`${first} ${second}`, "32 32", "37 37"].sort());
   });
 
-  test("four writing guests: as the fluid integrated step by step", () => {
+  test("four guests that write memory match a fluid model that is integrated step by step", () => {
     const guest = { memory: 16 * GB, dirtyRate: 5e7, workingSet: 16 * GB, downtimeTarget: 0.5 };
-    const all = emptying(4, guest, { streamBandwidth: "400MB/s" });
-    const alike = new Array(4).fill({ guest, start: 0 });
-    const exact = migrateSharing(alike, GB, 0.4 * GB, 0.001, 200);
-    expect(all).toHaveLength(4);
-    all.forEach(({ duration, downtime, rounds }, i) => {
+    const migrations = drainHost(4, guest, { streamBandwidth: "400MB/s" });
+    const identical = new Array(4).fill({ guest, start: 0 });
+    const exact = migrateSharing(identical, GB, 0.4 * GB, 0.001, 200);
+    expect(migrations).toHaveLength(4);
+    migrations.forEach(({ duration, downtime, rounds }, i) => {
       expect(duration).toBeCloseTo(exact[i].end, 1);
       expect(downtime).toBeCloseTo(exact[i].downtime, 1);
       expect(rounds).toBe(exact[i].rounds);
     });
   });
 
-  test("one at a time: each has the link for 16 s", () => {
-    const all = emptying(3, QUIET, { overhead: "4s", perHost: 1 });
-    expect(all.map(({ start }) => Math.round(start - 3600))).toEqual([0, 20, 40]);
-    for (const { duration } of all) expect(duration).toBeCloseTo(20, 6);
+  test("a limit of one migration per host gives each the link for 16 s in turn", () => {
+    const migrations = drainHost(3, QUIET, { overhead: "4s", perHost: 1 });
+    expect(migrations.map(({ start }) => Math.round(start - 3600))).toEqual([0, 20, 40]);
+    for (const { duration } of migrations) expect(duration).toBeCloseTo(20, 6);
   });
 });
 
-describe("rebalancing of equal instances that all sit on one of four hosts", () => {
+describe("with identical busy instances all on one of four hosts, rebalancing", () => {
   const HOSTS = 4;
 
-  /** Busy instances are placed on host 1 because idle ones of the same size go to the others in between. */
+  /**
+   * Returns a scenario whose busy instances all land on the first host, because idle instances of the same
+   * size are placed on the other hosts in between.
+   */
   function lopsided(busy: number, demand: number, threshold: number): string {
     const groups = Array.from(
       { length: busy },
@@ -238,7 +244,7 @@ clusters:
     { busy: 7, demand: 100, threshold: 3 },
     { busy: 8, demand: 100, threshold: 5 },
     { busy: 4, demand: 30, threshold: 2 },
-  ])("$busy instances of $demand % at threshold $threshold", ({ busy, demand, threshold }) => {
+  ])("makes the fewest moves that balance $busy instances of $demand % demand at threshold $threshold", ({ busy, demand, threshold }) => {
     const load = (2 * demand) / 100 / 16;
     const tolerated = toleratedImbalance(threshold, HOSTS);
     const atFirst = [busy, 0, 0, 0];
@@ -254,7 +260,7 @@ clusters:
     expect(imbalance(counts.map((count) => count * load))).toBeLessThanOrEqual(tolerated + 1e-9);
   });
 
-  test("threshold 1 moves nothing, and a stability too short for a move to pay neither", () => {
+  test("moves nothing at threshold 1, or if the stability period is too short for a move to pay off", () => {
     expect(simulate(lopsided(6, 100, 1), 1).activity.migrations[0]).toBe(0);
     const policies = { rebalancing: { stability: "1s" } };
     expect(simulate(lopsided(6, 100, 3), 1, { policies }).activity.migrations[0]).toBe(0);

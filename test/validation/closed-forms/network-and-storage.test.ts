@@ -19,8 +19,9 @@ const RECOVERY = {
 };
 
 /**
- * What the host of one instance needs fails at 1 h for 30 min. The other host, which has more to do, needs nothing. Gives the
- * length of the instance's only outage, s, the hosts' one, and the restarts.
+ * Simulates a 30 min failure, at 1 h, of the switch in front of the host of the observed instance. The other
+ * host does not depend on that switch. Returns the outage durations of the instance and of the hosts, in
+ * seconds, and the number of restarts.
  */
 function cutOff(isolationResponse: string, effect: string, place: "first" | "last") {
   const hosts = ["struck: {in: bad-switch}", "spare: {}"];
@@ -41,44 +42,44 @@ services: {vm: {needs: prod/vm}, hosts: {needs: prod}}
   return [rounded(0), rounded(1), result.activity.restarts[0]];
 }
 
-describe("a host is cut off for 30 min", () => {
-  const all = 0.5 * HOUR;
+describe("when a host's switch fails for 30 min", () => {
+  const wholeOutage = 0.5 * HOUR;
 
-  test("left alone, its instance is gone until the switch is back", () => {
-    expect(cutOff("leave", "cut-off", "first")).toEqual([[all], [all], 0]);
+  test("an instance that is left running on the cut-off host is down until the switch is back", () => {
+    expect(cutOff("leave", "cut-off", "first")).toEqual([[wholeOutage], [wholeOutage], 0]);
   });
 
-  test("a secondary powers off after isolation and delay; restart after preparation and start", () => {
-    expect(cutOff("power-off", "cut-off", "first")).toEqual([[30 + 20 + 10 + 60], [all], 1]);
+  test("a secondary host powers off its instance after the isolation delay, and the instance restarts elsewhere", () => {
+    expect(cutOff("power-off", "cut-off", "first")).toEqual([[30 + 20 + 10 + 60], [wholeOutage], 1]);
   });
 
-  test("shutting down first takes longer", () => {
-    expect(cutOff("shut-down", "cut-off", "first")).toEqual([[30 + 20 + 40 + 10 + 60], [all], 1]);
+  test("shutting the instance down takes longer than powering it off", () => {
+    expect(cutOff("shut-down", "cut-off", "first")).toEqual([[30 + 20 + 40 + 10 + 60], [wholeOutage], 1]);
   });
 
-  test("the primary isolates itself sooner, but the others must first elect another", () => {
-    expect(cutOff("power-off", "cut-off", "last")).toEqual([[50 + 60], [all], 1]);
+  test("the primary host detects its isolation sooner, but the restart waits for the election of a new primary", () => {
+    expect(cutOff("power-off", "cut-off", "last")).toEqual([[50 + 60], [wholeOutage], 1]);
   });
 
-  test("without management network only, nothing is lost", () => {
+  test("losing only the management network causes no outage", () => {
     expect(cutOff("leave", "isolated", "first")).toEqual([[], [], 0]);
   });
 
-  test("isolated and told to power off, the instance is restarted though it could be reached", () => {
+  test("an isolated host that is set to power off has its instance restarted, although the instance was reachable", () => {
     expect(cutOff("power-off", "isolated", "first")).toEqual([[10 + 60], [], 1]);
   });
 
-  test("partitioned, it runs on and cannot be reached", () => {
-    expect(cutOff("power-off", "partitioned", "first")).toEqual([[all], [all], 0]);
+  test("the instance of a partitioned host keeps running but is unreachable", () => {
+    expect(cutOff("power-off", "partitioned", "first")).toEqual([[wholeOutage], [wholeOutage], 0]);
   });
 
-  test("without power it is down: dead after 28 s, restarted", () => {
+  test("a host that goes down has its instance restarted after 28 s of detection and preparation", () => {
     const [instance, , restarts] = cutOff("leave", "down", "first");
     expect([instance, restarts]).toEqual([[18 + 10 + 60], 1]);
   });
 });
 
-describe("three hosts, each with a switch of its own that fails, and one array", () => {
+describe("with three hosts behind separate switches and one storage array, all of which fail", () => {
   const result = simulate(
     `
 horizon: 4500h
@@ -103,21 +104,25 @@ services:
   const tor = 10 / 60;
   const array = 10 / 110;
 
-  test("hosts are reached or not: two of three", () => {
+  test("two of three hosts match the binomial unavailability of their switches", () => {
     expectMean(unavailability(result, 0), tailUnavailability(3, 2, tor));
   });
 
-  test("instances also hang while the array is gone", () => {
+  test("instances are also down while the array is down", () => {
     expectMean(unavailability(result, 1), 1 - (1 - array) * (1 - tailUnavailability(3, 2, tor)));
   });
 
-  test("the array itself", () => {
+  test("the array's unavailability is MTTR / (MTBF + MTTR)", () => {
     expectMean(unavailability(result, 2), array);
   });
 });
 
-describe("a host dies while the storage is gone", () => {
-  /** Storage is gone from 3,590 s for `repair`, host and instance die at 3,600 s; the verdict is at 3,628 s. */
+describe("when a host fails during a storage outage", () => {
+  /**
+   * Returns the instance's outage durations in seconds, followed by the number of failed restarts. Storage
+   * fails at 3,590 s for the time `repair`. The host fails at 3,600 s, and the first restart is attempted at
+   * 3,628 s.
+   */
   function lossOf(repair: string, horizon: string): number[] {
     const text = `
 horizon: ${horizon}
@@ -135,11 +140,11 @@ services: {vm: {needs: prod/vm}}
     return [...durations(result), result.activity.restarts_failed[0]];
   }
 
-  test("the first attempt after its return succeeds", () => {
+  test("the first restart attempt after storage is back succeeds", () => {
     expect(lossOf("600s", "2h")).toEqual([38 + 14 * 60 + 60, 3]);
   });
 
-  test("when the last has failed an operator acts", () => {
+  test("an operator restarts the instance after the last attempt has failed", () => {
     expect(lossOf("30m", "8170s")).toEqual([38 + 14 * 60 + HOUR + 60, 4]);
   });
 });

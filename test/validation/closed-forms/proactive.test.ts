@@ -1,6 +1,7 @@
 /**
- * Announced failures: with all of them announced long enough before and room enough, none loses an instance; with a share
- * p announced, each failure loses what is on its host with probability 1 - p, independently of all others.
+ * Tests host failures that are announced in advance. If all are announced early enough and there is free
+ * capacity, no instance is lost. If a share p is announced, each failure loses the instances on its host with
+ * probability 1 - p, independently of other failures.
  */
 import { describe, expect, it } from "vitest";
 import { cases } from "../../support/cases.ts";
@@ -8,7 +9,10 @@ import { simulate } from "../../support/simulate.ts";
 
 const REPLICATIONS = cases(60);
 
-/** Four hosts with an instance each that returns home after every failure, so that a failure always finds one. */
+/**
+ * Returns a scenario of four hosts with one instance each. Instances return home after a failure, so that
+ * every failing host has an instance.
+ */
 function failing(share: string, mode = "maintenance"): string {
   return `
 horizon: 1y
@@ -29,7 +33,7 @@ const POLICIES = {
   proactive: { delay: "1m" },
 };
 
-/** Failures of hosts, and how many of them took an instance down. */
+/** Returns the number of host failures, and how many of them took an instance down. */
 function failures(text: string): { all: number; losing: number } {
   const { incidents } = simulate(text, REPLICATIONS, { policies: POLICIES });
   let all = 0;
@@ -43,21 +47,21 @@ function failures(text: string): { all: number; losing: number } {
 }
 
 describe("announced failures", () => {
-  it.each(["maintenance", "quarantine"])("lose nothing when all are announced: %s", (mode) => {
+  it.each(["maintenance", "quarantine"])("lose no instance if all are announced (%s)", (mode) => {
     const { all, losing } = failures(failing("100%", mode));
     expect(all).toBeGreaterThan(1200);
     expect(losing).toBe(0);
   });
 
-  it("lose something in the share that is not announced", () => {
+  it("lose an instance in the share of failures that is not announced", () => {
     const { all, losing } = failures(failing("60%"));
     const expected = 0.4 * all;
     const z = (losing - expected) / Math.sqrt(expected * 0.6);
-    // About one failure in 1,400 strikes while the instance is still away, which is not counted here: 0.1 of an error.
+    // About one failure in 1,400 occurs while the instance is still away. Ignoring that shifts z by 0.1.
     expect(Math.abs(z)).toBeLessThan(3);
   });
 
-  it("lose something every time when none is announced", () => {
+  it("lose an instance nearly every time if none is announced", () => {
     const { all, losing } = failures(failing("0%"));
     expect(losing / all).toBeGreaterThan(0.998);
   });

@@ -1,25 +1,33 @@
-/** Faults that only tests find: the tables of IEC 61508-6, and the HIPPS example of fault-tree tools. Times in h. */
+/**
+ * Compares hidden faults, which only proof tests reveal, with the tables of IEC 61508-6 and the HIPPS example
+ * of fault-tree tools. Times are in hours.
+ */
 import { expect, test } from "vitest";
 import { cases } from "../../support/cases.ts";
-import { found } from "../../support/found.ts";
+import { reportMeasurement } from "../../support/found.ts";
 import { mean, simulate, unavailability } from "../../support/simulate.ts";
 import { simulateBranches } from "../../support/simulate-branches.ts";
 import { expectMean } from "./expect-exact.ts";
 
-/** That something with this rate is failed at a time: since the last test, or found by it and not repaired yet. */
+/**
+ * Returns the probability that a component with the failure rate `rate` and the test interval `tested` is
+ * failed at `time`. Either it failed since the last test, or that test found a fault that is still being
+ * repaired.
+ */
 const failedAt = (time: number, rate: number, tested: number, repair = 0) =>
   1 - Math.exp(-rate * (time % tested < repair ? tested : time % tested));
 
-/** That k of n are well, each with probability p. */
-const enough = (k: number, n: number, p: number): number =>
-  k === 0 ? 1 : n === 0 ? 0 : p * enough(k - 1, n - 1, p) + (1 - p) * enough(k, n - 1, p);
+/** Returns the probability that at least `k` of `n` components work, if each works with probability `p`. */
+const atLeast = (k: number, n: number, p: number): number =>
+  k === 0 ? 1 : n === 0 ? 0 : p * atLeast(k - 1, n - 1, p) + (1 - p) * atLeast(k, n - 1, p);
 
 const meanOver = (hours: number, at: (time: number) => number) =>
   mean(Array.from({ length: hours }, (_, hour) => at(hour + 0.5)));
 
 /**
- * Cells of tables B.2 to B.5 (2010), as transcribed in github.com/Myrkh/PRISM_SIL_ENGINE: k of n, time between tests, rate of dangerous
- * failures, share that diagnostics find, beta (half of it for these), and the mean probability of failure on demand. Repairs take 8 h.
+ * Cells of tables B.2 to B.5 of IEC 61508-6 (2010), as transcribed in github.com/Myrkh/PRISM_SIL_ENGINE. The
+ * columns are k, n, the proof-test interval, the rate of dangerous failures, the diagnostic coverage, beta
+ * (halved for diagnosed failures), and the mean probability of failure on demand. Repairs take 8 h.
  */
 const CELLS = [
   [1, 1, 4380, 5e-6, 0, 0.0, 1.1e-2],
@@ -37,15 +45,16 @@ const CELLS = [
 ];
 
 test.each(CELLS)(
-  "IEC 61508-6: %i of %i, every %i h, %f / h, diagnosed %f, beta %f: %f",
+  "%i of %i channels tested every %i h, with rate %f / h, coverage %f and beta %f, match the IEC 61508-6 value %f",
   (k, n, tested, rate, diagnosed, beta, table) => {
     const [hidden, seen] = [rate * (1 - diagnosed), rate * diagnosed];
     const exact = meanOver(tested, (time) => {
-      const well = (ofHidden: number, ofSeen: number) =>
+      const working = (ofHidden: number, ofSeen: number) =>
         (1 - failedAt(time, ofHidden * hidden, tested, 8)) * (1 - 8 * ofSeen * seen);
-      return 1 - well(beta, beta / 2) * enough(k, n, well(1 - beta, 1 - beta / 2));
+      return 1 - working(beta, beta / 2) * atLeast(k, n, working(1 - beta, 1 - beta / 2));
     });
-    // The tables have two digits, and are of the first order: too high by up to 1.4 times the failures between two tests.
+    // The tables have two digits and use a first-order approximation. Their relative excess is up to 1.4
+    // times the expected number of failures between two tests.
     expect(table / exact).toBeGreaterThan(0.95);
     expect(table / exact).toBeLessThan(1.05 + 1.4 * hidden * tested);
     const failure = (perHour: number, common: number) =>
@@ -69,13 +78,13 @@ services: {trip: {needs: ${k} of channel, standby: true}}
       cases(isRare ? 40 : 20_000),
     );
     expectMean(unavailability(result), exact, 0.08);
-    found(
+    reportMeasurement(
       `${k}oo${n}: table ${table}, exact ${exact.toPrecision(3)}, simulated ${mean(unavailability(result)).toPrecision(3)}`,
     );
   },
 );
 
-/** input/HIPPS/HIPPS.xml of SCRAM, after XFTA. */
+/** Returns a scenario for SCRAM's input/HIPPS/HIPPS.xml, which comes from XFTA. */
 const hipps = (times: string) => `
 ${times}
 clusters:
@@ -91,17 +100,17 @@ services: {hipps: {needs: [2 of sensor, all-sensors, solenoid, valve, solver], s
 `;
 
 function hippsAt(time: number): number {
-  const well = (rate: number, tested: number) => 1 - failedAt(time, rate, tested);
+  const working = (rate: number, tested: number) => 1 - failedAt(time, rate, tested);
   return (
     1 -
-    enough(2, 3, well(7e-7, 720)) * well(3.5e-8, 720) * well(5.2e-6, 1440) * well(8.2e-6, 2160) * (1 - 1e-5)
+    atLeast(2, 3, working(7e-7, 720)) * working(3.5e-8, 720) * working(5.2e-6, 1440) * working(8.2e-6, 2160) * (1 - 1e-5)
   );
 }
 
-test("HIPPS: the published 0.0016209 after 8,760 h, and the mean of that year", () => {
+test("the HIPPS example matches the published 0.0016209 at 8,760 h, and the exact mean over that year", () => {
   expect(hippsAt(8760)).toBeCloseTo(0.0016209, 7);
   const atTheEnd = unavailability(simulateBranches(hipps("horizon: 8761h\nwarmUp: 8759h"), cases(30)));
   expectMean(atTheEnd, 0.0016209);
-  found(`HIPPS: ${mean(atTheEnd).toPrecision(4)}, published 0.0016209`);
+  reportMeasurement(`HIPPS: ${mean(atTheEnd).toPrecision(4)}, published 0.0016209`);
   expectMean(unavailability(simulate(hipps(""), cases(8000))), meanOver(8760, hippsAt));
 });

@@ -15,8 +15,8 @@ import { expectMean, expectRatio } from "./expect-exact.ts";
 
 const HOUR = 3600;
 
-/** Observes 6,000 h of voters that are bare hosts. */
-function voters(n: number, failures: string, replications: number, quorum: Policies["quorum"]): Simulated {
+/** Simulates a quorum whose `n` members are bare hosts, and observes it for 6,000 h. */
+function simulateQuorum(n: number, failures: string, replications: number, quorum: Policies["quorum"]): Simulated {
   const text = `
 horizon: 6500h
 warmUp: 500h
@@ -26,43 +26,47 @@ services: {api: {quorum: {etcd: site}}}
   return simulate(text, replications, { policies: { quorum } });
 }
 
-/** And nobody rebuilds a group whose majority is only down. */
+/**
+ * Quorum policies with instant elections, under which a quorum whose majority is merely down is never
+ * rebuilt.
+ */
 const AT_ONCE = { electionTimeout: "0s", voteWindow: "0s", settle: "0s", patience: "never" };
 
-describe.each([3, 5])("%i voters whose elections take exponential times", (n) => {
-  const result = voters(n, "crash: {mtbf: 50h, mttr: 10h}", cases(100), {
+describe.each([3, 5])("a quorum of %i members with exponential election times", (n) => {
+  const result = simulateQuorum(n, "crash: {mtbf: 50h, mttr: 10h}", cases(100), {
     ...AT_ONCE,
     settle: { exponential: "4h" },
   });
   const units = { n, need: (n + 1) / 2, failureRate: 1 / 50, repairRate: 1 / 10 };
 
-  test("unavailability: chain on voters up and whether they have a leader", () => {
+  test("matches the unavailability of a Markov chain on the members up and whether they have a leader", () => {
     expectMean(unavailability(result), unavailabilityWithElections(units, 1 / 4));
   });
 });
 
-describe("elections between followers that wait T..2T", () => {
-  // Hosts are back at once, so both followers always stand, and only the election takes time.
+describe("with election timeouts that are uniform between T and 2T", () => {
+  // Hosts are back at once, so both followers are always candidates, and only the election takes time.
   const quorum = { electionTimeout: "100s", voteWindow: "10s", settle: "10s..50s" };
-  const result = voters(3, "crash: {mtbf: 20h, mttr: 0s}", cases(50), quorum);
+  const result = simulateQuorum(3, "crash: {mtbf: 20h, mttr: 0s}", cases(50), quorum);
   const cost = meanElection(2, 100, 0, 10, 30);
 
-  test("mean cost of the loss of a leader, split votes included", () => {
+  test("the mean outage after the loss of a leader matches the exact value, including split votes", () => {
     expectRatio(totals(result, "downtime_s"), totals(result, "outages"), cost);
   });
 
-  test("one election for each failure of the leader", () => {
+  test("each failure of the leader causes one election", () => {
     const perHour = [...result.activity.elections].map((elections) => elections / 6_500);
-    // A leader in office for 20 h on average, then an election; the loss of a winner to be adds less than 1 %.
+    // A cycle is 20 h with a leader, on average, and then an election. Failures of the prospective winner add
+    // less than 1 %.
     expectMean(perHour, 1 / (20 + cost / HOUR));
   });
 
-  test("no majority is ever lost", () => {
+  test("the majority is never lost if hosts are back at once", () => {
     expect(Math.max(...result.activity.quorum_losses)).toBe(0);
   });
 });
 
-test("a majority that is back: the first of two clocks that have 0..2T left wins", () => {
+test("when the majority returns, the election ends with the first of two timers that have 0 to 2T left", () => {
   const result = simulate(
     `
 horizon: 2h
@@ -73,13 +77,14 @@ services: {api: {quorum: {etcd: site}}}
     cases(400),
     { policies: { quorum: { ...AT_ONCE, electionTimeout: "300s" } } },
   );
-  // The first host of the feed makes a majority of two; the other one is back after their clocks have been drawn.
+  // The first host that the feed brings back makes a majority of two. The other returns only after their
+  // timers have been drawn.
   expectMean(durations(result), 600 + (2 * 300) / 3);
   expect([...result.activity.quorum_losses].every((losses) => losses === 1)).toBe(true);
 });
 
-describe.each([3, 5])("disks of %i members are destroyed for good", (n) => {
-  const result = voters(
+describe.each([3, 5])("a quorum of %i members whose disks can be destroyed", (n) => {
+  const result = simulateQuorum(
     n,
     "crash: {mtbf: 100h, mttr: 10h}, disk: {mtbf: 150h, mttr: 0s, effect: destroyed}",
     cases(100),
@@ -94,18 +99,18 @@ describe.each([3, 5])("disks of %i members are destroyed for good", (n) => {
     restoreRate: 1 / 60,
   });
 
-  test("unavailability with replacement and restore", () => {
+  test("matches the exact unavailability with member replacement and restore", () => {
     expectMean(unavailability(result), exact.unavailability);
   });
 
-  test("outage frequency", () => {
+  test("matches the exact outage frequency", () => {
     expectMean(
       outagesBegun(result).map((outages) => outages / 6_000),
       exact.outageFrequency,
     );
   });
 
-  test("how often the majority of disks is gone", () => {
+  test("matches the exact frequency of losing a majority of disks", () => {
     expectMean(
       [...result.activity.data_losses].map((losses) => losses / 6_500),
       exact.dataLossFrequency,
@@ -113,13 +118,14 @@ describe.each([3, 5])("disks of %i members are destroyed for good", (n) => {
   });
 });
 
-test("disks that are never destroyed leave the binomial tail", () => {
-  const result = voters(3, "crash: {mtbf: 90h, mttr: 10h, effect: {100%: down}}", cases(50), AT_ONCE);
+test("a quorum whose disks are never destroyed matches the binomial unavailability", () => {
+  const result = simulateQuorum(3, "crash: {mtbf: 90h, mttr: 10h, effect: {100%: down}}", cases(50), AT_ONCE);
   expectMean(unavailability(result), 3 * 0.01 - 2 * 0.001);
 });
 
-test("a leader paused by a migration is replaced if a follower's clock runs out first", () => {
-  // Round 0 sends 8 GB in 8 s, what was dirtied meanwhile takes 1.2 s; T is 1 s and there are two followers.
+test("a leader that a migration pauses is replaced if a follower's election timer expires first", () => {
+  // Round 0 sends 8 GB in 8 s, and the memory dirtied meanwhile takes a pause of 1.2 s. The election timeout
+  // is 1 s, and there are two followers.
   const result = simulate(
     `
 horizon: 2h
@@ -145,7 +151,7 @@ services: {api: {quorum: {etcd: voter}}}
   expectMean([...result.activity.elections], firstTimeoutCdf(1.2, 2, 1), 0.07);
 });
 
-test("two hosts and a place that only votes: two of three parts with their own failures", () => {
+test("two hosts and a witness site match the unavailability of two of three independent components", () => {
   const result = simulate(
     `
 horizon: 6500h
@@ -157,6 +163,6 @@ services: {api: {quorum: {etcd: [host, small-site]}}}
     cases(100),
     { policies: { quorum: AT_ONCE } },
   );
-  // Both hosts are down, or one of them and the place.
+  // The quorum is lost if both hosts are down, or one host and the witness site.
   expectMean(unavailability(result), 0.1 * 0.1 + 2 * 0.1 * 0.9 * 0.2);
 });

@@ -1,23 +1,24 @@
-/** Software that ages, and restarts that make it young. Times in h. */
+/** Tests software aging and its rejuvenation by restarts. Times are in hours. */
 import { expect, test } from "vitest";
 import { causeNames } from "../../../src/model/parts.ts";
 import { cases } from "../../support/cases.ts";
-import { found } from "../../support/found.ts";
+import { reportMeasurement } from "../../support/found.ts";
 import { mean, modelFor, simulate, totals, unavailability } from "../../support/simulate.ts";
 import { simulateBranches } from "../../support/simulate-branches.ts";
 import { expectMean } from "./expect-exact.ts";
 
 /**
- * Carnevali, Paolieri, Reali, Scommegna and Vicario, "Cost-effective software rejuvenation combining time-based and condition-based
- * policies": bestPeriodEXP.csv of github.com/oris-tool/sar. Age at the restart, its mean duration (1.45 h of young software, 1.80 h of
- * aged), unavailability, and that before the failure is noticed.
+ * The rows come from bestPeriodEXP.csv of github.com/oris-tool/sar, for Carnevali, Paolieri, Reali, Scommegna
+ * and Vicario, "Cost-effective software rejuvenation combining time-based and condition-based policies". The
+ * columns are the age at the restart, the restart's mean duration (1.45 h for young software, 1.80 h for
+ * aged), the unavailability, and the unavailability before the failure is noticed.
  */
 test.each([
   [60, 1.52276, 0.025737576, 0.000261575],
   [240, 1.65725, 0.009961998, 0.000812995],
   [1050, 1.79039, 0.007976219, 0.001609911],
   [4320, 1.80168, 0.008021764, 0.001833637],
-])("the published model with a restart at the age of %i h", (age, takes, unavailable, unnoticed) => {
+])("a restart at the age of %i h matches the published unavailability", (age, takes, unavailable, unnoticed) => {
   const result = simulate(
     `
 horizon: 51y
@@ -40,7 +41,7 @@ services: {s: {needs: server}}
     shares[replication] += result.outages.detection_s[row] / (result.horizon - result.warmUp);
   });
   expectMean(shares, unnoticed, 0.06);
-  found(`restart at ${age} h: ${mean(unavailability(result)).toPrecision(4)}, published ${unavailable}`);
+  reportMeasurement(`restart at ${age} h: ${mean(unavailability(result)).toPrecision(4)}, published ${unavailable}`);
 });
 
 const leaking = (scale: number, more = "") =>
@@ -56,11 +57,11 @@ test.each([
   ["a host", weekly(leaking(700), "none", "host")],
   ["a guest", weekly("none", leaking(700), "vm")],
   ["a guest with its host", weekly("none", leaking(700), "host").replace("first: 7d", "first: 167h")],
-])("%s that is restarted weekly fails (7 / 700)^3 times a week, which only branches see", (_, text) => {
+])("%s that is restarted weekly fails (7 / 700)^3 times a week, as rare-event sampling estimates", (_, text) => {
   expectMean(totals(simulateBranches(text, cases(12)), "downtime_s"), 52e-6);
 });
 
-test("what only its repair renews fails as if there were no restarts", () => {
+test("a failure mode that only a repair renews is not affected by restarts", () => {
   const failures = (text: string) => {
     const leak = causeNames(modelFor(text, {})).indexOf("host leak");
     return simulate(text, 20).incidents.cause.filter((cause) => cause === leak).length;

@@ -1,4 +1,7 @@
-/** Instances that are lost with their host: detection, restart elsewhere, queues, and return with the host. */
+/**
+ * Tests the recovery of instances whose host fails: detection, restart on another host, restart queues, and
+ * return with the host.
+ */
 import { describe, expect, test } from "vitest";
 import { cases } from "../../support/cases.ts";
 import { durations, mean, type Simulated, simulate, totals, unavailability } from "../../support/simulate.ts";
@@ -10,10 +13,13 @@ import { expectMean, expectRatio } from "./expect-exact.ts";
 
 const HOUR = 3600;
 
-/** One host watches the others and restarts what was on them. Nothing is reserved, so there is always room. */
+/**
+ * Recovery policies under which a primary host monitors the others and restarts their instances. Instances
+ * reserve nothing, so capacity never runs out.
+ */
 const WATCHED = { detection: "primary", by: "automatic" };
 
-describe("one instance on many hosts: a failure costs detection and restart", () => {
+describe("one instance on many hosts is down only for detection and restart", () => {
   function cluster(start: string, repair: string): Simulated {
     const text = `
 horizon: 4500h
@@ -29,30 +35,33 @@ services: {line: {needs: vm}}
     const recovery = { ...WATCHED, deadAfter: "20m", preparation: "10m" };
     return simulate(text, cases(50), { policies: { recovery } });
   }
-  // (d + r) / (MTTF + d + r) holds if hosts do not fail during r; if they do, one restart more is needed.
-  test("fixed restart", () => {
+  // With detection time d and restart time r, the unavailability is (d + r) / (MTTF + d + r) if hosts never
+  // fail during r. Each failure during r costs another restart.
+  test("when the restart time is fixed", () => {
     const exact = movingUnavailability(1 / 20, 0.5, Math.exp(-1 / 20));
     expect(exact).toBeCloseTo(restartUnavailability(20, 0.5, 1), 2);
     expectMean(unavailability(cluster("1h", "5h")), exact);
   });
 
-  test("exponential restart, lognormal repair", () => {
+  test("when restart times are exponential and repair times are lognormal", () => {
     const result = cluster("{exponential: 1h}", "{mean: 5h, p95: 10h}");
     expectMean(unavailability(result), movingUnavailability(1 / 20, 0.5, 1 / (1 + 1 / 20)));
   });
 });
 
 /**
- * Where instance and primary are: clocks of seconds against lives of hours, so both move at once. The instance goes to
- * the first host that is up (all are empty, ties go to the first), the primary's part to the last one.
+ * Returns the share of the instance's losses in which its host is also the primary, from a Markov chain on
+ * the locations of both. Recovery takes seconds and lifetimes take hours, so both move instantly. The
+ * instance goes to the first host that is up, because all hosts are empty and ties go to the first. The
+ * primary role goes to the last host that is up.
  */
 function primaryShareOfLosses(hosts: number, mtbf: number, mttr: number): number {
-  interface Place {
+  interface ClusterState {
     readonly up: readonly boolean[];
     readonly instance: number;
     readonly primary: number;
   }
-  const afterLoss = ({ up, instance, primary }: Place, host: number): Place => {
+  const afterLoss = ({ up, instance, primary }: ClusterState, host: number): ClusterState => {
     const left = up.map((isUp, i) => isUp && i !== host);
     return {
       up: left,
@@ -60,34 +69,34 @@ function primaryShareOfLosses(hosts: number, mtbf: number, mttr: number): number
       primary: primary === host ? left.lastIndexOf(true) : primary,
     };
   };
-  const afterReturn = ({ up, instance, primary }: Place, host: number): Place => ({
+  const afterReturn = ({ up, instance, primary }: ClusterState, host: number): ClusterState => ({
     up: up.map((isUp, i) => isUp || i === host),
     instance: instance < 0 ? host : instance,
     primary: primary < 0 ? host : primary,
   });
-  const { states, q } = explore<Place>(
+  const { states, q } = explore<ClusterState>(
     { up: new Array<boolean>(hosts).fill(true), instance: 0, primary: hosts - 1 },
-    (place) =>
-      place.up.map((isUp, host) => ({
-        to: isUp ? afterLoss(place, host) : afterReturn(place, host),
+    (state) =>
+      state.up.map((isUp, host) => ({
+        to: isUp ? afterLoss(state, host) : afterReturn(state, host),
         rate: isUp ? 1 / mtbf : 1 / mttr,
       })),
     ({ up, instance, primary }) => `${up.join()} ${instance} ${primary}`,
   );
   const pi = stationary(q);
-  const isTogether = ({ instance, primary }: Place) => instance === primary && instance >= 0;
-  const hasSuccessor = ({ up }: Place) => up.filter((isUp) => isUp).length > 1;
+  const isTogether = ({ instance, primary }: ClusterState) => instance === primary && instance >= 0;
+  const hasSuccessor = ({ up }: ClusterState) => up.filter((isUp) => isUp).length > 1;
   let together = 0;
-  let all = 0;
-  states.forEach((place, i) => {
-    if (place.instance < 0 || !hasSuccessor(place)) return;
-    all += pi[i];
-    if (isTogether(place)) together += pi[i];
+  let total = 0;
+  states.forEach((state, i) => {
+    if (state.instance < 0 || !hasSuccessor(state)) return;
+    total += pi[i];
+    if (isTogether(state)) together += pi[i];
   });
-  return together / all;
+  return together / total;
 }
 
-describe("detection by a primary that may be the host that died", () => {
+describe("when the primary that detects failures may itself be the failed host", () => {
   const result = simulate(
     `
 horizon: 9000h
@@ -113,7 +122,7 @@ services: {line: {needs: vm}}
       },
     },
   );
-  /** Outages of one length, to the second, by replication. */
+  /** Returns the number of outages that lasted `seconds`, rounded to the second, for each replication. */
   const outagesOf = (seconds: number) => {
     const counts = new Array<number>(result.count).fill(0);
     result.outages.duration_s.forEach((duration, row) => {
@@ -125,17 +134,20 @@ services: {line: {needs: vm}}
   const byPrimary = outagesOf(90 + 10);
   const either = bySecondary.map((count, i) => count + byPrimary[i]);
 
-  test("an outage takes one of two times, but for hosts that fail at nearly the same time or all", () => {
+  test("outages have one of two durations, unless host failures nearly coincide or all hosts are down", () => {
     expect(mean(either) / mean(totals(result, "outages"))).toBeGreaterThan(0.85);
   });
 
-  test("how often the primary dies with it: chain on the places of both", () => {
+  test("the share of outages in which the primary fails too matches a Markov chain on the locations of both", () => {
     expectRatio(byPrimary, either, primaryShareOfLosses(3, 100, 20));
   });
 });
 
-describe("ten instances lost with one host, three power-ons at a time", () => {
-  /** The second host joins when all are on the first. */
+describe("when ten instances are lost with one host and three can power on at a time", () => {
+  /**
+   * Simulates the loss of the first host. The second host joins later, so that all instances start on the
+   * first.
+   */
   function cluster(handling: unknown, replications: number): Simulated {
     const services = Array.from({ length: 10 }, (_, i) => `  atleast-${i + 1}: {needs: ${i + 1} of vm}`);
     const text = `
@@ -159,7 +171,7 @@ ${services.join("\n")}
     return simulate(text, replications, { policies: { recovery } });
   }
 
-  test("fixed power-ons go in waves: the j-th is back after ceil(j / c) B", () => {
+  test("fixed power-on times of B go in waves, so the j-th instance is back after ceil(j / 3) B", () => {
     const result = cluster("100s", 1);
     for (let j = 1; j <= 10; j++) {
       expect(durations(result, j - 1)).toHaveLength(1);
@@ -168,7 +180,7 @@ ${services.join("\n")}
     expect(result.activity.restarts[0]).toBe(10);
   });
 
-  test("exponential power-ons: mean time until all are back", () => {
+  test("exponential power-on times match the exact mean time until all instances are back", () => {
     const result = cluster({ exponential: "100s" }, cases(400));
     expectMean(totals(result, "downtime_s", 9), 30 + meanMakespanExponential(10, 3, 1 / 100));
   });
@@ -189,20 +201,21 @@ clusters:
 services: {line: {needs: vm}}
 `;
   }
-  // A life shorter than the start serves nothing.
-  test.each(["plain", "vsphere"])("%s: exponential lifetime", (platform) => {
+  // If the host fails again before the instance has started, that lifetime yields no uptime.
+  test.each(["plain", "vsphere"])("and matches the exact unavailability for exponential lifetimes on %s", (platform) => {
     const result = simulate(cluster(platform, "mtbf: 40h"), cases(50));
     expectMean(unavailability(result), bootAfterRepairUnavailability(1 / 40, 4, 1));
   });
 
-  test("uniform lifetime from 10 h: (MTTR + start) / (MTBF + MTTR)", () => {
+  test("and has the unavailability (MTTR + start) / (MTBF + MTTR) if every lifetime exceeds the start time", () => {
     const result = simulate(cluster("plain", "lifetime: 10h..70h"), cases(50));
     expectMean(unavailability(result), longRunUnavailability(40 - 1, 4 + 1));
   });
 });
 
-test("an instance waits for room: it fits on one other host only, which fails too", () => {
-  // Host 1 dies at 1 h, the instance goes to host 2, which dies at 2 h; host 1 is back at 4 h and takes it again.
+test("an instance waits for free capacity when the only other host fails too", () => {
+  // Host 1 fails at 1 h, and the instance moves to host 2, which fails at 2 h. Host 1 is back at 4 h and
+  // takes the instance again.
   const result = simulate(
     `
 horizon: 510m
@@ -226,9 +239,9 @@ services: {line: {needs: vm}}
   expect(durations(result)[2]).toBeCloseTo(3 * HOUR + 60, 6);
 });
 
-test("room that appears while the cluster has no primary is used when it has one again", () => {
-  // The instance of host a, dead at 3,600 s, fits on c only, which is back at 3,700 s. The primary d dies at 3,650 s;
-  // its successor restarts instances from 3,740 s.
+test("capacity that returns while the cluster has no primary is used once a new primary is elected", () => {
+  // Host a fails at 3,600 s. Its instance fits only on host c, which is back at 3,700 s. The primary, d,
+  // fails at 3,650 s, and its successor restarts instances from 3,740 s.
   const result = simulate(
     `
 horizon: 5000s

@@ -6,7 +6,7 @@ import { expectMean } from "./expect-exact.ts";
 
 const HOUR = 3600;
 
-describe("services that require services", () => {
+describe("with services that depend on other services", () => {
   const result = simulate(
     `
 horizon: 8500h
@@ -30,7 +30,7 @@ services:
     ["both", 1, 1 - (1 - storage) * (1 - compute)],
     ["storage", 2, storage],
     ["compute", 3, compute],
-  ])("%s", (_, service, exact) => {
+  ])("the service \"%s\" matches its exact unavailability", (_, service, exact) => {
     expectMean(unavailability(result, service), exact);
   });
 });
@@ -43,14 +43,14 @@ services: {line: {needs: shop}}
 `;
 }
 
-describe("what is observed begins at the end of the warm-up", () => {
-  test("interval unavailability between 6 h and 18 h", () => {
+describe("when observation starts at the end of the warm-up", () => {
+  test("the unavailability between 6 h and 18 h matches the exact interval unavailability", () => {
     const result = simulate(oneHost("horizon: 18h\nwarmUp: 6h", "mtbf: 30h, mttr: 10h"), cases(2000));
     const until = (hours: number) => hours * unitIntervalUnavailability(hours, 1 / 30, 1 / 10);
     expectMean(unavailability(result), (until(18) - until(6)) / 12);
   });
 
-  test("an outage across the end of the warm-up counts from there, without rounding", () => {
+  test("an outage that spans the end of the warm-up counts from exactly that moment", () => {
     const result = simulate(oneHost("horizon: 40h\nwarmUp: 12h", "lifetime: 10h, repair: 5h"), 1);
     expect([...result.outages.start_s]).toEqual([12 * HOUR, 25 * HOUR]);
     expect([...result.outages.duration_s]).toEqual([3 * HOUR, 5 * HOUR]);
@@ -66,15 +66,15 @@ describe("what is observed begins at the end of the warm-up", () => {
   });
 });
 
-describe("outages cut off by the horizon", () => {
-  test("fixed times: the last one is censored", () => {
+describe("when the horizon cuts an outage short", () => {
+  test("that outage is marked as censored", () => {
     const result = simulate(oneHost("horizon: 27h", "lifetime: 10h, repair: 5h"), 1);
     expect([...result.outages.duration_s]).toEqual([5 * HOUR, 2 * HOUR]);
     expect([...result.outages.censored].map(Number)).toEqual([0, 1]);
     expect(totals(result, "downtime_s")).toEqual([7 * HOUR]);
   });
 
-  test("exponential times: as often as the host is down at the horizon", () => {
+  test("censored outages are as frequent as the host being down at the horizon", () => {
     const result = simulate(oneHost("horizon: 20h", "mtbf: 30h, mttr: 10h"), cases(2000));
     const censored = new Array<number>(result.count).fill(0);
     result.outages.replication.forEach((replication, row) => {

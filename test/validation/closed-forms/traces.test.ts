@@ -1,6 +1,7 @@
 /**
- * Block bootstrap of a record: every moment of it is as likely as any other to be played at any time. So an outage of
- * length d in a record of length L begins in k blocks of length B on average k B / L times, wherever in a block it falls.
+ * Tests the block bootstrap of an outage record. Every moment of the record is equally likely to be replayed
+ * at any time. An outage of length d in a record of length L therefore begins k B / L times on average in k
+ * blocks of length B, wherever it falls within a block.
  */
 import { writeFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
@@ -27,7 +28,7 @@ function bootstrapped(csv: string, blocks: number, block: number, until: number)
   );
 }
 
-/** Starts of the outages of a service, by replication, s. */
+/** Returns the start times of a service's outages in one replication, in seconds. */
 const starts = ({ outages }: Simulated, service: number, replication: number) =>
   [...outages.start_s].filter(
     (_, i) => outages.service[i] === service && outages.replication[i] === replication,
@@ -36,39 +37,40 @@ const starts = ({ outages }: Simulated, service: number, replication: number) =>
 describe("a bootstrapped record", () => {
   const [k, B, L, d] = [10, 24, 240, 7];
 
-  it("has on average the downtime of the record, less what the end cuts off and what two blocks have in common", () => {
+  it("has the record's mean downtime, less what the horizon cuts off and what overlaps between blocks", () => {
     const simulated = bootstrapped(`what,from,until\nprod/host-01,100h,${100 + d}h\n`, k, B, L);
     const begun = (k * B) / L;
     // In the last block the outage begins uniformly, and the horizon cuts it if it begins in the last d hours.
     const cutOff = (B / L) * ((d * d) / (2 * B));
-    // A block's outage reaches x <= d hours into the next block, whose own begins within x: the integral of x / L^2.
+    // An outage reaches x <= d hours into the next block, whose outage may begin within those x hours. The
+    // expected overlap is an integral over x with the density 1 / L^2.
     const common = ((k - 1) * (d * d * d)) / (6 * L * L);
     const hours = totals(simulated, "downtime_s").map((seconds) => seconds / HOUR);
     expect(Math.abs(zScore(hours, begun * d - cutOff - common))).toBeLessThan(3.5);
   });
 
-  it("begins outages at times that are uniform over the history", () => {
+  it("starts outages at times that are uniform over the horizon", () => {
     const simulated = bootstrapped("what,from,until\nprod/host-01,100h,100.001h\n", k, B, L);
     const times = Array.from({ length: REPLICATIONS }, (_, r) => starts(simulated, 0, r)).flat();
     expect(Math.abs(zScore(times, (k * B * HOUR) / 2))).toBeLessThan(3.5);
-    // Their number is binomial: at most one in each block of a tenth of the record.
+    // The number of outages is binomial, because each block covers a tenth of the record and has at most one.
     const counts = totals(simulated, "outages");
     const squares = counts.map((count) => (count - 1) * (count - 1));
     expect(Math.abs(zScore(counts, 1))).toBeLessThan(3.5);
     expect(Math.abs(zScore(squares, k * (B / L) * (1 - B / L)))).toBeLessThan(3.5);
   });
 
-  it("keeps what happened within a block together, also around the end of the record", () => {
-    // host-02 fails an hour after host-01 did, across the end of the record: 239.5 and 0.5.
+  it("keeps the events of a block together, even where the block wraps around the end of the record", () => {
+    // Across the end of the record, host-02 fails an hour after host-01: at 239.5 h and at 0.5 h.
     const csv = "what,from,until\nprod/host-02,0.5h,3.5h\nprod/host-01,239.5h,242.5h\n";
     const simulated = bootstrapped(csv, k, B, L);
     const both = totals(simulated, "outages", 1);
-    // Both are in one block if it begins in the right B - 1 of L hours. That one ends a block and the other begins the
-    // next by chance adds 0.001.
+    // Both failures are in one block if the block begins in the right B - 1 of L hours. The chance that one
+    // failure ends a block and the other begins the next adds only 0.001.
     expect(Math.abs(zScore(both, k * ((B - 1) / L)))).toBeLessThan(3.5);
   });
 
-  it("plays a record that is one block long as a circle from anywhere", () => {
+  it("is replayed cyclically from a random start if it is one block long", () => {
     const csv = "what,from,until\nprod/host-01,30h,31h\nprod/host-02,60h,61h\n";
     const simulated = bootstrapped(csv, 3, 100, 100);
     expect(new Set(simulated.activity.incidents)).toEqual(new Set([6]));

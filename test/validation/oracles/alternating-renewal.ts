@@ -1,8 +1,12 @@
 /**
- * One unit that fails at rate l and is repaired at rate m, both exponential: how long it is down in a period T.
+ * The downtime distribution of an alternating renewal process: one unit that fails at rate l and is repaired
+ * at rate m, both with exponential times.
  */
 
-/** P(a gamma variable of whole shape n >= 0 and rate 1 is at most x); shape 0 is always 0. */
+/**
+ * Returns the Erlang CDF at `x` for an integer `shape` >= 0 and rate 1. With shape 0, the variable is always
+ * 0.
+ */
 function erlangCdf(shape: number, x: number): number {
   let term = Math.exp(-x);
   let below = 0;
@@ -14,11 +18,13 @@ function erlangCdf(shape: number, x: number): number {
 }
 
 /**
- * P(downtime in T <= x), the unit being up or down at the beginning; for 0 <= x < T.
+ * Returns P(downtime in a period T <= x) for 0 <= x < T, for a unit that starts up or down according to
+ * `isUp`.
  *
- * L. Takács, "On certain sojourn time problems in the theory of stochastic processes", Acta Math. Acad. Sci. Hung. 8
- * (1957) 169-191: by the time the unit has been up for T - x there have been Poisson(l (T - x)) failures, and it is
- * down for at most x exactly when the repairs of these, and the one under way at the beginning, take x or less together.
+ * See L. Takács, "On certain sojourn time problems in the theory of stochastic processes", Acta Math. Acad.
+ * Sci. Hung. 8 (1957) 169-191. By the time the unit has been up for T - x, it has had Poisson(l (T - x))
+ * failures. It is down for at most x exactly when their repairs, plus any repair in progress at the start,
+ * take at most x in total.
  */
 export function downtimeCdf(l: number, m: number, period: number, x: number, isUp = true): number {
   const failures = l * (period - x);
@@ -32,12 +38,15 @@ export function downtimeCdf(l: number, m: number, period: number, x: number, isU
   return sum;
 }
 
-/** P(up at time t) of a unit that is up at 0. */
+/** Returns the probability that a unit that is up at time 0 is up at time `t`. */
 export function upChance(l: number, m: number, t: number): number {
   return (m + l * Math.exp(-(l + m) * t)) / (l + m);
 }
 
-/** The same chance, for a year that is picked at random from the first `years` of a unit that starts up. */
+/**
+ * Returns P(downtime <= `x`) for a year chosen at random from the first `years` years of a unit that starts
+ * up.
+ */
 export function yearlyDowntimeCdf(l: number, m: number, year: number, years: number, x: number): number {
   let sum = 0;
   for (let i = 0; i < years; i++) {
@@ -47,7 +56,10 @@ export function yearlyDowntimeCdf(l: number, m: number, year: number, years: num
   return sum / years;
 }
 
-/** The downtime that a year stays at or below with the given chance, more than that of no downtime; by bisection. */
+/**
+ * Returns the `chance` quantile of yearly downtime, by bisection. `chance` must exceed the probability of no
+ * downtime.
+ */
 export function yearlyDowntimeQuantile(
   l: number,
   m: number,

@@ -1,6 +1,7 @@
 /**
- * The first move of each strategy of rebalancing, by trying all of them, on plain lists: cores of each host, demand or
- * claim of each instance, and where it is. Everything fits everywhere and no rule is in the way.
+ * Finds the first move of each rebalancing strategy by brute force. The inputs are plain lists: the cores of
+ * each host, and the demand or reservation and the host of each instance. Every instance fits on every host,
+ * and there are no placement rules.
  */
 import { imbalance } from "./balancing.ts";
 
@@ -10,7 +11,7 @@ export interface Spread {
   readonly at: readonly number[];
 }
 
-/** Demand on each host, cores. */
+/** Returns the total demand on each host, in cores. */
 export function demandOn({ cores, demands, at }: Spread): number[] {
   return cores.map((_, host) =>
     demands.reduce((sum, demand, instance) => (at[instance] === host ? sum + demand : sum), 0),
@@ -21,12 +22,15 @@ export function loadsOf(spread: Spread): number[] {
   return demandOn(spread).map((demand, host) => demand / spread.cores[host]);
 }
 
-/** Where everything is after one move. */
+/** Returns a copy of `spread` with `instance` moved to `host`. */
 export function moved(spread: Spread, instance: number, host: number): Spread {
   return { ...spread, at: spread.at.map((old, i) => (i === instance ? host : old)) };
 }
 
-/** The smallest deviation of loads that moving one instance, or none, leads to; some may be fixed. */
+/**
+ * Returns the smallest standard deviation of host loads that at most one move can reach. The instances in
+ * `fixed` cannot move.
+ */
 export function leastDeviation(spread: Spread, fixed: readonly number[] = []): number {
   let least = imbalance(loadsOf(spread));
   for (const instance of spread.demands.keys()) {
@@ -39,10 +43,11 @@ export function leastDeviation(spread: Spread, fixed: readonly number[] = []): n
 }
 
 /**
- * Watcher's workload_balance (watcher/decision_engine/strategy/strategies/workload_balance.py, do_execute): sources by
- * falling load; of the first that has one, the instance whose demand comes closest to what the source has above the
- * mean, from below; to the least loaded host that stays under the threshold with it. Instances that no host can take
- * are passed over.
+ * Returns the instance and target host that Watcher's workload_balance chooses (`do_execute` in
+ * watcher/decision_engine/strategy/strategies/workload_balance.py). Source hosts are tried by decreasing
+ * load. The chosen instance has the largest demand that does not exceed its host's excess over the mean. It
+ * goes to the least loaded host that stays under `threshold` with it. Instances that no host can take are
+ * skipped.
  */
 export function workloadBalance(spread: Spread, threshold: number): [number, number] | undefined {
   const loads = loadsOf(spread);

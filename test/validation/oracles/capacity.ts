@@ -1,22 +1,28 @@
 /**
- * Whether a few instances fit on a few hosts, by trying everything. Whole numbers of cores and bytes keep sums exact.
+ * Decides by brute force whether a few instances fit on a few hosts. Cores and bytes are integers, which
+ * keeps sums exact.
  */
 
-export interface Room {
+export interface Resources {
   readonly cores: number;
   readonly memory: number;
 }
 
 export interface Rules {
-  /** Sets of instances of which no two may be at one place. */
+  /**
+   * The anti-affinity sets. No two instances of a set may be in the same place, as defined by `placeOfHost`.
+   */
   readonly separate: readonly (readonly number[])[];
-  /** Place of each host for `separate`: itself, or its rack; -1: nowhere, no instance under a rule may go there. */
+  /**
+   * The place of each host for anti-affinity: the host itself or its rack. A host with -1 has no place, and
+   * no instance under a rule may run on it.
+   */
   readonly placeOfHost: readonly number[];
-  /** For each instance the hosts it may use; empty: any. */
+  /** The hosts that each instance may use. An empty list allows any host. */
   readonly allowed: readonly (readonly number[])[];
 }
 
-/** No rules: each host its own place. */
+/** Returns rules that restrict nothing, with each host as a separate place. */
 export function noRules(hosts: number, instances: number): Rules {
   return {
     separate: [],
@@ -25,12 +31,15 @@ export function noRules(hosts: number, instances: number): Rules {
   };
 }
 
-/** Every placement (host per instance) that keeps capacity and rules, in lexicographic order; at most `most` of them. */
+/**
+ * Returns up to `limit` placements that satisfy the capacities and rules, in lexicographic order. A placement
+ * lists the host of each instance.
+ */
 export function placements(
-  hosts: readonly Room[],
-  instances: readonly Room[],
+  hosts: readonly Resources[],
+  instances: readonly Resources[],
   rules: Rules,
-  most: number,
+  limit: number,
 ): number[][] {
   const found: number[][] = [];
   const free = hosts.map((host) => ({ cores: host.cores, memory: host.memory }));
@@ -41,7 +50,7 @@ export function placements(
       found.push([...place]);
       return;
     }
-    for (let h = 0; h < hosts.length && found.length < most; h++) {
+    for (let h = 0; h < hosts.length && found.length < limit; h++) {
       const fits = free[h].cores >= instances[i].cores && free[h].memory >= instances[i].memory;
       if (!fits || !permitted(i, h, place, rules)) continue;
       free[h].cores -= instances[i].cores;
@@ -53,11 +62,14 @@ export function placements(
       free[h].memory += instances[i].memory;
     }
   };
-  if (most > 0) visit();
+  if (limit > 0) visit();
   return found;
 }
 
-/** May instance i go to host h when the instances before it are at `place`? */
+/**
+ * Returns whether the rules allow instance `i` on host `h`, given that the earlier instances are on the hosts
+ * in `place`.
+ */
 function permitted(i: number, h: number, place: readonly number[], rules: Rules): boolean {
   const allowed = rules.allowed[i];
   if (allowed.length > 0 && !allowed.includes(h)) return false;
@@ -67,13 +79,13 @@ function permitted(i: number, h: number, place: readonly number[], rules: Rules)
   return true;
 }
 
-/** One placement of all instances, or null. */
-export function placement(hosts: readonly Room[], instances: readonly Room[], rules: Rules): number[] | null {
+/** Returns a placement of all instances, or null if there is none. */
+export function placement(hosts: readonly Resources[], instances: readonly Resources[], rules: Rules): number[] | null {
   return placements(hosts, instances, rules, 1)[0] ?? null;
 }
 
-/** Largest number of instances that can be placed together (the others left off), over all 2^n choices. */
-export function mostPlaceable(hosts: readonly Room[], instances: readonly Room[], rules: Rules): number {
+/** Returns the largest number of instances that can be placed together, by trying all 2^n subsets. */
+export function mostPlaceable(hosts: readonly Resources[], instances: readonly Resources[], rules: Rules): number {
   let most = 0;
   for (let choice = 0; choice < 1 << instances.length; choice++) {
     const chosen = instances.map((_, i) => i).filter((i) => ((choice >> i) & 1) === 1);
@@ -83,8 +95,8 @@ export function mostPlaceable(hosts: readonly Room[], instances: readonly Room[]
   return most;
 }
 
-/** The chosen instances, and the rules with their numbers changed to places among the chosen. */
-function restrictTo(chosen: readonly number[], instances: readonly Room[], rules: Rules): [Room[], Rules] {
+/** Returns the `chosen` instances, and the rules renumbered to refer to positions in that list. */
+function restrictTo(chosen: readonly number[], instances: readonly Resources[], rules: Rules): [Resources[], Rules] {
   const renumber = (set: readonly number[]) => set.map((i) => chosen.indexOf(i)).filter((i) => i >= 0);
   return [
     chosen.map((i) => instances[i]),
@@ -97,12 +109,13 @@ function restrictTo(chosen: readonly number[], instances: readonly Room[], rules
 }
 
 /**
- * True when everything can be placed anew whichever `failures` of the hosts are gone: what admission control wants to
- * promise. (Instances of surviving hosts may move too; a restart that may not move them can fail where this succeeds.)
+ * Returns whether all instances can be placed again after the loss of any `failures` hosts, which is what
+ * admission control aims to guarantee. Instances on surviving hosts may move too, so a restart that cannot
+ * move them may fail where this succeeds.
  */
 export function survivesAny(
-  hosts: readonly Room[],
-  instances: readonly Room[],
+  hosts: readonly Resources[],
+  instances: readonly Resources[],
   rules: Rules,
   failures: number,
 ): boolean {
@@ -112,12 +125,12 @@ export function survivesAny(
 }
 
 /**
- * True when the instances of the lost hosts fit into what is free on the others, nothing else being moved.
- * `at` is the host of each instance.
+ * Returns whether the instances of the `lost` hosts fit into the free capacity of the other hosts without
+ * moving anything else. `at` is the host of each instance.
  */
 export function restartsFit(
-  hosts: readonly Room[],
-  instances: readonly Room[],
+  hosts: readonly Resources[],
+  instances: readonly Resources[],
   at: readonly number[],
   rules: Rules,
   lost: readonly number[],
@@ -131,12 +144,15 @@ export function restartsFit(
   return placement(withoutHosts(hosts, lost), instances, { ...rules, allowed }) !== null;
 }
 
-/** Lost hosts keep their number but have room for nothing, not even for an instance of no size. */
-function withoutHosts(hosts: readonly Room[], lost: readonly number[]): Room[] {
+/**
+ * Returns `hosts` with negative capacity for the `lost` ones, so that they keep their index but cannot hold
+ * even an instance of size 0.
+ */
+function withoutHosts(hosts: readonly Resources[], lost: readonly number[]): Resources[] {
   return hosts.map((host, h) => (lost.includes(h) ? { cores: -1, memory: -1 } : host));
 }
 
-/** All sets of `size` of the numbers 0..n-1. */
+/** Returns all subsets of `size` elements of the numbers 0 to n - 1. */
 export function subsets(n: number, size: number): number[][] {
   if (size === 0) return [[]];
   if (n < size) return [];

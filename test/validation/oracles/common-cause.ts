@@ -1,20 +1,22 @@
 /**
- * n units that fail one by one (rate l each while up) and together: shocks come at rate s and fail each unit that is up
- * with probability p, independently. A unit that is down is not touched by a shock. Each is repaired on its own, at rate m.
+ * The binomial failure rate model of n units. Each unit fails independently at rate l while it is up. Shocks
+ * arrive at rate s and fail each unit that is up independently with probability p; they do not affect units
+ * that are down. Each unit is repaired independently at rate m.
  */
 import { binomial, choose, type Units } from "./k-of-n.ts";
 import { type Generator, generator } from "./markov-chain.ts";
 
 export interface ShockedUnits extends Units {
-  /** s, 1/s. */
+  /** The rate s of shocks, per second. */
   readonly shockRate: number;
-  /** p, 0..1. */
+  /** The probability p that a shock fails a unit that is up. */
   readonly hitProbability: number;
 }
 
 /**
- * Chain on the number down, 0..n. From i down: a shock takes j of the n - i up with binomial probability (a shock that
- * takes none is no transition), a unit fails alone at (n-i) l, one is repaired at i m. With p = 1: an extra s to n.
+ * Returns the Markov chain on the number of units down, 0 to n. With i down, a shock fails j of the other n -
+ * i with binomial probability, a unit fails alone at rate (n - i) l, and a unit is repaired at rate i m. A
+ * shock that fails no unit is not a transition. With p = 1, shocks add a transition of rate s to state n.
  */
 export function shockedChain(units: ShockedUnits): Generator {
   const { n, failureRate, repairRate, shockRate, hitProbability } = units;
@@ -27,9 +29,11 @@ export function shockedChain(units: ShockedUnits): Generator {
 }
 
 /**
- * Probability that r chosen units are all up. Watch only those r: their "all up" ends at rate r l + s (1 - (1-p)^r) and
- * begins at rate m from each "all up but this one", of probability g_(r-1) - g_r. So
- * g_r (r l + s (1 - (1-p)^r)) = r m (g_(r-1) - g_r), g_0 = 1, which gives g_r / g_(r-1). No chain is solved.
+ * Returns the probability g_r that `r` given units are all up, without solving a chain.
+ *
+ * Consider only those r units. The state "all up" ends at rate r l + s (1 - (1-p)^r). It begins at rate m
+ * from each state "all up except this unit", whose probability is g_(r-1) - g_r. So g_r (r l + s (1 -
+ * (1-p)^r)) = r m (g_(r-1) - g_r) with g_0 = 1, which gives g_r / g_(r-1).
  */
 export function allUpProbability(r: number, units: ShockedUnits): number {
   const { failureRate, repairRate, shockRate, hitProbability } = units;
@@ -43,8 +47,9 @@ export function allUpProbability(r: number, units: ShockedUnits): number {
 }
 
 /**
- * Probability of exactly `up` units up, by inclusion and exclusion over the others:
- * C(n, j) sum_i (-1)^i C(n-j, i) g_(j+i). Loses digits to cancellation as n grows; meant for n up to about 7.
+ * Returns the probability that exactly j = `up` units are up, by inclusion-exclusion: C(n, j) sum_i (-1)^i
+ * C(n-j, i) g_(j+i), where g is `allUpProbability`. Cancellation loses digits as n grows, so use it for n up
+ * to about 7.
  */
 export function upProbability(up: number, units: ShockedUnits): number {
   let sum = 0;
@@ -53,7 +58,7 @@ export function upProbability(up: number, units: ShockedUnits): number {
   return choose(units.n, up) * sum;
 }
 
-/** Long-run share of time with fewer than `need` up, from the closed form. */
+/** Returns the long-run fraction of time with fewer than `need` units up, from the closed form. */
 export function shockedUnavailability(units: ShockedUnits): number {
   let sum = 0;
   for (let up = 0; up < units.need; up++) sum += upProbability(up, units);
@@ -61,8 +66,8 @@ export function shockedUnavailability(units: ShockedUnits): number {
 }
 
 /**
- * Outages per second: from each state with the quorum, the rate of falling below `need` at once. From i units up:
- * s P(hits > i - need), and i l if i = need.
+ * Returns the outages per second, by summing over the working states the rate of falling below `need`. With i
+ * units up, that rate is s P(hits > i - need), plus i l if i = need.
  */
 export function shockedOutageFrequency(units: ShockedUnits): number {
   const { n, need, failureRate, shockRate, hitProbability } = units;

@@ -1,9 +1,9 @@
 /**
- * What a set of failures does to a site in which nothing is ever restarted: plain counting, from the description of the
- * site alone. Also makes up such sites, and their scenario files.
+ * Determines which services a set of failures takes down in a site where nothing is restarted, by counting
+ * from the site's description alone. Also generates random sites and their scenario files.
  */
 
-/** Uniform numbers below 1 from a text (mulberry32 over an FNV hash). */
+/** Returns a generator of uniform numbers in [0, 1): mulberry32, seeded with an FNV hash of `seed`. */
 export function numbersFrom(seed: string): () => number {
   let state = 2_166_136_261;
   for (const character of seed) state = Math.imul(state ^ character.charCodeAt(0), 16_777_619);
@@ -17,7 +17,7 @@ export function numbersFrom(seed: string): () => number {
 
 type Effect = "down" | "cut-off" | "isolated" | "partitioned" | "hanging";
 
-/** So many of some domains. */
+/** A requirement that at least `atLeast` of the domains in `of` are up. */
 interface Need {
   readonly of: readonly string[];
   readonly atLeast: number;
@@ -34,7 +34,7 @@ interface SiteHost {
   readonly needs: readonly Need[];
 }
 
-/** Stays on its host whatever happens. */
+/** An instance, which stays on its host whatever fails. */
 interface SiteInstance {
   readonly name: string;
   readonly group: string;
@@ -44,23 +44,23 @@ interface SiteInstance {
 
 type SiteTerm =
   | { readonly kind: "quorum" | "service" | "domain"; readonly name: string }
-  /** Of a group of instances, or of all hosts. */
+  /** A term that counts the instances of a group, or all hosts. */
   | { readonly kind: "instances" | "hosts"; readonly name: string; readonly atLeast: number };
 
 export interface Site {
   readonly domains: readonly SiteDomain[];
   readonly hosts: readonly SiteHost[];
   readonly instances: readonly SiteInstance[];
-  /** Members are groups of instances, or all hosts. */
+  /** The quorums. Their members are groups of instances, or all hosts. */
   readonly quorums: readonly { readonly name: string; readonly members: readonly string[] | "hosts" }[];
   readonly services: readonly { readonly name: string; readonly terms: readonly SiteTerm[] }[];
 }
 
-/** Services that are down while these domains and hosts have failed. */
+/** Returns the services that are down while the domains and hosts in `failed` have failed. */
 export function servicesDown(site: Site, failed: ReadonlySet<string>): Set<string> {
   const effectOf = new Map(site.domains.map(({ name, effect }) => [name, effect]));
   const down = new Set<string>();
-  // Domains are only in domains described before.
+  // One pass is enough, because a domain depends only on domains that are listed before it.
   for (const { name, needs } of site.domains) {
     if (failed.has(name) || needs.some((need) => isUnmet(need, down))) down.add(name);
   }
@@ -71,16 +71,16 @@ export function servicesDown(site: Site, failed: ReadonlySet<string>): Set<strin
     suffers(host, "down") || suffers(host, "cut-off") || suffers(host, "partitioned");
   const parts = new Set<string>(site.hosts.filter((host) => !isUnreachable(host)).map(({ name }) => name));
   for (const { name, host, isShared } of site.instances) {
-    const its = site.hosts.find((candidate) => candidate.name === host);
-    if (its === undefined) throw new Error(`no host ${host}`);
-    if (!isUnreachable(its) && !(isShared && suffers(its, "hanging"))) parts.add(name);
+    const instanceHost = site.hosts.find((candidate) => candidate.name === host);
+    if (instanceHost === undefined) throw new Error(`no host ${host}`);
+    if (!isUnreachable(instanceHost) && !(isShared && suffers(instanceHost, "hanging"))) parts.add(name);
   }
   for (const { name, members } of site.quorums) {
-    const all =
+    const memberNames =
       members === "hosts"
         ? site.hosts.map((host) => host.name)
         : site.instances.filter(({ group }) => members.includes(group)).map((instance) => instance.name);
-    if (2 * all.filter((member) => parts.has(member)).length > all.length) parts.add(name);
+    if (2 * memberNames.filter((member) => parts.has(member)).length > memberNames.length) parts.add(name);
   }
   const servicesDown = new Set<string>();
   for (const { name, terms } of site.services) {
@@ -103,8 +103,11 @@ function isUnmet({ of, atLeast }: Need, down: ReadonlySet<string>): boolean {
   return of.filter((domain) => !down.has(domain)).length < atLeast;
 }
 
-/** A site made up from a text: up to 4 domains, 2 to 5 hosts, 5 groups of up to 5 instances, with quirks in its names. */
-export function madeUpSite(seed: string): Site {
+/**
+ * Generates a random site from `seed`, with up to 4 domains, 2 to 5 hosts and up to 5 groups of up to 5
+ * instances. Domain names contain quotes, to test escaping.
+ */
+export function randomSite(seed: string): Site {
   const next = numbersFrom(seed);
   const below = (count: number) => Math.floor(next() * count);
   const pick = <T>(things: readonly T[]): T => things[below(things.length)];
@@ -118,11 +121,11 @@ export function madeUpSite(seed: string): Site {
     "hanging",
   ];
   const domains: SiteDomain[] = [];
-  const needsAmong = (candidates: readonly SiteDomain[], most: number): Need[] =>
-    Array.from({ length: candidates.length === 0 ? 0 : below(most + 1) }, () => {
+  const needsAmong = (candidates: readonly SiteDomain[], maxCount: number): Need[] =>
+    Array.from({ length: candidates.length === 0 ? 0 : below(maxCount + 1) }, () => {
       const { effect } = pick(candidates);
-      const alike = candidates.filter((domain) => domain.effect === effect && next() < 0.7);
-      const of = alike.length === 0 ? candidates.filter((domain) => domain.effect === effect) : alike;
+      const sameEffect = candidates.filter((domain) => domain.effect === effect && next() < 0.7);
+      const of = sameEffect.length === 0 ? candidates.filter((domain) => domain.effect === effect) : sameEffect;
       return { of: of.map(({ name }) => name), atLeast: 1 + below(of.length) };
     });
   const count = below(5);
@@ -144,13 +147,13 @@ export function madeUpSite(seed: string): Site {
       isShared,
     }));
   });
-  const some = () => {
+  const someGroups = () => {
     const chosen = groups.filter(() => next() < 0.5);
     return chosen.length === 0 ? groups : chosen;
   };
   const quorums = Array.from({ length: 1 + below(2) }, (_, i) => ({
     name: `q${i}`,
-    members: next() < 0.3 ? ("hosts" as const) : some(),
+    members: next() < 0.3 ? ("hosts" as const) : someGroups(),
   }));
   const services: { name: string; terms: SiteTerm[] }[] = [];
   const serviceCount = 1 + below(3);
@@ -170,7 +173,7 @@ export function madeUpSite(seed: string): Site {
   return { domains, hosts, instances, quorums, services };
 }
 
-/** The same site as a scenario: hosts in groups of one, each instance in a group of its own on its host. */
+/** Returns the site as scenario text, in which each host and each instance is a group of one. */
 export function scenarioOf({ domains, hosts, instances, quorums, services }: Site): string {
   const short = (name: string) => name.slice(name.indexOf("/") + 1);
   const groupOf = (host: string) => short(host).replace("-01", "");
@@ -183,8 +186,8 @@ export function scenarioOf({ domains, hosts, instances, quorums, services }: Sit
     value: (thing: T) => V,
     named = (name: string) => name,
   ) => Object.fromEntries(things.map((thing) => [named(thing.name), value(thing)]));
-  const voters = entries(quorums, ({ members }) => (members === "hosts" ? "prod" : instancesOf(members)));
-  // The first service that needs a quorum says who votes.
+  const quorumMembers = entries(quorums, ({ members }) => (members === "hosts" ? "prod" : instancesOf(members)));
+  // A quorum's members are declared by the first service that needs it.
   const firstUse = entries(quorums, ({ name }) =>
     services.find(({ terms }) => terms.some((term) => term.kind === "quorum" && term.name === name)),
   );
@@ -213,7 +216,7 @@ export function scenarioOf({ domains, hosts, instances, quorums, services }: Sit
     services: entries(services, (service) => ({
       quorum: entries(
         quorums.filter(({ name }) => firstUse[name] === service),
-        ({ name }) => voters[name],
+        ({ name }) => quorumMembers[name],
       ),
       needs: service.terms.map(termText),
     })),

@@ -1,19 +1,23 @@
-/**
- * Mean time from all up to the first moment with fewer than `need` of n units up.
- */
+/** Computes the mean first-passage time from all n units being up to fewer than `need` being up. */
 import { type CrewedUnits, crewedChain } from "./limited-crews.ts";
 import { absorbing, meanTimeToAbsorption, transient } from "./markov-chain.ts";
 
-/** By the linear system Q t = -1 on the states that have the quorum, s. */
+/**
+ * Returns the mean time to the first loss of the quorum, in seconds, by solving Q t = -1 on the states that
+ * have the quorum.
+ */
 export function meanTimeToLoss(units: CrewedUnits): number {
   return meanTimeToAbsorption(crewedChain(units), (down) => units.n - down < units.need)[0];
 }
 
 /**
- * The same by a recursion without subtractions, s. Let h_i be the mean time from i down to i+1 down, b = (n-i) l and
- * d = min(i, c) m. The first move takes 1/(b+d) on average and is a step back with probability d/(b+d), from where i and
- * then i+1 must be reached: h_i = 1/(b+d) + d/(b+d) (h_(i-1) + h_i), so h_i = 1/b + (d/b) h_(i-1).
- * The loss is at n - need + 1 down: the sum of h_0 .. h_(n-need).
+ * Returns the mean time to the first loss of the quorum, in seconds, by a recursion without subtractions.
+ *
+ * Let h_i be the mean time from i down to i+1 down, b = (n-i) l and d = min(i, c) m, for failure rate l,
+ * repair rate m and c crews. The first transition takes 1/(b+d) on average. With probability d/(b+d) it is a
+ * step back, after which i and then i+1 must be reached. So h_i = 1/(b+d) + d/(b+d) (h_(i-1) + h_i), or h_i =
+ * 1/b + (d/b) h_(i-1). The quorum is lost at n - need + 1 down, so the result is the sum of h_0 to
+ * h_(n-need).
  */
 export function meanTimeToLossByRecursion({ n, need, failureRate, repairRate, crews }: CrewedUnits): number {
   let sum = 0;
@@ -27,22 +31,34 @@ export function meanTimeToLossByRecursion({ n, need, failureRate, repairRate, cr
   return sum;
 }
 
-/** 2 of 3, any number of crews (only one machine is ever in repair before the loss): (5 l + m) / (6 l^2), s. */
+/**
+ * Returns the mean time to the loss of a 2-of-3 quorum, in seconds, for failure rate `l` and repair rate `m`.
+ * The number of crews does not matter, because at most one unit is under repair before the loss.
+ */
 export function meanTimeToLossTwoOfThree(l: number, m: number): number {
   return (5 * l + m) / (6 * l * l);
 }
 
-/** 3 of 5 with a repairer each: (47 l^2 + 13 l m + 2 m^2) / (60 l^3), s. */
+/**
+ * Returns the mean time to the loss of a 3-of-5 quorum with independent repairs, in seconds, for failure rate
+ * `l` and repair rate `m`.
+ */
 export function meanTimeToLossThreeOfFive(l: number, m: number): number {
   return (47 * l * l + 13 * l * m + 2 * m * m) / (60 * l * l * l);
 }
 
-/** 3 of 5 with one crew: (47 l^2 + 8 l m + m^2) / (60 l^3), s. */
+/**
+ * Returns the mean time to the loss of a 3-of-5 quorum with one repair crew, in seconds, for failure rate `l`
+ * and repair rate `m`.
+ */
 export function meanTimeToLossThreeOfFiveOneCrew(l: number, m: number): number {
   return (47 * l * l + 8 * l * m + m * m) / (60 * l * l * l);
 }
 
-/** Probability that the quorum has been lost at least once by `duration`, from all up. */
+/**
+ * Returns the probability that the quorum is lost at least once within `duration`, starting with all units
+ * up.
+ */
 export function probabilityOfLossBy(units: CrewedUnits, duration: number): number {
   const lost = (down: number) => units.n - down < units.need;
   const q = absorbing(crewedChain(units), lost);

@@ -1,9 +1,9 @@
-/** Importance of the units of a small system by enumeration of all its states; units fail independently. */
+/** Computes the importance measures of a small system of independent units by enumerating all its states. */
 
 export interface System {
   /** Long-run unavailability of each unit. */
   readonly unavailability: readonly number[];
-  /** Whether the system works when these units do. */
+  /** Returns whether the system works, given which units are `up`. */
   readonly works: (up: readonly boolean[]) => boolean;
 }
 
@@ -16,17 +16,20 @@ export interface ExactImportance {
   readonly saved: number;
 }
 
-/** Textbook definitions, see M. van der Borst, H. Schoonakker (2001). */
+/**
+ * Returns the importance measures of `unit` by their textbook definitions (M. van der Borst and H.
+ * Schoonakker, 2001).
+ */
 export function importanceOf(system: System, unit: number): ExactImportance {
-  const all = systemUnavailability(system);
+  const baseline = systemUnavailability(system);
   const perfect = systemUnavailability(withUnavailability(system, unit, 0));
   const failed = systemUnavailability(withUnavailability(system, unit, 1));
   return {
     birnbaum: failed - perfect,
-    fussellVesely: chanceOfCutWith(system, unit) / all,
-    riskAchievement: failed / all,
-    riskReduction: all / perfect,
-    saved: all - perfect,
+    fussellVesely: chanceOfCutWith(system, unit) / baseline,
+    riskAchievement: failed / baseline,
+    riskReduction: baseline / perfect,
+    saved: baseline - perfect,
   };
 }
 
@@ -34,13 +37,16 @@ export function systemUnavailability(system: System): number {
   return sumOverStates(system, (up) => !system.works(up));
 }
 
-/** Chance that some minimal cut set which holds the unit has failed. */
+/** Returns the probability that all units of some minimal cut set that contains `unit` have failed. */
 function chanceOfCutWith(system: System, unit: number): number {
   const cuts = minimalCuts(system).filter((cut) => cut.includes(unit));
-  return sumOverStates(system, (up) => cuts.some((cut) => cut.every((one) => !up[one])));
+  return sumOverStates(system, (up) => cuts.some((cut) => cut.every((member) => !up[member])));
 }
 
-/** Sets of units whose failure takes the system down, of which no part does. */
+/**
+ * Returns the minimal cut sets: the sets of units whose failure takes the system down, and that have no
+ * proper subset that does.
+ */
 export function minimalCuts({ unavailability, works }: System): number[][] {
   const units = [...unavailability.keys()];
   const cuts = subsets(units).filter((set) => !works(units.map((unit) => !set.includes(unit))));

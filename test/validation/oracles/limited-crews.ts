@@ -1,17 +1,21 @@
 /**
- * Machine repair: n machines, each failing at rate l while up, c crews repairing one machine each at rate m.
- * Machines wait for a crew in any order that does not look at repair times (they are alike, so the order does not change
- * how many are down). Exponential repair matters here: unlike with a repairer for each, the law enters, not only the mean.
+ * The machine repair model: n identical machines each fail at rate l while up, and c crews each repair one
+ * machine at a time at rate m. The queue may have any order that ignores repair times, because the order does
+ * not change how many machines are down. Repair times must be exponential: unlike with independent repairs,
+ * the result depends on their distribution, not only on their mean.
  */
 import type { Units } from "./k-of-n.ts";
 import { type Generator, generator } from "./markov-chain.ts";
 
 export interface CrewedUnits extends Units {
-  /** c >= 1; Infinity gives a repairer for each. */
+  /** The number c of repair crews, at least 1. With `Infinity`, no machine ever waits. */
   readonly crews: number;
 }
 
-/** Chain on the number of machines down, 0..n: i -> i+1 at (n-i) l, i -> i-1 at min(i, c) m. */
+/**
+ * Returns the Markov chain on the number of machines down, 0 to n. State i goes to i+1 at rate (n-i) l, and
+ * to i-1 at rate min(i, c) m.
+ */
 export function crewedChain({ n, failureRate, repairRate, crews }: CrewedUnits): Generator {
   return generator(n + 1, (i, j) => {
     if (j === i + 1) return (n - i) * failureRate;
@@ -20,8 +24,8 @@ export function crewedChain({ n, failureRate, repairRate, crews }: CrewedUnits):
 }
 
 /**
- * Probability of 0..n machines down. Flow between i and i+1 balances, p_i (n-i) l = p_(i+1) min(i+1, c) m, so
- * p_i is proportional to prod_(j<i) (n-j) l / (min(j+1, c) m).
+ * Returns the long-run probabilities p_i that 0 to n machines are down. Detailed balance gives p_i (n-i) l =
+ * p_(i+1) min(i+1, c) m, so p_i is proportional to prod_(j<i) (n-j) l / (min(j+1, c) m).
  */
 export function downDistribution({ n, failureRate, repairRate, crews }: CrewedUnits): number[] {
   const weight = [1];
@@ -31,24 +35,24 @@ export function downDistribution({ n, failureRate, repairRate, crews }: CrewedUn
   return weight.map((w) => w / total);
 }
 
-/** Long-run share of time with fewer than `need` machines up. */
+/** Returns the long-run fraction of time with fewer than `need` machines up. */
 export function crewedUnavailability(units: CrewedUnits): number {
   return downDistribution(units).reduce((sum, p, down) => (units.n - down < units.need ? sum + p : sum), 0);
 }
 
-/** Outages per second: exactly `need` up (n - need down) and one of them fails. */
+/** Returns the outages per second. An outage begins when a machine fails while exactly `need` are up. */
 export function crewedOutageFrequency(units: CrewedUnits): number {
   return downDistribution(units)[units.n - units.need] * units.need * units.failureRate;
 }
 
-/** Mean length of an outage, s. */
+/** Returns the mean outage duration, in seconds. */
 export function crewedMeanOutage(units: CrewedUnits): number {
   return crewedUnavailability(units) / crewedOutageFrequency(units);
 }
 
 /**
- * Mean time a failed machine is down (waiting and repair), s. Little's law: mean number down over failures per second,
- * which is l times the mean number up.
+ * Returns the mean time for which a failed machine waits and is repaired, in seconds. By Little's law, it is
+ * the mean number of machines down divided by the failures per second, which are l times the mean number up.
  */
 export function meanTimeDown(units: CrewedUnits): number {
   const meanDown = downDistribution(units).reduce((sum, p, down) => sum + p * down, 0);

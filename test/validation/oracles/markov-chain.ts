@@ -1,14 +1,18 @@
 /**
- * A small solver for continuous-time Markov chains, written to check the simulator against and for nothing else.
+ * A small solver for continuous-time Markov chains, used only to check the simulator.
  *
- * A chain is its generator Q: Q[i][j] is the rate from i to j (1/s, any unit of time as long as it is one), rows sum to 0.
- * Chains here have at most some hundreds of states; every method is dense.
+ * A chain is represented by its generator matrix Q. Q[i][j] is the rate from state i to state j, in any
+ * consistent unit of time, and each row sums to 0. The chains have at most a few hundred states, so all
+ * methods use dense matrices.
  */
 
 export type Generator = readonly (readonly number[])[];
 export type StateSet = (state: number) => boolean;
 
-/** Q of a chain of `size` states from the rates off its diagonal; `rate(i, j)` is not asked for i = j. */
+/**
+ * Returns the generator of a chain with `size` states from its off-diagonal rates. `rate` is never called
+ * with equal states.
+ */
 export function generator(size: number, rate: (from: number, to: number) => number): number[][] {
   return Array.from({ length: size }, (_, from) => {
     const row = Array.from({ length: size }, (__, to) => (to === from ? 0 : rate(from, to)));
@@ -18,8 +22,8 @@ export function generator(size: number, rate: (from: number, to: number) => numb
 }
 
 /**
- * Q of a chain whose states are found by following transitions from a first state.
- * `key` names a state; two states of one name are one.
+ * Returns the states that are reachable from `first`, and their generator. States with the same `key` are
+ * treated as the same state.
  */
 export function explore<State>(
   first: State,
@@ -46,7 +50,7 @@ export function explore<State>(
   return { states, q: generator(states.length, (i, j) => rates[i].get(j) ?? 0) };
 }
 
-/** x with A x = b, by Gaussian elimination with partial pivoting. Throws when A is singular. */
+/** Solves A x = b by Gaussian elimination with partial pivoting. Throws if A is singular. */
 export function solveLinear(a: Generator, b: readonly number[]): number[] {
   const n = b.length;
   const rows = a.map((row, i) => [...row, b[i]]);
@@ -72,8 +76,9 @@ export function solveLinear(a: Generator, b: readonly number[]): number[] {
 }
 
 /**
- * Stationary distribution: pi Q = 0 with the last balance equation (which follows from the others) replaced by sum pi = 1.
- * Needs one recurrent class. Absolute error about 1e-15 times the condition of Q.
+ * Returns the stationary distribution by solving pi Q = 0, with the redundant last balance equation replaced
+ * by sum pi = 1. The chain must have a single recurrent class. The absolute error is about 1e-15 times the
+ * condition number of Q.
  */
 export function stationary(q: Generator): number[] {
   const n = q.length;
@@ -87,9 +92,10 @@ export function stationary(q: Generator): number[] {
 }
 
 /**
- * The same without a subtraction (Grassmann, Taksar, Heyman 1985): states are removed one by one, last first, the rates
- * of the rest being what is seen when the chain is watched outside the removed ones. Every entry, however small, comes
- * out with full relative precision, which `stationary` does not promise. Needs an irreducible chain.
+ * Returns the stationary distribution of an irreducible chain by the subtraction-free GTH algorithm
+ * (Grassmann, Taksar and Heyman 1985). It removes the states one by one from the last, each time keeping the
+ * rates of the chain as observed on the remaining states. Unlike with `stationary`, every probability has
+ * full relative precision, however small it is.
  */
 export function stationaryGth(q: Generator): number[] {
   const n = q.length;
@@ -112,9 +118,10 @@ export function stationaryGth(q: Generator): number[] {
 }
 
 /**
- * Mean time until `target` is entered, for each state (0 inside it), in the unit of 1/rates.
- * One step's argument: q_i t_i = 1 + sum over j outside the target of q_ij t_j, that is Q t = -1 on the states outside.
- * Throws when the target cannot be reached from some state (the system is singular then).
+ * Returns the mean time from each state until `target` is entered, in the time unit of the rates. It is 0
+ * within the target. First-step analysis gives q_i t_i = 1 + sum of q_ij t_j over the other j outside the
+ * target, that is, Q t = -1 on the states outside. Throws if some state cannot reach the target, which makes
+ * the system singular.
  */
 export function meanTimeToAbsorption(q: Generator, target: StateSet): number[] {
   const outside = q.map((_, i) => i).filter((i) => !target(i));
@@ -128,34 +135,42 @@ export function meanTimeToAbsorption(q: Generator, target: StateSet): number[] {
   return times;
 }
 
-/** Q with the states of `target` made absorbing. */
+/** Returns a copy of `q` in which the states of `target` are absorbing. */
 export function absorbing(q: Generator, target: StateSet): number[][] {
   return q.map((row, i) => row.map((rate) => (target(i) ? 0 : rate)));
 }
 
 export interface Transient {
-  /** Probability of each state at the end. */
+  /** The probability of each state at the end of the period. */
   readonly distribution: number[];
-  /** Expected time spent in each state from 0 to the end; sums to the duration. */
+  /** The expected time spent in each state during the period. The times sum to the period's duration. */
   readonly occupancy: number[];
 }
 
-/** Expected jumps of the uniformised chain in one step of `transient`; small enough for exp(-x) to be exact. */
+/**
+ * The expected number of jumps of the uniformized chain per step of `transient`. It is small enough that
+ * exp(-x) stays accurate.
+ */
 const JUMPS_PER_STEP = 16;
-/** Poisson(16) has less than 1e-40 beyond this many jumps. */
-const MOST_JUMPS = 120;
+/**
+ * The point at which the Poisson sum is truncated. A Poisson(16) variable exceeds it with a probability below
+ * 1e-40.
+ */
+const MAX_JUMPS = 120;
 
 /**
- * Distribution after `duration` and expected time per state until then, by uniformisation: with L >= every rate of
- * leaving, the chain jumps at the points of a Poisson process of rate L by P = I + Q/L, so
+ * Returns the distribution after `duration`, and the expected time in each state until then, by
+ * uniformization. If L is at least every state's exit rate, the chain jumps by P = I + Q/L at the points of a
+ * Poisson process of rate L, so
  *   p(t) = sum_k Poisson(k; L t) p(0) P^k   and   int_0^t p = (1/L) sum_k P(Poisson(L t) > k) p(0) P^k.
- * Long durations are cut into equal steps. Sums of positive terms only, so small probabilities keep their digits.
+ * Long durations are split into equal steps. All terms are positive, so small probabilities keep their
+ * digits.
  */
 export function transient(q: Generator, initial: readonly number[], duration: number): Transient {
   const fastest = Math.max(...q.map((row, i) => -row[i]));
   if (fastest === 0 || duration === 0)
     return { distribution: [...initial], occupancy: initial.map((p) => p * duration) };
-  const rate = 1.05 * fastest; // a little faster, so that P has no zero on its diagonal
+  const rate = 1.05 * fastest; // The factor of 1.05 keeps the diagonal of the jump matrix positive.
   const steps = Math.max(1, Math.ceil((rate * duration) / JUMPS_PER_STEP));
   const { weights, tails } = poisson((rate * duration) / steps);
   let distribution = [...initial];
@@ -175,16 +190,19 @@ export function transient(q: Generator, initial: readonly number[], duration: nu
   return { distribution, occupancy };
 }
 
-/** Poisson probabilities of 0..MOST_JUMPS and the probabilities of more than each, summed from the small end. */
+/**
+ * Returns the Poisson probabilities of 0 to `MAX_JUMPS` jumps, and of more than each number. The tails are
+ * summed from the smallest term, for accuracy.
+ */
 function poisson(mean: number): { weights: number[]; tails: number[] } {
   const weights = [Math.exp(-mean)];
-  for (let k = 1; k <= MOST_JUMPS; k++) weights.push((weights[k - 1] * mean) / k);
+  for (let k = 1; k <= MAX_JUMPS; k++) weights.push((weights[k - 1] * mean) / k);
   const tails = weights.map(() => 0);
-  for (let k = MOST_JUMPS - 1; k >= 0; k--) tails[k] = tails[k + 1] + weights[k + 1];
+  for (let k = MAX_JUMPS - 1; k >= 0; k--) tails[k] = tails[k + 1] + weights[k + 1];
   return { weights, tails };
 }
 
-/** p (I + Q / rate). */
+/** Returns the distribution after one jump of the uniformized chain, p (I + Q / rate). */
 function jump(q: Generator, rate: number, p: readonly number[]): number[] {
   const next = p.map(() => 0);
   for (let i = 0; i < p.length; i++) {
@@ -194,14 +212,18 @@ function jump(q: Generator, rate: number, p: readonly number[]): number[] {
   return next;
 }
 
-/** Sum of `weights` over a set: a probability from a distribution, an expected time from an occupancy. */
+/**
+ * Returns the sum of `weights` over a set of states. For a distribution that is a probability, and for
+ * occupancy times it is an expected time.
+ */
 export function inSet(weights: readonly number[], set: StateSet): number {
   return weights.reduce((sum, w, i) => (set(i) ? sum + w : sum), 0);
 }
 
 /**
- * Transitions from states of `from` to states of `to`: per unit of time when `weights` is a distribution, the expected
- * number over the duration when it is an occupancy (the rate at time t is sum p_i(t) q_ij; integrate).
+ * Returns the flow sum w_i q_ij from the states of `from` to those of `to`. If `weights` is a distribution,
+ * this is the number of transitions per unit of time. If it holds occupancy times, this is the expected
+ * number of transitions in the period.
  */
 export function crossings(q: Generator, weights: readonly number[], from: StateSet, to: StateSet): number {
   let sum = 0;
@@ -212,17 +234,20 @@ export function crossings(q: Generator, weights: readonly number[], from: StateS
   return sum;
 }
 
-/** What a service that is down in `down` shows: in the long run, or from a start and over a duration. */
+/** The long-run outage statistics of a service that is down in some of a chain's states. */
 export interface Outages {
-  /** Share of time down, 0..1. */
+  /** The fraction of time in which the service is down. */
   readonly unavailability: number;
-  /** Outages begun, per unit of time (long run). */
+  /** The number of outages per unit of time. */
   readonly frequency: number;
-  /** Mean length of an outage, in units of time: unavailability / frequency. */
+  /** The mean outage duration, which is `unavailability` / `frequency`. */
   readonly meanDuration: number;
 }
 
-/** Long-run outages of an irreducible chain. Every outage is one visit to `down`, so the share is frequency x duration. */
+/**
+ * Returns the long-run outage statistics of an irreducible chain. Each visit to the states in `down` is one
+ * outage, so the unavailability is the frequency times the mean duration.
+ */
 export function longRunOutages(q: Generator, down: StateSet): Outages {
   const pi = stationaryGth(q);
   const unavailability = inSet(pi, down);
@@ -230,7 +255,10 @@ export function longRunOutages(q: Generator, down: StateSet): Outages {
   return { unavailability, frequency, meanDuration: unavailability / frequency };
 }
 
-/** Expected share of [0, duration] spent in `down` and expected number of times it is entered, from state `start`. */
+/**
+ * Returns the expected fraction of `duration` spent in `down`, and the expected number of entries into it,
+ * starting from the state `start`.
+ */
 export function intervalOutages(
   q: Generator,
   start: number,

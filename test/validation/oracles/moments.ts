@@ -1,8 +1,9 @@
-/**
- * Means, second moments and distribution functions of the lifetime and repair laws.
- */
+/** Means, second moments and distribution functions of the lifetime and repair time distributions. */
 
-/** log Gamma(x) for x > 0: shifted up to x >= 12 by Gamma(x+1) = x Gamma(x), then Stirling's series; error below 1e-14. */
+/**
+ * Returns log Gamma(x) for x > 0, with an error below 1e-14. It shifts the argument to at least 12 by
+ * Gamma(x+1) = x Gamma(x), and then uses Stirling's series.
+ */
 export function logGamma(x: number): number {
   let shift = 0;
   let y = x;
@@ -16,7 +17,10 @@ export function gamma(x: number): number {
   return Math.exp(logGamma(x));
 }
 
-/** Weibull, P(X > x) = exp(-(x/scale)^shape): E X^r = scale^r Gamma(1 + r/shape). */
+/**
+ * Returns the mean of the Weibull distribution P(X > x) = exp(-(x/scale)^shape). Its moments are E[X^r] =
+ * scale^r Gamma(1 + r/shape).
+ */
 export function weibullMean(shape: number, scale: number): number {
   return scale * gamma(1 + 1 / shape);
 }
@@ -33,7 +37,10 @@ export function weibullCdf(x: number, shape: number, scale: number): number {
   return x <= 0 ? 0 : -Math.expm1(-Math.exp(shape * Math.log(x / scale)));
 }
 
-/** exp(N(mu, sigma^2)): E X^r = exp(r mu + r^2 sigma^2 / 2). */
+/**
+ * Returns the mean of the lognormal distribution exp(N(mu, sigma^2)). Its moments are E[X^r] = exp(r mu + r^2
+ * sigma^2 / 2).
+ */
 export function lognormalMean(mu: number, sigma: number): number {
   return Math.exp(mu + (sigma * sigma) / 2);
 }
@@ -42,7 +49,10 @@ export function lognormalSecondMoment(mu: number, sigma: number): number {
   return Math.exp(2 * mu + 2 * sigma * sigma);
 }
 
-/** mu and sigma from median and mean: median = exp(mu), mean / median = exp(sigma^2 / 2). Needs mean > median. */
+/**
+ * Returns the lognormal parameters from median = exp(mu) and mean / median = exp(sigma^2 / 2). `mean` must
+ * exceed `median`.
+ */
 export function lognormalFrom(median: number, mean: number): { mu: number; sigma: number } {
   return { mu: Math.log(median), sigma: Math.sqrt(2 * Math.log(mean / median)) };
 }

@@ -1,17 +1,20 @@
 /**
- * Parts that lie on other parts (a guest on a host, a node in a guest), each with a clock of its own: a part works while
- * it is well itself and what it lies on works. Exact in the long run, by visiting all states of all parts: their own
- * states are independent, whatever the means of their lifetimes and repairs are taken from.
+ * Computes the exact long-run unavailability of nested components, such as a guest on a host or a node in a
+ * guest, by enumerating all states. A component works while it has not failed itself and the component that
+ * it runs on works. Components fail and are repaired independently, with any distributions.
  */
 
 export interface NestedPart {
-  /** Share of the time that it is itself failed, 0..1. */
+  /** The fraction of time in which this component itself is failed. */
   readonly downShare: number;
-  /** Index of the part it lies on; absent for one at the bottom. */
+  /** The index of the component that this one runs on. It is absent in the bottom layer. */
   readonly on?: number;
 }
 
-/** Share of the time that fewer than `need` of `members` (indices) work. */
+/**
+ * Returns the fraction of time in which fewer than `need` of `members` work. `members` are indices into
+ * `parts`.
+ */
 export function nestedUnavailability(
   parts: readonly NestedPart[],
   members: readonly number[],
@@ -19,11 +22,11 @@ export function nestedUnavailability(
 ): number {
   let total = 0;
   for (let state = 0; state < 2 ** parts.length; state++) {
-    const isWell = (part: number) => (state & (1 << part)) === 0;
+    const isHealthy = (part: number) => (state & (1 << part)) === 0;
     const works = (part: number | undefined): boolean =>
-      part === undefined || (isWell(part) && works(parts[part].on));
+      part === undefined || (isHealthy(part) && works(parts[part].on));
     if (members.filter(works).length >= need) continue;
-    total += parts.reduce((p, { downShare }, i) => p * (isWell(i) ? 1 - downShare : downShare), 1);
+    total += parts.reduce((p, { downShare }, i) => p * (isHealthy(i) ? 1 - downShare : downShare), 1);
   }
   return total;
 }

@@ -1,9 +1,9 @@
 /**
- * Where an instance may go and where Nova's weighers send it, worked out from plain lists of what is on each host,
- * with nothing kept from one question to the next.
+ * Computes which hosts can take an instance and how Nova's weighers rank them. Every answer is computed from
+ * plain lists of what is on each host, without any cached state.
  */
 
-/** What is claimed by one instance, and where it is: host and node, each counted from 0. */
+/** The resources that an instance reserves, and the zero-based indices of its host and NUMA node. */
 export interface Placed {
   readonly host: number;
   readonly node: number;
@@ -20,20 +20,23 @@ export interface Machine {
   readonly hugePages: number;
 }
 
-/** Whether host number `host` has room for one more instance, the others being where they are. */
-export function hasRoom(
+/**
+ * Returns whether the host with index `host` has free capacity for `newcomer`, without moving the `placed`
+ * instances.
+ */
+export function hasFreeCapacity(
   machine: Machine,
   host: number,
   placed: readonly Placed[],
   newcomer: Omit<Placed, "host" | "node">,
 ): boolean {
   const here = placed.filter((other) => other.host === host);
-  const sum = (some: readonly Placed[], of: (one: Placed) => number) =>
-    some.reduce((total, one) => total + of(one), 0);
-  const isHuge = (one: { readonly usesHugePages: boolean }) => machine.hugePages > 0 && one.usesHugePages;
+  const sum = (instances: readonly Placed[], amountOf: (instance: Placed) => number) =>
+    instances.reduce((total, instance) => total + amountOf(instance), 0);
+  const isHuge = (instance: { readonly usesHugePages: boolean }) => machine.hugePages > 0 && instance.usesHugePages;
   const all = [...here, { ...newcomer, host, node: -1 }];
   const huge = all.filter(isHuge);
-  const ordinary = all.filter((one) => !isHuge(one));
+  const ordinary = all.filter((instance) => !isHuge(instance));
   const holdsAll =
     sum(all, ({ cores }) => cores) <= machine.cores &&
     sum(huge, ({ memory }) => memory) <= machine.hugePages &&
@@ -42,30 +45,38 @@ export function hasRoom(
   const stock = isHuge(newcomer) ? machine.hugePages : machine.memory - machine.hugePages;
   for (let node = 0; node < machine.nodes; node++) {
     const there = here.filter((other) => other.isBound && other.node === node);
-    const alike = there.filter((other) => isHuge(other) === isHuge(newcomer));
+    const samePageSize = there.filter((other) => isHuge(other) === isHuge(newcomer));
     const holdsCores = sum(there, ({ cores }) => cores) + newcomer.cores <= machine.cores / machine.nodes;
-    const holdsMemory = sum(alike, ({ memory }) => memory) + newcomer.memory <= stock / machine.nodes;
+    const holdsMemory = sum(samePageSize, ({ memory }) => memory) + newcomer.memory <= stock / machine.nodes;
     if (holdsCores && holdsMemory) return true;
   }
   return false;
 }
 
-/** What the weighers of memory, CPU and server groups see of one host. */
+/** The inputs of Nova's memory, CPU and server group weighers for one host. */
 export interface Candidate {
   readonly freeMemory: number;
   readonly freeCpu: number;
-  /** Other members of the instance's soft group on it, negative for anti-affinity. */
+  /**
+   * The number of other members of the instance's soft server group on this host, negated for anti-affinity.
+   */
   readonly group: number;
 }
 
-/** normalize() of nova/weights.py: from a fixed minimum or that of the list, to the largest. */
+/**
+ * Scales `values` so that `minimum` becomes 0 and the largest value becomes 1, like normalize() in
+ * nova/weights.py.
+ */
 export function normalized(values: readonly number[], minimum = Math.min(...values)): number[] {
   const maximum = Math.max(...values);
   if (minimum === maximum) return values.map(() => 0);
   return values.map((value) => (value - minimum) / (maximum - minimum));
 }
 
-/** Sums of weights, all multipliers being 1; the host with the largest wins, the first of equals. */
+/**
+ * Returns each candidate's total weight, with all multipliers at 1. The host with the largest total wins, and
+ * ties go to the first.
+ */
 export function sumsOf(candidates: readonly Candidate[]): number[] {
   // RAMWeigher and CPUWeigher have minval 0, the affinity weighers have none.
   const memory = normalized(

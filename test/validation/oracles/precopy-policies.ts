@@ -1,54 +1,62 @@
 /**
- * What becomes of a migration that does not converge, as calculations of their own: in closed form on a constant link,
- * and as a fluid integrated in small steps on a link that is shared and whose share changes.
+ * Independent calculations for migrations that do not converge: closed forms for a constant link, and a fluid
+ * model, integrated in small steps, for a shared link whose bandwidth changes.
  *
- * Rounds as in precopy.ts. Auto-converge (QEMU, migration/ram.c): whenever two rounds have dirtied more than half of what
- * they sent, the guest loses CPU time: 20 %, then 10 % more each time, at most 99 %.
+ * Rounds and symbols are as in precopy.ts. Auto-converge follows QEMU's migration/ram.c: after every two
+ * rounds that dirtied more than half of what they sent, the guest loses CPU time, first 20 % and then 10 %
+ * more each time, up to 99 %.
  */
 import type { Guest, PreCopy } from "./precopy.ts";
 
-/** Shares of its speed that a throttled guest keeps, in the order in which it gets them. */
+/** The fraction of its speed that a guest keeps at each successive step of throttling. */
 const SPEEDS = [1, 0.8, 0.7, 0.6, 0.5, 0.4, 0.3, 0.2, 0.1, 0.01];
 
 function speedAfter(dirtyRounds: number): number {
   return SPEEDS[Math.min(Math.floor(dirtyRounds / 2), SPEEDS.length - 1)];
 }
 
-/** Bytes of each round (round 0 first, the stop-and-copy last) of a guest that is throttled on a constant link. */
+/**
+ * Returns the bytes sent in each round, from round 0 to the stop-and-copy, for a guest that is throttled on a
+ * constant link.
+ */
 export function throttledRounds(guest: Guest, bandwidth: number): number[] {
-  const most = Math.min(guest.workingSet, guest.memory);
+  const maxDirty = Math.min(guest.workingSet, guest.memory);
   const rounds = [guest.memory];
   let dirtyRounds = 0;
   const isLast = (bytes: number) => bytes <= bandwidth * guest.downtimeTarget;
   for (;;) {
     const sent = rounds[rounds.length - 1];
     const speed = speedAfter(dirtyRounds);
-    const dirtied = Math.min(((guest.dirtyRate * speed) / bandwidth) * sent, most);
+    const dirtied = Math.min(((guest.dirtyRate * speed) / bandwidth) * sent, maxDirty);
     rounds.push(dirtied);
     if (isLast(dirtied)) return rounds;
     if (dirtied > sent / 2) dirtyRounds++;
   }
 }
 
-/** The same as totals. */
+/** Returns the totals of a throttled migration on a constant link. */
 export function throttledPreCopy(guest: Guest, bandwidth: number, overhead: number): PreCopy {
-  const all = throttledRounds(guest, bandwidth);
-  const bytes = all.reduce((sum, round) => sum + round, 0);
-  const downtime = all[all.length - 1] / bandwidth;
-  return { converged: true, rounds: all.length - 1, bytes, time: bytes / bandwidth + overhead, downtime };
+  const roundBytes = throttledRounds(guest, bandwidth);
+  const bytes = roundBytes.reduce((sum, round) => sum + round, 0);
+  const downtime = roundBytes[roundBytes.length - 1] / bandwidth;
+  return { converged: true, rounds: roundBytes.length - 1, bytes, time: bytes / bandwidth + overhead, downtime };
 }
 
 /**
- * What a guest that dirties at least as fast as the link still has to send t s after the first byte: in round 0, which
- * takes M/B, what of M was not sent and what was dirtied meanwhile; later, as much is dirtied as is sent, so all of W.
+ * Returns the bytes left to send `t` seconds after the first byte, for a guest that dirties memory at least
+ * as fast as the link sends it. In round 0, that is the unsent memory plus what was dirtied meanwhile. In
+ * later rounds, as much is dirtied as is sent, so the whole working set is left.
  */
 export function leftUnconverged(guest: Guest, bandwidth: number, t: number): number {
-  const most = Math.min(guest.workingSet, guest.memory);
-  if (t >= guest.memory / bandwidth) return most;
-  return Math.min(guest.memory, guest.memory - bandwidth * t + Math.min(guest.dirtyRate * t, most));
+  const maxDirty = Math.min(guest.workingSet, guest.memory);
+  if (t >= guest.memory / bandwidth) return maxDirty;
+  return Math.min(guest.memory, guest.memory - bandwidth * t + Math.min(guest.dirtyRate * t, maxDirty));
 }
 
-/** Rounds such a guest has begun by then: round 0, then one each W/B. */
+/**
+ * Returns the number of rounds begun `t` seconds after the first byte, for a guest that dirties memory at
+ * least as fast as the link sends it. Each round after round 0 sends the whole working set.
+ */
 export function roundsUnconverged(guest: Guest, bandwidth: number, t: number): number {
   const later = bandwidth * t - guest.memory;
   return later <= 0 ? 1 : 1 + Math.ceil(later / Math.min(guest.workingSet, guest.memory));
@@ -56,24 +64,24 @@ export function roundsUnconverged(guest: Guest, bandwidth: number, t: number): n
 
 export interface Policy {
   readonly throttles: boolean;
-  /** From the first byte, s, and what is done then. */
+  /** The time from the first byte until `action` is taken, in seconds. */
   readonly timeout: number;
   readonly action: "abort" | "pause" | "post-copy";
 }
 
-export interface Sent {
+export interface PlannedMigration {
   readonly guest: Guest;
-  /** When its sending begins, s. */
+  /** The time at which the migration starts to send, in seconds. */
   readonly start: number;
 }
 
-export interface Fate {
+export interface FluidMigrationResult {
   readonly outcome: "completed" | "timed out" | "not yet";
   readonly end: number;
   readonly rounds: number;
   readonly bytes: number;
   readonly downtime: number;
-  /** When the guest began to run at the target before all of its memory was there, s (NaN: never). */
+  /** The time at which post-copy resumed the guest on the target, in seconds, or NaN if it never did. */
   readonly ranAtTarget: number;
 }
 
@@ -81,37 +89,41 @@ type Phase = "waiting" | "rounds" | "stopped" | "switching" | "fetching" | "over
 
 interface Flow {
   phase: Phase;
-  /** Bytes left of the round; dirtied since it began; sent by it. */
+  /**
+   * The bytes left in the current round. `dirty` is the bytes dirtied since the round began, and `round` is
+   * the round's size.
+   */
   left: number;
   dirty: number;
   round: number;
   dirtyRounds: number;
   switchedFor: number;
-  fate: { -readonly [K in keyof Fate]: Fate[K] };
+  fate: { -readonly [K in keyof FluidMigrationResult]: FluidMigrationResult[K] };
 }
 
 /**
- * All on one link of `link` bytes/s that `others(time)` further flows use too, in steps of `step` s until `limit` s.
- * Accurate to about one step per round.
+ * Simulates `migrations` as fluids on one link of `link` bytes per second, which `others(time)` further flows
+ * also use. It integrates in steps of `step` seconds until `limit` seconds, and is accurate to about one step
+ * per round.
  */
 export function migrateUnder(
   policy: Policy,
-  all: readonly Sent[],
+  migrations: readonly PlannedMigration[],
   link: number,
   others: (time: number) => number,
   step: number,
   limit: number,
-): Fate[] {
-  const flows = all.map(({ guest }) => flowOf(guest));
+): FluidMigrationResult[] {
+  const flows = migrations.map(({ guest }) => flowOf(guest));
   for (let n = 0; n * step < limit && flows.some(({ phase }) => phase !== "over"); n++) {
     const now = n * step;
     flows.forEach((flow, i) => {
-      if (flow.phase === "waiting" && now >= all[i].start - step / 2) flow.phase = "rounds";
+      if (flow.phase === "waiting" && now >= migrations[i].start - step / 2) flow.phase = "rounds";
     });
     const sharing = flows.filter(({ phase }) => phase !== "waiting" && phase !== "over").length;
     const bandwidth = link / (sharing + others(now));
     flows.forEach((flow, i) => {
-      advance(flow, all[i], policy, bandwidth, step, now);
+      advance(flow, migrations[i], policy, bandwidth, step, now);
     });
   }
   return flows.map(({ fate }) => fate);
@@ -136,15 +148,15 @@ function flowOf(guest: Guest): Flow {
   };
 }
 
-function advance(flow: Flow, sent: Sent, policy: Policy, bandwidth: number, step: number, now: number): void {
+function advance(flow: Flow, migration: PlannedMigration, policy: Policy, bandwidth: number, step: number, now: number): void {
   if (flow.phase === "waiting") return;
-  changePhase(flow, sent, policy, bandwidth, step, now);
-  sendFor(flow, sent.guest, policy, bandwidth, step);
+  changePhase(flow, migration, policy, bandwidth, step, now);
+  sendFor(flow, migration.guest, policy, bandwidth, step);
 }
 
 function changePhase(
   flow: Flow,
-  { guest, start }: Sent,
+  { guest, start }: PlannedMigration,
   policy: Policy,
   bandwidth: number,
   step: number,
@@ -156,7 +168,7 @@ function changePhase(
   else if (flow.phase === "switching" && flow.switchedFor >= guest.downtimeTarget - step / 2) {
     flow.phase = "fetching";
     flow.fate.ranAtTarget = now;
-  } else if ((flow.phase === "stopped" || flow.phase === "fetching") && isSent) over(flow, "completed", now);
+  } else if ((flow.phase === "stopped" || flow.phase === "fetching") && isSent) finish(flow, "completed", now);
 }
 
 function sendFor(flow: Flow, guest: Guest, policy: Policy, bandwidth: number, step: number): void {
@@ -189,13 +201,13 @@ function nextRound(flow: Flow, guest: Guest, policy: Policy, bandwidth: number):
 }
 
 function timeUp(flow: Flow, guest: Guest, policy: Policy, now: number): void {
-  const most = flow.fate.rounds === 1 ? guest.memory : Math.min(guest.workingSet, guest.memory);
-  flow.left = Math.min(flow.left + flow.dirty, most);
-  if (policy.action === "abort") over(flow, "timed out", now);
+  const maxLeft = flow.fate.rounds === 1 ? guest.memory : Math.min(guest.workingSet, guest.memory);
+  flow.left = Math.min(flow.left + flow.dirty, maxLeft);
+  if (policy.action === "abort") finish(flow, "timed out", now);
   else flow.phase = policy.action === "pause" ? "stopped" : "switching";
 }
 
-function over(flow: Flow, outcome: "completed" | "timed out", now: number): void {
+function finish(flow: Flow, outcome: "completed" | "timed out", now: number): void {
   flow.phase = "over";
   flow.fate.outcome = outcome;
   flow.fate.end = now;

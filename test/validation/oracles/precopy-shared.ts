@@ -1,7 +1,8 @@
 /**
- * Migrations that share a link, as a fluid integrated in small steps of time. Each gets an equal part of the link while it
- * is sending, never more than a stream can carry; parts are given anew whenever one begins or ends. Rounds as in
- * precopy.ts; what fits the pause is judged by the bandwidth a migration has when the round ends. No overhead.
+ * A fluid model of migrations that share a link, integrated in small time steps. Each active migration gets
+ * an equal share of the link, up to the limit of one stream, and the shares change whenever a migration
+ * begins or ends. Rounds are as in precopy.ts, but without overhead. Whether the remainder fits the downtime
+ * target depends on the migration's bandwidth at the end of the round.
  *
  * Times are accurate to about one step per round and migration.
  */
@@ -9,12 +10,14 @@ import type { Guest } from "./precopy.ts";
 
 export interface SharedMigration {
   readonly guest: Guest;
-  /** When its sending begins, s. */
+  /** The time at which the migration starts to send, in seconds. */
   readonly start: number;
 }
 
 export interface SharedOutcome {
-  /** When the guest runs on the target, s (NaN: not within the time given). */
+  /**
+   * The time at which the guest runs on the target, in seconds, or NaN if that is not within the time limit.
+   */
   readonly end: number;
   readonly rounds: number;
   readonly bytes: number;
@@ -31,7 +34,10 @@ interface Sending {
   end: number;
 }
 
-/** Integrates until all are done or `limit` s have passed. `link` and `stream` in bytes/s, `step` in s. */
+/**
+ * Integrates until all migrations are done or `limit` seconds have passed. `link` and `stream` are in bytes
+ * per second, and `step` is in seconds.
+ */
 export function migrateSharing(
   migrations: readonly SharedMigration[],
   link: number,
@@ -39,23 +45,26 @@ export function migrateSharing(
   step: number,
   limit: number,
 ): SharedOutcome[] {
-  const all = migrations.map(({ guest }) => waiting(guest));
+  const states = migrations.map(({ guest }) => waiting(guest));
   const steps = Math.ceil(limit / step);
-  for (let n = 0; n < steps && all.some((s) => s.phase !== "done"); n++) {
+  for (let n = 0; n < steps && states.some((s) => s.phase !== "done"); n++) {
     const now = n * step;
-    all.forEach((s, i) => {
+    states.forEach((s, i) => {
       if (s.phase === "waiting" && now >= migrations[i].start - step / 2) s.phase = "running";
     });
-    const sending = all.filter((s) => s.phase === "running" || s.phase === "stopped").length;
+    const sending = states.filter((s) => s.phase === "running" || s.phase === "stopped").length;
     const bandwidth = Math.min(stream, link / Math.max(1, sending));
-    all.forEach((s, i) => {
+    states.forEach((s, i) => {
       advance(s, migrations[i].guest, bandwidth, step, now);
     });
   }
-  return all.map(({ end, rounds, bytes, downtime }) => ({ end, rounds, bytes, downtime }));
+  return states.map(({ end, rounds, bytes, downtime }) => ({ end, rounds, bytes, downtime }));
 }
 
-/** Before round 0 all of the memory counts as dirty; the round "before it" is round -1. */
+/**
+ * Returns the state of a migration that has not started. All memory counts as dirty and the round counter is
+ * -1, so that the first round is round 0.
+ */
 function waiting(guest: Guest): Sending {
   return {
     phase: "waiting",
@@ -68,7 +77,7 @@ function waiting(guest: Guest): Sending {
   };
 }
 
-/** One step of one migration at the bandwidth it has during the step. */
+/** Advances one migration by one time step at the given bandwidth. */
 function advance(s: Sending, guest: Guest, bandwidth: number, step: number, now: number): void {
   if (s.left === 0 && s.phase === "running") nextRound(s, bandwidth * guest.downtimeTarget);
   if (s.left === 0 && s.phase === "stopped") {
@@ -83,7 +92,10 @@ function advance(s: Sending, guest: Guest, bandwidth: number, step: number, now:
   else s.dirty = Math.min(s.dirty + guest.dirtyRate * step, guest.workingSet, guest.memory);
 }
 
-/** A round is through: what was dirtied meanwhile is next, with the guest stopped if it fits the pause. */
+/**
+ * Starts the next round, which sends the memory dirtied during the last. Stops the guest if that is at most
+ * `fits` bytes.
+ */
 function nextRound(s: Sending, fits: number): void {
   s.rounds += 1;
   s.left = s.dirty;
@@ -92,9 +104,10 @@ function nextRound(s: Sending, fits: number): void {
 }
 
 /**
- * Two guests that dirty nothing, of M bytes each, on a link of B, the second starting s later, s < M/B: alone for s, then
- * half each. The first has M - B s left at s and ends at s + 2 (M - B s)/B = 2 M/B - s; the link is never idle, so the
- * second ends when 2 M are through, at 2 M/B.
+ * Returns the end times of two migrations of idle guests with M = `memory` bytes each on a link of bandwidth
+ * B, if the second starts s = `later` after the first and s < M/B. The first has the whole link until s and
+ * then half of it, so it ends at s + 2 (M - B s)/B = 2 M/B - s. The link is never idle, so the second ends at
+ * 2 M/B.
  */
 export function twoQuietMigrations(
   memory: number,

@@ -1,38 +1,49 @@
 /**
- * Live migration by pre-copy (Clark et al., NSDI 2005). Round 0 sends the memory; each next round sends what was dirtied
- * meanwhile. As soon as what is left fits into the pause aimed at, the guest is stopped and the rest is sent.
+ * Live migration by pre-copy (Clark et al., NSDI 2005). Round 0 sends all memory, and each later round sends
+ * what was dirtied during the previous one. Once the remainder can be sent within the downtime target, the
+ * guest is stopped and the remainder is sent.
  */
 
 export interface Guest {
-  /** M, bytes. */
+  /** The guest's memory M, in bytes. */
   readonly memory: number;
-  /** D, bytes/s. */
+  /** The rate D at which the guest dirties memory, in bytes per second. */
   readonly dirtyRate: number;
-  /** W, bytes: at most this much is dirty at once. W > M means M. */
+  /**
+   * The working set W in bytes, which is the most memory that can be dirty at once. It is capped at `memory`.
+   */
   readonly workingSet: number;
-  /** t, s. */
+  /** The longest acceptable pause t of the guest, in seconds. */
   readonly downtimeTarget: number;
 }
 
 export interface PreCopy {
   readonly converged: boolean;
-  /** Rounds sent while the guest ran. */
+  /** The number of rounds that were sent while the guest was running. */
   readonly rounds: number;
-  /** Bytes sent, the stop-and-copy included; not converged: until that was seen. */
+  /**
+   * The bytes sent, including the stop-and-copy. Without convergence, the bytes sent until that was detected.
+   */
   readonly bytes: number;
-  /** From the request to the guest running on the target, `overhead` included, s. */
+  /** The time from the request until the guest runs on the target, including the overhead, in seconds. */
   readonly time: number;
-  /** Pause of the guest, s. */
+  /** The time for which the guest is paused, in seconds. */
   readonly downtime: number;
 }
 
-/** More rounds than any guest that converges needs here; a set of rounds that does not shrink is caught before. */
-const MOST_ROUNDS = 1_000_000;
+/**
+ * A limit above the number of rounds that any converging guest needs in these tests. Rounds that do not
+ * shrink are detected earlier.
+ */
+const MAX_ROUNDS = 1_000_000;
 
 /**
- * Round by round with a constant bandwidth B, bytes/s, `overhead` s spent with the guest running.
- * Not converged means that a round leaves no less than the one before it, above B t: D >= B and min(W, M) > B t. With
- * D >= B and W <= B t it does converge, after one round: what is dirty can never be more than W.
+ * Computes a migration round by round at the constant bandwidth B, in bytes per second. `overhead` is extra
+ * time, in seconds, in which the guest keeps running.
+ *
+ * The migration does not converge if a round leaves at least as much as the previous one, and more than B t.
+ * That happens if D >= B and min(W, M) > B t. If D >= B and W <= B t, it converges after one round, because
+ * no more than W is ever dirty.
  */
 export function preCopy(guest: Guest, bandwidth: number, overhead: number): PreCopy {
   const workingSet = Math.min(guest.workingSet, guest.memory);
@@ -44,7 +55,7 @@ export function preCopy(guest: Guest, bandwidth: number, overhead: number): PreC
     const dirtied = Math.min((guest.dirtyRate * remainder) / bandwidth, workingSet);
     bytes += remainder;
     rounds += 1;
-    if ((dirtied >= remainder && dirtied > fits) || rounds > MOST_ROUNDS)
+    if ((dirtied >= remainder && dirtied > fits) || rounds > MAX_ROUNDS)
       return { converged: false, rounds, bytes, time: Number.POSITIVE_INFINITY, downtime: 0 };
     remainder = dirtied;
   }
@@ -59,9 +70,10 @@ export function preCopy(guest: Guest, bandwidth: number, overhead: number): PreC
 }
 
 /**
- * In one formula while the working set does not bind (W >= D M / B) and D < B, D > 0: with x = D/B the remainder after n
- * rounds is M x^n, so n = ceil(ln(B t / M) / ln x) for B t < M, else 0; n rounds take M/B (1 - x^n)/(1 - x) and the pause M x^n / B.
- * Where ln(B t / M) / ln x is a whole number, rounding decides: keep away from it.
+ * Computes a migration in closed form, for 0 < D < B and a working set that is not limiting (W >= D M / B).
+ * With x = D/B, the remainder after n rounds is M x^n, so n = ceil(ln(B t / M) / ln x) if B t < M, and
+ * otherwise 0. The rounds take M/B (1 - x^n)/(1 - x), and the pause takes M x^n / B. Avoid inputs for which
+ * ln(B t / M) / ln x is an integer, because rounding errors then decide n.
  */
 export function preCopyGeometric(guest: Guest, bandwidth: number, overhead: number): PreCopy {
   const ratio = guest.dirtyRate / bandwidth;
@@ -79,7 +91,10 @@ export function preCopyGeometric(guest: Guest, bandwidth: number, overhead: numb
   };
 }
 
-/** Bounds on the bytes sent whatever the bandwidth does: M in round 0, then `rounds` pieces (the last one stopped) of W at most. */
+/**
+ * Returns bounds on the bytes sent at any bandwidth. Round 0 sends all memory, and each of `rounds` further
+ * transfers, including the stop-and-copy, sends at most the working set.
+ */
 export function preCopyBytesBounds(guest: Guest, rounds: number): { least: number; most: number } {
   const workingSet = Math.min(guest.workingSet, guest.memory);
   return { least: guest.memory, most: guest.memory + rounds * workingSet };

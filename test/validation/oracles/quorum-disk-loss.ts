@@ -1,34 +1,38 @@
 /**
- * A quorum of n voters whose failures sometimes destroy the disk. While up, a member fails at rate l; with probability q its
- * disk is lost. With its disk it returns at rate m. A lost member is replaced at rate r, which needs a majority up; when a
- * majority of the disks is lost the group is restored from a backup at rate w. Members up go on failing meanwhile.
+ * A Markov model of a quorum of n members whose failures sometimes destroy the disk. A member that is up
+ * fails at rate l, and loses its disk with probability q. A member that kept its disk returns at rate m. A
+ * lost member is replaced at rate r while a majority is up. If a majority of the disks is lost, the quorum is
+ * restored from a backup at rate w. Members that are up keep failing meanwhile.
  */
 import { crossings, explore, type Generator, inSet, stationaryGth } from "./markov-chain.ts";
 
 export interface DiskLossQuorum {
-  /** Voters; the majority is floor(n/2) + 1. */
+  /** The number of members. A majority is floor(n/2) + 1. */
   readonly n: number;
-  /** l, m, r, w: 1/s. */
+  /** The failure rate of a member that is up. This and the next three rates are per second. */
   readonly failureRate: number;
   readonly repairRate: number;
   readonly replacementRate: number;
   readonly restoreRate: number;
-  /** q, 0..1. */
+  /** The probability that a failure destroys the member's disk. */
   readonly lossProbability: number;
-  /** Replacements under way together; for n = 3 there is never more than one with a majority up. */
+  /**
+   * The maximum number of concurrent replacements. With three members and a majority up, there is never more
+   * than one.
+   */
   readonly replacementsAtOnce: number;
   /** Whether a restore brings back the lost members only, or those down for repair as well. */
   readonly restored: "lost" | "all";
 }
 
 export interface DiskLossResult {
-  /** Share of time without a majority up. */
+  /** The fraction of time in which no majority is up. */
   readonly unavailability: number;
   /** Outages per second. */
   readonly outageFrequency: number;
-  /** How often a majority of disks becomes lost, 1/s. */
+  /** The rate at which a majority of the disks is lost, per second. */
   readonly majorityLostFrequency: number;
-  /** Share of time waiting for a restore. */
+  /** The fraction of time spent waiting for a restore. */
   readonly majorityLostShare: number;
 }
 
@@ -38,7 +42,10 @@ interface Counts {
   readonly lost: number;
 }
 
-/** States and generator of the chain on (up, down with disk, disk lost). */
+/**
+ * Returns the states and generator of the Markov chain that counts the members that are up, down with their
+ * disk, and without their disk.
+ */
 export function diskLossChain(quorum: DiskLossQuorum): { states: Counts[]; q: Generator } {
   const majority = Math.floor(quorum.n / 2) + 1;
   const transitions = ({ up, down, lost }: Counts) => [
@@ -64,7 +71,10 @@ export function diskLossChain(quorum: DiskLossQuorum): { states: Counts[]; q: Ge
   );
 }
 
-/** Long-run figures. All rates > 0 (lossProbability may be 0 or 1), so that the chain is irreducible. */
+/**
+ * Returns the quorum's long-run statistics. All rates must be positive, so that the chain is irreducible, but
+ * `lossProbability` may be 0 or 1.
+ */
 export function diskLoss(quorum: DiskLossQuorum): DiskLossResult {
   const majority = Math.floor(quorum.n / 2) + 1;
   const { states, q } = diskLossChain(quorum);

@@ -1,17 +1,21 @@
 /**
- * A quorum whose members have two clocks: hosts crash (rate l) and are repaired (m); disks are destroyed (rate d) at the
- * same rate whether the host is up or down, and replaced after an exponential time (r) that runs at once; a replacement
- * that is ready while there is no majority waits for one. When the majority of disks is destroyed all replacements are
- * given up and the group is restored from a backup (rate w) with the members whose hosts are up; the others are added when
- * theirs is back, after the time of a replacement. A member votes with host up and disk there; leaders are elected in no time. Differs from quorum-disk-loss.ts, where a member with a lost disk does not crash
- * and a replacement stands still without a majority.
+ * A Markov model of a quorum in which the hosts and disks of members fail independently.
+ *
+ * Hosts crash and are repaired. Disks are destroyed at the same rate whether their host is up or down. A
+ * replacement starts at once and takes an exponential time; if there is no majority when it is ready, it
+ * waits for one. When a majority of the disks is destroyed, all replacements are abandoned, and the quorum is
+ * restored from a backup with the members whose hosts are up. Each other member is added one replacement time
+ * after its host is back. A member votes if its host is up and it has its disk. Elections take no time.
+ *
+ * In quorum-disk-loss.ts, by contrast, a member without its disk cannot crash, and replacements pause without
+ * a majority.
  */
 import { crossings, explore, inSet, stationaryGth } from "./markov-chain.ts";
 
 export interface MemberDisks {
-  /** Voters; the majority is floor(n/2) + 1. */
+  /** The number of members. A majority is floor(n/2) + 1. */
   readonly n: number;
-  /** l, m, d, r, w: per unit of time. */
+  /** The crash rate of a host. This and the following rates are in the same unit of time. */
   readonly crashRate: number;
   readonly repairRate: number;
   readonly diskLossRate: number;
@@ -19,17 +23,23 @@ export interface MemberDisks {
   readonly restoreRate: number;
 }
 
-/** Members by [host up, host down] and disk: there, being replaced, replacement waiting; and those that are members no more. */
+/**
+ * The number of members in each condition. `there`, `replacing` and `waiting` count the members whose disk is
+ * intact, being replaced, or replaced but waiting for a majority, each as [host up, host down].
+ */
 interface State {
   readonly there: readonly [number, number];
   readonly replacing: readonly [number, number];
   readonly waiting: readonly [number, number];
-  /** Their host is down; it is up and they are being added; they are ready and wait for a leader. */
+  /**
+   * The members that a restore left out, as [host down, host up and being added, ready and waiting for a
+   * leader].
+   */
   readonly outside: readonly [number, number, number];
   readonly isRestoring: boolean;
 }
 
-/** Shares of time and frequencies in the long run. */
+/** Returns the quorum's long-run unavailability, outage frequency and data loss frequency. */
 export function memberDisks({
   n,
   crashRate,
@@ -65,7 +75,10 @@ export function memberDisks({
       outside: [down, joining, 0],
     };
   };
-  /** The group is those whose host is up; without any, a restore goes on until there is one: the first to be repaired. */
+  /**
+   * Returns the state after a restore onto the `up` members whose hosts are up. If no host is up, the restore
+   * lasts until the first is repaired.
+   */
   const reformed = (up: number): State => ({
     there: [up, 0],
     replacing: [0, 0],

@@ -1,51 +1,66 @@
 /**
- * How long a recovery takes whose clocks run one after the other: the law of a sum of independent times, one of which
- * may be an operator with a lognormal reaction. Bounded times are convolved on a grid, each cell's probability spread
- * evenly over it; the lognormal part is integrated over the normal density by the trapezoidal rule.
+ * Computes the distribution of a recovery time that is a sum of independent delays, one of which may be an
+ * operator's lognormal response time. Bounded delays are convolved on a grid, with each cell's probability
+ * spread evenly over the cell. The lognormal delay is integrated over the normal density by the trapezoidal
+ * rule.
  */
 
-/** Width of a cell, s. Rounding a uniform time to cells adds at most STEP^2 / 6 to its variance. */
+/**
+ * The width of a grid cell, in seconds. Rounding a uniform time to cells adds at most STEP^2 / 6 to its
+ * variance.
+ */
 const STEP = 0.5;
 
-/** The 95 % quantile of the standard normal law. */
+/** The 95 % quantile of the standard normal distribution. */
 const Z95 = 1.6448536269514722;
 
-/** A bounded time: the probabilities of the cells centred at (first + i) STEP. */
+/**
+ * The distribution of a bounded time. `mass[i]` is the probability of the cell centered at (`first` + i)
+ * STEP.
+ */
 interface Bounded {
   readonly first: number;
   readonly mass: Float64Array;
 }
 
-/** A lognormal time at points of equal distance in its logarithm, with the probability each stands for, s. */
+/**
+ * A discretized lognormal distribution: times in seconds, evenly spaced on a log scale, and their
+ * probabilities.
+ */
 interface Lognormal {
   readonly values: Float64Array;
   readonly weights: Float64Array;
 }
 
-/** The sum of a bounded time and, perhaps, a lognormal one. */
+/** The distribution of a bounded time plus an optional lognormal time. */
 export interface Time {
   readonly bounded: Bounded;
   readonly operator?: Lognormal;
 }
 
-/** Every time from `min` to `max` equally likely, s. */
+/** Returns the uniform distribution from `min` to `max` seconds. */
 export function uniform(min: number, max: number): Time {
   if (min === max) return certain(min);
   const first = Math.round(min / STEP);
   const mass = new Float64Array(Math.round(max / STEP) - first + 1).map((_, i) => {
-    const centre = (first + i) * STEP;
-    const overlap = Math.min(max, centre + STEP / 2) - Math.max(min, centre - STEP / 2);
+    const center = (first + i) * STEP;
+    const overlap = Math.min(max, center + STEP / 2) - Math.max(min, center - STEP / 2);
     return Math.max(0, overlap) / (max - min);
   });
   return { bounded: { first, mass } };
 }
 
-/** Always so long, s; a multiple of a grid cell. */
+/**
+ * Returns the distribution of a constant time of `value` seconds, which must be a multiple of the cell width.
+ */
 export function certain(value: number): Time {
   return { bounded: { first: Math.round(value / STEP), mass: Float64Array.of(1) } };
 }
 
-/** Lognormal with this median and 95 % quantile, s; up to 7 standard deviations of its logarithm to both sides. */
+/**
+ * Returns the lognormal distribution with the given median and 95 % quantile in seconds, truncated at 7
+ * standard deviations of its logarithm on both sides.
+ */
 export function lognormal(median: number, p95: number): Time {
   const sigma = Math.log(p95 / median) / Z95;
   const width = 0.01;
@@ -55,39 +70,39 @@ export function lognormal(median: number, p95: number): Time {
   return { ...certain(0), operator: { values, weights } };
 }
 
-/** One after the other; at most one of them is lognormal. */
+/** Returns the distribution of the sum of independent times, of which at most one may be lognormal. */
 export function sum(...times: readonly Time[]): Time {
   const heavy = times.filter(({ operator }) => operator !== undefined);
   if (heavy.length > 1) throw new Error("the sum of two lognormal times is not supported");
   return { bounded: times.map(({ bounded }) => bounded).reduce(convolve), operator: heavy[0]?.operator };
 }
 
-/** Whichever of two independent bounded times is over later. */
+/** Returns the distribution of the maximum of two independent bounded times. */
 export function later(a: Time, b: Time): Time {
   const last = Math.max(lastCell(a.bounded), lastCell(b.bounded));
   const first = Math.max(a.bounded.first, b.bounded.first);
   let below = 0;
   const mass = new Float64Array(last - first + 1).map((_, i) => {
     const upTo = cellsUpTo(a.bounded, first + i) * cellsUpTo(b.bounded, first + i);
-    const own = upTo - below;
+    const cellMass = upTo - below;
     below = upTo;
-    return own;
+    return cellMass;
   });
   return { bounded: { first, mass } };
 }
 
-/** Earliest and latest value of a bounded time, s. */
+/** Returns the smallest and largest value of a bounded time, in seconds. */
 export function range({ bounded }: Time): [number, number] {
   return [bounded.first * STEP, lastCell(bounded) * STEP];
 }
 
-/** P(time <= t). */
+/** Returns the probability that the time is at most `t`. */
 export function cdf({ bounded, operator }: Time, t: number): number {
   if (operator === undefined) return boundedCdf(cumulated(bounded), bounded.first, t);
   return overLognormal(operator, (reaction) => boundedCdf(cumulated(bounded), bounded.first, t - reaction));
 }
 
-/** E g(time). */
+/** Returns the expected value of `g` applied to the time. */
 export function expectation({ bounded, operator }: Time, g: (time: number) => number): number {
   const overCells = (reaction: number) =>
     bounded.mass.reduce((total, mass, i) => total + mass * g(reaction + (bounded.first + i) * STEP), 0);
@@ -98,7 +113,7 @@ export function mean(time: Time): number {
   return expectation(time, (t) => t);
 }
 
-/** E min(time, limit): the integral of 1 - F, by the trapezoidal rule. */
+/** Returns E[min(time, limit)], by integrating the survival function with the trapezoidal rule. */
 export function meanUpTo(time: Time, limit: number, steps = 2000): number {
   const width = limit / steps;
   let total = (1 - cdf(time, 0) + (1 - cdf(time, limit))) / 2;
@@ -106,7 +121,10 @@ export function meanUpTo(time: Time, limit: number, steps = 2000): number {
   return total * width;
 }
 
-/** The largest distance between the empirical distribution function of a sample and that of a time, times root n. */
+/**
+ * Returns the Kolmogorov-Smirnov statistic: the largest distance between the empirical CDF of `sample` and
+ * the CDF of `time`, multiplied by the square root of the sample size.
+ */
 export function kolmogorovSmirnov(sample: readonly number[], time: Time): number {
   const sorted = [...sample].sort((a, b) => a - b);
   const n = sorted.length;
@@ -119,8 +137,9 @@ export function kolmogorovSmirnov(sample: readonly number[], time: Time): number
 }
 
 /**
- * P(K > x) of the limiting law of the statistic above (Kolmogorov 1933), 2 sum of (-1)^(j-1) exp(-2 j^2 x^2); a little
- * too large for finite samples and for laws with atoms.
+ * Returns the asymptotic probability that the Kolmogorov-Smirnov statistic exceeds `x`, 2 sum (-1)^(j-1)
+ * exp(-2 j^2 x^2) (Kolmogorov 1933). It is slightly too large for finite samples and for distributions with
+ * atoms.
  */
 export function kolmogorovTail(x: number): number {
   let total = 0;
@@ -142,22 +161,22 @@ function lastCell({ first, mass }: Bounded): number {
   return first + mass.length - 1;
 }
 
-function cellsUpTo(law: Bounded, cell: number): number {
-  if (cell < law.first) return 0;
-  return cumulated(law)[Math.min(cell, lastCell(law)) - law.first];
+function cellsUpTo(distribution: Bounded, cell: number): number {
+  if (cell < distribution.first) return 0;
+  return cumulated(distribution)[Math.min(cell, lastCell(distribution)) - distribution.first];
 }
 
-const known = new WeakMap<Bounded, Float64Array>();
+const cumulativeSums = new WeakMap<Bounded, Float64Array>();
 
-function cumulated(law: Bounded): Float64Array {
-  let sums = known.get(law);
+function cumulated(distribution: Bounded): Float64Array {
+  let sums = cumulativeSums.get(distribution);
   if (sums === undefined) {
     let total = 0;
-    sums = law.mass.map((mass) => {
+    sums = distribution.mass.map((mass) => {
       total += mass;
       return total;
     });
-    known.set(law, sums);
+    cumulativeSums.set(distribution, sums);
   }
   return sums;
 }
@@ -171,7 +190,7 @@ function boundedCdf(sums: Float64Array, first: number, t: number): number {
   return below + (position - cell) * (sums[cell] - below);
 }
 
-/** E g(X) of a lognormal X. */
+/** Returns E[g(X)] for a lognormal X. */
 function overLognormal({ values, weights }: Lognormal, g: (value: number) => number): number {
   let total = 0;
   for (let i = 0; i < values.length; i++) total += weights[i] * g(values[i]);

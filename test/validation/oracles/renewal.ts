@@ -1,15 +1,19 @@
 /**
- * One unit that is up for a lifetime X, down for a repair R, up for the next X, and so on, all independent.
+ * Results of renewal theory for one unit that alternates between independent lifetimes X and repair times R.
  */
 
-/** Long-run share of time down, any laws: mean repair over mean cycle (renewal reward). */
+/**
+ * Returns the long-run fraction of time down, for any distributions. By the renewal-reward theorem, it is the
+ * mean repair time divided by the mean cycle.
+ */
 export function longRunUnavailability(meanUp: number, meanDown: number): number {
   return meanDown / (meanUp + meanDown);
 }
 
 /**
- * X = up, R = down exactly, starting up: each full cycle adds `down`, the last part adds what exceeds `up`. Failures
- * are at up + j (up + down); one at the very end of the duration counts.
+ * Returns the downtime and number of failures within `duration` of a unit that starts up and has fixed `up`
+ * and `down` times. Each full cycle adds `down`, and the last partial cycle adds whatever exceeds `up`.
+ * Failures occur at up + j (up + down), and one exactly at the end counts.
  */
 export function deterministicCycles(
   up: number,
@@ -24,26 +28,30 @@ export function deterministicCycles(
 }
 
 /**
- * Expected failures in [0, T] with exponential laws (rates l, m), up at 0: l times the expected time up,
- * T - u (T - (1 - exp(-a T)) / a) with a = l + m, u = l / a.
+ * Returns the expected number of failures within T = `duration` of a unit that starts up and has exponential
+ * times with failure rate `l` and repair rate `m`. It is l times the expected uptime, T - u (T - (1 - exp(-a
+ * T)) / a), with a = l + m and u = l / a.
  */
 export function expectedFailuresExponential(l: number, m: number, duration: number): number {
   const a = l + m;
   return l * (duration - (l / a) * (duration + Math.expm1(-a * duration) / a));
 }
 
-/** M(t) at 0, T/steps, .., T. */
+/** The expected number of failures M(t) at the times 0, `step`, 2 `step`, and so on. */
 export interface RenewalFunction {
   readonly step: number;
   readonly values: readonly number[];
 }
 
 /**
- * Expected number of failures M(t) in [0, t] of a unit new at 0 with lifetime law F and a repair of exactly `repair`
- * (0: renewed at once): conditioning on the first failure at x, M(t) = F(t) + int_0^t M(t - repair - x) dF(x).
- * The integral is a sum over steps h of M(t - repair - midpoint) (F(ih) - F((i-1)h)), M between grid points being
- * interpolated linearly and solved for where it reaches the point in hand (as in Xie 1989 for repair 0).
- * Error is of order h^2 for a smooth F; halve the step to see it. `repair` must be 0 or at least one step.
+ * Solves the renewal equation for M(t), the expected number of failures in [0, t] of a new unit with the
+ * lifetime distribution F = `cdf` and a fixed `repair` time. Conditioning on the first failure at x gives
+ * M(t) = F(t) + int_0^t M(t - repair - x) dF(x).
+ *
+ * The integral becomes a sum over steps h of M(t - repair - midpoint) (F(ih) - F((i-1)h)). M is interpolated
+ * linearly between grid points, and solved for where the sum involves the current point (as in Xie 1989 for
+ * instant repairs). For a smooth F the error is of order h^2; halve the step to estimate it. `repair` must be
+ * 0 or at least one step.
  */
 export function renewalFunction(
   cdf: (x: number) => number,
@@ -57,30 +65,31 @@ export function renewalFunction(
   const values = [0];
   for (let n = 1; n <= steps; n++) {
     let sum = f[n];
-    let own = 0; // weight of M(t_n) itself, through the midpoint of the first step
+    let selfWeight = 0; // The weight of M(t_n) itself, from the midpoint of the first step.
     for (let i = 1; i <= n; i++) {
       const at = n - i + 0.5 - repair / step;
       if (at <= 0) break;
       const low = Math.floor(at);
       const share = at - low;
       const mass = f[i] - f[i - 1];
-      if (low + 1 === n) own += mass * share;
+      if (low + 1 === n) selfWeight += mass * share;
       else sum += mass * share * values[low + 1];
       sum += mass * (1 - share) * values[low];
     }
-    values.push(sum / (1 - own));
+    values.push(sum / (1 - selfWeight));
   }
   return { step, values };
 }
 
-/** M(T). */
+/** Returns the expected number of failures over the whole duration of the renewal function `m`. */
 export function expectedFailures(m: RenewalFunction): number {
   return m.values[m.values.length - 1];
 }
 
 /**
- * Expected downtime in [0, T] for a repair of exactly R: at time t the unit is down when a failure fell in (t - R, t],
- * so the expected downtime is int_0^T M(t) - M(t - R) dt = int_(T-R)^T M(t) dt. Trapezoids on the grid of M.
+ * Returns the expected downtime in [0, T] for a fixed repair time R. The unit is down at time t if it failed
+ * in (t - R, t], so the result is int_0^T M(t) - M(t - R) dt = int_(T-R)^T M(t) dt. The integral uses the
+ * trapezoidal rule on the grid of the renewal function M.
  */
 export function expectedDowntime({ step, values }: RenewalFunction, repair: number): number {
   const end = (values.length - 1) * step;
@@ -97,20 +106,24 @@ export function expectedDowntime({ step, values }: RenewalFunction, repair: numb
   return integral(end) - integral(end - repair);
 }
 
-/** Long-run line of the renewal function with repair 0: t/mean + (variance - mean^2) / (2 mean^2). */
+/**
+ * Returns the asymptote of the renewal function with instant repairs: t/mean + (variance - mean^2) / (2
+ * mean^2).
+ */
 export function renewalAsymptote(t: number, mean: number, secondMoment: number): number {
   return t / mean + secondMoment / (2 * mean * mean) - 1;
 }
 
-/** E min(X, b) of an exponential lifetime of rate l: (1 - exp(-l b)) / l. */
+/** Returns E[min(X, b)] for an exponential lifetime X with rate `l`. */
 export function meanCutExponential(l: number, b: number): number {
   return -Math.expm1(-l * b) / l;
 }
 
 /**
- * A unit that must boot for exactly b after each repair, its next lifetime running from the repair's end (it can fail
- * while booting, and does not serve then): per cycle of mean E X + E R it serves E max(0, X - b) = E X - E min(X, b).
- * Exponential lifetime of rate l: unavailability 1 - (exp(-l b) / l) / (1/l + mean repair).
+ * Returns the unavailability of a unit that boots for exactly b = `boot` after each repair. Its exponential
+ * lifetime X of rate `l` starts at the end of the repair, so it can fail while booting. In a cycle of mean
+ * E[X] + E[R], it serves for E[max(0, X - b)] = E[X] - E[min(X, b)]. The unavailability is therefore 1 -
+ * (exp(-l b) / l) / (1/l + meanRepair).
  */
 export function bootAfterRepairUnavailability(l: number, meanRepair: number, boot: number): number {
   return (meanRepair + meanCutExponential(l, boot)) / (1 / l + meanRepair);

@@ -1,15 +1,20 @@
 /**
- * b instances to restart at time 0, c at a time; each takes a boot of B seconds.
+ * Closed forms for a restart queue: b instances are queued at time 0, c boot at a time, and each boot takes B
+ * seconds.
  */
 
-/** Completion of the j-th (1-based) with boots of exactly B: they go in waves of c, so ceil(j / c) B. */
+/**
+ * Returns when the `j`-th instance, counted from 1, is back if each boot takes exactly `boot`. Instances boot
+ * in waves of `concurrent`.
+ */
 export function completionTime(j: number, concurrent: number, boot: number): number {
   return Math.ceil(j / concurrent) * boot;
 }
 
 /**
- * Mean time until an instance is back. With f = floor(b/c) full waves and a rest of b - f c in wave f + 1:
- * sum of completions = B (c f (f+1) / 2 + (b - f c)(f + 1)). `concurrent` finite.
+ * Returns the mean time until an instance is back, for b `instances`, a finite c = `concurrent` and B =
+ * `boot`. With f = floor(b/c) full waves and b - f c instances in wave f + 1, the completion times sum to B
+ * (c f (f+1) / 2 + (b - f c)(f + 1)).
  */
 export function meanCompletion(instances: number, concurrent: number, boot: number): number {
   const full = Math.floor(instances / concurrent);
@@ -17,14 +22,15 @@ export function meanCompletion(instances: number, concurrent: number, boot: numb
   return (boot * ((concurrent * full * (full + 1)) / 2 + rest * (full + 1))) / instances;
 }
 
-/** Mean time in the queue before the boot begins, s. */
+/** Returns the mean time that an instance waits in the queue before it boots, in seconds. */
 export function meanWait(instances: number, concurrent: number, boot: number): number {
   return meanCompletion(instances, concurrent, boot) - boot;
 }
 
 /**
- * Completions, first to last in order of assignment, when instances are dealt out to h hosts in turn and each host starts
- * c at a time from its own queue. Equal to one queue with h c at a time, for floor(floor(j/h)/c) = floor(j/(h c)).
+ * Returns the completion times, in order of assignment, if instances are assigned round-robin to h `hosts`
+ * that each boot c = `concurrentPerHost` at a time. This equals a single queue with h c at a time, because
+ * floor(floor(j/h)/c) = floor(j/(h c)).
  */
 export function spreadCompletions(
   instances: number,
@@ -38,7 +44,10 @@ export function spreadCompletions(
   });
 }
 
-/** Completions when boots differ: each in turn goes to the server that is free first. */
+/**
+ * Returns the completion times of boots of different lengths, each of which goes in turn to the first server
+ * that is free.
+ */
 export function listSchedule(boots: readonly number[], servers: number): number[] {
   const freeAt = new Array<number>(servers).fill(0);
   return boots.map((boot) => {
@@ -48,7 +57,10 @@ export function listSchedule(boots: readonly number[], servers: number): number[
   });
 }
 
-/** Mean time until all of b exponential boots (mean 1/rate) are done, c at a time: min(i, c) race with i left. */
+/**
+ * Returns the mean time until all `instances` have booted, `concurrent` at a time, if boot times are
+ * exponential with `rate`. With i instances left, the next finishes at min(i, concurrent) times that rate.
+ */
 export function meanMakespanExponential(instances: number, concurrent: number, rate: number): number {
   let sum = 0;
   for (let left = 1; left <= instances; left++) sum += 1 / (Math.min(left, concurrent) * rate);

@@ -1,36 +1,39 @@
 /**
- * Hosts that share failure domains (racks, feeds): given which domains are up, hosts are independent, so condition on the
- * domain states and multiply.
+ * Computes the availability of hosts that share failure domains such as racks and feeds. Hosts are
+ * independent given the state of the domains, so the formulas condition on that state.
  *
- * Condition for all of it: every domain and every host runs its own clock whatever the others do (a host goes on ageing
- * and being repaired while its domain is down) and serves again the moment its domain is back (no boot). Then all parts
- * are independent in the long run and only means of lifetimes and repairs matter.
+ * They assume that every domain and host fails and is repaired regardless of the others, so a host keeps
+ * aging and being repaired while its domain is down. They also assume that a host serves again as soon as its
+ * domain is back, without booting. All components are then independent in the long run, and only their mean
+ * lifetimes and repair times matter.
  */
 import { binomial, poissonBinomial, tailUnavailability } from "./k-of-n.ts";
 
-/** A part with two states: domain or host. */
+/** A domain or host, which is either up or down. */
 export interface Part {
-  /** Mean operating time from repair to failure, s. */
+  /** The mean time from a repair to the next failure, in seconds. */
   readonly meanUp: number;
-  /** Mean time from failure to repair, s. */
+  /** The mean time from a failure to its repair, in seconds. */
   readonly meanDown: number;
 }
 
-/** At least `need` of `domains` (indices) must be up. */
+/**
+ * A requirement that at least `need` of `domains` are up. `domains` holds indices into the site's domains.
+ */
 export interface Requirement {
   readonly need: number;
   readonly domains: readonly number[];
 }
 
 export interface DomainHost extends Part {
-  /** All of them must hold for the host to serve. */
+  /** The requirements that must all hold for the host to serve. */
   readonly requirements: readonly Requirement[];
 }
 
 export interface Site {
   readonly domains: readonly Part[];
   readonly hosts: readonly DomainHost[];
-  /** Hosts that must serve. */
+  /** The number of hosts that must serve. */
   readonly need: number;
 }
 
@@ -38,7 +41,7 @@ export function downShare({ meanUp, meanDown }: Part): number {
   return meanDown / (meanUp + meanDown);
 }
 
-/** Unavailability of a site by visiting all 2^D states of its domains. */
+/** Returns a site's unavailability by enumerating all states of its domains. */
 export function siteUnavailability({ domains, hosts, need }: Site): number {
   return siteUnavailabilityGiven(
     domains.map(downShare),
@@ -58,7 +61,7 @@ function siteUnavailabilityGiven(
   for (let state = 0; state < 1 << domainDown.length; state++) {
     const up = (d: number) => ((state >> d) & 1) === 0;
     const weight = domainDown.reduce((p, u, d) => p * (up(d) ? 1 - u : u), 1);
-    const served = requirements.map((all) => all.every((r) => r.domains.filter(up).length >= r.need));
+    const served = requirements.map((ofHost) => ofHost.every((r) => r.domains.filter(up).length >= r.need));
     const serving = poissonBinomial(hostDown.map((u, h) => (served[h] ? 1 - u : 0)));
     for (let count = 0; count < need && count < serving.length; count++) sum += weight * serving[count];
   }
@@ -66,10 +69,10 @@ function siteUnavailabilityGiven(
 }
 
 /**
- * Outages per second of a site: sum over the parts of (failures of the part per second) x (probability that its failure
- * is the one that matters), the latter being P(down | part down) - P(down | part up), for the others are independent of
- * it and more parts up never hurts. Failures per second of a part: 1 / (meanUp + meanDown). Two parts never fail at the
- * same instant.
+ * Returns a site's outages per second. Each component contributes its failure frequency, 1 / (meanUp +
+ * meanDown), times the probability that its failure takes the site down. That probability is P(down |
+ * component down) - P(down | component up), because components are independent and a repair never takes the
+ * site down. Two components never fail at the same instant.
  */
 export function siteOutageFrequency({ domains, hosts, need }: Site): number {
   const domainDown = domains.map(downShare);
@@ -88,8 +91,10 @@ export function siteOutageFrequency({ domains, hosts, need }: Site): number {
 }
 
 /**
- * 2 of 3 needed, two of the hosts in domain A and one in B. A down leaves one host at most: lost. A up and B down: both
- * hosts of A are needed, 1 - (1-u)^2. Both up: 3 u^2 - 2 u^3.
+ * Returns the unavailability of 2 of 3 hosts, of which two are in domain A and one is in domain B. The
+ * arguments are unavailabilities. If A is down, at most one host is left, which is too few. If only B is
+ * down, both hosts of A are needed, which gives 1 - (1-u)^2 for u = `host`. If both domains are up, the
+ * unavailability is 3 u^2 - 2 u^3.
  */
 export function twoPlusOneUnavailability(domainA: number, domainB: number, host: number): number {
   const withoutB = 1 - (1 - host) * (1 - host);
@@ -97,7 +102,10 @@ export function twoPlusOneUnavailability(domainA: number, domainB: number, host:
   return domainA + (1 - domainA) * (domainB * withoutB + (1 - domainB) * both);
 }
 
-/** All hosts hang on one of two feeds: both feeds down takes all, else k of n. */
+/**
+ * Returns the unavailability of `need` of `n` hosts that all run on either of two feeds. All hosts are down
+ * if both feeds are, and otherwise they form a k-of-n system.
+ */
 export function twoFeedsUnavailability(
   feedA: number,
   feedB: number,
@@ -110,8 +118,9 @@ export function twoFeedsUnavailability(
 }
 
 /**
- * Racks of hosts: the number serving in a rack is 0 when it is down, binomial when it is up; racks are independent, so
- * their distributions convolve. `need` of all hosts must serve.
+ * Returns the unavailability of a service that needs `need` of the hosts in several racks. The number of
+ * hosts serving in a rack is 0 if the rack is down, and otherwise binomial. Racks are independent, so their
+ * distributions are convolved.
  */
 export function racksUnavailability(
   hostsPerRack: readonly number[],
@@ -130,7 +139,7 @@ export function racksUnavailability(
   return serving.slice(0, need).reduce((sum, p) => sum + p, 0);
 }
 
-/** Distribution of a sum of two independent counts. */
+/** Returns the distribution of the sum of two independent counts. */
 export function convolve(a: readonly number[], b: readonly number[]): number[] {
   const sum = new Array<number>(a.length + b.length - 1).fill(0);
   for (let i = 0; i < a.length; i++) for (let j = 0; j < b.length; j++) sum[i + j] += a[i] * b[j];

@@ -1,6 +1,6 @@
 /**
- * When copies that begin together end, if each is over some hosts, every host shares what it has equally among the copies
- * at it, and a copy goes at the rate of its slowest host.
+ * Computes when data copies that start together finish. Each copy involves several hosts, each host divides
+ * its bandwidth equally among its copies, and a copy runs at the rate of its slowest host.
  */
 
 export interface Copy {
@@ -8,7 +8,10 @@ export interface Copy {
   readonly bytes: number;
 }
 
-/** `bandwidth`: of each host, bytes/s. Returns when each copy ends, s. */
+/**
+ * Returns the time at which each copy ends, in seconds. `bandwidth` is that of each host, in bytes per
+ * second.
+ */
 export function endsOfCopies(copies: readonly Copy[], bandwidth: readonly number[]): number[] {
   const ends = copies.map(() => Number.NaN);
   const left = copies.map(({ bytes }) => bytes);

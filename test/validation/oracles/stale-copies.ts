@@ -1,7 +1,8 @@
 /**
- * Copies of a volume on hosts that fail and return one by one (rates l and m each, exponential), kept up to date in no
- * time while any current copy can be reached and never rebuilt elsewhere. The copy that failed last is the only one with
- * all that was written: once all have failed, only its return helps, and its destruction loses data.
+ * A Markov model of a volume's copies on hosts that fail at rate l and return at rate m, independently.
+ * Copies are updated instantly while any current copy is reachable, and are never rebuilt elsewhere. Only the
+ * copy that failed last has all writes. So once all copies have failed, only that copy's return ends the
+ * outage, and its destruction loses data.
  */
 import { explore, inSet, meanTimeToAbsorption, stationaryGth } from "./markov-chain.ts";
 
@@ -14,7 +15,10 @@ export interface Copies {
 }
 
 interface State {
-  /** Hosts up; whether the last current copy is down, so that those that are up are of no use. */
+  /**
+   * The number of hosts up. `isWaiting` is true while the last current copy is down, so that the copies that
+   * are up are stale.
+   */
   readonly up: number;
   readonly isWaiting: boolean;
   readonly isLost: boolean;
@@ -43,13 +47,13 @@ function chain({ copies, l, m, diskLoss }: Copies) {
   );
 }
 
-/** Share of time without a current copy in reach; disks are never destroyed. */
+/** Returns the fraction of time in which no current copy is reachable, if disks are never destroyed. */
 export function unavailabilityOfCopies(copies: Omit<Copies, "diskLoss">): number {
   const { states, q } = chain({ ...copies, diskLoss: 0 });
   return inSet(stationaryGth(q), (state) => states[state].isWaiting);
 }
 
-/** Mean time from all up to the loss of data, in the unit of 1 / l. */
+/** Returns the mean time to data loss, starting with all hosts up, in the time unit of the rates. */
 export function meanTimeToStaleLoss(copies: Copies): number {
   const { states, q } = chain(copies);
   return meanTimeToAbsorption(q, (state) => states[state].isLost)[0];

@@ -1,18 +1,19 @@
 /**
- * Storage whose pieces are in several places, of which a majority must serve: when it is down, from a Markov chain over
- * which places are up and which pieces have everything. Places fail and are repaired at constant rates; a piece that is
- * missing while the rest goes on misses what is written, at once, and has it again at once when it is back and another
- * piece of data has it. Nothing is written while the storage is down, so that what is lost then misses nothing.
+ * Computes the unavailability of storage whose replicas and witnesses are spread over several sites and need
+ * a majority. It uses a Markov chain on which sites are up and which members are current. Sites fail and are
+ * repaired at constant rates. A member that is down while the storage serves becomes stale at once, and
+ * catches up instantly when both it and a current data replica are up. Nothing is written while the storage
+ * is down, so a member that fails then stays current.
  */
 import { explore, stationaryGth } from "./markov-chain.ts";
 import type { Part } from "./shared-domains.ts";
 
 export interface Stretched {
-  /** Places that fail. */
+  /** The sites, each of which fails independently. */
   readonly places: readonly Part[];
-  /** Index of the place each piece is at; those of data first. */
+  /** The index in `places` of each data replica, followed by that of each witness. */
   readonly pieces: readonly number[];
-  /** How many of the pieces hold data; and how many of all must serve. */
+  /** The number of data replicas. `need` is the number of replicas and witnesses that must serve. */
   readonly copies: number;
   readonly need: number;
 }
@@ -32,7 +33,7 @@ export function stretchedUnavailability(storage: Stretched): number {
     first,
     (state) =>
       storage.places.map(({ meanUp, meanDown }, place) => ({
-        to: turned(storage, state, place),
+        to: toggled(storage, state, place),
         rate: 1 / (state.isUp[place] ? meanUp : meanDown),
       })),
     key,
@@ -41,11 +42,14 @@ export function stretchedUnavailability(storage: Stretched): number {
   return states.reduce((sum, state, i) => sum + (serves(storage, state) ? 0 : weights[i]), 0);
 }
 
-function turned(storage: Stretched, { isUp, isCurrent }: State, place: number): State {
+function toggled(storage: Stretched, { isUp, isCurrent }: State, place: number): State {
   return settled(storage, { isUp: isUp.map((up, i) => (i === place ? !up : up)), isCurrent });
 }
 
-/** What comes at once: who is back gets what it misses; who is away misses what is written from now on. */
+/**
+ * Returns the state after the instant transitions: members that are back catch up, and members that are down
+ * become stale if the storage serves.
+ */
 function settled(storage: Stretched, { isUp, isCurrent }: State): State {
   const { pieces, copies } = storage;
   const canRead = pieces.some((place, i) => i < copies && isUp[place] && isCurrent[i]);
@@ -57,5 +61,5 @@ function settled(storage: Stretched, { isUp, isCurrent }: State): State {
 
 function serves({ pieces, copies, need }: Stretched, { isUp, isCurrent }: State): boolean {
   const serving = pieces.map((place, i) => isUp[place] && isCurrent[i]);
-  return serving.filter((one) => one).length >= need && serving.slice(0, copies).includes(true);
+  return serving.filter((isServing) => isServing).length >= need && serving.slice(0, copies).includes(true);
 }

@@ -1,30 +1,38 @@
 /**
- * An instance that is detected dead d after its host fails and restarted elsewhere in r, capacity being ample.
+ * Closed forms for an instance whose host failure is detected after a time d, and which then restarts on
+ * another host in a time r. Capacity is assumed to be ample.
  */
 import { type Generator, generator, stationary } from "./markov-chain.ts";
 
 /**
- * (d + r) / (MTTF + d + r), MTTF being the host's mean operating time to failure.
+ * Returns the unavailability (d + r) / (MTTF + d + r) for `detection` d, `restart` r and the host's mean time
+ * to failure.
  *
- * Exact for any law of lifetime when each cycle gives the instance a whole lifetime drawn anew: it comes back on the
- * same host after d + r and the host's clock starts then. When it moves to another host, which has been up for a while,
- * its next cycle is that host's *remaining* life. That has the same law only for exponential lifetimes; then this is
- * exact if hosts cannot fail during r (see `movingUnavailability` for when they can), whatever the laws of d and r.
- * Averaged over instances that are kept spread evenly over the hosts that are up it holds for any lifetime, for then
- * each instance sees 1/MTTF failures per second of running, up to the imbalance.
+ * This is exact for any lifetime distribution if each cycle gives the instance a whole new lifetime, as when
+ * it returns to the same host after d + r and the host's clock starts then. If it moves to a host that has
+ * been up for a while, its next cycle is that host's residual life, which has the same distribution only for
+ * exponential lifetimes. In that case the formula is exact for any distributions of d and r, provided that
+ * hosts cannot fail during r (otherwise see `movingUnavailability`).
+ *
+ * It also holds for any lifetime, up to the imbalance, as an average over instances that are kept evenly
+ * spread over the hosts that are up, because each then sees 1/MTTF failures per second of running.
  */
 export function restartUnavailability(meanTimeToFailure: number, detection: number, restart: number): number {
   return (detection + restart) / (meanTimeToFailure + detection + restart);
 }
 
-/** Mean remaining life at a random instant of operation: E X^2 / (2 E X); above E X for a decreasing hazard. */
+/**
+ * Returns the mean residual life at a random instant of operation, E[X^2] / (2 E[X]). It exceeds E[X] if the
+ * hazard decreases.
+ */
 export function meanResidualLife(mean: number, secondMoment: number): number {
   return secondMoment / (2 * mean);
 }
 
 /**
- * Instance restarted on a host chosen at random among many that have been running for long (age in its long-run law,
- * independent of the past): mean up time is the mean residual life. The limit of many hosts and fast repair.
+ * Returns the unavailability of an instance that restarts on a random host whose age is stationary and
+ * independent of the past, so that its mean uptime is the mean residual life. This is the limit of many hosts
+ * and fast repairs.
  */
 export function restartOnAgedHostUnavailability(
   mean: number,
@@ -36,28 +44,32 @@ export function restartOnAgedHostUnavailability(
 }
 
 /**
- * Exponential hosts of rate l that can also fail during the restart, which then begins anew elsewhere after another
- * detection. A cycle is one host: its remaining life X (mean 1/l), then d; the instance serves for max(0, X - r).
- * E max(0, X - r) = E exp(-l r) / l, so the unavailability is 1 - E exp(-l r) / (1 + l E d).
- * `restartTransform` is E exp(-l r): exp(-l r) for a fixed r, rho/(rho + l) for an exponential one of rate rho.
+ * Returns the unavailability of an instance whose hosts fail at the constant rate `l`, even during the
+ * restart, which then begins again elsewhere after another detection. A cycle is one host's residual life X,
+ * with mean 1/l, followed by the detection d. With restart time r, the instance serves for E[max(0, X - r)] =
+ * E[exp(-l r)] / l, so the unavailability is 1 - E[exp(-l r)] / (1 + l E[d]).
+ *
+ * `restartTransform` is E[exp(-l r)], which is exp(-l r) for a fixed r and rho/(rho + l) for an exponential r
+ * with rate rho.
  */
 export function movingUnavailability(l: number, meanDetection: number, restartTransform: number): number {
   return 1 - restartTransform / (1 + l * meanDetection);
 }
 
 /**
- * Mean detection when it takes `primary` if the failed host was the primary and `secondary` if not, each of n hosts
- * being the failed one equally often. This is a mean over *host failures* (exponential or at least alike: a primary
- * is a survivor, so with a decreasing hazard it fails less often than 1/n). With repair the primary's part is
- * 1 / (mean number of hosts up), see `primaryShareOfFailures`.
+ * Returns the mean detection time over host failures, if detection takes `primary` when the primary host
+ * fails and `secondary` otherwise. It assumes that each of the `n` hosts is equally likely to fail, as with
+ * exponential lifetimes. With a decreasing hazard, the primary, being a survivor, has less than 1/n of the
+ * failures. With repair times, its share is 1 / (mean number of hosts up); see `primaryShareOfFailures`.
  */
 export function mixedDetection(n: number, secondary: number, primary: number): number {
   return ((n - 1) * secondary + primary) / n;
 }
 
 /**
- * Part of the host failures that hit the primary: there is one whenever a host is up (elections neglected), failing at
- * l, among l x (hosts up) failures in all: P(some host up) / E(hosts up) = (1 - u^n) / (n (1 - u)).
+ * Returns the share of host failures that hit the primary. Ignoring elections, there is a primary whenever
+ * any host is up, and all hosts fail at the same rate `l`. The share is therefore P(some host up) / E[hosts
+ * up] = (1 - u^n) / (n (1 - u)), for a host unavailability u.
  */
 export function primaryShareOfFailures(n: number, l: number, m: number): number {
   const u = l / (l + m);
@@ -67,10 +79,13 @@ export function primaryShareOfFailures(n: number, l: number, m: number): number 
 }
 
 /**
- * Part of the failures under *one restarted, never migrated instance* that hit the primary; not 1/n, because both the
- * role and the instance live on survivors and a repaired host comes back with neither. n hosts, exponential, a repairer
- * each; the instance restarts on a host chosen at random among those up, the new primary is chosen likewise, both at
- * once; when no host is up the first repaired gets both. States: hosts up 0..n, instance on the primary or not.
+ * Returns the share of an instance's host failures that also hit the primary, for an instance that is
+ * restarted but never migrated. The share is not 1/n, because both the instance and the primary role move to
+ * surviving hosts, and a repaired host has neither.
+ *
+ * The `n` hosts fail at rate `l` and are repaired independently at rate `m`. The instance and the role each
+ * move instantly to a random host that is up. If no host is up, the first to be repaired gets both. The
+ * chain's state is the number of hosts up and whether the instance is on the primary.
  */
 export function primaryShareOfInstance(n: number, l: number, m: number): number {
   const pi = stationary(instanceAndPrimaryChain(n, l, m));
@@ -84,15 +99,18 @@ export function primaryShareOfInstance(n: number, l: number, m: number): number 
 }
 
 /**
- * The same for repairs so quick that all n are practically always up. Together -> apart: the host fails, l (n-2)/(n-1).
- * Apart -> together: its host fails and it lands on the primary, or the primary fails and its host is elected,
- * 2 l / (n-1). So 2 / n.
+ * Returns `primaryShareOfInstance` for repairs so quick that all `n` hosts are practically always up. The
+ * instance and the primary role separate at rate l (n-2)/(n-1), when their host fails. They meet at rate 2 l
+ * / (n-1), when the host of either fails and it moves to the host of the other. The share is therefore 2 / n.
  */
 export function primaryShareOfInstanceQuickRepair(n: number): number {
   return 2 / n;
 }
 
-/** State 2 up + (0: instance on the primary, 1: not). 1 and 3 do not occur and lead to 0 and 2 at once. */
+/**
+ * Returns the chain whose state is twice the number of hosts up, plus 1 if the instance is not on the
+ * primary. The states 1 and 3 cannot be reached, and lead to the states 0 and 2.
+ */
 function instanceAndPrimaryChain(n: number, l: number, m: number): Generator {
   return generator(2 * n + 2, (from, to) => {
     const up = from >> 1;
@@ -105,7 +123,7 @@ function instanceAndPrimaryChain(n: number, l: number, m: number): Generator {
     }
     if (to >> 1 !== up - 1) return 0;
     if (up === 1) return to === 0 ? l : 0;
-    const meets = 1 / (up - 1); // two picks out of up - 1 survivors, one of them settled, agree
+    const meets = 1 / (up - 1); // The probability of choosing one particular host among the up - 1 survivors.
     const toApart = (to & 1) === 1;
     if (!apart) return toApart ? l * (1 - meets) : l * meets + (up - 1) * l;
     return toApart ? 2 * l * (1 - meets) + (up - 2) * l : 2 * l * meets;

@@ -1,4 +1,7 @@
-/** What must hold of root causes, phases, chains and parts whatever happens: on random scenarios. */
+/**
+ * Checks the invariants of root causes, recovery phases, causal chains and per-component downtime on random
+ * scenarios.
+ */
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { PHASES } from "../../../src/engine/attribution/phases.ts";
@@ -14,7 +17,7 @@ type Rows = ReturnType<typeof rowsOf>;
 
 const SETTINGS = { seed: 20261121, numRuns: cases(8) };
 const REPLICATIONS = 3;
-/** Rounding of sums of differences of times, relative to the horizon. */
+/** The tolerance for rounding errors in sums of time differences, relative to the horizon. */
 const ROUNDING = 1e-9;
 
 function rowNumbers(columns: { replication: ArrayLike<number> }): number[] {
@@ -29,7 +32,10 @@ function expectPhasesToAddUp({ outages }: Rows, horizon: number): void {
   }
 }
 
-/** Every outage has a chain from the incident that set it off; every chain begins with its incident's part and ends with the service. */
+/**
+ * Asserts that every outage has a causal chain from its root cause to the service, and that every chain
+ * begins with its incident's component.
+ */
 function expectChains({ outages, chains, incidents }: Rows, parts: Parts): void {
   const key = (replication: number, outage: number, incident = -1) => `${replication} ${outage} ${incident}`;
   const byIncident = new Map<string, number[]>();
@@ -60,7 +66,10 @@ function expectChains({ outages, chains, incidents }: Rows, parts: Parts): void 
   }
 }
 
-/** A part is critical only while it contributes, contributes only while the service is down, and directly only while it is failed. */
+/**
+ * Asserts that a component is critical only while it contributes, contributes only while the service is down,
+ * and is a direct cause only while it is failed.
+ */
 function expectParts({ parts, replications }: Rows, model: Model): void {
   const observed = model.horizon - model.warmUp;
   const slack = ROUNDING * model.horizon;
@@ -81,8 +90,8 @@ function expectParts({ parts, replications }: Rows, model: Model): void {
   }
 }
 
-/** Something is to blame for all the time that a service with a known cause is down. */
-function expectBlame({ parts, outages }: Rows): void {
+/** Asserts that all downtime with a known cause is attributed to at least one component. */
+function expectAttribution({ parts, outages }: Rows): void {
   const contributing = new Map<string, number>();
   for (const row of rowNumbers(parts)) {
     const at = `${parts.replication[row]} ${parts.service[row]}`;
@@ -99,7 +108,7 @@ function expectBlame({ parts, outages }: Rows): void {
   }
 }
 
-test("downtime is all booked, to phases and to parts, and every outage has its chain", () => {
+test("all downtime is attributed to phases and to components, and every outage has a causal chain", () => {
   let outages = 0;
   const phases = new Set<string>();
   fc.assert(
@@ -112,7 +121,7 @@ test("downtime is all booked, to phases and to parts, and every outage has its c
       expectPhasesToAddUp(rows, model.horizon);
       expectChains(rows, new Parts(model));
       expectParts(rows, model);
-      expectBlame(rows);
+      expectAttribution(rows);
       outages += rows.outages.replication.length;
       for (const phase of PHASES)
         if (rows.outages[`${phase}_s`].some((seconds) => seconds > 0)) phases.add(phase);

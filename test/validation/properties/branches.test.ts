@@ -1,4 +1,4 @@
-/** Branches off the histories of random scenarios leave no trace in these. */
+/** Checks on random scenarios that rare-event branches do not affect the nominal path. */
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { BranchingSimulation } from "../../../src/engine/rare-events/branching-simulation.ts";
@@ -10,7 +10,10 @@ import { type Site, withAllCauses } from "./scenarios.ts";
 
 const SETTINGS = { seed: 20261223, numRuns: cases(5) };
 
-/** One replication; undefined where the site cannot be, as when its instances do not fit on its hosts. */
+/**
+ * Returns the rows of one replication with branches, or undefined if the site is invalid, as when its
+ * instances do not fit on its hosts.
+ */
 function withBranches(site: Site): ReturnType<typeof rowsOf> | undefined {
   try {
     const simulation = new BranchingSimulation(modelOf(site), { checked: true, migrations: true });
@@ -22,7 +25,7 @@ function withBranches(site: Site): ReturnType<typeof rowsOf> | undefined {
   }
 }
 
-test("they leave no trace in the ordinary history", () => {
+test("branches leave the nominal path unchanged", () => {
   let branches = 0;
   fc.assert(
     fc.property(withAllCauses, (site) => {
@@ -31,7 +34,7 @@ test("they leave no trace in the ordinary history", () => {
       const plain = simulate(modelOf(site), 1);
       branches += result.outages.branch.filter((branch) => branch >= 0).length;
       for (const table of ["activity", "violations", "migrations"] as const) {
-        // Incidents are numbered through all branches, whose events are counted.
+        // Incident numbers and event counts include the branches, so they are not compared.
         const {
           events: _events,
           incident: _incident,

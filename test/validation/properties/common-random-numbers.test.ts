@@ -1,16 +1,22 @@
-/** Randomness belongs to things: what is added to a scenario leaves the failures of everything else as they were. */
+/**
+ * Checks that each component has separate random streams, so that adding something to a scenario does not
+ * change the failures of the other components.
+ */
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { Simulation } from "../../../src/engine/simulation.ts";
 import { causeNames, partNames } from "../../../src/model/parts.ts";
-import { modelOf, type Part } from "../../behaviour/timelines/story.ts";
+import { modelOf, type Fragment } from "../../behaviour/timelines/story.ts";
 import { cases } from "../../support/cases.ts";
 import { rowsOf } from "../../support/simulate.ts";
 import { type Site, scenario, withClusters } from "./scenarios.ts";
 
 const SETTINGS = { seed: 20260719, numRuns: cases(8) };
 
-/** When and by which process each thing of the model failed in replication 0, and the shocks, in order. */
+/**
+ * Returns the component, cause and time of each failure and shock in replication 0, in order, and the names
+ * of all components.
+ */
 function failures(site: Site): { all: string[]; names: Set<string> } {
   const model = modelOf(site);
   const simulation = new Simulation(model, { migrations: true });
@@ -18,20 +24,20 @@ function failures(site: Site): { all: string[]; names: Set<string> } {
   const { incidents } = rowsOf(simulation);
   const causes = causeNames(model);
   const parts = partNames(model);
-  const all = Array.from(incidents.start_s).flatMap((start, row) => {
+  const lines = Array.from(incidents.start_s).flatMap((start, row) => {
     const cause = incidents.cause[row];
     const isOfModel = cause < model.causes.length;
     return isOfModel ? [`${parts[incidents.part[row]]}: ${causes[cause]} ${start}`] : [];
   });
-  return { all, names: new Set(parts) };
+  return { all: lines, names: new Set(parts) };
 }
 
 /**
- * Without what ties the histories of machines together on purpose: waiting for a repairer, failing when others go down,
- * what goes wrong in changes.
+ * Returns the site without the features that couple components on purpose: waiting for a repair crew,
+ * cascading failures, and failures during changes.
  */
-function withoutTies({ domains, changes, ...site }: Site): Site {
-  const { slip: _, ...ofFeed } = domains.feed.failures as Part;
+function withoutCoupling({ domains, changes, ...site }: Site): Site {
+  const { slip: _, ...ofFeed } = domains.feed.failures as Fragment;
   const { failures: __, ...patches } = changes.patches ?? {};
   return {
     ...withClusters({ domains, changes, ...site }, ({ hosts: { host }, ...cluster }) => ({
@@ -44,13 +50,13 @@ function withoutTies({ domains, changes, ...site }: Site): Site {
 }
 
 function withMore(site: Site, what: "host" | "instances" | "cluster" | "policies"): Site {
-  const { one } = site.clusters;
-  const { host } = one.hosts;
-  if (what === "cluster") return { ...site, clusters: { ...site.clusters, added: one } };
+  const { one: firstCluster } = site.clusters;
+  const { host } = firstCluster.hosts;
+  if (what === "cluster") return { ...site, clusters: { ...site.clusters, added: firstCluster } };
   const more = {
     host: { hosts: { host: { ...host, count: Number(host.count) + 1 } } },
     instances: {
-      instances: { ...one.instances, added: { count: 2, cpu: 1, memory: "1GiB", demand: "50%" } },
+      instances: { ...firstCluster.instances, added: { count: 2, cpu: 1, memory: "1GiB", demand: "50%" } },
     },
     policies: {
       policies: {
@@ -61,7 +67,7 @@ function withMore(site: Site, what: "host" | "instances" | "cluster" | "policies
   };
   return {
     ...site,
-    clusters: { ...site.clusters, one: { ...one, ...more[what] } },
+    clusters: { ...site.clusters, one: { ...firstCluster, ...more[what] } },
     ...(what === "policies" && { changes: { patches: { to: "one", every: "1d" } } }),
   };
 }
@@ -71,10 +77,10 @@ test.each([
   ["more instances", "instances"],
   ["another cluster", "cluster"],
   ["other policies", "policies"],
-] as const)("%s: the failures of everything else stay as they were", (_, what) => {
+] as const)("with %s, the existing components fail at the same times", (_, what) => {
   fc.assert(
     fc.property(scenario, (site) => {
-      const base = withoutTies(site);
+      const base = withoutCoupling(site);
       const before = failures(base);
       const after = failures(withMore(base, what));
       const kept = after.all.filter((line) => before.names.has(line.split(": ")[0]));

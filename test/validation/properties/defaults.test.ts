@@ -1,4 +1,4 @@
-/** Writing a default explicitly never changes a result. */
+/** Checks that writing out a default explicitly never changes a result. */
 import { readFileSync } from "node:fs";
 import { isDeepStrictEqual } from "node:util";
 import fc from "fast-check";
@@ -22,7 +22,10 @@ import { withAllCauses } from "./scenarios.ts";
 
 const DAY = 86_400;
 
-/** Of two short histories in which every part fails at least once in ten days on average. */
+/**
+ * Returns the tables of two short replications, with exponential lifetimes shortened to a mean of at most ten
+ * days.
+ */
 function tablesOf(model: Model): unknown {
   const processes = model.processes.map((process) =>
     isExponential(process.lifetime) && mean(process.lifetime) > 10 * DAY && !isNever(process.lifetime)
@@ -34,7 +37,10 @@ function tablesOf(model: Model): unknown {
   return { ...tables, causes: causeNames(model), parts: partNames(model) };
 }
 
-/** Of these sets of defaults, those that change the tables of the scenario or get it refused, in words. */
+/**
+ * Returns a message for each of the `sets` of defaults that, when written out, changes the scenario's tables
+ * or makes it invalid.
+ */
 function offenders(resolved: Resolved, sets: readonly (readonly Default[])[]): string[] {
   const modelWith = (defaults: readonly Default[]): Model => {
     const text = JSON.stringify(withDefaults(resolved.written, defaults));
@@ -47,7 +53,7 @@ function offenders(resolved: Resolved, sets: readonly (readonly Default[])[]): s
     const which = defaults.length > 1 ? "all defaults" : `${pathText(path)}: ${JSON.stringify(value)}`;
     try {
       const explicit = modelWith(defaults);
-      // The tables follow from the model and the seed alone.
+      // The tables depend only on the model and the seed, so equal models need not be simulated.
       if (isDeepStrictEqual(explicit, implicit)) return [];
       tables ??= tablesOf(implicit);
       return isDeepStrictEqual(tablesOf(explicit), tables)
@@ -74,19 +80,19 @@ test.each(["harvester-three-nodes.yaml", "game-day-rack-loss.yaml", "standby-pow
   },
 );
 
-/** Defaults that an earlier scenario has tried singly. */
+/** The defaults that have already been tested one by one in an earlier scenario. */
 const tried = new Set<string>();
-/** Trying each default singly takes minutes, so CI's sample only writes them out together. */
+/** Testing each default separately takes minutes, so CI's sample only writes them out all together. */
 const IS_THOROUGH = cases(1) > 1;
 
 provedTest.each(CURRENT_SCENARIOS)("%s has the same tables with its defaults written out", (file) => {
-  const found = bundled(file).flatMap((resolved) => {
+  const problems = bundled(file).flatMap((resolved) => {
     const defaults = defaultsIn(resolved);
     const untried = IS_THOROUGH ? defaults.filter((entry) => !tried.has(JSON.stringify(entry))) : [];
     for (const entry of untried) tried.add(JSON.stringify(entry));
     return offenders(resolved, [defaults, ...singly(untried)]);
   });
-  expect(found).toEqual([]);
+  expect(problems).toEqual([]);
 });
 
 test("a site of two arrays has the same tables with each of its defaults written out", () => {
@@ -127,7 +133,7 @@ const script = fc.array(
   { minLength: 1, maxLength: 3 },
 );
 
-/** Random sites with a script, without the settings that only the engine has. */
+/** Random sites with a script, and without the engine settings that a scenario cannot specify. */
 const generated = fc
   .tuple(withAllCauses, script)
   .map(([{ policies: _, clusters, ...site }, lines]): RawMap => {
@@ -147,8 +153,8 @@ test("random sites have the same tables with their defaults written out, togethe
         return fc.pre(false);
       }
       const defaults = defaultsIn(resolved);
-      const some = picks.map((pick) => defaults[pick % defaults.length]);
-      expect(offenders(resolved, [defaults, ...singly(some)])).toEqual([]);
+      const picked = picks.map((pick) => defaults[pick % defaults.length]);
+      expect(offenders(resolved, [defaults, ...singly(picked)])).toEqual([]);
     }),
     { numRuns: cases(3), seed: 1, endOnFailure: true },
   );

@@ -1,4 +1,4 @@
-/** The defaults that are in force in a scenario, as a user would write them out. */
+/** Lists the defaults that apply in a scenario, in the form in which a user would write them out. */
 
 import type { Resolved } from "../../../src/scenario/load/load.ts";
 import { isMap, type KeyPath, type RawMap, valueAt } from "../../../src/scenario/paths.ts";
@@ -9,31 +9,33 @@ export interface Default {
   readonly value: unknown;
 }
 
-/** Values in force that the language has no key for: the engine's policies, and the clocks of a quorum. */
+/**
+ * The keys of resolved values that a scenario cannot specify: the engine's policies and a quorum's timers.
+ */
 const NOT_WRITABLE = ["policies", "quorum"];
 
-/** Keys of a distribution, which is written as a whole. */
-const OF_A_DISTRIBUTION = /^(median|p9[05]|exponential|weibull|hazard|rest|.*%)$/;
+/** Matches the keys of a distribution, which must be written out as a whole. */
+const DISTRIBUTION_KEY = /^(median|p9[05]|exponential|weibull|hazard|rest|.*%)$/;
 
-/** How the language writes the effects of the kinds of domains. */
+/** The scenario spelling of the default effects of domain kinds, where it differs from the internal name. */
 const EFFECT_WORDS: Readonly<Record<string, string>> = { isolate: "isolated", stall: "hanging" };
 
 export function defaultsIn(resolved: Resolved): Default[] {
   const { raw, written } = resolved;
-  return [...filledIn(raw, []), ...ofOptionalKeys(resolved)].filter(
+  return [...filledIn(raw, []), ...defaultsOfOptionalKeys(resolved)].filter(
     ({ path, value }) => value !== undefined && isWritable(written, path),
   );
 }
 
-/** The scenario with these defaults written out. */
+/** Returns a copy of the scenario `written` with `defaults` written out. */
 export function withDefaults(written: RawMap, defaults: readonly Default[]): RawMap {
-  // Through JSON, so that parts which the scenario shares between two places become separate.
+  // Copying through JSON separates objects that the scenario shares between two places.
   const scenario: RawMap = JSON.parse(JSON.stringify(written));
   for (const { path, value } of defaults) {
     let parent = scenario;
     for (const key of path.slice(0, -1)) {
       const child = parent[key] ?? {};
-      // The short forms `rack: 3` and `failures: lanl-2005`.
+      // Expand the short forms `rack: 3` and `failures: lanl-2005` into maps.
       parent[key] = typeof child === "object" ? child : { [key === "failures" ? "from" : "count"]: child };
       parent = parent[key] as RawMap;
     }
@@ -42,12 +44,15 @@ export function withDefaults(written: RawMap, defaults: readonly Default[]): Raw
   return scenario;
 }
 
-/** Nothing is written at the path, and everything on the way to it is a map or a short form of one. */
+/**
+ * Returns whether `path` is unset in `written` and can be set, because each of its ancestors is a map or the
+ * short form of a map.
+ */
 function isWritable(written: RawMap, path: KeyPath): boolean {
   return path.every((key, i) => {
     const value = valueAt(written, path.slice(0, i + 1));
     if (i === path.length - 1) return value === undefined;
-    // `hits: {30%: all}` takes no further keys.
+    // A map of percentages, such as `hits: {30%: all}`, takes no further keys.
     if (isMap(value) && Object.keys(value).some((inner) => inner.endsWith("%"))) return false;
     return typeof value !== "string" || key === "failures";
   });
@@ -57,13 +62,16 @@ function filledIn(raw: RawMap, above: KeyPath): Default[] {
   return Object.entries(raw).flatMap(([key, value]) => {
     const path = [...above, key];
     if (NOT_WRITABLE.includes(key)) return [];
-    const isWhole = !isMap(value) || Object.keys(value).some((inner) => OF_A_DISTRIBUTION.test(inner));
+    const isWhole = !isMap(value) || Object.keys(value).some((inner) => DISTRIBUTION_KEY.test(inner));
     return isWhole ? [{ path, value }] : filledIn(value, path);
   });
 }
 
-/** Optional keys have no value in `raw`. Their defaults are those of docs/reference/scenario.md and docs/methods/model.md. */
-function ofOptionalKeys({ raw, scenario }: Resolved): Default[] {
+/**
+ * Returns the defaults of optional keys, which have no value in `raw`. They follow docs/reference/scenario.md
+ * and docs/methods/model.md.
+ */
+function defaultsOfOptionalKeys({ raw, scenario }: Resolved): Default[] {
   const at = (path: KeyPath, values: RawMap): Default[] =>
     Object.entries(values).map(([key, value]) => ({ path: [...path, key], value }));
   const within = (path: KeyPath): [KeyPath, RawMap][] =>

@@ -1,4 +1,4 @@
-/** Scenarios at the edge of what can be written. */
+/** Tests degenerate scenarios at the limits of what can be specified. */
 import { describe, expect, test } from "vitest";
 import { Simulation } from "../../../src/engine/simulation.ts";
 import { fixed } from "../../../src/kernel/distributions.ts";
@@ -18,8 +18,8 @@ ${rest}
 
 const LINE = "services: {line: {needs: shop}}";
 
-describe("edges", () => {
-  test("a horizon before the first event: a row for each replication, nothing down", () => {
+describe("in degenerate scenarios", () => {
+  test("a horizon before the first event gives a row for each replication and no downtime", () => {
     const result = simulate(scenario("horizon: 1h", "lifetime: 10h, repair: 1h", LINE), 3, { checked: true });
     expect(result.events).toBe(0);
     expect(totals(result, "downtime_s")).toEqual([0, 0, 0]);
@@ -27,7 +27,7 @@ describe("edges", () => {
     expect(result.incidents.start_s).toHaveLength(0);
   });
 
-  test.each(["services: {}", ""])("no services (%j): activity and incidents only", (services) => {
+  test.each(["services: {}", ""])("a scenario without services (%j) records host failures but no outages", (services) => {
     const result = simulate(scenario("horizon: 100h", "lifetime: 10h, repair: 1h", services), 2, {
       checked: true,
     });
@@ -36,7 +36,7 @@ describe("edges", () => {
     expect([...result.activity.host_failures]).toEqual([27, 27]);
   });
 
-  test("hosts that never fail", () => {
+  test("hosts that never fail cause no events and no downtime", () => {
     const result = simulate(`{clusters: {shop: {platform: plain, hosts: {host: {count: 2}}}}, ${LINE}}`, 2, {
       checked: true,
     });
@@ -44,7 +44,7 @@ describe("edges", () => {
     expect(totals(result, "downtime_s")).toEqual([0, 0]);
   });
 
-  test("a repair that takes no time is a failure without an outage", () => {
+  test("a failure whose repair takes no time causes no outage", () => {
     const result = simulate(scenario("horizon: 100h", "lifetime: 10h, repair: 0s", LINE), 1, {
       checked: true,
     });
@@ -73,7 +73,10 @@ services:
 });
 
 describe("shocks", () => {
-  /** Every 10 h exactly. */
+  /**
+   * Returns the rows of a replication in which a shock occurs exactly every 10 h and hits each host with
+   * `chance`.
+   */
   const shocked = (chance: string) => {
     const hits = `hits: {shocks: {mtbf: 10h, chance: ${chance}}}`;
     const text = scenario("horizon: 1000h", `lifetime: 100000h, repair: 1h, ${hits}`, LINE);
@@ -94,7 +97,7 @@ describe("shocks", () => {
   test("of probability 100 % hit every host, as one incident and one outage", () => {
     const result = shocked("100%");
     expect([...result.incidents.hosts_lost]).toEqual(new Array(100).fill(3));
-    // The last shock strikes at the very horizon.
+    // The last shock occurs exactly at the horizon, so it adds no downtime.
     expect(totals(result, "downtime_s")).toEqual([99 * HOUR]);
     expect([...result.outages.incident]).toEqual(Array.from({ length: 99 }, (_, i) => i));
   });

@@ -1,27 +1,28 @@
 /**
- * Whatever fails within two hours and in whatever order, when all is repaired everything runs again: nothing is
- * forgotten in a queue, no clock is lost, no room stays taken by what is not there.
+ * Checks that everything runs again after all repairs, whatever fails within two hours and in whatever order.
+ * No instance may be forgotten in a queue, no timer lost, and no capacity left reserved for an instance that
+ * is gone.
  */
 import fc from "fast-check";
 import { expect, it } from "vitest";
 import { HOST_UP, RUNNING } from "../../../src/engine/state/state.ts";
-import { DAY, History } from "../../behaviour/timelines/history.ts";
-import { alike, failure, type Part, vms, vsphere } from "../../behaviour/timelines/story.ts";
+import { DAY, TestTimeline } from "../../behaviour/timelines/history.ts";
+import { withDefaults, failure, type Fragment, vms, vsphere } from "../../behaviour/timelines/story.ts";
 import { cases } from "../../support/cases.ts";
 
-/** Once in the history: after a day and some seconds, for some seconds. */
+/** A failure within the first two hours of the second day, whose repair takes up to two hours. */
 const fault = fc
   .record({ at: fc.nat(7200), repair: fc.nat(7200) })
   .map(({ at, repair }) => ({ fault: failure(`${DAY + at}s`, `${repair + 1}s`, {}) }));
-/** The same, or so late that it does not happen. */
-const maybe = fc.option(fault, { freq: 1, nil: { fault: failure("100d", "1s") } });
+/** Either a `fault`, or a failure that comes after the horizon and so never occurs. */
+const optionalFault = fc.option(fault, { freq: 1, nil: { fault: failure("100d", "1s") } });
 
 const scenario = fc.record({
-  feed: maybe,
-  tor: maybe,
-  mgmt: maybe,
-  link: maybe,
-  san: maybe,
+  feed: optionalFault,
+  tor: optionalFault,
+  mgmt: optionalFault,
+  link: optionalFault,
+  san: optionalFault,
   hosts: fc.array(fault, { minLength: 2, maxLength: 5 }),
   survivors: fc.nat(2),
   recovery: fc.record({
@@ -54,17 +55,18 @@ function build({
   reserved,
   effect,
   changes,
-}: typeof scenario extends fc.Arbitrary<infer T> ? T : never): Part {
-  const failing = hosts.map(({ fault: own }, i): [string, Part] => [
+}: typeof scenario extends fc.Arbitrary<infer T> ? T : never): Fragment {
+  const failing = hosts.map(({ fault: hostFault }, i): [string, Fragment] => [
     `h${i}`,
     {
       count: 1,
-      failures: { fault: { ...own, effect } },
+      failures: { fault: { ...hostFault, effect } },
       needs: i % 2 === 0 ? ["tor", "feed"] : ["mgmt", "link", "san"],
     },
   ]);
-  const lasting: [string, Part][] = survivors > 0 ? [["s", { count: survivors, needs: "san" }]] : [];
-  // Of the largest reservation one fits on each host: everybody has to wait for a host of his own.
+  const lasting: [string, Fragment][] = survivors > 0 ? [["s", { count: survivors, needs: "san" }]] : [];
+  // Each host fits only one instance with the largest reservation, so such an instance must wait for a free
+  // host.
   const count = hosts.length + survivors;
   return {
     horizon: "4d",
@@ -77,7 +79,7 @@ function build({
     },
     clusters: {
       prod: vsphere({
-        hosts: alike({ memory: "32GiB" }, Object.fromEntries([...failing, ...lasting])),
+        hosts: withDefaults({ memory: "32GiB" }, Object.fromEntries([...failing, ...lasting])),
         instances: {
           etcd: vms(2, { priority: "highest", apart: "host" }),
           vm: vms(count, { memory: "24GiB", reserved: { memory: reserved } }),
@@ -92,10 +94,10 @@ function build({
   };
 }
 
-it("everything comes back", () => {
+it("all hosts, instances and services recover once every failure is repaired", () => {
   fc.assert(
-    fc.property(scenario, (given) => {
-      const history = new History(build(given)).run();
+    fc.property(scenario, (parameters) => {
+      const history = new TestTimeline(build(parameters)).run();
       const { state } = history.simulation.context;
       expect([...state.hostPhase].every((phase) => phase === HOST_UP)).toBe(true);
       expect([...state.phase].every((phase) => phase === RUNNING)).toBe(true);

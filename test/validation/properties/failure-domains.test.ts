@@ -1,6 +1,7 @@
 /**
- * Random scenarios with effects that come late, effects of failure processes, slowed hosts, hosts that join later and
- * spread rules: no invariant is broken after any event, everything that was begun ends, and broken rules add up.
+ * Runs random scenarios with delayed effects, failure modes with different effects, slowed hosts, hosts that
+ * join later and spread rules. No event may break an invariant, and the recorded rule violations must be
+ * consistent.
  */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
@@ -72,7 +73,7 @@ const scenarios = fc.tuple(scenario, more).map(([site, extra]): Site => {
 });
 
 describe("random failure domains", () => {
-  it("break no invariant, and rules are broken one interval after the other", () => {
+  it("break no invariant, and the violations of a rule never overlap", () => {
     let valid = 0;
     let slowed = 0;
     let joined = 0;
@@ -103,7 +104,7 @@ describe("random failure domains", () => {
           expect(state.networkShare[host]).toBeLessThanOrEqual(1);
           if (state.networkShare[host] < 1) slowed++;
         }
-        // The same again, event by event.
+        // Repeating the replication must give the same violations.
         simulation.run("domains", 0);
         expect(rowsOf(simulation).violations).toEqual(rows);
       }),

@@ -1,4 +1,4 @@
-/** Whatever `import` writes validates. */
+/** Checks that `quorate import` always writes a valid scenario. */
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { importEstate } from "../../../src/import/import.ts";
@@ -14,17 +14,17 @@ test.each(FORMATS)(
   "the estate and the scenario of any inventory from %s are valid, and have all its VMs",
   async (format) => {
     await fc.assert(
-      fc.asyncProperty(inventory, fc.boolean(), async (given, isAnonymous) => {
-        const estate = await importEstate(write(exportsOf(given, format)), isAnonymous);
+      fc.asyncProperty(inventory, fc.boolean(), async (source, isAnonymous) => {
+        const estate = await importEstate(write(exportsOf(source, format)), isAnonymous);
         const modelOf = (text: string) =>
           compile(parseScenario(text, "scenario.yaml", {}, { "estate.yaml": estate.text }));
         const scenario = firstScenario(estate);
         const { instances, services } = modelOf(scenario);
-        // The commented lines of the scenario only lack the removal of their "#".
+        // The scenario must also be valid when its commented-out lines are enabled.
         modelOf(scenario.replace(/^# /gm, ""));
 
-        const vms = format === "nodes" ? 0 : given.clusters.flatMap((cluster) => cluster.vms).length;
-        // vCenter may be one more.
+        const vms = format === "nodes" ? 0 : source.clusters.flatMap((cluster) => cluster.vms).length;
+        // The import may add one instance for vCenter.
         expect(instances.length - vms).toBeOneOf([0, 1]);
         expect(services.map(({ name }) => name)).toEqual(expect.arrayContaining([...estate.services]));
       }),

@@ -1,4 +1,7 @@
-/** Work on hosts alone leaves volumes as many copies as their store waits for, on random clusters in which nothing fails. */
+/**
+ * Checks, on random clusters without failures, that host maintenance always leaves volumes the replicas that
+ * their datastore's maintenance policy requires.
+ */
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { ABSENT, type Replicas } from "../../../src/engine/mechanisms/storage/replicas.ts";
@@ -22,18 +25,18 @@ const site = fc.record({
   rebuildAfter: fc.constantFrom("0s", "30m", "never"),
 });
 
-/** Places at which a copy of a data set is missing or behind. */
-function placesMissing({ sets, hostOf, ...pieces }: Replicas, set: number, serves: (piece: number) => boolean) {
+/** Returns the number of hosts or racks in which a replica of the data set `set` is down or stale. */
+function placesMissing({ sets, hostOf, ...pieces }: Replicas, set: number, serves: (replica: number) => boolean) {
   const missing = new Set<number>();
-  for (let piece = sets.firstReplica[set]; piece < sets.firstReplica[set + 1]; piece++) {
-    if (pieces.state[piece] === ABSENT || serves(piece)) continue;
-    missing.add(sets.store[set].placeOfHost[hostOf[piece]]);
+  for (let replica = sets.firstReplica[set]; replica < sets.firstReplica[set + 1]; replica++) {
+    if (pieces.state[replica] === ABSENT || serves(replica)) continue;
+    missing.add(sets.store[set].placeOfHost[hostOf[replica]]);
   }
   return missing.size;
 }
 
-test.each(["while-available", "when-whole"])("%s", (maintenance) => {
-  let looks = 0;
+test.each(["while-available", "when-whole"])("maintenance with the policy %s keeps every volume up, with no more replicas missing than it allows", (maintenance) => {
+  let checks = 0;
   let reduced = 0;
   fc.assert(
     fc.property(site, ({ hosts, racks, apart, layout, copies, lessThanAll, atOnce, blocked, ...clocks }) => {
@@ -58,23 +61,23 @@ test.each(["while-available", "when-whole"])("%s", (maintenance) => {
       const simulation = new Simulation(model);
       simulation.begin("maintenance", 0);
       const { replicas: pieces } = simulation.mechanisms.volumes;
-      let most = 0;
+      let maxMissing = 0;
       let down = 0;
       for (let time = 0; time <= DAYS * 24 * 60 * MINUTE; time += 5 * MINUTE) {
         simulation.advance(time);
         for (let set = 0; set < pieces.sets.count; set++) {
-          const missing = placesMissing(pieces, set, (piece) => pieces.serves(piece));
-          looks++;
+          const missing = placesMissing(pieces, set, (replica) => pieces.serves(replica));
+          checks++;
           if (missing > 0) reduced++;
-          most = Math.max(most, missing);
+          maxMissing = Math.max(maxMissing, missing);
           if (!pieces.isUp(set)) down++;
         }
       }
-      expect(most).toBeLessThanOrEqual(maintenance === "when-whole" ? 1 : replicas - need);
+      expect(maxMissing).toBeLessThanOrEqual(maintenance === "when-whole" ? 1 : replicas - need);
       expect(down).toBe(0);
     }),
     { seed: 20261217, numRuns: cases(20) },
   );
-  // It is not for want of work.
-  expect(reduced / looks).toBeGreaterThan(0.01);
+  // Make sure that maintenance did take replicas down, so that the test is not vacuous.
+  expect(reduced / checks).toBeGreaterThan(0.01);
 });

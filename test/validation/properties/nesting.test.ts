@@ -1,7 +1,7 @@
 /**
- * Clusters inside clusters on several platforms, with everything failing often: after every event all invariants hold
- * (a nested host is up only while its instance runs), and what the outer cluster goes through is the same as without the
- * inner ones, which only ride on it.
+ * Runs nested clusters on several platforms with frequent failures. All invariants must hold after every
+ * event; for example, a nested host is up only while its instance runs. The outer cluster must also behave
+ * exactly as it does without the inner clusters.
  */
 import { describe, expect, it } from "vitest";
 import { simulate } from "../../support/simulate.ts";
@@ -65,11 +65,11 @@ services:
 `;
 }
 
-describe.each(PLATFORMS)("on %s", (outer) => {
+describe.each(PLATFORMS)("in an outer cluster on %s", (outer) => {
   const alone = simulate(site(outer), REPLICATIONS, { checked: true });
 
   it.each(["vsphere", "openshift", "proxmox"])(
-    "%s inside it keeps all invariants and changes nothing below",
+    "a nested %s cluster keeps all invariants and does not change the outer cluster's outages",
     (inner) => {
       const both = simulate(site(outer, inner), REPLICATIONS, { checked: true });
       const outages = ({ outages: { service, replication, start_s, duration_s } }: typeof both) =>

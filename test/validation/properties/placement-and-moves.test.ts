@@ -1,6 +1,7 @@
 /**
- * Random scenarios with NUMA nodes, huge pages, weighers, all strategies of rebalancing, warnings and instances that
- * return home: nothing is counted twice or lost, and no must rule is broken, after any event.
+ * Runs random scenarios with NUMA nodes, huge pages, weighers, all rebalancing strategies, failure warnings
+ * and instances that return home. After every event, no resource may be counted twice or lost, and no hard
+ * rule may be broken.
  */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
@@ -18,7 +19,7 @@ const RUNS = cases(12);
 
 const bound = fc.record({ pinned: fc.boolean(), hugePages: fc.boolean() });
 
-/** Laid over each cluster of a random scenario. */
+/** Random settings that are added to each cluster of a random scenario. */
 const more = fc.record({
   host: fc.record({ numa: fc.constantFrom(1, 2, 2, 2), hugePages: fc.constantFrom("0B", "4GiB") }),
   a: bound,

@@ -1,25 +1,26 @@
 /**
- * Random small scenarios in which much happens: hosts, domains, instances, rules, quorums, migrations, changes and
- * rebalancing, with failures every few days. As modelOf (timelines/story.ts) reads them.
+ * Generates small, eventful random scenarios with hosts, domains, instances, rules, quorums, migrations,
+ * changes and rebalancing, and with failures every few days. They are in the form that `modelOf` of the
+ * timeline tests reads.
  */
 import fc from "fast-check";
 import { Simulation } from "../../../src/engine/simulation.ts";
 import { ScenarioError } from "../../../src/scenario/index.ts";
-import { modelOf, type Part } from "../../behaviour/timelines/story.ts";
+import { modelOf, type Fragment } from "../../behaviour/timelines/story.ts";
 
-type Parts = Readonly<Record<string, Part>>;
+type Parts = Readonly<Record<string, Fragment>>;
 
-export interface Hosts extends Part {
+export interface Hosts extends Fragment {
   readonly failures: Parts;
 }
 
-export interface Cluster extends Part {
+export interface Cluster extends Fragment {
   readonly hosts: Readonly<Record<string, Hosts>>;
   readonly instances: Parts;
   readonly policies: Parts;
 }
 
-export interface Site extends Part {
+export interface Site extends Fragment {
   readonly domains: Parts;
   readonly clusters: Readonly<Record<string, Cluster>>;
   readonly changes: Parts;
@@ -49,7 +50,10 @@ const outage = fc.record({ lifetime, repair });
 const after = fc.constantFrom("1m", { exponential: "6h" }, "0s..2h");
 const effect = fc.constantFrom("down", "destroyed", { "70%": "down", "30%": "destroyed" });
 
-/** What goes down with others, or with work on its own cluster, whose change is called `patches`. */
+/**
+ * A failure that another component's failure or a change triggers. Users of this generator add the trigger as
+ * `when`.
+ */
 const triggered = fc.record({ chance: percent, after, repair: fc.constant("2h"), by: fc.constant("nobody") });
 
 const shocks = fc.record({
@@ -65,8 +69,8 @@ const hostFailures = fc.record(
       { requiredKeys: ["lifetime", "renewed", "repair", "by"] },
     ),
     hardware: fc.record({ lifetime, renewed, repair, by: fc.constant("team"), effect }),
-    heat: triggered.map((one) => ({ ...one, when: "room" })),
-    storm: triggered.map((one) => ({ ...one, when: "one" })),
+    heat: triggered.map((failure) => ({ ...failure, when: "room" })),
+    storm: triggered.map((failure) => ({ ...failure, when: "one" })),
   },
   { requiredKeys: ["crash"] },
 );
@@ -77,7 +81,7 @@ const domains = fc.record({
     count: fc.integer({ min: 1, max: 2 }),
     failures: fc.record({
       outage: fc.record({ lifetime, repair, hits: fc.record({ shocks }) }),
-      overload: triggered.map((one) => ({ ...one, when: "feed" })),
+      overload: triggered.map((failure) => ({ ...failure, when: "feed" })),
     }),
   }),
   rack: fc
@@ -190,7 +194,7 @@ const cluster = fc
     management: fc.constantFrom("none", "managed"),
   })
   .map(({ host, a, b, rule: { kind, must, group }, spare, ...others }): Cluster => {
-    // With at most 16 GiB reserved, one host of 16 GiB is enough for a valid scenario.
+    // At most 16 GiB are reserved, so one host of 16 GiB is enough to make the scenario valid.
     const reserved = [a, b].reduce((sum, { count, reserved }) => sum + (reserved ? 2 * count : 0), 0);
     const memory = reserved > 8 * host.count ? "16GiB" : host.memory;
     const groups = { a, b };
@@ -205,7 +209,7 @@ const cluster = fc
     };
   });
 
-/** One or two clusters, two quorums and services of every kind. */
+/** A random site with one or two clusters, two quorums and services of every kind. */
 export const scenario: fc.Arbitrary<Site> = fc
   .record({
     days: fc.integer({ min: 1, max: 40 }),
@@ -222,8 +226,8 @@ export const scenario: fc.Arbitrary<Site> = fc
       electionTimeout: fc.constantFrom("1s", "0s", "1h"),
     }),
   })
-  .map(({ days, warmUpShare, domains: all, one, two, patches, slip, slips, quorum }): Site => {
-    const { host } = one.hosts;
+  .map(({ days, warmUpShare, domains: allDomains, one: firstCluster, two: secondCluster, patches, slip, slips, quorum }): Site => {
+    const { host } = firstCluster.hosts;
     const slipping = patches && slip && { slip: { ...slip, after: undefined, when: "patches" } };
     const withSlip = <T extends { readonly failures: object }>(thing: T, name: string) =>
       slips === name ? { ...thing, failures: { ...thing.failures, ...slipping } } : thing;
@@ -231,9 +235,9 @@ export const scenario: fc.Arbitrary<Site> = fc
       horizon: `${days}d`,
       warmUp: `${Math.floor(days * 24 * warmUpShare)}h`,
       people: { team: {} },
-      domains: { ...all, feed: withSlip(all.feed, "feed") },
-      clusters: { one: { ...one, hosts: { host: withSlip(host, "host") } }, ...(two && { two }) },
-      changes: patches === undefined ? {} : { patches: { ...patches, to: two ? ["one", "two"] : "one" } },
+      domains: { ...allDomains, feed: withSlip(allDomains.feed, "feed") },
+      clusters: { one: { ...firstCluster, hosts: { host: withSlip(host, "host") } }, ...(secondCluster && { two: secondCluster }) },
+      changes: patches === undefined ? {} : { patches: { ...patches, to: secondCluster ? ["one", "two"] : "one" } },
       policies: { quorum },
       services: {
         both: { needs: ["metal", "managed"] },
@@ -241,7 +245,7 @@ export const scenario: fc.Arbitrary<Site> = fc
         managed: { needs: "1 of one/a" },
         cluster: { quorum: { guests: ["one/a", "one/b"] }, needs: "50% of one" },
         power: { needs: "1 of feed" },
-        ...(two && { second: { needs: "50% of two/b" } }),
+        ...(secondCluster && { second: { needs: "50% of two/b" } }),
       },
     };
   });
@@ -252,14 +256,14 @@ const unseen = {
   tested: fc.constantFrom(undefined, undefined, "2d"),
 };
 
-const ofGuests = fc.record({
+const guestFailures = fc.record({
   crash: fc.record({ mtbf: hours(50, 300), hits: fc.constantFrom(undefined, { "30%": "all" }), ...unseen }),
   leak: fc.record({
     lifetime,
     renewed: fc.constantFrom("restart", "migration", "releases"),
     repair: fc.option(repair, { nil: undefined }),
   }),
-  slip: triggered.map((one) => ({ ...one, when: "releases" })),
+  slip: triggered.map((failure) => ({ ...failure, when: "releases" })),
 });
 
 const release = fc
@@ -268,22 +272,25 @@ const release = fc
     fc.shuffledSubarray(["one/a", "one/b", "one", "tor", "managed", "both"], { minLength: 1 }),
     HOURS,
   )
-  .map(([one, to, window]) => ({
-    ...one,
+  .map(([rollout, to, window]) => ({
+    ...rollout,
     to,
     hours: window,
     blocked: undefined,
     ...(to.length > 1 && { pause: "3h" }),
   }));
 
-/** The same, in three of four cases with software, more changes, working hours and hidden faults. */
+/**
+ * A random site that, in three of four cases, also has software failures, more changes, working hours and
+ * hidden faults.
+ */
 export const withAllCauses: fc.Arbitrary<Site> = fc.oneof(scenario, {
   weight: 3,
   arbitrary: fc
     .record({
       site: scenario,
       team: fc.record({ hours: HOURS, response: repair }),
-      a: ofGuests,
+      a: guestFailures,
       monitoring: fc.boolean(),
       fault: fc.record({ lifetime, repair, ...unseen }),
       failover: fc.record({ chance: percent, when: fc.constant("one/b"), repair: fc.constant("1h") }),
@@ -291,17 +298,17 @@ export const withAllCauses: fc.Arbitrary<Site> = fc.oneof(scenario, {
       upgrades: release,
     })
     .map(({ site, team, a, monitoring, fault, failover, releases, upgrades }): Site => {
-      const { one } = site.clusters;
+      const { one: firstCluster } = site.clusters;
       const services = site.services as Parts;
-      const faulty = <T extends Part>(thing: T) => ({
+      const faulty = <T extends Fragment>(thing: T) => ({
         ...thing,
         failures: { ...(thing.failures as Parts), fault },
       });
       const cluster = {
-        ...one,
-        hosts: { host: faulty(one.hosts.host) },
-        instances: { ...one.instances, a: { ...one.instances.a, failures: a } },
-        ...(one.platform === "vsphere" && { recovery: { ha: { monitoring } } }),
+        ...firstCluster,
+        hosts: { host: faulty(firstCluster.hosts.host) },
+        instances: { ...firstCluster.instances, a: { ...firstCluster.instances.a, failures: a } },
+        ...(firstCluster.platform === "vsphere" && { recovery: { ha: { monitoring } } }),
       };
       return {
         ...site,
@@ -318,13 +325,16 @@ export const withAllCauses: fc.Arbitrary<Site> = fc.oneof(scenario, {
     }),
 });
 
-/** The same with something else in each of its clusters. */
+/** Returns a copy of `site` with `change` applied to each cluster. */
 export function withClusters(site: Site, change: (cluster: Cluster) => Cluster): Site {
   const clusters = Object.entries(site.clusters).map(([name, cluster]) => [name, change(cluster)]);
   return { ...site, clusters: Object.fromEntries(clusters) };
 }
 
-/** Checks everything after every event. Undefined where the site cannot be, as when its instances do not fit on its hosts. */
+/**
+ * Returns a simulation that checks all invariants after every event, or undefined if the site is invalid, as
+ * when its instances do not fit on its hosts.
+ */
 export function simulationOf(site: Site): Simulation | undefined {
   try {
     return new Simulation(modelOf(site), { checked: true, migrations: true });

@@ -1,4 +1,4 @@
-/** What is only there for speed changes nothing: random scenarios with each short cut, and the long way. */
+/** Checks that optimizations do not change results, by running scenarios with and without each fast path. */
 import fc from "fast-check";
 import { afterEach, expect, test, vi } from "vitest";
 import { SoleCauses } from "../../../src/engine/attribution/sole-causes.ts";
@@ -16,21 +16,24 @@ afterEach(() => {
   vi.restoreAllMocks();
 });
 
-const withoutKins = () => vi.spyOn(SoleCauses.prototype, "kinOf").mockImplementation((part) => ~part);
+const disableEquivalenceClasses = () => vi.spyOn(SoleCauses.prototype, "kinOf").mockImplementation((part) => ~part);
 
-/** Tries all that wait, each time; says how often the short cut would have been taken. */
-function tryingAll(): () => number {
+/**
+ * Makes the engine retry every waiting instance each time. Returns a function that reports how often the fast
+ * path would have been taken.
+ */
+function disableRetrySkipping(): () => number {
   const { isRestInVain } = Shortages.prototype;
-  let shortCuts = 0;
+  let fastPathUses = 0;
   vi.spyOn(Shortages.prototype, "knownOf").mockReturnValue(OTHER);
   vi.spyOn(Shortages.prototype, "isRestInVain").mockImplementation(function (this: Shortages, areBusy) {
-    if (isRestInVain.call(this, areBusy)) shortCuts++;
+    if (isRestInVain.call(this, areBusy)) fastPathUses++;
     return false;
   });
-  return () => shortCuts;
+  return () => fastPathUses;
 }
 
-function explained(site: Site) {
+function attributionRows(site: Site) {
   const simulation = simulationOf(site);
   if (simulation === undefined) return undefined;
   simulation.run("test", 0);
@@ -38,15 +41,15 @@ function explained(site: Site) {
   return { outages, chains, parts };
 }
 
-test("outages are explained by counts of culprits as by the whole fault tree at every moment", () => {
+test("the sole-cause fast path attributes outages exactly as walking the whole fault tree does", () => {
   let outages = 0;
   fc.assert(
     fc.property(withAllCauses, (site) => {
       vi.restoreAllMocks();
-      const quick = explained(site);
+      const quick = attributionRows(site);
       vi.spyOn(SoleCauses.prototype, "of").mockReturnValue(MULTI_CAUSE);
-      withoutKins();
-      expect(quick).toEqual(explained(site));
+      disableEquivalenceClasses();
+      expect(quick).toEqual(attributionRows(site));
       outages += quick?.outages.outage.length ?? 0;
     }),
     { seed: 20261225, numRuns: cases(8) },
@@ -54,7 +57,7 @@ test("outages are explained by counts of culprits as by the whole fault tree at 
   expect(outages).toBeGreaterThan(50);
 });
 
-test("a cluster that rests through quiet hours has the history of one that is looked at in each", () => {
+test("skipping a cluster's quiet hours gives the same results as evaluating every hour", () => {
   const model = withFailures(compile(loadScenario("scenarios/opencenter-vsphere.yaml")), 10);
   const quick = simulate(model, cases(1));
   vi.spyOn(Demand.prototype, "rest").mockReturnValue();
@@ -64,15 +67,15 @@ test("a cluster that rests through quiet hours has the history of one that is lo
   expect({ ...quick.activity, events: 0 }).toEqual({ ...slow.activity, events: 0 });
 });
 
-test("guests are reset as they would be if all that wait were tried each time", () => {
+test("guests are reset exactly as if every waiting guest were retried each time", () => {
   const model = {
     ...withFailures(compile(loadScenario("scenarios/opencenter-vsphere.yaml")), 300),
     horizon: 5e6,
   };
   const quick = simulate(model, cases(1));
-  const shortCuts = tryingAll();
+  const fastPathUses = disableRetrySkipping();
   expect(quick).toEqual(simulate(model, cases(1)));
-  expect(shortCuts()).toBeGreaterThan(20);
+  expect(fastPathUses()).toBeGreaterThan(20);
 });
 
 test.each([
@@ -80,7 +83,7 @@ test.each([
   ["openstack", "ceph"],
   ["kubevirt", "longhorn"],
 ])(
-  "on %s a crowd without room or volumes is restarted and explained as if each were alone",
+  "on %s, many instances that lack capacity or volumes are restarted and attributed as if each were handled separately",
   (platform, storage) => {
     const scenario = `
 horizon: 20d
@@ -101,16 +104,16 @@ services:
   work: {needs: [90% of small, 80% of large, 7 of even]}
 `;
     const quick = simulate(scenario, cases(1));
-    const shortCuts = tryingAll();
-    withoutKins();
+    const fastPathUses = disableRetrySkipping();
+    disableEquivalenceClasses();
     expect(quick).toEqual(simulate(scenario, cases(1)));
-    expect(shortCuts()).toBeGreaterThan(0);
+    expect(fastPathUses()).toBeGreaterThan(0);
     expect(quick.outages.outage.length).toBeGreaterThan(5);
   },
 );
 
 test.each(["drs", "deviation", "overload", "low-utilization"] as const)(
-  "strategy %s moves among the hosts that rules allow as it would among all",
+  "the strategy %s makes the same moves whether it searches only the hosts that rules allow or all hosts",
   (strategy) => {
     const scenario = `
 horizon: 2d

@@ -1,4 +1,7 @@
-/** What must hold whatever happens: on random scenarios, with the invariants checked after every event. */
+/**
+ * Tests general properties of the simulation on random scenarios, with the invariants checked after every
+ * event.
+ */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { Simulation } from "../../../src/engine/simulation.ts";
@@ -14,18 +17,18 @@ function simulation(site: Site): Simulation {
   return new Simulation(modelOf(site), { checked: true, migrations: true });
 }
 
-/** All rows of all tables, by replication, as text. */
+/** Returns the rows of one replication in all tables, as text. */
 function rows(simulated: Pick<Simulated, "replications">, replication: number): string {
   return Object.entries(simulated)
     .map(([table, columns]) => {
-      const all = columns as Record<string, ArrayLike<number>>;
-      const kept = Array.from(all.replication).flatMap((own, row) => (own === replication ? [row] : []));
-      return `${table} ${Object.entries(all).map(([name, values]) => `${name}: ${kept.map((row) => values[row])}`)}`;
+      const columnsByName = columns as Record<string, ArrayLike<number>>;
+      const kept = Array.from(columnsByName.replication).flatMap((rowReplication, row) => (rowReplication === replication ? [row] : []));
+      return `${table} ${Object.entries(columnsByName).map(([name, values]) => `${name}: ${kept.map((row) => values[row])}`)}`;
     })
     .join("\n");
 }
 
-/** What must have happened at least once somewhere. */
+/** The activity counters that must be positive in at least one scenario. */
 const COUNTED = [
   "host_failures",
   "restarts",
@@ -43,7 +46,10 @@ const COUNTED = [
 
 type Rows = ReturnType<typeof rowsOf>;
 
-/** Outages of a service follow each other, lie in the time observed, and sum up to its totals. */
+/**
+ * Asserts that a service's outages do not overlap, lie within the observation period, and add up to the
+ * service's totals.
+ */
 function expectOutagesToAddUp({ replications, outages }: Rows, warmUp: number, horizon: number): void {
   const key = (replication: number, service: number) => `${replication} ${service}`;
   const downtime = new Map<string, number>();
@@ -57,7 +63,8 @@ function expectOutagesToAddUp({ replications, outages }: Rows, warmUp: number, h
     expect(start).toBeGreaterThanOrEqual(ended.get(at) ?? warmUp);
     expect(duration).toBeGreaterThan(0);
     expect(end).toBeLessThanOrEqual(horizon * (1 + 1e-12));
-    // What ends by itself at the very horizon is not cut off by it.
+    // A censored outage ends at the horizon. The converse does not hold, because an outage can end there
+    // naturally.
     if (Number(outages.censored[row]) === 1) expect(end).toBeCloseTo(horizon, 6);
     ended.set(at, end * (1 - 1e-12));
     downtime.set(at, (downtime.get(at) ?? 0) + duration);
@@ -74,23 +81,29 @@ function expectOutagesToAddUp({ replications, outages }: Rows, warmUp: number, h
   });
 }
 
-/** Every outage has an incident that is on record, began no later, and is what the outage says. */
+/**
+ * Asserts that each outage's incident is recorded, began no later than the outage, and has the same cause and
+ * component.
+ */
 function expectOutagesToHaveIncidents({ outages, incidents }: Rows): void {
   const rowOf = new Map<string, number>();
   incidents.incident.forEach((incident, row) => {
     rowOf.set(`${incidents.replication[row]} ${incident}`, row);
   });
   outages.incident.forEach((incident, row) => {
-    const own = rowOf.get(`${outages.replication[row]} ${incident}`);
-    if (own === undefined) throw new Error(`the outage in row ${row} has no incident`);
-    expect(outages.cause[row]).toBe(incidents.cause[own]);
-    expect(outages.part[row]).toBe(incidents.part[own]);
-    expect(incidents.start_s[own]).toBeLessThanOrEqual(outages.start_s[row]);
-    expect(incidents.services_lost[own]).toBeGreaterThan(0);
+    const incidentRow = rowOf.get(`${outages.replication[row]} ${incident}`);
+    if (incidentRow === undefined) throw new Error(`the outage in row ${row} has no incident`);
+    expect(outages.cause[row]).toBe(incidents.cause[incidentRow]);
+    expect(outages.part[row]).toBe(incidents.part[incidentRow]);
+    expect(incidents.start_s[incidentRow]).toBeLessThanOrEqual(outages.start_s[row]);
+    expect(incidents.services_lost[incidentRow]).toBeGreaterThan(0);
   });
 }
 
-/** What incidents took down is what the activity counted, and no more came back than was lost. */
+/**
+ * Asserts that the losses and restarts of incidents agree with the activity counters, and that restarts do
+ * not exceed losses.
+ */
 function expectIncidentsToAddUp({ incidents, activity }: Rows): void {
   const sum = (column: keyof typeof incidents, replication: number) =>
     Array.from(incidents[column]).reduce<number>(
@@ -113,17 +126,20 @@ function expectIncidentsToAddUp({ incidents, activity }: Rows): void {
   });
 }
 
-describe("random scenarios", () => {
-  /** Counters of all replications together, to see that the scenarios are not harmless. */
+describe("in random scenarios", () => {
+  /**
+   * The activity counters summed over all replications, which show that the scenarios exercise each
+   * mechanism.
+   */
   const happened = new Map<string, number>();
 
   test("no invariant breaks, and outages add up to downtime within the time observed", () => {
     fc.assert(
       fc.property(withAllCauses, (site) => {
-        const own = simulation(site);
-        for (let replication = 0; replication < 2; replication++) own.run(SEED, replication);
-        const { warmUp, horizon } = own.context.model;
-        const rowsOfBoth = rowsOf(own);
+        const subject = simulation(site);
+        for (let replication = 0; replication < 2; replication++) subject.run(SEED, replication);
+        const { warmUp, horizon } = subject.context.model;
+        const rowsOfBoth = rowsOf(subject);
         expectOutagesToAddUp(rowsOfBoth, warmUp, horizon);
         expectOutagesToHaveIncidents(rowsOfBoth);
         expectIncidentsToAddUp(rowsOfBoth);
@@ -137,38 +153,38 @@ describe("random scenarios", () => {
     for (const counter of COUNTED) expect(happened.get(counter), counter).toBeGreaterThan(0);
   });
 
-  test("a replication alone is the same as that one in a run of many", () => {
+  test("a replication gives the same rows alone as within a run of many", () => {
     fc.assert(
       fc.property(withAllCauses, (site) => {
         const many = simulation(site);
         for (let replication = 0; replication < 4; replication++) many.run(SEED, replication);
-        const all = rowsOf(many);
+        const allRows = rowsOf(many);
         const alone = simulation(site);
         for (const replication of [2, 0]) {
           alone.run(SEED, replication);
-          expect(rows(rowsOf(alone), replication)).toBe(rows(all, replication));
+          expect(rows(rowsOf(alone), replication)).toBe(rows(allRows, replication));
         }
       }),
       SETTINGS,
     );
   });
 
-  test("a snapshot restored goes on as before", () => {
+  test("a simulation that is restored from a snapshot gives the same rows as an uninterrupted one", () => {
     fc.assert(
       fc.property(withAllCauses, fc.double({ min: 0, max: 1, noNaN: true }), (site, share) => {
         const straight = simulation(site);
         straight.run(SEED, 0);
         const expected = rows(rowsOf(straight), 0);
-        const own = simulation(site);
-        const { horizon } = own.context.model;
-        own.begin(SEED, 0);
-        const before = own.advance(share * horizon);
-        const snapshot = own.snapshot();
-        own.advance(share * horizon + (1 - share) * horizon * 0.7);
-        own.restore(snapshot);
-        const events = before + own.advance(horizon);
-        own.end(events);
-        expect(rows(rowsOf(own), 0)).toBe(expected);
+        const interrupted = simulation(site);
+        const { horizon } = interrupted.context.model;
+        interrupted.begin(SEED, 0);
+        const before = interrupted.advance(share * horizon);
+        const snapshot = interrupted.snapshot();
+        interrupted.advance(share * horizon + (1 - share) * horizon * 0.7);
+        interrupted.restore(snapshot);
+        const events = before + interrupted.advance(horizon);
+        interrupted.end(events);
+        expect(rows(rowsOf(interrupted), 0)).toBe(expected);
       }),
       SETTINGS,
     );

@@ -1,14 +1,17 @@
-/** Volumes among everything else that happens: whole random scenarios, with what must hold checked after every event. */
+/**
+ * Runs random scenarios in which volumes interact with all other mechanisms, with the invariants checked
+ * after every event.
+ */
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { Simulation } from "../../../src/engine/simulation.ts";
 import type { Model } from "../../../src/model/model.ts";
-import { modelOf, type Part, vms, vsphere } from "../../behaviour/timelines/story.ts";
+import { modelOf, type Fragment, vms, vsphere } from "../../behaviour/timelines/story.ts";
 import { cases } from "../../support/cases.ts";
 import { withPolicies } from "../../support/policies.ts";
 import { rowsOf } from "../../support/simulate.ts";
 
-const outage = (mtbf: string, more: Part = {}) => ({ outage: { mtbf, mttr: "2h", ...more } });
+const outage = (mtbf: string, more: Fragment = {}) => ({ outage: { mtbf, mttr: "2h", ...more } });
 
 const store = fc
   .record({
@@ -32,7 +35,7 @@ const store = fc
     need: Math.min(need, rest.replicas),
   }));
 
-/** Its clocks, and what its pieces are apart over. */
+/** A datastore's policies, and the kind of domain over which its replicas are spread. */
 const storeApart = fc.tuple(store, fc.constantFrom("host", "rack"));
 
 const scenario = fc
@@ -47,11 +50,11 @@ const scenario = fc
     lost: fc.constantFrom("down", { "70%": "down", "30%": "destroyed" }, "destroyed"),
     effect: fc.constantFrom("cut-off", "isolated", "partitioned"),
   })
-  .map(({ first: [first, apart], second: [second, secondApart], ...given }) => ({
+  .map(({ first: [first, apart], second: [second, secondApart], ...parameters }) => ({
     horizon: "40d",
     domains: {
       rack: { count: 2, failures: outage("300h") },
-      switch: { count: 2, failures: outage("200h", { effect: given.effect }) },
+      switch: { count: 2, failures: outage("200h", { effect: parameters.effect }) },
       array: { failures: outage("200h") },
       closet: { kind: "site", failures: outage("200h") },
     },
@@ -59,22 +62,22 @@ const scenario = fc
       one: vsphere({
         hosts: {
           host: {
-            count: given.hosts,
+            count: parameters.hosts,
             in: ["rack", "switch"],
-            failures: { crash: { mtbf: "100h", mttr: "3h", effect: given.lost } },
+            failures: { crash: { mtbf: "100h", mttr: "3h", effect: parameters.lost } },
           },
         },
         instances: {
-          a: vms(6, { storage: { vsan: { apart, witness: given.witness } }, disk: given.disk }),
-          b: vms(3, { storage: { replicated: { apart: secondApart, witness: 0 } }, disk: given.disk }),
+          a: vms(6, { storage: { vsan: { apart, witness: parameters.witness } }, disk: parameters.disk }),
+          b: vms(3, { storage: { replicated: { apart: secondApart, witness: 0 } }, disk: parameters.disk }),
           c: vms(2, { storage: "array" }),
         },
         policies: {
-          maintenance: { work: "1h", whenBlocked: given.whenBlocked },
+          maintenance: { work: "1h", whenBlocked: parameters.whenBlocked },
         },
       }),
     },
-    changes: given.changes,
+    changes: parameters.changes,
     services: { api: { quorum: { voters: "one/a" } }, all: { needs: "100% of one/a" } },
     engine: (model: Model): Model => ({
       ...model,
@@ -96,13 +99,13 @@ test("no invariant breaks, and replications do not depend on each other", () => 
   fc.assert(
     fc.property(scenario, (tree) => {
       const model = modelOf(tree);
-      const own = new Simulation(model, { checked: true, migrations: true });
-      for (let replication = 0; replication < 2; replication++) own.run("volumes", replication);
-      const { activity, outages } = rowsOf(own);
+      const simulation = new Simulation(model, { checked: true, migrations: true });
+      for (let replication = 0; replication < 2; replication++) simulation.run("volumes", replication);
+      const { activity, outages } = rowsOf(simulation);
       for (const counter of COUNTED)
         happened.set(counter, (happened.get(counter) ?? 0) + activity[counter][0] + activity[counter][1]);
-      own.run("volumes", 0);
-      const again = rowsOf(own);
+      simulation.run("volumes", 0);
+      const again = rowsOf(simulation);
       for (const column of Object.keys(activity) as (keyof typeof activity)[])
         expect(again.activity[column][0]).toEqual(activity[column][0]);
       expect(again.outages.start_s).toEqual(outages.start_s.subarray(0, again.outages.start_s.length));

@@ -1,4 +1,4 @@
-/** What goes wrong at certain moments only, and seldom, against exact values: mistakes, bad patches and lost disks. */
+/** Compares rare failures on demand with exact values: operator errors, bad patches and disk losses. */
 import { test } from "vitest";
 import { cases } from "../../support/cases.ts";
 import { totals, unavailability } from "../../support/simulate.ts";
@@ -6,12 +6,12 @@ import { simulateBranches } from "../../support/simulate-branches.ts";
 import { expectMean } from "../closed-forms/expect-exact.ts";
 import { memberDisks } from "../oracles/quorum-member-disks.ts";
 
-const HISTORIES = cases(20);
+const REPLICATIONS = cases(20);
 const PRECISION = 0.12;
 
 const N = 5;
-/** A round a day, the first after one; none at the horizon. */
-const ROUNDS = 59;
+/** There is one rollout a day, starting after the first day, and none at the horizon. */
+const ROLLOUTS = 59;
 
 const patched = (host: string, patches: string) => `
 horizon: 60d
@@ -20,23 +20,23 @@ changes: {patches: {to: prod, every: 1d, first: 1d, takes: 1h, failures: {${patc
 services: {but-one: {needs: ${N - 1} of prod}}
 `;
 
-test("a host fails by a bad patch while the next is worked on", () => {
+test("a rare bad patch that fails a host while the next is patched causes the exact outages and downtime", () => {
   const text = patched("", "bug: {repair: 10m, chance: 0.001%, after: {30%: 20m, 70%: never}, noticed: 12h}");
-  const result = simulateBranches(text, HISTORIES);
-  expectMean(totals(result, "outages"), ROUNDS * 1e-5 * (N - 1) * 0.3, PRECISION);
-  expectMean(totals(result, "downtime_s"), ROUNDS * 1e-5 * (N - 1) * 0.3 * 600, PRECISION);
+  const result = simulateBranches(text, REPLICATIONS);
+  expectMean(totals(result, "outages"), ROLLOUTS * 1e-5 * (N - 1) * 0.3, PRECISION);
+  expectMean(totals(result, "downtime_s"), ROLLOUTS * 1e-5 * (N - 1) * 0.3 * 600, PRECISION);
 });
 
-test("another host is hit by mistake", () => {
+test("a rare operator error that hits another host causes the exact downtime", () => {
   const text = patched(
     "slip: {chance: 0.001%, when: patches, hits: another, repair: {exponential: 10m}}",
     "",
   );
-  const result = simulateBranches(text, HISTORIES);
-  expectMean(totals(result, "downtime_s"), ROUNDS * N * 1e-5 * 600, PRECISION);
+  const result = simulateBranches(text, REPLICATIONS);
+  expectMean(totals(result, "downtime_s"), ROLLOUTS * N * 1e-5 * 600, PRECISION);
 });
 
-test("disks that are seldom lost with a failure, two of three at a time", () => {
+test("a quorum of three whose failures rarely destroy a disk matches the exact unavailability", () => {
   const result = simulateBranches(
     `
 horizon: 6500h
@@ -48,7 +48,7 @@ clusters:
       host: {count: 3, failures: {disk: {mtbf: 1000h, mttr: 0s, effect: {99.9%: down, 0.1%: destroyed}}}}
 services: {api: {quorum: {etcd: site}}}
 `,
-    3 * HISTORIES,
+    3 * REPLICATIONS,
     {
       policies: {
         quorum: {
@@ -70,6 +70,7 @@ services: {api: {quorum: {etcd: site}}}
     replacementRate: 1 / 20,
     restoreRate: 1 / 60,
   });
-  // Where two are lost in short order decides, and there are few such branches.
+  // The estimate is less precise, because it depends on the few branches in which two disks are lost in quick
+  // succession.
   expectMean(unavailability(result), exact.unavailability, 2 * PRECISION);
 });

@@ -1,15 +1,18 @@
-/** Branches leave branches: that they do not multiply is what keeps a run from taking for ever. */
+/** Checks that branches, which spawn further branches, do not multiply so much that a run never ends. */
 import { expect, test } from "vitest";
 import { compile, loadScenario } from "../../../src/scenario/index.ts";
-import { learned } from "../../support/learned.ts";
+import { runPilotInProcess } from "../../support/learned.ts";
 
-/** A history is planned with some 50,000 events in its branches. */
+/**
+ * The most events that a replication may have. The plan aims at about 50,000 events in a replication's
+ * branches.
+ */
 const EVENTS = 200_000;
 
 test.each([
   ["very rare failures in many situations", "keystone-with-ha"],
   ["mistakes that have their chance at certain moments", "bad-patch-rollout"],
-])("no history has many more events than planned: %s", (_, scenario) => {
+])("no pilot replication has many more events than planned (%s)", (_, scenario) => {
   const model = compile(loadScenario(`scenarios/${scenario}.yaml`));
-  expect(learned(model, "1").mostEvents).toBeLessThan(EVENTS);
+  expect(runPilotInProcess(model, "1").mostEvents).toBeLessThan(EVENTS);
 });

@@ -1,6 +1,7 @@
 /**
- * What is rare, and what is not, against exact values: branches are to count each failure as often as it comes, whatever fails
- * with it, and down to what no plain run would ever see.
+ * Compares rare-event sampling with exact values, from frequent outages down to unavailabilities that plain
+ * Monte Carlo would never see. Branches must weight each failure by its true frequency, whatever else fails
+ * with it.
  */
 
 import { describe, test } from "vitest";
@@ -9,7 +10,7 @@ import { totals, unavailability } from "../../support/simulate.ts";
 import { simulateBranches } from "../../support/simulate-branches.ts";
 import { expectMean } from "../closed-forms/expect-exact.ts";
 import { shockedOutageFrequency, shockedUnavailability } from "../oracles/common-cause.ts";
-import { unavailability as kOfN, outageFrequency, unlikeUnavailability } from "../oracles/k-of-n.ts";
+import { unavailability as kOfN, outageFrequency, heterogeneousUnavailability } from "../oracles/k-of-n.ts";
 import { crewedUnavailability } from "../oracles/limited-crews.ts";
 import { nestedUnavailability } from "../oracles/nested-parts.ts";
 import { twoFeedsUnavailability } from "../oracles/shared-domains.ts";
@@ -17,8 +18,11 @@ import { twoFeedsUnavailability } from "../oracles/shared-domains.ts";
 const HOUR = 3600;
 const REPAIR = 10;
 
-/** A branch that counts twice or not at all is seen with the standard error that so many give, relative to the exact value. */
-const HISTORIES = cases(20);
+/**
+ * These replications keep the relative standard error below `PRECISION`, which is enough to reveal a branch
+ * that is counted twice or not at all.
+ */
+const REPLICATIONS = cases(20);
 const PRECISION = 0.12;
 
 const breakdown = (mtbf: number) => `{breakdown: {mtbf: ${mtbf}h, mttr: ${REPAIR}h}}`;
@@ -38,25 +42,25 @@ ${others}
 describe.each([
   { n: 3, need: 2, mtbf: 1e6, order: 1e-10 },
   { n: 3, need: 2, mtbf: 1e3, order: 1e-4 },
-  // Third failures while others are under repair, in one episode after the other.
+  // This case needs a third failure while two hosts are under repair, in many successive episodes.
   { n: 10, need: 8, mtbf: 1e3, order: 1e-4 },
-])("$need of $n hosts, down $order of the time", ({ n, need, mtbf }) => {
+])("$need of $n hosts, with an unavailability of about $order,", ({ n, need, mtbf }) => {
   const result = simulateBranches(
     site(`{host: {count: ${n}, failures: ${breakdown(mtbf)}}}`, `${need} of shop`),
-    HISTORIES,
+    REPLICATIONS,
   );
   const units = { n, need, ...rates(mtbf) };
 
-  test("unavailability", () => {
+  test("match the binomial unavailability", () => {
     expectMean(unavailability(result), kOfN(units), PRECISION);
   });
 
-  test("outages", () => {
+  test("match the exact outage frequency", () => {
     const perSecond = totals(result, "outages").map((outages) => outages / (10_000 * HOUR));
     expectMean(perSecond, outageFrequency(units), PRECISION);
   });
 
-  test("what is failed, up to the horizon", () => {
+  test("have the exact total of failed host time up to the horizon", () => {
     const failed = new Array<number>(result.count).fill(0);
     result.parts.failed_s.forEach((seconds, row) => {
       if (result.parts.service[row] < 0) failed[result.parts.replication[row]] += seconds;
@@ -65,41 +69,41 @@ describe.each([
   });
 });
 
-test("some repairs take fifty times as long as most", () => {
+test("the unavailability is exact when some repairs take fifty times as long as most", () => {
   const failures = "{breakdown: {mtbf: 5000h, repair: {80%: 15m, 20%: 12h}}}";
-  const result = simulateBranches(site(`{host: {count: 5, failures: ${failures}}}`, "3 of shop"), HISTORIES);
-  // How long members are away on average decides, whatever their spread.
+  const result = simulateBranches(site(`{host: {count: 5, failures: ${failures}}}`, "3 of shop"), REPLICATIONS);
+  // Only the mean repair time matters, not its spread.
   const mean = 0.8 * 0.25 + 0.2 * 12;
-  const exact = unlikeUnavailability(3, new Array<number>(5).fill(mean / (5000 + mean)));
+  const exact = heterogeneousUnavailability(3, new Array<number>(5).fill(mean / (5000 + mean)));
   expectMean(unavailability(result), exact, PRECISION);
 });
 
-test("what is rare beside what is nearly always broken", () => {
+test("a rare outage is estimated correctly next to hosts of which some are nearly always down", () => {
   const hosts = `{good: {count: 2, failures: ${breakdown(1e5)}}, bad: {count: 8, failures: {wear: {mtbf: 200h, mttr: 200h}}}}`;
-  const result = simulateBranches(site(hosts, "1 of good}, other: {needs: 2 of bad"), HISTORIES);
+  const result = simulateBranches(site(hosts, "1 of good}, other: {needs: 2 of bad"), REPLICATIONS);
   expectMean(unavailability(result), down(1e5) ** 2, 3 * PRECISION);
   expectMean(unavailability(result, 1), 9 / 256, 2 * PRECISION);
 });
 
-provedTest("hosts of one cluster that fail unlike often", () => {
+provedTest("hosts of one cluster with different failure rates match the exact unavailability", () => {
   const hosts = `{old: {count: 2, failures: ${breakdown(1e4)}}, new: {failures: ${breakdown(1e5)}}}`;
-  const exact = unlikeUnavailability(2, [down(1e4), down(1e4), down(1e5)]);
-  expectMean(unavailability(simulateBranches(site(hosts, "2 of shop"), HISTORIES)), exact, PRECISION);
+  const exact = heterogeneousUnavailability(2, [down(1e4), down(1e4), down(1e5)]);
+  expectMean(unavailability(simulateBranches(site(hosts, "2 of shop"), REPLICATIONS)), exact, PRECISION);
 });
 
-test("a common cause that hits each host with a chance", () => {
+test("a rare shock that hits each host with some probability gives the exact unavailability and outage frequency", () => {
   const hits = "hits: {shocks: {mtbf: 10000000h, chance: 40%}}";
   const failures = `{breakdown: {mtbf: 1000000h, mttr: ${REPAIR}h, ${hits}}, unrelated: {mtbf: 1000000y, mttr: 1s}}`;
-  const result = simulateBranches(site(`{host: {count: 3, failures: ${failures}}}`, "2 of shop"), HISTORIES);
+  const result = simulateBranches(site(`{host: {count: 3, failures: ${failures}}}`, "2 of shop"), REPLICATIONS);
   const units = { n: 3, need: 2, ...rates(1e6), shockRate: 1 / (1e7 * HOUR), hitProbability: 0.4 };
   expectMean(unavailability(result), shockedUnavailability(units), PRECISION);
   const perSecond = totals(result, "outages").map((outages) => outages / (10_000 * HOUR));
   expectMean(perSecond, shockedOutageFrequency(units), PRECISION);
 });
 
-provedTest("one repairer for all hosts", () => {
+provedTest("hosts that share one repairer match the machine repair model", () => {
   const hosts = `{host: {count: 3, failures: ${breakdown(1e5)}}}`;
-  const result = simulateBranches(site(hosts, "2 of shop", "people: {team: {count: 1}}"), HISTORIES);
+  const result = simulateBranches(site(hosts, "2 of shop", "people: {team: {count: 1}}"), REPLICATIONS);
   expectMean(
     unavailability(result),
     crewedUnavailability({ n: 3, need: 2, crews: 1, ...rates(1e5) }),
@@ -107,14 +111,14 @@ provedTest("one repairer for all hosts", () => {
   );
 });
 
-provedTest("a spare feed", () => {
+provedTest("hosts on redundant feeds match the exact unavailability", () => {
   const hosts = `{host: {count: 3, needs: 1 of feed, failures: ${breakdown(1e5)}}}`;
   const feeds = `domains: {feed: {count: 2, failures: {outage: {mtbf: 30000h, mttr: ${REPAIR}h}}}}`;
   const exact = twoFeedsUnavailability(down(3e4), down(3e4), 3, 2, down(1e5));
-  expectMean(unavailability(simulateBranches(site(hosts, "2 of shop", feeds), HISTORIES)), exact, PRECISION);
+  expectMean(unavailability(simulateBranches(site(hosts, "2 of shop", feeds), REPLICATIONS)), exact, PRECISION);
 });
 
-test("two of three guests, two of which share a host", () => {
+test("two of three guests, of which two share a host, match state enumeration", () => {
   const result = simulateBranches(
     `
 horizon: 10500h
@@ -124,7 +128,7 @@ clusters:
   outer: {platform: plain, hosts: {host: {count: 2, failures: ${breakdown(1e6)}}}, instances: {vm: {count: 3}}}
 services: {line: {needs: 2 of inner}}
 `,
-    HISTORIES,
+    REPLICATIONS,
   );
   const metal = { downShare: down(1e6) };
   const guests = [0, 1, 0].map((on) => ({ downShare: down(3e4), on }));
@@ -135,7 +139,7 @@ services: {line: {needs: 2 of inner}}
   );
 });
 
-provedTest("in the long run only the means of lifetimes count", () => {
+provedTest("the long-run unavailability depends only on the mean of the lifetime distribution", () => {
   const mtbf = 1000;
   const sigma = 0.8;
   const median = mtbf * Math.exp(-(sigma ** 2) / 2);
@@ -149,12 +153,12 @@ provedTest("in the long run only the means of lifetimes count", () => {
   const hosts = (lifetime: string) =>
     `{host: {count: 3, failures: {breakdown: {lifetime: ${lifetime}, repair: {exponential: ${REPAIR}h}}}}}`;
   const clusters = Object.entries(lifetimes).map(
-    ([name, law]) => `  ${name}: {platform: plain, hosts: ${hosts(law)}}`,
+    ([name, lifetime]) => `  ${name}: {platform: plain, hosts: ${hosts(lifetime)}}`,
   );
   const services = Object.keys(lifetimes).map((name) => `  ${name}: {needs: 2 of ${name}}`);
   const result = simulateBranches(
     `horizon: 40000h\nwarmUp: 20000h\nclusters:\n${clusters.join("\n")}\nservices:\n${services.join("\n")}`,
-    HISTORIES,
+    REPLICATIONS,
   );
   const exact = kOfN({ n: 3, need: 2, ...rates(mtbf) });
   Object.keys(lifetimes).forEach((_, service) => {
@@ -162,8 +166,8 @@ provedTest("in the long run only the means of lifetimes count", () => {
   });
 });
 
-test("two of three hosts among three hundred that do not matter", () => {
+test("two of three hosts are estimated precisely among three hundred irrelevant hosts", () => {
   const hosts = `{voter: {count: 3, failures: ${breakdown(1e6)}}, other: {count: 300, failures: ${breakdown(1e6)}}}`;
-  const result = simulateBranches(site(hosts, "2 of shop/voter"), HISTORIES);
+  const result = simulateBranches(site(hosts, "2 of shop/voter"), REPLICATIONS);
   expectMean(unavailability(result), kOfN({ n: 3, need: 2, ...rates(1e6) }), 0.03);
 });

@@ -1,4 +1,7 @@
-/** Branches are copies: the ordinary history goes on as if there were none, and the same branches leave it every time. */
+/**
+ * Checks that branches are copies: the nominal path continues as if there were none, and a replication always
+ * spawns the same branches.
+ */
 import { describe, expect, test } from "vitest";
 import { BranchingSimulation } from "../../../src/engine/rare-events/branching-simulation.ts";
 import { compile } from "../../../src/scenario/compile/compile.ts";
@@ -7,7 +10,7 @@ import { rowsOf, simulate } from "../../support/simulate.ts";
 
 const model = compile(loadScenario("scenarios/harvester-three-nodes.yaml"));
 
-/** Replications in this order by one simulation; rows of the last. */
+/** Runs `replications` in order on one simulation, and returns the rows of the last. */
 function last(...replications: number[]): ReturnType<typeof rowsOf> {
   const simulation = new BranchingSimulation(model, { migrations: true });
   for (const replication of replications) {
@@ -19,16 +22,16 @@ function last(...replications: number[]): ReturnType<typeof rowsOf> {
 
 const alone = last(0);
 
-describe("what happens in the ordinary history", () => {
+describe("the nominal path", () => {
   const plain = simulate(model, 1);
 
-  test.each(["activity", "violations", "migrations"] as const)("%s", (table) => {
-    // Incidents are numbered through all branches, whose events are counted.
+  test.each(["activity", "violations", "migrations"] as const)("has the same %s table as a replication without branches", (table) => {
+    // Incident numbers and event counts include the branches, so they are not compared.
     const { events: _, incident: _incident, ...columns } = { events: 0, incident: 0, ...plain[table] };
     expect(alone[table]).toMatchObject(columns);
   });
 
-  test("is not nothing", () => {
+  test("has migrations and spawns branches with outages, so the comparison is not vacuous", () => {
     expect(plain.migrations.start_s.length).toBeGreaterThan(0);
     expect(alone.outages.branch.some((branch) => branch >= 0)).toBe(true);
   });

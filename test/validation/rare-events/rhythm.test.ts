@@ -1,4 +1,7 @@
-/** Branches that leave a long branch ever more seldom still stand for each moment of it once. Little else is left to chance here. */
+/**
+ * Checks that the estimate stays unbiased although a long branch spawns further branches less and less often.
+ * Almost nothing else is random in this scenario, so the comparison is tight.
+ */
 import { test } from "vitest";
 import { BranchingSimulation } from "../../../src/engine/rare-events/branching-simulation.ts";
 import { stratumAfter, stratumCount, UNDISTURBED } from "../../../src/engine/rare-events/strata.ts";
@@ -18,7 +21,7 @@ services: {line: {needs: 1 of shop}}
   {},
 );
 
-test.each([5, 13, 40, 200])("%i second failures are planned during a repair", (planned) => {
+test.each([5, 13, 40, 200])("the unavailability is exact when %i second failures are planned during a repair", (planned) => {
   const simulation = new BranchingSimulation(model);
   const frequencies = new Float64Array(stratumCount(1));
   frequencies[UNDISTURBED] = 20 / model.horizon;

@@ -21,7 +21,7 @@ function exportsIn(folder: string): string[] {
   return readdirSync(join(folder, "exports")).map((file) => join(folder, "exports", file));
 }
 
-/** The groups of each cluster, and every host, instance, domain, quorum and service. */
+/** Returns the names of each cluster's groups, and of every host, instance, domain, quorum and service. */
 function namesIn(estate: string) {
   const resolved = parseScenario(estate, "estate.yaml");
   return {
@@ -41,7 +41,7 @@ test.each([
   expect(namesIn(text)).toEqual(namesIn(readFileSync(join(FIXTURES, folder, file), "utf8")));
 });
 
-/** Adds VMs of so many sizes that 0.2.0 refused the export. */
+/** Appends VMs in 20 different sizes to an export, which makes more groups than 0.2.0 accepted. */
 function grow(file: string): void {
   const text = readFileSync(file, "utf8");
   const cells = text.split("\n")[1].split(",");
@@ -60,15 +60,15 @@ test.each([
   cpSync(join(FIXTURES, "rvtools"), inFolder(), { recursive: true });
   const overlay = readFileSync(inFolder("scenario.yaml"), "utf8");
   if (hasGrown) grow(inFolder("exports", "RVTools_tabvInfo.csv"));
-  const few = ["--method", "plain", "-n", "2", "-q", "-w", "1"];
+  const smallRun = ["--method", "plain", "-n", "2", "-q", "-w", "1"];
 
-  const imported = await quorate(["import", ...exportsIn(inFolder()), ...few], inFolder());
+  const imported = await quorate(["import", ...exportsIn(inFolder()), ...smallRun], inFolder());
   expect(imported).toMatchObject({ code: 0, stderr: "" });
   // The header that 0.2.0 wrote is recognized, and the old file is compared under the user's scenario.
   expect(imported.stdout).toMatch(hasGrown ? /^Changes since the last import/ : /^Nothing has changed/);
   expect(imported.stdout).not.toContain("is not valid");
   expect(readFileSync(inFolder("scenario.yaml"), "utf8")).toBe(overlay);
-  expect(await quorate(["run", "scenario.yaml", ...few], inFolder())).toMatchObject({ code: 0 });
+  expect(await quorate(["run", "scenario.yaml", ...smallRun], inFolder())).toMatchObject({ code: 0 });
 
   // The script breaks both database VMs for two hours.
   const model = compile(await loadScenario(inFolder("scenario.yaml")));

@@ -6,14 +6,14 @@ import { quorate } from "../../../end-to-end/quorate.ts";
 import { fieldsOf } from "./fields.mjs";
 import { fixture, RELEASES, recordOf, useFixtures } from "./release.ts";
 
-/** 0.2.0 made this field a string, and both types cannot hold. */
+/** A field that 0.2.0 turned into a string. It cannot have the types of both releases, so it is exempt. */
 const SUPERSEDED = "quantities[].families[].scenario.exponential.mean: string";
 
-describe.each(RELEASES)("a script of %s", (release) => {
+describe.each(RELEASES)("a script written for %s", (release) => {
   const inFolder = useFixtures(release);
   const { flags, calls } = recordOf(release);
 
-  it.each(Object.keys(flags))("finds the flags of %s", async (command) => {
+  it.each(Object.keys(flags))("still finds every flag of %s", async (command) => {
     const { stdout: help } = await quorate([command, "--help"], inFolder());
     expect(help).toContain(`Usage: quorate ${command} `);
     const hidden = flags[command].filter((flag: string) => !help.includes(`  ${flag} `));
@@ -21,7 +21,7 @@ describe.each(RELEASES)("a script of %s", (release) => {
     expect(hidden).toEqual((release === "0.1.0" && aliases[command]) || []);
   });
 
-  it.each(Object.keys(calls))("gets the fields of %s", async (line) => {
+  it.each(Object.keys(calls))("still gets the exit code and JSON fields of %s", async (line) => {
     const { code, stdout } = await quorate(line.split(" "), inFolder());
     const json = JSON.parse(stdout);
     const now = new Set([SUPERSEDED, ...fieldsOf(json)]);
@@ -36,7 +36,7 @@ async function json(line: string) {
   return JSON.parse((await quorate([...line.split(" "), "--json"], cwd)).stdout);
 }
 
-describe("the command and flags of 0.1.0", () => {
+describe("the deprecated command and flags of 0.1.0", () => {
   it("are hidden from the help and from completion", async () => {
     for (const [words, hidden, shown] of [
       [["--help"], /\bdraw\b/, "play"],
@@ -50,14 +50,14 @@ describe("the command and flags of 0.1.0", () => {
     }
   });
 
-  it("replay --entity filters like --part", async () => {
+  it("include replay --entity, which filters like --part", async () => {
     const replay = (flags: string) => json(`replay site.yaml -k 0 -q${flags}`);
     const filtered = await replay(" --entity site/host-02");
     expect(filtered).toEqual(await replay(" --part site/host-02"));
     expect(filtered).not.toEqual(await replay(""));
   });
 
-  it("fit --component names the column, whose role is then component", async () => {
+  it("include fit --component, which gives the named column the role \"component\"", async () => {
     const { columns } = await json("fit outages.csv --component host --simulations 39");
     expect(columns).toContainEqual({ role: "component", name: "host", found_by_name: false });
   });
@@ -71,17 +71,17 @@ describe("the JSON fields of 0.1.0", () => {
     ).scenario;
     expect(Object.keys(current)).toEqual(["median", "p95"]);
     expect(lognormal).toEqual(current);
-    // Scripts of both releases paste the printed object into a scenario of their language.
+    // Scripts written for either release paste the printed object into a scenario in that release's language.
     const repair = { ...current, lognormal };
     const failures = { crash: { mtbf: "1y", repair } };
     const repairIn = (scenario: object) =>
       compile(parseScenario(JSON.stringify(scenario), "site.yaml")).processes.at(-1)?.repair;
-    const today = (own: object) => ({
-      clusters: { site: { platform: "plain", hosts: { host: { count: 1, failures: own } } } },
+    const currentScenario = (hostFailures: object) => ({
+      clusters: { site: { platform: "plain", hosts: { host: { count: 1, failures: hostFailures } } } },
     });
-    const expected = repairIn(today({ crash: { mtbf: "1y", repair: current } }));
+    const expected = repairIn(currentScenario({ crash: { mtbf: "1y", repair: current } }));
     expect(expected).toBeDefined();
-    expect(repairIn(today(failures))).toEqual(expected);
+    expect(repairIn(currentScenario(failures))).toEqual(expected);
     const hosts = { count: 1, failures };
     const services = { app: { requires: [{ hosts: "site" }] } };
     expect(repairIn({ name: "old", clusters: { site: { platform: "plain", hosts } }, services })).toEqual(

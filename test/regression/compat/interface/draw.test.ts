@@ -1,4 +1,4 @@
-/** `quorate draw` of 0.1.0. */
+/** Tests `quorate draw`, the deprecated command of 0.1.0 that renders a scenario as SVG. */
 import { readFileSync, writeFileSync } from "node:fs";
 import { Parser } from "saxen";
 import { describe, expect, it } from "vitest";
@@ -9,7 +9,7 @@ const inFolder = useFixtures("0.1.0");
 
 const call = (line: string) => quorate(line.split(" "), inFolder());
 
-/** The elements of a document with their attributes. Throws unless it is well-formed XML. */
+/** Returns the elements of `svg` with their attributes. Throws unless it is well-formed XML. */
 function elementsOf(svg: string): Record<string, string>[] {
   const elements: Record<string, string>[] = [];
   const parser = new Parser();
@@ -23,7 +23,7 @@ function elementsOf(svg: string): Record<string, string>[] {
   return elements;
 }
 
-/** The tooltips of the parts that are drawn with these classes. */
+/** Returns the tooltips of the components in `svg` whose class attribute starts with `classes`. */
 function titlesOf(svg: string, classes: string): string[] {
   return Array.from(
     svg.matchAll(new RegExp(`<g class="${classes}[^"]*"><title>([^<]*)`, "g")),
@@ -44,7 +44,7 @@ describe("draw", () => {
     expect(titlesOf(svg, "host up")).toEqual(["site/host-01", "site/host-02", "site/host-03"]);
   });
 
-  it("shows what is down at a moment, of a file and of a run", async () => {
+  it("shows what is down at a given time, both from a scenario file and from a stored run", async () => {
     await call("draw scripted.yaml --at 20.1d -k 2 -s x");
     const svg = readFileSync(inFolder("scripted-x-replication-2-day-20-02-24-00.svg"), "utf8");
     expect(titlesOf(svg, "host out")).toEqual(["site/a-01 down"]);
@@ -54,7 +54,7 @@ describe("draw", () => {
     expect(titlesOf((await call("draw scripted.yaml --at 21d -o -")).stdout, "host out")).toEqual([]);
   });
 
-  it("draws every instance, also within hosts that are instances, inside the picture", async () => {
+  it("draws every instance within the bounds of the picture, including those on nested hosts", async () => {
     const file = `${REPOSITORY}/scenarios/nested-three-deep.yaml`;
     const { instances } = JSON.parse((await quorate(["validate", file, "--json"], inFolder())).stdout)
       .scenarios[0];
@@ -80,7 +80,7 @@ describe("draw", () => {
     ["-k 1", "--replication requires --at"],
     ["--at 2y", "but a replication ends after"],
     ["-o missing/site.svg", "the parent folder does not exist"],
-  ])("refuses %s", async (flags, message) => {
+  ])("rejects %s", async (flags, message) => {
     const { code, stdout, stderr } = await call(`draw site.yaml ${flags}`);
     expect({ code, stdout }).toEqual({ code: 2, stdout: "" });
     expect(stderr).toContain(message);

@@ -13,10 +13,10 @@ const { compare, loadScenario, run, ScenarioError }: typeof import("../../../../
   `${REPOSITORY}/dist/src/index.js`
 );
 
-const old = (name: string) => loadScenario(fixture("0.1.0", name));
+const loadOld = (name: string) => loadScenario(fixture("0.1.0", name));
 const throughJson = (value: unknown) => JSON.parse(JSON.stringify(value, keepNonFinite));
 
-it("type-checks a program of each release, and an import of all its exports", () => {
+it("a program written for each release still type-checks, as does an import of all that release's exports", () => {
   mkdirSync(inFolder("node_modules"));
   symlinkSync(REPOSITORY, inFolder("node_modules", "quorate"));
   for (const release of RELEASES) {
@@ -33,30 +33,30 @@ it("type-checks a program of each release, and an import of all its exports", ()
   expect({ status, stdout }).toEqual({ status: 0, stdout: "" });
 });
 
-/** Where `now` lacks a value of `then`, or differs by more than rounding. */
-function differences(then: unknown, now: unknown, path = ""): string[] {
-  if (typeof then === "object" && then !== null)
-    return Object.entries(then).flatMap(([key, value]) => differences(value, now?.[key], `${path}.${key}`));
+/** Lists the values of `recorded` that `current` lacks, or that differ there by more than rounding error. */
+function differences(recorded: unknown, current: unknown, path = ""): string[] {
+  if (typeof recorded === "object" && recorded !== null)
+    return Object.entries(recorded).flatMap(([key, value]) => differences(value, current?.[key], `${path}.${key}`));
   const isClose =
-    typeof then === "number" && typeof now === "number" && Math.abs(now - then) <= 1e-9 * Math.abs(then);
-  return then === now || isClose ? [] : [`${path}: ${then}, now ${now}`];
+    typeof recorded === "number" && typeof current === "number" && Math.abs(current - recorded) <= 1e-9 * Math.abs(recorded);
+  return recorded === current || isClose ? [] : [`${path}: ${recorded}, now ${current}`];
 }
 
-describe("a program of 0.1.0", () => {
+describe("a program written for 0.1.0", () => {
   it("gets the values that 0.1.0 gave for a scripted scenario, also through JSON", async () => {
-    const then = recordOf("0.1.0").comparison;
-    const now = throughJson(await compare(old("scripted.yaml"), { workers: 1 }));
-    // Rows have been added to the metrics since.
-    now.runs[0].metrics = then.runs[0].metrics.map(({ subject, metric }) =>
-      now.runs[0].metrics.find((row) => row.subject === subject && row.metric === metric),
+    const recorded = recordOf("0.1.0").comparison;
+    const current = throughJson(await compare(loadOld("scripted.yaml"), { workers: 1 }));
+    // The metrics table has gained rows since 0.1.0, so only the recorded rows are compared.
+    current.runs[0].metrics = recorded.runs[0].metrics.map(({ subject, metric }) =>
+      current.runs[0].metrics.find((row) => row.subject === subject && row.metric === metric),
     );
     // Warnings may be reworded, but their number and the service that each starts with must stay.
-    for (const [first] of [then.runs, now.runs]) {
+    for (const [first] of [recorded.runs, current.runs]) {
       first.warnings = first.warnings.map((text: string) => /^.*?: /.exec(text)?.[0]);
       expect(first.warnings).toEqual(["first: ", "second: "]);
     }
     // One result has been corrected: fewer than 20 replications never decide an objective.
-    expect(differences(then, now)).toEqual([
+    expect(differences(recorded, current)).toEqual([
       ".runs.0.services.0.objective.replicationsToDecide: 9, now 20",
       ".runs.0.metrics.15.estimate: 9, now 20",
     ]);
@@ -64,7 +64,7 @@ describe("a program of 0.1.0", () => {
 
   it("gets counts that agree with the tables", async () => {
     const { tableFromIPC } = await import("apache-arrow");
-    const scenario = old("site.yaml").with({ horizon: "30d" });
+    const scenario = loadOld("site.yaml").with({ horizon: "30d" });
     const { runs, differences: rows } = await compare(scenario, {
       replications: 20,
       workers: 1,
@@ -88,8 +88,8 @@ describe("a program of 0.1.0", () => {
     expect(rows[0]).toMatchObject({ service: "two", metric: "downtime_per_year", differing });
   });
 
-  it("runs the replications of the file, and applies a precision to the services with an objective", async () => {
-    const scenario = old("site.yaml");
+  it("runs the number of replications in the file, and applies a precision to the services with an objective", async () => {
+    const scenario = loadOld("site.yaml");
     expect(scenario.replications).toBe(6);
     expect({ ...(await run(scenario, { workers: 1, folder: inFolder("out") })) }).toMatchObject({
       name: "trio",
@@ -101,11 +101,11 @@ describe("a program of 0.1.0", () => {
   });
 
   it("gets an empty result when it stops a run at once", async () => {
-    const stopped = await run(old("site.yaml"), { workers: 1, signal: AbortSignal.abort() });
+    const stopped = await run(loadOld("site.yaml"), { workers: 1, signal: AbortSignal.abort() });
     expect(stopped).toMatchObject({ replications: 0, interrupted: true, services: [], metrics: [] });
   });
 
-  it("gets the system's code for a file that cannot be read", () => {
+  it("gets the system error code for a file that cannot be read", () => {
     const missing = inFolder("missing.yaml");
     expect(() => loadScenario(missing)).toThrow(ScenarioError);
     expect(() => loadScenario(missing)).toThrow(expect.objectContaining({ code: "ENOENT" }));
@@ -113,8 +113,8 @@ describe("a program of 0.1.0", () => {
   });
 });
 
-describe("a program of 0.2.0", () => {
-  it("finds all its fields in JSON, and none of 0.1.0, which can still be read", async () => {
+describe("a program written for 0.2.0", () => {
+  it("finds all its fields in JSON, while the fields of 0.1.0 are readable but not serialized", async () => {
     const scenario = loadScenario(fixture("0.2.0", "scripted.yaml"));
     const comparison = await compare(scenario, { replications: 4, workers: 1 });
     const now = fieldsOf(JSON.parse(JSON.stringify(comparison)));
@@ -122,7 +122,7 @@ describe("a program of 0.2.0", () => {
     expect(
       now.filter((field) => /downtimePerYear|varianceSaved|\.budget\.|^runs\[\]\.name/.test(field)),
     ).toEqual([]);
-    // Twelve hours in three years.
+    // The script causes 12 hours of downtime in three years.
     expect(comparison.runs[0].services[0].downtimePerYear.estimate).toBeCloseTo(4 * 3600, 6);
     expect(scenario.replications).toBe(200);
   });

@@ -1,4 +1,6 @@
-/** The fixtures of a release: its scenarios, and what record.mjs recorded with it. */
+/**
+ * Gives access to the fixtures of a release: its scenarios, and the output that record.mjs recorded with it.
+ */
 import { cpSync, readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { beforeEach } from "vitest";

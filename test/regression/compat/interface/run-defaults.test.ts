@@ -29,7 +29,7 @@ function writeCurrent(name: string): void {
   cpSync(fixture("0.2.0", "site.yaml"), inFolder(name));
 }
 
-describe("the note", () => {
+describe("the note about the old scenario language", () => {
   const NOTE =
     'note: site.yaml is in the scenario language of 0.1.0; "quorate convert site.yaml" prints an updated version.\n';
 
@@ -53,36 +53,36 @@ describe("the note", () => {
   });
 });
 
-describe("the method and the size", () => {
+describe("the default method and number of replications", () => {
   const old = loadScenario(fixture("0.1.0", "site.yaml"));
   const current = loadScenario(fixture("0.2.0", "site.yaml"));
-  const stated = old.with({ "services.all.precision": "4%" });
-  const defaults = (given: object, ...scenarios: LoadedScenario[]) => {
+  const withPrecision = old.with({ "services.all.precision": "4%" });
+  const defaults = (options: object, ...scenarios: LoadedScenario[]) => {
     const models = scenarios.map((scenario) => scenario.compiled().model);
-    const { method, replications } = runOptionsOf(given as RunArguments, models);
+    const { method, replications } = runOptionsOf(options as RunArguments, models);
     return [method, replications];
   };
 
-  it("are plain and the largest of the files, unless options say otherwise", () => {
+  it("are plain Monte Carlo and the largest count in the files, unless options override them", () => {
     expect(defaults({}, old)).toEqual(["plain", 6]);
     expect(defaults({}, old, old.with({ replications: 9 }))).toEqual(["plain", 9]);
     expect(defaults({}, old.with({ replications: null }))).toEqual(["plain", 200]);
-    expect(defaults({ method: "forced", replications: 2 }, stated)).toEqual(["forced", 2]);
-    expect(defaults({ precision: 0.5 }, stated)).toEqual(["plain", { precision: 0.5, maximum: 20_000 }]);
+    expect(defaults({ method: "forced", replications: 2 }, withPrecision)).toEqual(["forced", 2]);
+    expect(defaults({ precision: 0.5 }, withPrecision)).toEqual(["plain", { precision: 0.5, maximum: 20_000 }]);
   });
 
-  it("are the current ones in a comparison with a current file", () => {
-    expect(defaults({}, stated, current)).toEqual([undefined, undefined]);
+  it("are the current defaults in a comparison that includes a current file", () => {
+    expect(defaults({}, withPrecision, current)).toEqual([undefined, undefined]);
   });
 
   it.each(["compare site.yaml", "sweep site.yaml --set domains.rack.failures.outage.mttr=1h,2h"])(
-    "reach the request of %s",
+    "are stored in the request of %s",
     async (line) => {
       expect(request((await json(line)).folder)).toMatchObject({ method: "plain", replications: 6 });
     },
   );
 
-  it("are each file's own in run", async () => {
+  it("come from each file separately when run is given several files", async () => {
     const { runs } = await json("run site.yaml scripted.yaml");
     expect(runs.map(({ folder }) => request(folder))).toMatchObject([
       { method: "plain", replications: 6 },
@@ -90,7 +90,7 @@ describe("the method and the size", () => {
     ]);
   });
 
-  it("hold for parts, which resume joins", async () => {
+  it("also apply to shards, which resume then joins", async () => {
     for (const part of ["1/2", "2/2"])
       expect((await call(`run site.yaml --part ${part} -o parts -q`)).code).toBe(0);
     const joined = await json("resume parts");
@@ -99,23 +99,23 @@ describe("the method and the size", () => {
 });
 
 describe("a precision", () => {
-  const asked = ({ method }) => method.services.map(({ service, precision }) => [service, precision]);
-  const writeStated = () => writeChanged("stated.yaml", "  all:\n", "  all:\n    precision: 4%\n");
+  const precisionsOf = ({ method }) => method.services.map(({ service, precision }) => [service, precision]);
+  const writeWithPrecision = () => writeChanged("stated.yaml", "  all:\n", "  all:\n    precision: 4%\n");
 
   it("on the command line applies to the services with an objective, or to all if none has one", async () => {
-    writeStated();
-    expect(asked(await json("run stated.yaml -p 50%"))).toEqual([["two", 0.5]]);
+    writeWithPrecision();
+    expect(precisionsOf(await json("run stated.yaml -p 50%"))).toEqual([["two", 0.5]]);
     writeChanged("none.yaml", "    objective: 99.999%\n", "");
-    expect(asked(await json("run none.yaml -p 50%"))).toEqual([
+    expect(precisionsOf(await json("run none.yaml -p 50%"))).toEqual([
       ["two", 0.5],
       ["all", 0.5],
     ]);
   });
 
-  it("of a service decides the size", async () => {
-    writeStated();
+  it("set on a service determines the number of replications", async () => {
+    writeWithPrecision();
     const run = await json("run stated.yaml -o out");
-    expect(asked(run)).toEqual([["all", 0.04]]);
+    expect(precisionsOf(run)).toEqual([["all", 0.04]]);
     const { lower, estimate, upper } = run.metrics.find(
       ({ subject, metric }) => subject === "all" && metric === "downtime_per_year",
     );
@@ -123,8 +123,8 @@ describe("a precision", () => {
     expect((upper - lower) / 2 / estimate).toBeGreaterThan(0.02);
   });
 
-  it("of a service is limited by --max-replications, also in resume; the flag is refused where no precision applies", async () => {
-    writeStated();
+  it("set on a service is capped by --max-replications, also in resume, and the flag is rejected without a precision", async () => {
+    writeWithPrecision();
     const limited = await json("run stated.yaml --max-replications 40 -o out");
     expect(limited).toMatchObject({ replications: { finished: 40 }, method: { unreachable: ["all"] } });
     expect((await json("resume out")).method).toEqual(limited.method);
@@ -140,7 +140,7 @@ describe("the default results folder", () => {
   const folderOf = async (file: string) =>
     JSON.parse((await call(`run ${file} -n 1 --method plain -q --json --no-report`)).stdout).folder;
 
-  it("is shared by files of 0.1.0 with the same name, and stays that of a file once it is converted", async () => {
+  it("is shared by files of 0.1.0 with the same scenario name, and is kept after a file is converted", async () => {
     cpSync(inFolder("site.yaml"), inFolder("trio.yaml"));
     expect([await folderOf("site.yaml"), await folderOf("trio.yaml")]).toEqual([
       "results/trio-1",
@@ -150,7 +150,7 @@ describe("the default results folder", () => {
     expect(await folderOf("trio.yaml")).toBe("results/trio-1");
   });
 
-  it("is not taken from a current file", async () => {
+  it("gets a suffix if a current file already uses it", async () => {
     writeCurrent("trio.yaml");
     expect([await folderOf("trio.yaml"), await folderOf("site.yaml")]).toEqual([
       "results/trio-1",

@@ -1,4 +1,7 @@
-/** Changes to fixtures/site.yaml that together set every key of the language of 0.1.0. record.ts records what 0.1.0 makes of them. */
+/**
+ * Changes to fixtures/site.yaml that together set every key of the scenario language of 0.1.0. record.ts
+ * records how 0.1.0 compiles each of them.
+ */
 
 type Changes = Record<string, unknown>;
 
@@ -6,12 +9,15 @@ export interface Case {
   /** The path of the setting. */
   readonly path: string;
   readonly value: unknown;
-  /** Changes that the setting needs in order to be valid, or to matter. They are part of what it is compared with. */
+  /**
+   * Other changes that the setting needs to be valid or to have an effect. They also apply to the baseline
+   * that the case is compared with.
+   */
   readonly given: Changes;
 }
 
-/** A case for each entry, below a path. */
-function each(at: string, values: Changes, given: Changes = {}): Case[] {
+/** Returns one case for each entry of `values`, with its key appended to the path `at`. */
+function casesAt(at: string, values: Changes, given: Changes = {}): Case[] {
   return Object.entries(values).map(([key, value]) => ({
     path: at === "" ? key : `${at}.${key}`,
     value,
@@ -51,7 +57,7 @@ const DISTRIBUTIONS = [
   },
 ];
 
-/** Whole failures that both hosts and domains can have. */
+/** Complete failure modes that are valid for both hosts and domains. */
 const FAILURES = [
   { mtbf: "3y", mttr: "1h", units: 4, crew: "engineers" },
   { afr: "5%", repair: HOURS },
@@ -73,49 +79,49 @@ const HOST_FAILURES = [
   { warning: { share: "50%", ahead: { uniform: { min: "1h", max: "2h" } }, severity: "moderate" } },
 ];
 
-function failureCases(at: string, ofHosts: boolean, given: Changes = {}): Case[] {
+function failureCases(at: string, isForHosts: boolean, given: Changes = {}): Case[] {
   const base = { mtbf: "3y", mttr: "1h" };
-  const variations = [...SHARED.map((commonCause) => ({ commonCause })), ...(ofHosts ? HOST_FAILURES : [])];
-  return [...FAILURES, ...variations.map((one) => ({ ...base, ...one }))].flatMap((value) =>
-    each(at, { wear: value }, given),
+  const variations = [...SHARED.map((commonCause) => ({ commonCause })), ...(isForHosts ? HOST_FAILURES : [])];
+  return [...FAILURES, ...variations.map((variation) => ({ ...base, ...variation }))].flatMap((value) =>
+    casesAt(at, { wear: value }, given),
   );
 }
 
 function hostCases(at: string, given: Changes = {}): Case[] {
   const ageing = { wear: { ageing: { steps: [{ until: "1y", mtbf: "1y" }, { mtbf: "9y" }] }, mttr: "1h" } };
   return [
-    ...each(
+    ...casesAt(
       at,
       { count: 5, cores: 24, memory: "256GiB", reserved: { cores: 0.5, memory: "100MiB" }, numaNodes: 2 },
       given,
     ),
-    ...each(
+    ...casesAt(
       at,
       { hugePages: "200MiB", network: "25Gbps", otherTraffic: "40%", storageNetwork: "40Gbps", cpuClass: 2 },
       given,
     ),
-    ...each(
+    ...casesAt(
       at,
       { boot: HOURS, in: ["rack-1", "filer", { of: ["feed-1", "feed-2"], atLeast: 2, after: "5m" }] },
       given,
     ),
-    ...each(at, { age: "2y" }, { ...given, [`${at}.failures`]: ageing }),
-    ...each(at, { failures: { from: "microsoft-servers-2010", disk: { diskLoss: "10%" } } }, given),
+    ...casesAt(at, { age: "2y" }, { ...given, [`${at}.failures`]: ageing }),
+    ...casesAt(at, { failures: { from: "microsoft-servers-2010", disk: { diskLoss: "10%" } } }, given),
     ...failureCases(`${at}.failures`, true, { ...given, [`${at}.failures`]: {} }),
   ];
 }
 
 function instanceCases(at: string, given: Changes = {}): Case[] {
-  // A hosted control plane had to state all of its demand, or none of it.
-  const whole = { mean: "30%", daily: "40%", peak: "14h", noise: "20%", correlation: "90%" };
-  const demand = at.startsWith("hosted") ? { [`${at}.demand`]: whole } : {};
+  // In 0.1.0, a hosted control plane had to set either all keys of `demand` or none.
+  const fullDemand = { mean: "30%", daily: "40%", peak: "14h", noise: "20%", correlation: "90%" };
+  const demand = at.startsWith("hosted") ? { [`${at}.demand`]: fullDemand } : {};
   return [
-    ...each(
+    ...casesAt(
       at,
       { cpu: 3, memory: "3GB", pool: "gold", "reservation.cpu": "500MHz", "reservation.memory": "1GB" },
       given,
     ),
-    ...each(
+    ...casesAt(
       at,
       {
         "limit.cpu": 1,
@@ -127,14 +133,14 @@ function instanceCases(at: string, given: Changes = {}): Case[] {
       },
       given,
     ),
-    ...each(
+    ...casesAt(
       at,
       { accessMode: "ReadWriteOnce", eviction: "restart", dedicatedCpu: true, hugePages: true },
       given,
     ),
-    ...each(at, { dirtyRate: "7MB/s", workingSet: "1GB" }, given),
-    ...each(at, { cpuClass: 2 }, { ...given, [`${PROD}.hosts.cpuClass`]: 2 }),
-    ...each(
+    ...casesAt(at, { dirtyRate: "7MB/s", workingSet: "1GB" }, given),
+    ...casesAt(at, { cpuClass: 2 }, { ...given, [`${PROD}.hosts.cpuClass`]: 2 }),
+    ...casesAt(
       `${at}.demand`,
       { mean: "90%", daily: "0%", peak: "3h", noise: "5%", correlation: "10%" },
       { ...given, ...demand },
@@ -156,7 +162,7 @@ const RIGHT = "clusters.edge.hosts.groups.right";
 const OPENSTACK = { [`${PROD}.platform`]: "openstack", [`${PROD}.management`]: "api" };
 
 export const CASES: readonly Case[] = [
-  ...each("", {
+  ...casesAt("", {
     name: "other",
     title: "A title",
     horizon: "40d",
@@ -164,50 +170,50 @@ export const CASES: readonly Case[] = [
     replications: 7,
     demandStep: "5m",
   }),
-  ...each("", { randomFaults: false, "crews.engineers.size": 5 }),
+  ...casesAt("", { randomFaults: false, "crews.engineers.size": 5 }),
 
-  ...each(
+  ...casesAt(
     "domains.rack",
     { level: "switch", count: 4, effect: "cut-off", after: HOURS },
     { "domains.rack.in": [] },
   ),
-  ...each("domains.rack", {
+  ...casesAt("domains.rack", {
     count: 1,
     in: ["hall-2", { of: ["feed"], atLeast: 1, after: "10m" }],
     failures: "google-cluster-year",
   }),
-  ...each(
+  ...casesAt(
     "domains.rack.slow",
     { network: "10%", cpu: "20%", pause: "3s" },
     { "domains.rack.effect": "slow", "domains.rack.slow": {} },
   ),
-  ...each("domains.rack", { effect: "partition" }, { "domains.rack.failures": null }),
-  ...each(
+  ...casesAt("domains.rack", { effect: "partition" }, { "domains.rack.failures": null }),
+  ...casesAt(
     "domains.rack",
     { age: "2y" },
     { "domains.rack.failures.outage": { ageing: { afr: ["1%", "2%"] }, mttr: "1h" } },
   ),
-  ...each("domains.rack", { failures: { from: "google-cluster-year", outage: { mttr: "9h" } } }),
+  ...casesAt("domains.rack", { failures: { from: "google-cluster-year", outage: { mttr: "9h" } } }),
   ...failureCases("domains.rack.failures", false),
   ...DISTRIBUTIONS.flatMap((repair) =>
-    each(
+    casesAt(
       "domains.filer.failures.outage",
       { repair },
       { "domains.filer.failures.outage": { mtbf: "9y", repair: "1m" } },
     ),
   ),
 
-  ...each(
+  ...casesAt(
     PROD,
     { platform: "nutanix", management: "api", "pools.gold.shares": 700 },
     { [`${PROD}.hosts.cores`]: 32 },
   ),
-  ...each("clusters.edge", { evc: true }, { [`${RIGHT}.cpuClass`]: 3 }),
-  ...each(`${PROD}.pools.gold.reservation`, { cpu: "2GHz", memory: "1GB" }),
+  ...casesAt("clusters.edge", { evc: true }, { [`${RIGHT}.cpuClass`]: 3 }),
+  ...casesAt(`${PROD}.pools.gold.reservation`, { cpu: "2GHz", memory: "1GB" }),
   ...hostCases(`${PROD}.hosts`),
   ...hostCases(RIGHT),
-  ...each(`${PROD}.hosts`, { clock: "2GHz" }, { [`${PROD}.instances.worker.reservation.cpu`]: "3GHz" }),
-  ...each(
+  ...casesAt(`${PROD}.hosts`, { clock: "2GHz" }, { [`${PROD}.instances.worker.reservation.cpu`]: "3GHz" }),
+  ...casesAt(
     RIGHT,
     { clock: "2GHz" },
     {
@@ -215,16 +221,16 @@ export const CASES: readonly Case[] = [
       "clusters.edge.instances.agent": { reservation: { cpu: "1GHz" } },
     },
   ),
-  ...each(RIGHT, { joins: "9d" }),
-  ...each("clusters.edge", { hosts: { instances: "prod/worker", failures: {} } }),
-  ...each("clusters.edge.hosts", {
+  ...casesAt(RIGHT, { joins: "9d" }),
+  ...casesAt("clusters.edge", { hosts: { instances: "prod/worker", failures: {} } }),
+  ...casesAt("clusters.edge.hosts", {
     in: ["rack"],
     "groups.right": { instances: ["prod/worker", "prod/batch"], failures: {} },
   }),
-  ...each("clusters.edge.hosts.failures.crash", { commonCause: { beta: "20%" } }),
-  ...each(`${PROD}.hosts.failures.crash`, { commonCause: { beta: "20%", among: "hall" } }),
+  ...casesAt("clusters.edge.hosts.failures.crash", { commonCause: { beta: "20%" } }),
+  ...casesAt(`${PROD}.hosts.failures.crash`, { commonCause: { beta: "20%", among: "hall" } }),
 
-  ...each(`${PROD}.instances.worker`, {
+  ...casesAt(`${PROD}.instances.worker`, {
     count: 4,
     shares: 300,
     workingSet: "70%",
@@ -233,7 +239,7 @@ export const CASES: readonly Case[] = [
   }),
   ...instanceCases(`${PROD}.instances.worker`),
 
-  ...each(`${PROD}.rules`, {
+  ...casesAt(`${PROD}.rules`, {
     both: { separate: ["worker", "batch"] },
     single: { separate: ["worker-1", "etcd-node-2"], over: "hall", strength: "should" },
     near: { together: ["worker", "batch"] },
@@ -242,7 +248,7 @@ export const CASES: readonly Case[] = [
     even: { spread: ["worker"], over: "rack", maxSkew: 2 },
     racks: { separate: ["etcd-node"], over: "rack", strength: "should" },
   }),
-  ...each(`${PROD}.storage.vsan`, {
+  ...casesAt(`${PROD}.storage.vsan`, {
     replicas: 1,
     witnesses: 2,
     need: 1,
@@ -250,70 +256,70 @@ export const CASES: readonly Case[] = [
     rebuildAfter: "7m",
     resync: HOURS,
   }),
-  ...each(`${PROD}.storage.vsan`, {
+  ...casesAt(`${PROD}.storage.vsan`, {
     rebuildAfterDiskLoss: "9m",
     rebuildBandwidth: "1Gbps",
     rebuildsPerHost: 7,
     restore: HOURS,
   }),
-  ...each(
+  ...casesAt(
     `${PROD}.storage.vsan`,
     { layout: "spread", over: "rack" },
     { [`${PROD}.storage.vsan.witnesses`]: 0 },
   ),
-  ...each(`${PROD}.storage`, { second: { replicas: 1 } }),
-  ...each(
+  ...casesAt(`${PROD}.storage`, { second: { replicas: 1 } }),
+  ...casesAt(
     `${PROD}.storage.second`,
     { replicas: 1 },
     { [`${PROD}.storage.second`]: { replicas: 2 }, [`${PROD}.instances.worker.storage`]: "second" },
   ),
-  ...each(`${PROD}.storage`, { vsan: { domain: "filer" } }),
+  ...casesAt(`${PROD}.storage`, { vsan: { domain: "filer" } }),
 
-  ...each(`${PROD}.recovery`, { method: "masakari" }, OPENSTACK),
-  ...each(`${PROD}.recovery`, {
+  ...casesAt(`${PROD}.recovery`, { method: "masakari" }, OPENSTACK),
+  ...casesAt(`${PROD}.recovery`, {
     detection: "none",
     by: "operator",
     deadAfter: HOURS,
     primaryLostAfter: HOURS,
     managementGrace: "7s",
   }),
-  ...each(`${PROD}.recovery`, {
+  ...casesAt(`${PROD}.recovery`, {
     managementBackAfter: HOURS,
     whenSilent: "fence",
     fencing: HOURS,
     selfFenceAfter: "7s",
     minHealthy: "7%",
   }),
-  ...each(`${PROD}.recovery`, {
+  ...casesAt(`${PROD}.recovery`, {
     preparation: HOURS,
     isolationResponse: "power-off",
     isolatedAfter: HOURS,
     primaryIsolatedAfter: HOURS,
   }),
-  ...each(`${PROD}.recovery`, {
+  ...casesAt(`${PROD}.recovery`, {
     isolationDelay: HOURS,
     shutDown: HOURS,
     concurrencyPerHost: 7,
     concurrencyPerLostHost: 7,
     handling: HOURS,
   }),
-  ...each(`${PROD}.recovery`, {
+  ...casesAt(`${PROD}.recovery`, {
     attempts: ["1m", "7m"],
     operator: HOURS,
     whenNoRoom: "operator",
     respectSeparation: true,
   }),
-  ...each(`${PROD}.recovery`, {
+  ...casesAt(`${PROD}.recovery`, {
     needsManagement: true,
     restartOnReturn: false,
     storageLoss: "restart",
     storageLossAfter: HOURS,
     returnsHome: true,
   }),
-  ...each("clusters.edge.recovery", { by: "automatic" }),
-  ...each(`${PROD}.admission`, { policy: "slots", hosts: 2, slotCpu: "1GHz", slotMemory: "7GB" }),
-  ...each(`${PROD}.admission`, { hosts: 2 }, OPENSTACK),
-  ...each(`${PROD}.placement`, {
+  ...casesAt("clusters.edge.recovery", { by: "automatic" }),
+  ...casesAt(`${PROD}.admission`, { policy: "slots", hosts: 2, slotCpu: "1GHz", slotMemory: "7GB" }),
+  ...casesAt(`${PROD}.admission`, { hosts: 2 }, OPENSTACK),
+  ...casesAt(`${PROD}.placement`, {
     strategy: "weighers",
     cpuOvercommit: 7,
     memoryOvercommit: 2,
@@ -321,7 +327,7 @@ export const CASES: readonly Case[] = [
     cpuWeight: -1,
     softRuleWeight: 0,
   }),
-  ...each(`${PROD}.migration`, {
+  ...casesAt(`${PROD}.migration`, {
     enabled: false,
     perHost: 7,
     outboundPerHost: 7,
@@ -329,19 +335,19 @@ export const CASES: readonly Case[] = [
     perCluster: 7,
     streamBandwidth: "7Gbps",
   }),
-  ...each(`${PROD}.migration`, {
+  ...casesAt(`${PROD}.migration`, {
     downtimeTarget: "7s",
     switchoverLimit: "7s",
     overhead: HOURS,
     whenNotConverging: "abort",
     progressTimeout: "7m",
   }),
-  ...each(`${PROD}.migration`, {
+  ...casesAt(`${PROD}.migration`, {
     timeoutPerByte: "7s/GiB",
     timeoutLeastMemory: "7GB",
     timeoutAction: "pause",
   }),
-  ...each(`${PROD}.rebalancing`, {
+  ...casesAt(`${PROD}.rebalancing`, {
     enabled: false,
     strategy: "deviation",
     threshold: 5,
@@ -349,14 +355,14 @@ export const CASES: readonly Case[] = [
     above: "70%",
     below: "7%",
   }),
-  ...each(`${PROD}.rebalancing`, {
+  ...casesAt(`${PROD}.rebalancing`, {
     repairsRules: false,
     interval: "7m",
     stability: "7m",
     migrationCpu: 7,
     movesPerRun: 7,
   }),
-  ...each(`${PROD}.maintenance`, {
+  ...casesAt(`${PROD}.maintenance`, {
     every: "7d",
     first: "1d",
     concurrent: 2,
@@ -364,26 +370,26 @@ export const CASES: readonly Case[] = [
     whenBlocked: "power-off",
     retryAfter: "7m",
   }),
-  ...each(`${PROD}.maintenance`, { retries: 7, pauseWhenDegraded: false, keepsVolumes: false }),
-  ...each("clusters.edge.maintenance", { first: "2d", work: HOURS }),
-  ...each(`${PROD}.maintenance`, {
+  ...casesAt(`${PROD}.maintenance`, { retries: 7, pauseWhenDegraded: false, keepsVolumes: false }),
+  ...casesAt("clusters.edge.maintenance", { first: "2d", work: HOURS }),
+  ...casesAt(`${PROD}.maintenance`, {
     badPatch: { probability: "2%", failure: "crash", after: HOURS, share: "50%", noticed: HOURS },
   }),
   ...["host", "another-host"].flatMap((of) =>
-    each(`${PROD}.maintenance`, { mistake: { probability: "1%", failure: "crash", of } }),
+    casesAt(`${PROD}.maintenance`, { mistake: { probability: "1%", failure: "crash", of } }),
   ),
-  ...each(`${PROD}.maintenance`, { mistake: { probability: "1%", failure: "outage", of: "feed-2" } }),
-  ...each(`${PROD}.proactive`, { mode: "mixed", delay: HOURS }),
+  ...casesAt(`${PROD}.maintenance`, { mistake: { probability: "1%", failure: "outage", of: "feed-2" } }),
+  ...casesAt(`${PROD}.proactive`, { mode: "mixed", delay: HOURS }),
 
-  ...each("hostedControlPlanes", { tenant: TENANTS }),
-  ...each("hostedControlPlanes", { guest: { ...TENANTS, count: 1 } }, HOSTED),
-  ...each(
+  ...casesAt("hostedControlPlanes", { tenant: TENANTS }),
+  ...casesAt("hostedControlPlanes", { guest: { ...TENANTS, count: 1 } }, HOSTED),
+  ...casesAt(
     "hostedControlPlanes.tenant",
     { count: 3, "etcd.members": 1, "api.count": 2, to: ["hall"], objective: "99%", precision: "7%" },
     HOSTED,
   ),
-  ...each("hostedControlPlanes.tenant.spread", { strength: "should", maxSkew: 2 }, HOSTED),
-  ...each(
+  ...casesAt("hostedControlPlanes.tenant.spread", { strength: "should", maxSkew: 2 }, HOSTED),
+  ...casesAt(
     "hostedControlPlanes.tenant.spread",
     { over: "rack" },
     { ...HOSTED, "hostedControlPlanes.tenant.spread.maxSkew": 1 },
@@ -391,7 +397,7 @@ export const CASES: readonly Case[] = [
   ...instanceCases("hostedControlPlanes.tenant.etcd", HOSTED),
   ...instanceCases("hostedControlPlanes.tenant.api", HOSTED),
 
-  ...each("commonCauses", {
+  ...casesAt("commonCauses", {
     storm: { mtbf: "5y", ...CAUSE, probability: "30%" },
     flood: { afr: "5%", hits: { ...CAUSE.hits, in: "hall-1" }, spread: HOURS },
     quake: { fit: 900, hits: { domain: "rack", failure: "outage" } },
@@ -408,8 +414,8 @@ export const CASES: readonly Case[] = [
     ],
     [{ at: "1d", fail: "edge/right", effect: "slow", slow: { network: "10%", cpu: "20%", pause: "3s" } }],
     [{ at: "1d", fail: "prod", losesDisks: true }],
-  ].flatMap((script) => each("", { script })),
-  ...each("traces", {
+  ].flatMap((script) => casesAt("", { script })),
+  ...casesAt("traces", {
     log: TRACE,
     numbers: {
       file: "outages.csv",
@@ -421,7 +427,7 @@ export const CASES: readonly Case[] = [
       until: 90_000,
     },
   }),
-  ...each(
+  ...casesAt(
     "traces.log",
     {
       from: "2026-01-01",
@@ -431,24 +437,24 @@ export const CASES: readonly Case[] = [
     },
     { "traces.log": TRACE },
   ),
-  ...each("traces.log", { block: "3d" }, { "traces.log": { ...TRACE, mode: "bootstrap" } }),
-  ...each("traces", { second: TRACE }, { "traces.log": TRACE, script: [{ at: "1d", fail: "rack-1" }] }),
+  ...casesAt("traces.log", { block: "3d" }, { "traces.log": { ...TRACE, mode: "bootstrap" } }),
+  ...casesAt("traces", { second: TRACE }, { "traces.log": TRACE, script: [{ at: "1d", fail: "rack-1" }] }),
 
-  ...each("quorums.etcd", {
+  ...casesAt("quorums.etcd", {
     members: [{ instances: "prod/worker" }, { hosts: "edge" }],
     electionTimeout: "7s",
     heartbeat: "7ms",
   }),
-  ...each("quorums.etcd", { settle: HOURS, voteWindow: "7ms", replacement: HOURS, restore: HOURS }),
-  ...each("quorums", { unused: { members: { hosts: "edge/right" } } }),
-  ...each("services.shop", { objective: "99%", precision: "7%" }),
+  ...casesAt("quorums.etcd", { settle: HOURS, voteWindow: "7ms", replacement: HOURS, restore: HOURS }),
+  ...casesAt("quorums", { unused: { members: { hosts: "edge/right" } } }),
+  ...casesAt("services.shop", { objective: "99%", precision: "7%" }),
   ...[
     [{ quorum: "etcd" }, { hosts: "edge", atLeast: "60%" }],
     [{ domain: "feed", atLeast: 1 }, { service: "api" }],
     [{ services: ["api"] }, { instances: "prod/batch" }],
-  ].flatMap((requires) => each("services.shop", { requires })),
+  ].flatMap((requires) => casesAt("services.shop", { requires })),
 
-  ...each(
+  ...casesAt(
     "cost",
     {
       period: "5y",
@@ -458,5 +464,5 @@ export const CASES: readonly Case[] = [
     },
     { cost: COST },
   ),
-  ...each("cost.downtime", { shop: "10 kUSD/h" }, { cost: COST }),
+  ...casesAt("cost.downtime", { shop: "10 kUSD/h" }, { cost: COST }),
 ];

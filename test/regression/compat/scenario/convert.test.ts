@@ -1,4 +1,4 @@
-/** Scenarios of 0.1.0 as they are written now: the same model, the comments where they were. */
+/** Converting a scenario of 0.1.0 to the current language preserves its model and its comments. */
 import { expect, test } from "vitest";
 import { parse } from "yaml";
 import { languageFor } from "../../../../src/cli/input/language.ts";
@@ -50,7 +50,7 @@ function convertedOf(text: string): string {
   );
 }
 
-test("says the same", () => {
+test("the converted file compiles to the hosts, rules, quorums and services of the original", () => {
   const { hosts, processes, services, quorums, rules, domains } = compile(
     parseScenario(converted, "shop.yaml"),
   );
@@ -69,7 +69,7 @@ test("says the same", () => {
   ]);
 });
 
-test("keeps comments, and says it shorter", () => {
+test("convert keeps comments and writes a shorter file", () => {
   for (const comment of ["# Two racks.", "# Each with a switch of its own.", "# What the shop promised."]) {
     expect(converted).toContain(comment);
   }
@@ -77,21 +77,21 @@ test("keeps comments, and says it shorter", () => {
   expect(converted).toContain("needs: 80% of worker");
 });
 
-test("keeps a comment beside what it is about", () => {
+test("convert keeps a comment next to the key that it describes", () => {
   const lines = convertedOf(`${OLD.replace("domains:\n", "domains:\n  # Feeds.\n")}# The end.\n`).split("\n");
   expect(lines[lines.indexOf("  # Feeds.") + 1]).toMatch(/^ {2}feed:/);
   expect(lines.at(-2)).toBe("# The end.");
 });
 
-test("leaves a scenario alone that is written as they are now", () => {
+test("convert leaves a scenario in the current language unchanged", () => {
   expect(convertedOf(converted)).toBe(converted);
 });
 
-test("reads files of Windows", () => {
+test("convert accepts Windows line endings", () => {
   expect(convertedOf(OLD.replaceAll("\n", "\r\n"))).toBe(converted);
 });
 
-test("keeps the columns of a record of outages, the names that it uses, and witnesses", () => {
+test("convert keeps witnesses, and the columns and name mappings that an outage log needs", () => {
   const old = `name: shop
 horizon: 30d
 traces:
@@ -116,7 +116,7 @@ services:
   expect(text).not.toContain("Not carried over");
 });
 
-test("tells a cluster from a service of its name", () => {
+test("convert distinguishes a cluster from a service with the same name", () => {
   const old = `name: votes
 domains:
   hall: {level: hall, count: 2, failures: {outage: {mtbf: 7y, mttr: 3h}}}
@@ -138,7 +138,7 @@ services:
   expect(compile(parseScenario(text, "votes.yaml")).services[0].name).toBe("voters");
 });
 
-test("says of what fails what sets it off, and of a network what is left of it", () => {
+test("convert moves triggers into the failure modes, and subtracts other traffic from the network bandwidth", () => {
   const old = `name: shop
 domains:
   feed: {level: power-feed, count: 2, failures: {outage: {mtbf: 7y, mttr: 3h}}}
@@ -180,7 +180,7 @@ services:
   expect(compile(parseScenario(text, "chains.yaml")).operatorErrors[0].of).toBe("another");
 });
 
-test("keeps disks where they were, and gives a store of any name the defaults of the platform's product", () => {
+test("convert keeps disks on their storage, and maps a datastore of any name to the platform's storage product", () => {
   const storageOf = (cluster: string, storage = "shared") =>
     parse(
       convertedOf(`name: s
@@ -199,7 +199,7 @@ services: {s: {requires: [{instances: vm}]}}
   });
 });
 
-test("names the settings that the current language cannot hold, and no others", () => {
+test("convert lists exactly the settings that the current language cannot express", () => {
   const old = `${OLD}replications: 8\ncost: {period: 5y, items: {servers: {amount: 9 kUSD}}}\n`
     .replace("name: shop", "name: other")
     .replace("    rules:", "    recovery: {by: operator, deadAfter: 18s, storageLoss: restart}\n    rules:")
@@ -219,7 +219,7 @@ test("names the settings that the current language cannot hold, and no others", 
   expect(converted).not.toContain("Not carried over");
 });
 
-test("does not name what only has a default: quorums of the same voters, and Longhorn on fewer hosts than its copies", () => {
+test("convert reports no lost settings for quorums with the same members, or for Longhorn with fewer hosts than its default copies", () => {
   const text = convertedOf(`name: shop
 clusters:
   c: {platform: harvester, management: db, hosts: {count: 2, cores: 16, memory: 128GB}, instances: {vm: {count: 3}}}
@@ -229,7 +229,7 @@ services: {db: {requires: [{quorum: galera}, {quorum: rabbitmq}]}}
   expect(text).not.toContain("#");
 });
 
-test("refuses a misspelled key at its line", () => {
+test("convert rejects a misspelled key at its line", () => {
   expect(() => convertedOf(OLD.replace("cores:", "coers:"))).toThrow(
     /shop\.yaml:15:7 .*did you mean "cores"/,
   );

@@ -1,4 +1,4 @@
-/** What the cases must come to, by the recording of 0.1.0. */
+/** Checks the cases in cases.ts against the models that were recorded with 0.1.0. */
 import { readFileSync } from "node:fs";
 import { expect } from "vitest";
 import { stringify } from "yaml";
@@ -16,63 +16,72 @@ export const recorded: { keys: string[]; cases: Record<string, Fields> } = JSON.
   readFileSync("test/regression/compat/scenario/fixtures/recorded.json", "utf8"),
 );
 
-/** Whether the mechanism of a case is gone. */
-export function isRefused(one: Case): boolean {
+/** Returns whether the case sets a mechanism that is no longer simulated, so that loading it must fail. */
+export function isRefused(testCase: Case): boolean {
   return /^demandStep|\.(storageNetwork|limit\.cpu|\w+Weight|progressTimeout):|together:|whenBack:go-on/.test(
-    labelOf(one),
+    labelOf(testCase),
   );
 }
 
 const changesOf = ({ given, path, value }: Case) => ({ ...given, [path]: value });
 
-export function modelOf(one: Case): Model {
-  return compile(parseScenario(TEXT, FILE, changesOf(one)));
+export function modelOf(testCase: Case): Model {
+  return compile(parseScenario(TEXT, FILE, changesOf(testCase)));
 }
 
-/** The fields that the case changed in 0.1.0, except for those that are compiled differently now in either language. */
-function expectedOf(one: Case): Fields {
-  // Shared failures split the time that a member is down instead of its rate.
-  const isShared = /beta|alpha|mgl/.test(labelOf(one));
-  // Overcommitment is only in the reservations that follow from it.
+/**
+ * Returns the model fields that the case changed in 0.1.0, except those that are now compiled differently in
+ * both the old and the current language.
+ */
+function expectedOf(testCase: Case): Fields {
+  // Common-cause failures now split a member's downtime instead of its failure rate, so lifetimes differ.
+  const isShared = /beta|alpha|mgl/.test(labelOf(testCase));
+  // The model now holds overcommitment only through the reservations that are derived from it.
   const isComparable = (key: string) =>
     !key.endsWith("Overcommit") && !(isShared && key.endsWith(": lifetime"));
   return Object.fromEntries(
-    Object.entries(recorded.cases[labelOf(one)]).filter(([key]) => isComparable(key)),
+    Object.entries(recorded.cases[labelOf(testCase)]).filter(([key]) => isComparable(key)),
   );
 }
 
-export function expectAsRecorded(one: Case, model: Model): void {
-  const expected = expectedOf(one);
+export function expectAsRecorded(testCase: Case, model: Model): void {
+  const expected = expectedOf(testCase);
   const fields = fieldsOf(model);
   expect(expected).not.toEqual({});
   expect(Object.fromEntries(Object.keys(expected).map((key) => [key, fields[key]]))).toEqual(expected);
 }
 
-/** Either the head of the conversion names the setting, or the setting is in its model. */
-export function expectCarriedOrNamed(one: Case): void {
+/**
+ * Asserts that `convert` either carries the setting over into the model, or lists it as lost in the header of
+ * the converted file.
+ */
+export function expectCarriedOrNamed(testCase: Case): void {
   const isWithin = (path: string, outer: string) => `${path}.`.startsWith(`${outer}.`);
-  const { lost, fields } = converted(changesOf(one));
-  if (lost.some((path) => isWithin(one.path, path) || isWithin(path, one.path))) return;
-  expect(isRefused(one)).toBe(false);
-  expect(fields).not.toEqual(converted(one.given).fields);
+  const { lost, fields } = converted(changesOf(testCase));
+  if (lost.some((path) => isWithin(testCase.path, path) || isWithin(path, testCase.path))) return;
+  expect(isRefused(testCase)).toBe(false);
+  expect(fields).not.toEqual(converted(testCase.given).fields);
   // The current language names rules, stores and causes differently, and may order requirements differently.
-  const comparable = Object.entries(expectedOf(one)).filter(
+  const comparable = Object.entries(expectedOf(testCase)).filter(
     ([key]) => key in fields && !/: (requirements|required|store|processes|cause)$/.test(key),
   );
   expect(fields).toMatchObject(Object.fromEntries(comparable));
 }
 
-const known = new Map<string, { lost: string[]; fields: Fields }>();
+const conversionCache = new Map<string, { lost: string[]; fields: Fields }>();
 
-/** Without the search for values that equal their defaults, which takes most of the time. */
+/**
+ * Converts the fixture with `changes` applied, and returns the lost settings and the model's fields. It skips
+ * the search for values that equal their defaults, which would take most of the time.
+ */
 function converted(changes: Record<string, unknown>): { lost: string[]; fields: Fields } {
   const key = JSON.stringify(changes);
-  const found = known.get(key);
-  if (found !== undefined) return found;
+  const cached = conversionCache.get(key);
+  if (cached !== undefined) return cached;
   const data = applyOverrides(parseRaw(TEXT, FILE).data, changes);
   const text = convert(stringify(data), data, { ...languageFor(FILE), meaningOf: () => undefined });
   const lost = /^# Not carried over: (.*)/.exec(text)?.[1].split(", ") ?? [];
   const fields = text.includes("# Needs editing") ? {} : fieldsOf(compile(parseScenario(text, FILE)));
-  known.set(key, { lost, fields });
+  conversionCache.set(key, { lost, fields });
   return { lost, fields };
 }

@@ -1,6 +1,6 @@
 /**
- * A compiled model as a flat map of fields, with names instead of indices. It reads the models of 0.1.0 and of the current
- * version, and gives fields that were renamed or moved the same key.
+ * Flattens a compiled model into a map of fields, with names instead of indices. It reads models of both
+ * 0.1.0 and the current version, and gives a field that was renamed or moved the same key in both.
  */
 
 // biome-ignore lint/suspicious/noExplicitAny: the model of 0.1.0 has no types here
@@ -14,16 +14,16 @@ export function fieldsOf(model: Any): Fields {
   const fields: Fields = {};
   const put = (at: string, values: Fields) => {
     for (const [key, value] of Object.entries(values))
-      if (value !== undefined) fields[`${at}: ${key}`] = plain(value);
+      if (value !== undefined) fields[`${at}: ${key}`] = normalized(value);
   };
   const named = (kind: string, index: number) => model[`${kind}s`][index]?.name ?? null;
   const names = (kind: string, indices: Iterable<number>) =>
     Array.from(indices, (index) => named(kind, index));
   const processes = (indices: Iterable<number>) =>
     Array.from(indices, (index) => model.processes[index].name);
-  const parts = (all: Any[]) => all.map(({ kind, index }) => `${kind} ${named(kind, index)}`);
-  const needs = (all: Any[]) =>
-    all.map(({ isIn, ...one }) => ({ ...one, domains: names("domain", one.domains) }));
+  const parts = (components: Any[]) => components.map(({ kind, index }) => `${kind} ${named(kind, index)}`);
+  const needs = (requirements: Any[]) =>
+    requirements.map(({ isIn, ...requirement }) => ({ ...requirement, domains: names("domain", requirement.domains) }));
 
   const { name, title, horizon, warmUp } = model;
   put("scenario", {
@@ -90,7 +90,8 @@ export function fieldsOf(model: Any): Fields {
     multiplicities,
     ...cause
   } of model.commonCauses) {
-    // Shared failures now have processes and rates of their own, so only their members and proportions can be compared.
+    // Common-cause failures now have separate processes and rates, so only their members and the sizes of
+    // their events can be compared.
     const weights: number[] | undefined = jointFailure?.weights ?? multiplicities;
     const members = cause.processes.map((index: number) =>
       named(model.processes[index].owner, model.processes[index].subject),
@@ -148,7 +149,10 @@ export function fieldsOf(model: Any): Fields {
   return fields;
 }
 
-/** The maintenance of a cluster as 0.1.0 held it. It is now a change, with a flaw and mistakes. */
+/**
+ * Returns a cluster's maintenance settings in the structure of 0.1.0. The current model holds them as a
+ * recurring change, with a bad change and operator errors.
+ */
 function maintenanceOf(model: Any, cluster: number): Any {
   const policy = model.clusters[cluster].maintenance;
   const index = model.changes.findIndex(
@@ -162,9 +166,9 @@ function maintenanceOf(model: Any, cluster: number): Any {
     takes = policy.work,
     whenBlocked = policy.whenBlocked,
   } = model.changes[index];
-  const flaw = model.badChanges.find(({ change }: Any) => change === index);
+  const badChange = model.badChanges.find(({ change }: Any) => change === index);
   const operatorErrors = model.operatorErrors.filter(({ change }: Any) => change === index);
-  const never = flaw?.after.parts?.[1];
+  const never = badChange?.after.parts?.[1];
   const isPartial = never?.kind === FIXED && never.a === Infinity;
   return {
     ...policy,
@@ -173,13 +177,13 @@ function maintenanceOf(model: Any, cluster: number): Any {
     concurrent: atOnce,
     work: takes,
     whenBlocked,
-    badPatch: flaw && {
-      probability: flaw.probability,
-      cause: flaw.cause,
-      processes: flaw.processes,
-      noticed: flaw.noticed,
-      after: isPartial ? flaw.after.parts[0] : flaw.after,
-      share: isPartial ? flaw.after.table[0] : 1,
+    badPatch: badChange && {
+      probability: badChange.probability,
+      cause: badChange.cause,
+      processes: badChange.processes,
+      noticed: badChange.noticed,
+      after: isPartial ? badChange.after.parts[0] : badChange.after,
+      share: isPartial ? badChange.after.table[0] : 1,
     },
     mistake: operatorErrors[0] && {
       probability: operatorErrors[0].probability,
@@ -190,22 +194,22 @@ function maintenanceOf(model: Any, cluster: number): Any {
   };
 }
 
-/** As JSON holds it, with numbers rounded to nine digits and sorted keys. */
-function plain(value: unknown): unknown {
+/** Converts `value` to plain JSON data, with sorted keys and numbers rounded to nine significant digits. */
+function normalized(value: unknown): unknown {
   if (typeof value === "number")
     return Number.isFinite(value)
       ? Math.abs(value) < 1e-25
         ? 0
         : Number(value.toPrecision(9))
       : String(value);
-  if (Array.isArray(value) || ArrayBuffer.isView(value)) return Array.from(value as number[], plain);
+  if (Array.isArray(value) || ArrayBuffer.isView(value)) return Array.from(value as number[], normalized);
   if (typeof value !== "object" || value === null) return value;
   if ("table" in value) {
     const { kind, a, b, table, parts } = value as Any;
-    return `distribution ${kind}(${[a, b, ...table, ...parts].map(plain).join(", ")})`;
+    return `distribution ${kind}(${[a, b, ...table, ...parts].map(normalized).join(", ")})`;
   }
   const entries = Object.entries(value).filter(([, inner]) => inner !== undefined);
   return Object.fromEntries(
-    entries.sort(([a], [b]) => (a < b ? -1 : 1)).map(([key, inner]) => [key, plain(inner)]),
+    entries.sort(([a], [b]) => (a < b ? -1 : 1)).map(([key, inner]) => [key, normalized(inner)]),
   );
 }

@@ -1,4 +1,7 @@
-/** Files of 0.1.0 run directly: names, changes by old paths, errors at their lines, and the values in force. */
+/**
+ * Scenario files of 0.1.0 run without conversion. They keep their names, accept overrides by their old paths,
+ * report errors at their own lines, and list the values that are in effect.
+ */
 import { readdirSync, readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { exportYaml } from "../../../../src/analysis/live/export-yaml.ts";
@@ -24,7 +27,7 @@ function problemsOf(text: string): ScenarioError["problems"] {
   return [];
 }
 
-test("a file keeps its name, its text and its run settings", () => {
+test("a file of 0.1.0 keeps its name, its text and its run settings", () => {
   const resolved = parseScenario(TEXT, "elsewhere.yaml", { "services.api.precision": "5%" });
   expect([resolved.source.text, resolved.asWritten.text]).toEqual([TEXT, TEXT]);
   expect(compile(resolved)).toMatchObject({
@@ -34,13 +37,13 @@ test("a file keeps its name, its text and its run settings", () => {
   expect(compile(open({ name: "what if" })).name).toBe("what if");
 });
 
-test("a current file with a stray name is not taken for an old one", () => {
+test("a current file with a stray name key is not mistaken for a file of 0.1.0", () => {
   const text =
     "name: shop\nclusters: {prod: {platform: plain, hosts: {a: 3}}}\nservices: {all: {needs: prod}}\n";
   expect(problemsOf(text)).toMatchObject([{ line: 1, path: "name" }]);
 });
 
-test("the files of 0.1.0 that the package still has open with all their variants", () => {
+test("the bundled files of 0.1.0 open with all their variants", () => {
   const files = readdirSync("scenarios").filter((name) => name.startsWith("same-workload-"));
   expect(files).toHaveLength(12);
   for (const file of [...files.map((name) => `scenarios/${name}`), "examples/tutorial/two-rooms.yaml"])
@@ -70,7 +73,7 @@ describe("variants", () => {
   });
 
   test.each(["examples/tutorial/two-rooms.yaml", "scenarios/same-workload.yaml"])(
-    "of %s can be taken away",
+    "of %s can be removed by an override",
     (file) => {
       const [variant] = loadScenario(file).variants;
       expect(loadScenario(file, { variants: null }).variants).toEqual([]);
@@ -83,7 +86,7 @@ describe("variants", () => {
 test.each([
   ["no-such-file.yaml", "ENOENT"],
   ["scenarios", "EISDIR"],
-])("the error for %s has the system's code", (file, code) => {
+])("the error for %s has the system error code", (file, code) => {
   expect(() => loadScenario(file)).toThrow(expect.objectContaining({ name: "ScenarioError", code }));
 });
 
@@ -134,7 +137,7 @@ test.each([
   ]);
 });
 
-test("a removed setting is accepted with the value that the engine has anyway", () => {
+test("a removed setting is accepted if its value matches the engine's behavior", () => {
   const same = {
     demandStep: "60m",
     "clusters.prod.hosts.storageNetwork": "shared",
@@ -145,7 +148,7 @@ test("a removed setting is accepted with the value that the engine has anyway", 
   expect(compile(open(same))).toEqual(compile(open()));
 });
 
-test("mistakes are refused beside scripted maintenance, where they no longer happen", () => {
+test("operator errors are rejected together with scripted maintenance, where they are no longer simulated", () => {
   const mistake = { probability: "1%", failure: "crash", of: "host" };
   const changes = {
     "clusters.prod.maintenance.mistake": mistake,
@@ -165,7 +168,7 @@ test("a longer demand step runs with a warning at its line", () => {
   ]);
 });
 
-test("warnings point at the rule of the old file", () => {
+test("a warning points at the line of the rule in the old file", () => {
   const tenant = { count: 2, cluster: "prod", etcd: {}, api: {} };
   const resolved = open({ "clusters.prod.hosts.count": 3, hostedControlPlanes: { tenant } });
   expect(warningsOn(resolved, compile(resolved))).toContainEqual(
@@ -184,19 +187,19 @@ test("with recovery by an operator, an instance is down for as long as the opera
     );
     return Math.max(...simulate(model, 1).outages.duration_s);
   };
-  const minutes = 600;
-  expect(downtime({})).toBeLessThan(minutes);
+  const tenMinutes = 600;
+  expect(downtime({})).toBeLessThan(tenMinutes);
   const slow = downtime({ by: "operator", operator: "5h" });
   expect(slow).toBeGreaterThan(5 * 3600);
-  expect(slow).toBeLessThan(5 * 3600 + minutes);
+  expect(slow).toBeLessThan(5 * 3600 + tenMinutes);
 });
 
-test("a host stands in its rack, and only needs its feeds", () => {
+test("a host is located in its rack, but only depends on its power feeds", () => {
   const { hosts } = compile(open());
   expect(hosts[0].requirements.map(({ isIn }) => isIn)).toEqual([true, undefined]);
 });
 
-test("the listed values are those in force", () => {
+test("the listed values are those in effect", () => {
   const { values } = open({
     "clusters.prod.recovery": { by: "operator", isolationResponse: "power-off" },
     "clusters.prod.storage.vsan.rebuildsPerHost": 7,
@@ -215,11 +218,11 @@ test("the listed values are those in force", () => {
   expect(listed(".effect")).toEqual(["domains.rack.effect: cut-off, set by you"]);
   expect(listed(".rebuildsPerHost")).toEqual(["clusters.prod.storage.vsan.rebuildsPerHost: 7, set by you"]);
   expect(listed(".replicas")).toEqual(["clusters.prod.storage.vsan.replicas: 2, set by you"]);
-  // These would show the placeholders of the translation, and the default of the option that the file overrules.
+  // If listed, these paths would show the translation's placeholders and a default that the file overrides.
   expect([".needs", ".copies", ".ha.isolation"].flatMap(listed)).toEqual([]);
 });
 
-test("a sweep knows old paths, also those that have a default", () => {
+test("a sweep accepts old paths, including those that the file leaves at their default", () => {
   const paths = [
     "clusters.prod.hosts.failures.crash.mttr",
     "clusters.prod.recovery.deadAfter",
@@ -232,7 +235,7 @@ test("a sweep knows old paths, also those that have a default", () => {
   expect(quantityOf("2.5GHz")).toEqual({ value: 2.5e9, unit: "Hz" });
 });
 
-test("the live page changes old paths, and saves a file that opens", () => {
+test("the playground edits old paths, and saves a file that opens again", () => {
   const settings = editableSettingsOf(open());
   expect(settings.map(({ path }) => path)).toEqual(
     expect.arrayContaining([
@@ -241,8 +244,8 @@ test("the live page changes old paths, and saves a file that opens", () => {
       "clusters.edge.hosts.failures.crash.mtbf",
     ]),
   );
-  const same = settings.map(({ path, value }) => [path, Number.isNaN(Number(value)) ? value : Number(value)]);
-  expect(compile(open(Object.fromEntries(same)))).toEqual(compile(open()));
+  const unchanged = settings.map(({ path, value }) => [path, Number.isNaN(Number(value)) ? value : Number(value)]);
+  expect(compile(open(Object.fromEntries(unchanged)))).toEqual(compile(open()));
   const { scenario } = exportYaml(open({ "quorums.etcd.electionTimeout": "5s" }), [
     { at: 60_000, verb: "fail", part: "rack-1", lasts: 600_000 },
   ]);

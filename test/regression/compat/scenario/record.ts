@@ -21,9 +21,12 @@ interface Schema {
   readonly anyOf?: Schema[];
 }
 
-/** `*` stands for a name. Lists add nothing to a path, and the keys of distributions are listed once, on their own. */
+/**
+ * Returns the paths of all keys in a JSON Schema, prefixed with `at`. `*` stands for a user-chosen name.
+ * Lists add nothing to a path, and the keys of distributions are listed separately, only once.
+ */
 function keysOf(
-  { properties = {}, additionalProperties: each, items, anyOf = [] }: Schema,
+  { properties = {}, additionalProperties: namedEntries, items, anyOf = [] }: Schema,
   at: string,
 ): string[] {
   return [
@@ -31,7 +34,7 @@ function keysOf(
       `${at}${key}`,
       ...keysOf(inner, `${at}${key}.`),
     ]),
-    ...(typeof each === "object" ? keysOf(each, `${at}*.`) : []),
+    ...(typeof namedEntries === "object" ? keysOf(namedEntries, `${at}*.`) : []),
     ...[...anyOf, ...(items === undefined ? [] : [items])].flatMap((inner) => keysOf(inner, at)),
   ];
 }
@@ -45,23 +48,24 @@ const fieldsWith = (changes: object) => {
   });
 };
 
-const cases = CASES.map((one) => {
-  const before = fieldsWith(one.given);
-  // Another platform also changes all defaults, and these are the current ones.
-  const after = Object.entries(fieldsWith({ ...one.given, [one.path]: one.value })).filter(
-    ([key]) => !one.path.endsWith(".platform") || key.endsWith(": platform"),
+const cases = CASES.map((testCase) => {
+  const before = fieldsWith(testCase.given);
+  // Changing the platform also changes all defaults. Old files now get the current defaults, so only the
+  // platform's name is recorded.
+  const after = Object.entries(fieldsWith({ ...testCase.given, [testCase.path]: testCase.value })).filter(
+    ([key]) => !testCase.path.endsWith(".platform") || key.endsWith(": platform"),
   );
   const changed = after.filter(([key, value]) => JSON.stringify(value) !== JSON.stringify(before[key]));
-  // Of a field that changes in many parts alike, the first and the last are enough.
+  // If a field changes identically in many components, only the first and the last are recorded.
   const kinds = changed.map(([key, value]) => JSON.stringify([key.replace(/-\d+/g, ""), value]));
   const kept = changed.filter((_, i) => kinds.indexOf(kinds[i]) === i || kinds.lastIndexOf(kinds[i]) === i);
-  return `${JSON.stringify(labelOf(one))}: ${JSON.stringify(Object.fromEntries(kept))}`;
+  return `${JSON.stringify(labelOf(testCase))}: ${JSON.stringify(Object.fromEntries(kept))}`;
 });
 const schema = old.jsonSchema();
-// The parts of a mixture repeat the families of distributions.
-const ofTimes = keysOf(schema.$defs.Distribution, "").filter((key) => !/^mixture\.(?!weight)/.test(key));
+// The components of a mixture repeat the keys of the other distribution families.
+const distributionKeys = keysOf(schema.$defs.Distribution, "").filter((key) => !/^mixture\.(?!weight)/.test(key));
 const keys = [
-  ...new Set([...keysOf(schema, ""), ...ofTimes.map((key) => `domains.*.failures.*.repair.${key}`)]),
+  ...new Set([...keysOf(schema, ""), ...distributionKeys.map((key) => `domains.*.failures.*.repair.${key}`)]),
 ];
 writeFileSync(
   "test/regression/compat/scenario/fixtures/recorded.json",

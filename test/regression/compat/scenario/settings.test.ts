@@ -1,9 +1,12 @@
-/** Every key of 0.1.0 does what it did in the model of 0.1.0, or is refused by name; `convert` carries it over, or names it. */
+/**
+ * Every key of 0.1.0 either compiles as it did in 0.1.0 or is rejected by name, and `convert` either carries
+ * it over or lists it as lost.
+ */
 import { expect, test } from "vitest";
 import { CASES, labelOf } from "./cases.ts";
 import { expectAsRecorded, expectCarriedOrNamed, isRefused, modelOf, recorded } from "./expected.ts";
 
-const LABELLED = CASES.map((one) => [labelOf(one), one] as const);
+const LABELLED = CASES.map((testCase) => [labelOf(testCase), testCase] as const);
 
 test("the cases set every key of 0.1.0", () => {
   const pathsIn = (value: unknown, at: string): string[] => {
@@ -22,25 +25,26 @@ test("the cases set every key of 0.1.0", () => {
   expect(Object.keys(recorded.cases)).toEqual(CASES.map(labelOf));
 });
 
-// Groups of hosts and hosted control planes repeat the keys of hosts and instances. test/slow/old-settings.test.ts has them too.
+// Host groups and hosted control planes repeat the keys of hosts and instances, so only
+// test/slow/old-settings.test.ts checks those cases.
 const REPEATED = /\.groups\.right\.(?!joins|clock|in:)|tenant\.(etcd|api)\.(?!members|count)/;
 
-test.each(LABELLED.filter(([label, one]) => !isRefused(one) && !REPEATED.test(label)))(
+test.each(LABELLED.filter(([label, testCase]) => !isRefused(testCase) && !REPEATED.test(label)))(
   "%s is compiled as in 0.1.0",
-  (_, one) => expectAsRecorded(one, modelOf(one)),
+  (_, testCase) => expectAsRecorded(testCase, modelOf(testCase)),
 );
 
-test.each(LABELLED.filter(([, one]) => isRefused(one)))("%s is refused by name", (_, one) => {
+test.each(LABELLED.filter(([, testCase]) => isRefused(testCase)))("%s is rejected with an error that names the key", (_, testCase) => {
   const problem = {
-    path: expect.stringContaining(one.path.replace(/\.cpu$/, "")),
+    path: expect.stringContaining(testCase.path.replace(/\.cpu$/, "")),
     message: expect.stringMatching(/no longer simulated: .+; remove/),
   };
-  expect(() => modelOf(one)).toThrow(
+  expect(() => modelOf(testCase)).toThrow(
     expect.objectContaining({ problems: [expect.objectContaining(problem)] }),
   );
 });
 
-// test/slow/old-settings.test.ts converts all of them.
-test.each(LABELLED.filter((_, i) => i % 24 === 0))("%s is carried over by convert, or named", (_, one) => {
-  expectCarriedOrNamed(one);
+// This test converts every 24th case, and test/slow/old-settings.test.ts converts all of them.
+test.each(LABELLED.filter((_, i) => i % 24 === 0))("%s is either carried over by convert or listed as lost", (_, testCase) => {
+  expectCarriedOrNamed(testCase);
 });

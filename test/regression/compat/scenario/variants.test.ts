@@ -1,4 +1,7 @@
-/** Variants of 0.1.0: what each changes now, and that it comes to what its scenario does, changed by hand and converted alone. */
+/**
+ * Tests the conversion of variants of 0.1.0. A converted variant must compile to the same model as its
+ * scenario does when that is edited directly and converted without variants.
+ */
 import { expect, test } from "vitest";
 import { parse } from "yaml";
 import { languageFor } from "../../../../src/cli/input/language.ts";
@@ -33,7 +36,9 @@ services:
 script: [{at: 1h, fail: rack-1}]
 `;
 
-/** What a variant changed, the same by hand in the text, and what it changes now. */
+/**
+ * A variant of 0.1.0, the equivalent replacements in the scenario's text, and the expected converted variant.
+ */
 type Variant = readonly [old: string, byHand: readonly [string, string][], now: Record<string, unknown>];
 
 const VARIANTS: Record<string, Variant> = {
@@ -164,8 +169,8 @@ const VARIANTS: Record<string, Variant> = {
 
 const language = languageFor(FILE);
 
-function convertedOf(text: string, by = language): string {
-  return convert(text, parseRaw(text, FILE).data, by);
+function convertedOf(text: string, targetLanguage = language): string {
+  return convert(text, parseRaw(text, FILE).data, targetLanguage);
 }
 
 const withVariants = (variants: string) => `${OLD}variants:\n${variants}`;
@@ -178,28 +183,28 @@ const converted = convertedOf(
   ),
 );
 
-test.each(Object.entries(VARIANTS))("%s", (name, [, byHand, now]) => {
-  expect(parse(converted).variants[name]).toEqual(now);
-  const changed = byHand.reduce((text, [from, to]) => {
+test.each(Object.entries(VARIANTS))("the variant \"%s\" converts to the expected overrides, and compiles like the edited scenario", (name, [, replacements, expected]) => {
+  expect(parse(converted).variants[name]).toEqual(expected);
+  const changed = replacements.reduce((text, [from, to]) => {
     expect(text).toContain(from);
     return text.replace(from, to);
   }, OLD);
-  // Without a meaning nothing is left out: what is compared was not simplified.
+  // Without `meaningOf`, convert keeps values that equal their defaults, so the reference is not simplified.
   const alone = convertedOf(changed, { ...language, meaningOf: () => undefined });
   const variant = parseScenario(converted, FILE, { name: "shop" }, {}, name);
-  const [ours, theirs] = [variant, parseScenario(alone, FILE)].map(compile).map((model) => ({
+  const [variantModel, editedModel] = [variant, parseScenario(alone, FILE)].map(compile).map((model) => ({
     ...model,
     changes: model.changes.map(({ name: _, ...change }) => change),
   }));
-  expect(ours).toEqual(theirs);
+  expect(variantModel).toEqual(editedModel);
 });
 
-test("the scenario itself is as it is without variants", () => {
+test("the base scenario is converted in the same way with and without variants", () => {
   const withoutHead = converted.replace(/^# Not carried over: .*\n/, "");
   expect(withoutHead.startsWith(`${convertedOf(OLD)}variants:\n`)).toBe(true);
 });
 
-test("what a variant has no words for is named at the head, once if it is the scenario's own", () => {
+test("the header lists the settings that a variant loses, and those of the base scenario only once", () => {
   const near = "    rules: {near: {together: [control-plane, worker], strength: should}, ";
   const old = withVariants(`  strict: {clusters.prod.rules.near.together: [worker]}
   patient: {clusters.store.recovery: {attempts: [3m]}, clusters.prod.hosts.count: 5}
@@ -210,7 +215,7 @@ test("what a variant has no words for is named at the head, once if it is the sc
   );
 });
 
-test("another platform takes along what it has words for", () => {
+test("a variant with another platform keeps the settings that this platform supports, and lists the others", () => {
   const tuned = "    storage: {vsan: {replicas: 1}}\n    recovery: {isolationResponse: power-off}\n  store:";
   const text = convertedOf(
     withVariants("  elsewhere: {clusters.prod.platform: proxmox}\n")
@@ -229,13 +234,13 @@ test("another platform takes along what it has words for", () => {
   expect(() => compile(parseScenario(text, FILE, {}, {}, "elsewhere"))).not.toThrow();
 });
 
-test("a wrong value is an error in the variant that has it", () => {
+test("an invalid value is reported in the variant that contains it", () => {
   expect(() => convertedOf(withVariants("  misspelt: {domains.hall.failures.outage.mtbf: often}\n"))).toThrow(
     /shop\.yaml:26:\d+ variants\.misspelt.*"often" is not a duration/,
   );
 });
 
-test("one whose record of outages cannot be read is converted, and named at the head", () => {
+test("a variant whose outage log cannot be read is converted, and listed in the header", () => {
   const trace = "{file: missing.csv, component: host, start: down, end: up}";
   const text = convertedOf(withVariants(`  recorded: {script: null, traces: {last-year: ${trace}}}\n`));
   expect(text.split("\n", 2)).toEqual([
@@ -247,7 +252,7 @@ test("one whose record of outages cannot be read is converted, and named at the 
   });
 });
 
-test("comments of variants stay, also in files of Windows", () => {
+test("comments in variants are kept, also with Windows line endings", () => {
   const old = withVariants(`  # Twice as many.
   larger:
     clusters.prod.hosts.count: 8 # as offered
@@ -267,7 +272,7 @@ test("comments of variants stay, also in files of Windows", () => {
   expect(convertedOf(old.replaceAll("\n", "\r\n"))).toBe(text);
 });
 
-test("names with dots and quotes, and what YAML says once for several", () => {
+test("names with dots or quotes, and YAML aliases, are converted", () => {
   const old = withVariants(
     `  "so-called \\"best\\"": {clusters."dc.1".hosts.count: 5, domains.annex: *hall}\n`,
   )
@@ -281,7 +286,7 @@ test("names with dots and quotes, and what YAML says once for several", () => {
   });
 });
 
-test("a path that is none is told", () => {
+test("a malformed path is reported", () => {
   expect(() => convertedOf(withVariants("  a: {clusters..count: 5}\n"))).toThrow(
     '"clusters..count" is not a path',
   );

@@ -1,4 +1,4 @@
-/** The result folders that each release wrote; see fixtures/README.md. */
+/** Unpacks and reads the result folders that each release wrote; see fixtures/README.md. */
 import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -29,7 +29,10 @@ export const jsonIn = (path: string) => JSON.parse(readFileSync(path, "utf8"));
 
 type Row = ReturnType<typeof rowsIn>[number];
 
-/** The sum of `downtime_per_year_s` of a service's outages, and the metric that it must equal. */
+/**
+ * Returns, for each service, the sum of `downtime_per_year_s` over its outages and the stored metric that
+ * this sum must equal.
+ */
 export function downtimes(outages: readonly Row[], metrics: readonly Row[]) {
   return metrics
     .filter(({ metric }) => metric === "downtime_per_year")

@@ -1,4 +1,4 @@
-/** What a release stored opens, whole, in this build. */
+/** The result folders that earlier releases wrote open in this build without losing any data. */
 import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { beforeEach, describe, expect, test } from "vitest";
 import { readResult } from "../../../../src/metrics/estimates/read.ts";
@@ -25,7 +25,7 @@ async function resultOf(folder: string) {
   return (await readResult(inFolder(folder), manifest.run)).result;
 }
 
-describe.each(RELEASES)("folders of $release", ({ release, format, engine }) => {
+describe.each(RELEASES)("with folders written by $release,", ({ release, format, engine }) => {
   beforeEach(() => unpack(release, inFolder()));
 
   test.each(["run", "compare", "sweep", "contingency"])(
@@ -42,16 +42,16 @@ describe.each(RELEASES)("folders of $release", ({ release, format, engine }) => 
 
   test("export adds downtime_per_year_s, which sums to the stored metric", async () => {
     await command("export run -f json -o out -q");
-    const all = downtimes(jsonIn(inFolder("out/outages.json")), rowsIn(inFolder("run/metrics.arrow")));
-    expect(all[0].metric).toBeGreaterThan(0);
-    for (const { sum, metric } of all) expect(sum).toBeCloseTo(metric, 6);
+    const pairs = downtimes(jsonIn(inFolder("out/outages.json")), rowsIn(inFolder("run/metrics.arrow")));
+    expect(pairs[0].metric).toBeGreaterThan(0);
+    for (const { sum, metric } of pairs) expect(sum).toBeCloseTo(metric, 6);
   });
 
   test.each(["csv", "parquet"])("export writes %s", async (kind) => {
     expect(await command(`export compare -f ${kind} -q`)).toMatchObject({ code: 0, stderr: "" });
   });
 
-  test("the migrations supply every column that today's tables have", async () => {
+  test("the migrations supply every column of the current tables", async () => {
     const read = ["run", "compare", "sweep", "contingency"].flatMap((folder) =>
       TABLES.filter(({ file }) => existsSync(inFolder(folder, file))).map(async (table) => {
         const path = inFolder(folder, table.file);
@@ -61,7 +61,7 @@ describe.each(RELEASES)("folders of $release", ({ release, format, engine }) => 
     expect((await Promise.all(read)).length).toBeGreaterThan(12);
   });
 
-  test("plain Monte Carlo outages have weight 1, no branch and their part", async () => {
+  test("plain Monte Carlo outages are read with weight 1, no branch and their stored component", async () => {
     const stored = rowsIn(inFolder("run/outages.arrow"));
     expect(await readRows(inFolder("run/outages.arrow"), OUTAGES)).toMatchObject(
       stored.map((row) => ({ weight: 1, branch: Number.NaN, part: row.part ?? row.component })),
@@ -84,7 +84,7 @@ describe.each(RELEASES)("folders of $release", ({ release, format, engine }) => 
     );
   });
 
-  test("report names the engine, lists no defaults of today, and keeps the original page", async () => {
+  test("report names the engine version, lists no current defaults, and keeps the original page", async () => {
     const original = textOf("run/report.html");
     for (let time = 0; time < 2; time++) expect((await command("report run")).code).toBe(0);
     const page = textOf("run/report.html");
@@ -102,7 +102,7 @@ describe.each(RELEASES)("folders of $release", ({ release, format, engine }) => 
     expect(existsSync(inFolder("compare/report-original.html"))).toBe(false);
   });
 
-  test("replay and play name the engine in text, JSON and page", async () => {
+  test("replay and play warn of the different engine version in text, JSON and HTML", async () => {
     expect((await command("replay run --worst app -q")).stdout).toContain(DIFFERENT);
     const json = JSON.parse((await command("replay run -k 1 --json -q")).stdout);
     expect(json.run).toMatchObject({ quorate: release, format, engine });
@@ -121,7 +121,7 @@ describe.each(RELEASES)("folders of $release", ({ release, format, engine }) => 
   });
 });
 
-describe("folders of 0.1.0", () => {
+describe("with folders written by 0.1.0,", () => {
   beforeEach(() => unpack("0.1.0", inFolder()));
 
   test("a missing table is an error, although there are no checksums", async () => {
@@ -132,7 +132,7 @@ describe("folders of 0.1.0", () => {
     });
   });
 
-  test("a name in run.json cannot lead out of the folder", async () => {
+  test("a folder name in run.json cannot point outside the results folder", async () => {
     const run = jsonIn(inFolder("compare/run.json"));
     writeFileSync(
       inFolder("compare/run.json"),
@@ -142,7 +142,7 @@ describe("folders of 0.1.0", () => {
   });
 });
 
-describe("folders of 0.2.0", () => {
+describe("with folders written by 0.2.0,", () => {
   beforeEach(() => unpack("0.2.0", inFolder()));
 
   test("checksums are still required", async () => {
@@ -170,7 +170,7 @@ describe("folders of 0.2.0", () => {
     expect(services[0].thresholds[1].reached).toBeDefined();
   });
 
-  test("replay drops the stored caption of a timeline that comes out differently", async () => {
+  test("replay drops the stored caption of a timeline that it cannot reproduce", async () => {
     const { stdout } = await command("replay corrected --worst app -q");
     const printed = stdout.replaceAll(/\s+/g, " ");
     expect(printed).toContain("its outages differ from those that the run stored");
@@ -179,7 +179,7 @@ describe("folders of 0.2.0", () => {
     expect(json.run.matches_stored_outages).toBe(false);
   });
 
-  test("report says that it cannot reproduce such a timeline, and play opens without the caption", async () => {
+  test("report flags a timeline that it cannot reproduce, and play opens it without the caption", async () => {
     await command("report corrected");
     expect(textOf("corrected/report.html")).toContain("does not reproduce it");
     await command("play corrected -o play.html");
@@ -190,7 +190,7 @@ describe("folders of 0.2.0", () => {
   test.each([
     ["unfinished", "", "-n 4 --method plain"],
     ["corrected", " -n 3", "-n 3"],
-  ])("resume recomputes the %s run and says so", async (folder, flags, fresh) => {
+  ])("resume recomputes the %s run and reports that it did", async (folder, flags, fresh) => {
     writeFileSync(inFolder("effect.yaml"), textOf("corrected/scenario.yaml"));
     const { code, stderr } = await command(`resume ${folder}${flags} -q --no-report`);
     expect([code, stderr]).toEqual([0, expect.stringMatching(/different engine version.*recomputed/)]);
@@ -199,7 +199,7 @@ describe("folders of 0.2.0", () => {
     expect(rowsIn(inFolder(folder, "outages.arrow"))).toEqual([]);
   });
 
-  test.each(["compare", "sweep"])("resume makes a %s larger", async (folder) => {
+  test.each(["compare", "sweep"])("resume adds replications to a %s folder", async (folder) => {
     const { stderr } = await command(`resume ${folder} -n 3 -q --no-report`);
     expect(stderr).toContain(DIFFERENT);
     const { engine, replications } = jsonIn(inFolder(folder, "run.json"));
@@ -214,7 +214,7 @@ describe("folders of 0.2.0", () => {
     expect(resultIn(inFolder("run"))).toEqual(before);
   });
 
-  test("a part of this engine is not added to the parts of another", async () => {
+  test("a shard of this engine version is not added to the shards of another", async () => {
     writeFileSync(inFolder("effect.yaml"), textOf("corrected/scenario.yaml"));
     const before = readdirSync(inFolder("unfinished/unfinished"));
     const { code, stderr } = await command("run effect.yaml -n 4 --method plain --part 2/2 -o unfinished -q");
@@ -223,7 +223,7 @@ describe("folders of 0.2.0", () => {
   });
 });
 
-describe("the tables that are written today", () => {
+describe("the tables that this build writes", () => {
   const columnsOf = (path: string) => tableIn(path).schema.fields.map(({ name, type }) => `${name}: ${type}`);
 
   test.each(RELEASES)(

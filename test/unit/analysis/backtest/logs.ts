@@ -1,4 +1,4 @@
-/** Logs to test with, and backtests without threads. */
+/** Test helpers that generate outage logs and run backtests without worker threads. */
 import { type BacktestOptions, testObservation } from "../../../../src/analysis/backtest/backtest.ts";
 import { setupOf } from "../../../../src/analysis/backtest/replications.ts";
 import { observe } from "../../../../src/analysis/backtest/observation.ts";
@@ -14,7 +14,7 @@ import { UTC } from "../../../../src/text/logs/zones.ts";
 import { YEAR } from "../../../../src/text/units.ts";
 import { BacktestSimulator, type SimulatedLog } from "../../../../workers/backtest-task.ts";
 
-/** Monday, 6 January 2025; and a year from then. */
+/** The start of the test logs, Monday, 6 January 2025, in seconds since the Unix epoch. */
 export const MONDAY = Date.UTC(2025, 0, 6) / 1000;
 export const A_YEAR = { from: MONDAY, until: MONDAY + YEAR };
 
@@ -24,7 +24,7 @@ export function modelOf(text: string): Model {
   return compile(parseScenario(text, "site.yaml"));
 }
 
-/** Times in s from `MONDAY`, written to the minute. */
+/** Formats `rows` as CSV. Their times are in seconds after `MONDAY` and are truncated to the minute. */
 export function csvOf(rows: readonly Row[]): string {
   const at = (time: number) =>
     time < Infinity ? new Date((MONDAY + time) * 1000).toISOString().slice(0, 16) : "";
@@ -32,13 +32,16 @@ export function csvOf(rows: readonly Row[]): string {
   return `part,start,end,cause\n${lines.join("\n")}\n`;
 }
 
-/** What draws years of a model that has no planned work, as logs of its hosts, domains and services. Each has a world of its own. */
-export function drawing(model: Model): (year: number) => Row[] {
+/**
+ * Returns a function that simulates one year of `model` and returns the outage log of its hosts, domains and
+ * services. Each year uses a new parameter sample. The model must have no planned work.
+ */
+export function logGenerator(model: Model): (year: number) => Row[] {
   const names = partNames(model);
   const instances = new Set(model.instances.map(({ name }) => name));
   let rows: [string, number, number][] = [];
-  const simulationOf = (world: Model) =>
-    new Simulation(world, {
+  const simulationOf = (sampledModel: Model) =>
+    new Simulation(sampledModel, {
       extension: ({ engine }) => {
         const partChanged = (part: number, up: boolean) => {
           const open = rows.findLast(([name, , end]) => name === names[part] && end === Infinity);
@@ -58,46 +61,52 @@ export function drawing(model: Model): (year: number) => Row[] {
   };
 }
 
-/** A backtest in this thread; `histories` of another log will do where this one is seen in the same way. */
-export function tested(
+/**
+ * Runs a backtest in this thread. `reused` may supply the replications of another log that is observed in the
+ * same way.
+ */
+export function runBacktest(
   model: Model,
   text: string,
-  told: Partial<BacktestOptions> = {},
-  others?: readonly SimulatedLog[],
+  overrides: Partial<BacktestOptions> = {},
+  reused?: readonly SimulatedLog[],
 ) {
-  const options = { names: {}, shortest: 60, seed: "1", zone: UTC, workers: 1, ...told };
+  const options = { names: {}, shortest: 60, seed: "1", zone: UTC, workers: 1, ...overrides };
   const observation = observe(model, readLog(text, { namedBy: "command" }), options);
   const simulator = new BacktestSimulator(setupOf(model, observation, options));
-  const replications = Array.from({ length: told.histories ?? 200 }, (_, i) => i);
-  const histories = others ?? grouped(replications, parameterSampleOf).flatMap(([, all]) => simulator.run(all));
+  const replications = Array.from({ length: overrides.histories ?? 200 }, (_, i) => i);
+  const histories = reused ?? grouped(replications, parameterSampleOf).flatMap(([, batch]) => simulator.run(batch));
   const result = testObservation(observation, histories);
   const figure = (subject: string, measure: string) => {
     const found = result.subjects
       .find(({ name }) => name === subject)
-      ?.figures.find((one) => one.measure === measure);
+      ?.figures.find((statistic) => statistic.measure === measure);
     if (found === undefined) throw new Error(`${subject} has no ${measure}`);
     return found;
   };
   return { ...result, notes: observation.notes, histories, figure };
 }
 
-/** How many of so many years of `truth` raise an alarm against `model`; new histories for so many logs at a time. */
-export function alarms(
+/**
+ * Returns how many of `years` one-year logs drawn from `truth` raise an alarm against `model`. New
+ * replications are simulated once every `logsPerSimulation` logs.
+ */
+export function countAlarms(
   model: Model,
   truth: Model,
   years: number,
-  told: Partial<BacktestOptions>,
-  sharing = 1,
+  overrides: Partial<BacktestOptions>,
+  logsPerSimulation = 1,
 ): number {
-  const draw = drawing(truth);
+  const draw = logGenerator(truth);
   let histories: readonly SimulatedLog[] | undefined;
   let count = 0;
   for (let year = 0; year < years; year++) {
-    const result = tested(
+    const result = runBacktest(
       model,
       csvOf(draw(year)),
-      { ...told, seed: `${year}` },
-      year % sharing === 0 ? undefined : histories,
+      { ...overrides, seed: `${year}` },
+      year % logsPerSimulation === 0 ? undefined : histories,
     );
     histories = result.histories;
     count += Number(result.isAlarm);
@@ -105,7 +114,7 @@ export function alarms(
   return count;
 }
 
-/** Twenty hosts that fail so often each, and nothing else. */
+/** Returns a scenario of 20 hosts, each with the given `mtbf` and no other failure mode. */
 export function plainSite(mtbf: string, more = "", repair = "mttr: 2h"): string {
   return `clusters:
   site:

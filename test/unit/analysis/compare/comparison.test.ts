@@ -1,7 +1,8 @@
 /**
- * What a comparison claims, on variants whose true difference is known exactly (k of n repairable units, all up at 0):
- * how often its intervals hold the truth, names the better variant, and tells apart what is alike. Each rate is from many
- * whole comparisons with seeds of their own; a bound is 4 standard errors of such a rate below (above) what is stated.
+ * Checks comparisons of variants whose true difference is known exactly (k of n repairable units, all up at
+ * time 0): how often the intervals cover it, how often the better variant is named, and how often equal
+ * variants are reported as different. Each rate comes from many complete comparisons with separate seeds, and
+ * may miss its nominal value by 4 standard errors.
  */
 import { beforeAll, describe, expect, it } from "vitest";
 import { compareVariants, type Difference } from "../../../../src/analysis/compare/comparison.ts";
@@ -9,7 +10,7 @@ import { Simulation } from "../../../../src/engine/simulation.ts";
 import { RunAccumulator, summarizeModel } from "../../../../src/metrics/accumulators/run-accumulator.ts";
 import { compile, parseVariants } from "../../../../src/scenario/index.ts";
 import { cases } from "../../../support/cases.ts";
-import { found } from "../../../support/found.ts";
+import { reportMeasurement } from "../../../support/found.ts";
 import { intervalUnavailability } from "../../../validation/oracles/k-of-n.ts";
 
 const HOUR = 3600;
@@ -26,13 +27,13 @@ services:
 variants:
 `;
 
-/** Downtime expected in a year, s, all hosts being up at its beginning. */
+/** Returns the expected downtime in seconds in a year that starts with all hosts up. `mttr` is in hours. */
 function downtime(n: number, need: number, mttr: number): number {
   const units = { n, need, failureRate: 1 / (300 * HOUR), repairRate: 1 / (mttr * HOUR) };
   return YEAR * intervalUnavailability(units, YEAR).unavailability;
 }
 
-/** Simulates all variants of a text for each of `comparisons` seeds, and compares them. */
+/** Simulates and compares all variants of the scenario `text`, once for each of `comparisons` seeds. */
 function comparisonsOf(text: string, comparisons: number, replications: number): Difference[][] {
   const models = parseVariants(text, "first.yaml").map(compile);
   const simulations = models.map((model) => new Simulation(model));
@@ -55,52 +56,52 @@ function rate<T>(items: readonly T[], holds: (item: T) => boolean): number {
 
 const percent = (share: number) => `${(100 * share).toFixed(1)} %`;
 
-/** 4 standard errors of a rate from so many trials. */
+/** Returns 4 standard errors of a proportion `p` estimated from `trials` trials. */
 const margin = (p: number, trials: number) => 4 * Math.sqrt((p * (1 - p)) / trials);
 
 const COMPARISONS = cases(30);
 
-describe("two variants with a known difference", () => {
+describe("a comparison of two variants with a known difference", () => {
   const text = `${hosts(3, 2, "10h")}  slower:
     clusters.site.hosts.host.failures.hardware.mttr: 14h
 `;
   const truth = downtime(3, 2, 14) - downtime(3, 2, 10);
-  let all: Difference[];
+  let differences: Difference[];
   beforeAll(() => {
-    all = comparisonsOf(text, COMPARISONS, 60).flat();
+    differences = comparisonsOf(text, COMPARISONS, 60).flat();
   });
 
-  it("has intervals that hold it as often as they say", () => {
-    const covering = rate(all, ({ lower, upper }) => lower <= truth && truth <= upper);
-    found(`${percent(covering)} of ${COMPARISONS} intervals at 95 % hold the exact difference`);
+  it("covers the difference at the stated confidence level", () => {
+    const covering = rate(differences, ({ lower, upper }) => lower <= truth && truth <= upper);
+    reportMeasurement(`${percent(covering)} of ${COMPARISONS} intervals at 95 % hold the exact difference`);
     expect(covering).toBeGreaterThan(CONFIDENCE - margin(CONFIDENCE, COMPARISONS));
   });
 
-  it("estimates it without bias", () => {
-    const estimates = all.map(({ estimate }) => estimate);
+  it("estimates the difference without bias", () => {
+    const estimates = differences.map(({ estimate }) => estimate);
     const mean = estimates.reduce((sum, value) => sum + value, 0) / estimates.length;
     const squares = estimates.reduce((sum, value) => sum + (value - mean) * (value - mean), 0);
     const error = Math.sqrt(squares / (estimates.length - 1) / estimates.length);
     expect(Math.abs(mean - truth) / error).toBeLessThan(4);
-    // 1 % for 300 comparisons.
+    // The relative standard error is about 1 % for 300 comparisons.
     expect((error / truth) * Math.sqrt(COMPARISONS / 300)).toBeLessThan(0.02);
   });
 
-  it("never names the worse one, and nearly always the better one", () => {
-    expect(rate(all, ({ verdict }) => verdict === "better")).toBe(0);
-    expect(rate(all, ({ verdict }) => verdict === "worse")).toBeGreaterThan(0.95);
+  it("never prefers the worse variant, and nearly always prefers the better one", () => {
+    expect(rate(differences, ({ verdict }) => verdict === "better")).toBe(0);
+    expect(rate(differences, ({ verdict }) => verdict === "worse")).toBeGreaterThan(0.95);
   });
 
-  it("gains by common histories: the same failures, repaired in proportional times", () => {
-    for (const { variance_saved, correlation } of all) {
+  it("reduces the variance with common random numbers: the same failures, with proportional repair times", () => {
+    for (const { variance_saved, correlation } of differences) {
       expect(correlation).toBeGreaterThan(0.3);
       expect(variance_saved).toBeGreaterThan(0.2);
     }
   });
 });
 
-describe("variants that are equal", () => {
-  it("are alike in every replication when nothing that matters differs", () => {
+describe("equal variants", () => {
+  it("are identical in every replication when only the title differs", () => {
     const text = `${hosts(3, 2, "10h")}  same:
     title: Under another name
 `;
@@ -114,17 +115,17 @@ describe("variants that are equal", () => {
     });
   });
 
-  it("are told apart no more often than stated when only their randomness differs", () => {
+  it("are reported as different no more often than the significance level when only their random streams differ", () => {
     const text = `${hosts(3, 2, "10h")}  other-hosts:
     clusters.site: null
     clusters.other: {platform: plain, hosts: {node: {count: 3, failures: {hardware: {mtbf: 300h, mttr: 10h}}}}}
     services.site.needs: 2 of node
 `;
-    const all = comparisonsOf(text, COMPARISONS, 40).flat();
-    const wrong = rate(all, ({ verdict }) => verdict !== "undecided");
-    found(`${percent(wrong)} of ${COMPARISONS} comparisons tell equal variants apart`);
+    const differences = comparisonsOf(text, COMPARISONS, 40).flat();
+    const wrong = rate(differences, ({ verdict }) => verdict !== "undecided");
+    reportMeasurement(`${percent(wrong)} of ${COMPARISONS} comparisons tell equal variants apart`);
     expect(wrong).toBeLessThan(1 - CONFIDENCE + margin(CONFIDENCE, COMPARISONS));
-    for (const { correlation } of all) expect(Math.abs(correlation)).toBeLessThan(0.9);
+    for (const { correlation } of differences) expect(Math.abs(correlation)).toBeLessThan(0.9);
   });
 });
 
@@ -136,10 +137,10 @@ describe("several variants", () => {
     .join("")}`;
   const truth = (name: string) => downtime(3, 2, mttrs[name as keyof typeof mttrs]);
 
-  it("have intervals for all pairs that hold at once as often as they say", () => {
+  it("have simultaneous intervals for all pairs that reach the stated coverage", () => {
     const count = cases(10);
-    const all = comparisonsOf(text, count, 30);
-    for (const pairs of all) {
+    const results = comparisonsOf(text, count, 30);
+    for (const pairs of results) {
       expect(pairs.map(({ variant, than }) => `${variant}-${than}`)).toEqual([
         "quick-first",
         "slow-first",
@@ -154,12 +155,12 @@ describe("several variants", () => {
       const difference = truth(variant) - truth(than);
       return lower <= difference && difference <= upper;
     };
-    const covering = rate(all, (pairs) => pairs.every(holds));
-    found(`${percent(covering)} of ${count} comparisons of four variants have all six intervals right`);
+    const covering = rate(results, (pairs) => pairs.every(holds));
+    reportMeasurement(`${percent(covering)} of ${count} comparisons of four variants have all six intervals right`);
     expect(covering).toBeGreaterThan(CONFIDENCE - margin(CONFIDENCE, count));
   });
 
-  it("have wider ones than two have, as six are to hold at once: 2.64 standard errors and more for 1.96", () => {
+  it("have wider intervals than two variants: at least 2.64 standard errors for six pairs, instead of 1.96", () => {
     const [[two]] = comparisonsOf(text.slice(0, text.indexOf("  slow:")), 1, 200);
     const [[oneOfSix]] = comparisonsOf(text, 1, 200);
     const width = ({ lower, upper }: Difference) => upper - lower;
@@ -167,7 +168,7 @@ describe("several variants", () => {
   });
 });
 
-it("compares by name the services that variants share, and leaves out the others", () => {
+it("compares the services that the variants share by name, and omits the others", () => {
   const text = `${hosts(3, 2, "10h")}  larger:
     clusters.site.hosts.host.count: 5
     services.all: {needs: host}

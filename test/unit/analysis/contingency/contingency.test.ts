@@ -1,4 +1,7 @@
-/** Contingencies with known answers: what is restarted, what is rebuilt, who stands in for whom. */
+/**
+ * Contingency analyses with known answers, covering restarts, storage rebuilds and interchangeable
+ * components.
+ */
 import { describe, expect, it } from "vitest";
 import { contingencyModel } from "../../../../src/analysis/contingency/model.ts";
 import { ContingencyRecord } from "../../../../src/analysis/contingency/record.ts";
@@ -6,18 +9,23 @@ import { setsOf } from "../../../../src/analysis/contingency/sets.ts";
 import type { Model } from "../../../../src/model/model.ts";
 import { cutSetText, recoveryTimeText } from "../../../../src/report/views/contingency.ts";
 import { type ContingencySetup, ContingencySimulator } from "../../../../workers/contingency-task.ts";
-import { modelOf, type Part, vms, vsphere } from "../../../behaviour/timelines/story.ts";
+import { modelOf, type Fragment, vms, vsphere } from "../../../behaviour/timelines/story.ts";
 import { type Analysis, analyse, setsIn } from "../analyse.ts";
 
 const HOUR = 3600;
-/** From a host's death to its guests' work elsewhere: noticed and prepared after 28 s, 60 s to start. */
+/**
+ * The seconds from a host failure until its VMs run elsewhere: 28 s to detect and prepare, and 60 s to boot.
+ */
 const RESTART = 88;
-/** Election timeouts of 1 to 2 s, at most 0.5 s until clients are served, and some more when votes split. */
+/**
+ * An upper bound on an election, in seconds: a timeout of 1 to 2 s, up to 0.5 s until clients are served, and
+ * a margin for split votes.
+ */
 const ELECTION = 6;
 
-const FOUR = { host: { count: 4, failures: { crash: { mtbf: "10d", mttr: "1h" } } } };
+const FOUR_HOSTS = { host: { count: 4, failures: { crash: { mtbf: "10d", mttr: "1h" } } } };
 
-function site(cluster: Part, more: Part = {}): Model {
+function site(cluster: Fragment, more: Fragment = {}): Model {
   return modelOf({
     clusters: { prod: vsphere(cluster) },
     services: { api: { quorum: { etcd: "etcd" } } },
@@ -25,21 +33,21 @@ function site(cluster: Part, more: Part = {}): Model {
   });
 }
 
-function wordsOf(analysis: Analysis, effect: "losing" | "interrupting", service = 0): string[] {
+function cutSetTexts(analysis: Analysis, effect: "losing" | "interrupting", service = 0): string[] {
   return analysis.services[service][effect].map((group) => cutSetText(group, analysis.candidates));
 }
 
-describe("members that are restarted elsewhere", () => {
-  const members = site({ hosts: FOUR, instances: { etcd: vms(3) } });
+describe("quorum members that are restarted elsewhere", () => {
+  const members = site({ hosts: FOUR_HOSTS, instances: { etcd: vms(3) } });
 
-  it("lose no service: the leader's host costs an election, two hosts of members cost a restart", () => {
+  it("cause no sustained outage: losing the leader's host costs an election, and losing two members' hosts a restart", () => {
     const analysis = analyse(members, 2);
     const [api] = analysis.services;
     expect(api.counts).toEqual([
       { size: 1, sets: 4, interrupted: 1, lost: 0 },
       { size: 2, sets: 6, interrupted: 4, lost: 0 },
     ]);
-    expect(wordsOf(analysis, "interrupting")).toEqual(["prod/host-01", "prod/host-02 and prod/host-03"]);
+    expect(cutSetTexts(analysis, "interrupting")).toEqual(["prod/host-01", "prod/host-02 and prod/host-03"]);
     const [leader, others] = api.interrupting;
     expect(leader.sets[0].seconds).toBeGreaterThan(1);
     expect(leader.sets[0].seconds).toBeLessThan(ELECTION);
@@ -48,28 +56,28 @@ describe("members that are restarted elsewhere", () => {
     expect(recoveryTimeText(others)).toMatch(/^1 min (29|3\d) s$/);
   });
 
-  it("lose it for good when there is no room left", () => {
+  it("cause a sustained outage when there is no free capacity", () => {
     const etcd = vms(3, { memory: "40GiB", reserved: { memory: "40GiB" } });
     const full = { hosts: { host: { count: 3 } }, instances: { etcd } };
-    expect(wordsOf(analyse(site(full), 2), "losing")).toEqual(["any 2 of 3 hosts (prod/host-01 to host-03)"]);
+    expect(cutSetTexts(analyse(site(full), 2), "losing")).toEqual(["any 2 of 3 hosts (prod/host-01 to host-03)"]);
   });
 
-  it("are only interrupted when they are killed themselves", () => {
+  it("cause only a temporary outage when the instances themselves crash", () => {
     const analysis = analyse(members, 2, ["instances"]);
-    expect(wordsOf(analysis, "losing")).toEqual([]);
-    expect(wordsOf(analysis, "interrupting")).toEqual(["prod/etcd-1", "prod/etcd-2 and prod/etcd-3"]);
+    expect(cutSetTexts(analysis, "losing")).toEqual([]);
+    expect(cutSetTexts(analysis, "interrupting")).toEqual(["prod/etcd-1", "prod/etcd-2 and prod/etcd-3"]);
     const [, pair] = analysis.services[0].interrupting;
     expect(pair.sets[0].seconds).toBeGreaterThan(60);
     expect(pair.sets[0].seconds).toBeLessThan(60 + ELECTION);
   });
 });
 
-describe("members with their disks in their hosts", () => {
-  const members = site({ hosts: FOUR, instances: { etcd: vms(3, { storage: "local" }) } });
+describe("quorum members on local disks", () => {
+  const members = site({ hosts: FOUR_HOSTS, instances: { etcd: vms(3, { storage: "local" }) } });
 
   it("lose the majority with any two of the three hosts", () => {
     const analysis = analyse(members, 3);
-    expect(wordsOf(analysis, "losing")).toEqual(["any 2 of 3 hosts (prod/host-01 to host-03)"]);
+    expect(cutSetTexts(analysis, "losing")).toEqual(["any 2 of 3 hosts (prod/host-01 to host-03)"]);
     expect(analysis.services[0].counts).toEqual([
       { size: 1, sets: 4, interrupted: 1, lost: 0 },
       { size: 2, sets: 6, interrupted: 1, lost: 3 },
@@ -82,13 +90,13 @@ describe("members with their disks in their hosts", () => {
     ]);
   });
 
-  it("of a quorum of one lose it with the one host", () => {
-    const one = site({ hosts: FOUR, instances: { etcd: vms(1, { storage: "local" }) } });
-    expect(wordsOf(analyse(one, 2), "losing")).toEqual(["prod/host-01"]);
+  it("lose a single-member quorum with its only host", () => {
+    const singleMember = site({ hosts: FOUR_HOSTS, instances: { etcd: vms(1, { storage: "local" }) } });
+    expect(cutSetTexts(analyse(singleMember, 2), "losing")).toEqual(["prod/host-01"]);
   });
 });
 
-describe("domains", () => {
+describe("failure domains", () => {
   const domains = {
     feed: { count: 2 },
     'rack "A"': { kind: "rack" },
@@ -101,16 +109,16 @@ describe("domains", () => {
   };
   const racks = site({ hosts, instances: { etcd: vms(3, { storage: "local" }) } }, { domains });
 
-  it("are tried if they only vote", () => {
+  it("are candidates even if they are only quorum members", () => {
     const services = { api: { quorum: { corosync: ["host", "small-site"] } } };
     const hosts = { host: { count: 2 } };
     const analysis = analyse(site({ hosts }, { domains: { "small-site": {} }, services }), 2);
-    expect(wordsOf(analysis, "losing")).toEqual([
+    expect(cutSetTexts(analysis, "losing")).toEqual([
       "any 2 of 3 components (prod/host-01, host-02, small-site)",
     ]);
   });
 
-  it("are tried if something is in them; only the smallest sets are named", () => {
+  it("are candidates if they contain something, and only minimal cut sets are listed", () => {
     const analysis = analyse(racks, 2);
     expect(analysis.candidates.map(({ name }) => name)).toEqual([
       "prod/a-01",
@@ -132,28 +140,28 @@ describe("domains", () => {
         "prod/a-02 + rack B",
       ].sort(),
     );
-    expect(wordsOf(analysis, "losing")).toContain(
+    expect(cutSetTexts(analysis, "losing")).toContain(
       "any 1 of 2 hosts (prod/a-01, a-02) and any 1 of 2 components (prod/b-01, rack B)",
     );
   });
 
-  it("can be tried alone, and hosts of a cluster without instances too", () => {
+  it("can be analyzed separately from hosts, even in a cluster without instances", () => {
     const hostsOnly = modelOf({
       domains: { room: {}, rack: { count: 3, in: "room" } },
       clusters: { prod: { platform: "plain", hosts: { host: { count: 6, in: "rack" } } } },
       services: { half: { needs: "3 of prod" } },
     });
-    expect(wordsOf(analyse(hostsOnly, 2, ["domains"]), "losing")).toEqual([
+    expect(cutSetTexts(analyse(hostsOnly, 2, ["domains"]), "losing")).toEqual([
       "room",
       "any 2 of 3 domains (rack-1 to rack-3)",
     ]);
-    expect(wordsOf(analyse(hostsOnly, 2, ["hosts"]), "losing")).toEqual([]);
-    // Nine with the room, three pairs of racks.
+    expect(cutSetTexts(analyse(hostsOnly, 2, ["hosts"]), "losing")).toEqual([]);
+    // Nine pairs contain the room, and three are pairs of racks.
     expect(analyse(hostsOnly, 2).services[0].counts[1]).toMatchObject({ sets: 45, lost: 12 });
   });
 });
 
-it("a site that only votes counts: with it a host takes all volumes", () => {
+it("counts a witness site as a candidate: losing it and one host takes down all volumes", () => {
   const stretched = site(
     {
       hosts: { host: { count: 2 } },
@@ -162,10 +170,10 @@ it("a site that only votes counts: with it a host takes all volumes", () => {
     },
     { domains: { "small-site": {} } },
   );
-  expect(wordsOf(analyse(stretched, 2), "losing")).toEqual(["prod/host-01", "prod/host-02 and small-site"]);
+  expect(cutSetTexts(analyse(stretched, 2), "losing")).toEqual(["prod/host-01", "prod/host-02 and small-site"]);
 });
 
-describe("failures one after the other", () => {
+describe("sequential failures", () => {
   const mirrored = site({
     hosts: { host: { count: 4 } },
     instances: { etcd: vms(1, { disk: "10GB" }) },
@@ -173,7 +181,7 @@ describe("failures one after the other", () => {
     policies: { store: { need: 1 } },
   });
 
-  it("find the copy rebuilt that all at once destroys", () => {
+  it("leave time to rebuild a replica that simultaneous failures destroy", () => {
     const atOnce = analyse(mirrored, 2, ["hosts"]);
     const [pair] = atOnce.services[0].losing;
     expect(pair.sets).toHaveLength(1);
@@ -182,8 +190,8 @@ describe("failures one after the other", () => {
     expect(oneByOne.services[0].counts).toMatchObject([{ sets: 4 }, { sets: 6 }]);
   });
 
-  it("count in the order in which they do most", () => {
-    const members = site({ hosts: FOUR, instances: { etcd: vms(3) } });
+  it("are counted once per set, in the worst order", () => {
+    const members = site({ hosts: FOUR_HOSTS, instances: { etcd: vms(3) } });
     const { record, services } = analyse(members, 2, ["hosts"], { apart: HOUR });
     // Both orders of a pair are in the table; the counts take the worse one.
     const pairs = record.affected.filter(({ parts }) => parts.length === 2);
@@ -192,7 +200,7 @@ describe("failures one after the other", () => {
     expect(services[0].counts[1]).toEqual({ size: 2, sets: 6, interrupted: distinct.size, lost: 0 });
   });
 
-  it("count as lost if any order loses, and otherwise with the longest time", () => {
+  it("count as a sustained outage if any order causes one, and otherwise with the longest recovery time", () => {
     const part = (name: string) => ({ kind: "hosts", name, family: "hosts" }) as const;
     const record = new ContingencyRecord([part("a"), part("b"), part("c")], ["api"]);
     const sets = Int32Array.of(0, 1, 1, 0, 0, 2, 2, 0, 1, 2, 2, 1);
@@ -206,11 +214,11 @@ describe("failures one after the other", () => {
     expect(times(interrupting)).toEqual([7]);
   });
 
-  it.each([0, HOUR])("are the same whichever set was tried before (%d s apart)", (apart) => {
-    const members = site({ hosts: FOUR, instances: { etcd: vms(3), vm: vms(5) } });
-    const given = { at: HOUR, apart, duration: 4 * HOUR };
-    const made = contingencyModel(members, ["hosts"], given, 3);
-    const setup: ContingencySetup = { model: made.model, seed: "test", ...given };
+  it.each([0, HOUR])("give the same result whichever set was simulated before (%d s apart)", (apart) => {
+    const members = site({ hosts: FOUR_HOSTS, instances: { etcd: vms(3), vm: vms(5) } });
+    const timing = { at: HOUR, apart, duration: 4 * HOUR };
+    const prepared = contingencyModel(members, ["hosts"], timing, 3);
+    const setup: ContingencySetup = { model: prepared.model, seed: "test", ...timing };
     const sets = [...setsOf(4, 3, apart > 0)];
     const run = (order: readonly (readonly number[])[]) => {
       const simulator = new ContingencySimulator(setup);
@@ -227,11 +235,11 @@ describe("failures one after the other", () => {
   });
 });
 
-describe("a healthy site", () => {
-  it("is one without the script, the traces, random failures and maintenance of the scenario", () => {
+describe("the healthy initial site", () => {
+  it("excludes the scenario's script, random failures and maintenance", () => {
     const shocks = { mtbf: "1h", chance: "100%" };
     const failures = { crash: { mtbf: "1h", mttr: "1h", hits: { shocks } } };
-    const restless = site(
+    const busySite = site(
       { hosts: { host: { count: 4, failures } }, instances: { etcd: vms(3) } },
       {
         changes: { patches: { to: "prod", every: "2h", first: "30m" } },
@@ -239,13 +247,13 @@ describe("a healthy site", () => {
         services: { api: { quorum: { etcd: "etcd" } }, all: { needs: "prod" } },
       },
     );
-    const [api, all] = analyse(restless, 1).services;
+    const [api, all] = analyse(busySite, 1).services;
     expect(api.needsNoFailure).toBe(false);
     expect(all.needsNoFailure).toBe(false);
     expect(api.counts).toEqual([{ size: 1, sets: 4, interrupted: 1, lost: 0 }]);
   });
 
-  it("may lack a service before anything fails, and then nothing more is said of it", () => {
+  it("reports no cut sets for a service that is down before anything fails", () => {
     const etcd = vms(3, { memory: "40GiB", reserved: { memory: "40GiB" } });
     const cluster = { hosts: { host: { count: 2 } }, instances: { etcd } };
     const services = { api: { needs: "etcd" } };

@@ -1,11 +1,11 @@
-/** Sets of parts, and the few words for them, against plain enumeration. */
+/** Checks component sets and their compact grouping against direct enumeration. */
 import { describe, expect, it } from "vitest";
 import { groupSets } from "../../../../src/analysis/contingency/groups.ts";
 import { countSets, keyOf, properSubsets, setsOf } from "../../../../src/analysis/contingency/sets.ts";
 import { numbersFrom } from "../../../validation/oracles/contingency.ts";
 
-describe("sets", () => {
-  it("are all of them, once, in order", () => {
+describe("component sets", () => {
+  it("are enumerated completely, once each and in lexicographic order", () => {
     expect([...setsOf(4, 2, false)]).toEqual([
       [0, 1],
       [0, 2],
@@ -26,39 +26,40 @@ describe("sets", () => {
     expect([...setsOf(2, 3, false)]).toEqual([]);
   });
 
-  it.each([0, 1, 2, 3])("of %d parts are as many as counted, and have keys of their own", (size) => {
+  it.each([0, 1, 2, 3])("of size %d are as numerous as countSets predicts, and have unique keys", (size) => {
     for (const inSequence of [false, true]) {
       for (let count = 0; count < 9; count++) {
         expect([...setsOf(count, size, inSequence)]).toHaveLength(countSets(count, size, inSequence));
       }
     }
-    const all = [0, 1, 2, 3].flatMap((of) => [...setsOf(8, of, false)]);
-    expect(new Set(all.map((set) => keyOf(set, 8))).size).toBe(all.length);
+    const sets = [0, 1, 2, 3].flatMap((setSize) => [...setsOf(8, setSize, false)]);
+    expect(new Set(sets.map((set) => keyOf(set, 8))).size).toBe(sets.length);
   });
 
-  it("have subsets", () => {
+  it("have proper subsets that include the empty set but not the set itself", () => {
     expect(properSubsets([1, 2, 5]).sort()).toEqual([[], [1], [1, 2], [1, 5], [2], [2, 5], [5]].sort());
     expect(properSubsets([3])).toEqual([[]]);
   });
 });
 
-/** All sets that take from each pick what it says. */
+/** Returns every set that takes `need` elements from the list `of` of each pick. */
 function expanded(picks: readonly { need: number; of: readonly number[] }[]): string[] {
   const choices = picks.map(({ need, of }) =>
     [...setsOf(of.length, need, false)].map((positions) => positions.map((position) => of[position])),
   );
   return choices
-    .reduce<number[][]>((sets, more) => sets.flatMap((set) => more.map((one) => [...set, ...one])), [[]])
+    .reduce<number[][]>((sets, more) => sets.flatMap((set) => more.map((choice) => [...set, ...choice])), [[]])
     .map((set) => set.sort((a, b) => a - b).join());
 }
 
-describe("groups", () => {
-  it("are exactly the sets they stand for, each once", () => {
+describe("groups of sets", () => {
+  it("expand to exactly the original sets, each once", () => {
     const next = numbersFrom("groups");
     let saved = 0;
     for (let round = 0; round < 300; round++) {
       const size = 1 + Math.floor(next() * 3);
-      // Sets that depend on the kinds of their parts only, and in half of the rounds some more or less.
+      // Whether a set is included depends only on the kinds of its components. In every other round, about a
+      // tenth of these decisions are flipped.
       const kinds = Array.from({ length: 8 }, () => Math.floor(next() * 3));
       const chosen = new Map<string, boolean>();
       const sets = [...setsOf(8, size, false)].filter((set) => {
@@ -78,8 +79,8 @@ describe("groups", () => {
       expect(groups.flatMap(({ picks }) => expanded(picks)).sort()).toEqual(
         sets.map((set) => set.join()).sort(),
       );
-      for (const { picks, sets: own } of groups) {
-        expect(own).toHaveLength(expanded(picks).length);
+      for (const { picks, sets: members } of groups) {
+        expect(members).toHaveLength(expanded(picks).length);
         for (const { of } of picks) expect(new Set(of.map(family)).size).toBe(1);
       }
       saved += sets.length - groups.length;

@@ -40,7 +40,7 @@ function drawn(distribution: Distribution, n: number, censoring?: Distribution):
   return observed([...ended], [...censored]);
 }
 
-/** A scenario whose hosts fail with the pasted lines. */
+/** Returns a scenario whose host failure mode consists of the pasted `lines`. */
 function scenarioWith(lines: readonly string[]): string {
   const indented = lines.map((line) => `            ${line}`).join("\n");
   return `clusters:
@@ -60,19 +60,19 @@ function failureOf(lines: readonly string[]): { lifetime: Distribution; repair: 
   return process;
 }
 
-describe("the fragment", () => {
+describe("the scenario snippet", () => {
   test.each<[string, Distribution]>([
     ["exponential", exponential(5000 * HOUR)],
     ["weibull", weibull(0.7, 2000 * HOUR)],
     ["lognormal", lognormal(2000 * HOUR, 1.2)],
     ["lognormal", lognormal(2000 * HOUR, 0.001)],
     ["gamma", gamma(3, 500 * HOUR)],
-  ])("is read by the scenario as the fitted distribution, to four digits: %s %#", (name, truth) => {
+  ])("compiles to the fitted distribution, to four digits: %s %#", (name, truth) => {
     const { fits } = analyze(drawn(truth, 100), OPTIONS);
     const fit = fits.find(({ family }) => family.name === name);
-    const made = fit && scenarioDistribution(fit);
-    if (fit === undefined || made === undefined) throw new Error("no fit");
-    const value = JSON.stringify(made);
+    const snippet = fit && scenarioDistribution(fit);
+    if (fit === undefined || snippet === undefined) throw new Error("no fit");
+    const value = JSON.stringify(snippet);
     const { lifetime, repair } = failureOf([`lifetime: ${value}`, `repair: ${value}`]);
     const expected = distributionOf(fit.family.name, fit.point);
     for (const read of [lifetime, repair]) {
@@ -83,7 +83,7 @@ describe("the fragment", () => {
     }
   });
 
-  test("holds what there is to paste, and says in a comment what there is not", () => {
+  test("contains the values to paste, and a comment where no value can be estimated", () => {
     const lifetimes = analyze(drawn(weibull(0.7, 2000 * HOUR), 100), OPTIONS);
     const none = analyze(observed([], [HOUR], "repair"), OPTIONS);
     const same = analyze(observed([5 * HOUR, 5 * HOUR], [], "repair"), OPTIONS);
@@ -105,13 +105,13 @@ describe("the fragment", () => {
     [7234, "2.009h"],
     [3 * 86_400, "3d"],
     [4 * 365 * 86_400, "4y"],
-  ])("%d s is %s", (seconds, text) => {
+  ])("formats %d s as %s", (seconds, text) => {
     expect(durationText(seconds, 4)).toBe(text);
   });
 });
 
 describe("the verdict", () => {
-  test("names the family that the data were drawn from, when there are enough", () => {
+  test("names the family that the data were drawn from, given enough data", () => {
     for (const [name, truth] of [
       ["weibull", weibull(0.6, HOUR)],
       ["lognormal", lognormal(HOUR, 1.2)],
@@ -122,14 +122,17 @@ describe("the verdict", () => {
     }
   });
 
-  test("takes the first that fits, unless it is hopelessly behind; names those that are as good", () => {
+  test("picks the first family that fits unless its AIC is far behind, and lists equally good ones", () => {
     const data = lifetimesOf(Array.from({ length: 20 }, (_, i) => 1 + i));
     const { fits } = analyze(observed([...data.ended]), OPTIONS);
-    /** The families in this order, so far behind the first, with these p. */
-    const verdict = (...given: [behind: number, p: number][]) =>
+    /**
+     * Returns the verdict for the fitted families in order, given each family's AIC difference from the first
+     * and its p-value.
+     */
+    const verdict = (...scores: [behind: number, p: number][]) =>
       verdictOn(
         data,
-        given.map(([behind, p], i) => ({
+        scores.map(([behind, p], i) => ({
           ...fits[i],
           aic: 100 + behind,
           goodness: { ...fits[i].goodness, p },
@@ -157,7 +160,7 @@ describe("the verdict", () => {
     });
   });
 
-  test("says that none fits a mixture of quick and slow ones", () => {
+  test("reports that no family fits a mixture of short and long durations", () => {
     const quick = drawn(lognormal(60, 0.3), 100).ended;
     const slow = drawn(lognormal(100 * HOUR, 0.3), 100).ended;
     const analysis = analyze(observed([...quick, ...slow]), OPTIONS);
@@ -165,38 +168,38 @@ describe("the verdict", () => {
     expect(fragmentLines([analysis])[0]).toMatch(/^# Poor fit/);
   });
 
-  test("does not rank families with too few failures: the exponential", () => {
+  test("falls back to the exponential when there are too few failures to rank families", () => {
     const analysis = analyze(observed([1, 2, 3, 5, 8, 13, 21, 34, 55].map((h) => h * HOUR)), OPTIONS);
     expect(analysis.verdict).toMatchObject({ kind: "too-few", take: { family: { name: "exponential" } } });
     expect(verdictText(analysis)).toContain(`at least ${FAILURES_TO_COMPARE} failures, but the data have 9`);
   });
 
-  test("nothing ended: the mean's one-sided bound, total time / 3.0", () => {
+  test("gives a one-sided bound on the mean, total time / 3.0, when all observations are censored", () => {
     const analysis = analyze(observed([], [10 * HOUR, 20 * HOUR]), OPTIONS);
     expect(analysis.verdict.kind).toBe("nothing-ended");
     expect(analysis.meanBound?.lower).toBeCloseTo((30 * HOUR) / -Math.log(0.05), 6);
     expect(verdictText(analysis)).toMatch(/mean is above 10 h 1 min/);
   });
 
-  test("one failure, all equal, all 0", () => {
+  test("handles a single failure, equal durations and durations that are all 0", () => {
     expect(analyze(observed([HOUR]), OPTIONS).verdict.kind).toBe("too-few");
     expect(analyze(observed([HOUR, HOUR, HOUR]), OPTIONS).verdict).toEqual({
       kind: "all-equal",
       value: HOUR,
     });
-    // Something that lasted longer gives even equal ones an estimate.
+    // A longer censored observation makes a fit possible even if all complete durations are equal.
     expect(analyze(observed([HOUR, HOUR, HOUR], [2 * HOUR]), OPTIONS).fits.length).toBe(4);
     expect(analyze(observed([0, 0]), OPTIONS).verdict).toEqual({ kind: "all-equal", value: 0 });
     expect(fragmentLines([analyze(observed([0, 0]), OPTIONS)])[0]).toMatch(/^#/);
   });
 
-  test("a duration of 0 is half the shortest other one, and that is told", () => {
+  test("replaces a duration of 0 with half the shortest other duration, and adds a note", () => {
     const { data, notes } = analyze(observed([0, 4, 6]), OPTIONS);
     expect([...(data?.ended ?? [])]).toEqual([2, 4, 6]);
     expect(notes.join()).toMatch(/The duration is 0 for 1 of 3 failures/);
   });
 
-  test("times rounded to few values are told of", () => {
+  test("notes when durations are rounded to a few distinct values", () => {
     const rounded = Array.from({ length: 30 }, (_, i) => (1 + (i % 5)) * HOUR);
     expect(analyze(observed(rounded), OPTIONS).notes.join()).toMatch(
       /30 failures have only 5 distinct durations/,
@@ -204,14 +207,14 @@ describe("the verdict", () => {
   });
 });
 
-test("the same seed gives the same result, another seed another", () => {
+test("gives the same p-values for the same seed, and different ones for another seed", () => {
   const data = drawn(weibull(1, HOUR), 40);
   const p = (seed: string) => analyze(data, { ...OPTIONS, seed }).fits.map(({ goodness }) => goodness.p);
   expect(p("1")).toEqual(p("1"));
   expect(p("1")).not.toEqual(p("2"));
 });
 
-describe("from five years of data no mean of thousands of years is proposed", () => {
+describe("a fit to five years of data", () => {
   const YEAR = 365 * 86_400;
   const proposed = (years: number[], running: number) => {
     const observed: ObservedTimes = {
@@ -226,15 +229,15 @@ describe("from five years of data no mean of thousands of years is proposed", ()
     return { analysis, lines: fragmentLines([analysis]).filter((line) => !line.startsWith("#")) };
   };
 
-  test("where failures came early, and a falling hazard would go on for ever", () => {
+  test("proposes an exponential when a decreasing hazard extrapolates to a mean of thousands of years", () => {
     const { analysis, lines } = proposed([0.001, 0.002, 0.01, 0.02, 0.05, 0.1, 0.2, 0.4, 0.8, 1.5, 3, 4], 48);
     expect(analysis.fits[0].mean.estimate).toBeGreaterThan(10_000 * YEAR);
     expect(verdictText(analysis)).toMatch(/far longer than any observed/);
-    // 12 failures in 250 years of running.
+    // There are 12 failures in 250 years of operation.
     expect(lines[0]).toMatch(/^lifetime: \{exponential: \{unknown: 13\.\d+y\.\.34\.\d+y\}\}$/);
   });
 
-  test("where two of 400 parts failed: a share a year, by Poisson's limits of 0.355 and 6.296", () => {
+  test("proposes an annual failure rate from the Poisson limits 0.355 and 6.296 when 2 of 400 components failed", () => {
     expect(proposed([2, 3], 399).lines).toEqual(["afr: {unknown: 0.0178%..0.314%}"]);
   });
 });

@@ -2,9 +2,9 @@ import { describe, expect, test } from "vitest";
 import { type SpecifiedColumns, isRepairColumn, unitOfName } from "../../../../src/analysis/fit/columns.ts";
 import { readDurations } from "../../../../src/analysis/fit/durations.ts";
 
-const read = (text: string, given: SpecifiedColumns = {}, unit?: string) => readDurations(text, given, unit);
+const read = (text: string, columns: SpecifiedColumns = {}, unit?: string) => readDurations(text, columns, unit);
 
-test("numbers with the unit told, what was running, and counts", () => {
+test("reads durations, censoring flags and counts from the specified columns, in the specified unit", () => {
   const { observed, columns } = read(
     "x,run,n\n1,yes,2\n2,0,1\n3,TRUE,0\n0.5,,3\n",
     { column: "x", censored: "run", count: "n" },
@@ -15,7 +15,7 @@ test("numbers with the unit told, what was running, and counts", () => {
   expect(columns.every(({ isGuessed }) => !isGuessed)).toBe(true);
 });
 
-test("columns found by name, and the unit of the name", () => {
+test("detects columns by name and infers the unit from the name", () => {
   const { observed, columns, notes } = read("id,TTR (min),Censored\n7,30,0\n8,1h,1\n");
   expect(observed[0]).toMatchObject({ key: "repair", ended: [1800], censored: [3600], unit: "min" });
   expect(columns.map(({ name, isGuessed }) => [name, isGuessed])).toEqual([
@@ -25,11 +25,11 @@ test("columns found by name, and the unit of the name", () => {
   expect(notes.join()).toMatch(/The unit \(min\) was inferred/);
 });
 
-test("a column that says it the other way round is not used, and that is told", () => {
+test("ignores an event column, which is the inverse of a censoring flag, and adds a note", () => {
   expect(read("ttf_h,event\n1,1\n2,0\n").notes.join()).toMatch(/"event" is ignored/);
 });
 
-describe("names", () => {
+describe("the column name", () => {
   test.each([
     ["ttf_h", "h"],
     ["Downtime (s)", "s"],
@@ -37,9 +37,9 @@ describe("names", () => {
     ["time-to-repair-min", "min"],
     ["days", "d"],
     ["ttf", undefined],
-    // Could be minutes, months or metres.
+    // The suffix could mean minutes, months or meters.
     ["ttf_m", undefined],
-  ])("%s has the unit %s", (name, unit) => {
+  ])("%s implies the unit %s", (name, unit) => {
     expect(unitOfName(name)).toBe(unit);
   });
 
@@ -49,12 +49,12 @@ describe("names", () => {
     ["Downtime (s)", true],
     ["ttf", false],
     ["duration", false],
-  ])("%s is a repair: %s", (name, isRepair) => {
+  ])("%s denotes repair times: %s", (name, isRepair) => {
     expect(isRepairColumn(name)).toBe(isRepair);
   });
 });
 
-describe("bad data", () => {
+describe("invalid data", () => {
   test.each<[string, string, RegExp]>([
     ["no unit", "ttf\n5\n", /^2:1 5 has no unit; specify one with --unit/],
     ["no number", "id,ttf_h\n1,x\n", /^2:3 "x" is not a duration/],
@@ -67,16 +67,16 @@ describe("bad data", () => {
     ["counts of 0 only", "ttf_h,count\n1,0\n", /all counts are 0/],
     ["too many", "ttf_h,count\n1,1000000\n2,1\n", /more than 1,000,000/],
     ["no rows", "ttf_h\n", /no rows/],
-  ])("%s", (_, text, message) => {
+  ])("is rejected: %s", (_, text, message) => {
     expect(() => read(text)).toThrow(message);
   });
 
-  test("all of it at once, to the fifth", () => {
+  test("is reported in one error that lists the first five problems", () => {
     const text = `ttf_h\n${"x\n".repeat(15)}`;
     expect(() => read(text)).toThrow(/^2:1[\s\S]*\n6:1 .*\(and 10 more\)/);
   });
 
-  test("a column that is not there", () => {
+  test("is rejected if the specified column does not exist", () => {
     expect(() => read("ttf_h\n1\n", { column: "ttf" })).toThrow(/no column "ttf"/);
   });
 });

@@ -14,14 +14,14 @@ const HOUR = 3600;
 
 function read(
   text: string,
-  given: Omit<Fleet, "from" | "until"> & { from?: string; until?: string } = {},
+  fleet: Omit<Fleet, "from" | "until"> & { from?: string; until?: string } = {},
 ): FitInput {
-  const [from, until] = [given.from, given.until].map((time) => parseIsoTime(time ?? "")?.seconds);
-  return readOutages(readLog(text, { namedBy: "command" }), { ...given, from, until });
+  const [from, until] = [fleet.from, fleet.until].map((time) => parseIsoTime(time ?? "")?.seconds);
+  return readOutages(readLog(text, { namedBy: "command" }), { ...fleet, from, until });
 }
 
 function hours(reading: FitInput, key: "lifetime" | "repair") {
-  const observed = reading.observed.find((one) => one.key === key);
+  const observed = reading.observed.find((series) => series.key === key);
   const sorted = (times: readonly number[] = []) => times.map((time) => time / HOUR).sort((a, b) => a - b);
   return { ended: sorted(observed?.ended), censored: sorted(observed?.censored) };
 }
@@ -33,23 +33,24 @@ a,2026-01-02T12:00Z,2026-01-02T13:00Z
 b,2026-01-03T00:00Z,
 `;
 
-describe("a log of two parts", () => {
-  test("without more knowledge: from the first repair of each on, until the last time in the log", () => {
+describe("a log of two components", () => {
+  test("is observed by default from each component's first repair until the last time in the log", () => {
     const reading = read(LOG);
-    // a: up 12:00 to 12:00 next day, then until 3 January; b: up 11:30 to 3 January 0:00, and then down.
+    // Component a is up from 12:00 to 12:00 the next day, and after its repair until 3 January. Component b
+    // is up from 11:30 to 0:00 on 3 January, and then down.
     expect(hours(reading, "lifetime")).toEqual({ ended: [24, 36.5], censored: [11] });
     expect(hours(reading, "repair")).toEqual({ ended: [0.5, 1, 2], censored: [0] });
     expect(reading.notes.join(" ")).toMatch(/time to each component's first failure is excluded/);
     expect(reading.summary).toContain("4 outages on 2 components");
   });
 
-  test("put into operation at a known time: the first operating times count, and parts that never failed", () => {
+  test("includes first lifetimes and components that never failed if the start of operation is known", () => {
     const reading = read(LOG, { from: "2026-01-01", until: "2026-01-04", population: 4 });
     expect(hours(reading, "lifetime")).toEqual({ ended: [10, 11, 24, 36.5], censored: [35, 72, 72] });
     expect(hours(reading, "repair")).toEqual({ ended: [0.5, 1, 2], censored: [24] });
   });
 
-  test("observed until before its end: what is not over is cut off there, what comes later is left out", () => {
+  test("is censored at --until, and later outages are ignored", () => {
     const reading = read(LOG, { until: "2026-01-02T12:30Z" });
     expect(hours(reading, "lifetime")).toEqual({ ended: [24], censored: [25] });
     expect(hours(reading, "repair")).toEqual({ ended: [0.5, 2], censored: [0.5] });
@@ -57,7 +58,7 @@ describe("a log of two parts", () => {
   });
 });
 
-test("rows in any order, overlapping ones as one outage", () => {
+test("accepts rows in any order and merges overlapping outages", () => {
   const reading = read(`start,end
 2026-01-01T20:00Z,2026-01-01T21:00Z
 2026-01-01T11:00Z,2026-01-01T13:00Z
@@ -65,12 +66,12 @@ test("rows in any order, overlapping ones as one outage", () => {
 2026-01-01T21:00Z,2026-01-01T22:00Z
 `);
   expect(hours(reading, "repair").ended).toEqual([1, 1, 3]);
-  // The third begins where the second ends: a lifetime of 0.
+  // The third outage begins when the second ends, which gives a lifetime of 0.
   expect(hours(reading, "lifetime").ended).toEqual([0, 7]);
   expect(reading.notes.join(" ")).toMatch(/1 outage overlapped .* was merged with it/);
 });
 
-test("an outage within another one does not end it", () => {
+test("does not end an outage when another outage within it ends", () => {
   const rows =
     "2026-01-01T10:00Z,2026-01-01T20:00Z\n2026-01-01T11:00Z,2026-01-01T12:00Z\n2026-01-01T19:00Z,2026-01-01T21:00Z";
   const reading = read(`start,end\n${rows}\n`);
@@ -78,7 +79,7 @@ test("an outage within another one does not end it", () => {
   expect(reading.notes.join(" ")).toMatch(/2 outages overlapped .* were merged with it/);
 });
 
-test("times with zones, without, and as epoch", () => {
+test("reads times with a time zone, without one, and as Unix timestamps", () => {
   const zones = read("start,end\n2026-01-01 10:00:00+01:00,2026-01-01T09:30:00.5Z\n");
   expect(hours(zones, "repair").ended[0]).toBeCloseTo(0.5 + 0.5 / HOUR, 9);
   expect(zones.notes.join(" ")).not.toMatch(/UTC/);
@@ -89,7 +90,7 @@ test("times with zones, without, and as epoch", () => {
   expect(hours(read("start,end\n1700000000000,1700003600000\n"), "repair").ended).toEqual([1]);
 });
 
-test("what is before --from is left out; too small a population", () => {
+test("ignores outages before --from, and rejects a population that is too small or lacks --from", () => {
   const late = read(LOG, { from: "2026-01-01T10:30Z" });
   expect(hours(late, "lifetime").ended).toEqual([0.5, 25.5, 36.5]);
   expect(late.notes.join(" ")).toMatch(/Ignored 1 outage outside/);
@@ -97,7 +98,7 @@ test("what is before --from is left out; too small a population", () => {
   expect(() => read(LOG, { population: 3 })).toThrow(/requires --from/);
 });
 
-describe("hosts that are spelled in several ways", () => {
+describe("host names with several spellings", () => {
   const log = `Host Name,Created At,Resolved At
 esx07,2026-01-01 00:00,2026-01-01 01:00
 ESX07,2026-01-02 01:00,2026-01-02 02:00
@@ -105,12 +106,12 @@ printer,2026-01-02 01:00,2026-01-02 02:00
 esx07.corp.example.com,2026-01-04 02:00,2026-01-04 03:00
 `;
 
-  test("are one", () => {
+  test("are merged into one component", () => {
     expect(hours(read(log), "lifetime").ended).toEqual([24, 48]);
     expect(read(log).notes).toContain("The 4 names in the log refer to 2 components.");
   });
 
-  test("with a scenario only its hosts count, and those of their cluster that never failed", () => {
+  test("count only if they match a scenario host, together with the hosts of that cluster that never failed", () => {
     const hosts = ["a/esx-07", "a/esx-08", "b/kvm-01"].map((name) => ({ name, cluster: name.charCodeAt(0) }));
     const reading = read(log, { hosts, from: "2025-12-31", until: "2026-01-05" });
     expect(hours(reading, "lifetime")).toEqual({ ended: [24, 24, 48], censored: [21, 120] });
@@ -119,25 +120,25 @@ esx07.corp.example.com,2026-01-04 02:00,2026-01-04 03:00
   });
 });
 
-test("a ticket that was never closed is a failure, but no repair", () => {
+test("counts a ticket that was never closed as a failure, but not as a repair", () => {
   const reading = read("host,start,end\na,0h,2h\na,10h,\na,100h,102h\n");
   expect(hours(reading, "repair")).toEqual({ ended: [2, 2], censored: [] });
   expect(hours(reading, "lifetime").ended).toEqual([8, 88]);
 });
 
-test("Prometheus tells how long each part was watched, those that never failed too", () => {
+test("takes each component's observation period from Prometheus data, even if it never failed", () => {
   const series = range({ a: "1100111", b: "1111111", late: "....101", "down-before": "0011111" }, HOUR);
   expect(hours(read(series), "lifetime")).toEqual({ ended: [1, 2], censored: [1, 3, 5, 7] });
   expect(hours(read(series), "repair").ended).toEqual([1, 2]);
 });
 
-describe("logs written from known distributions give these back: intervals hold the truth in 95 % of 200 logs", () => {
+describe("95 % intervals fitted to 200 logs drawn from known distributions", () => {
   const LOGS = 200;
   const DAY = 24 * HOUR;
   const life = weibull(0.7, 90 * DAY);
   const repair = lognormal(2 * HOUR, 1.2);
 
-  /** 12 hosts over three years, to the minute. */
+  /** Returns a log of 12 hosts over three years, with times rounded to the minute. */
   function log(index: number): { text: string; parts: number } {
     const streams = new Streams(new StateArrays(), ["life", "repair"]);
     const begin = Date.UTC(2023, 0, 1) / 1000;
@@ -160,18 +161,18 @@ describe("logs written from known distributions give these back: intervals hold 
   test.each([
     ["from the beginning", { from: "2023-01-01", until: "2026-01-01", population: 12 }],
     ["from the first repairs on", { until: "2026-01-01" }],
-  ])("%s", (_, window) => {
+  ])("cover the true parameters at the stated rate when observed %s", (_, window) => {
     let shape = 0;
     let scale = 0;
     let sigma = 0;
     for (let i = 0; i < LOGS; i++) {
-      const { lifetime, repairs } = both(read(log(i).text, window));
-      const held = (value: number, limits: { lower: number; upper: number } | undefined) =>
+      const { lifetime, repairs } = samplesOf(read(log(i).text, window));
+      const covers = (value: number, limits: { lower: number; upper: number } | undefined) =>
         limits !== undefined && limits.lower <= value && value <= limits.upper ? 1 : 0;
       const weibullFit = fitFamily(FAMILIES[1], lifetime, 0.95);
-      shape += held(0.7, weibullFit?.spread);
-      scale += held(90 * DAY, weibullFit?.location);
-      sigma += held(1.2, fitFamily(FAMILIES[2], repairs, 0.95)?.spread);
+      shape += covers(0.7, weibullFit?.spread);
+      scale += covers(90 * DAY, weibullFit?.location);
+      sigma += covers(1.2, fitFamily(FAMILIES[2], repairs, 0.95)?.spread);
     }
     const band = 4 * Math.sqrt((0.95 * 0.05) / LOGS);
     expect(Math.abs(shape / LOGS - 0.95)).toBeLessThan(band);
@@ -179,10 +180,10 @@ describe("logs written from known distributions give these back: intervals hold 
     expect(Math.abs(sigma / LOGS - 0.95)).toBeLessThan(band);
   });
 
-  function both(reading: FitInput) {
+  function samplesOf(reading: FitInput) {
     const data = (key: "lifetime" | "repair") => {
-      const observed = reading.observed.find((one) => one.key === key);
-      // Zeros: less than a minute, half a minute on average.
+      const observed = reading.observed.find((series) => series.key === key);
+      // A duration of 0 was less than a minute, so it is replaced with the average of 30 s.
       const positive = (times: readonly number[] = []) => times.map((time) => (time === 0 ? 30 : time));
       return lifetimesOf(
         positive(observed?.ended),

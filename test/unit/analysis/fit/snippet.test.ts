@@ -44,8 +44,8 @@ test("validate accepts the lifetime and repair snippets of every kind of fit", a
     const lifetime = printedSnippet("ttf", ended, censored);
     expect(lifetime).toMatch(start);
     // Without complete observations the snippet is only a comment, and the user's own values remain.
-    const own = ended.length === 0 ? "mtbf: 1y\nmttr: 1h\n" : "";
-    const lines = `${lifetime}${printedSnippet("ttr", ended, censored)}${own}`;
+    const userValues = ended.length === 0 ? "mtbf: 1y\nmttr: 1h\n" : "";
+    const lines = `${lifetime}${printedSnippet("ttr", ended, censored)}${userValues}`;
     return `case${i}:\n${lines.replaceAll(/^(?=.)/gm, "  ")}`;
   });
   const failures = processes.join("").replaceAll(/^(?=.)/gm, " ".repeat(10));

@@ -1,4 +1,7 @@
-/** What is watched and meddled with is what a plain simulation with a script comes to, however one goes about in it. */
+/**
+ * Checks that an interactive session with injected faults matches a plain simulation of the equivalent
+ * script, however often the user looks ahead or undoes a fault.
+ */
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import {
@@ -18,12 +21,12 @@ import { IncidentNarrative } from "../../../../src/report/narrative/incident-nar
 import { compile, loadScenario, parseScenario } from "../../../../src/scenario/index.ts";
 import { modelOf } from "../../../behaviour/timelines/story.ts";
 import { cases, provedTest } from "../../../support/cases.ts";
-import { found } from "../../../support/found.ts";
+import { reportMeasurement } from "../../../support/found.ts";
 import { simulationOf, withAllCauses } from "../../../validation/properties/scenarios.ts";
 
-const HISTORY = { seed: "test", replication: 1 };
+const REPLICATION = { seed: "test", replication: 1 };
 
-const wishes = fc.array(
+const faultRequests = fc.array(
   fc.record({
     kind: fc.constantFrom("hosts", "domains", "instances"),
     which: fc.nat(1000),
@@ -33,11 +36,13 @@ const wishes = fc.array(
   }),
   { minLength: 2, maxLength: 4 },
 );
-type Wishes = typeof wishes extends fc.Arbitrary<infer T> ? T : never;
+type FaultRequests = typeof faultRequests extends fc.Arbitrary<infer T> ? T : never;
 
-/** Does one after the other as a person would: looks ahead, tries something else, takes that back. */
-function play(model: Model, all: Wishes) {
-  const recorder = new Recorder(model, HISTORY);
+/**
+ * Injects the requested faults in order as a user would: looks ahead, tries a different fault, and undoes it.
+ */
+function play(model: Model, requests: FaultRequests) {
+  const recorder = new Recorder(model, REPLICATION);
   const tape = new StateLog(recorder.opening.moment);
   let { events } = recorder.opening;
   let faults: InjectedFault[] = [];
@@ -56,7 +61,7 @@ function play(model: Model, all: Wishes) {
       recorder.lookAhead(until / 3, faults, 3600);
     }
   };
-  for (const { kind, which, second, lasts, how } of all) {
+  for (const { kind, which, second, lasts, how } of requests) {
     const part = model[kind][which % model[kind].length]?.name;
     if (part === undefined || faults.some((fault) => fault.part === part)) continue;
     const canBeDrained =
@@ -76,15 +81,18 @@ function play(model: Model, all: Wishes) {
   return { faults, tape, story: new IncidentNarrative(events) };
 }
 
-/** Returns how many outages were compared. */
-function expectAsScripted(modelWith: (script: unknown[]) => Model, all: Wishes): number {
+/**
+ * Checks that an interactive session matches the equivalent script, and returns the number of outages
+ * compared.
+ */
+function expectAsScripted(modelWith: (script: unknown[]) => Model, requests: FaultRequests): number {
   const model = modelWith([]);
-  const { faults, tape, story } = play(model, all);
+  const { faults, tape, story } = play(model, requests);
   const scripted = modelWith(scriptOf(faults, model.horizon));
   const watched = story.outages
     .filter(({ from, to }) => Math.min(to, model.horizon) > from)
     .map(({ part, from, to }) => `${part} ${from} ${Math.min(to, model.horizon) - from}`);
-  const { outages } = overviewOf(scripted, HISTORY);
+  const { outages } = overviewOf(scripted, REPLICATION);
   expect(watched.sort()).toEqual(
     outages
       .filter(({ duration }) => duration > 0)
@@ -92,32 +100,32 @@ function expectAsScripted(modelWith: (script: unknown[]) => Model, all: Wishes):
       .sort(),
   );
   const simulation = new Simulation(scripted, { conditions: true });
-  simulation.begin(HISTORY.seed, HISTORY.replication);
+  simulation.begin(REPLICATION.seed, REPLICATION.replication);
   for (const time of new Set(story.events.map((event) => event.time))) {
     simulation.advance(time);
-    const [own, plain] = [tape.at(time), simulation.moment()];
-    if (`${own.conditions} ${own.hosts}` !== `${plain.conditions} ${plain.hosts}`)
-      expect(own, `at ${time}`).toEqual(plain);
+    const [recorded, plain] = [tape.at(time), simulation.moment()];
+    if (`${recorded.conditions} ${recorded.hosts}` !== `${plain.conditions} ${plain.hosts}`)
+      expect(recorded, `at ${time}`).toEqual(plain);
   }
   return outages.length;
 }
 
 provedTest(
-  "random sites have the outages of the script, to the last bit, and its state at every event",
+  "an interactive session on a random site has exactly the outages of its script, and the same state at every event",
   () => {
     let outages = 0;
     fc.assert(
-      fc.property(withAllCauses, wishes, (site, all) => {
+      fc.property(withAllCauses, faultRequests, (site, requests) => {
         fc.pre(simulationOf(site) !== undefined);
         outages += expectAsScripted(
           (script) => modelOf({ ...site, horizon: "10d", warmUp: "0s", script }),
-          all,
+          requests,
         );
       }),
       { seed: 16, numRuns: cases(15), endOnFailure: true },
     );
     expect(outages).toBeGreaterThan(50);
-    found(`${outages} outages with parts broken by hand are those of the same script`);
+    reportMeasurement(`${outages} outages with parts broken by hand are those of the same script`);
   },
 );
 
@@ -127,20 +135,20 @@ const SITES = [
   ...loadScenario("scenarios/same-workload.yaml").variants.map((variant) => ["same-workload", variant]),
 ];
 
-test.each(SITES)("so has %s %s", (name, variant) => {
+test.each(SITES)("an interactive session matches its script on %s %s", (name, variant) => {
   const { text } = loadScenario(`scenarios/${name}.yaml`).source;
   const modelWith = (script: unknown[]) =>
     compile(parseScenario(text, "t.yaml", { horizon: "20d", script }, {}, variant));
   fc.assert(
-    fc.property(wishes, (all) => void expectAsScripted(modelWith, all)),
+    fc.property(faultRequests, (requests) => void expectAsScripted(modelWith, requests)),
     { seed: 16, numRuns: cases(1), endOnFailure: true },
   );
 });
 
-test("what is seen ahead is what then happens, if nothing else fails", () => {
+test("a forecast matches what then happens if nothing else fails", () => {
   const { text } = loadScenario("scenarios/opencenter-vsphere.yaml").source;
   const model = compile(parseScenario(text, "t.yaml", { only: "script", horizon: "5d" }));
-  const recorder = new Recorder(model, HISTORY);
+  const recorder = new Recorder(model, REPLICATION);
   for (const part of ["rack-1", "tor-2", "array", "prod/vcenter-1"]) {
     const fault = { verb: "fail", part, at: 86_400_001, lasts: 7_200_000 } as const;
     recorder.setFaults([]);
@@ -149,27 +157,27 @@ test("what is seen ahead is what then happens, if nothing else fails", () => {
     const { outages } = new IncidentNarrative(recorder.record(0, Infinity).events);
     expect(ahead.length).toBeGreaterThan(0);
     model.services.forEach(({ name }, index) => {
-      const down = outages.reduce((sum, one) => sum + (one.part === name ? one.to - one.from : 0), 0);
+      const down = outages.reduce((sum, outage) => sum + (outage.part === name ? outage.to - outage.from : 0), 0);
       expect(ahead.find(({ service }) => service === index)?.down ?? 0).toBeCloseTo(down, 5);
     });
   }
 });
 
-test("chance is held back while one looks ahead", () => {
+test("a forecast contains no random failures", () => {
   const failures = { crash: { mtbf: "1h", mttr: "1h", hits: { beta: "50%" } } };
   const model = modelOf({
     clusters: { c: { platform: "plain", hosts: { host: { count: 2, failures } } } },
     services: { any: { needs: "1 of host" } },
   });
-  expect(new Recorder(model, HISTORY).lookAhead(0, [{ verb: "fail", part: "c/host-01" }], 1e6)).toEqual([[]]);
+  expect(new Recorder(model, REPLICATION).lookAhead(0, [{ verb: "fail", part: "c/host-01" }], 1e6)).toEqual([[]]);
 });
 
-test("a forecast knows when what is broken now is mended, and nothing of later breaks", () => {
+test("a forecast includes the repair of current faults, but no later faults", () => {
   const model = modelOf({
     clusters: { c: { platform: "plain", hosts: { host: { count: 2 } } } },
     services: { any: { needs: "1 of host" } },
   });
-  const recorder = new Recorder(model, HISTORY);
+  const recorder = new Recorder(model, REPLICATION);
   recorder.setFaults([
     { verb: "fail", part: "c/host-01", at: 1000, repairedAfter: 99_000 },
     { verb: "fail", part: "c/host-01", at: 200_000 },
@@ -179,7 +187,7 @@ test("a forecast knows when what is broken now is mended, and nothing of later b
   ]);
 });
 
-test("a break replaces only those of its part that begin while it lasts", () => {
+test("a new fault replaces only the faults of the same component that begin while it lasts", () => {
   const fault = (part: string, second: number): InjectedFault => ({
     verb: "fail",
     part,

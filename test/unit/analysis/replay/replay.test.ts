@@ -1,6 +1,6 @@
 /**
- * A replay tells, event by event, what scripted histories must hold; it has the outages of the simulation that it
- * replays, and changes nothing about it.
+ * Checks that a replay lists the expected events of scripted timelines, has the same outages as the original
+ * simulation, and does not change its results.
  */
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
@@ -11,30 +11,33 @@ import type { Model } from "../../../../src/model/model.ts";
 import { compile, parseScenario } from "../../../../src/scenario/index.ts";
 import { OUTAGES } from "../../../../src/tables/tables.ts";
 import { DAY } from "../../../behaviour/timelines/history.ts";
-import { crashing, failure, modelOf, type Part, vms, vsphere } from "../../../behaviour/timelines/story.ts";
+import { crashing, failure, modelOf, type Fragment, vms, vsphere } from "../../../behaviour/timelines/story.ts";
 
 const T = 10 * DAY;
 const ALL = Number.POSITIVE_INFINITY;
 
-function model(scenario: Part): Model {
+function model(scenario: Fragment): Model {
   return modelOf({ horizon: "11d", ...scenario });
 }
 
-/** `name`, or `name variant`. */
-function scenarioFile(of: string): Model {
-  const [name, variant] = of.split(" ");
+/** Compiles an example scenario. `spec` is its name, optionally followed by a space and a variant. */
+function scenarioFile(spec: string): Model {
+  const [name, variant] = spec.split(" ");
   const file = `scenarios/${name}.yaml`;
   return compile(parseScenario(readFileSync(file, "utf8"), file, {}, {}, variant));
 }
 
-function allEvents(of: Model, seed = "story", replication = 0): readonly ReplayedEvent[] {
-  const filter = eventFilter(of, { from: 0, to: of.horizon });
-  return eventsOf(of, { seed, replication }, filter, of.horizon, ALL).events;
+function allEvents(site: Model, seed = "story", replication = 0): readonly ReplayedEvent[] {
+  const filter = eventFilter(site, { from: 0, to: site.horizon });
+  return eventsOf(site, { seed, replication }, filter, site.horizon, ALL).events;
 }
 
-/** "offset event part at > target detail duration #incident" of what happens from `T` on. */
-function told(of: Model): string[] {
-  return allEvents(of)
+/**
+ * Formats each event from time `T` on as "offset event: part at HOST to TARGET (detail) after DURATION
+ * #incident".
+ */
+function eventLines(site: Model): string[] {
+  return allEvents(site)
     .filter(({ time }) => time >= T)
     .map(({ time, event, part, at, target, detail, duration, incident }) =>
       [
@@ -50,14 +53,14 @@ function told(of: Model): string[] {
     );
 }
 
-describe("scripted histories", () => {
-  it("a host dies and its instances are restarted elsewhere", () => {
+describe("the replay of a scripted timeline", () => {
+  it("lists a host failure and the restart of its instances elsewhere", () => {
     const hosts = { a: crashing(1, "10d", "1h"), b: { count: 2 } };
-    const story = model({
+    const site = model({
       clusters: { prod: vsphere({ hosts, instances: { vm: vms(3) } }) },
       services: { all: { needs: "vm" } },
     });
-    expect(told(story)).toEqual([
+    expect(eventLines(site)).toEqual([
       "0 incident opened: prod/a-01 #0",
       "0 process failed: prod/a-01 (host crash) #0",
       "0 host lost: prod/a-01 #0",
@@ -71,7 +74,7 @@ describe("scripted histories", () => {
       "3600 process repaired: prod/a-01 (host crash) after 3600 #0",
       "3600 host back: prod/a-01 after 3600 #0",
     ]);
-    expect(overviewOf(story, { seed: "story", replication: 0 })).toMatchObject({
+    expect(overviewOf(site, { seed: "story", replication: 0 })).toMatchObject({
       services: [{ name: "all", downtime: 88, outages: 1 }],
       outages: [{ service: "all", start: T, duration: 88, censored: false, incident: 0, contributing: [] }],
       incidents: [
@@ -89,17 +92,17 @@ describe("scripted histories", () => {
     });
   });
 
-  it("a switch cuts a host off, and a storage backend makes what is on it hang", () => {
+  it("lists a host cut off by a switch, and an instance stalled by a storage array", () => {
     const domains = {
       switch: { failures: { outage: failure("10d", "60s") } },
       array: { failures: { outage: failure("864100s", "30s") } },
     };
     const hosts = { a: { count: 1, needs: "switch" }, b: { count: 1, needs: "array" } };
-    const story = model({
+    const site = model({
       domains,
       clusters: { prod: vsphere({ hosts, instances: { vm: vms(2) } }) },
     });
-    expect(told(story)).toEqual([
+    expect(eventLines(site)).toEqual([
       "0 incident opened: switch #0",
       "0 process failed: switch (switch outage) #0",
       "0 domain down: switch #0",
@@ -121,15 +124,16 @@ describe("scripted histories", () => {
     ]);
   });
 
-  it("what ends belongs to the incident in which it began, though another lets it end", () => {
-    // Neither host takes both. b is the primary: nobody looks for a place before 35 s, and again when it is back.
+  it("assigns a recovery to the incident that began the loss, even if another incident lets it end", () => {
+    // Neither host has capacity for both VMs. Host b is the primary, so placement is first tried after 35 s,
+    // and again when b is back.
     const hosts = { a: crashing(1, "867600s", "1d"), b: crashing(1, "10d", "2h") };
     const big = { ...vms(2), memory: "40GiB", reserved: { memory: "40GiB" } };
-    const story = model({
+    const site = model({
       clusters: { prod: vsphere({ hosts, instances: { vm: big } }) },
       services: { one: { needs: "1 of vm" } },
     });
-    const lines = told(story).filter((line) => /stranded|running|service/.test(line));
+    const lines = eventLines(site).filter((line) => /stranded|running|service/.test(line));
     expect(lines).toEqual([
       "35 instance stranded: prod/vm-2 #0",
       "3600 service down: one #1",
@@ -137,17 +141,17 @@ describe("scripted histories", () => {
       "7295 instance running: prod/vm-2 at prod/b-01 after 7295 #0",
       "7295 service up: one after 3695 #1",
     ]);
-    expect(overviewOf(story, { seed: "story", replication: 0 }).outages).toMatchObject([
+    expect(overviewOf(site, { seed: "story", replication: 0 }).outages).toMatchObject([
       { incident: 1, contributing: [0] },
     ]);
   });
 
-  it("maintenance: the host is emptied, taken out, and back", () => {
-    const story = model({
+  it("lists the drain, removal and return of a host in maintenance", () => {
+    const site = model({
       clusters: { prod: vsphere({ hosts: { host: { count: 2 } }, instances: { vm: vms(1) } }) },
       changes: { patches: { to: "prod", every: "30d", first: "10d", takes: "15m" } },
     });
-    const lines = told(story).filter((line) => line.endsWith("#0"));
+    const lines = eventLines(site).filter((line) => line.endsWith("#0"));
     expect(lines.map((line) => line.replace(/after [1-9]\d? /, "after some "))).toEqual([
       "0 incident opened: prod/host-01 #0",
       "0 maintenance began: prod/host-01 #0",
@@ -160,13 +164,13 @@ describe("scripted histories", () => {
     ]);
   });
 
-  it("what there is no room for at the beginning has an incident of its own", () => {
+  it("opens a separate incident for an instance that has no capacity at the start", () => {
     const big = { ...vms(3), memory: "40GiB", reserved: { memory: "40GiB" } };
-    const story = model({
+    const site = model({
       clusters: { prod: vsphere({ hosts: { host: { count: 2 } }, instances: { vm: big } }) },
     });
     expect(
-      allEvents(story).map(({ time, event, part, cause, detail }) => [time, event, part, cause, detail]),
+      allEvents(site).map(({ time, event, part, cause, detail }) => [time, event, part, cause, detail]),
     ).toEqual([
       [0, "incident opened", "prod", "not yet started", undefined],
       [0, "instance lost", "prod/vm-3", "not yet started", "no room"],
@@ -176,7 +180,7 @@ describe("scripted histories", () => {
   });
 });
 
-describe("it is the same replication", () => {
+describe("a replay", () => {
   const SCENARIOS = [
     "opencenter-vsphere",
     "openstack-reference",
@@ -188,21 +192,21 @@ describe("it is the same replication", () => {
   ];
 
   it.each(SCENARIOS)(
-    "%s: the same rows in all tables as without a timeline, whatever the seed and number",
+    "of %s writes the same rows to all tables as a run without a timeline, for several seeds and replications",
     (name) => {
-      const of = scenarioFile(name);
+      const site = scenarioFile(name);
       for (const [seed, replication] of [
         ["1", 0],
         ["1", 3],
         ["another", 12_345],
       ] as const) {
-        const plain = new Simulation(of);
+        const plain = new Simulation(site);
         plain.run(seed, replication);
-        const replayed = new Simulation(of, { timeline: true });
+        const replayed = new Simulation(site, { timeline: true });
         replayed.begin(seed, replication);
         let events = 0;
-        for (let part = 1; part <= 7; part++) {
-          events += replayed.advance((of.horizon * part) / 7);
+        for (let step = 1; step <= 7; step++) {
+          events += replayed.advance((site.horizon * step) / 7);
           expect(replayed.takeTimeline().table).toBe("timeline");
         }
         replayed.end(events);
@@ -211,18 +215,18 @@ describe("it is the same replication", () => {
     },
   );
 
-  it.each(SCENARIOS)("%s: the outages and downtimes of the tables", (name) => {
-    const of = scenarioFile(name);
+  it.each(SCENARIOS)("of %s reports the outages of the outages table, and their total downtime", (name) => {
+    const site = scenarioFile(name);
     for (const [seed, replication] of [
       ["1", 1],
       ["x", 7],
     ] as const) {
-      const simulation = new Simulation(of);
+      const simulation = new Simulation(site);
       simulation.run(seed, replication);
       const batch = simulation.take().find(({ table }) => table === OUTAGES.name);
       const column = (column: string) =>
         batch?.columns[OUTAGES.columns.findIndex((c) => c.name === column)] ?? [];
-      const { outages, services } = overviewOf(of, { seed, replication });
+      const { outages, services } = overviewOf(site, { seed, replication });
       const sorted = (rows: string[]) => rows.sort();
       expect(
         sorted(
@@ -235,25 +239,25 @@ describe("it is the same replication", () => {
           Array.from(
             { length: batch?.rows ?? 0 },
             (_, row) =>
-              `${of.services[column("service")[row]].name} ${column("start_s")[row]} ${column("duration_s")[row]} ${column("incident")[row]}`,
+              `${site.services[column("service")[row]].name} ${column("start_s")[row]} ${column("duration_s")[row]} ${column("incident")[row]}`,
           ),
         ),
       );
       for (const service of services) {
-        const own = outages.filter((outage) => outage.service === service.name);
-        expect(service.outages).toBe(own.length);
+        const serviceOutages = outages.filter((outage) => outage.service === service.name);
+        expect(service.outages).toBe(serviceOutages.length);
         expect(service.downtime).toBeCloseTo(
-          own.reduce((sum, { duration }) => sum + duration, 0),
+          serviceOutages.reduce((sum, { duration }) => sum + duration, 0),
           3,
         );
       }
     }
   });
 
-  it("every service that goes down is up again as long after as its outage lasts", () => {
-    const of = scenarioFile("openstack-reference");
-    const { outages } = overviewOf(of, { seed: "1", replication: 1 });
-    const ups = allEvents(of, "1", 1).filter(({ event }) => event === "service up");
+  it("has a \"service up\" event with the matching duration for every outage that ended", () => {
+    const site = scenarioFile("openstack-reference");
+    const { outages } = overviewOf(site, { seed: "1", replication: 1 });
+    const ups = allEvents(site, "1", 1).filter(({ event }) => event === "service up");
     expect(ups.length).toBeGreaterThan(15);
     const key = (service: string, duration: number | undefined) => `${service} ${duration}`;
     expect(ups.map(({ part, duration }) => key(part, duration)).sort()).toEqual(
@@ -265,25 +269,25 @@ describe("it is the same replication", () => {
   });
 });
 
-describe("what was asked for", () => {
-  const of = scenarioFile("same-workload");
-  const everything = allEvents(of, "1", 0);
-  const kept = (wanted: Partial<Parameters<typeof eventFilter>[1]>, most = ALL) =>
+describe("the event filter", () => {
+  const site = scenarioFile("same-workload");
+  const everything = allEvents(site, "1", 0);
+  const kept = (wanted: Partial<Parameters<typeof eventFilter>[1]>, limit = ALL) =>
     eventsOf(
-      of,
+      site,
       { seed: "1", replication: 0 },
-      eventFilter(of, { from: 0, to: of.horizon, ...wanted }),
-      of.horizon,
-      most,
+      eventFilter(site, { from: 0, to: site.horizon, ...wanted }),
+      site.horizon,
+      limit,
     );
 
-  it("is some incidents", () => {
+  it("keeps only the events of the specified incidents", () => {
     const { events } = kept({ incidents: new Set([1, 3]) });
     expect(events).toEqual(everything.filter(({ incident }) => incident === 1 || incident === 3));
     expect(events.length).toBeGreaterThan(2);
   });
 
-  it("is some parts, wherever an event names them", () => {
+  it("keeps the events that name a specified component in any role", () => {
     const name = "prod/host-03";
     const { events } = kept({ parts: [name] });
     expect(events).toEqual(everything.filter(({ part, at, target }) => [part, at, target].includes(name)));
@@ -291,37 +295,37 @@ describe("what was asked for", () => {
     expect(events.some(({ at }) => at === name)).toBe(true);
   });
 
-  it("is a time, to the tenth of a second that is shown, both ends included", () => {
+  it("keeps an inclusive time range, to the tenth of a second that is displayed", () => {
     const asShown = (time: number) => Math.round(time * 10) / 10;
-    // One that is shown earlier than it is, one later.
+    // Tests one event whose displayed time is rounded down, and one whose time is rounded up.
     for (const sign of [-1, 1]) {
-      const one = everything.find(({ time }) => sign * (asShown(time) - time) > 0.01);
-      const shown = asShown(one?.time ?? 0);
+      const rounded = everything.find(({ time }) => sign * (asShown(time) - time) > 0.01);
+      const shown = asShown(rounded?.time ?? 0);
       const { events } = kept({ from: shown, to: shown });
-      expect(events).toContainEqual(one);
+      expect(events).toContainEqual(rounded);
       expect(events.every((event) => Math.abs(event.time - shown) <= 0.051)).toBe(true);
     }
   });
 
-  it("is cut off with the time of the first that is missing", () => {
+  it("truncates at the limit and reports the time of the first omitted event", () => {
     const { events, cutAt } = kept({}, 10);
     expect(events).toEqual(everything.slice(0, 10));
     expect(cutAt).toBe(everything[10].time);
     expect(kept({}, everything.length).cutAt).toBeUndefined();
   });
 
-  it("is complete until the time it is simulated to", () => {
+  it("keeps every event up to the time at which the simulation stops", () => {
     const { time } = everything[20];
-    const filter = eventFilter(of, { from: 0, to: time });
-    const { events } = eventsOf(of, { seed: "1", replication: 0 }, filter, time, ALL);
+    const filter = eventFilter(site, { from: 0, to: time });
+    const { events } = eventsOf(site, { seed: "1", replication: 0 }, filter, time, ALL);
     expect(events.filter((event) => event.time <= time)).toEqual(
       everything.filter((event) => event.time <= time),
     );
   });
 });
 
-describe("names", () => {
-  const of = model({
+describe("the name", () => {
+  const site = model({
     domains: { "a b": { kind: "rack" }, __proto__x: { kind: "rack" }, constructor: { kind: "switch" } },
     clusters: {
       prod: vsphere({ hosts: { host: { count: 12 } }, instances: { worker: vms(11), "worker-big": vms(2) } }),
@@ -344,7 +348,7 @@ describe("names", () => {
     ["toString", []],
     ["prod/worker-1.", []],
     ["(", []],
-  ])("%s stands for its parts", (name, parts) => {
-    expect(partsNamed(of, name).sort()).toEqual([...parts].sort());
+  ])("%s resolves to the matching components", (name, parts) => {
+    expect(partsNamed(site, name).sort()).toEqual([...parts].sort());
   });
 });

@@ -20,7 +20,7 @@ const run = (text: string, finished = 20, seed = "1") => ({
 const modelOf = (text: string) => compile(parseScenario(text, "small.yaml"));
 
 describe("worstHistory", () => {
-  test("is the replication with most downtime, with what led to its longest outage and nothing else", async () => {
+  test("returns the replication with the most downtime, and only the events that led to its longest outage", async () => {
     const { accumulator } = await runInto(inFolder("run"), TWO_OF_THREE);
     const shares = [...accumulator.services[0].downtimeShares.values()];
     const worst = shares.indexOf(Math.max(...shares));
@@ -28,23 +28,23 @@ describe("worstHistory", () => {
     expect(history?.replication).toBe(worst);
     expect(history?.of).toBe(20);
     expect(history?.downtime).toBeCloseTo(Math.max(...shares) * accumulator.services[0].observed, 6);
-    const own = history?.overview.outages.filter(({ service }) => service === "two-of-three") ?? [];
-    expect(history?.longest.duration).toBe(Math.max(...own.map(({ duration }) => duration)));
+    const serviceOutages = history?.overview.outages.filter(({ service }) => service === "two-of-three") ?? [];
+    expect(history?.longest.duration).toBe(Math.max(...serviceOutages.map(({ duration }) => duration)));
     const { incident, contributing = [] } = history?.longest ?? {};
     const numbers = new Set(history?.events.map((event) => event.incident));
     expect([...numbers].sort()).toEqual([incident, ...contributing].sort());
-    const isDown = history?.events.find(({ event }) => event === "service down");
-    expect(isDown?.time).toBe(history?.longest.start);
+    const downEvent = history?.events.find(({ event }) => event === "service down");
+    expect(downEvent?.time).toBe(history?.longest.start);
   });
 
-  test("is the first of equals", async () => {
+  test("returns the first replication in a tie", async () => {
     const text =
       "only: script\nscript: [{at: 10d, fail: host-01, for: 1h}]\nclusters: {site: {platform: plain, hosts: {host: {count: 1}}}}\nservices: {one: {needs: site}}\n";
     await runInto(inFolder("run"), text, { replications: 3 });
     expect(await worstSamplePath(run(text, 3), "one")).toMatchObject({ replication: 0, of: 3 });
   });
 
-  test("is none when the service was never down, or when the table is of another history", async () => {
+  test("returns nothing if the service was never down, or if the stored table does not match the replay", async () => {
     await runInto(inFolder("run"), TWO_OF_THREE, { replications: 3 });
     const never = TWO_OF_THREE.replace("mtbf: 1000h, mttr: 20h", "mtbf: 100000y, mttr: 1h");
     expect(await worstSamplePath(run(TWO_OF_THREE, 3, "another"), "two-of-three")).toBeUndefined();
@@ -53,8 +53,8 @@ describe("worstHistory", () => {
   });
 });
 
-describe("where failures were forced", () => {
-  test("the worst history is the branch with the outage to reckon with, told from its own beginning", async () => {
+describe("under importance sampling", () => {
+  test("the worst replication is the branch with the worst plausible outage, replayed with all of its failures", async () => {
     await runInto(inFolder("run"), RARELY_DOWN, { isForced: true });
     const stored = readStoredRun(inFolder("run"));
     const worst = await worstOutage(stored, "pair");
@@ -63,7 +63,7 @@ describe("where failures were forced", () => {
     expect(history?.longest).toMatchObject({ start: worst?.start, duration: worst?.duration });
     expect(history?.branch?.number).toBe(worst?.branch);
     expect(history?.apart).toBe(worst?.apart);
-    // Both hosts had to fail for it, and both are in the story.
+    // The outage needed both hosts to fail, so the replay lists both failures.
     const crashed = history?.events.filter(({ event }) => event === "host lost").map(({ part }) => part);
     expect(crashed?.sort()).toEqual(["site/host-01", "site/host-02"]);
     const { file } = await writeReport(inFolder("run"));
@@ -72,7 +72,7 @@ describe("where failures were forced", () => {
   });
 });
 
-/** Down when both hosts are: once in some 500 years. */
+/** A service that is down only when both hosts are, which happens about once in 500 years. */
 const RARELY_DOWN = `clusters:
   site: {platform: plain, hosts: {host: {count: 2, failures: {failure: {mtbf: 10y, mttr: 36h}}}}}
 services: {pair: {needs: 1 of host}}

@@ -19,7 +19,10 @@ const MODEL = compile(
   ),
 );
 
-/** A run of 50 replications, 100 years, whose outages have these durations, h, and weights; the other service has longer ones. */
+/**
+ * Stores a run of 50 replications (100 years) with `outages`, each a duration in hours and a weight, and
+ * returns the worst outage of the service "api". The other service's outages are twice as long.
+ */
 function runWith(outages: readonly (readonly [number, number])[]) {
   const log = new ColumnLog(OUTAGES);
   for (const [i, [hours, weight]] of outages.entries()) {
@@ -42,8 +45,9 @@ function runWith(outages: readonly (readonly [number, number])[]) {
   return worstOutage({ folder: inFolder(), model: MODEL, finished: 50 }, "api");
 }
 
-test("is the longest that comes once in a thousand years, with all that are longer", async () => {
-  // In 100 years 0.1 of them are to be expected: 0.01 + 0.03 are too few, 0.09 more are enough.
+test("returns the longest outage that is reached or exceeded at least once in 1,000 years", async () => {
+  // Once in 1,000 years is a total weight of 0.1 in 100 years. The two longest outages weigh 0.01 + 0.03, and
+  // the third, with 0.09, passes that threshold.
   const worst = await runWith([
     [1, 1],
     [30, 0.03],
@@ -55,7 +59,7 @@ test("is the longest that comes once in a thousand years, with all that are long
   expect(worst?.apart).toBeCloseTo((100 * YEAR) / 0.13, 0);
 });
 
-test("is one in ten where all of them come more seldom, and has no branch where it came by itself", async () => {
+test("returns the outage that one in ten reaches if all are rarer, and no branch for an outage on the nominal path", async () => {
   const rare = await runWith([
     [1, 9e-6],
     [2, 1e-6],

@@ -33,17 +33,17 @@ const numbersOf = (points: readonly (readonly (Value | undefined)[])[], paramete
 describe("a grid", () => {
   test("has every combination once, the first parameter changing slowest", () => {
     const { points, rows } = design({ kind: "grid" }, list("a", 1, 2), list("b", "x", "y", "z"));
-    const texts = points.map((point) => point.map((one) => one?.text).join(""));
+    const texts = points.map((point) => point.map((setting) => setting?.text).join(""));
     expect(texts).toEqual(["1x", "1y", "1z", "2x", "2y", "2z"]);
     expect(rows).toEqual([0, 1, 2, 3, 4, 5]);
   });
 
-  test("cannot have a range", () => {
+  test("rejects a continuous range", () => {
     expect(() => design({ kind: "grid" }, range("a", {}))).toThrow(RangeError);
   });
 });
 
-test("one at a time: simulates the baseline, then each listed value and both ends of a range", () => {
+test("a one-at-a-time plan simulates the baseline, then each listed value and both ends of a range", () => {
   const parameters = [list("a", 1, 2), range("b", { low: 5, high: 9, unit: "h" })];
   const { points } = createDesign({ kind: "one-at-a-time" }, parameters, Math.random);
   expect(points.map((point) => pointText(parameters, point))).toEqual([
@@ -56,7 +56,7 @@ test("one at a time: simulates the baseline, then each listed value and both end
   expect(overridesOfPoint(parameters, points[4])).toEqual({ b: "9h" });
 });
 
-test("paths that are set together get each its own value, or that of a range", () => {
+test("paths that are set together each get their listed value, or share the value of a range", () => {
   const option: Value = { text: "4h+25 kUSD/y", raw: ["4h", "25 kUSD/y"] };
   const paths = ["mttr", "amount"];
   expect(overridesOfPoint([{ name: "mttr", paths, values: [option] }], [option])).toEqual({
@@ -69,7 +69,7 @@ test("paths that are set together get each its own value, or that of a range", (
 });
 
 describe("a Latin hypercube", () => {
-  test("has one point in each slice of a range, and as many of each value of a list", () => {
+  test("has one point in each slice of a range, and uses each listed value equally often", () => {
     const { points } = design(
       { kind: "latin", size: 20 },
       range("a", { low: 100, high: 200 }),
@@ -80,7 +80,7 @@ describe("a Latin hypercube", () => {
     expect(points.filter(([, b]) => b?.text === "x").length).toBe(10);
   });
 
-  test("whole numbers of a range are as likely as each other", () => {
+  test("samples each integer of a range equally often", () => {
     const { points, rows } = design(
       { kind: "latin", size: 90 },
       range("n", { low: 8, high: 10, isWhole: true }),
@@ -89,16 +89,16 @@ describe("a Latin hypercube", () => {
     for (const point of [0, 1, 2]) expect(rows.filter((row) => row === point).length).toBe(30);
   });
 
-  test("a logarithmic range has as many points in each factor", () => {
+  test("puts the same number of points in each decade of a logarithmic range", () => {
     const { points } = design(
       { kind: "latin", size: 30 },
       range("m", { low: 1, high: 1000, unit: "h", isLogarithmic: true }),
     );
     const decades = numbersOf(points).map((seconds) => Math.floor(Math.log10((seconds ?? 0) / 3600)));
-    for (const decade of [0, 1, 2]) expect(decades.filter((one) => one === decade).length).toBe(10);
+    for (const decade of [0, 1, 2]) expect(decades.filter((exponent) => exponent === decade).length).toBe(10);
   });
 
-  test("follows from the seed", () => {
+  test("is determined by the seed", () => {
     const points = (seed: string) =>
       createDesign({ kind: "latin", size: 5 }, [range("a", {})], sweepRandom(seed, "design")).points;
     expect(points("1")).toEqual(points("1"));
@@ -106,7 +106,7 @@ describe("a Latin hypercube", () => {
   });
 });
 
-test("rows of Morris and Sobol plans; those with the same values are one point", () => {
+test("Morris and Sobol plans merge rows with the same values into one point", () => {
   const parameters = [list("a", 1, 2), list("b", 1, 2)];
   for (const plan of [
     { kind: "morris", size: 10 },
@@ -118,7 +118,7 @@ test("rows of Morris and Sobol plans; those with the same values are one point",
     expect(points.length).toBe(4);
     for (const [row, at] of positions.entries()) {
       const wanted = [...at].map((position) => (position < 0.5 ? 1 : 2));
-      expect(points[rows[row]].map((one) => one?.raw[0])).toEqual(wanted);
+      expect(points[rows[row]].map((setting) => setting?.raw[0])).toEqual(wanted);
     }
   }
 });

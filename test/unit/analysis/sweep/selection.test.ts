@@ -6,19 +6,22 @@ import { downtimeFraction, meanDowntimeFraction, uniforms } from "../../statisti
 
 const YEAR = 8760 * 3600;
 
-/** A design: what it costs, and by service the objective and the MTBF and MTTR, h, of the unit it depends on. */
-interface Given {
+/**
+ * A design's cost and, for each service, its objective and the MTBF and MTTR in hours of the unit that it
+ * depends on.
+ */
+interface TestDesign {
   readonly cost?: number;
   readonly services: readonly { readonly objective: number; readonly mtbf: number; readonly mttr: number }[];
 }
 
-const candidateOf = ({ cost, services }: Given): SweepCandidate => ({
+const candidateOf = ({ cost, services }: TestDesign): SweepCandidate => ({
   services: services.map(({ objective }, i) => ({ name: `s${i}`, objective })),
   ...(cost !== undefined && { cost: { total: cost, currency: "EUR", period: YEAR } }),
 });
 
-/** The same uniform numbers for all designs, as common random numbers give them. */
-function run(designs: readonly Given[], seed: string, indifference?: number, maximum = 5000): Selector {
+/** Runs a selection to its end. All designs get the same uniform variates, as with common random numbers. */
+function run(designs: readonly TestDesign[], seed: string, indifference?: number, maximum = 5000): Selector {
   const watched = designs[0].services.map((_, i) => `s${i}`);
   const options = { confidence: 0.9, maximum, indifference };
   const selector = createSelector(designs.map(candidateOf), watched, options);
@@ -37,11 +40,11 @@ function run(designs: readonly Given[], seed: string, indifference?: number, max
   return selector;
 }
 
-describe("the cheapest that meets its objectives", () => {
-  // Yearly unavailability goes with the MTTR: 5 h in 500 h is 1 %.
+describe("selecting the cheapest design that meets its objectives", () => {
+  // Unavailability is about MTTR / MTBF: 5 h in 500 h is 1 %.
   const unit = (mttr: number, objective = 0.985) => ({ objective, mtbf: 500, mttr });
 
-  test("of one service, whatever the order they are given in, is found; what is dearer is not simulated", () => {
+  test("finds it for one service in an unsorted list, and drops more expensive designs", () => {
     const designs = [
       { cost: 30, services: [unit(3)] },
       { cost: 10, services: [unit(12)] },
@@ -54,7 +57,7 @@ describe("the cheapest that meets its objectives", () => {
     expect(choice.indifference[0]).toBeCloseTo(0.1 * 0.015 * YEAR, 6);
   });
 
-  test("of two services is the one that meets both, though others meet one", () => {
+  test("requires both objectives of two services to be met", () => {
     const designs = [
       { cost: 1, services: [unit(3), unit(20)] },
       { cost: 2, services: [unit(20), unit(3)] },
@@ -67,7 +70,7 @@ describe("the cheapest that meets its objectives", () => {
     expect(choice.standings).toEqual(["misses", "misses", "misses", "meets", "dropped"]);
   });
 
-  test("objectives may differ by design", () => {
+  test("applies each design's own objectives", () => {
     const designs = [
       { cost: 1, services: [unit(10, 0.99)] },
       { cost: 2, services: [unit(10, 0.9)] },
@@ -75,7 +78,7 @@ describe("the cheapest that meets its objectives", () => {
     expect(run(designs, "objective").choice()).toMatchObject({ selected: 1, isDecided: true });
   });
 
-  test("there is none when all miss, and none is known when the most allowed does not tell", () => {
+  test("selects nothing if all designs miss, and is undecided if the replication limit is too low", () => {
     const none = run(
       [1, 2].map((cost) => ({ cost, services: [unit(30), unit(3)] })),
       "none",
@@ -90,7 +93,7 @@ describe("the cheapest that meets its objectives", () => {
     expect(near).toMatchObject({ selected: undefined, isDecided: false });
   });
 
-  test("is right in at least 90 of 100 runs, as promised, with two services outside the zone", () => {
+  test("is correct in at least 90 of 100 runs at 90 % confidence, with two services outside the indifference zone", () => {
     const mean = (mttr: number) => meanDowntimeFraction(500, mttr) / 0.015;
     expect(mean(9.2)).toBeGreaterThan(1.1);
     expect(mean(6.4)).toBeLessThan(0.9);
@@ -105,17 +108,17 @@ describe("the cheapest that meets its objectives", () => {
   });
 });
 
-describe("the one with least downtime", () => {
+describe("selecting the design with the least downtime", () => {
   const unit = (mttr: number, objective = Number.NaN) => ({ objective, mtbf: 500, mttr });
 
-  test("without costs, of the first service with an objective", () => {
+  test("uses the first service with an objective when there are no costs", () => {
     const designs = [{ services: [unit(1), unit(9, 0.99)] }, { services: [unit(9), unit(3, 0.99)] }];
     const choice = run(designs, "objective").choice();
     expect(choice).toMatchObject({ goal: "least-downtime", services: ["s1"], selected: 1, isDecided: true });
     expect(choice.standings).toEqual(["eliminated", "standing"]);
   });
 
-  test("the zone is a tenth of the least downtime of a pilot where that is more, and 5 min at least", () => {
+  test("sets the indifference zone to a tenth of the pilot's least downtime, and at least 5 min", () => {
     const days = run([{ services: [unit(5)] }, { services: [unit(50)] }], "days").choice();
     expect(days).toMatchObject({ selected: 0, isDecided: true });
     const pilot = Array.from({ length: 100 }, (_, i) => downtimeFraction(uniforms(`days 0 ${i}`), 500, 5));
@@ -124,7 +127,7 @@ describe("the one with least downtime", () => {
     expect(run(rare, "rare", undefined, 200).choice().indifference).toEqual([300]);
   });
 
-  test("designs that are alike end the selection", () => {
+  test("ends when the remaining designs are identical", () => {
     const choice = run([{ services: [unit(5)] }, { services: [unit(5)] }, { services: [unit(50)] }], "alike");
     expect(choice.choice()).toMatchObject({
       selected: 0,
@@ -133,7 +136,7 @@ describe("the one with least downtime", () => {
     });
   });
 
-  test("objectives without costs, and costs without objectives, go by downtime too", () => {
+  test("is the goal when designs have costs but no objectives", () => {
     const priced = [1, 2].map((cost) => ({ cost, services: [unit(5 * cost)] }));
     expect(run(priced, "priced", 1e5).choice().goal).toBe("least-downtime");
   });

@@ -22,7 +22,7 @@ beforeEach(() => {
   writeFileSync(inFolder("broken.yaml"), `${SCENARIO}clusters: [`);
 });
 
-/** A command with every kind of value. */
+/** Returns a test program whose commands take every kind of argument and option value. */
 function program(): Command {
   const tool = new Command("tool").version("1");
   tool
@@ -44,51 +44,54 @@ function program(): Command {
   return tool;
 }
 
-/** The texts of what can stand at the end of a line, or who completes it. */
-async function at(line: string): Promise<readonly string[] | string> {
+/**
+ * Returns the completions for the last word of `line`, or "files" or "folders" if the shell should complete a
+ * path.
+ */
+async function complete(line: string): Promise<readonly string[] | string> {
   const found = await candidatesFor(program(), line.split(" "));
   return typeof found === "string" ? found : found.map(({ text }) => text);
 }
 
-test("commands and options, with what they do, but not the hidden ones", async () => {
-  expect(await at("")).toEqual(["do", "pick", "platforms", "field-data", "help"]);
-  expect(await at("-")).toEqual(["-V", "--version", "-h", "--help"]);
-  expect(await at("do -")).toEqual(
+test("offers commands and options with their descriptions, except hidden ones", async () => {
+  expect(await complete("")).toEqual(["do", "pick", "platforms", "field-data", "help"]);
+  expect(await complete("-")).toEqual(["-V", "--version", "-h", "--help"]);
+  expect(await complete("do -")).toEqual(
     "-o --out --worst --variant --platform --no-report -k --kind -h --help".split(" "),
   );
   expect(await candidatesFor(program(), [""])).toContainEqual({ text: "do", description: "does it" });
   expect(await candidatesFor(program(), ["do", "-"])).toContainEqual({ text: "--out", description: "where" });
-  expect(await at("unknown ")).toEqual([]);
+  expect(await complete("unknown ")).toEqual([]);
 });
 
-test("arguments by their number, past options and their values", async () => {
-  expect(await at("do ")).toBe("files");
-  expect(await at("do --out folder ")).toBe("files");
-  expect(await at("do --no-report ")).toBe("files");
-  expect(await at("do file ")).toEqual([]);
-  expect(await at("pick ")).toEqual(["x", "y"]);
-  expect(await at("pick x ")).toEqual([]);
-  expect(await at("platforms ")).toEqual(PLATFORM_NAMES);
-  expect(await at("field-data ")).toEqual(FIELD_DATA.map(({ name }) => name));
+test("completes arguments by position, skipping options and their values", async () => {
+  expect(await complete("do ")).toBe("files");
+  expect(await complete("do --out folder ")).toBe("files");
+  expect(await complete("do --no-report ")).toBe("files");
+  expect(await complete("do file ")).toEqual([]);
+  expect(await complete("pick ")).toEqual(["x", "y"]);
+  expect(await complete("pick x ")).toEqual([]);
+  expect(await complete("platforms ")).toEqual(PLATFORM_NAMES);
+  expect(await complete("field-data ")).toEqual(FIELD_DATA.map(({ name }) => name));
 });
 
-test("what follows an option, also after =", async () => {
-  expect(await at("do -o ")).toBe("folders");
-  expect(await at("do --kind ")).toEqual(["a", "b"]);
-  expect(await at("do --kind=")).toEqual(["a", "b"]);
-  expect(await at("do --platform ")).toEqual(PLATFORM_NAMES);
+test("completes an option's value after a space or an equals sign", async () => {
+  expect(await complete("do -o ")).toBe("folders");
+  expect(await complete("do --kind ")).toEqual(["a", "b"]);
+  expect(await complete("do --kind=")).toEqual(["a", "b"]);
+  expect(await complete("do --platform ")).toEqual(PLATFORM_NAMES);
 });
 
-test("words that bash broke at = and : count as one", async () => {
-  expect(await at("do --kind = a")).toEqual(["a", "b"]);
-  expect(await at("do --kind =")).toEqual(["a", "b"]);
-  expect(await at("do --variant a = b ")).toBe("files");
-  expect(await at("do --variant 07 : 12 ")).toBe("files");
+test("rejoins words that bash split at = and :", async () => {
+  expect(await complete("do --kind = a")).toEqual(["a", "b"]);
+  expect(await complete("do --kind =")).toEqual(["a", "b"]);
+  expect(await complete("do --variant a = b ")).toBe("files");
+  expect(await complete("do --variant 07 : 12 ")).toBe("files");
 });
 
-test("services and variants of the scenario or run named before, as far as it can be read", async () => {
-  expect(await at(`do ${inFolder("site.yaml")} --worst `)).toEqual(["api"]);
-  expect(await at(`do ${inFolder("run")} --no-report --worst `)).toEqual(["api"]);
-  expect(await at(`do ${inFolder("broken.yaml")} --variant `)).toEqual(["larger"]);
-  expect(await at("do missing.yaml --worst ")).toEqual([]);
+test("offers the services and variants of the scenario or run on the line, as far as it can be parsed", async () => {
+  expect(await complete(`do ${inFolder("site.yaml")} --worst `)).toEqual(["api"]);
+  expect(await complete(`do ${inFolder("run")} --no-report --worst `)).toEqual(["api"]);
+  expect(await complete(`do ${inFolder("broken.yaml")} --variant `)).toEqual(["larger"]);
+  expect(await complete("do missing.yaml --worst ")).toEqual([]);
 });

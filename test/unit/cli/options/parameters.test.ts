@@ -3,25 +3,25 @@ import { parseParameters } from "../../../../src/cli/options/parameters.ts";
 import { shortNames } from "../../../../src/report/views/sweep/names.ts";
 import { UsageError } from "../../../../src/usage-error.ts";
 
-const only = (text: string) => parseParameters([text])[0];
+const parseOne = (text: string) => parseParameters([text])[0];
 const rawOf = (text: string) => {
-  const { values } = only(text);
+  const { values } = parseOne(text);
   return "low" in values ? values : values.map(({ raw }) => raw[0]);
 };
 
-describe("values", () => {
+describe("the values of --set", () => {
   test.each([
     ["a.b=8,12, 16", [8, 12, 16]],
     ["a.b=30m,4h", ["30m", "4h"]],
     ["a.b=true,null,x", [true, null, "x"]],
     [`a.b="x,y",'8',"1..2"`, ["x,y", "8", "1..2"]],
     ["a.b=a=b", ["a=b"]],
-  ])("%s are YAML scalars", (text, expected) => {
+  ])("are parsed as YAML scalars in %s", (text, expected) => {
     expect(rawOf(text)).toEqual(expected);
   });
 
-  test("with their quantities in SI", () => {
-    const { values } = only("a.b=30m,16GiB,10Gbps,5%,8,x");
+  test("have their quantities converted to SI units", () => {
+    const { values } = parseOne("a.b=30m,16GiB,10Gbps,5%,8,x");
     if ("low" in values) throw new Error("a list is wanted");
     expect(values.map(({ quantity }) => quantity)).toEqual([
       { value: 1800, unit: "s" },
@@ -33,8 +33,8 @@ describe("values", () => {
     ]);
   });
 
-  test("several paths are set together, to the same value or each to its own", () => {
-    expect(only(`a."x+y".c+d.e=4,1+2`)).toMatchObject({
+  test("can set several paths together, to one value or to a value each", () => {
+    expect(parseOne(`a."x+y".c+d.e=4,1+2`)).toMatchObject({
       name: "a.x+y.c",
       paths: ["a.x+y.c", "d.e"],
       values: [
@@ -45,14 +45,14 @@ describe("values", () => {
   });
 });
 
-describe("ranges", () => {
+describe("a range in --set", () => {
   test.each([
     ["a=8..16", { low: 8, high: 16, unit: "", isWhole: true, isLogarithmic: false }],
     ["a=0.5..16", { low: 0.5, high: 16, unit: "", isWhole: false, isLogarithmic: false }],
     ["a=500h..8000h:log", { low: 500, high: 8000, unit: "h", isWhole: false, isLogarithmic: true }],
     ["a=30m .. 4h", { low: 30, high: 240, unit: "m", isWhole: false, isLogarithmic: false }],
     ["a=99.9%..99.99%", { low: 99.9, high: 99.99, unit: "%", isWhole: false, isLogarithmic: false }],
-  ])("%s", (text, expected) => {
+  ])("is parsed into its bounds, unit and scale: %s", (text, expected) => {
     expect(rawOf(text)).toEqual(expected);
   });
 });
@@ -83,12 +83,12 @@ test.each([
   [["name=x"], "cannot be varied"],
   [["replications=5"], "use --replications"],
   [["a.__proto__.b=5"], `"__proto__" cannot be set`],
-])("%j is refused: %s", (texts, message) => {
+])("rejects %j with the message: %s", (texts, message) => {
   expect(() => parseParameters(texts)).toThrow(UsageError);
   expect(() => parseParameters(texts)).toThrow(message);
 });
 
-test("names are as short as they can be told apart", () => {
+test("shortens parameter names to their last two keys, or more if those are ambiguous", () => {
   expect(shortNames(["clusters.a.hosts.count", "services.api.objective", "seed"])).toEqual([
     "hosts.count",
     "api.objective",

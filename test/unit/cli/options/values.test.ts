@@ -7,7 +7,7 @@ import {
   parseTables,
 } from "../../../../src/cli/options/values.ts";
 
-test("what is right is read", () => {
+test("parses valid option values", () => {
   expect(parseReplications("1000")).toBe(1000);
   expect(parseReplications("1_000_000")).toBe(1_000_000);
   expect(parsePercentage("5%")).toBe(0.05);
@@ -17,7 +17,7 @@ test("what is right is read", () => {
   expect(parseTables("migrations")).toEqual(["migrations"]);
 });
 
-test.each(["0", "-1", "2.5", "1e99", "many", "", " "])("%j is no number of replications", (text) => {
+test.each(["0", "-1", "2.5", "1e99", "many", "", " "])("rejects %j as a number of replications", (text) => {
   expect(() => parseReplications(text)).toThrow("whole number of replications");
 });
 
@@ -27,11 +27,11 @@ test.each([
   ["0%", "more than 0%"],
   ["100%", "less than 100%"],
   ["-3%", "more than 0%"],
-])("%j is no percentage: %s", (text, problem) => {
+])("rejects %j as a percentage with the message: %s", (text, problem) => {
   expect(() => parsePercentage(text)).toThrow(problem);
 });
 
-test("other values say what would be right", () => {
+test("rejects an invalid duration, seed or table name and explains what is expected", () => {
   expect(() => parseDurationText("365")).toThrow("365 has no unit");
   expect(() => parseDurationText("0s")).toThrow("longer than 0");
   expect(() => parseSeed("")).toThrow("1 to 200 characters");

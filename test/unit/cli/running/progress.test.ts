@@ -27,19 +27,19 @@ const availability = {
   method: "",
 };
 
-/** Reports 1,000 replications, one every `each` ms. */
-function report(out: Output, each: number): void {
+/** Reports the progress of 1,000 replications, one every `intervalMs` milliseconds. */
+function report(out: Output, intervalMs: number): void {
   let time = 0;
   const printer = new ProgressPrinter(out, () => time);
   for (let done = 1; done <= 1000; done++) {
-    time = done * each;
+    time = done * intervalMs;
     const current = () => ({ service: "api", availability });
     printer.update({ phase: "run", done, of: 1000, elapsed: time / 1000, current });
   }
   printer.clear();
 }
 
-test("elsewhere than on a terminal: a plain line every tenth", () => {
+test("prints a plain line after every tenth of the run when the output is not a terminal", () => {
   const out = new Output(false);
   report(out, 30);
   const lines = out.text.trimEnd().split("\n");
@@ -48,7 +48,7 @@ test("elsewhere than on a terminal: a plain line every tenth", () => {
   expect(out.text).not.toContain("\u001b");
 });
 
-test("a line every 10 s when it is slow, none when it is over at once", () => {
+test("prints a line every 10 s in a slow run, and nothing in a very short one", () => {
   const slow = new Output(false);
   report(slow, 1000);
   expect(slow.text.trimEnd().split("\n")).toHaveLength(100);
@@ -57,7 +57,7 @@ test("a line every 10 s when it is slow, none when it is over at once", () => {
   expect(fast.text).toBe("");
 });
 
-test("on a terminal: one line that fits, painted over and taken away", () => {
+test("redraws one line within the terminal's width, and clears it at the end", () => {
   const out = new Output(true);
   report(out, 30);
   expect(out.text).not.toContain("\n");
@@ -69,7 +69,7 @@ test("on a terminal: one line that fits, painted over and taken away", () => {
   expect(Math.max(...widths)).toBeLessThan(60);
 });
 
-test("a label goes before the line of each of several scenarios", () => {
+test("prints the scenario's label before the progress line", () => {
   const out = new Output(false);
   let time = 0;
   const printer = new ProgressPrinter(out, () => time);
@@ -79,7 +79,7 @@ test("a label goes before the line of each of several scenarios", () => {
   expect(out.text).toBe("vsphere (1 of 3): 500 of 1,000 replications, 8/s, 1 min left\n");
 });
 
-test("with another label, nothing is told of what was before", () => {
+test("drops the previous estimate when the label changes", () => {
   const out = new Output(true, 110);
   let time = 0;
   const printer = new ProgressPrinter(out, () => time);
@@ -93,8 +93,8 @@ test("with another label, nothing is told of what was before", () => {
   expect(out.text).not.toContain("api");
 });
 
-/** What is painted when 412 of 1,000 are done after 5 s, without colours. */
-function painted(columns: number, label: string, service: string, phase: Progress["phase"] = "run"): string {
+/** Returns the progress line, without colors, when 412 of 1,000 replications are done after 5 s. */
+function progressLine(columns: number, label: string, service: string, phase: Progress["phase"] = "run"): string {
   const out = new Output(true, columns);
   const printer = new ProgressPrinter(out, () => 5000);
   const current = () => ({ service, availability });
@@ -118,11 +118,11 @@ test.each([
   [46, LABEL, "kubernetes-api", `${"━".repeat(15)}  ${WORK}`],
   [29, LABEL, "kubernetes-api", WORK],
   [20, LABEL, "kubernetes-api", `${WORK.slice(0, 18)}…`],
-])("at %i columns, label %j, %s: what fits, rate and time left first", (columns, label, service, text) => {
-  expect(painted(columns, label, service)).toBe(text);
+])("prints what fits in %i columns with label %j and service %s, giving priority to the rate and time left", (columns, label, service, text) => {
+  expect(progressLine(columns, label, service)).toBe(text);
 });
 
 test("abbreviates the pilot and contingency phases too", () => {
-  expect(painted(50, "", "api", "pilot")).toBe(`${"━".repeat(20)}  412 of 1,000 (pilot), 82/s`);
-  expect(painted(50, "", "api", "sets")).toBe(`${"━".repeat(6)}  412 of 1,000 combinations, 82/s, 7 s left`);
+  expect(progressLine(50, "", "api", "pilot")).toBe(`${"━".repeat(20)}  412 of 1,000 (pilot), 82/s`);
+  expect(progressLine(50, "", "api", "sets")).toBe(`${"━".repeat(6)}  412 of 1,000 combinations, 82/s, 7 s left`);
 });

@@ -1,4 +1,4 @@
-/** Every starter is right as it is written, and short. */
+/** Checks that every starter scenario runs as written, and is short. */
 import { describe, expect, test } from "vitest";
 import { PLATFORMS } from "../../../../src/catalog/platforms/index.ts";
 import { starterText } from "../../../../src/cli/starters/starter.ts";
@@ -8,10 +8,10 @@ import { simulate, totals } from "../../../support/simulate.ts";
 
 const parsed = (text: string, variant?: string) => parseScenario(text, "site.yaml", {}, {}, variant);
 
-describe.each(PLATFORMS.map((platform) => [platform.name, platform] as const))("%s", (name, platform) => {
+describe.each(PLATFORMS.map((platform) => [platform.name, platform] as const))("the starter for %s", (name, platform) => {
   const text = starterText(platform, "site.yaml");
 
-  test("runs, with an availability for every service that a platform can have", () => {
+  test("runs on that platform, and every service is more than 99 % available", () => {
     const { scenario } = parsed(text);
     expect(Object.values(scenario.clusters).map(({ on }) => on.name)).toEqual([name]);
     const services = Object.keys(scenario.services ?? {});
@@ -24,13 +24,13 @@ describe.each(PLATFORMS.map((platform) => [platform.name, platform] as const))("
     }
   });
 
-  test("means what it says, as it is and changed", () => {
+  test("has no unexpected warnings, in the baseline or in its variant", () => {
     const [variant] = parsed(text).variants;
-    const [asItIs, changed] = [parsed(text), parsed(text, variant)].map((resolved) =>
+    const [baseline, changed] = [parsed(text), parsed(text, variant)].map((resolved) =>
       warningsOn(resolved, compile(resolved)).map(({ message }) => message),
     );
-    expect(asItIs).toEqual([]);
-    // Nobody keeps a rack of bare metal empty.
+    expect(baseline).toEqual([]);
+    // This warning is expected, because bare-metal sites do not keep a spare rack.
     expect(changed).toEqual(
       platform.name === "bare-metal" ? [expect.stringContaining("without rack-1")] : [],
     );
@@ -42,7 +42,7 @@ describe.each(PLATFORMS.map((platform) => [platform.name, platform] as const))("
     expect({ ...compile(parsed(text, variant)), name: "" }).not.toEqual({ ...compile(base), name: "" });
   });
 
-  test("reads well in an editor: 25 lines at most", () => {
+  test("has at most 25 lines apart from comments, and no long lines or stray whitespace", () => {
     const lines = text.trimEnd().split("\n");
     expect(lines.filter((line) => line.length > 120 || /\s$|\t/.test(line))).toEqual([]);
     expect(lines.filter((line) => line.startsWith("#") && line.length > 80)).toEqual([]);

@@ -1,4 +1,4 @@
-/** Who hears of an event, in which order, and of what. */
+/** Tests which listeners receive an event, in which order and with which arguments. */
 import { expect, test } from "vitest";
 import { connect, EVENT_NAMES, Events } from "../../../../src/engine/mechanisms/events.ts";
 
@@ -8,24 +8,24 @@ function connected(...listeners: Partial<Events>[]): Events {
   return events;
 }
 
-test("an event is told to those who listen to it, in their order, with all its details", () => {
-  const told: unknown[][] = [];
+test("an event reaches its listeners in registration order, with all its arguments", () => {
+  const received: unknown[][] = [];
   const events = connected(
-    { hostLost: (host) => told.push(["first", host]) },
-    { hostReturned: (host) => told.push(["other", host]) },
-    { hostLost: () => told.push(["second"]), instanceMoved: (...details) => told.push(details) },
-    { instanceMoved: (instance, source, downtime) => told.push([instance, source, downtime]) },
+    { hostLost: (host) => received.push(["first", host]) },
+    { hostReturned: (host) => received.push(["other", host]) },
+    { hostLost: () => received.push(["second"]), instanceMoved: (...details) => received.push(details) },
+    { instanceMoved: (instance, source, downtime) => received.push([instance, source, downtime]) },
   );
   events.hostLost(7);
-  expect(told.splice(0)).toEqual([["first", 7], ["second"]]);
+  expect(received.splice(0)).toEqual([["first", 7], ["second"]]);
   events.instanceMoved(1, 2, 0.5);
-  expect(told).toEqual([
+  expect(received).toEqual([
     [1, 2, 0.5],
     [1, 2, 0.5],
   ]);
 });
 
-test("a listener is told as the object it is", () => {
+test("a listener's method is called with the listener as `this`", () => {
   class Counter implements Partial<Events> {
     #lost = 0;
     hostLost(): void {
@@ -42,7 +42,7 @@ test("a listener is told as the object it is", () => {
   expect(counter.lost).toBe(2);
 });
 
-test("what nobody listens to can happen all the same", () => {
+test("an event without listeners does nothing", () => {
   const events = connected();
   for (const name of EVENT_NAMES) expect(Reflect.apply(events[name], events, [0, 0, 0])).toBeUndefined();
 });

@@ -1,4 +1,4 @@
-/** The life of an instance, driven by hand. */
+/** Tests the lifecycle of an instance by calling the mechanism directly. */
 import { describe, expect, it } from "vitest";
 import { Instances } from "../../../../src/engine/mechanisms/instances.ts";
 import { HOST_DOWN, LOST, OFF, RUNNING, STARTING } from "../../../../src/engine/state/state.ts";
@@ -8,7 +8,7 @@ import { type TinyGroup, TinySimulation, tinyModel } from "./tiny-model.ts";
 const A = 0;
 const B = 1;
 
-function two(group: Partial<TinyGroup> = {}) {
+function twoInstances(group: Partial<TinyGroup> = {}) {
   const simulation = new TinySimulation(
     tinyModel({ hosts: [{}, {}], groups: [{ count: 2, start: fixed(60), ...group }] }),
   );
@@ -27,8 +27,8 @@ function two(group: Partial<TinyGroup> = {}) {
 }
 
 describe("an instance", () => {
-  it("that is started takes its start time to run and be available", () => {
-    const { simulation, instances, told, state } = two();
+  it("runs and becomes available only after its start time", () => {
+    const { simulation, instances, told, state } = twoInstances();
     instances.startOn(0, B, 0);
     expect([state.phase[0], state.hostOf[0], state.available[0]]).toEqual([STARTING, B, 0]);
     simulation.run(59);
@@ -38,8 +38,8 @@ describe("an instance", () => {
     expect(told).toEqual(["60 0 running", "60 0 up"]);
   });
 
-  it("that is lost while it starts does not run", () => {
-    const { simulation, instances, told, state } = two();
+  it("that is lost while starting never runs", () => {
+    const { simulation, instances, told, state } = twoInstances();
     instances.startOn(0, A, 0);
     simulation.run(30);
     instances.lose(0);
@@ -48,8 +48,8 @@ describe("an instance", () => {
     expect(told).toEqual(["30 0 lost"]);
   });
 
-  it("that is lost stays on the books of its host until it starts on another", () => {
-    const { simulation, instances, state } = two();
+  it("that is lost keeps its reservation on its host until it starts on another", () => {
+    const { simulation, instances, state } = twoInstances();
     instances.beginOn(0, A);
     instances.beginOn(1, A);
     instances.lose(0);
@@ -63,8 +63,8 @@ describe("an instance", () => {
     expect(state.phase[0]).toBe(RUNNING);
   });
 
-  it("is lost with its host if it runs or starts, once", () => {
-    const { instances, told, state } = two();
+  it("is lost exactly once with its host, whether running or starting", () => {
+    const { instances, told, state } = twoInstances();
     instances.beginOn(0, A);
     instances.startOn(1, A, 0);
     instances.refresh(0);
@@ -74,8 +74,8 @@ describe("an instance", () => {
     expect([...state.phase]).toEqual([LOST, LOST]);
   });
 
-  it("that is powered off on purpose is off, not lost", () => {
-    const { instances, told, state } = two();
+  it("that is powered off on purpose has the phase OFF instead of LOST", () => {
+    const { instances, told, state } = twoInstances();
     instances.beginOn(0, A);
     instances.refresh(0);
     instances.powerOff(0);
@@ -83,8 +83,8 @@ describe("an instance", () => {
     expect(told).toEqual(["0 0 up", "0 0 down", "0 0 lost"]);
   });
 
-  it("is available while it runs, can be reached, and has its storage", () => {
-    const { instances, state, told } = two();
+  it("is available only while it is running, reachable and has storage", () => {
+    const { instances, state, told } = twoInstances();
     instances.beginOn(0, A);
     instances.refreshAllOn(A);
     for (const flag of [state.cutOff, state.partitioned, state.stalled]) {
@@ -94,7 +94,7 @@ describe("an instance", () => {
       flag[A] = 0;
       instances.refreshAllOn(A);
     }
-    // Without management network it runs on and serves.
+    // The instance stays available when its host loses only the management network.
     state.isolated[A] = 1;
     instances.refreshAllOn(A);
     expect(told).toEqual(["0 0 up", ...Array(3).fill(["0 0 down", "0 0 up"]).flat()]);
@@ -103,8 +103,8 @@ describe("an instance", () => {
     expect(state.available[0]).toBe(0);
   });
 
-  it("with local disks does not mind that shared storage is gone", () => {
-    const { instances, state, told } = two({
+  it("with local disks stays available when shared storage is lost", () => {
+    const { instances, state, told } = twoInstances({
       storage: "local",
       hangsWithHost: false,
       migratable: false,

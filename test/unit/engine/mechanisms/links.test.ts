@@ -23,7 +23,7 @@ describe("a link", () => {
     expect(links.capacity(0)).toBe(12);
   });
 
-  it("without a limit gives each flow all it wants", () => {
+  it("without a bandwidth limit gives each flow an infinite share", () => {
     const links = linksOf({ bandwidth: 0 });
     links.join(0);
     links.join(0);
@@ -31,16 +31,16 @@ describe("a link", () => {
   });
 });
 
-describe("a flow from host to host", () => {
-  it("counts at both before anybody is told, and at neither after", () => {
+describe("a flow between two hosts", () => {
+  it("is added to or removed from both links before subscribers are notified", () => {
     const links = linksOf({ bandwidth: 12 }, { bandwidth: 20 });
-    const told: number[][] = [];
-    links.subscribe((host) => told.push([host, links.share(0), links.share(1)]));
+    const notifications: number[][] = [];
+    links.subscribe((host) => notifications.push([host, links.share(0), links.share(1)]));
     links.join(0);
     links.connect(0, 1);
     links.connect(1, 0);
     links.disconnect(0, 1);
-    expect(told).toEqual([
+    expect(notifications).toEqual([
       [0, 12, 20],
       [0, 6, 20],
       [1, 6, 20],

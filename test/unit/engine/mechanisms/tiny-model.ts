@@ -1,4 +1,7 @@
-/** A model of one cluster written by hand, and a world that records what mechanisms cause, to test them one by one. */
+/**
+ * A minimal model of one cluster, and a simulation harness that records the events of mechanisms, for testing
+ * each mechanism in isolation.
+ */
 
 import type { Context } from "../../../../src/engine/mechanisms/context.ts";
 import { connect, EVENT_NAMES, Events } from "../../../../src/engine/mechanisms/events.ts";
@@ -40,7 +43,10 @@ export interface TinyCluster {
   readonly placement?: Partial<PlacementPolicy>;
 }
 
-/** Hosts of 10 cores, 100 bytes and 10 bytes/s; instances of 1 core and 10 bytes that ask for nothing. */
+/**
+ * Returns a model of one cluster. By default, a host has 10 cores, 100 bytes of memory and a link of 10
+ * bytes/s, and an instance has 1 core, 10 bytes and no CPU demand.
+ */
 export function tinyModel(tiny: TinyCluster): Model {
   const groups = tiny.groups.map((group, index) => tinyGroup(group, index));
   const instances = tiny.groups.flatMap(({ count }, group) =>
@@ -231,25 +237,31 @@ export interface EndedMigration {
   readonly transferred: number;
 }
 
-/** What was reported by a tiny simulation so far. */
+/** The events that a `TinySimulation` has recorded so far. */
 export interface Recorded {
   readonly migrations: EndedMigration[];
-  /** [time, cause, part] of each incident. */
+  /** The [time, cause, part] of each incident. */
   readonly incidents: [number, number, number][];
-  /** [time, demanded, unmet] of each change. */
+  /** The [time, demanded cores, unmet cores] after each change of CPU demand. */
   readonly demand: [number, number, number][];
-  /** [time, host] of each maintenance begun. */
+  /** The [time, host] of each start of maintenance. */
   readonly maintenance: [number, number][];
 }
 
-/** One cluster without any mechanism: construct those under test with `context`, then `seal`, place and run. */
+/**
+ * A simulation of one cluster without any mechanisms. Construct the mechanisms under test with `context`, and
+ * then call `seal` and `run`.
+ */
 export class TinySimulation {
   readonly engine = new Engine();
   readonly model: Model;
   readonly state: ClusterState;
   readonly context: Context;
   readonly recorded: Recorded = { migrations: [], incidents: [], demand: [], maintenance: [] };
-  /** What follows from what; tests set the ones they need. */
+  /**
+   * The handlers to which every event is forwarded. Tests assign the ones that they need to wire mechanisms
+   * together.
+   */
   readonly follows = new Events();
 
   constructor(model: Model) {
@@ -264,18 +276,18 @@ export class TinySimulation {
       path: new Path(this.engine.arrays),
       events: new Events(),
     };
-    const later = EVENT_NAMES.map((name) => [
+    const forwarders = EVENT_NAMES.map((name) => [
       name,
       (...details: unknown[]) => Reflect.apply(this.follows[name], this.follows, details),
     ]);
-    connect(this.context.events, [this.#recorder(), Object.fromEntries(later)]);
+    connect(this.context.events, [this.#recorder(), Object.fromEntries(forwarders)]);
   }
 
   get now(): number {
     return this.engine.queue.now;
   }
 
-  /** Ends construction; puts instance i on hosts[i], running. */
+  /** Ends construction, seeds the random streams, and places each instance i on `hosts[i]` as running. */
   seal(hosts: readonly number[], seed = "tiny"): void {
     this.engine.seal();
     this.engine.streams.reseed(seed, 0);
@@ -290,12 +302,12 @@ export class TinySimulation {
     runUntil(queue, until, timers.handlers, timers.kinds, timers.subjects, afterEvent && { afterEvent });
   }
 
-  /** Hosts of all instances. */
+  /** Returns the host of each instance. */
   places(): number[] {
     return [...this.state.hostOf];
   }
 
-  /** Writes down what tests ask for, and numbers incidents. */
+  /** Returns a listener that fills `recorded` and assigns incident numbers. */
   #recorder(): Partial<Events> {
     const { recorded } = this;
     return {
@@ -322,7 +334,10 @@ export class TinySimulation {
   }
 }
 
-/** A rule over hosts as places. */
+/**
+ * Returns a placement rule that treats each of the `hosts` hosts as a separate domain. `allowed` lists the
+ * hosts of a pin rule.
+ */
 export function hostRule(
   kind: Rule["kind"],
   must: boolean,

@@ -9,7 +9,7 @@ import { Activity, COUNTERS } from "../../../../src/engine/observers/activity.ts
 import { TinySimulation, tinyModel } from "../mechanisms/tiny-model.ts";
 import { rowsOf } from "./rows.ts";
 
-function observed() {
+function setUp() {
   const model = { ...tinyModel({ hosts: [{}], groups: [{ count: 3 }] }), horizon: 100 };
   const { context, engine } = new TinySimulation(model);
   const activity = new Activity(context);
@@ -23,9 +23,9 @@ function observed() {
   return { activity, at, end };
 }
 
-describe("activity", () => {
-  it("counts each thing in its column", () => {
-    const { activity, end } = observed();
+describe("the activity observer", () => {
+  it("counts each kind of event in its own column", () => {
+    const { activity, end } = setUp();
     const counted = {
       host_failures: activity.hostLost,
       instance_failures: activity.instanceLost,
@@ -55,8 +55,8 @@ describe("activity", () => {
     ]);
   });
 
-  it("counts migrations, those that failed, and those that balance load", () => {
-    const { activity, end } = observed();
+  it("counts all migrations, failed migrations and rebalancing moves", () => {
+    const { activity, end } = setUp();
     activity.migrationEnded(0, 0, 0, REBALANCING, COMPLETED);
     activity.migrationEnded(0, 0, 0, REBALANCING, TIMED_OUT);
     activity.migrationEnded(0, 0, 0, MAINTENANCE, TIMED_OUT);
@@ -64,8 +64,8 @@ describe("activity", () => {
     expect(end()).toMatchObject({ migrations: 4, migrations_failed: 3, rebalancing_moves: 2 });
   });
 
-  it("adds up the time instances are stranded, from the first failed search to the start or the horizon", () => {
-    const { activity, at, end } = observed();
+  it("sums the stranded time of instances, from the first failed placement to their start or the horizon", () => {
+    const { activity, at, end } = setUp();
     at(10);
     activity.instanceStranded(0);
     activity.instanceStranded(1);
@@ -82,8 +82,8 @@ describe("activity", () => {
     expect(end().stranded_instance_s).toBe(30 + 5 + 90);
   });
 
-  it("integrates demand, and what of it is not served, over time", () => {
-    const { activity, at, end } = observed();
+  it("integrates total and unmet CPU demand over time", () => {
+    const { activity, at, end } = setUp();
     activity.demandChanged(0, 4, 0, 0);
     at(50);
     activity.demandChanged(0, 10, 3, 30);

@@ -1,16 +1,19 @@
-/** Downtime and outages as they are booked, from calls at known times. Stories with a cause are in test/behaviour/timelines. */
+/**
+ * Tests how downtime and outages are recorded, by calling the observer at known times. Tests with real causes
+ * are in test/behaviour/timelines.
+ */
 import { describe, expect, it } from "vitest";
 import { Availability } from "../../../../src/engine/observers/availability.ts";
 import { TinySimulation, tinyModel } from "../mechanisms/tiny-model.ts";
-import { blameOf } from "./made-of.ts";
+import { attributionOf } from "./made-of.ts";
 import { rowsOf } from "./rows.ts";
 
 const SERVICES = ["api", "web"].map((name) => ({ name, terms: [], objective: Number.NaN }));
 
-function observed(warmUp: number, horizon: number) {
+function setUp(warmUp: number, horizon: number) {
   const model = { ...tinyModel({ hosts: [{}], groups: [] }), services: SERVICES, warmUp, horizon };
   const { context, engine } = new TinySimulation(model);
-  const { incidents, blame } = blameOf(context);
+  const { incidents, blame } = attributionOf(context);
   const availability = new Availability(context, incidents, blame);
   engine.seal();
   incidents.begin();
@@ -29,9 +32,9 @@ function observed(warmUp: number, horizon: number) {
   return { turn, incidents, at, end };
 }
 
-describe("availability", () => {
-  it("adds up the outages of each service, and knows the longest", () => {
-    const { turn, at, end } = observed(0, 100);
+describe("the availability observer", () => {
+  it("sums the outages of each service and records the longest", () => {
+    const { turn, at, end } = setUp(0, 100);
     at(10);
     turn(0, false);
     at(15);
@@ -54,8 +57,8 @@ describe("availability", () => {
     ]);
   });
 
-  it("names the incident that was current when the service went down, not when it came back", () => {
-    const { turn, incidents, at, end } = observed(0, 100);
+  it("attributes an outage to the incident that was current at its start, not at its end", () => {
+    const { turn, incidents, at, end } = setUp(0, 100);
     at(10, 0);
     incidents.incidentOpened(7, 4);
     turn(0, false);
@@ -72,15 +75,15 @@ describe("availability", () => {
     ]);
   });
 
-  it("has no cause to name for an outage without incident", () => {
-    const { turn, at, end } = observed(0, 100);
+  it("records no cause for an outage without an incident", () => {
+    const { turn, at, end } = setUp(0, 100);
     at(10);
     turn(0, false);
     expect(end().outages).toMatchObject([{ incident: -1, cause: -1, part: -1, censored: 1, duration_s: 90 }]);
   });
 
-  it("leaves the incident open of an outage that the horizon cuts off", () => {
-    const { turn, incidents, at, end } = observed(0, 100);
+  it("leaves an incident open if the horizon cuts off its outage", () => {
+    const { turn, incidents, at, end } = setUp(0, 100);
     at(10, 0);
     incidents.incidentOpened(7, 4);
     turn(0, false);
@@ -89,7 +92,7 @@ describe("availability", () => {
   });
 
   it("counts from the end of the warm-up to the horizon", () => {
-    const { turn, at, end } = observed(50, 100);
+    const { turn, at, end } = setUp(50, 100);
     at(10);
     turn(0, false);
     turn(1, false);
@@ -112,8 +115,8 @@ describe("availability", () => {
     ]);
   });
 
-  it("ignores an outage of no length and a service that is up already", () => {
-    const { turn, at, end } = observed(0, 100);
+  it("ignores an outage of zero length, and the recovery of a service that is already up", () => {
+    const { turn, at, end } = setUp(0, 100);
     at(10);
     turn(1, true);
     turn(0, false);

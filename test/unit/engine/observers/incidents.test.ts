@@ -1,11 +1,11 @@
-/** What incidents took down and when they were recovered, from calls at known times. */
+/** Tests what incidents record as lost and when they end, by calling the observer at known times. */
 import { describe, expect, it } from "vitest";
 import type { Incidents } from "../../../../src/engine/observers/incidents.ts";
 import { TinySimulation, tinyModel } from "../mechanisms/tiny-model.ts";
 import { incidentsOf } from "./made-of.ts";
 import { rowsOf } from "./rows.ts";
 
-function observed() {
+function setUp() {
   const model = tinyModel({ hosts: [{}, {}], groups: [{ count: 4 }] });
   const { context, engine } = new TinySimulation(model);
   const { incidents } = incidentsOf(context);
@@ -29,15 +29,15 @@ function observed() {
 }
 
 describe("an incident", () => {
-  it("that took nothing down is recovered at once", () => {
-    const { open, end } = observed();
+  it("that took nothing down has a recovery time of 0", () => {
+    const { open, end } = setUp();
     open(10, 0);
     expect(end(100)).toMatchObject([
       { incident: 0, start_s: 10, recovery_s: 0, hosts_lost: 0, instances_lost: 0 },
     ]);
   });
 
-  it("is recovered when the last of what it took down is back, whatever it is", () => {
+  it("ends when its last host, connection, instance or service is back", () => {
     const backs = {
       host: (incidents: Incidents) => incidents.hostReturned(0),
       connection: (incidents: Incidents) => incidents.hostReconnected(1),
@@ -45,7 +45,7 @@ describe("an incident", () => {
       service: (incidents: Incidents) => incidents.serviceBack(0),
     };
     for (const last of Object.keys(backs)) {
-      const { incidents, at, open, end } = observed();
+      const { incidents, at, open, end } = setUp();
       open(10, 0);
       incidents.hostLost(0);
       incidents.hostCutOff(1);
@@ -68,15 +68,15 @@ describe("an incident", () => {
     }
   });
 
-  it("is not recovered while something is still down at the horizon, which costs time until then", () => {
-    const { incidents, open, end } = observed();
+  it("has no recovery time if an instance is still down at the horizon, and counts its lost time until then", () => {
+    const { incidents, open, end } = setUp();
     open(10, 0);
     incidents.instanceLost(1);
     expect(end(100)).toMatchObject([{ instance_lost_s: 90, instances_restarted: 0, recovery_s: Number.NaN }]);
   });
 
-  it("is open again when something it took down is lost once more on its account", () => {
-    const { incidents, at, open, end } = observed();
+  it("reopens if one of its instances is lost again within it", () => {
+    const { incidents, at, open, end } = setUp();
     open(10, 0);
     incidents.instanceLost(0);
     at(20, 0);
@@ -90,8 +90,8 @@ describe("an incident", () => {
     ]);
   });
 
-  it("hands an instance over to the incident it is lost in anew", () => {
-    const { incidents, at, open, end } = observed();
+  it("passes an instance to the incident in which it is lost again", () => {
+    const { incidents, at, open, end } = setUp();
     open(10, 0);
     incidents.instanceLost(0);
     open(30, 1);
@@ -104,8 +104,8 @@ describe("an incident", () => {
     ]);
   });
 
-  it("counts an instance stranded once, however often it is tried, and again when it is lost again", () => {
-    const { incidents, at, open, end } = observed();
+  it("counts a stranded instance once per loss, however often its start is tried", () => {
+    const { incidents, at, open, end } = setUp();
     open(10, 0);
     incidents.instanceLost(0);
     incidents.instanceStranded(0);
@@ -114,13 +114,13 @@ describe("an incident", () => {
     incidents.instanceRunning(0);
     incidents.instanceLost(0);
     incidents.instanceStranded(0);
-    // Not one of its own.
+    // This instance was not lost in the incident.
     incidents.instanceStranded(3);
     expect(end(100)).toMatchObject([{ instances_stranded: 2 }]);
   });
 
-  it("counts a host once that it first cut off and then took down; another's is another's", () => {
-    const { incidents, at, open, end } = observed();
+  it("counts a host once if it first cuts it off and then takes it down, separately from other incidents", () => {
+    const { incidents, at, open, end } = setUp();
     open(10, 0);
     incidents.hostCutOff(0);
     incidents.hostLost(0);
@@ -140,8 +140,8 @@ describe("an incident", () => {
     ]);
   });
 
-  it("is none when nothing is current: nothing is booked", () => {
-    const { incidents, at, open, end } = observed();
+  it("records nothing that happens while no incident is current", () => {
+    const { incidents, at, open, end } = setUp();
     open(10, 0);
     at(20);
     incidents.hostLost(0);
@@ -156,8 +156,8 @@ describe("an incident", () => {
     expect([incidents.causeOf(-1), incidents.partOf(-1)]).toEqual([-1, -1]);
   });
 
-  it("is numbered from 0 in each replication, in as many rows as there are", () => {
-    const { engine, incidents, open, end } = observed();
+  it("is numbered from 0 in each replication and gets one row, however many there are", () => {
+    const { engine, incidents, open, end } = setUp();
     for (let incident = 0; incident < 600; incident++) {
       open(incident, incident);
       incidents.serviceLost();

@@ -1,4 +1,4 @@
-/** Incidents and blame of a model, put together as `Observers` does it. */
+/** Builds the incident and attribution observers for tests, wired together as `Observers` does it. */
 
 import { OutageAttribution } from "../../../../src/engine/attribution/outage-attribution.ts";
 import { PartTimes } from "../../../../src/engine/attribution/part-times.ts";
@@ -11,7 +11,7 @@ export function incidentsOf(context: Context) {
   return { partTimes, incidents: new Incidents(context, partTimes) };
 }
 
-export function blameOf(context: Context) {
+export function attributionOf(context: Context) {
   const { partTimes, incidents } = incidentsOf(context);
   const reasons = new Reasons(context, { dataSetOf: () => -1, visitHolders: () => undefined });
   return { incidents, blame: new OutageAttribution(context, reasons, incidents, partTimes) };

@@ -1,4 +1,4 @@
-/** All observers together: a replication can be stopped, copied, gone back to, and comes out the same. */
+/** Tests all observers together. Their results must be reproducible, also after restoring a snapshot. */
 import { describe, expect, it } from "vitest";
 import { Simulation } from "../../../../src/engine/simulation.ts";
 import { DAY } from "../../../behaviour/timelines/history.ts";
@@ -35,10 +35,10 @@ const SCENARIO = {
 
 const model = modelOf(SCENARIO);
 
-describe("what was observed", () => {
+describe("the observers' results", () => {
   const simulation = new Simulation(model, { migrations: true, checked: true });
 
-  it("is the same for the same seed and replication, and other for another", () => {
+  it("are identical for the same seed and replication, and differ for another replication", () => {
     const tables = (replication: number) => {
       simulation.run("seed", replication);
       return simulation.take().map(({ table, columns }) => ({ table, columns: columns.slice(2) }));
@@ -47,12 +47,12 @@ describe("what was observed", () => {
     const second = tables(1);
     expect(tables(0)).toEqual(first);
     expect(second).not.toEqual(first);
-    // Enough happened for this to mean something.
+    // The tables must have enough rows for the comparison to be meaningful.
     const many = first.filter(({ columns: [column] }) => column.length > 5).map(({ table }) => table);
     expect(many).toEqual(["outages", "chains", "parts", "incidents", "migrations"]);
   });
 
-  it("belongs to its replication when several are taken together", () => {
+  it("of one replication are the same whether they are taken alone or after another's", () => {
     simulation.run("seed", 0);
     simulation.run("seed", 1);
     const together = simulation.take();
@@ -66,7 +66,7 @@ describe("what was observed", () => {
     });
   });
 
-  it("goes on from a snapshot as it went on before, any number of times", () => {
+  it("continue identically from a snapshot, any number of times", () => {
     const finish = () => {
       simulation.advance(60 * DAY);
       return simulation.snapshot().observed;

@@ -1,4 +1,4 @@
-/** What of all that happens gets a row in the timeline. */
+/** Tests which events get a row in the timeline table. */
 import { describe, expect, it } from "vitest";
 import {
   TIMELINE_EVENTS,
@@ -18,8 +18,8 @@ const MODEL = modelOf({
   services: { api: { quorum: { etcd: "vm" } } },
 });
 
-describe("what is told once", () => {
-  /** "event duration" of the rows after some calls. */
+describe("the timeline omits", () => {
+  /** Returns each row that `call` produces, as "<event> <duration>". */
   function rowsAfter(call: (timeline: Timeline) => void): string[] {
     const { context, engine } = new TinySimulation(MODEL);
     const timeline = new Timeline(context);
@@ -33,7 +33,7 @@ describe("what is told once", () => {
     );
   }
 
-  it("is what is up again and was never down, or is up already", () => {
+  it("an up event for a component that was never down or is already up", () => {
     const { firstQuorum, firstService } = new Parts(MODEL);
     expect(
       rowsAfter((timeline) => {
@@ -46,7 +46,7 @@ describe("what is told once", () => {
     ).toEqual(["service down NaN", "service up 0"]);
   });
 
-  it("is that no host takes an instance, until it has started or is lost anew", () => {
+  it("repeated stranded events for an instance until it has started", () => {
     expect(
       rowsAfter((timeline) => {
         timeline.instanceStranded(0);
@@ -64,7 +64,7 @@ describe("what is told once", () => {
   });
 });
 
-it("events and details have names of their own", () => {
+it("all event names and all detail names are unique", () => {
   for (const names of [TIMELINE_EVENTS, timelineDictionaries(MODEL).details]) {
     expect(new Set(names).size).toBe(names.length);
   }

@@ -9,7 +9,7 @@ import {
 } from "../../../../src/engine/state/capacity-index.ts";
 import { StateArrays } from "../../../../src/kernel/arrays.ts";
 
-const ALL = () => true;
+const ACCEPT_ALL = () => true;
 const upTo = (count: number) => Array.from({ length: count }, (_, host) => host);
 const best = (index: CapacityIndex, cpu: number, memory: number, accepts: HostFilter) =>
   new HostSearch().best([index], cpu, memory, accepts);
@@ -20,7 +20,10 @@ interface Free {
   readonly score: number;
 }
 
-/** What the index must find: the first of the best among those that fit. */
+/**
+ * Returns the host that the index must find, by linear scan: the first with the highest score among those
+ * that fit.
+ */
 function scan(
   free: readonly Free[],
   cpu: number,
@@ -36,7 +39,9 @@ function scan(
   return best;
 }
 
-/** Few different values, so that there are many ties; one in five is out. */
+/**
+ * A host's free capacity. The values are few, so that ties are common, and one host in five is unavailable.
+ */
 const free = fc.oneof(
   { weight: 4, arbitrary: fc.record({ cpu: fc.nat(8), memory: fc.nat(8), score: fc.nat(4) }) },
   { weight: 1, arbitrary: fc.constant({ cpu: EXCLUDED, memory: EXCLUDED, score: EXCLUDED }) },
@@ -44,7 +49,7 @@ const free = fc.oneof(
 const hosts = fc.integer({ min: 1, max: 200 });
 
 describe("the capacity index", () => {
-  it("finds what a scan of all hosts finds, after any updates", () => {
+  it("finds the same host as a linear scan, after any updates", () => {
     fc.assert(
       fc.property(
         hosts.chain((count) =>
@@ -57,17 +62,17 @@ describe("the capacity index", () => {
             }),
           ),
         ),
-        ([initial, updates, wishes]) => {
+        ([initial, updates, queries]) => {
           const index = new CapacityIndex(new StateArrays(), upTo(initial.length));
           const known = [...initial];
           initial.forEach(({ cpu, memory, score }, position) => {
             index.update(position, cpu, memory, score);
           });
           const check = () => {
-            for (const { cpu, memory, mask } of wishes) {
-              // An arbitrary third of the hosts is refused.
+            for (const { cpu, memory, mask } of queries) {
+              // The filter rejects an arbitrary third of the hosts.
               const accepts = (position: number) => ((position * 7 + mask) >>> 0) % 3 !== 0;
-              expect(best(index, cpu, memory, ALL)).toBe(scan(known, cpu, memory, ALL));
+              expect(best(index, cpu, memory, ACCEPT_ALL)).toBe(scan(known, cpu, memory, ACCEPT_ALL));
               expect(best(index, cpu, memory, accepts)).toBe(scan(known, cpu, memory, accepts));
             }
           };
@@ -83,34 +88,34 @@ describe("the capacity index", () => {
     );
   });
 
-  it("gives ties to the first", () => {
+  it("breaks ties in favor of the first host", () => {
     const index = new CapacityIndex(new StateArrays(), upTo(7));
     for (let position = 0; position < 7; position++) index.update(position, 1, 1, 0.5);
-    expect(best(index, 1, 1, ALL)).toBe(0);
+    expect(best(index, 1, 1, ACCEPT_ALL)).toBe(0);
     expect(best(index, 1, 1, (position) => position >= 3)).toBe(3);
     index.update(5, 1, 1, 0.75);
-    expect(best(index, 1, 1, ALL)).toBe(5);
+    expect(best(index, 1, 1, ACCEPT_ALL)).toBe(5);
     expect(best(index, 1, 1, (position) => position !== 5)).toBe(0);
   });
 
-  it("has nothing to offer before the first update, and not when all are full or out", () => {
+  it("finds no host before the first update, or when all are full or unavailable", () => {
     const index = new CapacityIndex(new StateArrays(), upTo(3));
-    expect(best(index, 0, 0, ALL)).toBe(-1);
+    expect(best(index, 0, 0, ACCEPT_ALL)).toBe(-1);
     index.update(1, 4, 0, 0.5);
-    expect(best(index, 4, 1, ALL)).toBe(-1);
-    expect(best(index, 4, 0, ALL)).toBe(1);
+    expect(best(index, 4, 1, ACCEPT_ALL)).toBe(-1);
+    expect(best(index, 4, 0, ACCEPT_ALL)).toBe(1);
     index.update(1, EXCLUDED, EXCLUDED, EXCLUDED);
-    expect(best(index, 0, 0, ALL)).toBe(-1);
+    expect(best(index, 0, 0, ACCEPT_ALL)).toBe(-1);
   });
 
-  it("takes hosts that are overcommitted by size, with a score below zero", () => {
+  it("accepts overcommitted hosts, whose score is negative", () => {
     const index = new CapacityIndex(new StateArrays(), upTo(2));
     index.update(0, 4, 4, -3);
     index.update(1, 4, 4, -2);
-    expect(best(index, 1, 1, ALL)).toBe(1);
+    expect(best(index, 1, 1, ACCEPT_ALL)).toBe(1);
   });
 
-  it("asks whether a host is acceptable of few: only while it can still win", () => {
+  it("calls the filter only for hosts that can still win", () => {
     const index = new CapacityIndex(new StateArrays(), upTo(1024));
     for (let position = 0; position < 1024; position++) index.update(position, 1, 1, (position * 37) % 1024);
     let asked = 0;
@@ -121,7 +126,7 @@ describe("the capacity index", () => {
     expect(asked).toBe(1);
   });
 
-  it("is part of the state: restored with it", () => {
+  it("is restored with a snapshot of the state", () => {
     const arrays = new StateArrays();
     const index = new CapacityIndex(arrays, upTo(4));
     index.update(2, 1, 1, 1);
@@ -129,12 +134,12 @@ describe("the capacity index", () => {
     index.update(2, EXCLUDED, EXCLUDED, EXCLUDED);
     index.update(0, 1, 1, 1);
     arrays.restore(snapshot);
-    expect(best(index, 1, 1, ALL)).toBe(2);
+    expect(best(index, 1, 1, ACCEPT_ALL)).toBe(2);
   });
 });
 
 describe("a reservation fits", () => {
-  it("into exactly what is free, and into what is free but for rounding", () => {
+  it("if it needs at most the free capacity, allowing for rounding errors", () => {
     expect(fitsInto(4, 4)).toBe(true);
     expect(fitsInto(0.1 + 0.2, 0.3)).toBe(true);
     expect(fitsInto(0.3, 0.1 + 0.2)).toBe(true);

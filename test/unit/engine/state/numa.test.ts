@@ -1,13 +1,16 @@
-/** NUMA nodes and huge pages: who fits where, and what is taken; against sums made anew for each question. */
+/**
+ * Tests NUMA nodes and huge pages: which instances fit where, and what they reserve. Random cases are
+ * compared with an oracle that recomputes every sum.
+ */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { Placement } from "../../../../src/engine/mechanisms/placement/placement.ts";
 import { checkInvariants } from "../../../../src/engine/state/invariants.ts";
 import { LOST, RUNNING } from "../../../../src/engine/state/state.ts";
-import { hasRoom, type Placed } from "../../../validation/oracles/placement.ts";
+import { hasFreeCapacity, type Placed } from "../../../validation/oracles/placement.ts";
 import { type TinyCluster, type TinyGroup, TinySimulation, tinyModel } from "../mechanisms/tiny-model.ts";
 
-function tiny(cluster: TinyCluster) {
+function setUp(cluster: TinyCluster) {
   const simulation = new TinySimulation(tinyModel(cluster));
   const placement = new Placement(simulation.context);
   simulation.seal([]);
@@ -20,7 +23,10 @@ function tiny(cluster: TinyCluster) {
   return { simulation, placement, numa, put, state: simulation.state };
 }
 
-/** Bound to a node, `cores` and 10 bytes. */
+/**
+ * Returns a group of `count` instances that are bound to a NUMA node and reserve `cores` cores and 10 bytes
+ * each.
+ */
 const bound = (count: number, cores: number, more: Partial<TinyGroup> = {}): TinyGroup => ({
   count,
   cpu: cores,
@@ -29,10 +35,10 @@ const bound = (count: number, cores: number, more: Partial<TinyGroup> = {}): Tin
   ...more,
 });
 
-describe("a bound instance", () => {
-  it("needs its cores in one node, however many are free in all", () => {
-    // Two nodes of 5 cores: with 3 taken in each, 4 are free but no node has 3.
-    const { placement, put, numa } = tiny({ hosts: [{ numaNodes: 2 }], groups: [bound(3, 3), bound(1, 2)] });
+describe("a NUMA-bound instance", () => {
+  it("needs its cores in one node, however many are free in total", () => {
+    // With 3 cores taken in each of two 5-core nodes, 4 cores are free, but no node has 3.
+    const { placement, put, numa } = setUp({ hosts: [{ numaNodes: 2 }], groups: [bound(3, 3), bound(1, 2)] });
     put(0, 0);
     put(1, 0);
     expect([...numa.nodeOf]).toEqual([0, 1, -1, -1]);
@@ -42,22 +48,22 @@ describe("a bound instance", () => {
   });
 
   it("needs its memory in the same node as its cores", () => {
-    // Nodes of 5 cores and 50 bytes; one is full of memory, the other of cores.
+    // Each node has 5 cores and 50 bytes. One has run out of cores, and the other of memory.
     const groups = [
       bound(1, 5, { reservedMemory: 1 }),
       bound(1, 1, { reservedMemory: 45 }),
       bound(1, 1, { reservedMemory: 10 }),
     ];
-    const { placement, put, numa } = tiny({ hosts: [{ numaNodes: 2 }], groups });
+    const { placement, put, numa } = setUp({ hosts: [{ numaNodes: 2 }], groups });
     put(0, 0);
     put(1, 0);
     expect([...numa.nodeOf]).toEqual([0, 1, -1]);
     expect(placement.fits(2, 0)).toBe(false);
   });
 
-  it("goes to the node with the most free cores, and keeps the node it was promised when it arrives", () => {
+  it("takes the node with the most free cores, and keeps its reserved node when a migration completes", () => {
     const hosts = [{ numaNodes: 2 }, { numaNodes: 2 }];
-    const { put, numa, state } = tiny({ hosts, groups: [bound(3, 1), bound(1, 2)] });
+    const { put, numa, state } = setUp({ hosts, groups: [bound(3, 1), bound(1, 2)] });
     put(3, 1);
     put(0, 1);
     put(1, 0);
@@ -71,10 +77,10 @@ describe("a bound instance", () => {
     expect([...numa.cpu]).toEqual([0, 0, 0, 1]);
   });
 
-  it("competes with floating instances for the host as a whole only", () => {
-    // 6 of 10 cores float: 4 are left, in one node of 5 or split over both.
+  it("competes with floating instances only for the capacity of the whole host", () => {
+    // A floating instance takes 6 of 10 cores. Each node could hold 5, but the host has only 4 left.
     const groups = [{ count: 1, cpu: 6, reservedCpu: 6 }, bound(1, 4), bound(1, 5)];
-    const { placement, put } = tiny({ hosts: [{ numaNodes: 2 }], groups });
+    const { placement, put } = setUp({ hosts: [{ numaNodes: 2 }], groups });
     put(0, 0);
     expect([placement.fits(1, 0), placement.fits(2, 0)]).toEqual([true, false]);
   });
@@ -84,9 +90,9 @@ describe("huge pages", () => {
   const huge = (count: number, reservedMemory: number) =>
     bound(count, 1, { reservedMemory, hugePages: true });
 
-  it("set aside are for those who want them, and they get nothing else", () => {
+  it("that are reserved serve only huge-page instances, which get no other memory", () => {
     const groups = [huge(2, 60), { count: 2, reservedMemory: 40 }];
-    const { placement, put } = tiny({ hosts: [{ hugePages: 60 }], groups });
+    const { placement, put } = setUp({ hosts: [{ hugePages: 60 }], groups });
     put(0, 0);
     expect([placement.fits(1, 0), placement.fits(2, 0)]).toEqual([false, true]);
     put(2, 0);
@@ -94,38 +100,38 @@ describe("huge pages", () => {
   });
 
   it("are divided among the nodes", () => {
-    const { placement, put } = tiny({ hosts: [{ hugePages: 80, numaNodes: 2 }], groups: [huge(3, 30)] });
+    const { placement, put } = setUp({ hosts: [{ hugePages: 80, numaNodes: 2 }], groups: [huge(3, 30)] });
     put(0, 0);
     put(1, 0);
-    // 20 of 80 are left, 10 in each node.
+    // Of 80 bytes, 20 are left, but only 10 in each node.
     expect(placement.fits(2, 0)).toBe(false);
   });
 
-  it("come from all memory where none are set aside", () => {
+  it("come from any memory if none are reserved", () => {
     const groups = [huge(3, 30), { count: 1, reservedMemory: 50 }];
-    const { placement, put } = tiny({ hosts: [{ numaNodes: 2 }], groups });
+    const { placement, put } = setUp({ hosts: [{ numaNodes: 2 }], groups });
     put(0, 0);
     put(1, 0);
     expect([placement.fits(2, 0), placement.fits(3, 0)]).toEqual([false, false]);
   });
 });
 
-describe("a model", () => {
-  it("keeps no account of nodes when they matter to nobody", () => {
+describe("NUMA accounting", () => {
+  it("is omitted if no instance needs it", () => {
     const simulation = new TinySimulation(tinyModel({ hosts: [{ numaNodes: 4 }], groups: [{ count: 3 }] }));
     expect(simulation.state.numa).toBeUndefined();
   });
 
-  it("in which an instance is in a node it should not be in breaks an invariant", () => {
-    const { simulation, numa, put } = tiny({
+  it("fails the invariant check if an instance is in the wrong node or a sum is wrong", () => {
+    const { simulation, numa, put } = setUp({
       hosts: [{ numaNodes: 2 }],
       groups: [bound(2, 3), { count: 1 }],
     });
     put(0, 0);
-    const broken = (change: () => void, undo: () => void, complaint: RegExp) => {
+    const broken = (change: () => void, undo: () => void, message: RegExp) => {
       checkInvariants(simulation.context);
       change();
-      expect(() => checkInvariants(simulation.context)).toThrow(complaint);
+      expect(() => checkInvariants(simulation.context)).toThrow(message);
       undo();
     };
     broken(
@@ -152,7 +158,7 @@ describe("a model", () => {
   });
 });
 
-describe("any sequence of moves", () => {
+describe("after any sequence of moves", () => {
   const HOSTS = 3;
   const kinds = fc.record({
     cpu: fc.integer({ min: 0, max: 6 }),
@@ -172,7 +178,7 @@ describe("any sequence of moves", () => {
     host: fc.nat(HOSTS - 1),
   });
 
-  it("leaves room exactly where sums made anew find it, and never more on a node than it has", () => {
+  it("an instance fits exactly where the oracle finds capacity, and no node is overfilled", () => {
     let asked = 0;
     let refusedByNodes = 0;
     fc.assert(
@@ -191,11 +197,11 @@ describe("any sequence of moves", () => {
                 numaBound: numaBound || hugePages,
                 hugePages,
               })),
-              // So that nodes always matter.
+              // This bound instance ensures that NUMA accounting is always on.
               bound(1, 1),
             ],
           };
-          const { simulation, placement, state, numa, put } = tiny(cluster);
+          const { simulation, placement, state, numa, put } = setUp(cluster);
           const claims = (instance: number) => {
             const group = state.groupOf(instance);
             return {
@@ -224,11 +230,11 @@ describe("any sequence of moves", () => {
             if (at !== host && target < 0 && (kind === "put" || kind === "reserve")) {
               const { cores, memory, numaNodes, hugePages } = hosts[host];
               const room = { cores, memory, nodes: numaNodes, hugePages };
-              const expected = hasRoom(room, host, placed(), claims(instance));
+              const expected = hasFreeCapacity(room, host, placed(), claims(instance));
               expect(placement.fits(instance, host)).toBe(expected);
               asked++;
               const floating = { ...claims(instance), isBound: false };
-              if (!expected && hasRoom(room, host, placed(), floating)) refusedByNodes++;
+              if (!expected && hasFreeCapacity(room, host, placed(), floating)) refusedByNodes++;
               if (expected && kind === "put" && at < 0) put(instance, host);
               if (expected && kind === "reserve" && at >= 0) state.reserveTarget(instance, host);
             }

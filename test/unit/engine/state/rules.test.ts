@@ -1,10 +1,13 @@
-/** Whether rules of each kind are kept, by where instances are. */
+/** Tests when each kind of placement rule counts as kept, given where its instances are. */
 import { describe, expect, it } from "vitest";
 import { LOST, STARTING } from "../../../../src/engine/state/state.ts";
 import type { Rule } from "../../../../src/model/rules.ts";
 import { hostRule, TinySimulation, tinyModel } from "../mechanisms/tiny-model.ts";
 
-/** Three instances on three hosts; instance i is on at[i], and does phases[i] instead of running. */
+/**
+ * Returns whether `rule` is kept by three instances on three hosts. Instance i is on `at[i]`, and is running
+ * unless `phases[i]` is set.
+ */
 function isKept(rule: Rule, at: readonly number[], phases: Readonly<Record<number, number>> = {}): boolean {
   const model = tinyModel({ hosts: [{}, {}, {}], groups: [{ count: 3 }], rules: [rule] });
   const { state } = new TinySimulation(model);
@@ -15,27 +18,27 @@ function isKept(rule: Rule, at: readonly number[], phases: Readonly<Record<numbe
   return state.rules.isSatisfied(0);
 }
 
-const all = [0, 1, 2];
+const members = [0, 1, 2];
 
-describe("a rule is kept", () => {
-  it("that separates, while no two are at one place", () => {
-    const rule = hostRule("separate", false, all, 3);
+describe("a placement rule", () => {
+  it("for anti-affinity is kept while no two members share a domain", () => {
+    const rule = hostRule("separate", false, members, 3);
     expect(isKept(rule, [0, 1, 2])).toBe(true);
     expect(isKept(rule, [0, 1, 1])).toBe(false);
     expect(isKept(rule, [0, 1, 1], { 2: LOST })).toBe(true);
     expect(isKept(rule, [0, 1, 1], { 2: STARTING })).toBe(false);
   });
 
-  it("that pins, while each is where it may be", () => {
-    const rule = hostRule("pin", false, all, 3, [0, 1]);
+  it("for host affinity is kept while every member is on an allowed host", () => {
+    const rule = hostRule("pin", false, members, 3, [0, 1]);
     expect(isKept(rule, [0, 1, 1])).toBe(true);
     expect(isKept(rule, [0, 1, 2])).toBe(false);
     expect(isKept(rule, [0, 1, 2], { 2: LOST })).toBe(true);
   });
 
-  it("that spreads, while no place has too many", () => {
+  it("for a spread is kept while the counts per domain differ by at most the skew", () => {
     const rule = {
-      ...hostRule("separate", false, all, 3),
+      ...hostRule("separate", false, members, 3),
       kind: "spread" as const,
       maxSkew: 1,
     };

@@ -7,8 +7,11 @@ import { TinySimulation, tinyModel } from "../mechanisms/tiny-model.ts";
 const HOSTS = 4;
 const INSTANCES = 12;
 
-/** Instances of two sizes, of which two of each fit on a host with room to spare. */
-function tiny() {
+/**
+ * Returns a simulation of four hosts and twelve unplaced instances of two sizes, whose reservations all fit
+ * on any one host.
+ */
+function setUp() {
   const groups = [
     { count: INSTANCES / 2, cpu: 2, memory: 10, reservedCpu: 0.7, reservedMemory: 7 },
     { count: INSTANCES / 2, cpu: 1, memory: 5, reservedCpu: 0.1, reservedMemory: 3 },
@@ -25,8 +28,8 @@ function listOn({ state }: TinySimulation, host: number): number[] {
   return found;
 }
 
-describe("the cluster's state", () => {
-  it("keeps lists and sums right through any sequence of moves", () => {
+describe("the cluster state", () => {
+  it("keeps its instance lists and sums correct through any sequence of moves", () => {
     const step = fc.record({
       kind: fc.constantFrom("attach", "detach", "reserve", "release", "switch"),
       instance: fc.nat(INSTANCES - 1),
@@ -34,7 +37,7 @@ describe("the cluster's state", () => {
     });
     fc.assert(
       fc.property(fc.array(step, { maxLength: 200 }), (steps) => {
-        const simulation = tiny();
+        const simulation = setUp();
         const { state } = simulation;
         for (const { kind, instance, host } of steps) {
           const at = state.hostOf[instance];
@@ -72,8 +75,8 @@ describe("the cluster's state", () => {
     );
   });
 
-  it("forgets a host that is detached twice, and releases no target that is not there", () => {
-    const { state } = tiny();
+  it("ignores a second detach, and the release of a target that does not exist", () => {
+    const { state } = setUp();
     state.attach(0, 1);
     state.detach(0);
     state.detach(0);
@@ -81,16 +84,16 @@ describe("the cluster's state", () => {
     expect([state.hostOf[0], state.targetOf[0], state.reservedMemory[1]]).toEqual([-1, -1, 0]);
   });
 
-  it("takes the scarcer of CPU and memory as the free share, by size and not by reservation", () => {
-    const { state } = tiny();
+  it("computes the free share from the scarcer of CPU and memory, by size instead of reservation", () => {
+    const { state } = setUp();
     state.attach(0, 0);
     state.attach(1, 0);
-    // 4 of 10 vCPUs, 20 of 100 bytes.
+    // The instances use 4 of 10 vCPUs and 20 of 100 bytes.
     expect(state.freeShare(0)).toBeCloseTo(0.6, 12);
   });
 
-  it("offers a host that is open, and only then", () => {
-    const { state } = tiny();
+  it("treats a host as open only if it is up, connected, not draining and has storage", () => {
+    const { state } = setUp();
     expect(state.isOpen(0)).toBe(true);
     for (const flag of [state.draining, state.isolated, state.partitioned, state.stalled, state.hostPhase]) {
       flag[0] = 1;
@@ -100,9 +103,9 @@ describe("the cluster's state", () => {
   });
 });
 
-describe("the invariants", () => {
+describe("the invariant check", () => {
   const broken = (change: (simulation: TinySimulation) => void) => {
-    const simulation = tiny();
+    const simulation = setUp();
     simulation.state.attach(0, 0);
     simulation.state.setPhase(0, RUNNING);
     checkInvariants(simulation.context);
@@ -126,11 +129,11 @@ describe("the invariants", () => {
     ["CPU counted twice", ({ state }) => state.reservedCpu.fill(9, 1, 2), /CPU reserved/],
     ["memory forgotten", ({ state }) => state.reservedMemory.fill(0, 0, 1), /memory reserved/],
     ["list broken", ({ state }) => state.firstOn.fill(-1, 0, 1), /list of instances/],
-  ])("find an instance that is %s", (_what, change, complaint) => {
-    expect(broken(change)).toThrow(complaint);
+  ])("detects a corrupted state: %s", (_what, change, message) => {
+    expect(broken(change)).toThrow(message);
   });
 
-  it("find a host with more reserved than it has", () => {
+  it("detects a host with more memory reserved than it has", () => {
     const group = { count: 2, reservedMemory: 60, memory: 60 };
     const simulation = new TinySimulation(tinyModel({ hosts: [{}], groups: [group] }));
     simulation.seal([0]);

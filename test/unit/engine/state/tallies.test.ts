@@ -5,20 +5,20 @@ import { StateArrays } from "../../../../src/kernel/arrays.ts";
 
 const moves = fc.array(fc.tuple(fc.nat(5), fc.integer({ min: -1, max: 3 })), { minLength: 30 });
 
-test("the fewest and the most are those of the places that are open, however things move", () => {
+test("the minimum and maximum counts over the open domains stay correct as items move", () => {
   fc.assert(
-    fc.property(moves, (all) => {
+    fc.property(moves, (steps) => {
       const size = { places: 4, things: 7, hasFewest: true };
       const tallies = new Tallies(new StateArrays(), [size, size]);
       const at = new Array<number>(6).fill(-1);
       const open = new Set([0]);
       tallies.open(1);
-      for (const [thing, to] of all) {
+      for (const [item, to] of steps) {
         if (to >= 0 && !open.has(to)) tallies.open(1);
         if (to >= 0) open.add(to);
-        tallies.move(1, at[thing], to);
-        at[thing] = to;
-        const counts = [...open].map((place) => at.filter((one) => one === place).length);
+        tallies.move(1, at[item], to);
+        at[item] = to;
+        const counts = [...open].map((place) => at.filter((other) => other === place).length);
         expect([tallies.fewest[1], tallies.most[1]]).toEqual([Math.min(...counts), Math.max(...counts)]);
       }
     }),
@@ -26,17 +26,17 @@ test("the fewest and the most are those of the places that are open, however thi
   );
 });
 
-test("a few things among a billion places are counted, in no more memory than they need", () => {
+test("a few items in a billion domains are counted without memory for every domain", () => {
   const places = [0, 7, 5e8, 1e9 - 1];
   fc.assert(
-    fc.property(moves, (all) => {
+    fc.property(moves, (steps) => {
       const size = { places: 1e9, things: 5, hasFewest: false };
       const tallies = new Tallies(new StateArrays(), [size, size]);
       const at = new Array<number>(4).fill(-1);
-      for (const [thing, to] of all) {
-        tallies.move(1, at[thing % 4], places[to] ?? -1);
-        at[thing % 4] = places[to] ?? -1;
-        const counts = places.map((place) => at.filter((one) => one === place).length);
+      for (const [item, to] of steps) {
+        tallies.move(1, at[item % 4], places[to] ?? -1);
+        at[item % 4] = places[to] ?? -1;
+        const counts = places.map((place) => at.filter((other) => other === place).length);
         expect(places.map((place) => tallies.at(1, place))).toEqual(counts);
         expect([tallies.most[1], tallies.at(1, 1), tallies.at(0, 7)]).toEqual([Math.max(...counts), 0, 0]);
       }

@@ -1,10 +1,13 @@
-/** Minimal cut sets from outages that are given with the failures that took part in them. */
+/** Tests the minimal cut sets derived from outages and the failures that contributed to them. */
 import { expect, test } from "vitest";
 import { CutSets } from "../../../../src/metrics/accumulators/cut-sets.ts";
 import { ColumnLog } from "../../../../src/tables/column-log.ts";
 import { CHAINS } from "../../../../src/tables/tables.ts";
 
-/** Outages of so many hours, each with the parts that failed; causes are 0. */
+/**
+ * Returns the minimal cut sets of `outages`, each given as a duration in hours and the components that
+ * failed. Every failure has cause 0.
+ */
 function setsOf(outages: readonly (readonly [hours: number, parts: readonly number[]])[]) {
   const sets = new CutSets();
   for (const [hours, parts] of outages) {
@@ -27,7 +30,7 @@ function setsOf(outages: readonly (readonly [hours: number, parts: readonly numb
   }));
 }
 
-test("the same set in another order is the same set", () => {
+test("merges sets that differ only in order", () => {
   expect(
     setsOf([
       [1, [3, 7]],
@@ -36,7 +39,7 @@ test("the same set in another order is the same set", () => {
   ).toEqual([{ parts: [3, 7], outages: 2, downtime: 3 }]);
 });
 
-test("a set that holds a smaller one is counted with it, whichever was seen first", () => {
+test("counts a superset with its subset, even if the superset was seen first", () => {
   expect(
     setsOf([
       [5, [1, 2, 3]],
@@ -51,11 +54,11 @@ test("a set that holds a smaller one is counted with it, whichever was seen firs
   ]);
 });
 
-test("several incidents of one part and cause are one failure", () => {
+test("counts several incidents with the same component and cause as one failure", () => {
   expect(setsOf([[1, [5, 5, 6]]])).toEqual([{ parts: [5, 6], outages: 1, downtime: 1 }]);
 });
 
-test("large sets are kept as they are", () => {
+test("keeps a large set unchanged", () => {
   const many = Array.from({ length: 14 }, (_, part) => part);
   expect(setsOf([[1, many]])[0].parts).toEqual(many);
 });

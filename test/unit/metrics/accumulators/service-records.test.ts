@@ -3,9 +3,9 @@ import { rowsOf } from "../../../../src/metrics/accumulators/columns.ts";
 import { ServiceAccumulator } from "../../../../src/metrics/accumulators/service-accumulator.ts";
 import { ServiceAccumulators } from "../../../../src/metrics/accumulators/service-accumulators.ts";
 import { OUTAGES, REPLICATIONS } from "../../../../src/tables/tables.ts";
-import { GivenSimulator, HOUR, YEAR } from "../../../support/simulator.ts";
+import { StubSimulator, HOUR, YEAR } from "../../../support/simulator.ts";
 
-test("beyond a limit only the outages of the first replications are kept; totals go on", () => {
+test("keeps only the first replications' outages beyond the limit, but continues the totals", () => {
   const record = new ServiceAccumulator(HOUR, YEAR + HOUR, 5);
   for (let replication = 0; replication < 4; replication++) {
     record.addReplication(2 * HOUR, 2);
@@ -21,12 +21,12 @@ test("beyond a limit only the outages of the first replications are kept; totals
   expect([...record.outageCounts.values()]).toEqual([2, 2, 2, 2]);
 });
 
-test("each outage goes to its own service and replication, and services that are not recorded have no record", () => {
+test("assigns each outage to its service and replication, and has no record for unrecorded services", () => {
   const outagesOf = (replication: number) =>
     replication === 1
       ? []
       : [0, 1, 1].map((service, i) => ({ service, start: i, duration: 10 * replication + i, cause: 0 }));
-  const simulator = new GivenSimulator(outagesOf, 2);
+  const simulator = new StubSimulator(outagesOf, 2);
   for (let replication = 0; replication < 3; replication++) simulator.run("s", replication);
   const batches = simulator.take();
   const records = new ServiceAccumulators({ services: [{}, {}], warmUp: 0, horizon: YEAR }, [1]);

@@ -6,21 +6,21 @@ const DAY = 86_400;
 const YEAR = 365 * DAY;
 
 describe("YearlyDowntime", () => {
-  test("an outage that reaches over several years is split at their ends", () => {
+  test("splits an outage that spans several years at the year boundaries", () => {
     const yearly = new YearlyDowntime(30 * DAY, 4 * YEAR);
     yearly.addReplication();
     yearly.addOutage(30 * DAY + YEAR - DAY, YEAR + 3 * DAY);
     expect([...yearly.values()]).toEqual([DAY, YEAR, 2 * DAY, 0]);
   });
 
-  test("an outage that ends with a year leaves the next one untouched", () => {
+  test("adds nothing to the next year if an outage ends exactly at the boundary", () => {
     const yearly = new YearlyDowntime(0, 2 * YEAR);
     yearly.addReplication();
     yearly.addOutage(YEAR - DAY, DAY);
     expect([...yearly.values()]).toEqual([DAY, 0]);
   });
 
-  test("what is left after the last whole year belongs to none", () => {
+  test("ignores the time after the last whole year", () => {
     const yearly = new YearlyDowntime(0, 2.5 * YEAR);
     expect(yearly.years).toBe(2);
     yearly.addReplication();
@@ -28,7 +28,7 @@ describe("YearlyDowntime", () => {
     expect([...yearly.values()]).toEqual([0, 10]);
   });
 
-  test("a history shorter than a year has none", () => {
+  test("records no years for a replication shorter than a year", () => {
     const yearly = new YearlyDowntime(0, YEAR - 1);
     yearly.addReplication();
     yearly.addOutage(5, DAY);
@@ -36,11 +36,11 @@ describe("YearlyDowntime", () => {
     expect(yearly.values()).toHaveLength(0);
   });
 
-  test("rounding of the observed time does not take a year away", () => {
+  test("does not lose a year to rounding of the observed time", () => {
     expect(new YearlyDowntime(0.1 * YEAR, 1.1 * YEAR - 0.1 * YEAR - 1e-6).years).toBe(1);
   });
 
-  test("beyond a limit only the years of the first replications are kept", () => {
+  test("keeps only the first replications' years beyond the limit", () => {
     const yearly = new YearlyDowntime(0, 2 * YEAR, 5);
     for (let replication = 1; replication <= 4; replication++) {
       yearly.addReplication();
@@ -50,8 +50,8 @@ describe("YearlyDowntime", () => {
     expect([...yearly.values()]).toEqual([0, 1, 0, 2]);
   });
 
-  test("equals, for any outages, the seconds counted one by one in a year of a hundred", () => {
-    // Time in hundredths of a year, so that every unit can be counted.
+  test("matches a direct count of the time down for arbitrary outages", () => {
+    // Time advances in hundredths of a year, so that every unit can be counted.
     const unit = YEAR / 100;
     const gaps = fc.array(fc.record({ up: fc.integer({ min: 1, max: 150 }), down: fc.nat(260) }), {
       maxLength: 12,
@@ -60,14 +60,14 @@ describe("YearlyDowntime", () => {
     const property = fc.property(
       fc.array(gaps, { maxLength: 4 }),
       sizes,
-      (histories, { warmUp, observed }) => {
+      (replications, { warmUp, observed }) => {
         const yearly = new YearlyDowntime(warmUp * unit, observed * unit);
         const expected: number[] = [];
-        for (const history of histories) {
+        for (const periods of replications) {
           yearly.addReplication();
           const isDown = new Uint8Array(observed);
           let now = 0;
-          for (const { up, down } of history) {
+          for (const { up, down } of periods) {
             const start = now + up;
             now = start + down;
             const end = Math.min(now, observed);
@@ -77,7 +77,7 @@ describe("YearlyDowntime", () => {
           }
           for (let year = 0; 100 * (year + 1) <= observed; year++) {
             const units = isDown.subarray(100 * year, 100 * (year + 1));
-            expected.push(units.reduce((sum, one) => sum + one, 0) * unit);
+            expected.push(units.reduce((sum, flag) => sum + flag, 0) * unit);
           }
         }
         expect([...yearly.values()]).toEqual(expected);

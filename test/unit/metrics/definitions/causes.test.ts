@@ -1,16 +1,19 @@
-/** What a run says of infrastructure alone, of day and night, and of what its histories have not seen. */
+/**
+ * Checks the metrics for infrastructure-only availability and for working hours, and the intervals for faults
+ * that no replication sampled.
+ */
 import { expect } from "vitest";
 import { RunAccumulator, summarizeModel } from "../../../../src/metrics/accumulators/run-accumulator.ts";
 import { estimate } from "../../../../src/metrics/estimates/estimate.ts";
 import type { Interval } from "../../../../src/statistics/interval.ts";
 import { provedTest } from "../../../support/cases.ts";
-import { learned } from "../../../support/learned.ts";
+import { runPilotInProcess } from "../../../support/learned.ts";
 import { modelFor } from "../../../support/simulate.ts";
 
-/** Of the first service in so many runs of 30 histories, with 99.9 % intervals. */
+/** Returns the first service's metrics, with 99.9 % intervals, for each of `runs` runs of 30 replications. */
 function metricsOf(text: string, runs = 1) {
   const model = modelFor(text, {});
-  const { simulation, plan } = learned(model, "causes");
+  const { simulation, plan } = runPilotInProcess(model, "causes");
   return Array.from({ length: runs }, (_, run) => {
     for (let i = 0; i < 30; i++) simulation.run("causes", 30 * run + i, plan);
     const record = new RunAccumulator(summarizeModel(model));
@@ -19,7 +22,7 @@ function metricsOf(text: string, runs = 1) {
   });
 }
 
-function expectToHold(interval: Interval | undefined, exact: number, width = exact / 4): void {
+function expectToCover(interval: Interval | undefined, exact: number, width = exact / 4): void {
   const { lower = Number.NaN, upper = Number.NaN } = interval ?? {};
   expect(lower).toBeLessThan(exact);
   expect(upper).toBeGreaterThan(exact);
@@ -34,26 +37,27 @@ changes: {release: {to: shop, every: 7d, first: 34h, failures: {bug: {chance: 2%
 services: {shop: {needs: host}, machine: {needs: host}}
 `;
 
-provedTest("a crash a year at any hour, and 1.04 bad releases on Tuesdays", () => {
-  const [all] = metricsOf(SITE);
-  // On call in 118 h of the week; in the last four before each morning the others are there sooner.
+provedTest("splits outages by working hours and infrastructure, given one crash a year and 1.04 bad releases on Tuesdays", () => {
+  const [metrics] = metricsOf(SITE);
+  // The team is on call for 118 h a week. In the last 4 h before each working day, the day shift arrives
+  // sooner than the on-call responder.
   const wait = (118 * 4 - 5 * 8) / 118;
-  // Less 0.04 % each for crashes that fall into an outage, and for what the horizon cuts off.
+  // Subtract 0.04 % for crashes that occur during an outage, and 0.04 % for outages that the horizon censors.
   const byCrashes = (0.9992 * (1 + (wait * 118) / 168)) / (364 * 24);
-  expectToHold(all.outages_in_hours_share, (1.04 + 50 / 168) / 2.04);
-  expectToHold(all.outage_duration_in_hours, 3600);
-  expectToHold(all.outage_duration_out_of_hours, 3600 * (1 + wait));
-  expectToHold(all.availability, 1 - byCrashes - 1.04 / (364 * 24), byCrashes / 4);
-  expectToHold(all.availability_infrastructure, 1 - byCrashes, byCrashes / 4);
-  const [only] = metricsOf(`${SITE}only: infrastructure`);
-  expectToHold(only.availability, 1 - byCrashes, byCrashes / 4);
-  expect(only.availability_infrastructure).toBeUndefined();
+  expectToCover(metrics.outages_in_hours_share, (1.04 + 50 / 168) / 2.04);
+  expectToCover(metrics.outage_duration_in_hours, 3600);
+  expectToCover(metrics.outage_duration_out_of_hours, 3600 * (1 + wait));
+  expectToCover(metrics.availability, 1 - byCrashes - 1.04 / (364 * 24), byCrashes / 4);
+  expectToCover(metrics.availability_infrastructure, 1 - byCrashes, byCrashes / 4);
+  const [infrastructure] = metricsOf(`${SITE}only: infrastructure`);
+  expectToCover(infrastructure.availability, 1 - byCrashes, byCrashes / 4);
+  expect(infrastructure.availability_infrastructure).toBeUndefined();
 });
 
-provedTest("intervals allow for a hidden fault that no history had by itself", () => {
+provedTest("intervals allow for a hidden fault that never occurred on a nominal path", () => {
   const text = `
 clusters: {c: {platform: plain, hosts: {host: {failures: {dead: {mtbf: 100y, tested: 1y, repair: 0s}}}}}}
 services: {spare: {needs: host, standby: true}}`;
   for (const { availability } of metricsOf(text, 2))
-    expectToHold(availability, -100 * Math.expm1(-0.01), 0.005);
+    expectToCover(availability, -100 * Math.expm1(-0.01), 0.005);
 });

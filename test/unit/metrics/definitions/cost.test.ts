@@ -12,7 +12,7 @@ import type { RunManifest } from "../../../../src/metrics/estimates/manifest.ts"
 import { metricRows } from "../../../../src/metrics/estimates/metric-rows.ts";
 import type { Cost } from "../../../../src/model/cost.ts";
 import { compile, parseScenario } from "../../../../src/scenario/index.ts";
-import { type GivenOutage, GivenSimulator, HOUR, NAMELESS, YEAR } from "../../../support/simulator.ts";
+import { type StubOutage, StubSimulator, HOUR, STUB_MODEL, YEAR } from "../../../support/simulator.ts";
 
 /** The costs of 20 hosts over 3 years in the reference comparison of platforms. */
 const REFERENCE = {
@@ -25,7 +25,7 @@ test.each([
   [REFERENCE.vsphere, { least: 1_233_000, most: 1_233_000 }],
   [REFERENCE.openstack, { least: 1_610_000, most: 1_610_000 }],
   [REFERENCE.harvester, { least: 585_000, most: 657_000 }],
-])("the totals of the reference come out: %j", ({ staff, others }, totals) => {
+])("reproduces the cost totals of the reference comparison: %j", ({ staff, others }, totals) => {
   const text = `horizon: 3y
 people: {staff: {count: ${staff}, cost: 130 kUSD/y}}
 clusters: {site: {platform: plain, hosts: {host: {count: 20}}, cost: ${others}}}
@@ -34,18 +34,18 @@ clusters: {site: {platform: plain, hosts: {host: {count: 20}}, cost: ${others}}}
   expect(cost && costTotals(cost)).toEqual(totals);
 });
 
-function recordOf(years: readonly (readonly GivenOutage[])[], cost?: Cost): RunAccumulator {
+function recordOf(years: readonly (readonly StubOutage[])[], cost?: Cost): RunAccumulator {
   const services = ["api", "web"].map((name) => ({ name, objective: Number.NaN }));
   const record = new RunAccumulator({
     services,
     causes: ["power"],
-    ...NAMELESS,
+    ...STUB_MODEL,
     instances: 0,
     warmUp: 0,
     horizon: YEAR,
     cost,
   });
-  const simulator = new GivenSimulator((replication) => years[replication], 2);
+  const simulator = new StubSimulator((replication) => years[replication], 2);
   for (let replication = 0; replication < years.length; replication++) simulator.run("s", replication);
   record.add(simulator.take());
   return record;
@@ -53,7 +53,7 @@ function recordOf(years: readonly (readonly GivenOutage[])[], cost?: Cost): RunA
 
 const down = (service: number, hours: number) => ({ service, duration: hours * HOUR, cause: 0 });
 
-/** Down 1, 2, 3, ... h a year, both services alike. */
+/** Twenty years in which both services have the same downtime: 1 h, 2 h, 3 h and so on. */
 const TOGETHER = Array.from({ length: 20 }, (_, year) => [down(0, 1 + year), down(1, 1 + year)]);
 
 const costWith = (perHour: readonly number[]): Cost => ({
@@ -64,12 +64,12 @@ const costWith = (perHour: readonly number[]): Cost => ({
 });
 
 describe("cost of downtime", () => {
-  const downtimeOf = (years: readonly (readonly GivenOutage[])[], perHour: readonly number[]) =>
+  const downtimeOf = (years: readonly (readonly StubOutage[])[], perHour: readonly number[]) =>
     estimate(recordOf(years, costWith(perHour)), 0.95).cost.cost_downtime_period;
 
-  test("is the mean downtime over the period at its price", () => {
+  test("is the mean downtime over the cost period multiplied by its price", () => {
     const { services, cost } = estimate(recordOf(TOGETHER, costWith([100])), 0.95);
-    // 10.5 h a year on average, 3 years.
+    // The mean downtime is 10.5 h a year, and the period is 3 years.
     expect(cost.cost_downtime_period?.estimate).toBeCloseTo(10.5 * 3 * 100, 6);
     expect(services.map(({ costOfDowntime }) => costOfDowntime)).toEqual([
       cost.cost_downtime_period,
@@ -77,15 +77,15 @@ describe("cost of downtime", () => {
     ]);
   });
 
-  test("of services that are down together varies as their sum does", () => {
+  test("has an interval that scales with the total price when services are down together", () => {
     const alone = downtimeOf(TOGETHER, [100]);
     const both = downtimeOf(TOGETHER, [100, 300]);
     expect(both?.lower).toBeCloseTo(4 * (alone?.lower ?? 0), 6);
     expect(both?.upper).toBeCloseTo(4 * (alone?.upper ?? 0), 6);
   });
 
-  test("of services that are never down together varies less", () => {
-    // What one is down more, the other is down less: 21 or 22 h a year in all.
+  test("has a narrower interval when the downtimes of services are negatively correlated", () => {
+    // One service's downtime rises as the other's falls, so the total is 21 or 22 h a year.
     const years = Array.from({ length: 20 }, (_, year) => [
       down(0, 1 + year),
       down(1, 20 - year + (year % 2)),
@@ -103,15 +103,15 @@ describe("cost of downtime", () => {
     expect(downtime?.upper).toBeCloseTo((1 - 0.05 ** (1 / 50)) * 3 * 8760 * 100, 6);
   });
 
-  test("is not estimated when it costs nothing", () => {
+  test("is not estimated when downtime has no price", () => {
     expect(downtimeOf(TOGETHER, [0])).toBeUndefined();
   });
 });
 
-test("rows of the metrics table: sums without an interval, downtime with one", () => {
+test("the metrics table has fixed costs without an interval, and the cost of downtime with one", () => {
   const record = recordOf(TOGETHER, costWith([100]));
-  const all = metricRows(estimate(record, 0.95), { name: "priced", cost: record.model.cost });
-  const rows = all.filter(({ metric }) => metric.startsWith("cost"));
+  const allRows = metricRows(estimate(record, 0.95), { name: "priced", cost: record.model.cost });
+  const rows = allRows.filter(({ metric }) => metric.startsWith("cost"));
   const none = { lower: -Infinity, upper: Infinity, confidence: Number.NaN };
   const exact = { subject: "priced", unit: "USD", estimate: 900, ...none };
   expect(rows).toMatchObject([
@@ -132,7 +132,7 @@ describe("cost per nine gained", () => {
   const cheap = priced(100, 3, 2.9, 3.2);
   const kindOf = (scenario: Priced) => costPerNine(scenario, cheap).kind;
 
-  test("is the difference of cost over that of nines, with bounds", () => {
+  test("is the difference in cost divided by the difference in nines, with bounds", () => {
     const result = costPerNine(priced(400, 4, 3.8, 4.1), cheap) as CostPerNine & { kind: "more" };
     expect(result.kind).toBe("more");
     expect(result.value.estimate).toBeCloseTo(300 / 1, 9);
@@ -148,13 +148,13 @@ describe("cost per nine gained", () => {
     expect(kindOf(cheap)).toBe("cheapest");
   });
 
-  test("is a bound where no outage was seen", () => {
+  test("has only bounds when no outage was seen", () => {
     const result = costPerNine(priced(400, Infinity, 4.2, Infinity), cheap) as CostPerNine & { kind: "more" };
     expect(result.value).toMatchObject({ estimate: Number.NaN, lower: 0, upper: expect.closeTo(300, 9) });
   });
 
-  test("is against the cheapest that has the service; those without costs have none", () => {
-    const resultOf = (years: readonly (readonly GivenOutage[])[], total?: number) => {
+  test("is relative to the cheapest scenario with the service, and is undefined for scenarios without costs", () => {
+    const resultOf = (years: readonly (readonly StubOutage[])[], total?: number) => {
       const cost =
         total === undefined ? undefined : { items: [{ name: "all", total, optional: false }], total };
       const run = { cost } as RunManifest;
@@ -175,7 +175,8 @@ describe("cost per nine gained", () => {
       ["web", "no difference", undefined, undefined, "cheapest"],
     ]);
     const [more] = costs[0].results as [CostPerNine & { kind: "more" }];
-    // 2 h against 101 h a year on average, of 40 years of which 14 have the least.
+    // Mean downtime is about 2 h against 101 h a year. Of the 40 years, 14 have the lowest of the three
+    // values.
     const mean = (least: number) => (14 * least + 13 * (least + 1) + 13 * (least + 2)) / 40;
     expect(more.value.estimate).toBeCloseTo(300 / Math.log10(mean(100) / mean(1)), 6);
     expect(costsPerNine([resultOf(often, 1)])).toEqual([]);

@@ -1,4 +1,4 @@
-/** How often rules are broken, as estimated from the rows of a run. */
+/** Tests the estimates of how often placement rules are violated. */
 import { describe, expect, it } from "vitest";
 import { Simulation } from "../../../../src/engine/simulation.ts";
 import { RunAccumulator, summarizeModel } from "../../../../src/metrics/accumulators/run-accumulator.ts";
@@ -36,7 +36,7 @@ function recordOf(batches: number) {
   return record;
 }
 
-describe("rules", () => {
+describe("placement rule metrics", () => {
   const { violations } = simulate(TEXT, REPLICATIONS);
   const observed = (DAYS - WARM_UP) * 86400;
   const share = new Array<number>(REPLICATIONS).fill(0);
@@ -48,7 +48,7 @@ describe("rules", () => {
   const record = recordOf(4);
   const { rules } = estimate(record, 0.95);
 
-  it("are broken for the share of the observed time that the rows say, in some replications and not in others", () => {
+  it("match the violations table, when only some replications have violations", () => {
     expect(times.filter((count) => count === 0).length).toBeGreaterThan(3);
     expect(times.filter((count) => count > 0).length).toBeGreaterThan(10);
     const { metrics } = rules[0];
@@ -58,7 +58,7 @@ describe("rules", () => {
     expect(record.rules[0].violations.values()).toEqual(Float64Array.from(times));
   });
 
-  it("that were never broken have bounds, and no mean", () => {
+  it("have bounds but no mean duration for a rule that was never violated", () => {
     const { rule_violated_share: share, rule_violations_per_year: times, ...others } = rules[1].metrics;
     expect([share.estimate, times.estimate, others.rule_violation_mean]).toEqual([0, 0, undefined]);
     expect(share.upper).toBeCloseTo(1 - 0.05 ** (1 / REPLICATIONS), 9);
@@ -68,10 +68,10 @@ describe("rules", () => {
     expect(estimate(recordOf(1), 0.95).rules).toEqual(rules);
   });
 
-  it("have their rows among the metrics", () => {
+  it("appear as rows of the metrics table", () => {
     const rows = metricRows(estimate(record, 0.95), { name: "rules" });
-    const own = rows.filter(({ metric }) => metric.startsWith("rule_"));
-    expect(own.map(({ metric, unit }) => [metric, unit])).toEqual([
+    const ruleRows = rows.filter(({ metric }) => metric.startsWith("rule_"));
+    expect(ruleRows.map(({ metric, unit }) => [metric, unit])).toEqual([
       ["rule_violated_share/prod/etcd-spread", "1"],
       ["rule_violations_per_year/prod/etcd-spread", "1/year"],
       ["rule_violation_mean/prod/etcd-spread", "s"],

@@ -1,4 +1,6 @@
-/** Services alike, such as tenants' APIs: estimated and reported together. */
+/**
+ * Tests sets of identical services, such as the APIs of tenants, which are estimated and reported together.
+ */
 import pc from "picocolors";
 import { describe, expect, it } from "vitest";
 import { Simulation } from "../../../../src/engine/simulation.ts";
@@ -19,7 +21,9 @@ const TENANTS = 3;
 const HOURS = 2000;
 const COUNT = 40;
 
-/** A warm-up of all but so many hours makes outages rare. */
+/**
+ * Simulates the scenario and observes only its last `observed` hours. A short observation makes outages rare.
+ */
 function run(observed = HOURS) {
   const model = compile(
     parseScenario(
@@ -49,26 +53,26 @@ services:
   return { batches, record, estimates: estimate(record, 0.95) };
 }
 
-describe("three tenants on four hosts", () => {
+describe("three identical tenant services on four hosts", () => {
   const { batches, estimates } = run();
   const [set] = estimates.sets;
   const totals = batches.find(({ table }) => table === REPLICATIONS.name);
   const column = (name: string) =>
-    totals?.columns[REPLICATIONS.columns.findIndex((one) => one.name === name)] ?? [];
+    totals?.columns[REPLICATIONS.columns.findIndex((column) => column.name === name)] ?? [];
   const mean = (name: string) => {
     const values = Array.from(column(name)).filter((_, row) => Number(column("service")[row]) < TENANTS);
     expect(values).toHaveLength(TENANTS * COUNT);
     return values.reduce<number>((sum, value) => sum + Number(value), 0) / values.length;
   };
 
-  it("are one set of all, and services of all and of most stand by themselves", () => {
+  it("form one set, which excludes the services that depend on them", () => {
     expect(estimates.sets).toHaveLength(1);
     expect(set.name).toBe("tenant");
     expect(set.services.map(({ name }) => name)).toEqual(["tenant-1", "tenant-2", "tenant-3"]);
     expect(estimates.services.map(({ name }) => name).slice(TENANTS)).toEqual(["tenant-all", "tenant-most"]);
   });
 
-  it("have the mean of their downtimes and outages", () => {
+  it("are summarized by their mean downtime and mean outage count", () => {
     const downtime = mean("downtime_s");
     const { metrics } = set;
     expect(metrics.mean_downtime_per_year.estimate / 8760).toBeCloseTo(downtime / HOURS, 9);
@@ -76,14 +80,14 @@ describe("three tenants on four hosts", () => {
     expect(metrics.mean_outages_per_year.estimate / 8760).toBeCloseTo(mean("outages") / HOURS, 12);
   });
 
-  it("have an interval that knows that they fail together: wider than if each were independent", () => {
+  it("have an interval for the mean that is wider than if they failed independently", () => {
     const width = ({ lower, upper }: { lower: number; upper: number }) => upper - lower;
     const single = set.services.reduce((sum, { metrics }) => sum + width(metrics.availability), 0) / TENANTS;
     expect(width(set.metrics.mean_availability)).toBeLessThan(single * 1.01);
     expect(width(set.metrics.mean_availability)).toBeGreaterThan((single / Math.sqrt(TENANTS)) * 1.05);
   });
 
-  it("have rows of their own and together in the metrics table", () => {
+  it("have individual rows, and rows for the set, in the metrics table", () => {
     const rows = metricRows(estimates, { name: "alike" });
     const subjects = (metric: string) =>
       rows.filter((row) => row.metric === metric).map(({ subject }) => subject);
@@ -134,12 +138,12 @@ describe("three tenants on four hosts", () => {
   });
 });
 
-it("a warning that is true of several is told once, with how many", () => {
+it("reports a warning that applies to several services of a set once, with their number", () => {
   const { record } = run(20);
-  const some = record.services.map(
+  const withOutages = record.services.map(
     ({ outageCounts }) => outageCounts.values().filter((count) => count > 0).length,
   );
-  const few = some.slice(0, TENANTS).filter((count) => count > 0 && count < 10).length;
+  const few = withOutages.slice(0, TENANTS).filter((count) => count > 0 && count < 10).length;
   expect(few).toBeGreaterThan(1);
   expect(
     warningsOf(record).filter(({ code, figures }) => code === "few-outages" && "set" in figures),

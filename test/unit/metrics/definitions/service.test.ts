@@ -4,10 +4,10 @@ import { verdictOf } from "../../../../src/metrics/definitions/service/objective
 import { estimate } from "../../../../src/metrics/estimates/estimate.ts";
 import { metricRows } from "../../../../src/metrics/estimates/metric-rows.ts";
 import { warningsOf } from "../../../../src/metrics/estimates/warnings.ts";
-import { type GivenOutage, GivenSimulator, HOUR, NAMELESS, YEAR } from "../../../support/simulator.ts";
+import { type StubOutage, StubSimulator, HOUR, STUB_MODEL, YEAR } from "../../../support/simulator.ts";
 
 function recordOf(
-  replications: readonly (readonly GivenOutage[])[],
+  replications: readonly (readonly StubOutage[])[],
   objective = 0.999,
   horizon = YEAR,
 ): RunAccumulator {
@@ -15,15 +15,15 @@ function recordOf(
   const record = new RunAccumulator({
     services,
     causes: ["power", "disk"],
-    ...NAMELESS,
+    ...STUB_MODEL,
     instances: 5,
     warmUp: 0,
     horizon,
   });
-  const simulator = new GivenSimulator((replication) => replications[replication], 1, horizon);
+  const simulator = new StubSimulator((replication) => replications[replication], 1, horizon);
   for (let replication = 0; replication < replications.length; replication++) {
     simulator.run("s", replication);
-    // In batches of one and of several replications.
+    // Adds the rows in batches of one and of several replications.
     if (replication % 3 === 0) record.add(simulator.take());
   }
   record.add(simulator.take());
@@ -36,21 +36,21 @@ const outage = (hours: number, cause: number, censored = false) => ({
   censored,
 });
 
-/** Four years, three of which keep to the 8.76 h that 99.9 % allows. */
+/** Four years, three of which stay within the 8.76 h of downtime that 99.9 % allows. */
 const FOUR_YEARS = [[], [outage(1, 0)], [outage(1, 0), outage(1, 1)], [outage(10, 1)]];
 
 const estimatesOf = (record: RunAccumulator) => estimate(record, 0.95);
 
-/** Metrics of the one service. */
+/** Returns the metrics of the record's only service. */
 const metricsOf = (record: RunAccumulator) => estimatesOf(record).services[0].metrics;
 
 const rowsOf = (record: RunAccumulator) => metricRows(estimatesOf(record), { name: "v" });
 
-describe("estimates of a service", () => {
+describe("for a service observed for four years", () => {
   const estimates = estimatesOf(recordOf(FOUR_YEARS));
   const [{ metrics, shares, objective }] = estimates.services;
 
-  test("downtime, availability and outages per year are those of the four years", () => {
+  test("downtime, availability and outages per year are the means of the years", () => {
     expect(metrics.downtime_per_year.estimate).toBeCloseTo(3.25 * HOUR, 6);
     expect(metrics.availability.estimate).toBeCloseTo(1 - 3.25 / 8760, 12);
     expect(metrics.nines.estimate).toBeCloseTo(-Math.log10(3.25 / 8760), 9);
@@ -69,7 +69,7 @@ describe("estimates of a service", () => {
     expect(objective).toEqual({ availability: 0.999, verdict: "undecided" });
   });
 
-  test("of the 8.76 h that 99.9 % allows a year, the mean of 3.25 h leaves 5.51 h", () => {
+  test("a mean downtime of 3.25 h leaves 5.51 h of the error budget of 8.76 h", () => {
     const { error_budget: allowed, error_budget_left: left, error_budget_left_share: share } = metrics;
     expect(allowed?.estimate).toBeCloseTo(8.76 * HOUR, 6);
     expect(left).toMatchObject({
@@ -81,26 +81,26 @@ describe("estimates of a service", () => {
     expect(share?.lower).toBeCloseTo((left?.lower ?? 0) / (8.76 * HOUR), 12);
   });
 
-  test("one of four years has no outage; the median one is down for 1.5 h", () => {
+  test("one of four years has no outage, and the median year has 1.5 h of downtime", () => {
     expect(metrics.share_of_years_without_outage).toMatchObject({ estimate: 0.25, observations: 4 });
     expect(metrics.availability_median_year?.estimate).toBeCloseTo(1 - 1.5 / 8760, 12);
     expect(metrics.availability_worst_year_in_10).toBeUndefined();
   });
 
-  test("durations: mean, median, longest", () => {
+  test("the mean, median and longest outage durations are estimated", () => {
     expect(metrics.outage_duration_mean?.estimate).toBeCloseTo(3.25 * HOUR, 6);
     expect(metrics.outage_duration_median?.estimate).toBe(HOUR);
     expect(metrics.outage_duration_longest).toMatchObject({ estimate: 10 * HOUR, method: "longest seen" });
   });
 
-  test("causes share the downtime, the largest first", () => {
+  test("downtime shares by cause are listed largest first", () => {
     expect(shares.downtime_share.map(({ of, value }) => [of, value.estimate])).toEqual([
       ["disk", expect.closeTo(11 / 13, 12)],
       ["power", expect.closeTo(2 / 13, 12)],
     ]);
   });
 
-  test("activity is per year", () => {
+  test("platform activity is scaled to a year", () => {
     expect(estimates.platform.host_failures_per_year?.estimate).toBe(0.5);
     const halfYears = estimatesOf(recordOf(FOUR_YEARS, 0.999, YEAR / 2));
     expect(halfYears.platform.host_failures_per_year?.estimate).toBe(1);
@@ -124,7 +124,7 @@ describe("estimates of a service", () => {
     expect(share).toMatchObject({ subject: "api", replications: 3 });
   });
 
-  test("warns that it rests on few replications", () => {
+  test("a warning reports that few replications had an outage", () => {
     expect(warningsOf(recordOf(FOUR_YEARS))).toEqual([
       {
         code: "few-outages",
@@ -141,7 +141,7 @@ describe("when no outage was seen", () => {
   const record = recordOf(Array.from({ length: 50 }, () => []));
   const [{ metrics, shares, objective }] = estimatesOf(record).services;
 
-  test("there is an upper bound by the rule of three, and no certainty", () => {
+  test("downtime has an upper bound from the rule of three, and the objective is undecided", () => {
     expect(metrics.downtime_per_year.estimate).toBe(0);
     expect(metrics.downtime_per_year.upper / YEAR).toBeCloseTo(1 - 0.05 ** (1 / 50), 12);
     expect(metrics.outages_per_year.upper).toBeCloseTo(-Math.log(0.05) / 50, 12);
@@ -150,17 +150,18 @@ describe("when no outage was seen", () => {
     expect(shares.downtime_share).toEqual([]);
   });
 
-  test("what is infinite is null in JSON", () => {
+  test("infinite nines become null in JSON, and a warning is given", () => {
     const nines = rowsOf(record).find(({ metric }) => metric === "nines");
     expect(JSON.parse(JSON.stringify(nines))).toMatchObject({ estimate: null, upper: null });
     expect(warningsOf(record)[0].message).toContain("No outage occurred in 50 replications");
   });
 });
 
-test("outages cut off by the horizon count as longer, by Kaplan and Meier", () => {
+test("uses the Kaplan-Meier estimator for outages that the horizon censors", () => {
   const cut = recordOf([[outage(1, 0)], [outage(2, 0)], [outage(3, 0, true)], [outage(4, 0)]]);
   const { outage_duration_median: median, outage_duration_p95: p95 } = metricsOf(cut);
-  // S falls to 3/4, 1/2 and 0: the third leaves the risk set without an end.
+  // The survival function falls to 3/4, 1/2 and 0. The third outage is censored, so it leaves the risk set
+  // without a step.
   expect(median?.estimate).toBe(2 * HOUR);
   expect(p95?.estimate).toBe(4 * HOUR);
   expect(median?.method).toContain("Kaplan-Meier");
@@ -168,7 +169,7 @@ test("outages cut off by the horizon count as longer, by Kaplan and Meier", () =
   expect(metricsOf(last).outage_duration_longest?.method).toBe("longest seen, cut off by the horizon");
 });
 
-test("a cause that has all of the downtime is not certain to have all of it", () => {
+test("gives a cause with all of the observed downtime a share whose lower bound is below 1", () => {
   const years = Array.from({ length: 20 }, (_, year) => [outage(1 + (year % 3), 1)]);
   const [{ value }] = estimatesOf(recordOf(years)).services[0].shares.downtime_share;
   expect(value.estimate).toBe(1);
@@ -176,16 +177,17 @@ test("a cause that has all of the downtime is not certain to have all of it", ()
   expect(value.lower).toBeLessThan(1);
 });
 
-describe("histories of other lengths", () => {
+describe("replications that are not one year long", () => {
   const long = [
     [{ ...outage(20, 0), start: YEAR - 15 * HOUR }],
     [outage(1, 0), { ...outage(2, 0), start: 2 * YEAR }],
     ...Array.from({ length: 8 }, () => []),
   ];
 
-  test("of two years and a half: the whole years count, one by one", () => {
+  test("contribute each whole year separately when they last 2.5 years", () => {
     const metrics = metricsOf(recordOf(long, 0.999, 2.5 * YEAR));
-    // 15 h and 5 h of one outage on both sides of New Year, 1 h in another history; the 2 h are in no whole year.
+    // One outage has 15 h before a year boundary and 5 h after it, and another replication has 1 h. The 2 h
+    // outage is outside the whole years.
     expect(metrics.share_of_years_without_outage?.estimate).toBe(1 - 3 / 20);
     expect(metrics.availability_worst_year_in_10).toMatchObject({
       estimate: expect.closeTo(1 - 1.4 / 8760, 12),
@@ -202,10 +204,10 @@ describe("histories of other lengths", () => {
     expect(metrics.error_budget_left_share?.estimate).toBeCloseTo(1 - 2.3 / 2.5 / 8.76, 12);
   });
 
-  test("of 90 days: it is histories that meet the objective or not, and no year is spoken of", () => {
+  test("are judged against the objective as a whole, without yearly metrics, when they last 90 days", () => {
     const record = recordOf([[outage(4, 0)], [outage(3, 0)], [], []], 0.9985, 90 * 24 * HOUR);
     const metrics = metricsOf(record);
-    // 99.85 % of 90 days allow 3.24 h, of a year 13.14 h.
+    // An objective of 99.85 % allows 3.24 h in 90 days, and 13.14 h in a year.
     expect(metrics.chance_of_meeting_objective).toMatchObject({
       estimate: 0.75,
       method: "share of histories of 90 days; Wilson score",
@@ -215,12 +217,13 @@ describe("histories of other lengths", () => {
   });
 });
 
-describe("replications to decide an objective", () => {
+describe("the number of replications needed to decide an objective", () => {
   const toDecide = (record: RunAccumulator) => metricsOf(record).replications_to_decide;
   const years = Array.from({ length: 40 }, (_, year) => [outage(8 + (year % 3), 0)]);
 
-  test("are told while it is undecided, and only then", () => {
-    // Nine hours on average, with a standard error of 0.13 h; 99.9 % allow 8.76, 99.8 % 17.5, 99.95 % 4.4.
+  test("is reported only while the objective is undecided", () => {
+    // Mean downtime is 9 h, with a standard error of 0.13 h. The budgets are 8.76 h at 99.9 %, 17.5 h at 99.8
+    // % and 4.4 h at 99.95 %.
     const undecided = toDecide(recordOf(years, 0.999));
     expect(undecided?.estimate).toBeGreaterThan(40);
     expect(undecided?.estimate).toBeLessThan(400);
@@ -228,7 +231,7 @@ describe("replications to decide an objective", () => {
     expect(toDecide(recordOf(years, 0.9995))).toBeUndefined();
   });
 
-  test("an objective of 100 % allows nothing, has no share of it left, and no number shows it", () => {
+  test("is NaN for an objective of 100 %, whose error budget is 0 and has no remaining share", () => {
     const none = recordOf(
       Array.from({ length: 5 }, () => []),
       1,
@@ -241,7 +244,7 @@ describe("replications to decide an objective", () => {
   });
 });
 
-test("the verdict needs the whole interval on one side", () => {
+test("decides an objective only if the whole interval is on one side of it", () => {
   const interval = {
     estimate: 0.99,
     lower: 0.98,
@@ -254,10 +257,10 @@ test("the verdict needs the whole interval on one side", () => {
   expect(verdictOf(interval, 0.981)).toBe("undecided");
   expect(verdictOf(interval, 0.995)).toBe("undecided");
   expect(verdictOf(interval, 0.996)).toBe("missed");
-  // From so few nothing follows, whatever the interval.
+  // Fewer than 20 observations decide nothing, whatever the interval.
   expect(verdictOf({ ...interval, observations: 19 }, 0.98)).toBe("undecided");
 });
 
-test("nothing is estimated from nothing", () => {
+test("estimates no services from zero replications", () => {
   expect(estimate(recordOf([]), 0.95).services).toEqual([]);
 });

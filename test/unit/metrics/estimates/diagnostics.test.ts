@@ -1,4 +1,7 @@
-/** `diagnostics` in run.json: all kinds of warnings, the same however the run was made. */
+/**
+ * Checks that `diagnostics` in run.json holds every kind of warning, and is the same however the run was
+ * started.
+ */
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import type { RunManifest } from "../../../../src/metrics/estimates/manifest.ts";
@@ -14,7 +17,7 @@ const { loadScenario, parseScenario, run }: typeof import("../../../../src/index
   `${REPOSITORY}/dist/src/index.js`
 );
 
-/** The only thing that fails is the feed, at its default rate. Nothing uses the UPS. */
+/** A scenario in which only the power feed fails, at its default rate, and nothing uses the UPS. */
 const SITE = `horizon: 100y
 domains: {feed: {}, ups: {failures: none}}
 clusters: {c: {platform: plain, hosts: {h: {count: 3, needs: feed, failures: none}}}}
@@ -42,7 +45,7 @@ test("a run lists its warnings by importance, derives the string fields and read
   expect(storedRun("run").diagnostics).toStrictEqual(run.diagnostics);
 });
 
-test("an interruption comes first", async () => {
+test("an interrupted run lists the interruption as its first warning", async () => {
   const result = await run(parseScenario(SITE), { workers: 1, signal: AbortSignal.abort() });
   expect(codesOf(result.run)).toEqual(["interrupted", "unused-domain", "single-point-of-failure"]);
 });
@@ -54,7 +57,7 @@ test("a scripted run has no statistical or default warnings", async () => {
   expect(codesOf(result.run)).toEqual(["unused-domain", "single-point-of-failure"]);
 });
 
-test("run, compare, resume from shards and the library store the same warnings, without folders", async () => {
+test("run, compare, resume from shards and the library store the same warnings, without absolute paths", async () => {
   mkdirSync(inFolder("site/parts"), { recursive: true });
   const file = inFolder("site/mine.yml");
   writeFileSync(inFolder("site/parts/estate.yaml"), SITE);
@@ -79,7 +82,7 @@ test("run, compare, resume from shards and the library store the same warnings, 
 });
 
 describe("a run that was stored without diagnostics", () => {
-  test.each(RELEASES)("by $release gets them from its strings", ({ release }) => {
+  test.each(RELEASES)("by release $release gets them from its warning strings", ({ release }) => {
     unpack(release, inFolder());
     const { warnings, diagnostics } = storedRun("run");
     expect(diagnostics.map(({ message }) => message)).toEqual(warnings);
@@ -89,7 +92,7 @@ describe("a run that was stored without diagnostics", () => {
     ]);
   });
 
-  test("keeps its interruption and single points of failure, but no statistics if it is scripted", () => {
+  test("keeps its interruption and single points of failure, but no statistical warnings if it is scripted", () => {
     unpack("0.2.0", inFolder());
     const stored = jsonIn(inFolder("corrected/run.json"));
     const changes = { interrupted: true, shared_fates: ["Nothing stands in for array."] };

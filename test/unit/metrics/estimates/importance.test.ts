@@ -1,13 +1,16 @@
-/** Intervals of importance, against derivatives taken numerically. */
+/** Checks the confidence intervals of importance measures against numerical derivatives. */
 import { expect, test } from "vitest";
 import { RunAccumulator } from "../../../../src/metrics/accumulators/run-accumulator.ts";
 import { importanceFor } from "../../../../src/metrics/estimates/importance.ts";
 import { studentQuantile } from "../../../../src/statistics/distributions.ts";
 import { ColumnLog } from "../../../../src/tables/column-log.ts";
 import { PARTS } from "../../../../src/tables/tables.ts";
-import { GivenSimulator, NAMELESS, YEAR } from "../../../support/simulator.ts";
+import { StubSimulator, STUB_MODEL, YEAR } from "../../../support/simulator.ts";
 
-/** Of each replication: downtime; time failed; critical, direct and contributing downtime, s. */
+/**
+ * One row per replication, in seconds: the downtime, the time for which the component was failed, and its
+ * critical, direct and contributing downtime.
+ */
 const ROWS = [
   [5000, 7000, 3000, 2000, 4500],
   [1000, 2500, 900, 400, 1000],
@@ -16,9 +19,9 @@ const ROWS = [
   [2600, 4000, 2600, 700, 2600],
 ];
 
-test("of risk achievement worth: the delta method for its logarithm", () => {
+test("the interval of risk achievement worth matches the delta method applied to its logarithm", () => {
   const record = new RunAccumulator({
-    ...NAMELESS,
+    ...STUB_MODEL,
     services: [{ name: "api", objective: Number.NaN }],
     causes: ["fault"],
     parts: ["disk"],
@@ -26,17 +29,17 @@ test("of risk achievement worth: the delta method for its logarithm", () => {
     warmUp: 0,
     horizon: YEAR,
   });
-  const others = new GivenSimulator((replication) => [{ duration: ROWS[replication][0], cause: 0 }]);
+  const simulator = new StubSimulator((replication) => [{ duration: ROWS[replication][0], cause: 0 }]);
   const parts = new ColumnLog(PARTS);
   ROWS.forEach(([, failed_s, critical_s, direct_s, contributing_s], replication) => {
-    others.run("", replication);
+    simulator.run("", replication);
     for (const cells of [{ service: -1 }, { service: 0, critical_s, direct_s, contributing_s }]) {
       const row = parts.add();
       for (const [name, value] of Object.entries({ replication, part: 0, failed_s, ...cells }))
         parts.columns[name as "failed_s"][row] = value;
     }
   });
-  record.add([...others.take().filter(({ table }) => table !== PARTS.name), parts.take()]);
+  record.add([...simulator.take().filter(({ table }) => table !== PARTS.name), parts.take()]);
   const [row] = importanceFor(0, record, 0.95);
 
   const n = ROWS.length;
@@ -46,10 +49,10 @@ test("of risk achievement worth: the delta method for its logarithm", () => {
   const logarithm = (cells: readonly number[], step: number) =>
     Math.log(worth(totals.map((total, column) => total + step * cells[column])));
   const slopes = ROWS.map((cells) => (logarithm(cells, 1e-4) - logarithm(cells, -1e-4)) / 2e-4);
-  const centre = slopes.reduce((sum, slope) => sum + slope, 0) / n;
-  const squares = slopes.reduce((sum, slope) => sum + (slope - centre) ** 2, 0);
-  const reach = studentQuantile(0.975, n - 1) * Math.sqrt((squares * n) / (n - 1));
+  const meanSlope = slopes.reduce((sum, slope) => sum + slope, 0) / n;
+  const squares = slopes.reduce((sum, slope) => sum + (slope - meanSlope) ** 2, 0);
+  const halfWidth = studentQuantile(0.975, n - 1) * Math.sqrt((squares * n) / (n - 1));
   expect(row.risk_achievement_worth).toBeCloseTo(worth(totals), 9);
-  expect(Math.log(row.risk_achievement_worth_upper / row.risk_achievement_worth)).toBeCloseTo(reach, 6);
-  expect(Math.log(row.risk_achievement_worth / row.risk_achievement_worth_lower)).toBeCloseTo(reach, 6);
+  expect(Math.log(row.risk_achievement_worth_upper / row.risk_achievement_worth)).toBeCloseTo(halfWidth, 6);
+  expect(Math.log(row.risk_achievement_worth / row.risk_achievement_worth_lower)).toBeCloseTo(halfWidth, 6);
 });

@@ -1,4 +1,4 @@
-/** A result read from a folder is the one that was computed. */
+/** Checks that a result read from a folder equals the result that was computed. */
 import { describe, expect, test } from "vitest";
 import { readResult } from "../../../../src/metrics/estimates/read.ts";
 import { readManifest } from "../../../../src/metrics/estimates/read-manifest.ts";
@@ -15,8 +15,8 @@ async function resultIn(folder: string): Promise<Result> {
 }
 
 /**
- * Tenants alike, placement rules, costs, a service that is never down, and one that a single part decides, so that nothing
- * would be left of its downtime without it.
+ * A scenario with identical tenants, placement rules, costs, a service that is never down, and a service
+ * whose downtime all comes from one component.
  */
 const EVERYTHING = `
 horizon: 2y
@@ -39,18 +39,18 @@ services:
   tenant: {count: 3, quorum: {etcd: etcd}, needs: 1 of api, objective: 99.9%}
 `;
 
-describe("written, read, equal", () => {
+describe("a stored result", () => {
   test.each([
     ["a small run", TWO_OF_THREE],
     ["histories shorter than a year", TWO_OF_THREE.replace("horizon: 2y", "horizon: 90d")],
     ["everything that a result can have", EVERYTHING],
-  ])("%s", async (_, text) => {
+  ])("is read back unchanged for %s", async (_, text) => {
     const { result } = await runInto(inFolder("run"), text);
     expect(result.services.length).toBeGreaterThan(1);
     expect(await resultIn(inFolder("run"))).toEqual(result);
   });
 
-  test("a single replication, of which most is not known", async () => {
+  test("is read back unchanged for a single replication, where most estimates are missing", async () => {
     const { result } = await runInto(inFolder("run"), TWO_OF_THREE, { replications: 1 });
     expect(await resultIn(inFolder("run"))).toEqual(result);
   });

@@ -1,4 +1,7 @@
-/** What holds for every chart: clean text, the same bytes each time, nothing of a name ever becomes markup. */
+/**
+ * Checks what must hold for every chart: legible text, deterministic output, and names that never become
+ * markup.
+ */
 
 import { describe, expect, test } from "vitest";
 import { drawIntervals, drawShares, drawSurvival, drawYears } from "../../../../src/report/charts/index.ts";
@@ -7,7 +10,7 @@ import { widthOf } from "../../../../src/report/svg/text.ts";
 import { HOSTILE, read } from "./read-chart.ts";
 import { allElements, parseXml, type XmlElement } from "./strict-xml.ts";
 
-/** Every chart with names in all places where names go. */
+/** Draws every kind of chart, using `names` wherever a chart takes text. */
 function drawAll(names: readonly string[], id: string): Record<string, string> {
   const [a, b = a, c = a] = names;
   const words = { title: a, description: b };
@@ -17,7 +20,7 @@ function drawAll(names: readonly string[], id: string): Record<string, string> {
     { x: 5, share: 0.5, lower: 0.4, upper: 0.6 },
     { x: 50, share: 0, lower: 0, upper: 0.1 },
   ];
-  const all = {
+  const charts = {
     intervals: drawIntervals({
       ...words,
       id: `${id}-intervals`,
@@ -40,7 +43,7 @@ function drawAll(names: readonly string[], id: string): Record<string, string> {
       variants: names.map((name) => ({ label: name, downtimes: [0, 5, 400] })),
     }),
   };
-  return all as Record<string, string>;
+  return charts as Record<string, string>;
 }
 
 const plain = Object.entries(drawAll(["one", "two", "three"], "a"));
@@ -55,8 +58,8 @@ const ATTRIBUTES = new Set(
   ].flatMap((names) => names.split(" ")),
 );
 
-describe.each(plain)("%s", (_, chart) => {
-  test("is two pictures with a name and a description", () => {
+describe.each(plain)("the %s chart", (_, chart) => {
+  test("has a wide and a narrow image, each with a title and a description", () => {
     const root = parseXml(chart);
     const sizes = (root.children as XmlElement[]).map((svg) => {
       const [title, description] = svg.children as XmlElement[];
@@ -75,7 +78,7 @@ describe.each(plain)("%s", (_, chart) => {
     expect(read(chart).narrow.width).toBeLessThanOrEqual(328);
   });
 
-  test("colours come from the page alone", () => {
+  test("uses only the page's theme colors", () => {
     const known = new Set(["none", "currentColor", ...Object.keys(LIGHT).map((name) => `var(--${name})`)]);
     const used = allElements(parseXml(chart)).flatMap(({ attributes }) =>
       ["fill", "stroke"].flatMap((name) => attributes.get(name) ?? []),
@@ -83,7 +86,7 @@ describe.each(plain)("%s", (_, chart) => {
     expect(used.filter((color) => !known.has(color))).toEqual([]);
   });
 
-  test("text is never smaller than 12 px", () => {
+  test("has no text smaller than 12 px", () => {
     const sizes = allElements(parseXml(chart)).flatMap(({ attributes }) => attributes.get("font-size") ?? []);
     expect(Math.min(...sizes.map(Number))).toBeGreaterThanOrEqual(12);
   });
@@ -91,8 +94,8 @@ describe.each(plain)("%s", (_, chart) => {
 
 const LONG = ["a".repeat(60), "one more", "words that are many, ".repeat(6)];
 
-describe.each([...plain, ...Object.entries(drawAll(LONG, "a"))])("%s", (_, chart) => {
-  test("texts are within the canvas, and no two meet", () => {
+describe.each([...plain, ...Object.entries(drawAll(LONG, "a"))])("the %s chart", (_, chart) => {
+  test("keeps all text within the canvas, without overlaps", () => {
     for (const { texts, width: canvas } of Object.values(read(chart))) {
       const boxes = texts.map(({ text, x, y, anchor, size, isBold }) => {
         const width = widthOf(text, { size, isBold });
@@ -100,36 +103,36 @@ describe.each([...plain, ...Object.entries(drawAll(LONG, "a"))])("%s", (_, chart
         return { text, left, right: left + width, top: y - size / 2, bottom: y + size / 2 };
       });
       expect(boxes.filter(({ left, right }) => left < -0.1 || right > canvas + 0.1)).toEqual([]);
-      const meeting = boxes.flatMap((a, i) =>
+      const overlaps = boxes.flatMap((a, i) =>
         boxes
           .slice(i + 1)
           .filter((b) => a.left < b.right + 4 && b.left < a.right + 4 && a.top < b.bottom && b.top < a.bottom)
           .map((b) => [a.text, b.text]),
       );
-      expect(meeting).toEqual([]);
+      expect(overlaps).toEqual([]);
     }
   });
 });
 
-describe.each(hostile)("%s with hostile names", (_, chart) => {
-  test("has only the elements and attributes a chart has", () => {
+describe.each(hostile)("the %s chart with hostile names", (_, chart) => {
+  test("has only the allowed elements and attributes", () => {
     const elements = allElements(parseXml(chart));
     expect(elements.map(({ name }) => name).filter((name) => !ELEMENTS.includes(name))).toEqual([]);
     const attributes = elements.flatMap((element) => [...element.attributes.keys()]);
     expect(attributes.filter((name) => !ATTRIBUTES.has(name))).toEqual([]);
   });
 
-  test("has no number that is none", () => {
+  test("contains no NaN, Infinity, undefined or null", () => {
     expect(chart).not.toMatch(/NaN|Infinity|undefined|null/);
   });
 });
 
-test("the same bytes each time, whatever was drawn before", () => {
+test("charts are byte-identical each time, whatever was drawn before", () => {
   expect(Object.entries(drawAll(HOSTILE, "a"))).toEqual(hostile);
   expect(Object.entries(drawAll(["one", "two", "three"], "a"))).toEqual(plain);
 });
 
-test("ids of two sets of charts on a page are all different, and begin with the chart's", () => {
+test("two sets of charts on one page have unique element ids that begin with their chart's id", () => {
   const page = [...plain, ...Object.entries(drawAll(["one"], "b"))].map(([, chart]) => chart).join("");
   const ids = [...page.matchAll(/ id="([^"]*)"/g)].map(([, id]) => id);
   expect(ids).toHaveLength(2 * 4 * 2 * 2);
@@ -137,25 +140,25 @@ test("ids of two sets of charts on a page are all different, and begin with the 
   expect(ids.every((id) => /^[ab]-(intervals|shares|survival|years)-/.test(id))).toBe(true);
 });
 
-test("both themes have all colours", () => {
+test("the light and dark themes define the same colors", () => {
   expect(Object.keys(DARK)).toEqual(Object.keys(LIGHT));
 });
 
 describe.each([
   ["light", LIGHT],
   ["dark", DARK],
-])("contrast, %s", (_, colors) => {
-  test.each(["ink", "quiet", "accent", "good", "bad", "warn"])("%s is readable as text", (name) => {
+])("in the %s theme", (_, colors) => {
+  test.each(["ink", "quiet", "accent", "good", "bad", "warn"])("%s has a contrast of at least 4.5 as text", (name) => {
     expect(contrast(colors[name], colors.paper)).toBeGreaterThanOrEqual(4.5);
     expect(contrast(colors[name], colors.wash)).toBeGreaterThanOrEqual(4.5);
   });
 
-  test.each(["bar", ...[1, 2, 3, 4, 5, 6].map((n) => `series-${n}`)])("%s can be seen", (name) => {
+  test.each(["bar", ...[1, 2, 3, 4, 5, 6].map((n) => `series-${n}`)])("%s has a contrast of at least 3 as a graphic", (name) => {
     expect(contrast(colors[name], colors.paper)).toBeGreaterThanOrEqual(3);
   });
 });
 
-/** WCAG 2.2, "contrast ratio" of two colours such as #1c2329. */
+/** Returns the WCAG 2.2 contrast ratio of two colors written like #1c2329. */
 function contrast(a: string, b: string): number {
   const [low, high] = [luminance(a), luminance(b)].sort((x, y) => x - y);
   return (high + 0.05) / (low + 0.05);

@@ -6,9 +6,9 @@ import { widthOf } from "../../../../src/report/svg/text.ts";
 import { axisFrom, type Drawing, find, HOSTILE, numbers, read, textAt } from "./read-chart.ts";
 import { allElements, type XmlElement } from "./strict-xml.ts";
 
-const WORDS = { id: "chart", title: "A title", description: "A description." };
+const LABELS = { id: "chart", title: "A title", description: "A description." };
 const PLAIN: Omit<IntervalChart, "rows"> = {
-  ...WORDS,
+  ...LABELS,
   scale: "duration",
   axis: "per year",
   reference: "allowed",
@@ -18,20 +18,20 @@ function draw(chart: Partial<IntervalChart> & Pick<IntervalChart, "rows">): Draw
   return read(drawIntervals({ ...PLAIN, ...chart })).wide;
 }
 
-/** Bars of rows, from the top: lines that lie, other than grid lines. */
+/** Returns the interval bars from top to bottom, which are the horizontal lines of the drawing. */
 function bars(drawing: Drawing) {
   return find(drawing, "line")
     .map((line) => numbers(line, "x1", "x2", "y1", "y2"))
     .filter(([x1, x2, y1, y2]) => y1 === y2 && x1 !== x2);
 }
 
-describe("what stands where", () => {
+describe("the layout of an interval chart", () => {
   const rows = [
     { label: "one", estimate: 2, lower: 1, upper: 4 },
     { label: "two", estimate: 7.5, lower: 6.25, upper: 10 },
   ];
 
-  test("dots, bars and their ends are where the labels of the axis say", () => {
+  test("places dots and bar ends at the positions that the axis labels indicate", () => {
     for (const drawing of Object.values(read(drawIntervals({ ...PLAIN, rows })))) {
       const toPx = axisFrom(drawing, ["2 s", 2], ["8 s", 8]);
       const dots = find(drawing, "circle").map((dot) => numbers(dot, "cx", "cy"));
@@ -48,7 +48,7 @@ describe("what stands where", () => {
     }
   });
 
-  test("a label stands in the line of its dot, or above it on a narrow page", () => {
+  test("puts a label level with its dot, or above it in the narrow drawing", () => {
     const { wide, narrow } = read(drawIntervals({ ...PLAIN, rows }));
     const dots = (drawing: Drawing) => find(drawing, "circle").map((dot) => numbers(dot, "cy")[0]);
     expect(textAt(wide, "two").y).toBe(dots(wide)[1]);
@@ -56,7 +56,7 @@ describe("what stands where", () => {
     expect(textAt(narrow, "two").y).toBeLessThan(dots(narrow)[1]);
   });
 
-  test("a row has a line at its own reference, and the label of all stands above the first", () => {
+  test("draws each row's reference line, with one shared label above the first", () => {
     const compared = [rows[0], { ...rows[1], reference: 5 }, { ...rows[1], reference: 3 }];
     for (const drawing of Object.values(read(drawIntervals({ ...PLAIN, rows: compared })))) {
       const toPx = axisFrom(drawing, ["2 s", 2], ["8 s", 8]);
@@ -72,7 +72,7 @@ describe("what stands where", () => {
     }
   });
 
-  test("on a narrow page references keep clear of the labels and values above the bars", () => {
+  test("keeps reference lines clear of labels and values in the narrow drawing", () => {
     const compared = rows.map((row) => ({ ...row, value: "10 min", reference: 9.9 }));
     const { narrow } = read(drawIntervals({ ...PLAIN, rows: compared }));
     const words = narrow.texts.filter(({ text }) => ["one", "two", "10 min"].includes(text));
@@ -82,18 +82,18 @@ describe("what stands where", () => {
     }
   });
 
-  test("without references there is no label of them", () => {
+  test("omits the reference label if no row has a reference", () => {
     expect(draw({ rows }).texts.map(({ text }) => text)).not.toContain("allowed");
   });
 
-  test("a reference beyond all rows is on the axis too", () => {
+  test("extends the axis to a reference outside the range of the rows", () => {
     const drawing = draw({ rows: [{ ...rows[0], reference: -20 }] });
     const [line] = find(drawing, "line", { stroke: "var(--ink)" });
     const toPx = axisFrom(drawing, ["−20 s", -20], ["0", 0]);
     expect(Math.abs(numbers(line, "x1")[0] - toPx(-20))).toBeLessThan(0.2);
   });
 
-  test("groups are headings above their rows, once each", () => {
+  test("prints each group's heading once, above its rows", () => {
     const grouped = ["api", "api", "database"].map((group, i) => ({ ...rows[0], label: `row ${i}`, group }));
     const drawing = draw({ rows: grouped });
     const order = drawing.texts
@@ -103,14 +103,14 @@ describe("what stands where", () => {
     expect(order).toEqual(["api", "row 0", "row 1", "database", "row 2"]);
   });
 
-  test("verdicts have their colours, and undecided is hollow", () => {
+  test("colors dots by verdict, and leaves an undecided dot hollow", () => {
     const verdicts = ["good", "bad", "undecided"] as const;
     const drawing = draw({ rows: verdicts.map((verdict) => ({ ...rows[0], verdict })) });
-    const looks = find(drawing, "circle").map(({ attributes }) => [
+    const styles = find(drawing, "circle").map(({ attributes }) => [
       attributes.get("stroke"),
       attributes.get("fill"),
     ]);
-    expect(looks).toEqual([
+    expect(styles).toEqual([
       ["var(--good)", "var(--good)"],
       ["var(--bad)", "var(--bad)"],
       ["var(--quiet)", "var(--paper)"],
@@ -118,8 +118,8 @@ describe("what stands where", () => {
   });
 });
 
-describe("axes", () => {
-  test("durations have ticks at round times", () => {
+describe("an axis", () => {
+  test("of durations has ticks at round times", () => {
     const rows = [{ label: "a", estimate: -1000, lower: -4000, upper: 8000 }];
     const drawing = draw({ rows, scale: "duration" });
     const toPx = axisFrom(drawing, ["0", 0], ["1 h", 3600]);
@@ -128,32 +128,32 @@ describe("axes", () => {
     expect(Math.abs(numbers(find(drawing, "circle")[0], "cx")[0] - toPx(-1000))).toBeLessThan(0.2);
   });
 
-  test("every nine of availability has the same room", () => {
+  test("of availability gives each nine the same width", () => {
     const rows = [{ label: "a", estimate: 0.9995, lower: 0.985, upper: 0.99995 }];
     const drawing = draw({ rows, scale: "availability" });
     const toPx = axisFrom(drawing, ["99 %", 2], ["99.9 %", 3]);
     expect(Math.abs(textAt(drawing, "99.99 %").x - toPx(4))).toBeLessThan(0.3);
-    // -log10 of 0.0005 is 3.30103, of 0.015 1.82391, of 0.00005 4.30103.
+    // -log10 is 3.30103 for 0.0005, 1.82391 for 0.015 and 4.30103 for 0.00005.
     expect(Math.abs(numbers(find(drawing, "circle")[0], "cx")[0] - toPx(3.30103))).toBeLessThan(0.3);
     const [x1, x2] = bars(drawing)[0];
     expect(Math.abs(x1 - toPx(1.82391))).toBeLessThan(0.3);
     expect(Math.abs(x2 - toPx(4.30103))).toBeLessThan(0.3);
   });
 
-  test("a narrow range of availability has ticks too", () => {
+  test("has at least two ticks even for a narrow range of availability", () => {
     const rows = [{ label: "a", estimate: 0.99988, lower: 0.99987, upper: 0.99989 }];
     const ticks = draw({ rows, scale: "availability" }).texts.filter(({ text }) => text.endsWith("%"));
     expect(ticks.length).toBeGreaterThanOrEqual(2);
   });
 });
 
-describe("bounds that are open", () => {
+describe("an open interval", () => {
   const closed = { label: "closed", estimate: 5, lower: 4, upper: 6 };
 
   test.each([
     ["null", null],
     ["infinite", Number.POSITIVE_INFINITY],
-  ])("%s: the bar runs beyond all that is known and ends in an arrow, without a cap", (_, upper) => {
+  ])("whose upper bound is %s extends past all finite values and ends in an arrow instead of a cap", (_, upper) => {
     const drawing = draw({ rows: [closed, { label: "open", estimate: 5, lower: 4, upper }] });
     const toPx = axisFrom(drawing, ["4 s", 4], ["6 s", 6]);
     const [, [, x2, y]] = bars(drawing);
@@ -167,13 +167,13 @@ describe("bounds that are open", () => {
     expect(arrows[0]).toContain(`M${x2},${y - 5}l9,5`);
   });
 
-  test("to the left there is an arrow as well", () => {
+  test("has an arrow on the left if it has no lower bound", () => {
     const drawing = draw({ rows: [{ label: "open", estimate: 5, lower: null, upper: 6 }] });
     const [[x1, , y]] = bars(drawing);
     expect(find(drawing, "path")[0].attributes.get("d")).toContain(`M${x1},${y - 5}l-9,5`);
   });
 
-  test("of which nothing is known run from edge to edge", () => {
+  test("has two arrows and no dot if neither its bounds nor its estimate are finite", () => {
     const drawing = draw({
       rows: [{ label: "past", estimate: Number.POSITIVE_INFINITY, lower: null, upper: null }],
     });
@@ -182,7 +182,7 @@ describe("bounds that are open", () => {
     textAt(drawing, "0");
   });
 
-  test("an availability of 1 has no dot, only what it is above", () => {
+  test("has a bar but no dot for an availability of 1", () => {
     const rows = [{ label: "no outage seen", estimate: 1, lower: 0.9999, upper: 1 }];
     const drawing = draw({ rows, scale: "availability" });
     expect(find(drawing, "circle")).toHaveLength(0);
@@ -190,18 +190,18 @@ describe("bounds that are open", () => {
   });
 });
 
-test("a detail without room is left out", () => {
+test("omits a detail that does not fit", () => {
   const row = { label: "a", estimate: 1, lower: 0, upper: 2, value: "w".repeat(24), detail: "0 … 2 s" };
   expect(draw({ rows: [row] }).texts.map(({ text }) => text)).not.toContain("…");
 });
 
-test("nothing to draw is undefined", () => {
+test("returns undefined if there is nothing to draw", () => {
   expect(drawIntervals({ ...PLAIN, rows: [] })).toBeUndefined();
   const rows = [{ label: "a", estimate: Number.NaN, lower: 0, upper: 1 }];
   expect(drawIntervals({ ...PLAIN, rows })).toBeUndefined();
 });
 
-test("a chart without a proper id is a defect of the caller", () => {
+test("throws if the chart's id is invalid", () => {
   const rows = [{ label: "a", estimate: 1, lower: 0, upper: 2 }];
   expect(() => drawIntervals({ ...PLAIN, rows, id: 'a" onload="' })).toThrow("id");
 });
@@ -222,15 +222,15 @@ const row = fc
     label: fc.constantFrom(...HOSTILE),
     value: fc.constantFrom(...HOSTILE),
   })
-  .map((one) => ({ ...one, group: one.label, detail: one.value }));
+  .map((entry) => ({ ...entry, group: entry.label, detail: entry.value }));
 
-test("whatever the values and names, all is finite, within the canvas, and no two labels of the axis meet", () => {
+test("keeps coordinates finite and within the canvas, and axis labels apart, for arbitrary values and names", () => {
   fc.assert(
     fc.property(
       fc.array(row, { minLength: 1, maxLength: 6 }),
       fc.option(value, { nil: undefined }),
       (rows, reference) => {
-        const compared = rows.map((one) => ({ ...one, ...(reference !== undefined && { reference }) }));
+        const compared = rows.map((entry) => ({ ...entry, ...(reference !== undefined && { reference }) }));
         const chart = { ...PLAIN, rows: compared, axis: "the axis", reference: HOSTILE[rows.length] };
         for (const drawing of Object.values(read(drawIntervals(chart)))) checkDrawing(drawing);
       },
@@ -249,10 +249,10 @@ function checkDrawing(drawing: Drawing): void {
     expect(Number(place)).toBeLessThanOrEqual(Math.max(width, height) + 1);
   }
   for (const { text, x, anchor, size } of texts) {
-    const room = widthOf(text, { size });
-    const left = anchor === "start" ? x : anchor === "end" ? x - room : x - room / 2;
+    const textWidth = widthOf(text, { size });
+    const left = anchor === "start" ? x : anchor === "end" ? x - textWidth : x - textWidth / 2;
     expect(left).toBeGreaterThan(-30);
-    expect(left + room).toBeLessThan(width + 30);
+    expect(left + textWidth).toBeLessThan(width + 30);
   }
   const axis = texts.filter(({ text, y }) => /^[−\d]/.test(text) && y > height - 44 && y < height - 20);
   const ends = axis

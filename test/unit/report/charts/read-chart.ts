@@ -1,4 +1,4 @@
-/** A chart read back from its SVG: what stands where. */
+/** Test helpers that parse a chart's SVG to find the positions of its elements. */
 import { allElements, parseXml, textOf, type XmlElement } from "./strict-xml.ts";
 
 export interface Point {
@@ -11,7 +11,7 @@ export interface Text extends Point {
   readonly anchor: "start" | "middle" | "end";
   readonly size: number;
   readonly isBold: boolean;
-  /** What is shown in full when pointed at. */
+  /** The full text, which is shown as a tooltip. */
   readonly full: string | undefined;
 }
 
@@ -23,13 +23,13 @@ export interface Drawing {
   readonly elements: readonly Drawn[];
 }
 
-/** An element with the attributes it inherits. */
+/** An SVG element, with the attributes that it sets or inherits. */
 export interface Drawn {
   readonly name: string;
   readonly attributes: ReadonlyMap<string, string>;
 }
 
-/** The wide and the narrow drawing. */
+/** Parses a chart into its wide and narrow drawings. */
 export function read(chart: string | undefined): { wide: Drawing; narrow: Drawing } {
   const root = parseXml(chart ?? "");
   const [wide, narrow] = root.children as XmlElement[];
@@ -69,12 +69,12 @@ function textsIn(svg: XmlElement): Text[] {
   });
 }
 
-/** Numbers of an element, by attribute. */
+/** Returns the numeric values of an element's attributes `names`. */
 export function numbers(drawn: Drawn, ...names: string[]): number[] {
   return names.map((name) => Number(drawn.attributes.get(name)));
 }
 
-/** Elements of a name with these attributes, their own or inherited. */
+/** Returns the elements with the tag `name` that set or inherit all of `attributes`. */
 export function find(drawing: Drawing, name: string, attributes: Record<string, string> = {}): Drawn[] {
   return drawing.elements.filter(
     (element) =>
@@ -84,12 +84,15 @@ export function find(drawing: Drawing, name: string, attributes: Record<string, 
 }
 
 export function textAt(drawing: Drawing, text: string): Text {
-  const found = drawing.texts.find((one) => one.text === text);
-  if (found === undefined) throw new Error(`no text ${text} among ${drawing.texts.map((one) => one.text)}`);
+  const found = drawing.texts.find((label) => label.text === text);
+  if (found === undefined) throw new Error(`no text ${text} among ${drawing.texts.map((label) => label.text)}`);
   return found;
 }
 
-/** The x axis as its labels say it: where the value of a label stands, what is between by interpolation. */
+/**
+ * Returns a function from value to x coordinate, interpolated linearly between two axis labels. `a` and `b`
+ * are each a label's text and its value.
+ */
 export function axisFrom(
   drawing: Drawing,
   a: [string, number],
@@ -99,7 +102,7 @@ export function axisFrom(
   return (value) => xa + ((value - a[1]) / (b[1] - a[1])) * (xb - xa);
 }
 
-/** Corners of a path of straight lines. */
+/** Returns the vertices of a path that consists of straight segments. */
 export function corners(path: Drawn): Point[] {
   const d = path.attributes.get("d") ?? "";
   return [...d.matchAll(/[ML](-?[\d.]+),(-?[\d.]+)/g)].map(([, x, y]) => ({ x: Number(x), y: Number(y) }));

@@ -14,7 +14,7 @@ const ROWS = [
   { label: "storage", estimate: 0, lower: 0, upper: 0.05, value: "none seen", detail: "below 5 %" },
 ];
 
-test("bars begin at zero and end at their share, whiskers at their bounds, in both drawings", () => {
+test("bars run from zero to their share, and whiskers between their bounds, in both drawings", () => {
   for (const drawing of Object.values(read(drawShares({ ...CHART, rows: ROWS })))) {
     const toPx = axisFrom(drawing, ["0 %", 0], ["100 %", 1]);
     const bars = find(drawing, "rect", { fill: "var(--bar)" });
@@ -34,7 +34,7 @@ test("bars begin at zero and end at their share, whiskers at their bounds, in bo
   }
 });
 
-test("labels left, shares right, details only where there is room", () => {
+test("labels are on the left and shares on the right, and details appear only in the wide drawing", () => {
   const { wide, narrow } = read(drawShares({ ...CHART, rows: ROWS }));
   expect(textAt(wide, "hosts")).toMatchObject({ x: 0, anchor: "start" });
   expect(textAt(wide, "25 %").x).toBeGreaterThan(textAt(wide, "100 %").x);
@@ -45,7 +45,7 @@ test("labels left, shares right, details only where there is room", () => {
   expect(narrow.texts.map(({ text }) => text)).not.toContain("20 … 30 %");
 });
 
-test("small shares fill the room there is", () => {
+test("the axis is scaled so that small shares fill the available width", () => {
   const rows = [{ label: "a", estimate: 0.02, lower: 0.01, upper: 0.03, value: "2 %" }];
   const { wide } = read(drawShares({ ...CHART, rows }));
   const toPx = axisFrom(wide, ["0 %", 0], ["1 %", 0.01]);
@@ -54,7 +54,7 @@ test("small shares fill the room there is", () => {
   expect(width).toBeGreaterThan(200);
 });
 
-test("all zero and open bounds are drawn, nothing is not", () => {
+test("draws zero shares and clamps open bounds to the axis, but returns undefined without a valid row", () => {
   const zero = { label: "a", estimate: 0, lower: 0, upper: 0, value: "0 %" };
   const none = read(drawShares({ ...CHART, rows: [zero] })).wide;
   expect(find(none, "rect")).toHaveLength(1);

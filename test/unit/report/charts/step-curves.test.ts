@@ -1,13 +1,19 @@
-/** Survival of outages and downtime of years: both are curves that fall in steps over a logarithmic axis. */
+/**
+ * Tests the survival curve of outages and the curve of yearly downtime. Both are decreasing step functions on
+ * a logarithmic axis.
+ */
 
 import { describe, expect, test } from "vitest";
 import { drawSurvival, drawYears } from "../../../../src/report/charts/index.ts";
 import { corners, type Drawing, find, numbers, type Point, read, textAt } from "./read-chart.ts";
 
-const WORDS = { id: "curve", title: "A curve", description: "As told." };
+const LABELS = { id: "curve", title: "A curve", description: "As told." };
 const AXIS = "share that lasts longer";
 
-/** Where a time, s, and a share stand, as the labels of the axes say. */
+/**
+ * Returns functions from a time in seconds to x, and from a share to y, derived from the positions of the
+ * axis labels.
+ */
 function scales(drawing: Drawing, a: [string, number], b: [string, number], top: [string, number]) {
   const [xa, xb] = [textAt(drawing, a[0]).x, textAt(drawing, b[0]).x];
   const [y0, y1] = [textAt(drawing, "0 %").y, textAt(drawing, top[0]).y];
@@ -21,20 +27,20 @@ function lines(drawing: Drawing): Point[][] {
   return find(drawing, "path", { fill: "none" }).map(corners);
 }
 
-/** Height of a curve at x: that of its last corner at or before it. */
+/** Returns the y coordinate of a step curve at `x`, which is that of its last vertex at or before `x`. */
 function heightAt(curve: readonly Point[], x: number): number {
   return curve.findLast((corner) => corner.x <= x)?.y ?? Number.NaN;
 }
 
-describe("survival", () => {
+describe("the survival chart", () => {
   const points = [
     { x: 20, share: 0.75, lower: 0.6, upper: 0.9 },
     { x: 120, share: 0.25, lower: 0.1, upper: 0.4 },
     { x: 5000, share: 0, lower: 0, upper: 0.2 },
   ];
 
-  test("the curve falls where outages end, to the share that is left, in both drawings", () => {
-    const chart = drawSurvival({ ...WORDS, axis: AXIS, curves: [{ label: "", points }] });
+  test("steps down to the remaining share at each outage duration, in both drawings", () => {
+    const chart = drawSurvival({ ...LABELS, axis: AXIS, curves: [{ label: "", points }] });
     for (const drawing of Object.values(read(chart))) {
       const { x, y } = scales(drawing, ["1 min", 60], ["1 h", 3600], ["100 %", 1]);
       const [curve] = lines(drawing);
@@ -48,8 +54,8 @@ describe("survival", () => {
     }
   });
 
-  test("the band lies between the bounds", () => {
-    const { wide } = read(drawSurvival({ ...WORDS, axis: AXIS, curves: [{ label: "", points }] }));
+  test("draws the confidence band between the bounds", () => {
+    const { wide } = read(drawSurvival({ ...LABELS, axis: AXIS, curves: [{ label: "", points }] }));
     const { y } = scales(wide, ["1 min", 60], ["1 h", 3600], ["100 %", 1]);
     const [band] = find(wide, "path", { fill: "var(--series-1)" }).map(corners);
     const heights = new Set(band.map((corner) => corner.y));
@@ -58,29 +64,29 @@ describe("survival", () => {
     }
   });
 
-  test("a curve without a name takes no room above the chart", () => {
+  test("reserves no legend space for an unlabeled curve", () => {
     const height = (label: string) =>
-      read(drawSurvival({ ...WORDS, axis: AXIS, curves: [{ label, points }] })).wide.height;
+      read(drawSurvival({ ...LABELS, axis: AXIS, curves: [{ label, points }] })).wide.height;
     expect(height("")).toBeLessThan(height("a name"));
   });
 
-  test("a curve with a point that has no bounds has no band", () => {
+  test("draws no band if any point lacks bounds", () => {
     const curves = [{ label: "", points: [...points, { x: 6000, share: 0 }] }];
-    const { wide } = read(drawSurvival({ ...WORDS, axis: AXIS, curves }));
+    const { wide } = read(drawSurvival({ ...LABELS, axis: AXIS, curves }));
     expect(find(wide, "path", { fill: "var(--series-1)" })).toHaveLength(0);
   });
 
-  test("no two of twelve curves look alike, and the key has the look of each", () => {
+  test("gives twelve curves distinct line styles, which the legend repeats", () => {
     const curves = Array.from({ length: 12 }, (_, i) => ({ label: `variant ${i}`, points }));
-    const { wide } = read(drawSurvival({ ...WORDS, axis: AXIS, curves }));
-    const look = ({ attributes }: { attributes: ReadonlyMap<string, string> }) =>
+    const { wide } = read(drawSurvival({ ...LABELS, axis: AXIS, curves }));
+    const styleOf = ({ attributes }: { attributes: ReadonlyMap<string, string> }) =>
       `${attributes.get("stroke")} ${attributes.get("stroke-dasharray")}`;
-    const drawn = find(wide, "path", { fill: "none" }).map(look);
+    const drawn = find(wide, "path", { fill: "none" }).map(styleOf);
     expect(new Set(drawn).size).toBe(12);
     const dashes = drawn.slice(0, 6).map((text) => text.split(" ").slice(1).join(" "));
     expect(new Set(dashes).size).toBe(6);
     const samples = find(wide, "line", { "stroke-width": "2" }).map((line) => ({
-      look: look(line),
+      look: styleOf(line),
       at: numbers(line, "x2", "y1"),
     }));
     for (const [i, { label }] of curves.entries()) {
@@ -90,9 +96,9 @@ describe("survival", () => {
     }
   });
 
-  test("of many points no step is moved by a pixel, and the path stays short", () => {
+  test("simplifies 20,000 points to a short path without moving a step by more than a pixel", () => {
     const many = Array.from({ length: 20_000 }, (_, i) => ({ x: 1 + i * 3, share: 1 - (i + 1) / 20_000 }));
-    const { wide } = read(drawSurvival({ ...WORDS, axis: AXIS, curves: [{ label: "", points: many }] }));
+    const { wide } = read(drawSurvival({ ...LABELS, axis: AXIS, curves: [{ label: "", points: many }] }));
     const { x, y } = scales(wide, ["1 min", 60], ["1 h", 3600], ["100 %", 1]);
     const [curve] = lines(wide);
     expect(curve.length).toBeLessThan(1500);
@@ -105,20 +111,20 @@ describe("survival", () => {
     }
   });
 
-  test("a single duration is drawn; none, or none above zero, is not", () => {
-    const one = (x: number) => [{ label: "a", points: [{ x, share: 0 }] }];
-    expect(lines(read(drawSurvival({ ...WORDS, axis: AXIS, curves: one(42) })).wide)).toHaveLength(1);
-    for (const curves of [[], [{ label: "a", points: [] }], one(0)]) {
-      expect(drawSurvival({ ...WORDS, axis: AXIS, curves })).toBeUndefined();
+  test("draws a single duration, but nothing if no duration is above zero", () => {
+    const singlePoint = (x: number) => [{ label: "a", points: [{ x, share: 0 }] }];
+    expect(lines(read(drawSurvival({ ...LABELS, axis: AXIS, curves: singlePoint(42) })).wide)).toHaveLength(1);
+    for (const curves of [[], [{ label: "a", points: [] }], singlePoint(0)]) {
+      expect(drawSurvival({ ...LABELS, axis: AXIS, curves })).toBeUndefined();
     }
   });
 
-  test.each([1e-9, 0.4, 15, 900, 86_400, 4e7, 1e12])("durations of %d s have labels on the axis", (x) => {
+  test.each([1e-9, 0.4, 15, 900, 86_400, 4e7, 1e12])("labels the axis for durations of %d s", (x) => {
     const points = [
       { x, share: 0.5 },
       { x: x * 1.01, share: 0 },
     ];
-    const { wide } = read(drawSurvival({ ...WORDS, axis: AXIS, curves: [{ label: "", points }] }));
+    const { wide } = read(drawSurvival({ ...LABELS, axis: AXIS, curves: [{ label: "", points }] }));
     expect(wide.texts.filter(({ y }) => y > wide.height - 40 && y < wide.height - 20).length).toBeGreaterThan(
       1,
     );
@@ -126,12 +132,12 @@ describe("survival", () => {
   });
 });
 
-describe("years", () => {
-  // 72 years without, 20 with ten minutes, 8 with ten hours.
+describe("the chart of yearly downtime", () => {
+  // There are 72 years without downtime, 20 with ten minutes and 8 with ten hours.
   const downtimes = Array.from({ length: 100 }, (_, i) => (i % 25 < 18 ? 0 : i % 25 < 23 ? 600 : 36_000));
 
-  test("the curve begins at the share of years with any downtime and falls at each", () => {
-    const chart = drawYears({ ...WORDS, variants: [{ label: "", downtimes }], budget: 3600 });
+  test("starts at the share of years with downtime, and steps down at each value", () => {
+    const chart = drawYears({ ...LABELS, variants: [{ label: "", downtimes }], budget: 3600 });
     for (const drawing of Object.values(read(chart))) {
       const { x, y } = scales(drawing, ["10 min", 600], ["1 h", 3600], ["30 %", 0.3]);
       const [curve] = lines(drawing);
@@ -142,8 +148,8 @@ describe("years", () => {
     }
   });
 
-  test("it says the years without downtime and those beyond the objective, whose budget is a line", () => {
-    const { wide } = read(drawYears({ ...WORDS, variants: [{ label: "", downtimes }], budget: 3600 }));
+  test("states how many years had no downtime or breached the SLO, and draws the error budget as a line", () => {
+    const { wide } = read(drawYears({ ...LABELS, variants: [{ label: "", downtimes }], budget: 3600 }));
     textAt(wide, "no downtime in 72 % of years, SLO breached in 8 of 100 years");
     const { x } = scales(wide, ["10 min", 600], ["12 h", 43_200], ["30 %", 0.3]);
     const [budget] = find(wide, "line", { stroke: "var(--ink)" });
@@ -151,15 +157,15 @@ describe("years", () => {
     expect(Math.abs(textAt(wide, "error budget: 1 h").x - x(3600))).toBeLessThan(0.2);
   });
 
-  test("a year that uses the whole budget meets the objective", () => {
+  test("counts a year that uses exactly the whole budget as meeting the SLO", () => {
     const variants = [{ label: "", downtimes: [3600, 3601, 0, 0] }];
-    const { wide } = read(drawYears({ ...WORDS, variants, budget: 3600 }));
+    const { wide } = read(drawYears({ ...LABELS, variants, budget: 3600 }));
     textAt(wide, "no downtime in 2 of 4 years, SLO breached in 1 of 4 years");
   });
 
-  test("downtime in every year, and never beyond the objective", () => {
+  test("states when every year had downtime but none breached the SLO", () => {
     const { wide } = read(
-      drawYears({ ...WORDS, variants: [{ label: "", downtimes: [1, 2, 3] }], budget: 3600 }),
+      drawYears({ ...LABELS, variants: [{ label: "", downtimes: [1, 2, 3] }], budget: 3600 }),
     );
     textAt(wide, "downtime in all 3 years, SLO breached in none of 3 years");
     expect(lines(wide)).toHaveLength(1);
@@ -167,8 +173,8 @@ describe("years", () => {
     expect(numbers(budget, "x1")[0]).toBeCloseTo(textAt(wide, "1 h").x, 1);
   });
 
-  test("an objective that allows nothing has no line", () => {
-    const chart = drawYears({ ...WORDS, variants: [{ label: "", downtimes }], budget: 0 });
+  test("draws no budget line if the error budget is zero", () => {
+    const chart = drawYears({ ...LABELS, variants: [{ label: "", downtimes }], budget: 0 });
     expect(find(read(chart).wide, "line", { stroke: "var(--ink)" })).toHaveLength(0);
   });
 
@@ -177,27 +183,27 @@ describe("years", () => {
     [11, 1_000_000, "no downtime in 99.9989 % of years"],
     [999_989, 1_000_000, "no downtime in 0.0011 % of years"],
     [40, 300, "no downtime in 87 % of years"],
-  ])("%d of %d years with downtime: %s", (down, years, text) => {
+  ])("describes %d of %d years with downtime as: %s", (down, years, text) => {
     const downtimes = Float64Array.from({ length: years }, (_, i) => (i < down ? 60 : 0));
-    textAt(read(drawYears({ ...WORDS, variants: [{ label: "", downtimes }] })).wide, text);
+    textAt(read(drawYears({ ...LABELS, variants: [{ label: "", downtimes }] })).wide, text);
   });
 
-  test("a variant without any downtime stays at zero beside one that has some", () => {
+  test("keeps a variant without downtime at zero beside one with downtime", () => {
     const variants = [
       { label: "good", downtimes: [0, 0, 0] },
       { label: "bad", downtimes: [0, 50, 0] },
       { label: "not simulated for a year", downtimes: [] },
     ];
-    const { wide } = read(drawYears({ ...WORDS, variants }));
+    const { wide } = read(drawYears({ ...LABELS, variants }));
     const { y } = scales(wide, ["30 s", 30], ["1 min", 60], ["30 %", 0.3]);
     const [good] = lines(wide);
     expect(good.every((corner) => Math.abs(corner.y - y(0)) < 0.2)).toBe(true);
     expect(lines(wide)).toHaveLength(2);
   });
 
-  test("no years, or none with any downtime, is better said in words", () => {
+  test("is not drawn if there are no years, or none with downtime", () => {
     for (const variants of [[], [{ label: "", downtimes: [] }], [{ label: "", downtimes: [0, 0] }]]) {
-      expect(drawYears({ ...WORDS, variants, budget: 3600 })).toBeUndefined();
+      expect(drawYears({ ...LABELS, variants, budget: 3600 })).toBeUndefined();
     }
   });
 });

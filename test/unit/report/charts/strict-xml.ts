@@ -1,4 +1,4 @@
-/** A small XML parser that takes nothing amiss: it throws at the first thing XML 1.0 does not allow. */
+/** A small, strict XML parser for tests. It throws at the first construct that XML 1.0 does not allow. */
 
 export interface XmlElement {
   readonly name: string;
@@ -16,7 +16,7 @@ const ENTITIES = new Map([
   ["#39", "'"],
 ]);
 
-/** The one element a document is. */
+/** Parses a document and returns its root element. */
 export function parseXml(text: string): XmlElement {
   if (!CHARACTER.test(text)) throw new Error("a character that XML does not have");
   const parser = new Parser(text.trimEnd());
@@ -53,7 +53,7 @@ class Parser {
     const children: (XmlElement | string)[] = [];
     while (!this.#take(`</${name}>`)) {
       if (this.#at >= this.#text.length) this.#fail(`${name} has no end`);
-      children.push(this.#text[this.#at] === "<" ? this.element() : this.#words());
+      children.push(this.#text[this.#at] === "<" ? this.element() : this.#characterData());
     }
     return { name, attributes, children };
   }
@@ -62,7 +62,7 @@ class Parser {
     if (this.#at !== this.#text.length) this.#fail("something after the end");
   }
 
-  #words(): string {
+  #characterData(): string {
     const next = this.#text.indexOf("<", this.#at);
     const raw = this.#text.slice(this.#at, next < 0 ? this.#text.length : next);
     if (raw.includes("]]>")) this.#fail("]]>");
@@ -101,7 +101,7 @@ class Parser {
   }
 }
 
-/** An element and all in it. */
+/** Returns `element` and all of its descendant elements. */
 export function allElements(element: XmlElement): XmlElement[] {
   return [
     element,
@@ -109,7 +109,7 @@ export function allElements(element: XmlElement): XmlElement[] {
   ];
 }
 
-/** All text in an element. */
+/** Returns the concatenated text of `element` and its descendants. */
 export function textOf(element: XmlElement): string {
   return element.children.map((child) => (typeof child === "string" ? child : textOf(child))).join("");
 }

@@ -21,7 +21,7 @@ test.each([
   [365 * 86_400, "1 y"],
   [730 * 86_400 + 86_400, "2 y 1 d"],
   [5000 * 365 * 86_400, "5,000 y"],
-])("%d s is %s", (seconds, text) => {
+])("formats %d s as %s", (seconds, text) => {
   expect(formatTime(seconds)).toBe(text);
 });
 
@@ -29,7 +29,7 @@ const window = fc
   .tuple(fc.double({ min: -1e6, max: 1e6, noNaN: true }), fc.double({ min: 1e-4, max: 1e12, noNaN: true }))
   .map(([from, length]) => [from, from + length] as const);
 
-test("durations of any window are evenly spaced, within it, not too many, and zero is among them where it is in it", () => {
+test("duration ticks are evenly spaced within any window, number at most ten, and include zero if the window does", () => {
   fc.assert(
     fc.property(window, ([from, to]) => {
       const times = durationTicks(scaleLinear([from, to], [0, 300]), 6);
@@ -45,7 +45,7 @@ test("durations of any window are evenly spaced, within it, not too many, and ze
   );
 });
 
-test("a span of durations lies within its round span, which has ticks with room between them", () => {
+test("roundSpan contains the original span, and has at least two well-separated ticks", () => {
   const duration = fc.double({ min: -3, max: 9, noNaN: true }).map((power) => Math.exp(power * Math.LN10));
   fc.assert(
     fc.property(duration, fc.double({ min: 1, max: 10, noNaN: true }), (first, factor) => {
@@ -61,14 +61,14 @@ test("a span of durations lies within its round span, which has ticks with room 
   );
 });
 
-test("landmarks come before other round durations", () => {
+test("logarithmic ticks prefer a second, minute, hour or day to other round durations", () => {
   const ticks = (from: number, to: number, count: number) =>
     logTicks(scaleLog([from, to], [0, 500]), count).map(formatTime);
   expect(ticks(1, 100 * 86_400, 6)).toEqual(["1 s", "1 min", "1 h", "1 d", "100 d"]);
   expect(ticks(300, 43_200, 4)).toEqual(["10 min", "1 h", "6 h"]);
 });
 
-test("nines have ticks at round unavailabilities, however narrow the range", () => {
+test("availability ticks fall on round unavailabilities, however narrow the range", () => {
   const nines = (from: number, to: number) => ninesTicks(scaleLog([from, to], [0, 400]), 5);
   expect(nines(0.12, 0.0009)).toEqual([0.1, 0.01, 0.001]);
   expect(nines(0.0012, 0.00009)).toEqual([0.001, 0.0005, 0.0002, 0.0001]);

@@ -17,7 +17,7 @@ import { renderHtml } from "../../../../src/report/document/html.tsx";
 import { renderMarkdown } from "../../../../src/report/document/markdown.ts";
 import { renderBlocks, renderTerminal } from "../../../../src/report/document/terminal.ts";
 
-const at = (width: number) => ({ colors: pc.createColors(false), width });
+const styleFor = (width: number) => ({ colors: pc.createColors(false), width });
 const widest = (output: string) => Math.max(...output.split("\n").map(({ length }) => length));
 
 const SERVICES = table(
@@ -44,7 +44,7 @@ const DOCUMENT = {
 
 describe("the terminal renderer", () => {
   test("prints every kind of block, and drops empty columns and sections", () => {
-    expect(renderTerminal(DOCUMENT, at(80))).toBe(`Site
+    expect(renderTerminal(DOCUMENT, styleFor(80))).toBe(`Site
           downtime per year
 service   mean               p90   remark
 api       4.0 h (3.9 … 4.2)  10 h  public
@@ -61,13 +61,13 @@ More
   });
 
   test("drops optional columns before it moves an interval below its estimate", () => {
-    expect(renderBlocks(SERVICES, at(34))).toContain("api       4.0 h (3.9 … 4.2)  10 h\n");
-    expect(renderBlocks(SERVICES, at(28))).toMatch(/api +4\.0 h +10 h\n +\(3\.9 … 4\.2\)\n/);
+    expect(renderBlocks(SERVICES, styleFor(34))).toContain("api       4.0 h (3.9 … 4.2)  10 h\n");
+    expect(renderBlocks(SERVICES, styleFor(28))).toMatch(/api +4\.0 h +10 h\n +\(3\.9 … 4\.2\)\n/);
   });
 
   test("continues a wide table below itself and repeats the first column", () => {
     const columns = Array.from({ length: 12 }, (_, i) => [`c${i}`, () => `99.999999999${i} %`] as const);
-    const output = renderBlocks(table("Wide", ["api"], [["service", (name) => name], ...columns]), at(80));
+    const output = renderBlocks(table("Wide", ["api"], [["service", (name) => name], ...columns]), styleFor(80));
     expect(output.match(/^api /gm)).toHaveLength(3);
     for (const [, cell] of columns) expect(output).toContain(cell());
   });
@@ -88,7 +88,7 @@ More
             ["c", ([, , , d]) => d],
           ],
         );
-        const output = renderBlocks(block, at(width));
+        const output = renderBlocks(block, styleFor(width));
         expect(widest(output)).toBeLessThanOrEqual(width);
         expect(digits(output)).toBe(digits(items.flat().join("")));
       }),
@@ -97,7 +97,7 @@ More
 });
 
 describe("the Markdown renderer", () => {
-  test("puts a span into each heading below it", () => {
+  test("prefixes each column heading with the heading that spans it", () => {
     expect(renderMarkdown(DOCUMENT)).toContain(
       "| service | downtime per year: mean | downtime per year: p90 | remark |\n| --- |",
     );

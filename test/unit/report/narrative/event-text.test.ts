@@ -1,18 +1,21 @@
-/** Events become lines: what is one thing is one line, many alike are one line, and nothing is told twice. */
+/**
+ * Tests how events are folded into lines: related events share a line, as do many similar events, and nothing
+ * is reported twice.
+ */
 import { describe, expect, it } from "vitest";
 import type { ReplayedEvent } from "../../../../src/analysis/replay/replay.ts";
 import { INJECTED_CAUSE } from "../../../../src/model/injection-points.ts";
 import { everyLine, foldedLines } from "../../../../src/report/narrative/event-text.ts";
 
-type Given = Partial<ReplayedEvent> & Pick<ReplayedEvent, "time" | "event" | "part">;
+type PartialEvent = Partial<ReplayedEvent> & Pick<ReplayedEvent, "time" | "event" | "part">;
 
-function events(given: readonly Given[]): ReplayedEvent[] {
-  const nothing = { at: undefined, target: undefined, detail: undefined, duration: undefined };
-  return given.map((event) => ({ incident: 0, cause: "host crash", ...nothing, ...event }));
+function events(partialEvents: readonly PartialEvent[]): ReplayedEvent[] {
+  const blanks = { at: undefined, target: undefined, detail: undefined, duration: undefined };
+  return partialEvents.map((event) => ({ incident: 0, cause: "host crash", ...blanks, ...event }));
 }
 
-function folded(given: readonly Given[]): string[] {
-  return foldedLines(events(given), 0).map(({ time, text }) => `${time} ${text}`);
+function folded(partialEvents: readonly PartialEvent[]): string[] {
+  return foldedLines(events(partialEvents), 0).map(({ time, text }) => `${time} ${text}`);
 }
 
 const crash = [
@@ -39,8 +42,8 @@ const running = (time: number, ...names: string[]) =>
     duration: time,
   }));
 
-describe("one instant", () => {
-  it("tells a failure and what it takes down from the host up, whatever the order of the events", () => {
+describe("simultaneous events", () => {
+  it("are listed from the host up to the service, whatever their order", () => {
     expect(
       folded([
         ...crash,
@@ -57,7 +60,7 @@ describe("one instant", () => {
     ]);
   });
 
-  it("has one line for a quorum that only lost its leader, and for its election", () => {
+  it("give one line for a quorum that only loses its leader, and one for the election", () => {
     expect(
       folded([
         { time: 0, event: "quorum down", part: "etcd" },
@@ -68,7 +71,7 @@ describe("one instant", () => {
     ).toEqual(["0 etcd loses its leader", "2 etcd has a leader again", "2 api comes back up after 2.0 s"]);
   });
 
-  it("says why hosts are down: reset, each cause on its own line", () => {
+  it("give a fenced host a separate line from other lost hosts", () => {
     expect(
       folded([
         { time: 0, event: "host fenced", part: "a-1" },
@@ -79,7 +82,7 @@ describe("one instant", () => {
     ).toEqual(["0 a-1 goes down: reset by fencing", "0 2 hosts go down (a-2, a-3)"]);
   });
 
-  it("calls a failure from the playground an injected failure", () => {
+  it("describe a failure from the playground as an injected failure", () => {
     const failed = { time: 0, event: "process failed", part: "rack-1", detail: INJECTED_CAUSE } as const;
     expect(folded([failed])).toEqual(["0 rack-1 fails: injected failure"]);
     expect(folded([failed, { time: 0, event: "domain down", part: "rack-1" }])).toEqual([
@@ -87,7 +90,7 @@ describe("one instant", () => {
     ]);
   });
 
-  it("does not tell of the network of what is down anyway", () => {
+  it("omit the loss of the network for components that are down anyway", () => {
     const cutOff = (part: string) => ({
       time: 0,
       event: "effect began" as const,
@@ -112,8 +115,8 @@ describe("one instant", () => {
   });
 });
 
-describe("what goes on for a while", () => {
-  it("is one line until something else happens, with how many of all are back", () => {
+describe("a series of similar events", () => {
+  it("is one line until something else happens, with the number of instances that are back", () => {
     expect(
       folded([
         ...crash,
@@ -133,7 +136,7 @@ describe("what goes on for a while", () => {
     ]);
   });
 
-  it("goes on past other things of the same sort", () => {
+  it("continues across interleaved events of another series", () => {
     const starting = (time: number, part: string) => ({
       time,
       event: "instance starting" as const,
@@ -148,14 +151,14 @@ describe("what goes on for a while", () => {
     ]);
   });
 
-  it("ends with a long pause", () => {
+  it("ends at a long pause", () => {
     expect(folded([...running(60, "vm-1"), ...running(3600, "vm-2")])).toEqual([
       "60 vm-1 comes back up",
       "3600 vm-2 comes back up",
     ]);
   });
 
-  it("names many only where they are told of for the first time", () => {
+  it("names a large group of instances only at its first mention", () => {
     const names = Array.from({ length: 40 }, (_, i) => `prod/vm-${i + 1}`);
     expect(folded([...lost(0, ...names), ...running(60, ...names)])).toEqual([
       "0 40 instances go down (prod/vm-1 to vm-40)",
@@ -164,7 +167,7 @@ describe("what goes on for a while", () => {
   });
 });
 
-it("the time since the beginning is said where it is another than that on the line", () => {
+it("a duration is printed only if it differs from the line's time offset", () => {
   expect(
     folded([
       { time: 100, event: "host back", part: "a-1", duration: 100 },
@@ -173,9 +176,9 @@ it("the time since the beginning is said where it is another than that on the li
   ).toEqual(["100 a-1 returns to service", "1000 a-2 returns to service after 1 min"]);
 });
 
-it("every event has a line of its own when all are asked for, but for the opening", () => {
-  const given = events([...crash, ...lost(0, "vm-1", "vm-2"), ...running(60, "vm-1")]);
-  expect(everyLine(given, 0).map(({ text }) => text)).toEqual([
+it("everyLine prints a line for each event except the opening of the incident", () => {
+  const timeline = events([...crash, ...lost(0, "vm-1", "vm-2"), ...running(60, "vm-1")]);
+  expect(everyLine(timeline, 0).map(({ text }) => text)).toEqual([
     "prod/host-15 fails: host crash",
     "prod/host-15 goes down",
     "vm-1 goes down",

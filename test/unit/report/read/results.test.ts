@@ -14,13 +14,13 @@ import { runInto, TWO_OF_THREE } from "../a-run.ts";
 const inFolder = useTemporaryFolder();
 const FOUR_HOSTS = TWO_OF_THREE.replace("count: 3", "count: 4");
 
-async function readOne(folder: string): Promise<RunData> {
+async function readSingleRun(folder: string): Promise<RunData> {
   const results = await readResults(folder);
   if (results.kind !== "run") throw new Error("not a run");
   return results.run;
 }
 
-/** Changes run.json of a folder. */
+/** Applies `change` to the run.json in `folder`, and updates the folder's checksums. */
 function edit(folder: string, change: (run: Record<string, unknown>) => void): void {
   const file = join(folder, "run.json");
   const run = JSON.parse(readFileSync(file, "utf8"));
@@ -28,43 +28,43 @@ function edit(folder: string, change: (run: Record<string, unknown>) => void): v
   completeFolder(folder, run);
 }
 
-describe("a run read back", () => {
-  test("its curve is the share of outages that last longer, its years hold all of the downtime", async () => {
+describe("a run read from its folder", () => {
+  test("has the empirical survival curve of its outages and the recorded downtime of each year", async () => {
     const { accumulator } = await runInto(inFolder("run"), TWO_OF_THREE);
-    const { shown } = await readOne(inFolder("run"));
-    const [own, any] = accumulator.services;
-    const durations = [...own.outages.durations.values()];
+    const { shown } = await readSingleRun(inFolder("run"));
+    const [twoOfThree, any] = accumulator.services;
+    const durations = [...twoOfThree.outages.durations.values()];
     expect(shown[0].outages).toBe(durations.length);
-    // Some of the outages are cut off by the horizon at most; without one, the curve is the empirical one.
-    const ended = own.outages.ended.values().every((end) => end === 1);
+    // The horizon may censor some outages. If it censors none, the curve is the empirical survival function.
+    const ended = twoOfThree.outages.ended.values().every((end) => end === 1);
     expect(shown[0].censored === 0).toBe(ended);
     if (ended) {
       for (const { x, share } of shown[0].survival) {
         expect(share).toBeCloseTo(durations.filter((duration) => duration > x).length / durations.length, 10);
       }
     }
-    expect(shown[0].years).toEqual(own.yearly.values());
+    expect(shown[0].years).toEqual(twoOfThree.yearly.values());
     expect(shown[0].years).toHaveLength(40);
     expect(shown[1].survival.length === 0).toBe(any.outages.length === 0);
   });
 
-  test("histories shorter than a year have no years", async () => {
+  test("has no years if its replications are shorter than a year", async () => {
     await runInto(inFolder("run"), TWO_OF_THREE.replace("horizon: 2y", "horizon: 90d"));
-    const { shown } = await readOne(inFolder("run"));
+    const { shown } = await readSingleRun(inFolder("run"));
     expect(shown.map(({ years }) => years.length)).toEqual([0, 0]);
   });
 
-  test("a variant is read as the variant it is", async () => {
+  test("has the inputs and name of the variant that was run", async () => {
     const text = `${TWO_OF_THREE}variants:\n  four:\n    clusters.site.hosts.host.count: 4\n`;
     await runInto(inFolder("run"), text, { variant: "four" });
-    const { inputs, result } = await readOne(inFolder("run"));
+    const { inputs, result } = await readSingleRun(inFolder("run"));
     expect(inputs.values?.find(({ path }) => path.endsWith("host.count"))?.value).toBe("4");
     expect(result.run.scenario.variant).toBe("four");
   });
 });
 
-describe("several runs", () => {
-  test("beside each other, without differences", async () => {
+describe("a folder of several runs", () => {
+  test("is read without differences if the runs were not compared", async () => {
     for (const name of ["a", "b"]) await runInto(inFolder(name), TWO_OF_THREE, { name });
     const results = await readResults(inFolder());
     if (results.kind !== "several") throw new Error("one run");
@@ -72,7 +72,7 @@ describe("several runs", () => {
     expect(results.differences).toBeUndefined();
   });
 
-  test("compared, with the differences that were written", async () => {
+  test("is read with the stored differences if it is a comparison", async () => {
     const finished = await compareInto(inFolder("c"), { a: TWO_OF_THREE, four: FOUR_HOSTS });
     const results = await readResults(inFolder("c"));
     if (results.kind !== "several") throw new Error("one run");
@@ -82,10 +82,10 @@ describe("several runs", () => {
   });
 });
 
-describe("what cannot be read is said in one sentence", () => {
-  const sound = mkdtempSync(join(tmpdir(), "quorate-report-"));
-  beforeAll(() => runInto(sound, TWO_OF_THREE, { replications: 2 }));
-  afterAll(() => rmSync(sound, { recursive: true }));
+describe("reading invalid results", () => {
+  const intact = mkdtempSync(join(tmpdir(), "quorate-report-"));
+  beforeAll(() => runInto(intact, TWO_OF_THREE, { replications: 2 }));
+  afterAll(() => rmSync(intact, { recursive: true }));
 
   test.each<[string, (folder: string) => void, RegExp]>([
     [
@@ -130,8 +130,8 @@ describe("what cannot be read is said in one sentence", () => {
       (folder) => writeFileSync(join(folder, "scenario.yaml"), `${TWO_OF_THREE}# changed\n`),
       /does not match the scenario hash/,
     ],
-  ])("%s", async (_, damage, message) => {
-    cpSync(sound, inFolder("run"), { recursive: true });
+  ])("fails with a one-line ResultsError for: %s", async (_, damage, message) => {
+    cpSync(intact, inFolder("run"), { recursive: true });
     damage(inFolder("run"));
     const error = await readResults(inFolder("run")).catch((reason: unknown) => reason);
     expect(error).toBeInstanceOf(Error);
@@ -140,13 +140,13 @@ describe("what cannot be read is said in one sentence", () => {
     expect((error as Error).message).not.toContain("\n");
   });
 
-  test("a variant that its scenario does not have", async () => {
-    cpSync(sound, inFolder("run"), { recursive: true });
+  test("fails with a ScenarioError if the scenario lacks the stored variant", async () => {
+    cpSync(intact, inFolder("run"), { recursive: true });
     edit(inFolder("run"), (run) => Object.assign(run.scenario as object, { variant: "other" }));
     await expect(writeReport(inFolder("run"))).rejects.toMatchObject({ name: "ScenarioError" });
   });
 
-  test("variants outside the comparison's folder are not read", async () => {
+  test("fails if a comparison's variants are outside its folder, or if it has none", async () => {
     await compareInto(inFolder("c"), { a: TWO_OF_THREE, four: FOUR_HOSTS });
     cpSync(inFolder("c", "v0"), inFolder("c2"), { recursive: true });
     edit(inFolder("c"), (run) =>

@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { thinned } from "../../../../src/report/read/thin.ts";
 
-/** A falling curve from the gaps between its times and the sizes of its steps. */
+/** Returns a curve that falls to 0 in equal steps, at times that start after `from` and are `gaps` apart. */
 function curve(gaps: readonly number[], from: number): { x: number; share: number }[] {
   let x = from;
   return gaps.map((gap, i) => {
@@ -14,7 +14,7 @@ function curve(gaps: readonly number[], from: number): { x: number; share: numbe
 describe("thinned", () => {
   const gaps = fc.array(fc.double({ min: 1e-6, max: 1e6, noNaN: true }), { minLength: 1, maxLength: 2000 });
 
-  test("has few points, all of them of the curve, the first and the last among them, and is never off visibly", () => {
+  test("keeps at most 300 of the original points, including the first and last, without visible error", () => {
     fc.assert(
       fc.property(gaps, fc.constantFrom(0, 1, 1e4), (steps, from) => {
         const points = curve(steps, from);
@@ -33,14 +33,14 @@ describe("thinned", () => {
     );
   });
 
-  test("leaves a short curve alone, and one that is all at 0", () => {
+  test("leaves a short curve, a single point at 0 and an empty curve unchanged", () => {
     const short = curve([1, 10, 100, 1000], 0);
     expect(thinned(short)).toEqual(short);
     expect(thinned([{ x: 0, share: 0 }])).toEqual([{ x: 0, share: 0 }]);
     expect(thinned([])).toEqual([]);
   });
 
-  test("200,000 points become at most 300", () => {
+  test("reduces 200,000 points to at most 300", () => {
     const many = curve(
       Array.from({ length: 200_000 }, (_, i) => 1 + (i % 7)),
       1,
@@ -49,7 +49,7 @@ describe("thinned", () => {
     expect(thinned(many).length).toBeGreaterThan(100);
   });
 
-  test("follows a steep fall, and keeps the end even where nothing is left to see", () => {
+  test("follows a steep drop, and keeps the last point even after a negligible step", () => {
     const fall = Array.from({ length: 10_000 }, (_, i) => ({
       x: 1000 + i / 1e4,
       share: 1 - (i + 1) / 10_001,

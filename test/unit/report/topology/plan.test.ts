@@ -11,14 +11,18 @@ function site(domains: string, hosts: string, count = 4): Model {
   return compile(parseScenario(text, "t.yaml"));
 }
 
-/** "=array rack-1(~feed-1|feed-2 2)": bars, redundant ones, those that no host needs (?), boxes, numbers of hosts. */
-function drawn(model: Model, { bars, boxes, hosts }: Box = planOf(model).site): string {
+/**
+ * Describes a layout as text, such as "=array rack-1(~feed-1|feed-2 2)". A bar is prefixed with "=", with "~"
+ * if it is redundant, or with "?" if no host needs it. Parentheses enclose a box, and a number counts its
+ * hosts.
+ */
+function layoutText(model: Model, { bars, boxes, hosts }: Box = planOf(model).site): string {
   const name = (domain: number) => model.domains[domain]?.name ?? "";
   return [
     ...bars.map(
       (bar) => (bar.hosts.length === 0 ? "?" : bar.isRedundant ? "~" : "=") + bar.domains.map(name).join("|"),
     ),
-    ...boxes.map((box) => `${name(box.domain)}(${drawn(model, box)})`),
+    ...boxes.map((box) => `${name(box.domain)}(${layoutText(model, box)})`),
     ...(hosts.length > 0 ? [hosts.length] : []),
   ].join(" ");
 }
@@ -48,17 +52,17 @@ test.each([
     "~feed-a ~feed-b 4",
   ],
   ["room: {}, rack: 2", "in: rack", "?room rack-1(2) rack-2(2)"],
-])("%s, hosts %s", (domains, hosts, expected) => {
-  expect(drawn(site(domains, hosts))).toBe(expected);
+])("lays out the domains %s with hosts %s", (domains, hosts, expected) => {
+  expect(layoutText(site(domains, hosts))).toBe(expected);
 });
 
-test("thousands of hosts are out of sight until their box is unfolded", () => {
+test("a thousand hosts are hidden until their box is expanded", () => {
   const plan = planOf(site("room: 2", "in: room", 1000));
   expect(visibleParts(plan).map((part) => plan.names[part])).toEqual(["room-1", "room-2"]);
   expect(visibleParts(plan, new Set([plan.site.boxes[0].boxes[0]]))).toHaveLength(2 + 64);
 });
 
-test("every domain and physical host of every scenario has a place", () => {
+test("every domain and physical host of every example scenario is in the layout", () => {
   const within = (box: Box): Box[] => [box, ...box.boxes.flatMap(within)];
   for (const file of readdirSync("scenarios").filter((name) => name.endsWith(".yaml"))) {
     const plan = planOf(compile(loadScenario(`scenarios/${file}`)));
@@ -67,9 +71,9 @@ test("every domain and physical host of every scenario has a place", () => {
       ...visibleParts(plan, new Set(within(plan.site))),
       ...dedicatedDomains.flat().map((domain) => parts.firstDomain + domain),
     ];
-    const all = [...model.domains, ...model.hosts.filter(({ nestedIn }) => nestedIn === undefined)];
+    const expected = [...model.domains, ...model.hosts.filter(({ nestedIn }) => nestedIn === undefined)];
     expect(new Set(placed.map((part) => fullNames[part])), file).toEqual(
-      new Set(all.map(({ name }) => name)),
+      new Set(expected.map(({ name }) => name)),
     );
   }
 });
@@ -81,7 +85,7 @@ test("the legend explains one abbreviation for each group of labeled instances",
   ]);
 });
 
-test("each service has letters of its own", () => {
+test("each service gets a unique abbreviation", () => {
   expect(lettersFor(["keystone", "kubernetes-api", "tenant-1", "tenant-12", "k", "😀"])).toEqual([
     "K",
     "A",

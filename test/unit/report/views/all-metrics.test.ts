@@ -4,13 +4,16 @@ import { RunAccumulator } from "../../../../src/metrics/accumulators/run-accumul
 import { estimate } from "../../../../src/metrics/estimates/estimate.ts";
 import { renderBlocks } from "../../../../src/report/document/terminal.ts";
 import { servicesSection } from "../../../../src/report/views/run/all-metrics.ts";
-import { GivenSimulator, HOUR, NAMELESS, YEAR } from "../../../support/simulator.ts";
+import { StubSimulator, HOUR, STUB_MODEL, YEAR } from "../../../support/simulator.ts";
 
-/** The metrics of a service whose downtime in each replication is given in `hours`. */
+/**
+ * Renders the metrics of a service whose downtime in each replication is given by `hours`, and returns the
+ * lines.
+ */
 function section(hours: readonly number[], objective: number, { width = 80, horizon = YEAR } = {}): string[] {
   const outagesOf = (replication: number) =>
     hours[replication] === 0 ? [] : [{ duration: hours[replication] * HOUR, cause: 0 }];
-  const simulator = new GivenSimulator(outagesOf, 1, horizon);
+  const simulator = new StubSimulator(outagesOf, 1, horizon);
   hours.forEach((_, replication) => {
     simulator.run("s", replication);
   });
@@ -18,7 +21,7 @@ function section(hours: readonly number[], objective: number, { width = 80, hori
   const record = new RunAccumulator({
     services,
     causes: ["power"],
-    ...NAMELESS,
+    ...STUB_MODEL,
     instances: 0,
     warmUp: 0,
     horizon,
@@ -31,11 +34,14 @@ function section(hours: readonly number[], objective: number, { width = 80, hori
 const row = (lines: readonly string[], label: string) =>
   lines.map((line) => line.trim().split(/ {2,}/)).find(([first]) => first === label)?.[1];
 
-/** 200 years, of which 160 have no outage, 30 one of 2 h and 10 one of 20 h: 1.3 h on average. */
+/**
+ * The downtime in hours of 200 years: 160 have no outage, 30 have one of 2 h and 10 one of 20 h. The mean is
+ * 1.3 h.
+ */
 const years = Array.from({ length: 200 }, (_, i) => (i % 20 === 0 ? 20 : i % 20 < 4 ? 2 : 0));
 
 describe("the metrics of a service with an SLO", () => {
-  test("include its years, and the remainder of the 8.76 h that 99.9 % allows", () => {
+  test("include yearly statistics, and what remains of the 8.76 h that 99.9 % allows", () => {
     const lines = section(years, 0.999);
     expect(row(lines, "p90 downtime per year")).toBe("2 h");
     expect(row(lines, "share of years meeting the SLO")).toBe("95 % (91 … 97 %)");
@@ -46,7 +52,7 @@ describe("the metrics of a service with an SLO", () => {
   });
 
   test("show an exceeded error budget as negative", () => {
-    // 1.3 h against 5.3 min.
+    // The mean downtime is 1.3 h, and the budget is 5.3 min.
     const lines = section(years, 0.99999);
     expect(row(lines, "error budget remaining per year")).toMatch(/^−70 min /);
     expect(row(lines, "share of error budget remaining")).toMatch(/^−1,400 % /);

@@ -4,18 +4,18 @@ import type { ServiceResult } from "../../../../src/metrics/estimates/result.ts"
 import { conclusionsOf, neverDown } from "../../../../src/report/views/compare/conclusion.ts";
 
 const MINUTE = 60;
-/** No service was never down. */
+/** An empty set of never-down services, meaning that every service had an outage. */
 const NONE: ReadonlySet<string> = new Set();
 
-type Given = Partial<Difference> & { readonly minutes?: readonly [number, number, number] };
+type DifferenceFields = Partial<Difference> & { readonly minutes?: readonly [number, number, number] };
 
 function difference(
   variant: string,
   than: string,
   verdict: Difference["verdict"],
-  given: Given = {},
+  fields: DifferenceFields = {},
 ): Difference {
-  const { minutes: [lower, estimate, upper] = [0, 0, 0], ...rest } = given;
+  const { minutes: [lower, estimate, upper] = [0, 0, 0], ...rest } = fields;
   return {
     service: "api",
     metric: "downtime_per_year",
@@ -40,7 +40,7 @@ function difference(
 
 const sentences = (...differences: Difference[]) => conclusionsOf(differences, NONE)[0].sentences;
 
-it("names the better of two, whichever it is, with the interval in its favour", () => {
+it("names the better of two variants in either order, with the interval stated in its favor", () => {
   const minutes = [-70, -41, -12] as const;
   expect(sentences(difference("three", "two", "better", { minutes }))).toEqual([
     "three is better: its downtime per year is 41 min (12 … 70) less than two, with 95 % confidence.",
@@ -51,26 +51,26 @@ it("names the better of two, whichever it is, with the interval in its favour", 
   ]);
 });
 
-it("says how many replications it would probably take when nothing is shown", () => {
-  const given = { minutes: [-12, -4, 3], replications_needed: 4321 } as const;
-  expect(sentences(difference("three", "two", "undecided", given))).toEqual([
+it("estimates the replications needed when the difference is not significant", () => {
+  const fields = { minutes: [-12, -4, 3], replications_needed: 4321 } as const;
+  expect(sentences(difference("three", "two", "undecided", fields))).toEqual([
     "There is no significant difference between two and three: three changes the downtime per year of two by −4 min (−12 … +3), with 95 % confidence.",
     "About 4,300 replications should detect a difference of the observed size.",
   ]);
 });
 
-it("does not foretell what cannot be foretold", () => {
+it("calls the difference too small when the replications needed cannot be estimated", () => {
   const [, last] = sentences(difference("three", "two", "undecided", { minutes: [-1, 0, 1] }));
   expect(last).toMatch(/too small/);
 });
 
-it("says so when two came out alike", () => {
+it("reports two variants that were identical in all replications", () => {
   expect(sentences(difference("three", "two", "alike"))).toEqual([
     "two and three were identical in all 400 replications.",
   ]);
 });
 
-it("says of a service that was never down that it was not, and asks for no more replications", () => {
+it("reports a service that was never down, without asking for more replications", () => {
   const pairs = [difference("b", "a", "alike"), difference("c", "a", "alike"), difference("c", "b", "alike")];
   expect(conclusionsOf(pairs, new Set(["api"]))).toEqual([
     {
@@ -81,7 +81,7 @@ it("says of a service that was never down that it was not, and asks for no more 
   ]);
 });
 
-it("knows a service that was never down from one that was in a single variant", () => {
+it("counts a service as never down only if it had no outage in any variant", () => {
   const service = (name: string, estimate: number) =>
     ({ name, metrics: { availability: { estimate } } }) as ServiceResult;
   const runs = [
@@ -104,7 +104,7 @@ it("names the best of several only when it beats every other", () => {
   );
 });
 
-it("tells which are beaten and which are not told apart when there is no best", () => {
+it("lists the worse variants and the undecided pairs when none is best", () => {
   const pairs = [
     difference("b", "a", "better", { minutes: [-70, -41, -12] }),
     difference("c", "a", "better", { minutes: [-80, -45, -14] }),
@@ -120,7 +120,7 @@ it("tells which are beaten and which are not told apart when there is no best", 
   ]);
 });
 
-it("says how large the differences between several can still be, and how few replications would show one", () => {
+it("bounds the differences between undecided variants, and gives the fewest replications that would detect one", () => {
   const pairs = [
     difference("b", "a", "undecided", { minutes: [-9, -4, 2], replications_needed: 900 }),
     difference("c", "a", "undecided", { minutes: [-12, -1, 5], replications_needed: 9000 }),
@@ -132,7 +132,7 @@ it("says how large the differences between several can still be, and how few rep
   ]);
 });
 
-it("concludes service by service", () => {
+it("draws a separate conclusion for each service", () => {
   const pairs = [
     difference("b", "a", "better", { minutes: [-3, -2, -1] }),
     difference("b", "a", "alike", { service: "workers" }),

@@ -19,7 +19,7 @@ function interval(estimate: number, lower: number, upper: number): Interval {
   return { estimate, lower, upper, confidence: 0.95, observations: 100, method: "given" };
 }
 
-interface Given {
+interface ServiceFields {
   readonly name?: string;
   readonly objective?: Objective;
   readonly thresholds?: ServiceResult["thresholds"];
@@ -27,17 +27,17 @@ interface Given {
   readonly causes?: readonly FamilyValue[];
 }
 
-/** A service that is down for a share of the time. */
-function service(down: number, lower: number, upper: number, given: Given = {}): ServiceResult {
-  const { name = "api", objective, thresholds = [], metrics, causes = [] } = given;
-  const own = {
+/** Returns the result of a service whose unavailability is `down`, with the bounds `lower` and `upper`. */
+function service(down: number, lower: number, upper: number, fields: ServiceFields = {}): ServiceResult {
+  const { name = "api", objective, thresholds = [], metrics, causes = [] } = fields;
+  const allMetrics = {
     availability: interval(1 - down, 1 - upper, 1 - lower),
     downtime_per_year: interval(down * YEAR, lower * YEAR, upper * YEAR),
     outages_per_year: interval(2.5, 2.4, 2.6),
     ...metrics,
   };
   const shares = { downtime_share: causes };
-  return { name, objective, thresholds, metrics: own, shares, each: { doubt_share: [] } } as ServiceResult;
+  return { name, objective, thresholds, metrics: allMetrics, shares, each: { doubt_share: [] } } as ServiceResult;
 }
 
 const MANIFEST = {
@@ -49,19 +49,19 @@ const MANIFEST = {
 
 const objective = (verdict: Objective["verdict"]): Objective => ({ availability: 0.999, verdict });
 
-/** A service with a 99.9 % SLO, whose error budget is a thousandth of the year. */
+/** Returns the result of a service with a 99.9 % SLO, whose error budget is a thousandth of the year. */
 function withSlo(
   verdict: Objective["verdict"],
   [down, lower, upper]: number[],
-  given: Given = {},
+  fields: ServiceFields = {},
   runs = 100,
 ) {
   const reached = { ...interval(1 - down, 1 - upper, 1 - lower), observations: runs };
   return service(down, lower, upper, {
-    ...given,
+    ...fields,
     objective: objective(verdict),
     thresholds: [{ availability: 0.999, words: "99.9 %", reached, verdict }],
-    metrics: { error_budget: interval(YEAR / 1000, -Infinity, Infinity), ...given.metrics },
+    metrics: { error_budget: interval(YEAR / 1000, -Infinity, Infinity), ...fields.metrics },
   });
 }
 
@@ -154,7 +154,7 @@ describe("a verdict", () => {
 });
 
 describe("the summary in sentences", () => {
-  const sentences = (given: Given) => serviceSentences(service(1e-4, 0.8e-4, 1.3e-4, given), MANIFEST);
+  const sentences = (fields: ServiceFields) => serviceSentences(service(1e-4, 0.8e-4, 1.3e-4, fields), MANIFEST);
   const FIRST =
     "api goes down 2.5 times a year (2.4 … 2.6), for an expected total of 53 min (42 … 68) per year.";
 

@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest";
 import { BatchSize } from "../../../../src/runner/pool/batch-size.ts";
 
 describe("BatchSize", () => {
-  test("starts with one replication and grows to a quarter of a second, step by step", () => {
+  test("starts at one replication and grows stepwise to a quarter of a second of work", () => {
     const size = new BatchSize();
     const taken: number[] = [];
     for (let task = 0; task < 5; task++) {
@@ -21,7 +21,7 @@ describe("BatchSize", () => {
     expect(size.next(1000, 2)).toBe(1);
   });
 
-  test("shares out what is left among the workers", () => {
+  test("divides the remaining replications among the workers", () => {
     const size = new BatchSize();
     for (let task = 0; task < 5; task++) size.observe(1000, 0.25);
     expect(size.next(10_000, 2)).toBe(1000);
@@ -29,7 +29,7 @@ describe("BatchSize", () => {
     expect(size.next(1, 2)).toBe(1);
   });
 
-  test("can be fixed", () => {
+  test("stays constant if a size is specified", () => {
     const size = new BatchSize(7);
     size.observe(7, 100);
     expect(size.next(100, 2)).toBe(7);
@@ -37,7 +37,7 @@ describe("BatchSize", () => {
   });
 });
 
-test("quick replications with many rows make tasks of 2 MiB", () => {
+test("limits a batch to 2 MiB when replications are fast and produce many rows", () => {
   const size = new BatchSize();
   for (let task = 0; task < 5; task++) {
     const replications = size.next(1e6, 1);

@@ -6,13 +6,13 @@ function counter(end: number): () => number | undefined {
   return () => (task < end ? task++ : undefined);
 }
 
-const later = (turns: number) => new Promise<void>((resolve) => setTimeout(resolve, turns));
+const sleep = (milliseconds: number) => new Promise<void>((resolve) => setTimeout(resolve, milliseconds));
 
 describe("inOrder", () => {
   test("yields results in the order of the tasks, whichever finishes first", async () => {
     const finished: number[] = [];
     const run = async (task: number) => {
-      await later((7 * task) % 5);
+      await sleep((7 * task) % 5);
       finished.push(task);
       return task;
     };
@@ -22,35 +22,35 @@ describe("inOrder", () => {
     expect(finished).not.toEqual(yielded);
   });
 
-  test("never has more tasks started and not yielded than allowed", async () => {
+  test("limits the number of tasks that have started but not been yielded", async () => {
     let started = 0;
     let yielded = 0;
-    let most = 0;
+    let peak = 0;
     const run = async (task: number) => {
-      most = Math.max(most, ++started - yielded);
-      await later(task === 0 ? 20 : 0);
+      peak = Math.max(peak, ++started - yielded);
+      await sleep(task === 0 ? 20 : 0);
       return task;
     };
     for await (const _ of inOrder(counter(30), run, 4)) {
       yielded++;
-      await later(1);
+      await sleep(1);
     }
     expect(yielded).toBe(30);
-    // The one whose turn it is has left the window when its place is taken.
-    expect(most).toBeLessThanOrEqual(5);
+    // The bound of 5 allows for the task that is being awaited, which has already left the window of 4.
+    expect(peak).toBeLessThanOrEqual(5);
   });
 
-  test("a failing task ends it after the results before it", async () => {
+  test("yields the results before a failing task, and then throws its error", async () => {
     const run = async (task: number) => {
       if (task === 3) throw new Error("three");
-      await later(5 - task);
+      await sleep(5 - task);
       return task;
     };
     const yielded: number[] = [];
-    const all = async () => {
+    const consume = async () => {
       for await (const result of inOrder(counter(10), run, 8)) yielded.push(result);
     };
-    await expect(all()).rejects.toThrow("three");
+    await expect(consume()).rejects.toThrow("three");
     expect(yielded).toEqual([0, 1, 2]);
   });
 });

@@ -3,9 +3,9 @@ import { rowsOf } from "../../../../src/metrics/accumulators/columns.ts";
 import { replicate } from "../../../../src/runner/pool/replicate.ts";
 import { REPLICATIONS } from "../../../../src/tables/tables.ts";
 import type { ReplicationBatch } from "../../../../workers/task.ts";
-import { GivenSimulator, LocalRunner } from "../../../support/simulator.ts";
+import { StubSimulator, LocalRunner } from "../../../support/simulator.ts";
 
-const nothing = () => new GivenSimulator(() => []);
+const withoutOutages = () => new StubSimulator(() => []);
 
 function replicationsOf(batch: ReplicationBatch): number[] {
   return [...rowsOf(batch.batches, REPLICATIONS).columns.replication];
@@ -19,23 +19,23 @@ describe("replicate", () => {
     async (batchSize) => {
       const seen: number[] = [];
       const deliver = (batch: ReplicationBatch) => seen.push(...replicationsOf(batch));
-      const runner = new LocalRunner(nothing, 3);
+      const runner = new LocalRunner(withoutOutages, 3);
       const count = await replicate(runner, { seed: "s", first: 5, count: 40 }, deliver, { batchSize });
       expect(count).toBe(40);
       expect(seen).toEqual(range(5, 45));
     },
   );
 
-  test("keeps a prefix without a gap when it is stopped", async () => {
+  test("delivers a prefix of the replications without gaps when it is aborted", async () => {
     const stop = new AbortController();
-    // The fourth task never ends, as its thread is stopped.
+    // The fourth task never finishes, and rejects when its thread is stopped.
     const delay = (task: { from: number }) =>
       task.from === 3
         ? new Promise<void>((_, reject) =>
             stop.signal.addEventListener("abort", () => reject(new Error("closed"))),
           )
         : Promise.resolve();
-    const runner = new LocalRunner(nothing, 2, delay);
+    const runner = new LocalRunner(withoutOutages, 2, delay);
     const seen: number[] = [];
     const deliver = (batch: ReplicationBatch) => {
       seen.push(...replicationsOf(batch));
@@ -48,9 +48,9 @@ describe("replicate", () => {
     expect(runner.tasks.length).toBeLessThan(1000);
   });
 
-  test("a replication that fails makes it fail", async () => {
+  test("rejects if a replication throws", async () => {
     const failing = () =>
-      new GivenSimulator((replication) => {
+      new StubSimulator((replication) => {
         if (replication === 11) throw new Error("broken");
         return [];
       });

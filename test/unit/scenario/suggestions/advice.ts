@@ -1,7 +1,8 @@
 /**
- * One case for each text in the source that suggests something: a mistake in SITE, and how the user corrects it. What stands
- * «between these marks» must be in the message word for word. A case without a correction is followed from its message alone.
- * Where a message gives an example with invented names, the case declares things of those names.
+ * A test case for a message that suggests something: a mistake in `SITE`, and how the user corrects it. Every
+ * such message in the source has a case. Text «between these marks» must appear verbatim in the message. If a
+ * case has no correction, the correction is derived from the message alone. Where a message gives an example
+ * with invented names, the case declares components with those names.
  */
 export type Advice = readonly [mistake: string, correction?: string];
 
@@ -9,7 +10,7 @@ const FAILURE = "FAILURES.x";
 const TWO_ARRAYS = "domains.array-b: {}";
 
 export const ERRORS: readonly Advice[] = [
-  // Names
+  // These cases have mistakes in names and references.
   ["PROD.storage: 1 of array-a"],
   [
     `${TWO_ARRAYS}, PROD.storage: 1 of array`,
@@ -80,7 +81,7 @@ export const ERRORS: readonly Advice[] = [
   ["FAILURES.wear.renewed: patchs"],
   ["clusters.inner.hosts.worker.instances: prod/nod"],
   ["ESX.instances: none", "ESX.instances: null, PROD.hosts.other-hosts: 2, WEB: {«in: other-hosts»}"],
-  // Values
+  // These cases have invalid values.
   ["ESX.memory: 512"],
   ["ESX.memory: 512Gi"],
   ["ESX.memory: 512 bananas", "ESX.memory: «2TB»"],
@@ -139,7 +140,7 @@ export const ERRORS: readonly Advice[] = [
   ["script: short.csv", "script: {file: short.csv, «shuffled: 7d»}"],
   ["domains.cooling.start: 2m..5"],
   ["WEB.demand: 20..40%"],
-  // Failures
+  // These cases have invalid failure modes.
   ["FAILURES.from: lanl-2004"],
   ["FAILURES.from: 5"],
   ["FAILURES: {times: 3}, WEB.spread: null"],
@@ -181,7 +182,7 @@ export const ERRORS: readonly Advice[] = [
     "FAILURES.wear.lifetime: «{hazard: [{until: 90d, mtbf: 1y}, {mtbf: 10y}]}»",
   ],
   ["ESX.age: 2y", `${FAILURE}: {«afr: [12%, 8%, 15%]», repair: 1h}`],
-  // Keys
+  // These cases have unknown keys.
   ["ESX.ram: 512GiB"],
   ["ESX.cpuu: 32"],
   ["ESX.zzzzzz: 1"],
@@ -216,7 +217,7 @@ export const ERRORS: readonly Advice[] = [
     "services.shop.per: tenant",
     "services.shop.per: null, services.«tenant: {count: 3}», services.tenant.needs: app, WEB.«per: tenant», services.shop.needs: api",
   ],
-  // Keys of 0.1.0
+  // These cases use keys of 0.1.0.
   ["ESX.cores: 32, ESX.boot: 5m, ESX.numaNodes: 2, ESX.cpuClass: 2, ESX.size: 4, ESX.units: 4"],
   ["ESX.boot: {uniform: [1m, 2m]}"],
   ["WEB.dedicatedCpu: true, WEB.reservation: {cpu: 1}"],
@@ -264,7 +265,7 @@ export const ERRORS: readonly Advice[] = [
   ],
 ];
 
-/** The correction must also make the warning go away. */
+/** The cases for warnings. Each correction must be valid, and must also remove the warning. */
 export const WARNINGS: readonly Advice[] = [
   ["services.shop.needs: db", "services.shop.needs: «2 of db»"],
   ["services.shop.needs: db", "services.shop.needs: «all of db»"],

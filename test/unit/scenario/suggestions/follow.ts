@@ -1,4 +1,4 @@
-/** Follows a suggestion as a user would: from the text of the message alone. */
+/** Applies a suggestion to a scenario as a user would, using only the text of the error message. */
 import { parse } from "yaml";
 import type { Problem } from "../../../../src/scenario/index.ts";
 import {
@@ -11,31 +11,37 @@ import {
 } from "../../../../src/scenario/paths.ts";
 import { errorsOf } from "./site.ts";
 
-/** The scenario after one suggestion was followed. */
+/** A suggestion, and the scenario that results from applying it. */
 interface Followed {
   readonly text: string;
   readonly scenario: RawMap;
-  /** Where it was put; the place of the problem by default. */
+  /** The path at which the suggestion was applied. The default is the path of the problem. */
   readonly at?: KeyPath;
-  /** The message names a key without claiming that the value fits it, so the key only has to be known. */
+  /**
+   * Whether the message names a key without claiming that the value fits it, so that the key only has to be
+   * known.
+   */
   readonly isKeyOnly?: boolean;
 }
 
-/** A copy in which `change` has edited the map or list that holds the end of the path. */
+/**
+ * Returns a copy of `scenario` in which `change` has edited the map or list that contains the last key of
+ * `path`.
+ */
 export function edited(scenario: RawMap, path: KeyPath, change: (parent: RawMap, key: string) => void): RawMap {
   const copy = structuredClone(scenario);
   change(valueAt(copy, path.slice(0, -1)) as RawMap, String(path.at(-1)));
   return copy;
 }
 
-function lay(under: RawMap, over: RawMap): void {
+function mergeInto(under: RawMap, over: RawMap): void {
   for (const [key, value] of Object.entries(over)) {
-    if (isMap(under[key]) && isMap(value)) lay(under[key], value);
+    if (isMap(under[key]) && isMap(value)) mergeInto(under[key], value);
     else under[key] = value;
   }
 }
 
-/** Suggestions for a key that is unknown, or of 0.1.0. */
+/** Applies each suggestion of a message about an unknown key or a key of 0.1.0. */
 function forKey(scenario: RawMap, path: KeyPath, message: string): Followed[] {
   const renamed = (word: string, fits: boolean): Followed => ({
     text: word,
@@ -46,11 +52,11 @@ function forKey(scenario: RawMap, path: KeyPath, message: string): Followed[] {
     at: [...path.slice(0, -1), word],
     isKeyOnly: !fits,
   });
-  const [, line, beside] = /^[^;]*; write `(\w+: .*?)`( at the top level)?/.exec(message) ?? [];
+  const [, line, atTopLevel] = /^[^;]*; write `(\w+: .*?)`( at the top level)?/.exec(message) ?? [];
   if (line !== undefined) {
     const without = edited(scenario, path, (parent, key) => delete parent[key]);
-    const parent = beside ? [] : path.slice(0, -1);
-    lay(valueAt(without, parent) as RawMap, parse(line));
+    const parent = atTopLevel ? [] : path.slice(0, -1);
+    mergeInto(valueAt(without, parent) as RawMap, parse(line));
     return [{ text: line, scenario: without, at: [...parent, line.split(":")[0]] }];
   }
   const [, fitting] = /(?:; write `|did you mean ")(\w+)(?:`|"\?)$/.exec(message) ?? [];
@@ -64,7 +70,7 @@ function itemsOf(list: string | undefined): string[] {
   return (list?.split(", ") ?? []).filter((item) => item !== "...");
 }
 
-/** Messages that give a whole value, or several to choose from. */
+/** Patterns for messages that suggest a complete value, or several to choose from. */
 const VALUES: readonly RegExp[] = [
   /did you mean (\d.*?)(?: for a one-time cost)?\?/,
   /(?:allowed here|is ambiguous, .*)[:;] write (.*)$/,
@@ -72,7 +78,7 @@ const VALUES: readonly RegExp[] = [
   /[;:,] write ((?:[[{].*[\]}]|(?:[\d.]+ ?%?|all|any|one) of .*|[\w.-]+|\d[\w. /]+))$/,
 ];
 
-/** Suggestions for a value. */
+/** Applies each suggestion of a message about an invalid value. */
 function forValue(scenario: RawMap, path: KeyPath, message: string): Followed[] {
   const written = valueAt(scenario, path);
   const replaced = (text: string, values: readonly unknown[]): Followed => ({
@@ -82,7 +88,7 @@ function forValue(scenario: RawMap, path: KeyPath, message: string): Followed[] 
       else parent[key] = values.length === 1 ? values[0] : values;
     }),
   });
-  const wrong = message.startsWith("this name resembles")
+  const invalid = message.startsWith("this name resembles")
     ? String(path.at(-1))
     : (/"(.*?)"/.exec(message)?.[1] ?? String(written));
   const [, near] = /did you mean "(.*)"\?$/.exec(message) ?? [];
@@ -92,16 +98,16 @@ function forValue(scenario: RawMap, path: KeyPath, message: string): Followed[] 
   const words = [near ?? member ?? [], itemsOf(known), units?.split(" or ") ?? []].flat();
   if (words.length > 0)
     return words.map((word) => {
-      const part = word.startsWith("/") ? `/${wrong}` : wrong;
-      // The wrong word is a key at the end of the path, a key of the value, or a part of the value.
-      if (String(path.at(-1)) === wrong && written !== wrong)
+      const part = word.startsWith("/") ? `/${invalid}` : invalid;
+      // The invalid word is the last key of the path, a key inside the value, or a substring of the value.
+      if (String(path.at(-1)) === invalid && written !== invalid)
         return {
           text: word,
           scenario: edited(scenario, path, (parent, key) => rename(parent, key, word)),
           at: [...path.slice(0, -1), word],
         };
-      if (isMap(written) && Object.hasOwn(written, wrong))
-        return replaced(word, [near === undefined ? word : { [word]: written[wrong] }]);
+      if (isMap(written) && Object.hasOwn(written, invalid))
+        return replaced(word, [near === undefined ? word : { [word]: written[invalid] }]);
       if (isMap(written) && written.from !== undefined) return replaced(word, [{ ...written, from: word }]);
       const isPart = typeof written === "string" && written.includes(part);
       const at = isPart ? written.lastIndexOf(part) : 0;
@@ -116,10 +122,10 @@ function forValue(scenario: RawMap, path: KeyPath, message: string): Followed[] 
   }
   if (lines !== undefined) {
     const key = typeof path.at(-1) === "number" ? path.slice(0, -1) : path;
-    return [{ text: lines, scenario: edited(scenario, key, (parent) => lay(parent, parse(`{${lines}}`))) }];
+    return [{ text: lines, scenario: edited(scenario, key, (parent) => mergeInto(parent, parse(`{${lines}}`))) }];
   }
   const text = VALUES.map((pattern) => pattern.exec(message)?.[1]).find((found) => found !== undefined);
-  return (text?.split(/,? or /) ?? []).map((one) => replaced(one, parse(`[${one}]`)));
+  return (text?.split(/,? or /) ?? []).map((alternative) => replaced(alternative, parse(`[${alternative}]`)));
 }
 
 function rename(parent: RawMap, key: string, word: string): void {
@@ -128,7 +134,10 @@ function rename(parent: RawMap, key: string, word: string): void {
   parent[word] = value;
 }
 
-/** Each way to follow a message; none if it has no suggestion that can be applied without judgement. */
+/**
+ * Returns one result for each suggestion in the message of `problem`. The list is empty if no suggestion can
+ * be applied mechanically.
+ */
 export function followed(scenario: RawMap, problem: Problem): Followed[] {
   if (problem.path === "") return [];
   const path = parsePath(problem.path);
@@ -138,8 +147,8 @@ export function followed(scenario: RawMap, problem: Problem): Followed[] {
 }
 
 /**
- * Errors that a suggestion cannot be blamed for: the suggested text is valid at its key, and contradicts a value at
- * another key, which the user may want to change instead.
+ * Errors that do not count against a suggestion. The suggested text is valid at its key, but contradicts a
+ * value at another key, which the user may want to change instead.
  */
 const CONFLICTS: readonly RegExp[] = [
   /^only one of .* can be set/,
@@ -150,9 +159,9 @@ const CONFLICTS: readonly RegExp[] = [
   /^\d+ replicas .* separate failure domains/,
   /exceeds? the capacity of the largest host/,
   /^a member is listed twice/,
-  // Hosts that are instances have no count and no place of their own.
+  // Nested hosts have no count and no location of their own.
   /^(nested hosts take their number|nested hosts can migrate|no host of the cluster is in "room")/,
-  // The line or service lacks another key, or has one that excludes this one.
+  // The script event or service lacks another key, or has a key that excludes the suggested one.
   /^(the service has no dependencies|specify exactly one of "fail"|"effect" applies only to)/,
   /^the warm-up must be shorter than the horizon/,
   /^the event must occur before the end of the horizon/,
@@ -162,12 +171,15 @@ const CONFLICTS: readonly RegExp[] = [
   /^circular dependency/,
 ];
 
-/** Whether one path is the other or inside it. */
+/** Returns whether the two paths are equal, or one lies inside the other. */
 function overlaps(first: string, second: string): boolean {
   return `${first}.`.startsWith(`${second}.`) || `${second}.`.startsWith(`${first}.`);
 }
 
-/** What is wrong with the suggestions of one message: empty if each differs from what is written and is accepted in its place. */
+/**
+ * Returns the defects of the suggestions for `problem`. The list is empty if every suggestion changes the
+ * scenario and is accepted where it is applied.
+ */
 export function faultsOf(scenario: RawMap, problem: Problem): string[] {
   return followed(scenario, problem).flatMap(
     ({ text, scenario: next, at = parsePath(problem.path), isKeyOnly }) => {

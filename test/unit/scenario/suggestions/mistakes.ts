@@ -1,4 +1,4 @@
-/** Plausible mistakes at every key of a scenario. */
+/** Generates plausible mistakes at every key of a scenario. */
 
 import { isMap, type KeyPath, type RawMap, valueAt } from "../../../../src/scenario/paths.ts";
 import { EXAMPLE_LINES, KEY_SYNONYMS } from "../../../../src/scenario/schema/key-suggestions.ts";
@@ -16,7 +16,7 @@ function pathsOf(value: unknown, path: KeyPath = []): KeyPath[] {
 
 const mistyped = (word: string): string => word.replace(/([a-z])(?=[^a-z]*$)/i, "$1$1");
 
-/** Names of every kind, so that the nearest one is often of the wrong kind. */
+/** Names of every kind of component, so that the closest match for a typo is often of the wrong kind. */
 const NAMES = [
   "rack",
   "feed-2",
@@ -77,7 +77,7 @@ const OLD_KEYS: RawMap = {
 
 const OTHER_WORDS = [...Object.values(KEY_SYNONYMS), ...Object.values(EXAMPLE_LINES)].flat();
 
-/** Keys whose maps hold things by name: any key is valid there. */
+/** Matches the keys of maps whose entries have user-chosen names, so that any key inside them is valid. */
 const BY_NAME = /^(people|domains|clusters|hosts|instances|failures|services|changes|pools|quorum)$/;
 
 export function mistakesIn(scenario: RawMap): Mistake[] {
@@ -85,16 +85,16 @@ export function mistakesIn(scenario: RawMap): Mistake[] {
     const value = valueAt(scenario, path);
     const parent = valueAt(scenario, path.slice(0, -1));
     const key = String(path.at(-1));
-    const withValue = (wrong: unknown): Mistake => ({
+    const withValue = (invalid: unknown): Mistake => ({
       path,
-      make: () => edited(scenario, path, (map) => Object.assign(map, { [key]: wrong })),
+      make: () => edited(scenario, path, (map) => Object.assign(map, { [key]: invalid })),
     });
-    const withKey = (word: string, wrong: unknown, isInstead: boolean): Mistake => ({
+    const withKey = (word: string, invalid: unknown, isInstead: boolean): Mistake => ({
       path: [...path.slice(0, -1), word],
       make: () =>
         edited(scenario, path, (map) => {
           if (isInstead) delete map[key];
-          map[word] = wrong;
+          map[word] = invalid;
         }),
     });
     const isAmount = /^[\d.]+(?![\d.]*%? of )/.test(String(value));
@@ -108,14 +108,14 @@ export function mistakesIn(scenario: RawMap): Mistake[] {
           : insteadOfName(String(value).replace(/^.* of (\S+).*/, "$1"));
     if (!isMap(parent) || BY_NAME.test(String(path.at(-2)))) return values.map(withValue);
     const isFirst = Object.keys(parent)[0] === key;
-    const strangers = { ...OLD_KEYS, zzzzzz: 1, "zzzzzz:1": null, racks: 2, zone: "a", room: "room" };
+    const unknownKeys = { ...OLD_KEYS, zzzzzz: 1, "zzzzzz:1": null, racks: 2, zone: "a", room: "room" };
     return [
       ...values.map(withValue),
       withKey(mistyped(key), value, true),
       withKey(mistyped(key), "zzzzzz", false),
       ...(typeof value === "object" ? [] : [withKey(`${key}:${value}`, null, true)]),
       ...OTHER_WORDS.filter((word) => KEY_SYNONYMS[key]?.includes(word)).map((word) => withKey(word, value, true)),
-      ...(isFirst ? Object.entries(strangers).map(([word, wrong]) => withKey(word, wrong, false)) : []),
+      ...(isFirst ? Object.entries(unknownKeys).map(([word, invalid]) => withKey(word, invalid, false)) : []),
     ];
   });
 }

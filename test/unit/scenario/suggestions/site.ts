@@ -1,4 +1,7 @@
-/** A valid scenario that uses most keys of the language, and what quorate says about changed copies of it. */
+/**
+ * A valid scenario that uses most keys of the language, and helpers that return the errors and warnings for
+ * modified copies of it.
+ */
 import { parse } from "yaml";
 import {
   collectOrThrow,
@@ -90,7 +93,10 @@ const PATHS: Readonly<Record<string, string>> = {
   WEB: "clusters.prod.instances.web",
 };
 
-/** A copy with values changed by path, given as the inside of a YAML flow map; null removes a key. */
+/**
+ * Returns a copy of `scenario` with `changes` applied. `changes` is the inside of a YAML flow map from paths
+ * to values, and null removes a key.
+ */
 export function changed(scenario: RawMap, changes: string): RawMap {
   const entries = Object.entries(parse(`{${changes}\n}`, { merge: true }) as RawMap);
   const byPath = entries.map(([path, value]) => [path.replace(/^[A-Z]+\b/, (name) => PATHS[name]), value]);
@@ -98,13 +104,14 @@ export function changed(scenario: RawMap, changes: string): RawMap {
 }
 
 function errorsIn(scenario: RawMap): readonly Problem[] {
-  // Overrides are read like a file, and save parsing YAML; they cannot hold variants or empty keys.
+  // Overrides are validated like a file and avoid parsing YAML, but they cannot contain variants or empty
+  // keys.
   const needsText = scenario.variants !== undefined || Object.values(scenario).includes(null);
   try {
-    const all = needsText
+    const scenarios = needsText
       ? parseVariants(JSON.stringify(scenario), "s.yaml")
       : [parseScenario("{}", "s.yaml", scenario, FILES)];
-    collectOrThrow(all.map((resolved) => () => compile(resolved)));
+    collectOrThrow(scenarios.map((resolved) => () => compile(resolved)));
     return [];
   } catch (error) {
     if (error instanceof ScenarioError) return error.problems;
@@ -112,7 +119,7 @@ function errorsIn(scenario: RawMap): readonly Problem[] {
   }
 }
 
-/** Many suggestions lead to the same scenario. */
+/** Caches the errors of each scenario, because many suggestions lead to the same scenario. */
 const ERRORS = new Map<string, readonly Problem[]>();
 
 /** The errors that `quorate validate` reports, for the scenario and its variants. */

@@ -1,16 +1,22 @@
-/** Finds the texts in the source that suggest something to write, so that a new one cannot go untested. */
+/**
+ * Finds the messages in the source code that suggest something to write, so that a new one cannot go
+ * untested.
+ */
 import { readdirSync, readFileSync } from "node:fs";
 import { parseAst } from "vitest/node";
 
-/** As built, because the parser reads JavaScript. */
+/** The folders to search. Their built files in dist/ are read, because the parser accepts only JavaScript. */
 const FOLDERS = ["scenario/schema", "scenario/compile", "warnings"];
 const FILES = ["compat/scenario/old-keys.js", "text/units.js", "text/nearest.js"];
 
-/** An instruction, a question about what was meant, a list of choices, or a piece of YAML. */
+/**
+ * Matches a text that suggests something: an instruction, a "did you mean" question, a list of choices, or
+ * YAML.
+ */
 const SUGGESTS =
   /\b(write|did you mean|expected one of|name one|specify|say|give(?! up))\b|`\w+: |\{[\w%-]+: |\w: \w+: \S/;
 
-/** Calls whose texts describe keys and defaults for the manual. */
+/** Matches the functions whose string arguments document keys and defaults, and so are not suggestions. */
 const DESCRIBES = /^(optional|required|setting|sourced|assumed|named)$/;
 
 interface Node {
@@ -61,7 +67,7 @@ export function sourcesOfSuggestions(): Source[] {
   );
 }
 
-/** Whether a message has the fixed parts of a text in their order. */
+/** Returns whether `message` contains the fixed parts of a source text, in order. */
 export function isFrom(message: string, { parts }: Source): boolean {
   let from = 0;
   return parts.every((part) => {

@@ -1,4 +1,6 @@
-/** What an error or a warning suggests is accepted where it is to be written, and differs from what was there. */
+/**
+ * Whatever an error or a warning suggests is accepted where it belongs, and differs from what the user wrote.
+ */
 import { describe, expect, test } from "vitest";
 import { compile, type Problem, parseScenario } from "../../../../src/scenario/index.ts";
 import type { RawMap } from "../../../../src/scenario/paths.ts";
@@ -15,7 +17,7 @@ const messagesOf = (problems: readonly Problem[]): string[] =>
 const quotesIn = (correction: string): string[] =>
   [...correction.matchAll(/«(.*?)»/g)].map(([, text]) => text);
 
-/** The problems whose suggestions a case follows. */
+/** Returns the problems of a case's mistake whose suggestions the case exercises. */
 function covered(
   [mistake, correction]: Advice,
   problemsOf: (scenario: RawMap) => readonly Problem[],
@@ -28,7 +30,7 @@ function covered(
   );
 }
 
-/** Checks that the correction is taken from the messages and is accepted; returns the corrected scenario. */
+/** Checks that `correction` is quoted from the messages and is valid, and returns the corrected scenario. */
 function corrected(mistake: string, correction: string, problems: readonly Problem[]): RawMap {
   expect(problems).not.toEqual([]);
   for (const text of quotesIn(correction)) expect(messagesOf(problems).join("\n")).toContain(text);
@@ -37,11 +39,11 @@ function corrected(mistake: string, correction: string, problems: readonly Probl
   return scenario;
 }
 
-test("the scenario that the mistakes are made in is valid", () => {
+test("the base scenario of the mistakes is valid", () => {
   expect(errorsOf(SITE)).toEqual([]);
 });
 
-test.each(ERRORS.map((advice) => [advice[0], advice] as const))("the error about %s", (_, advice) => {
+test.each(ERRORS.map((advice) => [advice[0], advice] as const))("the error about %s suggests a valid correction", (_, advice) => {
   const [mistake, correction] = advice;
   const problems = covered(advice, errorsOf);
   expect(problems, messagesOf(errorsOf(changed(SITE, mistake))).join("\n")).not.toEqual([]);
@@ -49,7 +51,7 @@ test.each(ERRORS.map((advice) => [advice[0], advice] as const))("the error about
   else expect(problems.flatMap((problem) => faultsOf(changed(SITE, mistake), problem))).toEqual([]);
 });
 
-test.each(WARNINGS.map((advice) => [advice[0], advice] as const))("the warning about %s", (_, advice) => {
+test.each(WARNINGS.map((advice) => [advice[0], advice] as const))("the warning about %s suggests a correction that removes it", (_, advice) => {
   const [mistake, correction = ""] = advice;
   expect(messagesOf(errorsOf(changed(SITE, mistake)))).toEqual([]);
   const problems = covered(advice, warningsOf);
@@ -57,7 +59,7 @@ test.each(WARNINGS.map((advice) => [advice[0], advice] as const))("the warning a
   expect(messagesOf(problems).filter((message) => after.includes(message))).toEqual([]);
 });
 
-test("every text in the source that suggests something has a case in advice.ts", () => {
+test("every message in the source that suggests something has a case in advice.ts", () => {
   const problems = [
     ...ERRORS.flatMap((advice) => covered(advice, errorsOf)),
     ...WARNINGS.flatMap((advice) => covered(advice, warningsOf)),
@@ -69,24 +71,24 @@ test("every text in the source that suggests something has a case in advice.ts",
 });
 
 test("every suggestion for a plausible mistake at any key is accepted", () => {
-  const all = mistakesIn(SITE);
-  // `npm run prove` tries all of them.
+  const mistakes = mistakesIn(SITE);
+  // `npm test` tries every 23rd mistake, and `npm run prove` tries all of them.
   const step = cases(1) > 1 ? 1 : 23;
   let suggestions = 0;
-  const faults = all
+  const faults = mistakes
     .filter((_, i) => i % step === 0)
     .flatMap(({ make }) => {
       const scenario = make();
       const errors = errorsOf(scenario);
-      // With a second mistake beside it, no single correction can make the scenario valid.
-      const alone = errors.filter((error) =>
+      // If two errors have the same parent key, no single correction can make the scenario valid.
+      const isolated = errors.filter((error) =>
         errors.every((other) => other === error || parentOf(other) !== parentOf(error)),
       );
-      suggestions += alone.filter((error) => followed(scenario, error).length > 0).length;
-      return alone.flatMap((error) => faultsOf(scenario, error));
+      suggestions += isolated.filter((error) => followed(scenario, error).length > 0).length;
+      return isolated.flatMap((error) => faultsOf(scenario, error));
     });
   expect(faults).toEqual([]);
-  expect(suggestions).toBeGreaterThan(all.length / step / 2);
+  expect(suggestions).toBeGreaterThan(mistakes.length / step / 2);
 });
 
 function parentOf({ path }: Problem): string {
@@ -115,7 +117,7 @@ describe("a suggestion keeps the meaning of what was written", () => {
     ["people.engineers.cost: 90000", "did you mean 90000 EUR/y"],
     ["FAILURES.crash.diskLoss: 30%", "{30%: destroyed, rest: down}"],
     ["randomFaults: true", "remove it"],
-  ])("%s", (mistake, suggestion) => {
+  ])("for %s", (mistake, suggestion) => {
     expect(messagesOf(errorsOf(changed(SITE, mistake)))).toEqual([expect.stringContaining(suggestion)]);
   });
 
@@ -123,14 +125,14 @@ describe("a suggestion keeps the meaning of what was written", () => {
     `domains: {array: ${arrays}}\nclusters: {c: {platform: vsphere, ${storage}, hosts: {esx: {count: 2, ${needs}}}}}`;
   const modelOf = (text: string) => compile(parseScenario(text, "s.yaml"));
 
-  test("`storage: 1 of array` with one array is that array", () => {
+  test("for `storage: 1 of array` with one array, by naming that array", () => {
     expect(() => modelOf(site(1, "storage: 1 of array"))).toThrow(/: write array$/m);
     expect(modelOf(site(1, "storage: array")).hosts[0].requirements).toEqual([
       { effect: "stall", need: 1, domains: [0] },
     ]);
   });
 
-  test("`storage: 1 of array` with two arrays makes disks hang only when both are down", () => {
+  test("for `storage: 1 of array` with two arrays, by stalling disks only when both are down", () => {
     expect(() => modelOf(site(2, "storage: 1 of array"))).toThrow(
       "write `storage: shared`, and `needs: 1 of array` on",
     );

@@ -20,16 +20,16 @@ test.each([
   ["30m..1h30m", "repair", 0.5, 1.5, "h"],
   ["100..900", "fit", 100, 900, ""],
   ["0.5x..3x software-default", "failures", 0.5, 3, "x software-default"],
-])("%s of %s is between its ends nine times in ten", (text, key, least, most, unit) => {
+])("the range %s of %s has its bounds as the 5th and 95th percentiles", (text, key, lower, upper, unit) => {
   const range = parseRange(text, [key]);
-  expect([range.at(0.05) / least, range.at(0.95) / most, range.unit]).toEqual([
+  expect([range.at(0.05) / lower, range.at(0.95) / upper, range.unit]).toEqual([
     expect.closeTo(1, 4),
     expect.closeTo(1, 4),
     unit,
   ]);
 });
 
-test("a probability stays one", () => {
+test("a sampled probability stays below 100 %", () => {
   expect(parseRange("10%..99%", ["chance"]).at(0.995)).toBeLessThan(100);
 });
 
@@ -44,7 +44,7 @@ test.each([
     "mtbf: 1y, repair: {median: {unknown: 1h..6h}, p95: 8h}",
     "1h..6h can be sampled as 9.96h, in which case the percentile must not be below the median",
   ],
-])("%s is refused at its line", (failure, message) => {
+])("%s is rejected at its line", (failure, message) => {
   expect(() => modelOf(failing(failure))).toThrow(message);
   expect(() => modelOf(failing(failure))).toThrow(/^s.yaml:4:/);
 });
@@ -61,13 +61,13 @@ test.each([
     ["a.failures.f.mtbf"],
   ],
   [site("h: {count: 1, failures: {unknown: {mtbf: 1y, repair: 1h}}}"), undefined],
-])("what is one input: %#", (text, names) => {
+])("ranges are grouped into the expected uncertain parameters (case %#)", (text, names) => {
   expect(modelOf(text).unknowns?.inputs.map(({ name }) => name.replace("clusters.c.hosts.", ""))).toEqual(
     names,
   );
 });
 
-test("two replications in a row, and all hosts of a group, have the same value; it comes again after 200", () => {
+test("a parameter sample is shared by two consecutive replications and all hosts of a group, and recurs after 200 replications", () => {
   const model = modelOf(failing("mtbf: {unknown: 1y..9y}, repair: 1h"));
   const lifetimes = (replication: number, seed = "1") =>
     sampledModel(model, seed, replication).processes.map(({ lifetime }) => mean(lifetime));
@@ -75,7 +75,7 @@ test("two replications in a row, and all hosts of a group, have the same value; 
   expect(new Set([lifetimes(0), lifetimes(2), lifetimes(0, "2")].flat()).size).toBe(3);
 });
 
-test("explain tells the range and its middle", () => {
+test("explain reports the range and its median", () => {
   const { values } = parseScenario(failing("mtbf: 1y, repair: {unknown: 1h..4h}"), "s.yaml");
   expect(values.find(({ path }) => path.endsWith("f.repair"))).toMatchObject({
     value: "{unknown: 1h..4h}",

@@ -6,12 +6,15 @@ import { FAMILIES, fitFamilies } from "../../../../src/statistics/fit/fit.ts";
 import { survivalCurve } from "../../../../src/statistics/survival.ts";
 import { BALL_BEARINGS, lifetimesOf, REMISSIONS } from "./data.ts";
 
-/** The sum formula on SciPy's distribution functions at its own estimates. */
+/**
+ * The expected values come from the usual sum formula, applied to SciPy's distribution functions at SciPy's
+ * estimates.
+ */
 test.each([
   ["weibull", 0.328609728, 0.15108755],
   ["lognormal", 0.188815044, 0.08978695],
   ["gamma", 0.215365234, 0.12297176],
-])("without censoring it is the usual A² and D: %s", (name, statistic, distance) => {
+])("equals the usual Anderson-Darling A² and Kolmogorov-Smirnov D without censoring: %s", (name, statistic, distance) => {
   const data = lifetimesOf(BALL_BEARINGS.ended);
   const { fits } = fitFamilies(data, 0.95);
   const fit = fits.find(({ family }) => family.name === name);
@@ -20,7 +23,7 @@ test.each([
   expect(found.distance).toBeCloseTo(distance, 6);
 });
 
-test("censoring at one time: the formula for type 1 of D'Agostino and Stephens (1986), section 4.7", () => {
+test("matches the formula of D'Agostino and Stephens (1986, section 4.7) under type 1 censoring", () => {
   const ended = [0.1, 0.15, 0.4, 0.9, 1.1];
   const n = 9;
   const cut = 1.3;
@@ -39,24 +42,25 @@ test("censoring at one time: the formula for type 1 of D'Agostino and Stephens (
   expect(found.statistic).toBeCloseTo(expected, 10);
 });
 
-test("censoring at many times: the integral of its definition, by small steps of the distribution function", () => {
+test("matches numerical integration of its definition when censoring times vary", () => {
   const data = lifetimesOf(REMISSIONS.ended, REMISSIONS.censored);
   const mean = 30;
-  const all = [...REMISSIONS.ended, ...REMISSIONS.censored];
+  const allTimes = [...REMISSIONS.ended, ...REMISSIONS.censored];
   const curve = (isEvent: (i: number) => boolean, times: readonly number[]) =>
     survivalCurve(
       Float64Array.from(times),
       Uint8Array.from(times, (_, i) => (isEvent(i) ? 1 : 0)),
       0.95,
     );
-  const lifetimes = curve((i) => i < REMISSIONS.ended.length, all);
-  // A failure at the time of a censoring comes first, so that it is not at risk of being cut off there.
+  const lifetimes = curve((i) => i < REMISSIONS.ended.length, allTimes);
+  // A failure that ties with a censoring time comes first, so it is not at risk of being censored at that
+  // time.
   const cuts = curve(
     (i) => i >= REMISSIONS.ended.length,
-    all.map((time, i) => (i < REMISSIONS.ended.length ? time - 1e-9 : time)),
+    allTimes.map((time, i) => (i < REMISSIONS.ended.length ? time - 1e-9 : time)),
   );
   const at = ({ times, survival }: typeof cuts, time: number) => {
-    const last = times.findLastIndex((one) => one <= time);
+    const last = times.findLastIndex((step) => step <= time);
     return last < 0 ? 1 : survival[last];
   };
   const steps = 400_000;
@@ -74,10 +78,10 @@ test("censoring at many times: the integral of its definition, by small steps of
     largest = Math.max(largest, Math.abs(difference));
   }
   const found = discrepancy(data, exponential, { spread: 0, location: Math.log(mean) });
-  expect(found.statistic).toBeCloseTo(all.length * integral, 4);
+  expect(found.statistic).toBeCloseTo(allTimes.length * integral, 4);
   expect(found.distance).toBeCloseTo(largest, 5);
 });
 
 function family(name: string): Family {
-  return FAMILIES.find((one) => one.name === name) ?? exponential;
+  return FAMILIES.find((candidate) => candidate.name === name) ?? exponential;
 }

@@ -3,15 +3,18 @@ import { type Distribution, sample } from "../../../../src/kernel/distributions.
 import { Streams } from "../../../../src/kernel/streams.ts";
 import { type Lifetimes, lifetimes } from "../../../../src/statistics/fit/lifetimes.ts";
 
-/** Lifetimes with published estimates. */
-export interface Published {
+/** A data set of lifetimes for which estimates have been published. */
+export interface PublishedLifetimes {
   readonly name: string;
   readonly ended: readonly number[];
   readonly censored: readonly number[];
 }
 
-/** Millions of revolutions; J. Lieblein, M. Zelen, J. Res. Nat. Bur. Stand. 57 (1956) 273-316, as in Lawless (1982). */
-export const BALL_BEARINGS: Published = {
+/**
+ * Lifetimes in millions of revolutions, from J. Lieblein and M. Zelen, J. Res. Nat. Bur. Stand. 57 (1956)
+ * 273-316, as given in Lawless (1982).
+ */
+export const BALL_BEARINGS: PublishedLifetimes = {
   name: "ball bearings",
   ended: [
     17.88, 28.92, 33.0, 41.52, 42.12, 45.6, 48.48, 51.84, 51.96, 54.12, 55.56, 67.8, 68.64, 68.64, 68.88,
@@ -20,15 +23,18 @@ export const BALL_BEARINGS: Published = {
   censored: [],
 };
 
-/** Weeks of remission under 6-MP; E. J. Freireich et al., Blood 21 (1963) 699-716. */
-export const REMISSIONS: Published = {
+/** Weeks of remission under 6-MP, from E. J. Freireich et al., Blood 21 (1963) 699-716. */
+export const REMISSIONS: PublishedLifetimes = {
   name: "remissions",
   ended: [6, 6, 6, 7, 10, 13, 16, 22, 23],
   censored: [6, 9, 10, 11, 17, 19, 20, 25, 32, 32, 34, 35],
 };
 
-/** km; W. Q. Meeker, L. A. Escobar, "Statistical Methods for Reliability Data" (1998), appendix C.2 (both failure modes). */
-export const SHOCK_ABSORBERS: Published = {
+/**
+ * Lifetimes in kilometers for both failure modes, from W. Q. Meeker and L. A. Escobar, "Statistical Methods
+ * for Reliability Data" (1998), appendix C.2.
+ */
+export const SHOCK_ABSORBERS: PublishedLifetimes = {
   name: "shock absorbers",
   ended: [6700, 9120, 12200, 13150, 14300, 17520, 20100, 20900, 22700, 26510, 27490],
   censored: [
@@ -41,11 +47,14 @@ export function lifetimesOf(ended: Iterable<number>, censored: Iterable<number> 
   return lifetimes(Float64Array.from(ended), Float64Array.from(censored));
 }
 
-/** Draws from distributions of their own names, the same ones for the same seed. */
+/**
+ * A reproducible source of test data, with separate random streams for lifetimes, censoring times and uniform
+ * variates.
+ */
 export class Draws {
   readonly #streams = new Streams(new StateArrays(), ["lifetime", "censoring", "uniform"]);
 
-  /** Begins anew: `index` numbers the data sets of a test. */
+  /** Reseeds the streams for data set number `index` of the test `name`. */
   seed(name: string, index: number): void {
     this.#streams.reseed(name, index);
   }
@@ -58,7 +67,10 @@ export class Draws {
     return this.#streams.uniform(2);
   }
 
-  /** n lifetimes, each observed for a time drawn from `censoring`, if that is given. */
+  /**
+   * Draws `n` lifetimes. If `censoring` is specified, each is right-censored at a time drawn from that
+   * distribution.
+   */
   sample(n: number, distribution: Distribution, censoring?: Distribution): Lifetimes {
     const ended: number[] = [];
     const censored: number[] = [];

@@ -23,8 +23,8 @@ function fitted(name: FamilyName, { spread, location }: Point): Distribution {
   return gamma(Math.exp(spread), Math.exp(location));
 }
 
-function tested(name: FamilyName, data: Lifetimes, seed: string): GoodnessOfFit {
-  const family = FAMILIES.find((one) => one.name === name);
+function testFit(name: FamilyName, data: Lifetimes, seed: string): GoodnessOfFit {
+  const family = FAMILIES.find((candidate) => candidate.name === name);
   if (family === undefined) throw new Error(name);
   const point = maximumLikelihood(family, data);
   if (point === undefined) throw new Error("no estimate");
@@ -36,7 +36,10 @@ function tested(name: FamilyName, data: Lifetimes, seed: string): GoodnessOfFit 
   });
 }
 
-/** p-values of data sets drawn from `distribution`, tested as `name`. */
+/**
+ * Returns the p-values of `sets` data sets of size `n` that are drawn from `distribution` and tested against
+ * the family `name`.
+ */
 function pValues(
   name: FamilyName,
   sets: number,
@@ -47,11 +50,11 @@ function pValues(
   const draws = new Draws();
   return Array.from({ length: sets }, (_, set) => {
     draws.seed(`data of ${name}`, set);
-    return tested(name, draws.sample(n, distribution, censoring), `test ${name} ${set}`).p;
+    return testFit(name, draws.sample(n, distribution, censoring), `test ${name} ${set}`).p;
   });
 }
 
-describe("under the null", () => {
+describe("under the null hypothesis", () => {
   const sets = cases(30);
   const LEVELS = [0.05, 0.1, 0.25, 0.5, 0.75, 0.9];
   const shares = (values: number[]) =>
@@ -68,7 +71,7 @@ describe("under the null", () => {
     ["lognormal", lognormal(10, 1)],
     ["gamma", gamma(2, 5)],
   ])(
-    "p of %s is uniform: the share of p <= x is x within 4 standard errors",
+    "the p-value for %s is uniform within 4 standard errors",
     (name, distribution, censoring) => {
       for (const { level, share, error } of shares(pValues(name, sets, 40, distribution, censoring))) {
         expect(Math.abs(share - level)).toBeLessThan(4 * error);
@@ -76,13 +79,14 @@ describe("under the null", () => {
     },
   );
 
-  // With much censoring p is somewhat too near the middle: of 1,500 data sets 3.3 to 3.7 % had p <= 5 % (docs/guides/calibrate.md).
+  // Under heavy censoring, p-values cluster slightly toward the middle: 3.3 to 3.7 % of 1,500 data sets had p
+  // <= 5 % (docs/methods/statistics.md).
   test.each<[FamilyName, Distribution, Distribution]>([
     ["lognormal", lognormal(10, 1), exponential(15)],
     ["gamma", gamma(2, 5), exponential(12)],
     ["weibull", weibull(1.5, 10), exponential(5)],
   ])(
-    "with half or more cut off p of %s errs to the careful side, and by little",
+    "the p-value for %s is slightly conservative when half or more of the data are censored",
     (name, distribution, censoring) => {
       for (const { level, share, error } of shares(pValues(name, sets, 40, distribution, censoring))) {
         if (level < 0.5) expect(share).toBeLessThan(level + 4 * error);
@@ -92,39 +96,39 @@ describe("under the null", () => {
   );
 });
 
-describe("a wrong family is found out, 100 data sets of 100", () => {
+describe("with samples of 100, the test rejects", () => {
   const share = (values: number[]) => values.filter((p) => p <= 0.05).length / values.length;
 
-  test("an exponential for Weibull lifetimes of shape 0.7", () => {
+  test("an exponential fit to Weibull lifetimes of shape 0.7 in over 90 % of data sets", () => {
     expect(share(pValues("exponential", 100, 100, weibull(0.7, 10)))).toBeGreaterThan(0.9);
   });
 
-  test("a Weibull for lognormal repairs, half of them cut off", () => {
+  test("a Weibull fit to lognormal repairs in over 60 % of data sets, or over 20 % if half are censored", () => {
     expect(share(pValues("weibull", 100, 100, lognormal(10, 1)))).toBeGreaterThan(0.6);
     const cut = share(pValues("weibull", 100, 100, lognormal(10, 1), exponential(15)));
     expect(cut).toBeGreaterThan(0.2);
   });
 
-  test("a gamma for a mixture of quick and slow repairs", () => {
+  test("a gamma fit to a mixture of short and long repairs with the smallest possible p-value", () => {
     const draws = new Draws();
     draws.seed("mixture", 0);
     const ended = Array.from({ length: 100 }, (_, i) =>
       draws.lifetime(lognormal(i % 2 === 0 ? 1 : 100, 0.3)),
     );
-    expect(tested("gamma", lifetimesOf(ended), "mixture").p).toBe(1 / (SIMULATIONS + 1));
+    expect(testFit("gamma", lifetimesOf(ended), "mixture").p).toBe(1 / (SIMULATIONS + 1));
   });
 });
 
-test("the same seed gives the same p, another one nearly the same", () => {
+test("the same seed gives the same p-value, and another seed a similar one", () => {
   const draws = new Draws();
   draws.seed("seeds", 0);
   const data = draws.sample(50, weibull(1, 10));
-  const first = tested("weibull", data, "a");
-  expect(tested("weibull", data, "a")).toEqual(first);
-  const other = tested("weibull", data, "b");
+  const first = testFit("weibull", data, "a");
+  expect(testFit("weibull", data, "a")).toEqual(first);
+  const other = testFit("weibull", data, "b");
   expect(other.statistic).toBe(first.statistic);
   expect(other.p).not.toBe(first.p);
-  // Two shares of 99 simulations each.
+  // The standard error of the difference of two proportions, each from 99 simulations.
   const error = Math.sqrt((2 * first.p * (1 - first.p)) / SIMULATIONS);
   expect(Math.abs(other.p - first.p)).toBeLessThan(4 * error);
 });

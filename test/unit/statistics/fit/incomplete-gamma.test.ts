@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { logUpperGamma } from "../../../../src/statistics/numerics/incomplete-gamma.ts";
 import { logGamma } from "../../../../src/statistics/numerics/special-functions.ts";
 
-/** log Q(shape, x) by mpmath with 40 digits. */
+/** Values of log Q(shape, x), computed by mpmath with 40 digits. */
 const VALUES: readonly (readonly [shape: number, x: number, log: number])[] = [
   [0.05, 0.001, -1.2989402160759926],
   [0.05, 3, -7.241962479052868],
@@ -10,7 +10,7 @@ const VALUES: readonly (readonly [shape: number, x: number, log: number])[] = [
   [0.5, 0.1, -0.4235463234759657],
   [0.5, 20, -22.093833084219643],
   [1, 1, -1],
-  // On either side of where the series gives way to the fraction.
+  // These two points lie on either side of the switch from the series to the continued fraction.
   [2.5, 3.4, -1.4441585113446271],
   [2.5, 3.6, -1.578976994359509],
   [2.5, 400, -391.2937383993712],
@@ -21,12 +21,12 @@ const VALUES: readonly (readonly [shape: number, x: number, log: number])[] = [
   [1000, 3000, -906.4545069900745],
 ];
 
-test.each(VALUES)("shape %d at %d", (shape, x, log) => {
+test.each(VALUES)("logUpperGamma matches mpmath for shape %d at x = %d", (shape, x, log) => {
   const relative = logUpperGamma(shape, Math.log(x), logGamma(shape)) / log;
   expect(Math.abs(relative - 1)).toBeLessThan(1e-11);
 });
 
-test("at the ends", () => {
+test("logUpperGamma is 0 at x = 0 and -Infinity at infinite x", () => {
   expect(logUpperGamma(2, -Infinity, 0)).toBe(0);
   expect(logUpperGamma(2, Infinity, 0)).toBe(-Infinity);
 });

@@ -3,7 +3,7 @@ import { maximize } from "../../../../src/statistics/fit/maximize.ts";
 import { maximizeNewton } from "../../../../src/statistics/fit/newton.ts";
 import { profileLimits } from "../../../../src/statistics/fit/profile.ts";
 
-describe("one variable", () => {
+describe("maximizing a function of one variable", () => {
   test.each<[string, (x: number) => number, number, number]>([
     ["a parabola", (x) => -(x - 3) * (x - 3), 0, 3],
     ["far away", (x) => -(x - 1000) * (x - 1000), 0, 1000],
@@ -12,13 +12,13 @@ describe("one variable", () => {
     ["a cliff", (x) => (x <= 0 ? -Infinity : Math.log(x) - x), 0.5, 1],
     ["a place without a value", (x) => (x < 0 ? Number.NaN : -(x - 0.1) * (x - 0.1)), 0.05, 0.1],
     ["a kink", (x) => -Math.abs(x - 0.3), 1, 0.3],
-  ])("%s", (_, f, start, at) => {
+  ])("finds the maximum in this case: %s", (_, f, start, at) => {
     const found = maximize(f, start, 0.5, 1e-12);
     expect(found.value).toBeGreaterThan(f(at) - 1e-8);
     expect(found.at).toBeCloseTo(at, 4);
   });
 
-  test("a few evaluations do for a smooth one", () => {
+  test("takes fewer than eight evaluations for a smooth function", () => {
     let count = 0;
     const f = (x: number) => {
       count++;
@@ -29,8 +29,11 @@ describe("one variable", () => {
   });
 });
 
-describe("two variables", () => {
-  /** -cosh(x - 1) - cosh(y + 2 - x / 2): steep, not quadratic, its axes aslant. */
+describe("Newton's method in two variables", () => {
+  /**
+   * Returns the value and derivatives of -cosh(x - 1) - cosh(y + 2 - x / 2), which is steep, not quadratic,
+   * and has oblique axes.
+   */
   function derivatives(x: number, y: number) {
     const u = x - 1;
     const v = y + 2 - x / 2;
@@ -48,13 +51,13 @@ describe("two variables", () => {
     [0, 0],
     [30, -20],
     [-10, 40],
-  ])("from %d, %d", (x, y) => {
+  ])("converges from (%d, %d)", (x, y) => {
     const found = maximizeNewton(derivatives, { x, y }, 1e-14);
     expect(found?.x).toBeCloseTo(1, 7);
     expect(found?.y).toBeCloseTo(-1.5, 7);
   });
 
-  test("where the function is not concave it goes uphill; without a maximum it gives up", () => {
+  test("climbs where the function is not concave, and gives up if there is no maximum", () => {
     // 2 exp(-r^2 / 2) is convex beyond r = 1.
     const hill = (x: number, y: number) => {
       const value = 2 * Math.exp(-(x * x + y * y) / 2);
@@ -75,8 +78,8 @@ describe("two variables", () => {
   });
 });
 
-describe("profile limits", () => {
-  test("of a normal likelihood: estimate -+ 1.96 standard errors, whatever the correlation", () => {
+describe("profile likelihood limits", () => {
+  test("are the estimate +- 1.96 standard errors for a normal likelihood with correlated parameters", () => {
     const rho = 0.8;
     const f = (x: number, y: number) => -(x * x - 2 * rho * x * y + y * y) / (2 * (1 - rho * rho));
     const { lower, upper } = profileLimits(f, { value: 0, other: 0, logLikelihood: 0 }, 0.3, 0.95);
@@ -84,7 +87,7 @@ describe("profile limits", () => {
     expect(upper).toBeCloseTo(1.959964, 4);
   });
 
-  test("infinite where the likelihood does not fall far enough", () => {
+  test("are infinite where the likelihood does not fall far enough", () => {
     const f = (x: number) => (x > 0 ? -Math.min(1, x * x) : -x * x);
     const { lower, upper } = profileLimits(f, { value: 0, other: 0, logLikelihood: 0 }, 0.3, 0.95);
     expect(lower).toBeCloseTo(-1.959964 / Math.SQRT2, 4);

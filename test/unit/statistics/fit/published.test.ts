@@ -1,13 +1,13 @@
 import { describe, expect, test } from "vitest";
 import { type Fit, fitFamilies } from "../../../../src/statistics/fit/fit.ts";
-import { BALL_BEARINGS, lifetimesOf, type Published, REMISSIONS, SHOCK_ABSORBERS } from "./data.ts";
+import { BALL_BEARINGS, lifetimesOf, type PublishedLifetimes, REMISSIONS, SHOCK_ABSORBERS } from "./data.ts";
 
-function fitsOf({ ended, censored }: Published): Record<string, Fit> {
+function fitsOf({ ended, censored }: PublishedLifetimes): Record<string, Fit> {
   const { fits } = fitFamilies(lifetimesOf(ended, censored), 0.95);
   return Object.fromEntries(fits.map((fit) => [fit.family.name, fit]));
 }
 
-describe("published estimates", () => {
+describe("the fit reproduces the published estimates for", () => {
   test("ball bearings: Weibull 2.10 and 81.88, lognormal 4.150 and 0.522 (Lawless 1982, sections 4.1 and 5.2)", () => {
     const { weibull, lognormal } = fitsOf(BALL_BEARINGS);
     expect(weibull.spread?.estimate).toBeCloseTo(2.102, 3);
@@ -33,10 +33,11 @@ describe("published estimates", () => {
 });
 
 /**
- * Estimate, lower and upper limit of spread, location and mean, and the log-likelihood: maximised by SciPy 1.17 (Nelder-Mead
- * on its own densities), the limits by root finding on the profile that SciPy's bounded Brent finds.
+ * Reference fits from SciPy 1.17: the estimate, lower and upper limit of the spread, location and mean,
+ * followed by the log-likelihood. Estimates come from Nelder-Mead on SciPy's densities. Limits come from root
+ * finding on the profile likelihood, which is maximized by SciPy's bounded Brent method.
  */
-const INDEPENDENT: readonly (readonly [Published, string, number[], number[], number[], number])[] = [
+const SCIPY_FITS: readonly (readonly [PublishedLifetimes, string, number[], number[], number[], number])[] = [
   [
     BALL_BEARINGS,
     "weibull",
@@ -111,8 +112,8 @@ const INDEPENDENT: readonly (readonly [Published, string, number[], number[], nu
   ],
 ];
 
-test.each(INDEPENDENT.map(([data, ...rest]) => [data.name, ...rest, data] as const))(
-  "%s as SciPy has them: %s",
+test.each(SCIPY_FITS.map(([data, ...rest]) => [data.name, ...rest, data] as const))(
+  "the fit to %s matches SciPy for the %s family",
   (_, family, spread, location, mean, logLikelihood, data) => {
     const fit = fitsOf(data)[family];
     expect(fit.logLikelihood).toBeCloseTo(logLikelihood, 6);
@@ -133,7 +134,7 @@ test("the exponential's profile limits solve r (log(v / m) + m / v - 1) = 1.9207
   expect(mean.upper).toBeCloseTo(111.977314, 3);
 });
 
-test("Akaike weights: exp(-difference / 2), summing to 1", () => {
+test("Akaike weights are proportional to exp(-difference / 2) and sum to 1", () => {
   const fits = Object.values(fitsOf(SHOCK_ABSORBERS));
   expect(fits.reduce((total, { weight }) => total + weight, 0)).toBeCloseTo(1, 12);
   const [best, second] = fits;

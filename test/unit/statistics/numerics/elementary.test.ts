@@ -16,26 +16,26 @@ const ARGUMENTS = [
   ...[0, 1, -1, Number.MIN_VALUE, Number.MAX_VALUE, Number.NaN, -Infinity],
 ];
 
-test.each(FUNCTIONS)("%s is that of Math but for the last bits", (name, own, units) => {
+test.each(FUNCTIONS)("%s matches Math except for the last bits", (name, portable, ulps) => {
   const isClose = (a: number, b: number) =>
-    Object.is(a, b) || Math.abs(a - b) <= units * Math.max(Number.MIN_VALUE, Number.EPSILON * Math.abs(b));
-  expect(ARGUMENTS.filter((x) => !isClose(own(x), Math[name](x)))).toEqual([]);
+    Object.is(a, b) || Math.abs(a - b) <= ulps * Math.max(Number.MIN_VALUE, Number.EPSILON * Math.abs(b));
+  expect(ARGUMENTS.filter((x) => !isClose(portable(x), Math[name](x)))).toEqual([]);
 });
 
-test("so is the cosine", () => {
+test("cosineOfTurns matches Math.cos except for the last bits", () => {
   const turns = Array.from({ length: 1441 }, (_, i) => i / 1440);
   expect(Math.max(...turns.map((t) => Math.abs(cosineOfTurns(t) - Math.cos(2 * Math.PI * t))))).toBeLessThan(
     2e-15,
   );
 });
 
-test("no history hangs on a function whose last bit differs between JavaScript engines", () => {
+test("simulation code uses no Math function whose last bit differs between JavaScript engines", () => {
   const files = ["engine", "kernel", "model", "scenario", "catalog", "statistics/numerics"].flatMap(
     (folder) => readdirSync(`src/${folder}`, { recursive: true }).map((name) => `src/${folder}/${name}`),
   );
-  const usesOne = (file: string) =>
+  const usesInexactMath = (file: string) =>
     /Math\.(log|exp|pow|cbrt|hypot|a?(sin|cos|tan))/.test(readFileSync(file, "utf8"));
-  expect(files.filter((file) => file.endsWith(".ts") && usesOne(file))).toEqual([
+  expect(files.filter((file) => file.endsWith(".ts") && usesInexactMath(file))).toEqual([
     "src/statistics/numerics/elementary.ts",
   ]);
 });

@@ -5,11 +5,11 @@ import { pairedChange } from "../../../../src/statistics/sensitivity/paired-chan
 import { uniforms } from "../random.ts";
 import { counts, exactOutputs, GROUPS, noisyOutputs } from "./functions.ts";
 
-/** All combinations of 3 and 4 values. */
+/** A full grid of two parameters with 3 and 4 levels. */
 const LEVELS = [0, 1, 2].flatMap((i) => [0, 1, 2, 3].map((j) => [i, j]));
 
-describe("main effects of a grid", () => {
-  test("of i + j: variances 2/3 and 5/4 of 23/12, and no doubt without noise", () => {
+describe("the main effects of a grid", () => {
+  test("split the variance 23/12 of i + j into 2/3 and 5/4, with an interval of zero width without noise", () => {
     const outputs = exactOutputs(
       ([i, j]) => i + j,
       LEVELS.map((level) => Float64Array.from(level)),
@@ -20,7 +20,7 @@ describe("main effects of a grid", () => {
     expect(second.upper - second.lower).toBeLessThan(1e-9);
   });
 
-  test("of (i - 1)(j - 3/2): all is interaction", () => {
+  test("are 0 for the pure interaction (i - 1)(j - 3/2)", () => {
     const outputs = exactOutputs(
       ([i, j]) => (i - 1) * (j - 1.5),
       LEVELS.map((level) => Float64Array.from(level)),
@@ -29,7 +29,7 @@ describe("main effects of a grid", () => {
       expect(estimate).toBeCloseTo(0, 12);
   });
 
-  test("of nothing: no estimate and no bounds", () => {
+  test("have no estimate and no bounds for a constant output", () => {
     const outputs = exactOutputs(
       () => 3,
       LEVELS.map((level) => Float64Array.from(level)),
@@ -38,7 +38,7 @@ describe("main effects of a grid", () => {
     expect([estimate, lower, upper]).toEqual([Number.NaN, -Infinity, Infinity]);
   });
 
-  test("noise is not taken for an effect, and the interval knows of it", () => {
+  test("are not inflated by noise, and their intervals allow for it", () => {
     const design = LEVELS.map((level) => Float64Array.from(level));
     const runs = Array.from({ length: 30 }, (_, i) => {
       const outputs = noisyOutputs(([x]) => x, design, { own: 2, common: 4 }, `grid ${i}`);
@@ -54,7 +54,7 @@ describe("main effects of a grid", () => {
 });
 
 describe("a paired change", () => {
-  test("is the mean difference; noise that both have is not in its interval", () => {
+  test("is the mean difference, and noise that both points share does not widen its interval", () => {
     const noise = Float64Array.of(5, -3, 8, 0);
     const weights = Float64Array.of(2, 2, 1, 1);
     const change = pairedChange(
@@ -67,12 +67,12 @@ describe("a paired change", () => {
     expect(change.upper - change.lower).toBeCloseTo(0, 9);
   });
 
-  test("95 % intervals cover the true change at their rate, in 930 to 970 of 1,000, with groups of unequal size", () => {
+  test("has 95 % intervals that cover the true change in 930 to 970 of 1,000 runs, with groups of unequal size", () => {
     const sizes = Float64Array.from({ length: 30 }, (_, group) => (group < 10 ? 4 : 3));
     let covered = 0;
     for (let i = 0; i < 1000; i++) {
       const points = [Float64Array.of(0), Float64Array.of(1)];
-      // Noise of a mean goes down with the root of the replications in it.
+      // The noise of a group's mean falls with the square root of its number of replications.
       const [from, to] = noisyOutputs(([x]) => x, points, { own: 3, common: 9 }, `paired ${i}`).map((means) =>
         means.map((value, group) => value / Math.sqrt(sizes[group])),
       );
@@ -90,18 +90,18 @@ describe("a paired change", () => {
   });
 });
 
-test("the product of different groups is unbiased where that of means is not", () => {
-  const none = new Float64Array(GROUPS);
-  const [one] = noisyOutputs(() => 2, [Float64Array.of(0)], { own: 0, common: 10 }, "square");
-  const many = Array.from({ length: 400 }, (_, i) => {
+test("the mean product of different groups is an unbiased estimate of the squared mean", () => {
+  const zeros = new Float64Array(GROUPS);
+  const [groupMeans] = noisyOutputs(() => 2, [Float64Array.of(0)], { own: 0, common: 10 }, "square");
+  const estimates = Array.from({ length: 400 }, (_, i) => {
     const [means] = noisyOutputs(() => 2, [Float64Array.of(0)], { own: 10, common: 0 }, `square ${i}`);
-    return crossProduct(means, none, means, none, counts);
+    return crossProduct(means, zeros, means, zeros, counts);
   });
-  const mean = many.reduce((sum, value) => sum + value, 0) / many.length;
-  const spread = many.reduce((sum, value) => sum + (value - mean) ** 2, 0) / (many.length - 1);
-  expect(Math.abs(mean - 4) / Math.sqrt(spread / many.length)).toBeLessThan(4);
-  // By definition: the mean over pairs of different groups.
+  const mean = estimates.reduce((sum, value) => sum + value, 0) / estimates.length;
+  const spread = estimates.reduce((sum, value) => sum + (value - mean) ** 2, 0) / (estimates.length - 1);
+  expect(Math.abs(mean - 4) / Math.sqrt(spread / estimates.length)).toBeLessThan(4);
+  // Checks the definition directly: the mean product over all pairs of different groups.
   let pairs = 0;
-  for (const [g, a] of one.entries()) for (const [h, b] of one.entries()) if (g !== h) pairs += a * b;
-  expect(crossProduct(one, none, one, none, counts)).toBeCloseTo(pairs / (30 * 29), 9);
+  for (const [g, a] of groupMeans.entries()) for (const [h, b] of groupMeans.entries()) if (g !== h) pairs += a * b;
+  expect(crossProduct(groupMeans, zeros, groupMeans, zeros, counts)).toBeCloseTo(pairs / (30 * 29), 9);
 });

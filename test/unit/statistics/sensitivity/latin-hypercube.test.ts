@@ -18,6 +18,6 @@ test("axes are independent: their correlation over 2,000 points is within four s
   expect(Math.abs(correlation)).toBeGreaterThan(0);
 });
 
-test("a point stays below 1 even with the largest number a generator gives", () => {
+test("a coordinate stays below 1 even for the largest uniform variate", () => {
   for (const [x] of latinHypercube(3, 1, () => 1 - 2 ** -53)) expect(x).toBeLessThan(1);
 });

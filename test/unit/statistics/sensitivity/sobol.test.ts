@@ -13,12 +13,12 @@ import {
   noisyOutputs,
 } from "./functions.ts";
 
-function indicesOf(model: Model, parameters: number, samples: number, seed: string, own = 0, common = 0) {
+function indicesOf(model: Model, parameters: number, samples: number, seed: string, independent = 0, common = 0) {
   const design = sobolDesign(samples, parameters, uniforms(seed));
   const outputs =
-    own + common === 0
+    independent + common === 0
       ? exactOutputs(model, design)
-      : noisyOutputs(model, design, { own, common }, `noise ${seed}`);
+      : noisyOutputs(model, design, { own: independent, common }, `noise ${seed}`);
   return sobolIndices(parameters, outputs, counts, 0.95, uniforms(`bootstrap ${seed}`));
 }
 
@@ -33,7 +33,10 @@ test("a base sample is a point of A, one of B, and A with each value of B in tur
   }
 });
 
-/** Estimates within four of their standard errors, which are the half-widths over Student's 2.045 (29 degrees). */
+/**
+ * Asserts that each index is within four standard errors of its known value. The standard error is the
+ * half-width divided by Student's t quantile of 2.045 (29 degrees of freedom).
+ */
 function expectIndices(
   found: ReturnType<typeof sobolIndices>,
   known: { readonly first: readonly number[]; readonly total: readonly number[] },
@@ -49,8 +52,8 @@ function expectIndices(
   }
 }
 
-describe("indices that are known", () => {
-  test("Ishigami: 0.3139, 0.4424, 0 and 0.5576, 0.4424, 0.2437 from 512 samples, to 0.1", () => {
+describe("Sobol indices", () => {
+  test("of the Ishigami function are within 0.1 of the known values with 512 samples", () => {
     const found = indicesOf(ishigami, 3, 512, "ishigami");
     expectIndices(found, ISHIGAMI);
     for (const [parameter, { first, total }] of found.entries()) {
@@ -60,12 +63,12 @@ describe("indices that are known", () => {
     }
   });
 
-  test("the g-function of a = 0, 1, 4.5, 9", () => {
+  test("of the g-function with a = 0, 1, 4.5, 9 match the exact values", () => {
     const a = [0, 1, 4.5, 9];
     expectIndices(indicesOf(gFunction(a), 4, 128, "g"), gIndices(a));
   });
 
-  test("a linear model: shares of the squared slopes, first order and total alike", () => {
+  test("of a linear model, both first-order and total, are the shares of the squared slopes", () => {
     const shares = [9, 4, 1].map((square) => square / 14);
     const found = indicesOf(linear([3, 2, 1]), 3, 128, "linear");
     expectIndices(found, { first: shares, total: shares });
@@ -75,7 +78,7 @@ describe("indices that are known", () => {
 test("noise as large as the signal biases no index: the mean of 12 estimates is within four standard errors", () => {
   const shares = [0.9, 0.1, 0];
   const runs = Array.from({ length: 12 }, (_, i) =>
-    // The variance of the signal is 10/12; of the mean of 30 groups with noise of 5 each it is 25/30.
+    // The variance of the signal is 10/12. The mean of 30 groups, each with a noise of 5, has variance 25/30.
     indicesOf(linear([3, 1, 0]), 3, 64, `noise ${i}`, 5, 5),
   );
   for (const measure of ["first", "total"] as const) {
@@ -88,17 +91,17 @@ test("noise as large as the signal biases no index: the mean of 12 estimates is 
   }
 });
 
-test("a parameter that changes nothing has exactly 0; without any change there is no index", () => {
-  const [, nothing] = indicesOf(([x]) => x, 2, 16, "nothing");
-  expect(nothing.first).toMatchObject({ estimate: 0, lower: 0, upper: 0 });
-  expect(nothing.total).toMatchObject({ estimate: 0, lower: 0, upper: 0 });
+test("an inert parameter has indices of exactly 0, and a constant output has none", () => {
+  const [, inert] = indicesOf(([x]) => x, 2, 16, "nothing");
+  expect(inert.first).toMatchObject({ estimate: 0, lower: 0, upper: 0 });
+  expect(inert.total).toMatchObject({ estimate: 0, lower: 0, upper: 0 });
   for (const { first, total } of indicesOf(() => 5, 2, 16, "constant")) {
     expect(first.estimate).toBeNaN();
     expect(total.estimate).toBeNaN();
   }
 });
 
-test("fewer than two base samples, or groups, are refused", () => {
+test("rejects fewer than two base samples or fewer than two groups", () => {
   const design = sobolDesign(1, 2, uniforms("one"));
   const outputs = exactOutputs(linear([1, 1]), design);
   expect(() => sobolIndices(2, outputs, counts, 0.95, uniforms("one"))).toThrow(RangeError);

@@ -22,7 +22,7 @@ const PLAIN: ValueEncoder<unknown> = {
   name: (text) => text,
 };
 
-/** Decodes one column of one batch that was put together by hand. */
+/** Wraps `data` in a record batch of one column, and returns its decoded values. */
 function decoded(data: Data, type: "float64" | "name"): unknown[] {
   const schema = new Schema([new Field("x", data.type, true)]);
   const { length } = data;
@@ -38,11 +38,11 @@ function names(...codes: number[]): Data {
   return new Data(type, 0, codes.length, 0, [undefined, Int32Array.from(codes)], [], dictionary);
 }
 
-test("codes become names", () => {
+test("decodes dictionary codes to names", () => {
   expect(decoded(names(1, 0, 1), "name")).toEqual(["b", "a", "b"]);
 });
 
-test.each([-1, 2])("the code %d without a name is an error", (code) => {
+test.each([-1, 2])("rejects the out-of-range dictionary code %d", (code) => {
   expect(() => decoded(names(0, code), "name")).toThrow(
     `a.arrow: column "x": dictionary index ${code} is out of range for 2 names`,
   );

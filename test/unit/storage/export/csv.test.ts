@@ -14,7 +14,7 @@ async function exported(rows: readonly HardRow[]): Promise<string> {
   return path;
 }
 
-test("is what RFC 4180 says: CRLF, a header, quotes doubled, null an empty field", async () => {
+test("follows RFC 4180 with CRLF, a header and doubled quotes, and writes null as an empty field", async () => {
   const path = await exported([
     ['say "hi"', null, 12, null, null, 4_294_967_295, true],
     ["", "two\nlines", 0.1, -0, -7, 0, false],
@@ -24,7 +24,7 @@ test("is what RFC 4180 says: CRLF, a header, quotes doubled, null an empty field
   );
 });
 
-test("DuckDB reads every value as it was, nulls apart from empty names", async () => {
+test("DuckDB reads every value unchanged, and distinguishes nulls from empty names", async () => {
   const path = await exported(ROWS);
   const sqlTypes = {
     name: "VARCHAR",
@@ -38,12 +38,12 @@ test("DuckDB reads every value as it was, nulls apart from empty names", async (
   expect(await queryWithDuckDb(`FROM read_csv(${quoted(path)}, ${options})`)).toEqual(ROWS);
 });
 
-test("numbers are guessed to be fractions from rows in which they are all whole", async () => {
+test("DuckDB infers float columns even if all their values are whole numbers", async () => {
   const path = await exported([["a", null, 12, 3, null, 4, true]]);
   const types = await queryWithDuckDb(`SELECT column_type FROM (DESCRIBE FROM read_csv(${quoted(path)}))`);
   expect(types.flat()).toEqual(["VARCHAR", "VARCHAR", "DOUBLE", "DOUBLE", "VARCHAR", "BIGINT", "BOOLEAN"]);
 });
 
-test("a table without rows has its header", async () => {
+test("writes the header of a table without rows", async () => {
   expect(readFileSync(await exported([]), "utf8")).toBe("name,other,size_s,end_s,parent,count,done\r\n");
 });

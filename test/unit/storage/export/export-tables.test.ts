@@ -26,7 +26,7 @@ function writeSample(name: string, rows = 300) {
   return { name, variant: "", path };
 }
 
-test("several batches give the rows of one", async () => {
+test("exports several record batches as one table", async () => {
   const table = writeSample("sample");
   const folder = inFolder("out");
   const [csv] = await exportTables([table], { format: "csv", folder });
@@ -49,17 +49,17 @@ function floatOf(value: unknown): string {
   return Number.isInteger(value) ? `${value}.0` : String(value);
 }
 
-test("tells of its progress after each batch", async () => {
-  const told: number[] = [];
+test("reports progress after each batch", async () => {
+  const reported: number[] = [];
   await exportTables([writeSample("sample", 250)], {
     format: "csv",
     folder: inFolder("out"),
-    onProgress: (_, rows) => told.push(rows),
+    onProgress: (_, rows) => reported.push(rows),
   });
-  expect(told).toEqual([100, 200, 250]);
+  expect(reported).toEqual([100, 200, 250]);
 });
 
-describe.each(EXPORT_FORMATS)("nothing is half-written as %s", (format) => {
+describe.each(EXPORT_FORMATS)("an export as %s leaves no partial files", (format) => {
   test("when a later table is damaged", async () => {
     const good = writeSample("a");
     const bad = writeSample("b");
@@ -70,10 +70,10 @@ describe.each(EXPORT_FORMATS)("nothing is half-written as %s", (format) => {
     expect(existsSync(inFolder("out"))).toBe(false);
   });
 
-  test("when a value has no name", async () => {
+  test("when a dictionary code has no name", async () => {
     const table = writeSample("a");
     const bytes = readFileSync(table.path);
-    // The codes of the last column in the last batch: 1 is written over by 9.
+    // Overwrites a dictionary code of 1 in the last column of the last batch with the invalid code 9.
     const code = bytes.lastIndexOf(Buffer.from(Int32Array.of(1, 0, 3).buffer));
     expect(code).toBeGreaterThan(0);
     bytes.writeInt32LE(9, code);
@@ -88,7 +88,7 @@ describe.each(EXPORT_FORMATS)("nothing is half-written as %s", (format) => {
     expect(readFileSync(inFolder("out", `a.${format}`), "utf8")).toBe("before");
   });
 
-  test("when it is stopped", async () => {
+  test("when it is aborted", async () => {
     const controller = new AbortController();
     const attempt = exportTables([writeSample("a"), writeSample("b")], {
       format,
@@ -103,11 +103,11 @@ describe.each(EXPORT_FORMATS)("nothing is half-written as %s", (format) => {
   });
 });
 
-describe("what is wrong is said in one line", () => {
+describe("an export gives a clear error for", () => {
   const attempt = (path: string, folder = inFolder("out")) =>
     exportTables([{ name: "a", variant: "", path }], { format: "csv", folder });
 
-  test("files that are not Arrow, or not there", async () => {
+  test("files that are missing or not Arrow", async () => {
     writeFileSync(inFolder("text.arrow"), "no table at all");
     writeFileSync(inFolder("empty.arrow"), "");
     writeFileSync(inFolder("magic.arrow"), "ARROW1\0\0");
@@ -122,7 +122,7 @@ describe("what is wrong is said in one line", () => {
     await expect(attempt(inFolder("none.arrow"))).rejects.toBeInstanceOf(ResultsError);
   });
 
-  test("any damage to the head of a record batch, after which the library would read on for ever", async () => {
+  test("a damaged record batch header, which would make the library loop forever", async () => {
     const bytes = readFileSync(writeSample("a", 100).path);
     const head = RecordBatchFileReader.from(bytes).open().footer?.getRecordBatch(0)?.offset ?? 0;
     expect(head).toBeGreaterThan(0);
@@ -152,7 +152,7 @@ describe("what is wrong is said in one line", () => {
     );
   });
 
-  test("folders that cannot be made", async () => {
+  test("an output folder that cannot be created", async () => {
     writeFileSync(inFolder("file"), "");
     const { path } = writeSample("a");
     await expect(attempt(path, inFolder("file", "below"))).rejects.toThrow(/file is a file, not a folder/);

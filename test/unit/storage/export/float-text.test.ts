@@ -11,7 +11,7 @@ test("any number reads back as the same number, the sign of zero included", () =
   );
 });
 
-test("every number shows that its column holds fractions", () => {
+test("every finite number has a decimal point or an exponent, so that readers infer a float column", () => {
   const finite = fc.double({ noNaN: true, noDefaultInfinity: true });
   fc.assert(
     fc.property(fc.oneof(finite, fc.integer()), (value) => {

@@ -1,7 +1,7 @@
 import { writeRows } from "../../../../src/storage/write-rows.ts";
 import type { Table } from "../../../../src/tables/table.ts";
 
-/** A table whose names and numbers are hard to get through other formats. */
+/** A table for names and numbers that are hard to preserve in other file formats. */
 export const HARD = {
   name: "hard",
   file: "hard.arrow",
@@ -59,7 +59,7 @@ const NUMBERS = [
 
 export type HardRow = [string, string | null, number, number | null, number | null, number, boolean];
 
-/** One row per name; nulls in every nullable column. */
+/** One row for each entry of `NAMES`, with some nulls in every nullable column. */
 export const ROWS: readonly HardRow[] = NAMES.map((name, i) => [
   name,
   i % 3 === 0 ? null : NAMES[NAMES.length - 1 - i],

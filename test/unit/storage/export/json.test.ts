@@ -14,32 +14,32 @@ async function exported(rows: readonly HardRow[]): Promise<string> {
   return path;
 }
 
-test("is an array of objects with every value as it was", async () => {
+test("writes an array of objects with every value unchanged", async () => {
   const objects = JSON.parse(readFileSync(await exported(ROWS), "utf8"));
   const names = HARD.columns.map(({ name }) => name);
   expect(objects.map(Object.keys)).toEqual(ROWS.map(() => names));
   expect(objects.map(Object.values)).toEqual(ROWS);
 });
 
-test("has a row per line", async () => {
+test("writes one row per line", async () => {
   const lines = readFileSync(await exported(ROWS), "utf8").split("\n");
   expect(lines).toHaveLength(ROWS.length + 3);
   expect(lines[0]).toBe("[");
   expect(lines.slice(-2)).toEqual(["]", ""]);
 });
 
-test("is read by DuckDB", async () => {
+test("writes JSON that DuckDB can read", async () => {
   const path = await exported(ROWS);
   expect(await queryWithDuckDb(`SELECT name, other FROM read_json(${quoted(path)})`)).toEqual(
     ROWS.map(([name, other]) => [name, other]),
   );
 });
 
-test("a table without rows is an empty array", async () => {
+test("writes an empty array for a table without rows", async () => {
   expect(JSON.parse(readFileSync(await exported([]), "utf8"))).toEqual([]);
 });
 
-test("says that JSON has no infinity, rather than to write null", async () => {
+test("rejects Infinity, which JSON cannot represent, instead of writing null", async () => {
   await expect(exported([["a", null, Number.POSITIVE_INFINITY, null, null, 0, true]])).rejects.toThrow(
     /hard.arrow: column "size_s": JSON cannot represent Infinity; .* csv or parquet/,
   );

@@ -18,7 +18,7 @@ async function exported(rows: readonly HardRow[]): Promise<string> {
   return path;
 }
 
-test("DuckDB reads every value and type as it was", async () => {
+test("DuckDB reads every value and type unchanged", async () => {
   const path = quoted(await exported(ROWS));
   expect(await queryWithDuckDb(`FROM ${path}`)).toEqual(ROWS);
   expect(await queryWithDuckDb(`SELECT column_name, column_type FROM (DESCRIBE FROM ${path})`)).toEqual([
@@ -32,14 +32,14 @@ test("DuckDB reads every value and type as it was", async () => {
   ]);
 });
 
-test.runIf(hasPolars)("Polars reads every value as it was", async () => {
+test.runIf(hasPolars)("Polars reads every value unchanged", async () => {
   const { values } = readParquetWithPolars(await exported(ROWS));
   expect(values).toEqual(
     Object.fromEntries(HARD.columns.map(({ name }, index) => [name, ROWS.map((row) => row[index])])),
   );
 });
 
-test("has a row group per record batch, with dictionaries for names, compressed", async () => {
+test("writes one compressed row group per record batch, with dictionary-encoded names", async () => {
   const rows = sampleRows(3000);
   const writer = new TableWriter(inFolder("sample.arrow"), SAMPLE, { hosts: HOSTS }, {}, 1000);
   writer.append(sampleBatch(rows));
@@ -53,7 +53,7 @@ test("has a row group per record batch, with dictionaries for names, compressed"
   expect(groups).toEqual([1, 2, 3].map(() => [1000n, "PLAIN, RLE_DICTIONARY", "SNAPPY"]));
 });
 
-test("has the metadata of the Arrow file, and the units and descriptions of its columns", async () => {
+test("keeps the metadata of the Arrow file, and the units and descriptions of its columns", async () => {
   const path = await exported(ROWS);
   const pairs = await queryWithDuckDb(
     `SELECT decode(key), decode(value) FROM parquet_kv_metadata(${quoted(path)})`,
@@ -71,7 +71,7 @@ test("has the metadata of the Arrow file, and the units and descriptions of its 
   );
 });
 
-test("has the Arrow schema from which pyarrow and R restore the metadata of the columns", async () => {
+test("embeds the Arrow schema, from which pyarrow and R restore the metadata of the columns", async () => {
   const [[encoded]] = await queryWithDuckDb(
     `SELECT decode(value) FROM parquet_kv_metadata(${quoted(await exported(ROWS))}) WHERE decode(key) = 'ARROW:schema'`,
   );
@@ -92,7 +92,7 @@ test("has the Arrow schema from which pyarrow and R restore the metadata of the 
   );
 });
 
-test("a table without rows is a file with its columns", async () => {
+test("writes a valid file with all columns for a table without rows", async () => {
   const path = await exported([]);
   expect(await queryWithDuckDb(`FROM ${quoted(path)}`)).toEqual([]);
   expect(readFileSync(path).subarray(-4).toString()).toBe("PAR1");
@@ -101,7 +101,7 @@ test("a table without rows is a file with its columns", async () => {
   }
 });
 
-test("columns are required where they have no nulls", async () => {
+test("marks non-nullable columns as required", async () => {
   const path = quoted(await exported(ROWS));
   const repetition = await queryWithDuckDb(
     `SELECT repetition_type FROM parquet_schema(${path}) WHERE num_children IS NULL`,
@@ -111,7 +111,7 @@ test("columns are required where they have no nulls", async () => {
   );
 });
 
-test("says nothing of widths of integers, which the writer would say in a way that pyarrow refuses", async () => {
+test("omits the logical type of integers, which the writer would encode in a way that pyarrow rejects", async () => {
   const path = await exported(ROWS);
   const [types] = await queryWithDuckDb(
     `SELECT converted_type, logical_type FROM parquet_schema(${quoted(path)}) WHERE name = 'count'`,

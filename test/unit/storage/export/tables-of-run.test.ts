@@ -12,7 +12,7 @@ function makeRun(folder: string, files: readonly string[]): void {
   completeFolder(folder, {});
 }
 
-test("tables of a run are those that it wrote", () => {
+test("lists only the known tables that the run itself wrote", () => {
   makeRun(inFolder("run"), ["outages.arrow", "mine.arrow", "scenario.yaml"]);
   writeFileSync(inFolder("run", "metrics.arrow"), "");
   expect(tablesOfRun(inFolder("run"))).toEqual([
@@ -20,7 +20,7 @@ test("tables of a run are those that it wrote", () => {
   ]);
 });
 
-test("a comparison has those of its variants as well; other folders are not looked into", () => {
+test("includes the tables of a comparison's variants, but not those of other subfolders", () => {
   makeRun(inFolder("run", "b"), ["metrics.arrow"]);
   makeRun(inFolder("run", "a"), ["metrics.arrow"]);
   makeRun(inFolder("run"), ["differences.arrow"]);
@@ -35,19 +35,19 @@ test("a comparison has those of its variants as well; other folders are not look
   expect(tablesOfRun(inFolder("run"), ["metrics"]).map(({ variant }) => variant)).toEqual(["a", "b"]);
 });
 
-test("runs beside each other need no run.json above them", () => {
+test("finds runs in subfolders without a run.json in the parent folder", () => {
   makeRun(inFolder("a"), ["run.json", "metrics.arrow"]);
   expect(tablesOfRun(inFolder())).toEqual([
     { name: "metrics", variant: "a", path: inFolder("a", "metrics.arrow") },
   ]);
 });
 
-test("says what is wrong with a folder", () => {
+test("rejects a folder that does not exist or contains no run", () => {
   expect(() => tablesOfRun(inFolder("none"))).toThrow(/none is not a folder/);
   expect(() => tablesOfRun(inFolder())).toThrow(/contains no run \(run\.json is missing\)/);
 });
 
-test("names that no table has are an error that lists those there are", () => {
+test("rejects an unknown table name and lists the available tables", () => {
   makeRun(inFolder("run"), ["run.json", "outages.arrow", "metrics.arrow"]);
   expect(() => tablesOfRun(inFolder("run"), ["metrics", "outage"])).toThrow(
     'unknown table "outage"; available tables: metrics, outages',

@@ -9,21 +9,21 @@ import { useTemporaryFolder } from "../../../support/temporary-folder.ts";
 const inFolder = useTemporaryFolder();
 const RESULT = { makes: "result", key: "a" } as const;
 
-function put(folder: string, ...files: string[]): void {
+function writeFiles(folder: string, ...files: string[]): void {
   for (const file of files) {
     mkdirSync(dirname(join(folder, file)), { recursive: true });
     writeFileSync(join(folder, file), file);
   }
 }
 
-/** A result with these tables, and with variants that have metrics. */
+/** Publishes a result with the tables `files`, and a metrics table for each of `variants`. */
 async function publish(files: string[], variants: string[] = []): Promise<void> {
   const output = await Output.open(inFolder("out"), RESULT, variants);
   for (const variant of variants) {
-    put(output.staged, `${variant}/metrics.arrow`);
+    writeFiles(output.staged, `${variant}/metrics.arrow`);
     completeFolder(join(output.staged, variant), {});
   }
-  put(output.staged, ...files);
+  writeFiles(output.staged, ...files);
   completeFolder(output.staged, {});
   output.publish();
   output.close();
@@ -35,14 +35,14 @@ const filesIn = (folder: string) =>
     .sort();
 
 describe("createRunFolder", () => {
-  test("creates a folder with those above it, and accepts an empty one", () => {
+  test("creates a folder and its parents, and accepts an empty folder", () => {
     createRunFolder(inFolder("a", "b"));
     expect(readdirSync(inFolder("a"))).toEqual(["b"]);
     createRunFolder(inFolder("a", "b"));
   });
 
   test("accepts an earlier run, and leaves its files until they are replaced", () => {
-    put(inFolder(), "run.json", "metrics.arrow", "notes.txt");
+    writeFiles(inFolder(), "run.json", "metrics.arrow", "notes.txt");
     createRunFolder(inFolder());
     expect(readFileSync(inFolder("metrics.arrow"), "utf8")).toBe("metrics.arrow");
   });
@@ -56,7 +56,7 @@ describe("createRunFolder", () => {
     "unfinished",
     "v/a",
   ])("refuses a folder with %s in it", (name) => {
-    put(inFolder(), name);
+    writeFiles(inFolder(), name);
     expect(() => createRunFolder(inFolder(), ["v"])).toThrow(/specify a new or empty folder with --out/);
   });
 
@@ -73,7 +73,7 @@ describe("createRunFolder", () => {
   test.each([
     ["n".repeat(300), "the name is too long"],
     ["dangling", "it is a broken symbolic link"],
-  ])("says in plain words why %s cannot be made", (name, reason) => {
+  ])("explains why the folder %s cannot be created", (name, reason) => {
     symlinkSync(inFolder("nowhere"), inFolder("dangling"));
     const folder = inFolder(name);
     expect(() => createRunFolder(folder)).toThrow(`${folder} cannot be used as the output folder: ${reason}`);
@@ -81,24 +81,24 @@ describe("createRunFolder", () => {
 });
 
 describe("a new result", () => {
-  test("leaves nothing of the old, its variants, page and exports, and all that is somebody's own", async () => {
+  test("removes the old result with its variants, report and exports, and keeps the user's files", async () => {
     await publish(["differences.arrow"], ["a", "b"]);
-    const own = ["b/notes.md", "csv/notes.md", "mine.arrow", "second/run.json"];
-    put(
+    const userFiles = ["b/notes.md", "csv/notes.md", "mine.arrow", "second/run.json"];
+    writeFiles(
       inFolder("out"),
-      ...own,
+      ...userFiles,
       "report.html",
       "report.html.0123abcd.tmp",
       "csv/a/metrics.csv",
       "a/csv/metrics.csv",
     );
     await publish(["outages.arrow"]);
-    expect(filesIn("out")).toEqual([...own, "outages.arrow", "run.json"].sort());
+    expect(filesIn("out")).toEqual([...userFiles, "outages.arrow", "run.json"].sort());
   });
 
-  test("is written through no link, and removes nothing behind one", async () => {
+  test("neither writes through a symbolic link nor removes anything behind one", async () => {
     await publish([], ["a"]);
-    put(inFolder("mine"), "secret.csv", "run.json");
+    writeFiles(inFolder("mine"), "secret.csv", "run.json");
     symlinkSync(inFolder("mine", "secret.csv"), inFolder("out", "outages.arrow"));
     symlinkSync(inFolder("mine"), inFolder("out", "csv"));
     symlinkSync(inFolder("mine"), inFolder("out", "b"));
@@ -121,18 +121,18 @@ describe("a folder in use", () => {
     ["part", "part", "b", false],
     ["part", "part", "a", true],
     ["part", "result", "a", true],
-  ] as const)("for a %s of the run a, and for a %s of %s: %s", async (first, makes, key, isShared) => {
-    const one = await Output.open(inFolder(), { makes: first, key: "a" });
+  ] as const)("for a %s of run a is shared with a %s of run %s: %s", async (first, makes, key, isShared) => {
+    const holder = await Output.open(inFolder(), { makes: first, key: "a" });
     const other = Output.open(inFolder(), { makes, key });
     if (isShared) (await other).close();
     else await expect(other).rejects.toThrow(`is in use by process ${process.pid} on `);
-    one.close();
+    holder.close();
     expect(readdirSync(inFolder())).toEqual([]);
   });
 
-  test("is free when its process is gone, or has given no sign for a minute", async () => {
+  test("is released when its process has exited, or its lock has not been refreshed for a minute", async () => {
     const far = "unfinished/result.a.1.far-away.00000000.lock";
-    put(
+    writeFiles(
       inFolder(),
       far,
       `unfinished/result.a.4999999.${hostname().replaceAll(/\W(?<!-)/g, "_")}.00000000.lock`,
@@ -144,7 +144,7 @@ describe("a folder in use", () => {
     expect(readdirSync(inFolder())).toEqual([]);
   });
 
-  test("who was taken for dead publishes nothing", async () => {
+  test("cannot be published to by a process whose lock expired and was taken over", async () => {
     const asleep = await Output.open(inFolder(), RESULT);
     const [lock] = readdirSync(asleep.unfinished);
     utimesSync(join(asleep.unfinished, lock), 0, 0);

@@ -13,7 +13,7 @@ describe("formatDayTime", () => {
     [59.96, "day 0 00:01:00.0"],
     [86_399.97, "day 1 00:00:00.0"],
     [10 * 365 * 86_400, "day 3650 00:00:00.0"],
-  ])("%d s is %s", (seconds, text) => {
+  ])("formats %d s as %s", (seconds, text) => {
     expect(formatDayTime(seconds)).toBe(text);
   });
 });
@@ -26,12 +26,12 @@ describe("parseDayTime", () => {
     ["34d", 34 * 86_400],
     ["0s", 0],
     ["1.5h", 5400],
-  ])("%s is a moment", (text, seconds) => {
+  ])("parses %s", (text, seconds) => {
     expect(parseDayTime(text)).toBeCloseTo(seconds, 9);
   });
 
   it.each(["34", "day", "day 34 25:00", "day 34 07:60", "day 34 07:12:61", "day -1", "-5s", "noon", ""])(
-    "%j is none",
+    "rejects %j",
     (text) => {
       expect(() => parseDayTime(text)).toThrow(InvalidArgumentError);
     },

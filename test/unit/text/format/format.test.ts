@@ -45,12 +45,12 @@ test.each([
   [47 * HOUR + 59.4 * MINUTE, "47 h 59 min"],
   [2 * DAY + 5 * HOUR, "2 d 5 h"],
   [1500 * DAY, "1,500 d"],
-])("a duration of %s s is %s", (seconds, text) => {
+])("a duration of %s s is formatted as %s", (seconds, text) => {
   expect(formatDuration(seconds)).toBe(text);
 });
 
-describe("availability", () => {
-  test("has the digits its interval supports; bounds are rounded outwards", () => {
+describe("a formatted availability", () => {
+  test("has the digits that its interval supports, with the bounds rounded outward", () => {
     expect(formatAvailability(interval(0.9998712, 0.9998501, 0.9998899))).toEqual({
       estimate: "99.987 %",
       interval: "99.985 … 99.989 %",
@@ -70,11 +70,11 @@ describe("availability", () => {
   });
 });
 
-test("whole percent below zero have a minus, no hyphen", () => {
+test("a negative whole percentage has a minus sign instead of a hyphen", () => {
   expect([0.376, -0.08, -0.001].map(formatWholePercent)).toEqual(["38 %", "−8 %", "0 %"]);
 });
 
-test("shares say all and nothing only of what is", () => {
+test("a share is shown as \"all seen\" or \"none seen\" only if it is exactly 1 or 0", () => {
   expect(formatShare(interval(0.54, 0.48, 0.6))).toEqual({ estimate: "54 %", interval: "48 … 60 %" });
   expect(formatShare(interval(0.9975, 0.986, 0.9996))).toEqual({
     estimate: "99.75 %",
@@ -100,7 +100,7 @@ test.each([
   expect(formatShare(interval(estimate, lower, upper))).toEqual({ estimate: text, interval: range });
 });
 
-test("a share that is neither 0 nor 1 reads neither 0 nor 100 %, and lies within its bounds as they read", () => {
+test("a share between 0 and 1 is never printed as 0 or 100 %, and lies within its printed bounds", () => {
   const share = fc.double({ min: 1e-9, max: 1 - 1e-9, noNaN: true });
   fc.assert(
     fc.property(fc.tuple(share, share, share), (shares) => {
@@ -135,7 +135,7 @@ test("numbers are rounded to the leading digit of the half-width", () => {
   });
 });
 
-test("none seen is a bound", () => {
+test("an estimate with no observed events is printed with a one-sided bound", () => {
   expect(formatNumber(interval(0, 0, 0.0599))).toEqual({ estimate: "none seen", interval: "below 0.060" });
   expect(formatDurationInterval(interval(0, 0, HOUR))).toEqual({
     estimate: "none seen",
@@ -147,7 +147,7 @@ test("none seen is a bound", () => {
   });
 });
 
-test("an open interval says which side is open", () => {
+test("an unbounded interval shows which side is open", () => {
   expect(formatDurationInterval(interval(HOUR, 60, Infinity)).interval).toBe("60 s or more");
   expect(formatDurationInterval(interval(HOUR, 0, Infinity)).interval).toBe("");
   expect(formatDurationInterval(interval(Infinity, HOUR, Infinity)).estimate).toBe("beyond the horizon");
@@ -161,11 +161,11 @@ test.each([
   [585_000, "585 kUSD"],
   [1_233_000, "1,233 kUSD"],
   [12_345_678, "12.35 MUSD"],
-])("%d of money is %s", (amount, text) => {
+])("the amount %d is formatted as %s", (amount, text) => {
   expect(formatMoney(amount, "USD")).toBe(text);
 });
 
-test("money with an interval is in one unit, with the digits the interval supports", () => {
+test("an amount of money and its interval share one unit, with the digits that the interval supports", () => {
   expect(formatMoneyInterval(interval(123_456, 101_000, 149_000), "USD")).toEqual({
     estimate: "120 kUSD",
     interval: "100 … 150 kUSD",
@@ -184,8 +184,8 @@ test("money with an interval is in one unit, with the digits the interval suppor
   });
 });
 
-describe("a change", () => {
-  test("has its sign, and the digits of its interval", () => {
+describe("a formatted change", () => {
+  test("has a sign, and the digits that its interval supports", () => {
     expect(formatDurationChange(interval(-41 * MINUTE, -70 * MINUTE, 12 * MINUTE))).toEqual({
       estimate: "−40 min",
       interval: "−70 … +10",
@@ -196,7 +196,7 @@ describe("a change", () => {
     });
   });
 
-  test("that is 0 but for the rounding of a sum is 0, without a sign", () => {
+  test("is printed as 0 without a sign if it is only rounding error", () => {
     expect(formatNumberChange(interval(1e-17, -0.47, 0.38))).toEqual({
       estimate: "0.0",
       interval: "−0.5 … +0.4",

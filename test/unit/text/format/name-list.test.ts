@@ -12,21 +12,21 @@ describe("nameList", () => {
     [["prod/host-1", "prod/vm-1", "dev/vm-2"], "prod/host-1, vm-1, dev/vm-2"],
     [["rack1", "rack2", "rack3"], "rack1 to rack3"],
     [["a", "a-1"], "a, a-1"],
-    // Numbers that are no numbers to count with.
+    // These suffixes are too large to be safe integers, so they form no range.
     [["x-99999999999999999998", "x-99999999999999999999"], "x-99999999999999999998, x-99999999999999999999"],
     [["__proto__", "constructor"], "__proto__, constructor"],
     [["two\nlines-1", "two\nlines-2"], "two\nlines-1, two\nlines-2"],
-  ])("%j", (names, text) => {
+  ])("abbreviates %j as expected", (names, text) => {
     expect(nameList(names, 8)).toBe(text);
   });
 
-  it("counts those that it has no room for", () => {
+  it("counts the names that exceed the limit", () => {
     const names = ["a", "b", "c", "vm-1", "vm-2", "vm-3", "z"];
     expect(nameList(names, 3)).toBe("a, b, c and 4 others");
     expect(nameList(names, 4)).toBe("a, b, c, vm-1 to vm-3, z");
   });
 
-  it("every name is in it or counted", () => {
+  it("either lists or counts every distinct name", () => {
     const names = Array.from({ length: 100 }, (_, i) => `vm-${i * (i % 7)}`);
     const text = nameList(names, 5);
     const [, others] = /and (\d+) others$/.exec(text) ?? [];

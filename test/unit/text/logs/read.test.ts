@@ -6,16 +6,16 @@ import { namesIn, outagesByPart } from "../../../../src/text/logs/outages.ts";
 import { partFinder } from "../../../../src/text/logs/part-names.ts";
 import { LogError } from "../../../../src/text/logs/problems.ts";
 import { readLog } from "../../../../src/text/logs/read.ts";
-import { answer, MARCH, range, series } from "./prometheus.ts";
+import { rangeResponse, MARCH, range, series } from "./prometheus.ts";
 
 const read = (text: string, options: Partial<LogOptions> = {}) =>
   readLog(text, { namedBy: "command", ...options });
 
-/** Part, and minutes from the first of March. */
+/** Returns each outage in a log as its component, start and end, in minutes since March 1, 2026. */
 const outages = (text: string, options: Partial<LogOptions> = {}) =>
   read(text, options).entries.map(({ part, start, end }) => [part, (start - MARCH) / 60, (end - MARCH) / 60]);
 
-describe("the same two outages, one of them still open", () => {
+describe("the same two outages, one of them ongoing,", () => {
   const [start, end, later] = ["2026-03-01T00:10:00Z", "2026-03-01T00:40:00Z", "2026-03-13T00:00:00Z"];
   const update = (code: string, new_status: string) => ({
     affected_components: [{ code, name: `Hosts - ${code}`, new_status }],
@@ -103,7 +103,7 @@ Down,OPS-2,In Progress,13/Mar/26 12:00 AM,14/Mar/26 9:00 AM,,,,Compute,b,
         ],
       }),
     ],
-  ])("%s", (_, text) => {
+  ])("are read from the export of %s", (_, text) => {
     expect(outages(text)).toEqual([
       ["a", 10, 40],
       ["b", 12 * 1440, Infinity],
@@ -112,15 +112,15 @@ Down,OPS-2,In Progress,13/Mar/26 12:00 AM,14/Mar/26 9:00 AM,,,,Compute,b,
   });
 });
 
-describe("tickets", () => {
-  test("what is skipped is counted", () => {
+describe("in a ticket export,", () => {
+  test("skipped rows are counted by reason", () => {
     const rows = ["a,1h,2h,Done", ",1h,2h,Done", "-,1h,,New", "a,3h,,Cancelled", "a,4h,,Closed"];
     expect(read(`host,start,end,status\n${rows.join("\n")}`).notes).toEqual([
       "Skipped 2 rows with no host or other component; 1 row with a canceled, rejected or duplicate status; 1 row with a closed status but no end time.",
     ]);
   });
 
-  test("several parts in a cell or in columns of one name; a service where there is no host, if that is wanted", () => {
+  test("a row can name several components in one cell or in repeated columns, and optionally a service instead", () => {
     const text = 'Component/s,Component/s,Service,start,end\n"a, b",c,api,1h,2h\n,,api,3h,4h';
     expect(namesIn(read(text))).toEqual(["a", "b", "c"]);
     expect(read(text, { withServices: true }).entries.map(({ part }) => part)).toEqual([
@@ -131,7 +131,7 @@ describe("tickets", () => {
     ]);
   });
 
-  test("dates that may be either way are read as told, or as another date shows, and never guessed", () => {
+  test("ambiguous dates follow the option or an unambiguous date, and are never guessed", () => {
     const text = "host,start,end\na,03/01/2026,03/02/2026\n";
     expect(outages(text, { dates: "us" })).toEqual([["a", 0, 1440]]);
     expect(outages(text, { dates: "european" })[0][1]).toBe(-57 * 1440);
@@ -139,7 +139,7 @@ describe("tickets", () => {
     expect(() => read(text)).toThrow(/^2:3 "03\/01\/2026" is ambiguous.*--dates us/);
   });
 
-  test("how fine its clock is", () => {
+  test("the time resolution is inferred from the timestamps", () => {
     const ends = ["2026-03-02", "2026-03-01 10:00", "2026-03-01 10:00:01"];
     expect(ends.map((end) => read(`start,end\n2026-03-01,${end}`).resolution)).toEqual([86_400, 60, 1]);
   });
@@ -160,18 +160,18 @@ describe("tickets", () => {
       `a,\u001b[2J${"x".repeat(9000)},`,
       /^2:3 "\\u001b\[2Jx{30}…" is not a valid time/,
     ],
-  ])("wrong: %s", (_, rows, message) => {
+  ])("a row is rejected in the case \"%s\"", (_, rows, message) => {
     expect(() => read(`part,start,end\n${rows}\n`)).toThrow(message);
   });
 
-  test("wrong JSON has its place", () => {
+  test("invalid JSON is reported at its position", () => {
     expect(() => read('[\n{"start": "soon", "end": ""}]')).toThrow(/^2:11 "soon" is not a valid time/);
     expect(() => read('{"incidents": [\n{"a": "b')).toThrow(/^2:9 the JSON ends unexpectedly/);
   });
 });
 
-describe("Prometheus", () => {
-  test("up: from the first sample that is 0 to the next that is not; ports and schemes are no part of a name", () => {
+describe("in a Prometheus response,", () => {
+  test("an outage lasts from the first 0 of `up` to the next 1, and names lose their port and scheme", () => {
     const text = range({
       "esx07.example.com:9100": "1001.110",
       "https://api/health": "10..0111",
@@ -186,18 +186,18 @@ describe("Prometheus", () => {
     expect(read(text).watched?.get("::1")).toEqual({ from: MARCH, until: MARCH + 120 });
   });
 
-  test("of the conditions of nodes only that they are ready", () => {
-    const of = (condition: string, status: string, samples: string) =>
+  test("only the Ready condition of a node counts", () => {
+    const conditionSeries = (condition: string, status: string, samples: string) =>
       series({ node: "n1", instance: "reporter:8080", condition, status }, samples);
-    const others = [of("Ready", "unknown", "0110"), of("DiskPressure", "true", "0000")];
-    expect(outages(answer(of("Ready", "true", "1001"), ...others))).toEqual([["n1", 1, 3]]);
-    expect(outages(answer(...others))).toEqual([["n1", 1, 3]]);
+    const others = [conditionSeries("Ready", "unknown", "0110"), conditionSeries("DiskPressure", "true", "0000")];
+    expect(outages(rangeResponse(conditionSeries("Ready", "true", "1001"), ...others))).toEqual([["n1", 1, 3]]);
+    expect(outages(rangeResponse(...others))).toEqual([["n1", 1, 3]]);
   });
 
-  test("alerts are there while they fire, and tell nothing of what has none", () => {
-    const of = (alertstate: string, samples: string) =>
+  test("an alert is an outage while it fires, and gives no observation period", () => {
+    const alertSeries = (alertstate: string, samples: string) =>
       series({ alertname: "Down", alertstate, instance: "a" }, samples);
-    const text = answer(of("pending", "1"), of("firing", ".11....1"));
+    const text = rangeResponse(alertSeries("pending", "1"), alertSeries("firing", ".11....1"));
     expect(outages(text)).toEqual([
       ["a", 1, 3],
       ["a", 7, 8],
@@ -207,15 +207,15 @@ describe("Prometheus", () => {
 
   test.each([
     [range({ a: "17" }), /"7" is neither 0 nor 1/],
-    [answer(), /no samples/],
+    [rangeResponse(), /no samples/],
     ['{"status":"success","data":{"resultType":"vector","result":[]}}', /query_range/],
     ['{"status":"error","errorType":"bad_data"}', /query_range/],
-  ])("wrong: %s", (text, message) => {
+  ])("the invalid content %s is rejected", (text, message) => {
     expect(() => read(text)).toThrow(message);
   });
 });
 
-test("tickets of one outage are one, and one that was forgotten ends as usual", () => {
+test("overlapping tickets are merged into one outage, and a ticket that was left open gets a typical duration", () => {
   const rows = ["a,0h,2h", "a,0h,2h", "a,10h,", "a,50h,", "a,51h,52h", "a,90h,", "a,91h,"];
   const { byPart, notes } = outagesByPart(read(`host,start,end\n${rows.join("\n")}`), (name) => name);
   expect(byPart.get("a")?.map(({ start, end }) => [start / 3600, end / 3600])).toEqual([
@@ -237,25 +237,25 @@ test.each([
   ["esx70", undefined],
   ["kvm1", 4],
   ["kvm01", 5],
-])("%s is part %s of a scenario", (name, place) => {
+])("the name %s resolves to the component with index %s", (name, index) => {
   expect(partFinder(["prod/esx-07", "kubernetes-api", "a/node-1", "b/node-1", "kvm1", "kvm01"])(name)).toBe(
-    place,
+    index,
   );
 });
 
-test("UTF-16 either way round, and Windows-1252", () => {
+test("UTF-16 in either byte order, Windows-1252 and UTF-8 are decoded", () => {
   const little = () => Buffer.from("\uFEFFhöst", "utf16le");
-  const all = [
+  const buffers = [
     little(),
     little().swap16(),
     little().subarray(2),
     Buffer.from("höst", "latin1"),
     Buffer.from("höst"),
   ];
-  expect(all.map(decodeText)).toEqual(all.map(() => "höst"));
+  expect(buffers.map(decodeText)).toEqual(buffers.map(() => "höst"));
 });
 
-describe("whatever the text, there is a log or a short LogError", () => {
+describe("reading gives either a log or a short LogError", () => {
   function tryToRead(text: string): void {
     try {
       outagesByPart(read(text), partFinder(["esx-01"]));
@@ -265,7 +265,7 @@ describe("whatever the text, there is a log or a short LogError", () => {
     }
   }
 
-  test("at random", () => {
+  test("for random text and JSON", () => {
     const pieces = [
       '"',
       ",",
@@ -282,36 +282,36 @@ describe("whatever the text, there is a log or a short LogError", () => {
       "\uFEFF",
     ];
     fc.assert(
-      fc.property(fc.array(fc.constantFrom(...pieces), { maxLength: 20 }), (all) => tryToRead(all.join(""))),
+      fc.property(fc.array(fc.constantFrom(...pieces), { maxLength: 20 }), (tokens) => tryToRead(tokens.join(""))),
       { seed: 1, numRuns: 1000 },
     );
     const shapes = [
-      (one: unknown, other: unknown) => answer({ metric: one, values: other }, { values: [one, [1, other]] }),
-      (one: unknown, other: unknown) => JSON.stringify([{ start: one, end: other, host: one }, other]),
-      (one: unknown, other: unknown) =>
-        JSON.stringify({ incidents: [{ incident_updates: one, components: other }] }),
+      (first: unknown, second: unknown) => rangeResponse({ metric: first, values: second }, { values: [first, [1, second]] }),
+      (first: unknown, second: unknown) => JSON.stringify([{ start: first, end: second, host: first }, second]),
+      (first: unknown, second: unknown) =>
+        JSON.stringify({ incidents: [{ incident_updates: first, components: second }] }),
     ];
     fc.assert(
-      fc.property(fc.constantFrom(...shapes), fc.jsonValue(), fc.jsonValue(), (shape, one, other) =>
-        tryToRead(shape(one, other)),
+      fc.property(fc.constantFrom(...shapes), fc.jsonValue(), fc.jsonValue(), (shape, first, second) =>
+        tryToRead(shape(first, second)),
       ),
       { seed: 1, numRuns: 300 },
     );
   });
 
-  // In quadratic time each of these takes minutes.
-  const many = (text: string) => text.repeat(300_000);
+  // Each of these inputs would take minutes with a quadratic algorithm.
+  const repeated = (text: string) => text.repeat(300_000);
   test.each([
     ["columns", () => `${"host,".repeat(50_000)}start,end\n${"a\n".repeat(3000)}`],
-    ["quotes", () => `host,start,end\n"${many('""')}`],
-    ["blanks", () => `${many(" ")}x${many(" ")}"\n${many("\n")}`],
-    ["digits in a name", () => `host,start,end\n${many("0")}x${many("1")},1h,2h`],
-    ["labels in a name", () => `host,start,end\n${many("a.")},1h,2h`],
-    ["a long time", () => `host,start,end\na,${many("1 ")},2h`],
+    ["quotes", () => `host,start,end\n"${repeated('""')}`],
+    ["blanks", () => `${repeated(" ")}x${repeated(" ")}"\n${repeated("\n")}`],
+    ["digits in a name", () => `host,start,end\n${repeated("0")}x${repeated("1")},1h,2h`],
+    ["labels in a name", () => `host,start,end\n${repeated("a.")},1h,2h`],
+    ["a long time", () => `host,start,end\na,${repeated("1 ")},2h`],
     [
       "zones",
       () => `start,end\n${Array.from({ length: 20_000 }, (_, i) => `2026-01-01 10:00 A/b${i},`).join("\n")}`,
     ],
-    ["brackets", () => `[{"start":${many("[")}${many("]")},"end":1}]`],
-  ])("very many %s", (_, text) => tryToRead(text()));
+    ["brackets", () => `[{"start":${repeated("[")}${repeated("]")},"end":1}]`],
+  ])("for a huge input with %s", (_, text) => tryToRead(text()));
 });

@@ -29,11 +29,11 @@ test.each([
   "1772374500",
   "1772374500000",
   "1772374500000000000",
-])("%s", (text) => {
+])("%s is parsed as 2026-03-01 14:15 UTC", (text) => {
   expect(parseTime(text, "us")?.seconds).toBe(at("2026-03-01T14:15Z"));
 });
 
-test("noon and midnight, the day first, dates alone, time passed", () => {
+test("12 AM and 12 PM, day-first dates, dates without a time, and elapsed times are parsed", () => {
   expect(parseTime("3/1/26 12:05 AM", "us")?.seconds).toBe(at("2026-03-01T00:05Z"));
   expect(parseTime("3/1/26 12:05 PM", "european")?.seconds).toBe(at("2026-01-03T12:05Z"));
   expect(parseTime("20260301", "us")).toMatchObject({ seconds: at("2026-03-01"), kind: "day" });
@@ -52,7 +52,7 @@ test.each([
   "9999-01-01",
   "-1h",
   "day",
-])("%j is no time", (text) => {
+])("%j is not a valid time", (text) => {
   expect(parseTime(text, "us")).toBeUndefined();
 });
 
@@ -64,11 +64,11 @@ test.each([
   ["03/03/2026", undefined],
   ["2026-03-01", undefined],
   ["01/Mar/26", undefined],
-])("the order of %s is %s", (text, order) => {
+])("the date order of %s is %s", (text, order) => {
   expect(orderOf(text)).toBe(order);
 });
 
-describe("the zone of a whole log", () => {
+describe("the time zone of a log", () => {
   const inZone = (name: string, wall: string, notBefore?: number) =>
     momentOf({ seconds: at(`${wall}Z`), hasZone: false }, zoneCalled(name) ?? (() => Number.NaN), notBefore);
 
@@ -84,15 +84,15 @@ describe("the zone of a whole log", () => {
     ["Europe/Berlin", "2026-03-29T03:00", "2026-03-29T01:00Z"],
     ["Europe/Berlin", "2026-10-25T02:30", "2026-10-25T00:30Z"],
     ["Europe/Berlin", "2026-10-25T03:00", "2026-10-25T02:00Z"],
-  ])("%s %s", (name, wall, moment) => {
+  ])("converts the local time %s %s to UTC", (name, wall, moment) => {
     expect(inZone(name, wall)).toBe(at(moment));
   });
 
-  test("in the hour that comes twice an end is after its start", () => {
+  test("puts an end after its start in the hour that repeats when daylight saving time ends", () => {
     expect(inZone("CET", "2026-10-25T02:10", at("2026-10-25T00:50Z"))).toBe(at("2026-10-25T01:10Z"));
   });
 
-  test.each(["", "Berlin", "Europe/Atlantis", "XST"])("%j is none", (name) => {
+  test.each(["", "Berlin", "Europe/Atlantis", "XST"])("is unknown if it is named %j", (name) => {
     expect(zoneCalled(name)).toBeUndefined();
   });
 });

@@ -21,8 +21,11 @@ import { fixed } from "../../../../../src/kernel/distributions.ts";
 import { engineCause } from "../../../../../src/model/parts.ts";
 import { hostRule, type TinyCluster, TinySimulation, tinyModel } from "../tiny-model.ts";
 
-/** Hosts come back at once when put back, and start what was powered off there. */
-function maintaining(
+/**
+ * Sets up the maintenance mechanisms with instance i on `places[i]`. Stub hosts return instantly after the
+ * work and restart the instances that were powered off.
+ */
+function setUp(
   tiny: TinyCluster,
   places: readonly number[],
   {
@@ -104,10 +107,11 @@ function maintaining(
 const THREE_HOSTS = [{}, {}, {}];
 const HOUR = 3600;
 
-describe("a round", () => {
-  it("takes the hosts in order, each emptied, worked on and put back before the next", () => {
-    // 10 bytes at 10 bytes/s: two instances of a host share its network, 2 s; work 600 s.
-    const { simulation, begun, out, back } = maintaining(
+describe("a rollout", () => {
+  it("drains, patches and returns each host in order before it starts the next", () => {
+    // Two instances of 10 bytes share the host's link of 10 bytes/s, so the drain takes 2 s. The work takes
+    // 600 s.
+    const { simulation, begun, out, back } = setUp(
       {
         hosts: THREE_HOSTS,
         groups: [{ count: 2, memory: 10 }],
@@ -116,7 +120,8 @@ describe("a round", () => {
       [0, 0],
     );
     simulation.run(10 * HOUR);
-    // The two go to hosts 1 and 2; host 1 then has one to give (1 s), to host 0; host 2 one, to host 1.
+    // The two instances move to hosts 1 and 2. Host 1 then moves one to host 0 in 1 s, and host 2 moves one
+    // to host 1.
     expect(begun).toEqual([
       [3600, 0],
       [3600 + 602, 1],
@@ -137,8 +142,8 @@ describe("a round", () => {
     expect([...simulation.state.draining]).toEqual([0, 0, 0]);
   });
 
-  it("gives each host an incident of its own, which its migrations and its work belong to", () => {
-    const { simulation, out } = maintaining(
+  it("opens a separate incident for each host, which owns its migrations and its work", () => {
+    const { simulation, out } = setUp(
       { hosts: THREE_HOSTS, groups: [{ count: 2 }], maintenance: { every: 100 * HOUR, first: 5 } },
       [0, 1],
     );
@@ -155,9 +160,9 @@ describe("a round", () => {
     expect(seen).toEqual([0, 1, 2]);
   });
 
-  it("is repeated every so often, but never before the last has ended", () => {
+  it("repeats at its interval, but never before the previous rollout has ended", () => {
     const tiny = { hosts: [{}, {}], groups: [], maintenance: { every: 2000, first: 500 } };
-    const fast = maintaining(tiny, []);
+    const fast = setUp(tiny, []);
     fast.simulation.run(5000);
     expect(fast.begun).toEqual([
       [500, 0],
@@ -166,7 +171,7 @@ describe("a round", () => {
       [3100, 1],
       [4500, 0],
     ]);
-    const slow = maintaining({ ...tiny, maintenance: { ...tiny.maintenance, work: fixed(1500) } }, []);
+    const slow = setUp({ ...tiny, maintenance: { ...tiny.maintenance, work: fixed(1500) } }, []);
     slow.simulation.run(7000);
     expect(slow.begun).toEqual([
       [500, 0],
@@ -177,13 +182,13 @@ describe("a round", () => {
     ]);
   });
 
-  it("never comes when it is not planned", () => {
-    const { simulation } = maintaining({ hosts: THREE_HOSTS, groups: [] }, []);
+  it("is not scheduled if the model has no change", () => {
+    const { simulation } = setUp({ hosts: THREE_HOSTS, groups: [] }, []);
     expect(simulation.engine.queue.pendingCount).toBe(0);
   });
 
-  it("works on so many hosts at a time, and does not empty one onto the other", () => {
-    const { simulation, begun, out } = maintaining(
+  it("works on at most `atOnce` hosts at a time, and does not drain one of them onto another", () => {
+    const { simulation, begun, out } = setUp(
       {
         hosts: [{}, {}, {}, {}, {}],
         groups: [{ count: 4 }],
@@ -206,15 +211,15 @@ describe("a round", () => {
   });
 });
 
-describe("a round pauses", () => {
+describe("a rollout", () => {
   const tiny: TinyCluster = {
     hosts: THREE_HOSTS,
     groups: [{ count: 3 }],
     maintenance: { every: 100 * HOUR, first: 100 },
   };
 
-  it("while an instance is lost or starting", () => {
-    const { simulation, state, begun } = maintaining(tiny, [0, 1, 2]);
+  it("pauses while an instance is lost or starting", () => {
+    const { simulation, state, begun } = setUp(tiny, [0, 1, 2]);
     state.setPhase(2, LOST);
     simulation.run(HOUR);
     state.setPhase(2, STARTING);
@@ -227,8 +232,8 @@ describe("a round pauses", () => {
     expect(begun).toEqual([[2 * HOUR, 0]]);
   });
 
-  it("but not when the policy does not care", () => {
-    const careless = maintaining(
+  it("does not pause for a lost instance if `pauseWhenDegraded` is off", () => {
+    const careless = setUp(
       { ...tiny, maintenance: { ...tiny.maintenance, pauseWhenDegraded: false } },
       [0, 1, 2],
     );
@@ -237,8 +242,8 @@ describe("a round pauses", () => {
     expect(careless.begun).toHaveLength(1);
   });
 
-  it("while a host is down, also in the middle of it", () => {
-    const { simulation, state, maintenance, begun } = maintaining(tiny, [0, 0, 0]);
+  it("pauses while a host is down, even after it has started", () => {
+    const { simulation, state, maintenance, begun } = setUp(tiny, [0, 0, 0]);
     simulation.run(300);
     state.setHostPhase(2, HOST_DOWN);
     maintenance.hostLost(2);
@@ -252,8 +257,8 @@ describe("a round pauses", () => {
     expect(begun[1][0]).toBe(5 * HOUR);
   });
 
-  it("while management is down", () => {
-    const { simulation, begun } = maintaining(tiny, [0, 1, 2]);
+  it("pauses while management is down", () => {
+    const { simulation, begun } = setUp(tiny, [0, 1, 2]);
     simulation.state.unmanaged[0] = 1;
     simulation.run(HOUR);
     expect(begun).toEqual([]);
@@ -263,8 +268,8 @@ describe("a round pauses", () => {
     expect(begun).toEqual([[HOUR, 0]]);
   });
 
-  it("while admission control cannot spare a host", () => {
-    const { simulation, state, begun } = maintaining(
+  it("pauses while admission control cannot spare a host", () => {
+    const { simulation, state, begun } = setUp(
       {
         ...tiny,
         groups: [{ count: 11, reservedMemory: 10 }],
@@ -280,9 +285,9 @@ describe("a round pauses", () => {
     expect(begun).toEqual([[HOUR, 0]]);
   });
 
-  it("while copies are missing that are waited for, but only before it begins with a host", () => {
+  it("waits for missing replicas before each host, but does not interrupt a drain for them", () => {
     let isWhole = false;
-    const { simulation, begun, out } = maintaining(tiny, [0, 1, 2], {
+    const { simulation, begun, out } = setUp(tiny, [0, 1, 2], {
       areWholeFor: (host) => host === 0 || isWhole,
     });
     simulation.run(HOUR);
@@ -300,8 +305,8 @@ describe("a round pauses", () => {
     expect(out).toHaveLength(2);
   });
 
-  it("and leaves out a host that is down when its turn comes, if it does not pause for it", () => {
-    const { simulation, state, begun } = maintaining(
+  it("skips a host that is down at its turn if `pauseWhenDegraded` is off", () => {
+    const { simulation, state, begun } = setUp(
       { ...tiny, maintenance: { ...tiny.maintenance, pauseWhenDegraded: false } },
       [0, 0, 0],
     );
@@ -311,7 +316,7 @@ describe("a round pauses", () => {
   });
 });
 
-describe("a host that cannot be emptied", () => {
+describe("a host that cannot be drained", () => {
   const pinned: TinyCluster = {
     hosts: THREE_HOSTS,
     groups: [{ count: 2 }],
@@ -319,10 +324,10 @@ describe("a host that cannot be emptied", () => {
     maintenance: { every: 100 * HOUR, first: 0, retryAfter: 300, retries: 2 },
   };
 
-  it("is left out of the round after the retries", () => {
-    const { simulation, state, begun, out } = maintaining(pinned, [0, 0]);
+  it("is skipped after the retries", () => {
+    const { simulation, state, begun, out } = setUp(pinned, [0, 0]);
     simulation.run(HOUR);
-    // Tried at 0, 300 and 600 s, given up at 900 s.
+    // The drain is tried at 0, 300 and 600 s, and abandoned at 900 s.
     expect(begun).toEqual([
       [0, 0],
       [900, 1],
@@ -333,9 +338,9 @@ describe("a host that cannot be emptied", () => {
     expect(state.hostOf[1]).not.toBe(0);
   });
 
-  it("or ends the round, which begins anew when the next is due", () => {
+  it("ends the rollout with `stopsWhenBlocked`, and the next rollout starts over", () => {
     const maintenance = { ...pinned.maintenance, every: 10 * HOUR, stopsWhenBlocked: true };
-    const { simulation, begun, out } = maintaining({ ...pinned, maintenance }, [0, 0]);
+    const { simulation, begun, out } = setUp({ ...pinned, maintenance }, [0, 0]);
     simulation.run(11 * HOUR);
     expect(begun).toEqual([
       [0, 0],
@@ -344,16 +349,16 @@ describe("a host that cannot be emptied", () => {
     expect(out).toEqual([]);
   });
 
-  it("but does not when others are worked on at the same time", () => {
-    // The third host has its turn when the first is given up.
+  it("does not end the rollout if several hosts are patched at once", () => {
+    // The third host's turn comes when the drain of the first is abandoned.
     const maintenance = { ...pinned.maintenance, stopsWhenBlocked: true, concurrent: 2, work: fixed(1000) };
-    const { simulation, out } = maintaining({ ...pinned, maintenance }, [0, 0]);
+    const { simulation, out } = setUp({ ...pinned, maintenance }, [0, 0]);
     simulation.run(HOUR);
     expect(out.map(([, host]) => host)).toEqual([1, 2]);
   });
 
-  it("or what is left on it is powered off", () => {
-    const { simulation, state, out, back, poweredOff } = maintaining(
+  it("has its remaining instances powered off under the power-off policy", () => {
+    const { simulation, state, out, back, poweredOff } = setUp(
       { ...pinned, maintenance: { ...pinned.maintenance, whenBlocked: "power-off" } },
       [0, 0],
     );
@@ -366,9 +371,9 @@ describe("a host that cannot be emptied", () => {
     expect(out.map(([, host]) => host)).toEqual([0, 1, 2]);
   });
 
-  it("but is left out when volumes cannot do without it", () => {
+  it("is skipped despite the power-off policy if volumes cannot spare it", () => {
     let isRedundant = true;
-    const { simulation, out, poweredOff } = maintaining(
+    const { simulation, out, poweredOff } = setUp(
       {
         ...pinned,
         maintenance: { ...pinned.maintenance, whenBlocked: "power-off" },
@@ -386,8 +391,8 @@ describe("a host that cannot be emptied", () => {
     expect(poweredOff).toEqual([]);
   });
 
-  it("and a migration that fails every time is not tried for ever", () => {
-    const { simulation, out, poweredOff } = maintaining(
+  it("has an instance powered off whose migration keeps failing, instead of retrying forever", () => {
+    const { simulation, out, poweredOff } = setUp(
       {
         hosts: [{}, {}],
         groups: [{ count: 1 }],
@@ -401,8 +406,8 @@ describe("a host that cannot be emptied", () => {
     expect(out[0][1]).toBe(0);
   });
 
-  it("is emptied at a retry if there is room by then", () => {
-    const { simulation, state, out } = maintaining(
+  it("is drained at the next retry if capacity has become free", () => {
+    const { simulation, state, out } = setUp(
       {
         hosts: [{}, {}],
         groups: [{ count: 1 }, { count: 1, reservedMemory: 95 }],
@@ -420,14 +425,15 @@ describe("a host that cannot be emptied", () => {
     expect(out).toEqual([[301, 0]]);
   });
 
-  it("is taken out as soon as what blocked it is gone, and its work is not cut short by a retry", () => {
-    const { simulation, state, out, back } = maintaining(
+  it("goes out of service as soon as the blocking instance is gone, and a pending retry does not cut the work short", () => {
+    const { simulation, state, out, back } = setUp(
       { ...pinned, maintenance: { ...pinned.maintenance, retries: 0 } },
       [0, 0],
     );
     simulation.run(100);
     expect(out).toEqual([]);
-    // Whatever the incident of the change: what follows belongs to that of the maintenance.
+    // The instance is powered off in another incident, but what follows must belong to the maintenance
+    // incident.
     simulation.context.events.incidentOpened(0, 0);
     state.setPhase(0, OFF);
     simulation.follows.capacityFreed(0);
@@ -442,8 +448,8 @@ describe("a host that cannot be emptied", () => {
     expect(out[2][0]).toBeGreaterThanOrEqual(out[1][0] + 600);
   });
 
-  it("is not given up for want of management", () => {
-    const { simulation, migrations, begun, out } = maintaining(
+  it("does not use up its retries while management is down", () => {
+    const { simulation, migrations, begun, out } = setUp(
       {
         hosts: [{}, {}],
         groups: [{ count: 2 }, { count: 1, storage: "local", migratable: false, restartsElsewhere: false }],
@@ -460,12 +466,12 @@ describe("a host that cannot be emptied", () => {
     migrations.managementReturned(0);
     simulation.follows.capacityFreed(0);
     simulation.run(6 * HOUR);
-    // The tries are at 300 s more each; the third one is the last.
+    // The attempts are 300 s apart, and the third is the last.
     expect(out[0]).toEqual([5 * HOUR + 900, 0]);
   });
 
-  it("waits for migrations that fail, and tries them again", () => {
-    const { simulation, out } = maintaining(
+  it("waits for each failing migration and then retries it", () => {
+    const { simulation, out } = setUp(
       {
         hosts: [
           { bandwidth: 1e6, memory: 1e9 },
@@ -483,14 +489,14 @@ describe("a host that cannot be emptied", () => {
       [310, "not converging"],
       [620, "not converging"],
     ]);
-    // Given up after the third failure; host 1 is empty and needs nothing.
+    // The drain is abandoned after the third failure. Host 1 is empty and needs no drain.
     expect(out).toEqual([[930, 1]]);
   });
 });
 
-describe("what is on its way to a host to be emptied", () => {
-  it("arrives and is moved on if it is under way", () => {
-    const { simulation, migrations, begun, out } = maintaining(
+describe("a migration to a host that starts draining", () => {
+  it("completes if it is in progress, and the instance is then moved off again", () => {
+    const { simulation, migrations, begun, out } = setUp(
       {
         hosts: THREE_HOSTS,
         groups: [{ count: 1, memory: 50 }],
@@ -510,8 +516,8 @@ describe("what is on its way to a host to be emptied", () => {
     ]);
   });
 
-  it("no longer keeps it when it fails", () => {
-    const { simulation, state, migrations, out } = maintaining(
+  it("stops blocking the drain when it fails", () => {
+    const { simulation, state, migrations, out } = setUp(
       {
         hosts: THREE_HOSTS,
         groups: [{ count: 1, memory: 50 }],
@@ -528,8 +534,8 @@ describe("what is on its way to a host to be emptied", () => {
     expect(out).toEqual([[3, 0]]);
   });
 
-  it("is given up if it is queued", () => {
-    const { simulation, migrations, out } = maintaining(
+  it("is canceled if it is still queued", () => {
+    const { simulation, migrations, out } = setUp(
       {
         hosts: THREE_HOSTS,
         groups: [{ count: 2, memory: 90 }],
@@ -545,9 +551,9 @@ describe("what is on its way to a host to be emptied", () => {
   });
 });
 
-describe("a host that fails while it is being emptied", () => {
-  it("is skipped, and the round goes on when all is well again", () => {
-    const { simulation, state, maintenance, migrations, begun, out } = maintaining(
+describe("a host that fails during its drain", () => {
+  it("is skipped, and the rollout continues once the cluster is healthy", () => {
+    const { simulation, state, maintenance, migrations, begun, out } = setUp(
       {
         hosts: THREE_HOSTS,
         groups: [{ count: 2, memory: 50 }],

@@ -2,43 +2,43 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { grantCpu } from "../../../../../src/engine/mechanisms/demand/cpu-contention.ts";
 
-interface Asking {
+interface CpuRequest {
   readonly demand: number;
   readonly reserved: number;
   readonly shares: number;
 }
 
-function grants(cores: number, asking: readonly Asking[]): number[] {
-  const granted = new Float64Array(asking.length);
+function grants(cores: number, requests: readonly CpuRequest[]): number[] {
+  const granted = new Float64Array(requests.length);
   grantCpu(
     cores,
-    asking.length,
-    Float64Array.from(asking, ({ demand }) => demand),
-    Float64Array.from(asking, ({ reserved }) => reserved),
-    Float64Array.from(asking, ({ shares }) => shares),
+    requests.length,
+    Float64Array.from(requests, ({ demand }) => demand),
+    Float64Array.from(requests, ({ reserved }) => reserved),
+    Float64Array.from(requests, ({ shares }) => shares),
     granted,
   );
   return [...granted];
 }
 
-const plain = (demand: number): Asking => ({ demand, reserved: 0, shares: 1000 });
+const plain = (demand: number): CpuRequest => ({ demand, reserved: 0, shares: 1000 });
 
-describe("grantCpu by hand", () => {
-  it("gives all that is asked for when there is enough", () => {
+describe("in worked examples, grantCpu", () => {
+  it("meets all demand if there are enough cores", () => {
     expect(grants(10, [plain(4), plain(6)])).toEqual([4, 6]);
   });
 
-  it("divides equally among equals", () => {
+  it("divides cores equally among equal instances", () => {
     expect(grants(9, [plain(5), plain(5), plain(5)])).toEqual([3, 3, 3]);
   });
 
-  it("gives what one does not need to the others", () => {
+  it("gives the cores that one instance does not need to the others", () => {
     expect(grants(10, [plain(2), plain(6), plain(6)])).toEqual([2, 4, 4]);
-    // Level 10/4 fills the first; then 9/3 the second; then 6/2 each for the others.
+    // A level of 10/4 satisfies the first instance, and 9/3 the second. The other two get 6/2 each.
     expect(grants(10, [plain(1), plain(3), plain(8), plain(8)])).toEqual([1, 3, 3, 3]);
   });
 
-  it("divides by shares", () => {
+  it("divides cores in proportion to shares", () => {
     expect(
       grants(9, [
         { demand: 10, reserved: 0, shares: 2000 },
@@ -47,7 +47,7 @@ describe("grantCpu by hand", () => {
     ).toEqual([6, 3]);
   });
 
-  it("gives reservations first, the rest by shares", () => {
+  it("grants reservations first, and divides the rest by shares", () => {
     expect(
       grants(10, [
         { demand: 9, reserved: 6, shares: 1000 },
@@ -56,11 +56,11 @@ describe("grantCpu by hand", () => {
     ).toEqual([8, 2]);
   });
 
-  it("does not keep a reservation that is not asked for", () => {
+  it("releases the unused part of a reservation", () => {
     expect(grants(10, [{ demand: 1, reserved: 8, shares: 1000 }, plain(20)])).toEqual([1, 9]);
   });
 
-  it("cuts reservations in proportion when they do not fit", () => {
+  it("scales reservations down in proportion if they do not fit", () => {
     expect(
       grants(10, [
         { demand: 15, reserved: 15, shares: 1 },
@@ -70,37 +70,37 @@ describe("grantCpu by hand", () => {
   });
 });
 
-describe("grantCpu in general", () => {
-  const asking = fc.record({
+describe("for random inputs, grantCpu", () => {
+  const request = fc.record({
     demand: fc.double({ min: 0, max: 64, noNaN: true }),
     reserved: fc.double({ min: 0, max: 8, noNaN: true }),
     shares: fc.integer({ min: 1, max: 16000 }),
   });
-  const cases: [fc.Arbitrary<number>, fc.Arbitrary<Asking[]>] = [
+  const cases: [fc.Arbitrary<number>, fc.Arbitrary<CpuRequest[]>] = [
     fc.double({ min: 1, max: 128, noNaN: true }),
-    fc.array(asking, { minLength: 1, maxLength: 30 }),
+    fc.array(request, { minLength: 1, maxLength: 30 }),
   ];
   const sum = (values: readonly number[]) => values.reduce((a, b) => a + b, 0);
 
-  it("gives out all it has or all that is asked for, and nobody more than asked for", () => {
+  it("grants the smaller of all cores and the total demand, and no instance more than its demand", () => {
     fc.assert(
-      fc.property(...cases, (cores, all) => {
-        const granted = grants(cores, all);
-        expect(sum(granted)).toBeCloseTo(Math.min(cores, sum(all.map(({ demand }) => demand))), 6);
+      fc.property(...cases, (cores, requests) => {
+        const granted = grants(cores, requests);
+        expect(sum(granted)).toBeCloseTo(Math.min(cores, sum(requests.map(({ demand }) => demand))), 6);
         granted.forEach((grant, i) => {
-          expect(grant).toBeLessThanOrEqual(all[i].demand + 1e-9);
+          expect(grant).toBeLessThanOrEqual(requests[i].demand + 1e-9);
         });
       }),
       { seed: 1 },
     );
   });
 
-  it("honours reservations that fit", () => {
+  it("honors reservations that fit", () => {
     fc.assert(
-      fc.property(...cases, (cores, all) => {
-        const guaranteed = all.map(({ demand, reserved }) => Math.min(demand, reserved));
+      fc.property(...cases, (cores, requests) => {
+        const guaranteed = requests.map(({ demand, reserved }) => Math.min(demand, reserved));
         fc.pre(sum(guaranteed) <= cores);
-        const granted = grants(cores, all);
+        const granted = grants(cores, requests);
         granted.forEach((grant, i) => {
           expect(grant).toBeGreaterThanOrEqual(guaranteed[i] - 1e-9);
         });
@@ -109,16 +109,16 @@ describe("grantCpu in general", () => {
     );
   });
 
-  it("gives those who get less than they ask for the same per share, and nobody more per share", () => {
+  it("grants all unsatisfied instances the same amount per share, and no instance more", () => {
     fc.assert(
-      fc.property(...cases, (cores, all) => {
-        const guaranteed = all.map(({ demand, reserved }) => Math.min(demand, reserved));
+      fc.property(...cases, (cores, requests) => {
+        const guaranteed = requests.map(({ demand, reserved }) => Math.min(demand, reserved));
         fc.pre(sum(guaranteed) <= cores);
-        const perShare = grants(cores, all).map((grant, i) => (grant - guaranteed[i]) / all[i].shares);
-        const hungry = perShare.filter((_, i) => grants(cores, all)[i] < all[i].demand - 1e-6);
-        fc.pre(hungry.length > 0);
-        const level = Math.max(...hungry);
-        expect(level - Math.min(...hungry)).toBeLessThan(1e-9);
+        const perShare = grants(cores, requests).map((grant, i) => (grant - guaranteed[i]) / requests[i].shares);
+        const unsatisfied = perShare.filter((_, i) => grants(cores, requests)[i] < requests[i].demand - 1e-6);
+        fc.pre(unsatisfied.length > 0);
+        const level = Math.max(...unsatisfied);
+        expect(level - Math.min(...unsatisfied)).toBeLessThan(1e-9);
         for (const filled of perShare) expect(filled).toBeLessThanOrEqual(level + 1e-9);
       }),
       { seed: 3 },

@@ -3,7 +3,7 @@ import { Demand } from "../../../../../src/engine/mechanisms/demand/demand.ts";
 import { LOST, RUNNING } from "../../../../../src/engine/state/state.ts";
 import { type TinyCluster, TinySimulation, tinyModel } from "../tiny-model.ts";
 
-function demanding(tiny: TinyCluster, hosts: readonly number[]) {
+function setUp(tiny: TinyCluster, hosts: readonly number[]) {
   const simulation = new TinySimulation(tinyModel(tiny));
   const demand = new Demand(simulation.context);
   simulation.seal(hosts);
@@ -13,12 +13,12 @@ function demanding(tiny: TinyCluster, hosts: readonly number[]) {
 const HOUR = 3600;
 const DAY = 24 * HOUR;
 
-/** Of all instances, cores. */
+/** Returns the current demand of each instance, in cores. */
 const demands = ({ forecast }: Demand) => Array.from(forecast.countedOn, (_, i) => forecast.ofInstance(i, 0));
 
 describe("demand", () => {
-  it("without curve and noise is told once and never computed again", () => {
-    const { simulation, demand, reported } = demanding(
+  it("without a daily cycle or noise is reported once and never recomputed", () => {
+    const { simulation, demand, reported } = setUp(
       { hosts: [{}, {}], groups: [{ count: 3, cpu: 4, demand: { mean: 0.25 } }, { count: 1 }] },
       [0, 0, 1, 1],
     );
@@ -29,8 +29,8 @@ describe("demand", () => {
     expect(reported).toEqual([[0, 3, 0]]);
   });
 
-  it("follows the day: highest at the peak, mean six hours later, lowest after twelve", () => {
-    const { simulation, demand } = demanding(
+  it("follows the daily cycle: highest at the peak, average six hours later and lowest after twelve", () => {
+    const { simulation, demand } = setUp(
       { hosts: [{}], groups: [{ count: 1, cpu: 8, demand: { mean: 0.5, daily: 0.4, peak: 14 * HOUR } }] },
       [0],
     );
@@ -48,9 +48,9 @@ describe("demand", () => {
     expect(demand.demandOn[0]).toBe(demands(demand)[0]);
   });
 
-  it("has noise of the stated mean, spread and correlation", () => {
+  it("has noise with the specified mean, variance and autocorrelation", () => {
     const steps = 20_000;
-    const { simulation, demand } = demanding(
+    const { simulation, demand } = setUp(
       {
         hosts: [{}],
         groups: [{ count: 1, cpu: 10, demand: { mean: 0.5, noise: 0.1, correlation: 0.6 } }],
@@ -63,15 +63,16 @@ describe("demand", () => {
     const mean = x.reduce((sum, value) => sum + value, 0) / steps;
     const variance = x.reduce((sum, value) => sum + value * value, 0) / steps;
     const product = x.slice(1).reduce((sum, value, i) => sum + value * x[i], 0) / (steps - 1);
-    // Variance of the mean of an AR(1) process: (1 + r) / (1 - r) / n = 4 / n. Of its square: below that of normal
-    // noise, 2 (1 + r^2) / (1 - r^2) / n = 4.25 / n, and so for the product (Bartlett: below 4 (1 + r^2) / n).
+    // The mean of an AR(1) process has the variance (1 + r) / (1 - r) / n = 4 / n. That of its squares is
+    // below the value for normal noise, 2 (1 + r^2) / (1 - r^2) / n = 4.25 / n. That of the lag-1 products is
+    // below 4 (1 + r^2) / n (Bartlett).
     expect(Math.abs(mean)).toBeLessThan(4 * Math.sqrt(4 / steps));
     expect(Math.abs(variance - 1)).toBeLessThan(4 * Math.sqrt(4.25 / steps));
     expect(Math.abs(product - 0.6)).toBeLessThan(4 * Math.sqrt(5.5 / steps));
   });
 
-  it("stays between nothing and the vCPUs", () => {
-    const { simulation, demand } = demanding(
+  it("stays between 0 and the instance's vCPUs", () => {
+    const { simulation, demand } = setUp(
       {
         hosts: [{ cores: 100 }],
         groups: [
@@ -95,28 +96,28 @@ describe("demand", () => {
     expect([...most]).toEqual([...new Array(5).fill(3), ...new Array(6).fill(4)]);
   });
 
-  it("is the same for every instance whether or not others, or itself, run", () => {
+  it("of an instance does not depend on whether it or any other instance is running", () => {
     const tiny: TinyCluster = {
       hosts: [{}, {}],
       groups: [{ count: 4, cpu: 2, demand: { mean: 0.5, noise: 0.3, correlation: 0.8 } }],
     };
-    const all = demanding(tiny, [0, 0, 1, 1]);
-    const fewer = demanding(tiny, [0, 0, 1, 1]);
-    all.demand.start();
+    const allRunning = setUp(tiny, [0, 0, 1, 1]);
+    const fewer = setUp(tiny, [0, 0, 1, 1]);
+    allRunning.demand.start();
     fewer.demand.start();
-    all.simulation.run(10 * HOUR);
+    allRunning.simulation.run(10 * HOUR);
     fewer.simulation.run(5 * HOUR);
     for (const instance of [1, 2]) {
       fewer.simulation.state.setPhase(instance, LOST);
       fewer.demand.instanceLost(instance);
     }
     fewer.simulation.run(10 * HOUR);
-    expect(demands(fewer.demand)).toEqual(demands(all.demand));
+    expect(demands(fewer.demand)).toEqual(demands(allRunning.demand));
     expect(fewer.demand.demandOn[0]).toBe(demands(fewer.demand)[0]);
   });
 
-  it("on a host is that of the running instances on it, whatever they do", () => {
-    const { simulation, demand, reported } = demanding(
+  it("on a host equals the sum over its running instances as they are lost, moved and restarted", () => {
+    const { simulation, demand, reported } = setUp(
       { hosts: [{}, {}], groups: [{ count: 3, cpu: 4, demand: { mean: 0.25, daily: 0.1 } }] },
       [0, 0, 1],
     );
@@ -153,8 +154,8 @@ describe("demand", () => {
 });
 
 describe("contention", () => {
-  it("is told per cluster, as long as a host is overloaded", () => {
-    const { simulation, demand, reported } = demanding(
+  it("is reported per cluster as unmet demand while a host is overloaded", () => {
+    const { simulation, demand, reported } = setUp(
       {
         hosts: [{ cores: 6 }, { cores: 6 }],
         groups: [
@@ -177,7 +178,7 @@ describe("contention", () => {
   });
 
   it("ends when an instance is lost", () => {
-    const { simulation, demand, reported } = demanding(
+    const { simulation, demand, reported } = setUp(
       { hosts: [{ cores: 6 }], groups: [{ count: 2, cpu: 4, demand: { mean: 1 } }] },
       [0, 0],
     );

@@ -4,7 +4,7 @@ import { Profiles } from "../../../../../src/engine/mechanisms/demand/profiles.t
 import { TinySimulation, tinyModel } from "../tiny-model.ts";
 
 test.each([0, 0.6, 0.9])(
-  "the ring of noise with correlation %d has the moments of its series",
+  "the circular noise series with correlation %d has the moments of an AR(1) process",
   (correlation) => {
     const x = Array.from(noiseSeriesOf({ noise: 0.2, correlation }).factors, (factor) => (factor - 1) / 0.2);
     const meanOf = (value: (hour: number) => number) =>
@@ -12,19 +12,20 @@ test.each([0, 0.6, 0.9])(
     const later = (hour: number, lag: number) => x[(hour + lag) % SERIES_HOURS];
     expect(meanOf((hour) => x[hour])).toBe(0);
     expect(meanOf((hour) => x[hour] ** 2)).toBeCloseTo(1, 4);
-    // Bartlett: a correlation of n values has a variance below (1 + r^2) / (1 - r^2) / n; half of the ring is drawn.
+    // By Bartlett's formula, the sample correlation of n values has a variance below (1 + r^2) / (1 - r^2) /
+    // n. Only half of the series is drawn independently.
     const error = Math.sqrt((1 + correlation ** 2) / (1 - correlation ** 2) / (SERIES_HOURS / 2));
     for (const lag of [1, 5, 24])
       expect(Math.abs(meanOf((hour) => x[hour] * later(hour, lag)) - correlation ** lag)).toBeLessThan(
         3 * error,
       );
-    // No step is larger than a uniform one can be, not where the halves meet either.
+    // No innovation exceeds the bound of the uniform distribution, not even where the two halves meet.
     const steps = x.map((value, hour) => Math.abs(later(hour, 1) - correlation * value));
     expect(Math.max(...steps)).toBeLessThan(1.03 * Math.sqrt(3 * (1 - correlation ** 2)));
   },
 );
 
-test("a day of many instances is the sum of their hours to the last bit, all round the ring", () => {
+test("the daily sums over many instances equal the hourly values bit for bit, around the whole series", () => {
   const noisy = { daily: 0.3, peak: 50_400, noise: 0.2, correlation: 0.9 };
   const groups = [
     { count: 2, cpu: 4, demand: { ...noisy, mean: 0.3 } },
@@ -41,10 +42,10 @@ test("a day of many instances is the sum of their hours to the last bit, all rou
   for (let day = 0; day < SERIES_HOURS + 24; day += 24) {
     profiles.sumDay(instances.slice(), instances.length, day, sums, 0);
     sums.forEach((sum, hour) => {
-      if (sum !== instances.reduce((all, one) => all + profiles.at(one, day + hour), 0)) wrong++;
+      if (sum !== instances.reduce((total, instance) => total + profiles.at(instance, day + hour), 0)) wrong++;
       if (Math.abs(profiles.at(2, day + hour) - 0.7) < 1e-9) capped++;
     });
-    for (const one of instances) profiles.addRestOfDay(one, day + 5, -1, sums, 0);
+    for (const instance of instances) profiles.addRestOfDay(instance, day + 5, -1, sums, 0);
     if (sums[4] === 0 || sums.subarray(5).some((sum) => sum !== 0)) wrong++;
   }
   expect(wrong).toBe(0);

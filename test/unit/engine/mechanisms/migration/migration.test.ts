@@ -6,12 +6,12 @@ import { MAINTENANCE, REBALANCING, RULE } from "../../../../../src/engine/mechan
 import { HOST_DOWN, LOST } from "../../../../../src/engine/state/state.ts";
 import { fixed } from "../../../../../src/kernel/distributions.ts";
 import { preCopy } from "../../../../validation/oracles/precopy.ts";
-import { type Fate, migrateUnder, type Policy } from "../../../../validation/oracles/precopy-policies.ts";
+import { type FluidMigrationResult, migrateUnder, type Policy } from "../../../../validation/oracles/precopy-policies.ts";
 import { migrateSharing, twoQuietMigrations } from "../../../../validation/oracles/precopy-shared.ts";
 import { type TinyCluster, TinySimulation, tinyModel } from "../tiny-model.ts";
 
-/** Instance i starts on hosts[i]. */
-function migrating(tiny: TinyCluster, hosts: readonly number[]) {
+/** Sets up the migration mechanism with each instance i running on `hosts[i]`. */
+function setUp(tiny: TinyCluster, hosts: readonly number[]) {
   const tinySimulation = new TinySimulation(tinyModel(tiny));
   const links = new Links(tinySimulation.context);
   const migrations = new Migrations(tinySimulation.context, links);
@@ -22,8 +22,8 @@ function migrating(tiny: TinyCluster, hosts: readonly number[]) {
 const TWO_HOSTS = [{}, {}];
 const THREE_HOSTS = [{}, {}, {}];
 
-describe("one migration", () => {
-  it("takes the rounds, the time and the pause of the formula", () => {
+describe("a single migration", () => {
+  it("matches the pre-copy formula in rounds, duration and pause", () => {
     const guests = fc.record({
       memory: fc.integer({ min: 200, max: 1_000_000 }),
       ratio: fc.double({ min: 0, max: 0.95, noNaN: true }),
@@ -33,7 +33,7 @@ describe("one migration", () => {
     });
     fc.assert(
       fc.property(guests, ({ memory, ratio, workingSet, bandwidth, overhead }) => {
-        // In units of a page, so that what is left is never too little for a round.
+        // Sizes are scaled to many pages, so that the remainder is never too small for another round.
         const page = 4096 * 1000;
         const guest = {
           memory: memory * page,
@@ -43,7 +43,7 @@ describe("one migration", () => {
         };
         fc.pre(memory > bandwidth * 0.1);
         const expected = preCopy(guest, bandwidth * page, overhead);
-        const { simulation, migrations, ended } = migrating(
+        const { simulation, migrations, ended } = setUp(
           {
             hosts: [
               { memory: Infinity, bandwidth: bandwidth * page },
@@ -68,14 +68,14 @@ describe("one migration", () => {
     );
   });
 
-  it("is as fast as the slowest of stream, source and target", () => {
+  it("runs at the lowest of the stream limit, the source link and the target link", () => {
     for (const [stream, source, target] of [
       [2, 5, 10],
       [5, 2, 10],
       [10, 5, 2],
       [0, 2, 0],
     ]) {
-      const { simulation, migrations, ended } = migrating(
+      const { simulation, migrations, ended } = setUp(
         {
           hosts: [{ bandwidth: source }, { bandwidth: target }],
           groups: [{ count: 1, memory: 10 }],
@@ -90,7 +90,7 @@ describe("one migration", () => {
     }
   });
 
-  it("takes no time without memory or without a limit of bandwidth", () => {
+  it("takes no time if the guest has no memory or the bandwidth is unlimited", () => {
     for (const [memory, bandwidth, timeoutPerByte] of [
       [0, 10, 1],
       [0, 10, Infinity],
@@ -98,7 +98,7 @@ describe("one migration", () => {
       [10, Infinity, Infinity],
       [0, 0, Infinity],
     ]) {
-      const { simulation, migrations, ended } = migrating(
+      const { simulation, migrations, ended } = setUp(
         {
           hosts: [{ bandwidth }, { bandwidth }],
           groups: [{ count: 1, memory, dirtyRate: 3 }],
@@ -112,8 +112,8 @@ describe("one migration", () => {
     }
   });
 
-  it("takes room at both ends while it is under way, and only at the target after", () => {
-    const { simulation, migrations } = migrating(
+  it("claims capacity on both hosts while it runs, and only on the target afterward", () => {
+    const { simulation, migrations } = setUp(
       { hosts: TWO_HOSTS, groups: [{ count: 1, memory: 50 }] },
       [0],
     );
@@ -130,9 +130,9 @@ describe("one migration", () => {
     ]);
   });
 
-  it("tells who moved, from where, and how long the pause was", () => {
+  it("reports the instance, its source and the length of the pause", () => {
     const moved: number[][] = [];
-    const { simulation, migrations } = migrating(
+    const { simulation, migrations } = setUp(
       { hosts: TWO_HOSTS, groups: [{ count: 1, memory: 8_000_000, workingSet: 50_000, dirtyRate: 1 }] },
       [0],
     );
@@ -142,13 +142,14 @@ describe("one migration", () => {
     simulation.context.events.incidentOpened(0, 0);
     simulation.follows.instanceMoved = (...what) => moved.push([...what, simulation.engine.queue.incident]);
     simulation.run(1e9);
-    // Round 0 takes 800,000 s; 50,000 bytes are dirty then, in 5,000 s 5,000 more, which is about one page.
+    // Round 0 takes 800,000 s and leaves 50,000 dirty bytes. Sending those takes 5,000 s and leaves 5,000
+    // bytes, which is about one page.
     expect(moved).toEqual([[0, 0, expect.closeTo(50, 5), 0]]);
   });
 
-  it("is refused when it cannot be", () => {
+  it("is refused if the policy, the instance, either host or management does not allow it", () => {
     const refused = (tiny: Partial<TinyCluster>, change: (s: TinySimulation) => void = () => {}) => {
-      const { simulation, migrations } = migrating(
+      const { simulation, migrations } = setUp(
         { hosts: TWO_HOSTS, groups: [{ count: 1 }], ...tiny },
         [0],
       );
@@ -193,9 +194,9 @@ describe("one migration", () => {
 });
 
 describe("migrations that share a network", () => {
-  it("two from one host get half each while both run", () => {
-    // 10 bytes/s at host 0. A, 40 bytes, begins at 0; B, 40 bytes, at 2.
-    const { simulation, migrations, ended } = migrating(
+  it("get half of the bandwidth each while two leave the same host", () => {
+    // Host 0 has 10 bytes/s. Two migrations of 40 bytes each start at 0 s and at 2 s.
+    const { simulation, migrations, ended } = setUp(
       { hosts: THREE_HOSTS, groups: [{ count: 2, memory: 40 }] },
       [0, 0],
     );
@@ -210,9 +211,10 @@ describe("migrations that share a network", () => {
     ]);
   });
 
-  it("a host at either end counts, and one that is not shared does not", () => {
-    // A 0 -> 1, B 2 -> 1, C 3 -> 4: A and B halve host 1, C has its hosts for itself.
-    const { simulation, migrations, ended } = migrating(
+  it("slow each other only if they have a host in common", () => {
+    // A goes from host 0 to 1, B from 2 to 1, and C from 3 to 4. A and B share the link of host 1, and C
+    // shares nothing.
+    const { simulation, migrations, ended } = setUp(
       { hosts: [{}, {}, {}, {}, {}], groups: [{ count: 3, memory: 30 }] },
       [0, 2, 3],
     );
@@ -220,15 +222,17 @@ describe("migrations that share a network", () => {
     migrations.request(1, 1, REBALANCING);
     migrations.request(2, 4, REBALANCING);
     simulation.run(100);
-    const times = [0, 1, 2].map((instance) => ended.find((one) => one.instance === instance)?.at);
+    const times = [0, 1, 2].map((instance) => ended.find((migration) => migration.instance === instance)?.at);
     expect(times).toEqual([6, 6, 3]);
   });
 
-  it("rates change in the middle of a round, by hand", () => {
-    // Host 0 has 12 bytes/s, streams carry 6. A, B, C of 24 bytes each begin at 0, 1, 2.
-    // 0-1: A 6/s: 6. 1-2: A, B 6/s: A 12, B 6. From 2: 4/s each: A ends at 5 (B 18, C 12).
-    // From 5: B, C 6/s: B ends at 6 (C 18), C at 7.
-    const { simulation, migrations, ended } = migrating(
+  it("change their rates in the middle of a round, as in a worked example", () => {
+    // Host 0 has 12 bytes/s, and a stream at most 6. A, B and C have 24 bytes each and start at 0, 1 and 2 s.
+    // - From 0 to 1 s, A sends 6 bytes.
+    // - From 1 to 2 s, both send 6 bytes/s, so A has sent 12 and B 6.
+    // - From 2 s, all send 4 bytes/s, so A ends at 5 s, when B has sent 18 and C 12.
+    // - From 5 s, B and C send 6 bytes/s, so B ends at 6 s, when C has sent 18, and C ends at 7 s.
+    const { simulation, migrations, ended } = setUp(
       {
         hosts: [{ bandwidth: 12 }, { bandwidth: 100 }],
         groups: [{ count: 3, memory: 24 }],
@@ -246,7 +250,7 @@ describe("migrations that share a network", () => {
     for (const { transferred } of ended) expect(transferred).toBeCloseTo(24, 9);
   });
 
-  it("guests that write agree with a fluid integrated in small steps", () => {
+  it("match a numerically integrated fluid model if their guests dirty memory", () => {
     const page = 1_000_000;
     const guests = [
       { memory: 40 * page, dirtyRate: 1.5 * page, workingSet: 30 * page, downtimeTarget: 0.1 },
@@ -262,7 +266,7 @@ describe("migrations that share a network", () => {
       1e-4,
       100,
     );
-    const { simulation, migrations, ended } = migrating(
+    const { simulation, migrations, ended } = setUp(
       {
         hosts: [
           { bandwidth: 10 * page, memory: Infinity },
@@ -288,10 +292,11 @@ describe("migrations that share a network", () => {
   });
 });
 
-describe("flows of others on a link", () => {
-  it("take their part of it while they are there", () => {
-    // 40 bytes at 10/s; from 2 to 4 another flow has half of host 0: 20 + 10, and 10 more by 5.
-    const { simulation, links, migrations, ended } = migrating(
+describe("other flows on a link", () => {
+  it("take their share of the bandwidth while they last", () => {
+    // The migration sends 40 bytes at 10 bytes/s. It sends 20 by 2 s, 10 while it shares the link from 2 to 4
+    // s, and the last 10 by 5 s.
+    const { simulation, links, migrations, ended } = setUp(
       { hosts: THREE_HOSTS, groups: [{ count: 1, memory: 40 }] },
       [0],
     );
@@ -304,11 +309,12 @@ describe("flows of others on a link", () => {
     expect(ended).toMatchObject([{ at: 5, outcome: "completed", transferred: 40 }]);
   });
 
-  it("keep a guest from converging until they are gone", () => {
-    // 5 MB/s: 20 s for round 0, then 4 s for each 20 MB, and 20 MB are dirty again. After 105 s, 10 MB/s: of the 22nd of
-    // those rounds 15 MB are left, for 1.5 s, and 15 MB are dirty then; from there rounds shrink to six tenths.
+  it("keep a migration from converging until they end", () => {
+    // At 5 MB/s, round 0 takes 20 s. Each later round sends 20 MB in 4 s, after which 20 MB are dirty again.
+    // From 105 s the rate is 10 MB/s. The 22nd such round has 15 MB left, which takes 1.5 s and leaves 15 MB
+    // dirty. Each further round shrinks to 60 %.
     const MB = 1e6;
-    const { simulation, links, migrations, ended } = migrating(
+    const { simulation, links, migrations, ended } = setUp(
       {
         hosts: THREE_HOSTS.map(() => ({ bandwidth: 10 * MB, memory: Infinity })),
         groups: [{ count: 1, memory: 100 * MB, dirtyRate: 6 * MB, workingSet: 20 * MB }],
@@ -321,7 +327,8 @@ describe("flows of others on a link", () => {
     simulation.run(105);
     links.disconnect(2, 0);
     simulation.run(1000);
-    // Rounds of 15, 9, 5.4, 3.24, 1.944 and 1.1664 MB; 0.69984 MB are less than the 1 MB of 0.1 s.
+    // The rounds send 15, 9, 5.4, 3.24, 1.944 and 1.1664 MB. The remaining 0.69984 MB are less than the 1 MB
+    // that fits in the pause of 0.1 s.
     expect(ended).toMatchObject([
       { outcome: "completed", rounds: 1 + 22 + 6, downtime: expect.closeTo(0.069984, 9) },
     ]);
@@ -330,12 +337,12 @@ describe("flows of others on a link", () => {
   });
 });
 
-describe("guests that do not converge, on links that others come to and leave", () => {
+describe("non-converging migrations on a link with a changing number of other flows", () => {
   const MB = 1e6;
   const LINK = 10 * MB;
   const STEP = 1e-3;
 
-  /** Others on the link, from one time to the next, s. */
+  /** The number of other flows on the link, as pairs of [start time in seconds, flows]. */
   const OTHERS: readonly [number, number][] = [
     [20, 1],
     [31, 3],
@@ -352,8 +359,8 @@ describe("guests that do not converge, on links that others come to and leave", 
     { start: 11, guest: { memory: 80 * MB, dirtyRate: 12 * MB, workingSet: 17 * MB, downtimeTarget: 0.2 } },
   ];
 
-  function simulated(policy: Policy): { fates: Fate[]; events: number } {
-    const { simulation, links, migrations, ended } = migrating(
+  function simulated(policy: Policy): { fates: FluidMigrationResult[]; events: number } {
+    const { simulation, links, migrations, ended } = setUp(
       {
         hosts: [
           { bandwidth: LINK, memory: Infinity },
@@ -363,7 +370,7 @@ describe("guests that do not converge, on links that others come to and leave", 
         migration: {
           whenNotConverging: policy.throttles ? "throttle" : "go-on",
           downtimeTarget: 0.2,
-          // The timeout is the same for all, whatever their memory.
+          // These settings give all guests the same timeout, whatever their memory.
           timeoutPerByte: policy.timeout / (1000 * MB),
           timeoutLeastMemory: 1000 * MB,
           timeoutAction: policy.action,
@@ -398,9 +405,9 @@ describe("guests that do not converge, on links that others come to and leave", 
     }
     simulation.run(1e5, count);
     const fates = GUESTS.map((_, instance) => {
-      const row = ended.find((one) => one.instance === instance);
+      const row = ended.find((migration) => migration.instance === instance);
       return {
-        outcome: (row?.outcome ?? "not yet") as Fate["outcome"],
+        outcome: (row?.outcome ?? "not yet") as FluidMigrationResult["outcome"],
         end: row?.at ?? Number.NaN,
         rounds: row?.rounds ?? 0,
         bytes: row?.transferred ?? 0,
@@ -419,7 +426,7 @@ describe("guests that do not converge, on links that others come to and leave", 
     { throttles: true, timeout: 40, action: "abort" },
     { throttles: true, timeout: 40, action: "post-copy" },
     { throttles: true, timeout: 1000, action: "abort" },
-  ])("agree with a fluid integrated in small steps: $throttles, $timeout s, $action", (policy) => {
+  ])("match a numerically integrated fluid model (throttling $throttles, timeout $timeout s, action $action)", (policy) => {
     const exact = migrateUnder(policy, GUESTS, LINK, othersAt, STEP, 400);
     const { fates, events } = simulated(policy);
     fates.forEach((fate, i) => {
@@ -435,10 +442,10 @@ describe("guests that do not converge, on links that others come to and leave", 
   });
 });
 
-describe("incidents", () => {
-  it("are those of the requests, whatever others do to a migration or to the queue", () => {
+describe("a migration", () => {
+  it("stays in the incident of its request, however other migrations slow or queue it", () => {
     for (const limits of [{}, { perHost: 1 }]) {
-      const { simulation, migrations } = migrating(
+      const { simulation, migrations } = setUp(
         { hosts: THREE_HOSTS, groups: [{ count: 3, memory: 40 }], migration: limits },
         [0, 0, 0],
       );
@@ -457,16 +464,16 @@ describe("incidents", () => {
   });
 });
 
-describe("a guest that dirties faster than the link", () => {
+describe("a migration whose guest dirties memory faster than the link can send it", () => {
   const BUSY = { count: 1, memory: 1e8, dirtyRate: 2e6 };
   const FAST = [
     { bandwidth: 1e6, memory: Infinity },
     { bandwidth: 1e6, memory: Infinity },
   ];
 
-  it("is left at its source when the policy gives up", () => {
+  it("leaves the guest on its source under the abort policy", () => {
     const failed: number[] = [];
-    const { simulation, migrations, ended } = migrating({ hosts: FAST, groups: [BUSY] }, [0]);
+    const { simulation, migrations, ended } = setUp({ hosts: FAST, groups: [BUSY] }, [0]);
     simulation.follows.migrationFailed = (instance) => failed.push(instance);
     migrations.request(0, 1, MAINTENANCE);
     simulation.run(1e6);
@@ -479,20 +486,21 @@ describe("a guest that dirties faster than the link", () => {
     expect(simulation.state.targetOf[0]).toBe(-1);
   });
 
-  it("is slowed until it converges when the policy says so", () => {
-    const { simulation, migrations, ended } = migrating(
+  it("converges under the policy that slows the guest", () => {
+    const { simulation, migrations, ended } = setUp(
       { hosts: FAST, groups: [BUSY], migration: { whenNotConverging: "slow-guest", downtimeTarget: 1 } },
       [0],
     );
     migrations.request(0, 1, REBALANCING);
     simulation.run(1e6);
-    // 100 s, 100 s again, then half each round: 50, 25, 12.5, 6.25, 3.125, 1.5625, and 0.78125 s fit the pause.
+    // Two rounds take 100 s each, and the next ones 50, 25, 12.5, 6.25, 3.125 and 1.5625 s. The remaining
+    // 0.78125 s fit in the pause.
     expect(ended).toMatchObject([{ outcome: "completed", rounds: 8, downtime: expect.closeTo(0.78125, 6) }]);
     expect(ended[0].at).toBeCloseTo(100 + 200 - 0.78125, 6);
   });
 
-  it("converges if its working set fits the pause", () => {
-    const { simulation, migrations, ended } = migrating(
+  it("converges if the working set can be sent within the pause", () => {
+    const { simulation, migrations, ended } = setUp(
       { hosts: FAST, groups: [{ ...BUSY, workingSet: 5e4 }] },
       [0],
     );
@@ -501,8 +509,8 @@ describe("a guest that dirties faster than the link", () => {
     expect(ended).toMatchObject([{ outcome: "completed", rounds: 1, downtime: expect.closeTo(0.05, 9) }]);
   });
 
-  it("times out by its memory", () => {
-    const { simulation, migrations, ended } = migrating(
+  it("times out after a time proportional to the guest's memory", () => {
+    const { simulation, migrations, ended } = setUp(
       {
         hosts: FAST,
         groups: [{ ...BUSY, dirtyRate: 0.9e6 }],
@@ -512,15 +520,16 @@ describe("a guest that dirties faster than the link", () => {
     );
     migrations.request(0, 1, REBALANCING);
     simulation.run(1e6);
-    // 100 + 90 + 81 s are three rounds; 29 s into the fourth the 300 s since the first byte are over.
+    // Three rounds take 100 + 90 + 81 s. The timeout of 300 s after the first byte expires 29 s into the
+    // fourth.
     expect(ended).toMatchObject([
       { at: 307, started: 0, outcome: "timed out", rounds: 4, downtime: 0, transferred: 3e8 },
     ]);
     expect(simulation.places()).toEqual([0]);
   });
 
-  it("costs few events however long it goes on", () => {
-    const { simulation, migrations, ended } = migrating(
+  it("needs only a few events however many rounds it takes", () => {
+    const { simulation, migrations, ended } = setUp(
       { hosts: FAST, groups: [BUSY], migration: { whenNotConverging: "go-on", timeoutPerByte: 1 } },
       [0],
     );
@@ -529,19 +538,19 @@ describe("a guest that dirties faster than the link", () => {
     simulation.run(2e8, () => {
       events++;
     });
-    // A million rounds of 100 s.
+    // The migration takes a million rounds of 100 s each.
     expect(ended).toMatchObject([{ at: 1e8, outcome: "timed out", rounds: 1e6, transferred: 1e14 }]);
     expect(events).toBeLessThan(6);
   });
 
-  it("goes on for ever when nothing stops it, and stops with its target", () => {
-    const { simulation, migrations, ended } = migrating(
+  it("continues indefinitely without a timeout, and ends when its target is lost", () => {
+    const { simulation, migrations, ended } = setUp(
       { hosts: FAST, groups: [{ ...BUSY, workingSet: 2e7 }], migration: { whenNotConverging: "go-on" } },
       [0],
     );
     migrations.request(0, 1, REBALANCING);
     simulation.run(1e6);
-    // 100 s, then rounds of 20 s: the 49,996th is under way since 10 s.
+    // Round 0 takes 100 s and each later round 20 s, so this is 10 s into the 49,996th of those.
     simulation.run(100 + 20 * 49_995 + 10);
     simulation.state.setHostPhase(1, HOST_DOWN);
     migrations.hostLost(1);
@@ -549,9 +558,10 @@ describe("a guest that dirties faster than the link", () => {
     expect(ended[0].transferred).toBeCloseTo(1e6 * ended[0].at, 0);
   });
 
-  it("goes on at its source when the switch-over takes too long", () => {
-    // The pause is planned for 1 s at full rate, but nine others come and take their parts of host 0.
-    const { simulation, migrations, ended } = migrating(
+  it("resumes the guest on its source if the switchover takes too long", () => {
+    // The pause is planned to take 1 s at the full rate, but nine other migrations then share the link of
+    // host 0.
+    const { simulation, migrations, ended } = setUp(
       {
         hosts: FAST,
         groups: [
@@ -575,7 +585,7 @@ describe("a guest that is paused at the timeout", () => {
   const MEMORY = 100;
 
   function paused(workingSet: number, switchoverLimit = Infinity) {
-    const all = migrating(
+    const setup = setUp(
       {
         hosts: THREE_HOSTS.map(() => ({ memory: Infinity, bandwidth: 1e6 })),
         groups: [{ count: 2, memory: MEMORY * 1e6, dirtyRate: 2e6, workingSet: workingSet * 1e6 }],
@@ -590,13 +600,13 @@ describe("a guest that is paused at the timeout", () => {
       [0, 0],
     );
     const told: [number, number][] = [];
-    all.simulation.follows.instancePaused = (instance) => {
-      told.push([all.simulation.now, all.simulation.state.paused[instance]]);
+    setup.simulation.follows.instancePaused = (instance) => {
+      told.push([setup.simulation.now, setup.simulation.state.paused[instance]]);
     };
-    return { ...all, told };
+    return { ...setup, told };
   }
 
-  it("is unavailable until the rest has been sent", () => {
+  it("is unavailable until its remaining memory has been sent", () => {
     const { simulation, migrations, ended, told } = paused(20);
     const moved: number[] = [];
     simulation.follows.instanceMoved = (_instance, _source, downtime) =>
@@ -611,7 +621,7 @@ describe("a guest that is paused at the timeout", () => {
     expect(moved).toEqual([320, 20, 0]);
   });
 
-  it("is not when that is as short as any switch-over", () => {
+  it("stays available if the pause is as short as an ordinary switchover", () => {
     const { simulation, migrations, ended, told } = paused(0.9);
     migrations.request(0, 1, REBALANCING);
     simulation.run(1e6);
@@ -619,7 +629,7 @@ describe("a guest that is paused at the timeout", () => {
     expect(told).toEqual([]);
   });
 
-  it("goes on at its source when the switch-over takes too long", () => {
+  it("resumes on its source if the switchover takes too long", () => {
     const { simulation, migrations, ended, told } = paused(20, 12);
     migrations.request(0, 1, REBALANCING);
     simulation.run(1e6);
@@ -631,7 +641,7 @@ describe("a guest that is paused at the timeout", () => {
     expect(simulation.places()[0]).toBe(0);
   });
 
-  it("goes on at its source when the target is lost", () => {
+  it("resumes on its source if the target is lost", () => {
     const { simulation, migrations, ended, told } = paused(20);
     migrations.request(0, 1, REBALANCING);
     simulation.run(305);
@@ -641,7 +651,7 @@ describe("a guest that is paused at the timeout", () => {
     expect(told.map(([, paused]) => paused)).toEqual([1, 0]);
   });
 
-  it("is paused for longer when another takes half of the link", () => {
+  it("is paused for twice as long if another migration takes half of the link", () => {
     const { simulation, migrations, ended, told } = paused(20);
     migrations.request(0, 1, REBALANCING);
     simulation.run(300);
@@ -655,10 +665,14 @@ describe("a guest that is paused at the timeout", () => {
   });
 });
 
-describe("a guest that runs at the target before its memory is there", () => {
-  /** Instance 0: 100 s round 0, then 20 MB a round; from 300 s at host 1 after a pause of 2 s, 20 s to fetch. */
+describe("a guest in a post-copy migration", () => {
+  /**
+   * Runs a post-copy migration of instance 0 until `until` seconds. Round 0 takes 100 s, and each later round
+   * sends 20 MB. At the timeout of 300 s the guest pauses for 2 s, resumes on host 1, and fetches the rest in
+   * 20 s.
+   */
   function fetching(until: number, stream = 0) {
-    const all = migrating(
+    const setup = setUp(
       {
         hosts: THREE_HOSTS.map(() => ({ memory: Infinity, bandwidth: 1e6 })),
         groups: [{ count: 3, memory: 1e8, dirtyRate: 2e6, workingSet: 2e7 }],
@@ -675,21 +689,21 @@ describe("a guest that runs at the target before its memory is there", () => {
       [0, 0, 1],
     );
     const happened: string[] = [];
-    const tell = (what: string) => happened.push(`${Math.round(1000 * all.simulation.now) / 1000} ${what}`);
-    all.simulation.follows.instanceMoved = (instance, source, downtime) =>
-      tell(`${instance} moved from ${source} after ${Math.round(downtime)}`);
-    all.simulation.follows.guestLost = (instance) => {
-      tell(`${instance} lost`);
-      all.simulation.state.setPhase(instance, LOST);
-      all.migrations.instanceLost(instance);
+    const record = (what: string) => happened.push(`${Math.round(1000 * setup.simulation.now) / 1000} ${what}`);
+    setup.simulation.follows.instanceMoved = (instance, source, downtime) =>
+      record(`${instance} moved from ${source} after ${Math.round(downtime)}`);
+    setup.simulation.follows.guestLost = (instance) => {
+      record(`${instance} lost`);
+      setup.simulation.state.setPhase(instance, LOST);
+      setup.migrations.instanceLost(instance);
     };
-    all.simulation.follows.capacityFreed = () => tell("room");
-    all.migrations.request(0, 1, MAINTENANCE);
-    all.simulation.run(until);
-    return { ...all, happened };
+    setup.simulation.follows.capacityFreed = () => record("room");
+    setup.migrations.request(0, 1, MAINTENANCE);
+    setup.simulation.run(until);
+    return { ...setup, happened };
   }
 
-  it("moves at the timeout, and counts at both hosts until it is", () => {
+  it("moves at the timeout, and keeps migration slots on both hosts until its memory has arrived", () => {
     const { simulation, migrations, ended, happened } = fetching(310);
     const { state } = simulation;
     expect(happened).toEqual(["302 0 moved from 0 after 2"]);
@@ -708,13 +722,14 @@ describe("a guest that runs at the target before its memory is there", () => {
     expect([migrations.isMigrating(0), migrations.pendingIn(0)]).toEqual([false, 0]);
   });
 
-  it("fetches as fast as the links allow, whatever a stream may send", () => {
-    // At half the rate the 20 s between the rounds are 40, but 20 MB are fetched in 20 s.
+  it("fetches its memory at the speed of the links, ignoring the stream limit", () => {
+    // The stream limit halves the rate, so a pre-copy round takes 40 s instead of 20 s. Fetching 20 MB still
+    // takes 20 s.
     const { ended } = fetching(1000, 0.5e6);
     expect(ended).toMatchObject([{ at: 322, outcome: "completed", transferred: 1.7e8 }]);
   });
 
-  it("is lost with its source, and whoever waits goes on", () => {
+  it("is lost with its source, which lets queued migrations start", () => {
     const { simulation, migrations, ended, happened } = fetching(310);
     migrations.request(1, 2, MAINTENANCE);
     simulation.state.setHostPhase(0, HOST_DOWN);
@@ -729,7 +744,7 @@ describe("a guest that runs at the target before its memory is there", () => {
     expect(ended[1]).toMatchObject({ instance: 2, outcome: "completed" });
   });
 
-  it("is lost with its target, as all that runs there", () => {
+  it("is lost with its target, like any other instance there", () => {
     const { simulation, migrations, ended, happened } = fetching(310);
     simulation.state.setHostPhase(1, HOST_DOWN);
     simulation.state.setPhase(0, LOST);
@@ -740,7 +755,7 @@ describe("a guest that runs at the target before its memory is there", () => {
     expect([migrations.activeOn(0), migrations.activeOn(1), migrations.fetchingFrom(0)]).toEqual([0, 0, 0]);
   });
 
-  it("is lost when either end is cut off", () => {
+  it("is lost if either host is cut off", () => {
     for (const host of [0, 1]) {
       const { simulation, migrations, ended, happened } = fetching(310);
       simulation.state.cutOff[host] = 1;
@@ -751,7 +766,7 @@ describe("a guest that runs at the target before its memory is there", () => {
     }
   });
 
-  it("is where it was when its source is lost, or its target, while it is handed over", () => {
+  it("still counts as on its source if either host is lost during the switchover", () => {
     const source = fetching(301);
     source.simulation.state.setPhase(0, LOST);
     source.migrations.instanceLost(0);
@@ -765,9 +780,9 @@ describe("a guest that runs at the target before its memory is there", () => {
   });
 });
 
-describe("limits", () => {
+describe("concurrency limits", () => {
   function mostAtOnce(limits: NonNullable<TinyCluster["migration"]>) {
-    const { simulation, migrations, ended } = migrating(
+    const { simulation, migrations, ended } = setUp(
       { hosts: [{}, {}, {}, {}], groups: [{ count: 12, memory: 5 }], migration: limits },
       [0, 0, 0, 0, 0, 0, 2, 2, 2, 2, 2, 2],
     );
@@ -776,34 +791,34 @@ describe("limits", () => {
       migrations.request(6 + n, 3, REBALANCING);
     }
     const most = { host: 0, cluster: 0 };
-    const look = () => {
+    const trackPeaks = () => {
       most.host = Math.max(most.host, ...[0, 1, 2, 3].map((host) => migrations.activeOn(host)));
       most.cluster = Math.max(most.cluster, migrations.activeOn(0) + migrations.activeOn(2));
     };
-    look();
-    simulation.run(1e6, look);
+    trackPeaks();
+    simulation.run(1e6, trackPeaks);
     expect(ended).toHaveLength(12);
     expect(migrations.pendingIn(0)).toBe(0);
     return { ...most, order: ended.map(({ instance }) => instance) };
   }
 
-  it("hold per host, per network and per cluster", () => {
+  it("apply per host, per network and per cluster", () => {
     expect(mostAtOnce({})).toMatchObject({ host: 6, cluster: 12 });
     expect(mostAtOnce({ perHost: 2 })).toMatchObject({ host: 2, cluster: 4 });
     expect(mostAtOnce({ perHost: 4, perNetwork: 3 })).toMatchObject({ host: 3, cluster: 6 });
     expect(mostAtOnce({ perCluster: 5 })).toMatchObject({ cluster: 5 });
   });
 
-  it("hold for those that leave a host, however many come", () => {
-    // Three leave host 0 and one host 1, all for host 2.
-    const { simulation, migrations, ended } = migrating(
+  it("on outbound migrations do not restrict inbound ones", () => {
+    // Three instances leave host 0 and one leaves host 1, all for host 2.
+    const { simulation, migrations, ended } = setUp(
       { hosts: THREE_HOSTS, groups: [{ count: 4, memory: 10 }], migration: { outboundPerHost: 1 } },
       [0, 0, 0, 1],
     );
     for (let instance = 0; instance < 4; instance++) migrations.request(instance, 2, REBALANCING);
     expect(migrations.activeOn(2)).toBe(2);
     simulation.run(100);
-    // Two share host 2 for 2 s, then one after the other.
+    // Two migrations share the link of host 2 for 2 s, and the other two follow one at a time.
     expect(ended.map(({ instance, started, at }) => [instance, started, at])).toEqual([
       [3, 0, 2],
       [0, 0, 2],
@@ -813,13 +828,13 @@ describe("limits", () => {
     expect(mostAtOnce({ outboundPerHost: 2 })).toMatchObject({ host: 2, cluster: 4 });
   });
 
-  it("those who wait begin in the order they came", () => {
+  it("start queued migrations in the order of their requests", () => {
     expect(mostAtOnce({ perCluster: 1 }).order).toEqual([0, 6, 1, 7, 2, 8, 3, 9, 4, 10, 5, 11]);
     expect(mostAtOnce({ perHost: 1 }).order).toEqual([0, 6, 1, 7, 2, 8, 3, 9, 4, 10, 5, 11]);
   });
 
-  it("one that may begin overtakes those whose hosts are busy", () => {
-    const { simulation, migrations, ended } = migrating(
+  it("let a migration between idle hosts overtake those whose hosts are busy", () => {
+    const { simulation, migrations, ended } = setUp(
       { hosts: [{}, {}, {}, {}], groups: [{ count: 3 }], migration: { perHost: 1 } },
       [0, 0, 2],
     );
@@ -836,21 +851,21 @@ describe("limits", () => {
 });
 
 describe("failures", () => {
-  function underWay() {
-    const all = migrating(
+  function inProgress() {
+    const setup = setUp(
       { hosts: THREE_HOSTS, groups: [{ count: 3 }], migration: { perHost: 1 }, rebalancing: {} },
       [0, 0, 2],
     );
     const failed: number[] = [];
-    all.simulation.follows.migrationFailed = (instance) => failed.push(instance);
-    all.migrations.request(0, 1, RULE);
-    all.migrations.request(1, 1, RULE);
-    all.simulation.run(0.5);
-    return { ...all, failed };
+    setup.simulation.follows.migrationFailed = (instance) => failed.push(instance);
+    setup.migrations.request(0, 1, RULE);
+    setup.migrations.request(1, 1, RULE);
+    setup.simulation.run(0.5);
+    return { ...setup, failed };
   }
 
-  it("of the target leave the guest at its source, and whoever is queued for it", () => {
-    const { simulation, migrations, ended, failed } = underWay();
+  it("of the target leave migrating and queued guests on their source", () => {
+    const { simulation, migrations, ended, failed } = inProgress();
     simulation.state.setHostPhase(1, HOST_DOWN);
     migrations.hostLost(1);
     expect(ended).toMatchObject([{ instance: 0, outcome: "target lost", transferred: 5, reason: "rule" }]);
@@ -863,7 +878,7 @@ describe("failures", () => {
   });
 
   it("of the source end its migrations", () => {
-    const { simulation, migrations, ended, failed } = underWay();
+    const { simulation, migrations, ended, failed } = inProgress();
     simulation.state.setHostPhase(0, HOST_DOWN);
     for (const instance of [0, 1]) {
       simulation.state.setPhase(instance, LOST);
@@ -874,9 +889,9 @@ describe("failures", () => {
     expect([migrations.pendingIn(0), migrations.activeOn(1), migrations.headingFor(1)]).toEqual([0, 0, 0]);
   });
 
-  it("of the network at either end leave the guest at its source", () => {
+  it("of the network at either host leave the guest on its source", () => {
     for (const host of [0, 1]) {
-      const { simulation, migrations, ended, failed } = underWay();
+      const { simulation, migrations, ended, failed } = inProgress();
       simulation.state.cutOff[host] = 1;
       simulation.state.isolated[host] = 1;
       migrations.hostCutOff(host);
@@ -887,8 +902,8 @@ describe("failures", () => {
     }
   });
 
-  it("of management stop nothing but what is queued, until it is back", () => {
-    const { simulation, migrations, ended } = underWay();
+  it("of management let running migrations finish, and hold queued ones until it is back", () => {
+    const { simulation, migrations, ended } = inProgress();
     simulation.state.unmanaged[0] = 1;
     simulation.run(50);
     expect(ended).toMatchObject([{ instance: 0, at: 1, outcome: "completed" }]);
@@ -898,8 +913,8 @@ describe("failures", () => {
     expect(ended[1]).toMatchObject({ instance: 1, started: 50, at: 51, outcome: "completed" });
   });
 
-  it("free the bandwidth and the slots they had", () => {
-    const { simulation, migrations, ended } = migrating(
+  it("free the bandwidth and slots of the migrations that they end", () => {
+    const { simulation, migrations, ended } = setUp(
       { hosts: THREE_HOSTS, groups: [{ count: 2, memory: 40 }] },
       [0, 0],
     );
@@ -909,14 +924,14 @@ describe("failures", () => {
     simulation.state.setHostPhase(2, HOST_DOWN);
     migrations.hostLost(2);
     simulation.run(100);
-    // 10 bytes in 2 s at half rate, 30 at full rate.
+    // The migration sends 10 bytes in 2 s at half the rate, and 30 bytes at the full rate.
     expect(ended[1]).toMatchObject({ instance: 0, at: 5 });
   });
 });
 
-describe("giving up queued migrations", () => {
-  it("of one instance, and to one host", () => {
-    const { simulation, migrations, ended } = migrating(
+describe("queued migrations", () => {
+  it("can be canceled by instance or by target, without affecting running ones", () => {
+    const { simulation, migrations, ended } = setUp(
       { hosts: THREE_HOSTS, groups: [{ count: 4 }], migration: { perCluster: 1 } },
       [0, 0, 0, 0],
     );

@@ -1,4 +1,7 @@
-/** In large clusters only some hosts are looked at; the choice has to be that of a look at all, by the oracle's arithmetic. */
+/**
+ * In large clusters, placement examines only some of the hosts. These tests check that it still chooses the
+ * host that the oracle finds by scoring all of them.
+ */
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { DEFAULT_PLACEMENT, Placement } from "../../../../../src/engine/mechanisms/placement/placement.ts";
@@ -8,7 +11,7 @@ import { sumsOf } from "../../../../validation/oracles/placement.ts";
 import { hostRule, TinySimulation, tinyModel } from "../tiny-model.ts";
 
 const HOSTS = 300;
-const ALL = Array.from({ length: HOSTS }, (_, host) => host);
+const ALL_HOSTS = Array.from({ length: HOSTS }, (_, host) => host);
 
 const cases = fc.record({
   kind: fc.constantFrom("spread" as const, "separate" as const),
@@ -17,11 +20,11 @@ const cases = fc.record({
   members: fc.constantFrom(2, 12, 45, 310),
   pinnedTo: fc.constantFrom(5, 100, HOSTS),
   sizes: fc.array(fc.integer({ min: 20, max: 60 }), { minLength: 7, maxLength: 7 }),
-  /** Each step loses a place, brings it back, or moves a member; some moves stay under way. */
+  /** Each step fails a domain, brings one back, or migrates a member. Some migrations stay in progress. */
   steps: fc.array(fc.tuple(fc.nat(9), fc.nat(1000)), { minLength: 40, maxLength: 40 }),
 });
 
-test.each(["most-free", "weighers"] as const)("by strategy %s", (strategy) => {
+test.each(["most-free", "weighers"] as const)("the strategy %s chooses the same host among 300 as an exhaustive search", (strategy) => {
   let placed = 0;
   fc.assert(
     fc.property(cases, ({ kind, must, places, members, pinnedTo, sizes, steps }) => {
@@ -30,11 +33,11 @@ test.each(["most-free", "weighers"] as const)("by strategy %s", (strategy) => {
       const rule: Rule = {
         ...hostRule("separate", must, instances, HOSTS),
         ...(kind === "spread" ? { kind, maxSkew: 1 } : {}),
-        placeOfHost: Int32Array.from(ALL, placeOf),
+        placeOfHost: Int32Array.from(ALL_HOSTS, placeOf),
         places,
       };
-      const pin = hostRule("pin", true, instances, HOSTS, ALL.slice(0, pinnedTo));
-      const hosts = ALL.map((host) => ({ cores: sizes[host % 7], memory: 10 * sizes[(3 * host) % 7] }));
+      const pin = hostRule("pin", true, instances, HOSTS, ALL_HOSTS.slice(0, pinnedTo));
+      const hosts = ALL_HOSTS.map((host) => ({ cores: sizes[host % 7], memory: 10 * sizes[(3 * host) % 7] }));
       const groups = [{ count: members, cpu: 8, memory: 64, reservedCpu: 8, reservedMemory: 64 }];
       const simulation = new TinySimulation(
         tinyModel({ hosts, groups, rules: [rule, pin], placement: { strategy } }),
@@ -43,10 +46,10 @@ test.each(["most-free", "weighers"] as const)("by strategy %s", (strategy) => {
       simulation.seal(instances.map((instance) => instance % HOSTS));
       const { state } = simulation;
 
-      const scores = (instance: number, mayBe: (host: number) => boolean): Map<number, number> => {
+      const scores = (instance: number, isCandidate: (host: number) => boolean): Map<number, number> => {
         const others = new Array<number>(places).fill(0);
-        for (const one of instances.filter((other) => other !== instance)) {
-          const ends = [state.hostOf[one], state.targetOf[one]].filter((host) => host >= 0);
+        for (const member of instances.filter((other) => other !== instance)) {
+          const ends = [state.hostOf[member], state.targetOf[member]].filter((host) => host >= 0);
           for (const place of new Set(ends.map(placeOf))) others[place]++;
         }
         const limit = kind === "spread" ? Math.min(...others) + 1 : 1;
@@ -55,9 +58,9 @@ test.each(["most-free", "weighers"] as const)("by strategy %s", (strategy) => {
           freeMemory: hosts[host].memory - state.reservedMemory[host],
           group: must ? 0 : -others[placeOf(host)],
         });
-        const fit = ALL.slice(0, pinnedTo).filter(
+        const fit = ALL_HOSTS.slice(0, pinnedTo).filter(
           (host) =>
-            mayBe(host) && state.isOpen(host) && free(host).freeCpu >= 8 && free(host).freeMemory >= 64,
+            isCandidate(host) && state.isOpen(host) && free(host).freeCpu >= 8 && free(host).freeMemory >= 64,
         );
         const obeying = fit.filter((host) => others[placeOf(host)] < limit);
         const among = must || (strategy === "most-free" && obeying.length > 0) ? obeying : fit;
@@ -69,14 +72,14 @@ test.each(["most-free", "weighers"] as const)("by strategy %s", (strategy) => {
       for (const [action, number] of steps) {
         const instance = number % members;
         if (action < 3) {
-          for (const host of ALL.filter((one) => placeOf(one) === placeOf(number)))
+          for (const host of ALL_HOSTS.filter((candidate) => placeOf(candidate) === placeOf(number)))
             state.setHostPhase(host, action === 0 ? HOST_UP : HOST_DOWN);
         } else if (state.targetOf[instance] >= 0) state.switchToTarget(instance);
         else {
-          const mayBe = (host: number) => host !== state.hostOf[instance];
-          const expected = scores(instance, mayBe);
+          const isCandidate = (host: number) => host !== state.hostOf[instance];
+          const expected = scores(instance, isCandidate);
           const best = Math.max(...expected.values());
-          const chosen = placement.choose(instance, DEFAULT_PLACEMENT, mayBe);
+          const chosen = placement.choose(instance, DEFAULT_PLACEMENT, isCandidate);
           expect(chosen).toBe([...expected].find(([, score]) => score === best)?.[0] ?? -1);
           if (chosen < 0) continue;
           state.reserveTarget(instance, chosen);

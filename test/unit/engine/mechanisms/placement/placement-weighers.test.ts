@@ -1,4 +1,4 @@
-/** Placement by Nova's weighers: worked examples, and random clusters against the arithmetic of an oracle. */
+/** Tests placement by Nova's weighers, with worked examples and with random clusters against an oracle. */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { Placement, type PlacementOptions } from "../../../../../src/engine/mechanisms/placement/placement.ts";
@@ -18,8 +18,9 @@ function place(cluster: TinyCluster, at: readonly number[]) {
 }
 
 describe("weighers", () => {
-  it("scale memory and CPU to their largest, so that a little more counts a little", () => {
-    // Free memory 90, 80, 100; free cores 10, 20, 5. Sums 0.9 + 0.5, 0.8 + 1, 1 + 0.25.
+  it("normalize free memory and CPU by the largest value, so that small differences weigh little", () => {
+    // Free memory is 90, 80 and 100, and free cores are 10, 20 and 5. The weights sum to 0.9 + 0.5, 0.8 + 1
+    // and 1 + 0.25.
     const hosts = [{ memory: 100 }, { memory: 90, cores: 20 }, { memory: 100, cores: 5 }];
     const groups = [{ count: 3, reservedCpu: 0 }];
     const { placement } = place({ hosts, groups }, [0, 1]);
@@ -27,8 +28,9 @@ describe("weighers", () => {
     expect(placement.choose(2, STRICT, (host) => host !== 1)).toBe(0);
   });
 
-  it("count the vCPUs claimed, not the sizes, and take the first of equals", () => {
-    // Two of 2 vCPUs overcommitted 4 times claim as much as one of 1 vCPU that is not overcommitted.
+  it("count claimed vCPUs instead of instance sizes, and break ties by host order", () => {
+    // Two instances of 2 vCPUs, overcommitted 4 times, claim as much as one instance of 1 vCPU without
+    // overcommitment.
     const groups = [
       { count: 2, cpu: 2, reservedCpu: 0.5, reservedMemory: 0 },
       { count: 1, cpu: 1, reservedCpu: 1, reservedMemory: 0 },
@@ -38,7 +40,7 @@ describe("weighers", () => {
     expect(placement.choose(3, STRICT, ANY)).toBe(0);
   });
 
-  it("let a should rule be outweighed, but never a must rule", () => {
+  it("can outweigh a soft rule, but never a hard rule", () => {
     const hosts = [
       { memory: 1000, cores: 100 },
       { memory: 20, cores: 10 },
@@ -53,12 +55,13 @@ describe("weighers", () => {
         },
         [0],
       ).placement.choose(1, STRICT, ANY);
-    // Host 0 is ahead by almost 2, less what it has claimed: 1 - 19/999 of memory and 0.9 of CPU.
+    // Host 0 leads by almost 2 (1 - 19/999 for memory and 0.9 for CPU), which outweighs the 1 of the soft
+    // rule.
     expect(apart(false)).toBe(0);
     expect(apart(true)).toBe(1);
   });
 
-  it("count the members on each host: of two that both break the rule the one with fewer", () => {
+  it("prefer the host with fewer group members if both hosts violate the rule", () => {
     const groups = [{ count: 4, reservedMemory: 0 }];
     const spread = [hostRule("separate", false, [0, 1, 2, 3], 2)];
     expect(
@@ -70,15 +73,15 @@ describe("weighers", () => {
     );
   });
 
-  it("let a host with one member win for its room where another has two", () => {
-    // Sums 0.6 + 0.6 + 1, 1 + 1 + 0.5, 0.1 + 0.1 + 0.
+  it("let a host with one member win by free capacity if another host has two", () => {
+    // The weights sum to 0.6 + 0.6 + 1, 1 + 1 + 0.5 and 0.1 + 0.1 + 0.
     const hosts = [60, 100, 10].map((size) => ({ memory: size, cores: size }));
     const groups = [{ count: 4, reservedCpu: 0, reservedMemory: 0 }];
     const rules = [hostRule("separate", false, [0, 1, 2, 3], 3)];
     expect(place({ hosts, groups, rules }, [1, 2, 2]).placement.choose(3, STRICT, ANY)).toBe(1);
   });
 
-  it("count a member that is being migrated at both ends", () => {
+  it("count a migrating member on both its source and its target", () => {
     const groups = [{ count: 2, reservedMemory: 0 }];
     const rules = [hostRule("separate", false, [0, 1], 3)];
     const { placement, simulation } = place({ hosts: [{}, {}, {}], groups, rules }, [0]);
@@ -87,13 +90,13 @@ describe("weighers", () => {
     expect(placement.choose(1, STRICT, ANY)).toBe(2);
   });
 
-  it("leave an instance without room nowhere", () => {
+  it("choose no host for an instance that fits nowhere", () => {
     const { placement } = place({ hosts: [{ memory: 5 }], groups: [{ count: 1 }] }, []);
     expect(placement.choose(0, STRICT, ANY)).toBe(-1);
   });
 });
 
-describe("random clusters", () => {
+describe("against the placement oracle", () => {
   const HOSTS = 6;
   const RACKS = [0, 0, 1, 1, 2, 2];
   const machine = fc.record({
@@ -110,7 +113,7 @@ describe("random clusters", () => {
     memory: fc.integer({ min: 0, max: 40 }),
   });
 
-  it("have the instance where the oracle's arithmetic has it", () => {
+  it("the chosen host has the highest weight in random clusters", () => {
     let decided = 0;
     fc.assert(
       fc.property(cases, ({ hosts, at, must, closed, cpu, memory }) => {
@@ -144,24 +147,24 @@ describe("random clusters", () => {
           expect(chosen).toBe(-1);
           return;
         }
-        const clamped = candidates.map((one) => ({
-          ...one,
-          freeMemory: Math.max(0, one.freeMemory),
-          freeCpu: Math.max(0, one.freeCpu),
+        const clamped = candidates.map((candidate) => ({
+          ...candidate,
+          freeMemory: Math.max(0, candidate.freeMemory),
+          freeCpu: Math.max(0, candidate.freeCpu),
         }));
         const sums = sumsOf(clamped);
-        const mine = candidates.findIndex(({ index }) => index === chosen);
-        expect(mine).toBeGreaterThanOrEqual(0);
-        expect(sums[mine]).toBeGreaterThanOrEqual(Math.max(...sums) - 1e-6);
+        const chosenIndex = candidates.findIndex(({ index }) => index === chosen);
+        expect(chosenIndex).toBeGreaterThanOrEqual(0);
+        expect(sums[chosenIndex]).toBeGreaterThanOrEqual(Math.max(...sums) - 1e-6);
         if (new Set(sums.map((sum) => sum.toFixed(5))).size === sums.length && sums.length > 1) decided++;
       }),
       { seed: 11, numRuns: 500 },
     );
-    // Most cases have a clear winner, so that the comparison says something.
+    // Many cases must have a clear winner, or the comparison would prove little.
     expect(decided).toBeGreaterThan(150);
   });
 
-  it("scaled by hand: 2, 4, 10", () => {
+  it("the oracle's normalization matches worked examples", () => {
     expect(normalized([2, 4, 10])).toEqual([0, 0.25, 1]);
     expect(normalized([2, 4, 10], 0)).toEqual([0.2, 0.4, 1]);
     expect(normalized([3, 3])).toEqual([0, 0]);

@@ -1,4 +1,4 @@
-/** Which host an instance may go to, and which of those it goes to; the state is put together by hand. */
+/** Tests which hosts qualify for an instance and which one is chosen, on directly constructed states. */
 import { describe, expect, it } from "vitest";
 import { Placement, type PlacementOptions } from "../../../../../src/engine/mechanisms/placement/placement.ts";
 import {
@@ -14,11 +14,11 @@ import type { Rule } from "../../../../../src/model/rules.ts";
 import { hostRule, type TinyCluster, TinySimulation, tinyModel } from "../tiny-model.ts";
 
 const STRICT: PlacementOptions = { ignoreSeparation: false, useFailoverHosts: false };
-const BENT: PlacementOptions = { ignoreSeparation: true, useFailoverHosts: true };
+const RELAXED: PlacementOptions = { ignoreSeparation: true, useFailoverHosts: true };
 const ANY = () => true;
 const HOSTS = [{}, {}, {}];
 
-/** Instance i runs on at[i]; those after it are nowhere. */
+/** Sets up placement with each instance i running on `at[i]`. The remaining instances are not placed. */
 function place(
   cluster: TinyCluster,
   at: readonly number[],
@@ -29,19 +29,19 @@ function place(
   return { placement, simulation };
 }
 
-describe("the host chosen", () => {
-  it("is the one with the largest free share of what is scarcer there, and of equals the first", () => {
-    // CPU used 2 of 10, 1 of 20, 1 of 10; memory 10 of 100 each.
+describe("the chosen host", () => {
+  it("has the largest free share of its scarcer resource, with ties going to the first", () => {
+    // The hosts use 2 of 10, 1 of 20 and 1 of 10 cores, and each instance uses 10 bytes of memory.
     const hosts = [{ memory: 200 }, { cores: 20 }, { memory: 50 }];
     const groups = [{ count: 5 }];
     const { placement } = place({ hosts, groups }, [0, 0, 1, 2]);
-    // Free: 1 - max(2/10, 20/200), 1 - max(1/20, 10/100), 1 - max(1/10, 10/50).
+    // The free shares are 1 - max(2/10, 20/200), 1 - max(1/20, 10/100) and 1 - max(1/10, 10/50).
     expect(placement.choose(4, STRICT, ANY)).toBe(1);
     expect(placement.choose(4, STRICT, (host) => host !== 1)).toBe(0);
     expect(place({ hosts: HOSTS, groups }, []).placement.choose(0, STRICT, ANY)).toBe(0);
   });
 
-  it("has the reservation free, not the size: without reservations everything fits", () => {
+  it("needs capacity only for the reservation, so instances without one always fit", () => {
     const groups = [{ count: 9, cpu: 10, memory: 100, reservedCpu: 4, reservedMemory: 30 }];
     const { placement } = place({ hosts: [{}, {}], groups }, [0, 0, 1]);
     expect(placement.choose(3, STRICT, ANY)).toBe(1);
@@ -52,7 +52,7 @@ describe("the host chosen", () => {
     expect(place({ hosts: [{}, {}], groups: free }, [0, 0, 0, 1]).placement.choose(4, STRICT, ANY)).toBe(1);
   });
 
-  it("may be filled to the last byte by reservations that are no whole numbers", () => {
+  it("can be filled exactly by fractional reservations, despite rounding", () => {
     const memory = 1e12;
     for (const n of [3, 7, 11, 49, 97]) {
       const groups = [
@@ -66,12 +66,12 @@ describe("the host chosen", () => {
       simulation.state.attach(n - 1, 0);
       expect(placement.choose(n, STRICT, ANY)).toBe(-1);
       expect(placement.fits(n, 0)).toBe(false);
-      // What reserves nothing still fits.
+      // An instance without a reservation still fits.
       expect(placement.choose(n + 1, STRICT, ANY)).toBe(0);
     }
   });
 
-  it("is up, not being emptied, in touch and with storage", () => {
+  it("is up, connected, not draining and has storage", () => {
     const { placement, simulation } = place({ hosts: [{}, {}], groups: [{ count: 2 }] }, [1]);
     const { state } = simulation;
     const closed = (change: () => void, undo: () => void) => {
@@ -103,14 +103,14 @@ describe("the host chosen", () => {
     }
   });
 
-  it("has a CPU at least as new", () => {
+  it("has at least the instance's CPU generation", () => {
     const hosts = [{ cpuClass: 1 }, { cpuClass: 3 }, { cpuClass: 2 }];
     const { placement } = place({ hosts, groups: [{ count: 2, cpuClass: 2 }] }, [1]);
     expect(placement.choose(1, STRICT, ANY)).toBe(2);
     expect([0, 1, 2].map((host) => placement.fits(1, host))).toEqual([false, true, true]);
   });
 
-  it("is no failover host unless the wish says so", () => {
+  it("is not a dedicated failover host unless the request allows that", () => {
     const admission = { policy: "dedicated", hosts: 1 } as const;
     const { placement } = place({ hosts: HOSTS, groups: [{ count: 3 }], admission }, [0, 1]);
     expect(placement.choose(2, STRICT, ANY)).toBe(0);
@@ -119,20 +119,20 @@ describe("the host chosen", () => {
   });
 });
 
-describe("rules", () => {
+describe("placement rules", () => {
   const groups = [{ count: 4 }];
   const under = (rules: readonly Rule[], at: readonly number[], hosts = HOSTS) =>
     place({ hosts, groups, rules }, at).placement;
 
-  it("separate: no host with another of them", () => {
+  it("for anti-affinity exclude hosts that have another member", () => {
     expect(under([hostRule("separate", true, [0, 1, 2], 3)], [0, 1]).choose(2, STRICT, ANY)).toBe(2);
   });
 
-  it("concern only their instances", () => {
+  it("apply only to their members", () => {
     expect(under([hostRule("separate", true, [0, 1], 3)], [0, 2]).choose(2, STRICT, ANY)).toBe(1);
   });
 
-  it("must: broken by nobody; should: kept as long as a host allows it", () => {
+  it("are never violated if hard, and are kept while some host allows it if soft", () => {
     const apart = (must: boolean) => under([hostRule("separate", must, [0, 1, 2, 3], 3)], [0, 1, 2]);
     expect(apart(true).choose(3, STRICT, ANY)).toBe(-1);
     expect(apart(false).choose(3, STRICT, ANY)).toBe(0);
@@ -140,19 +140,19 @@ describe("rules", () => {
     expect(kept.choose(3, STRICT, (host) => host !== 1)).toBe(2);
   });
 
-  it("bent by a restart: those that separate, of either strength, but no pin", () => {
+  it("can be ignored by a restart if they are anti-affinity rules, but not if they are host affinity rules", () => {
     for (const must of [true, false]) {
-      expect(under([hostRule("separate", must, [0, 1, 2], 3)], [0, 1, 2]).choose(2, BENT, ANY)).toBe(0);
+      expect(under([hostRule("separate", must, [0, 1, 2], 3)], [0, 1, 2]).choose(2, RELAXED, ANY)).toBe(0);
     }
     const pinned = under([hostRule("pin", true, [2], 3, [1])], [1]);
-    expect(pinned.choose(2, BENT, ANY)).toBe(1);
-    expect(pinned.choose(2, BENT, (host) => host !== 1)).toBe(-1);
+    expect(pinned.choose(2, RELAXED, ANY)).toBe(1);
+    expect(pinned.choose(2, RELAXED, (host) => host !== 1)).toBe(-1);
     const softly = under([hostRule("pin", false, [2], 3, [1])], [1]);
-    expect(softly.choose(2, BENT, ANY)).toBe(1);
-    expect(softly.choose(2, BENT, (host) => host !== 1)).toBe(0);
+    expect(softly.choose(2, RELAXED, ANY)).toBe(1);
+    expect(softly.choose(2, RELAXED, (host) => host !== 1)).toBe(0);
   });
 
-  it("over a level: what is in the same rack is not apart", () => {
+  it("over racks exclude all hosts in a member's rack", () => {
     const racks = {
       ...hostRule("separate", true, [0, 1], 4),
       placeOfHost: Int32Array.of(0, 0, 1, 1),
@@ -161,7 +161,7 @@ describe("rules", () => {
     expect(under([racks], [0], [{}, {}, {}, {}]).choose(1, STRICT, ANY)).toBe(2);
   });
 
-  it("count an instance being migrated at both ends, one that starts, and none that is off or lost", () => {
+  it("count starting instances and both ends of a migration, but not instances that are off or lost", () => {
     const { placement, simulation } = place(
       { hosts: HOSTS, groups, rules: [hostRule("separate", true, [0, 1], 3)] },
       [0],
@@ -180,7 +180,7 @@ describe("rules", () => {
     }
   });
 
-  it("are asked about by strength", () => {
+  it("can be checked separately by strength", () => {
     const rules = [hostRule("pin", true, [0], 3, [0, 1]), hostRule("pin", false, [0], 3, [1])];
     const placement = under(rules, []);
     const obeyed = (strength: "must" | "should") =>

@@ -1,4 +1,7 @@
-/** Topology spread: which places may take an instance, and how uneven ones are mended, against counting by hand. */
+/**
+ * Tests topology spread constraints against direct counting: which domains may take an instance, and how an
+ * uneven spread is repaired.
+ */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { DEFAULT_PLACEMENT, Placement } from "../../../../../src/engine/mechanisms/placement/placement.ts";
@@ -9,7 +12,9 @@ import { TinySimulation, tinyModel } from "../tiny-model.ts";
 
 const ANY = () => true;
 
-/** Places of two hosts each: hosts 0 and 1 are at the first. */
+/**
+ * Returns a hard spread rule over `places` domains of two hosts each. Hosts 0 and 1 are in the first domain.
+ */
 function spreadRule(instances: number, places: number, more: Partial<Rule> = {}): Rule {
   return {
     name: "spread",
@@ -28,7 +33,10 @@ function tiny(rule: Rule, count: number, placement = {}) {
   return { hosts: Array.from(rule.placeOfHost, () => ({})), groups: [{ count }], rules: [rule], placement };
 }
 
-/** Instance i at the place at[i]; one more than there are places named is nowhere. */
+/**
+ * Sets up placement with each instance i in the domain `at[i]`. `choose` returns the domain chosen for the
+ * next instance.
+ */
 function placed(rule: Rule, at: readonly number[], placement = {}) {
   const simulation = new TinySimulation(tinyModel(tiny(rule, rule.instances.length, placement)));
   const chooser = new Placement(simulation.context);
@@ -36,14 +44,14 @@ function placed(rule: Rule, at: readonly number[], placement = {}) {
   return { simulation, chooser, choose: () => placeOf(chooser.choose(at.length, DEFAULT_PLACEMENT, ANY)) };
 }
 
-/** Place of a host; -1 for none. */
+/** Returns the domain of `host`, or -1 if `host` is -1. */
 const placeOf = (host: number) => Math.floor(host / 2);
 
 const counts = (at: readonly number[], places: number) =>
-  Array.from({ length: places }, (_, place) => at.filter((one) => one === place).length);
+  Array.from({ length: places }, (_, place) => at.filter((other) => other === place).length);
 
-describe("a spread that must hold", () => {
-  it("admits a place exactly if what it has then exceeds the least now by at most the skew", () => {
+describe("a hard spread", () => {
+  it("allows a domain exactly if its new count exceeds the current minimum by at most the skew", () => {
     const cases = fc.record({
       places: fc.integer({ min: 1, max: 4 }),
       maxSkew: fc.integer({ min: 1, max: 3 }),
@@ -66,7 +74,7 @@ describe("a spread that must hold", () => {
     );
   });
 
-  it("leaves an instance without a place while the one with the least is down: its nodes are still nodes", () => {
+  it("strands an instance while the emptiest domains are down, because failed domains still count", () => {
     const { simulation, choose } = placed(spreadRule(5, 3), [0, 0, 1, 2]);
     expect([1, 2]).toContain(choose());
     for (const host of [2, 3, 4, 5]) {
@@ -75,14 +83,14 @@ describe("a spread that must hold", () => {
     expect(choose()).toBe(-1);
   });
 
-  it("does not count what is lost, and counts what is being migrated at both ends", () => {
+  it("does not count lost instances, and counts migrating ones at both ends", () => {
     const { simulation, choose } = placed(spreadRule(4, 2), [0, 1, 1]);
-    // One at the first place, two at the second.
+    // The first domain has one instance, and the second has two.
     expect(choose()).toBe(0);
     simulation.state.setPhase(2, LOST);
     simulation.state.setPhase(1, LOST);
     expect(choose()).toBe(1);
-    // One at each now, and the first place has more room.
+    // Each domain now counts one instance, and the first has more free capacity.
     simulation.state.reserveTarget(0, 2);
     expect(choose()).toBe(0);
     const rule = spreadRule(2, 3);
@@ -92,7 +100,7 @@ describe("a spread that must hold", () => {
     expect([0, 2, 4].map((host) => rules.allows(1, host))).toEqual([false, false, true]);
   });
 
-  it("counts no place before its first host joins", () => {
+  it("does not count a domain before its first host joins", () => {
     const hosts = [{}, {}, { joins: 100 }, { joins: 100 }];
     const simulation = new TinySimulation(tinyModel({ ...tiny(spreadRule(3, 2), 3), hosts }));
     const chooser = new Placement(simulation.context);
@@ -103,7 +111,7 @@ describe("a spread that must hold", () => {
     expect(choose()).toBe(-1);
   });
 
-  it("may be bent by a restart that bends rules", () => {
+  it("is ignored by a restart that may ignore rules", () => {
     const { chooser, simulation } = placed(spreadRule(3, 2), [0, 0]);
     for (const host of [2, 3]) {
       simulation.state.setHostPhase(host, HOST_DOWN);
@@ -112,8 +120,8 @@ describe("a spread that must hold", () => {
   });
 });
 
-describe("a spread that should hold", () => {
-  it("prefers places that keep it, whatever is free, and takes another when there is none", () => {
+describe("a soft spread", () => {
+  it("prefers domains that keep it regardless of free capacity, and falls back to others", () => {
     const { simulation, choose } = placed(spreadRule(4, 2, { must: false }), [0, 0, 1]);
     expect(choose()).toBe(1);
     for (const host of [2, 3]) {
@@ -122,15 +130,15 @@ describe("a spread that should hold", () => {
     expect(choose()).toBe(0);
   });
 
-  it("is a weight among others with weighers: the place with fewer is better", () => {
+  it("is one weight among others with Nova's weighers, favoring the domain with fewer members", () => {
     const weights = { strategy: "weighers" };
     const { choose } = placed(spreadRule(6, 3, { must: false }), [0, 0, 1, 2, 2], weights);
     expect(choose()).toBe(1);
   });
 });
 
-describe("repair of a spread", () => {
-  it("ends within the skew, with as few moves as that takes", () => {
+describe("repairing a spread", () => {
+  it("ends within the skew after the fewest possible moves", () => {
     const cases = fc.record({
       places: fc.integer({ min: 2, max: 4 }),
       maxSkew: fc.integer({ min: 1, max: 2 }),
@@ -157,7 +165,9 @@ describe("repair of a spread", () => {
   });
 });
 
-/** Of all ways to have as many in all within the skew: the fewest that leave a place. */
+/**
+ * Returns the fewest moves that bring the counts in `have` within `maxSkew`, by trying every distribution.
+ */
 function fewestMoves(have: readonly number[], maxSkew: number): number {
   const total = have.reduce((sum, n) => sum + n, 0);
   let fewest = Number.POSITIVE_INFINITY;

@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { gainOf, toleratedDeviation } from "../../../../../src/engine/mechanisms/rebalancing/imbalance.ts";
 import { movePriority } from "../../../../validation/oracles/balancing.ts";
 
-it("a deviation is tolerated as long as the priority of moves is above the threshold", () => {
+it("the tolerated deviation is the point at which the DRS move priority reaches the threshold", () => {
   for (const threshold of [2, 3, 4, 5]) {
     for (const hosts of [2, 4, 9, 100]) {
       const tolerated = toleratedDeviation(threshold, hosts);
@@ -12,13 +12,13 @@ it("a deviation is tolerated as long as the priority of moves is above the thres
   }
 });
 
-describe("gain of a move", () => {
-  it("is what the sum of demand^2 / 2 cores falls by", () => {
+describe("the gain of a move", () => {
+  it("equals the decrease in the sum of demand^2 / (2 cores)", () => {
     const total = (a: number, b: number) => (a * a) / (2 * 16) + (b * b) / (2 * 8);
     expect(gainOf(3, 12 / 16, 16, 1 / 8, 8)).toBeCloseTo(total(12, 1) - total(9, 4), 12);
   });
 
-  it("is nothing between equals", () => {
+  it("is 0 if the move only swaps the loads of two equal hosts", () => {
     expect(gainOf(2, 4 / 8, 8, 2 / 8, 8)).toBe(0);
   });
 });

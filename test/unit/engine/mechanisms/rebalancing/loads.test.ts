@@ -7,40 +7,40 @@ import { imbalance } from "../../../../validation/oracles/balancing.ts";
 const load = fc.nat(40).map((twentieths) => twentieths / 20);
 const hosts = (minLength: number) => fc.array(fc.tuple(fc.constantFrom(8, 32, 128), load), { minLength });
 
-function loadsOf(all: readonly (readonly [cores: number, load: number])[]): Loads {
+function loadsOf(cluster: readonly (readonly [cores: number, load: number])[]): Loads {
   const loads = new Loads(
     new StateArrays(),
-    all.map(([cores]) => cores),
+    cluster.map(([cores]) => cores),
   );
-  for (const [position, [, own]] of all.entries()) loads.set(position, own);
+  for (const [position, [, hostLoad]] of cluster.entries()) loads.set(position, hostLoad);
   return loads;
 }
 
-test("order and deviation are kept while hosts change, leave and come back", () => {
+test("the load order and standard deviation stay correct as hosts change, leave and return", () => {
   const change = fc.tuple(fc.nat(119), fc.oneof(load, fc.constant(ABSENT)));
   fc.assert(
-    fc.property(hosts(120), fc.array(change, { minLength: 30 }), (all, changes) => {
-      const loads = loadsOf(all);
-      const values = all.map(([, own]) => own);
+    fc.property(hosts(120), fc.array(change, { minLength: 30 }), (cluster, changes) => {
+      const loads = loadsOf(cluster);
+      const values = cluster.map(([, hostLoad]) => hostLoad);
       loads.order();
       for (const [position, value] of changes) {
         loads.set(position, value);
         values[position] = value;
       }
       expect([...loads.order()]).toEqual([...values.keys()].sort((a, b) => values[a] - values[b] || a - b));
-      expect(loads.standardDeviation).toBeCloseTo(imbalance(values.filter((one) => one !== ABSENT)), 9);
+      expect(loads.standardDeviation).toBeCloseTo(imbalance(values.filter((value) => value !== ABSENT)), 9);
     }),
     { seed: 1, numRuns: 20 },
   );
 });
 
-test("a move changes the spread as foretold, and by no less than is said of a host loaded less", () => {
+test("the predicted change in spread is exact, and its lower bound also holds for a less loaded target", () => {
   const spread = (values: number[]) => values.length * imbalance(values) ** 2;
   fc.assert(
-    fc.property(hosts(3), fc.nat(16), (all, demand) => {
-      const loads = loadsOf(all);
-      const before = all.map(([, own]) => own);
-      const after = all.map(([cores, own], i) => own + ([-demand, demand][i] ?? 0) / cores);
+    fc.property(hosts(3), fc.nat(16), (cluster, demand) => {
+      const loads = loadsOf(cluster);
+      const before = cluster.map(([, hostLoad]) => hostLoad);
+      const after = cluster.map(([cores, hostLoad], i) => hostLoad + ([-demand, demand][i] ?? 0) / cores);
       const change = spread(after) - spread(before);
       expect(loads.changeOfSpread(0, 1, demand)).toBeCloseTo(change, 9);
       expect(loads.leastChangeOfSpread(0, before[2] < before[1] ? 2 : 1, demand)).toBeLessThan(change + 1e-9);

@@ -1,4 +1,4 @@
-/** What tests of rebalancing have in common. */
+/** Shared setup for the rebalancing tests. */
 import { Demand } from "../../../../../src/engine/mechanisms/demand/demand.ts";
 import { Links } from "../../../../../src/engine/mechanisms/links.ts";
 import { Migrations } from "../../../../../src/engine/mechanisms/migration/migration.ts";
@@ -6,7 +6,10 @@ import { Placement } from "../../../../../src/engine/mechanisms/placement/placem
 import { Rebalancing } from "../../../../../src/engine/mechanisms/rebalancing/rebalancing.ts";
 import { type TinyCluster, TinySimulation, tinyModel } from "../tiny-model.ts";
 
-/** A cluster with demand, migration and the controller; instance i begins on hosts[i]. */
+/**
+ * Sets up a cluster with CPU demand, migrations and the rebalancing controller. Each instance i starts on
+ * `hosts[i]`.
+ */
 export function rebalancing(tiny: TinyCluster, hosts: readonly number[]) {
   const simulation = new TinySimulation(tinyModel(tiny));
   const { context } = simulation;
@@ -27,12 +30,12 @@ export function rebalancing(tiny: TinyCluster, hosts: readonly number[]) {
   return { simulation, demand, migrations, controller, loads, begun, moves: simulation.recorded.migrations };
 }
 
-/** `count` instances of 1 core of demand each. */
+/** Returns a group of `count` instances that each demand `cores` cores constantly. */
 export const busy = (count: number, cores = 1) => [
   { count, cpu: cores, memory: 1, reservedMemory: 1, demand: { mean: 1 } },
 ];
 
-/** Where `count` instances begin that are all on the first host. */
+/** Returns an initial placement with all `count` instances on the first host. */
 export function allOnOne(count: number) {
   return new Array<number>(count).fill(0);
 }

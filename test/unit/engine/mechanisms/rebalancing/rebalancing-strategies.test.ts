@@ -1,6 +1,7 @@
 /**
- * The strategies of rebalancing other than DRS: worked examples, and random clusters against oracles that try all moves.
- * Deviation and overload go by demand, low utilization by what is claimed.
+ * Tests the rebalancing strategies other than DRS, with worked examples and with random clusters against
+ * oracles that try every move. The deviation and overload strategies use CPU demand, and low utilization uses
+ * claimed resources.
  */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
@@ -17,15 +18,15 @@ import {
 import { hostRule, type TinyCluster, type TinyGroup } from "../tiny-model.ts";
 import { allOnOne, busy, rebalancing } from "./rebalancing-setup.ts";
 
-/** Who went where, in the order of the moves. */
-const went = (moves: readonly { instance: number; source: number; target: number }[]) =>
+/** Returns the [instance, source, target] of each move, in order. */
+const routesOf = (moves: readonly { instance: number; source: number; target: number }[]) =>
   moves.map(({ instance, source, target }) => [instance, source, target]);
 
-/** Runs the first look of the controller only, and the migrations it asks for. */
-function firstLook(tiny: TinyCluster, hosts: readonly number[]) {
-  const set = rebalancing({ ...tiny, rebalancing: { interval: 60, ...tiny.rebalancing } }, hosts);
-  set.simulation.run(119);
-  return set;
+/** Runs the controller once, together with the migrations that it requests. */
+function firstRun(tiny: TinyCluster, hosts: readonly number[]) {
+  const setup = rebalancing({ ...tiny, rebalancing: { interval: 60, ...tiny.rebalancing } }, hosts);
+  setup.simulation.run(119);
+  return setup;
 }
 
 const clusters = fc
@@ -39,16 +40,20 @@ const clusters = fc
     return { cores, demands: tenths, at: demands.map((_, i) => places[i] % cores.length) };
   });
 
-/** On an endless network moves end in the order in which they were asked for. */
+/**
+ * Returns the cluster for an oracle's case. Bandwidth is unlimited, so migrations end in the order of their
+ * requests.
+ */
 function tinyOf({ cores, demands }: Spread): TinyCluster {
-  const hosts = cores.map((own) => ({ cores: own, bandwidth: 0 }));
+  const hosts = cores.map((hostCores) => ({ cores: hostCores, bandwidth: 0 }));
   return { hosts, groups: demands.flatMap((demand) => busy(1, demand)) };
 }
 
-describe("deviation", () => {
-  it("acts while the deviation is larger than the policy's, with the moves that lower it most", () => {
-    // Loads 0.8 and 0: deviation 0.4. Moving 4 of 8 cores: 0. At most 0.1 is tolerated: 3 moves leave 0.5 and 0.3.
-    const { moves, loads } = firstLook(
+describe("the deviation strategy", () => {
+  it("moves instances until the standard deviation is within the limit", () => {
+    // The loads 0.8 and 0 have a deviation of 0.4. The limit of 0.1 is reached after 3 moves, at loads of 0.5
+    // and 0.3.
+    const { moves, loads } = firstRun(
       { hosts: [{}, {}], groups: busy(8), rebalancing: { strategy: "deviation", deviation: 0.1 } },
       allOnOne(8),
     );
@@ -56,24 +61,24 @@ describe("deviation", () => {
     expect(loads().map((load) => load.toFixed(3))).toEqual(["0.500", "0.300"]);
   });
 
-  it("does nothing at that deviation, and does not weigh what a move costs", () => {
-    const still = firstLook(
+  it("does nothing exactly at the limit, and ignores the cost of a move", () => {
+    const still = firstRun(
       { hosts: [{}, {}], groups: busy(8), rebalancing: { strategy: "deviation", deviation: 0.4 } },
       allOnOne(8),
     );
     expect(still.moves).toEqual([]);
-    const dear = { strategy: "deviation", deviation: 0.39, migrationCpu: 1e9 } as const;
+    const costly = { strategy: "deviation", deviation: 0.39, migrationCpu: 1e9 } as const;
     expect(
-      firstLook({ hosts: [{}, {}], groups: busy(8), rebalancing: dear }, allOnOne(8)).moves,
+      firstRun({ hosts: [{}, {}], groups: busy(8), rebalancing: costly }, allOnOne(8)).moves,
     ).toHaveLength(1);
   });
 
-  it("makes the best of all moves, hosts alike or not", () => {
+  it("makes the best of all possible moves, also between unequal hosts", () => {
     let made = 0;
     fc.assert(
       fc.property(clusters, (spread) => {
         const policy = { strategy: "deviation", deviation: 0.02, movesPerRun: 1 } as const;
-        const { moves } = firstLook({ ...tinyOf(spread), rebalancing: policy }, spread.at);
+        const { moves } = firstRun({ ...tinyOf(spread), rebalancing: policy }, spread.at);
         const before = imbalance(loadsOf(spread));
         const least = leastDeviation(spread);
         if (before <= 0.02 + 1e-9 || least > before - 1e-9) {
@@ -90,11 +95,11 @@ describe("deviation", () => {
     expect(made).toBeGreaterThan(100);
   });
 
-  it("lowers the deviation by every move, down to the policy's or until no move does", () => {
+  it("lowers the deviation with every move, until it is within the limit or no move helps", () => {
     fc.assert(
       fc.property(clusters, (spread) => {
         const policy = { strategy: "deviation", deviation: 0.05 } as const;
-        const { begun: moves } = firstLook({ ...tinyOf(spread), rebalancing: policy }, spread.at);
+        const { begun: moves } = firstRun({ ...tinyOf(spread), rebalancing: policy }, spread.at);
         let now = spread;
         for (const { instance, target } of moves) {
           const next = moved(now, instance, target);
@@ -110,10 +115,10 @@ describe("deviation", () => {
     );
   });
 
-  it("heeds should rules only where the platform repairs rules", () => {
-    const wish = [hostRule("pin", false, [0, 1, 2, 3], 2, [0])];
-    const count = (repairsRules: boolean, rules = wish) =>
-      firstLook(
+  it("respects soft rules only if the platform repairs rules", () => {
+    const softPin = [hostRule("pin", false, [0, 1, 2, 3], 2, [0])];
+    const count = (repairsRules: boolean, rules = softPin) =>
+      firstRun(
         {
           hosts: [{}, {}],
           groups: busy(4),
@@ -127,46 +132,47 @@ describe("deviation", () => {
   });
 });
 
-describe("overload", () => {
+describe("the overload strategy", () => {
   const policy = { strategy: "overload", above: 0.85 } as const;
 
-  it("waits until a host's load reaches the threshold", () => {
+  it("does nothing until a host's load reaches the threshold", () => {
     const at = [0, 0, 0, 0, 0, 0, 0, 0];
-    expect(firstLook({ hosts: [{}, {}], groups: busy(8), rebalancing: policy }, at).moves).toEqual([]);
+    expect(firstRun({ hosts: [{}, {}], groups: busy(8), rebalancing: policy }, at).moves).toEqual([]);
     expect(
-      firstLook({ hosts: [{}, {}], groups: busy(9), rebalancing: policy }, [...at, 0]).moves,
+      firstRun({ hosts: [{}, {}], groups: busy(9), rebalancing: policy }, [...at, 0]).moves,
     ).toHaveLength(1);
   });
 
-  it("gives what fits the excess best, so many a look", () => {
-    // Host 0 has 9 of 10 cores, the mean is 4: 5 too many. Of 1, 3, 5 the last fits exactly.
+  it("moves the instance that best fits the excess, up to `movesPerRun` moves per run", () => {
+    // Host 0 uses 9 of 10 cores and the mean is 4, so its excess is 5. Of its instances with 1, 3 and 5
+    // cores, the last fits exactly.
     const groups = [...busy(1, 1), ...busy(1, 3), ...busy(1, 5), ...busy(1, 3)];
-    const { moves } = firstLook({ hosts: [{}, {}, {}], groups, rebalancing: policy }, [0, 0, 0, 1]);
-    expect(went(moves)).toEqual([[2, 0, 2]]);
+    const { moves } = firstRun({ hosts: [{}, {}, {}], groups, rebalancing: policy }, [0, 0, 0, 1]);
+    expect(routesOf(moves)).toEqual([[2, 0, 2]]);
     const two = { ...policy, above: 0.2, movesPerRun: 2 };
     expect(
-      firstLook({ hosts: [{}, {}, {}], groups: busy(9), rebalancing: two }, allOnOne(9)).moves,
+      firstRun({ hosts: [{}, {}, {}], groups: busy(9), rebalancing: two }, allOnOne(9)).moves,
     ).toHaveLength(2);
   });
 
-  it("overloads nobody else", () => {
-    // 9 and 8 of 10 cores: host 1 with one more would be overloaded itself.
+  it("does not overload the target", () => {
+    // The hosts use 9 and 8 of 10 cores, so one more instance would overload host 1.
     const at = [...allOnOne(9), 1, 1, 1, 1, 1, 1, 1, 1];
-    expect(firstLook({ hosts: [{}, {}], groups: busy(17), rebalancing: policy }, at).moves).toEqual([]);
+    expect(firstRun({ hosts: [{}, {}], groups: busy(17), rebalancing: policy }, at).moves).toEqual([]);
   });
 
-  it("makes the move that Watcher's rules single out", () => {
+  it("makes the move that Watcher's rules select", () => {
     let made = 0;
     fc.assert(
       fc.property(clusters, fc.constantFrom(0.25, 0.5), (spread, above) => {
-        const one = { strategy: "overload", above, movesPerRun: 1 } as const;
-        const { moves } = firstLook({ ...tinyOf(spread), rebalancing: one }, spread.at);
+        const oneMove = { strategy: "overload", above, movesPerRun: 1 } as const;
+        const { moves } = firstRun({ ...tinyOf(spread), rebalancing: oneMove }, spread.at);
         const expected = workloadBalance(spread, above);
         expect(moves).toHaveLength(expected === undefined ? 0 : 1);
         if (expected === undefined) return;
         made++;
         const [instance, target] = expected;
-        // Instances of equal demand, and hosts of equal load, are as good as each other.
+        // Instances with equal demand, and hosts with equal load, are interchangeable.
         const loads = loadsOf(spread);
         expect(spread.demands[moves[0].instance]).toBe(spread.demands[instance]);
         expect(loads[moves[0].source]).toBeCloseTo(loads[spread.at[instance]], 12);
@@ -177,8 +183,8 @@ describe("overload", () => {
     expect(made).toBeGreaterThan(60);
   });
 
-  it("ends the overload or runs out of moves", () => {
-    const { moves, loads } = firstLook({ hosts: [{}, {}, {}], groups: busy(20), rebalancing: policy }, [
+  it("keeps moving instances until the overload has ended", () => {
+    const { moves, loads } = firstRun({ hosts: [{}, {}, {}], groups: busy(20), rebalancing: policy }, [
       ...allOnOne(14),
       1,
       1,
@@ -187,15 +193,18 @@ describe("overload", () => {
       2,
       2,
     ]);
-    // 14, 2, 4 of 10 cores: down to 8, since 9 is overloaded.
+    // The hosts use 14, 2 and 4 of 10 cores. The first must drop to 8, because 9 is still overloaded.
     expect(moves).toHaveLength(6);
     expect(loads()[0]).toBeCloseTo(0.8, 12);
   });
 });
 
-describe("low utilization", () => {
+describe("the low-utilization strategy", () => {
   const policy = { strategy: "low-utilization", below: 0.2, above: 0.5, repairsRules: false } as const;
-  /** Claims `cores` and `memory` of 10 cores and 100 bytes; asks for nothing. */
+  /**
+   * Returns a group of `count` nearly idle instances that each claim `cores` of a host's 10 cores and
+   * `memory` of its 100 bytes.
+   */
   const claiming = (
     count: number,
     cores: number,
@@ -209,31 +218,31 @@ describe("low utilization", () => {
     ...more,
   });
 
-  it("goes by claims, not by use: from hosts above to idle ones until they are above no more", () => {
-    const { moves } = firstLook(
+  it("moves instances from overutilized to idle hosts by claimed resources, ignoring demand", () => {
+    const { moves } = firstRun(
       { hosts: [{}, {}], groups: [claiming(8, 1, 1)], rebalancing: policy },
       allOnOne(8),
     );
-    // 8 of 10 cores: three leave, then 5 are not above.
+    // The host has 8 of 10 cores claimed. After three instances leave, 5 is not above the threshold.
     expect(moves).toHaveLength(3);
   });
 
-  it("counts the scarcer of CPU and memory", () => {
-    const { moves } = firstLook(
+  it("uses the scarcer of CPU and memory", () => {
+    const { moves } = firstRun(
       { hosts: [{}, {}], groups: [claiming(8, 0.1, 10)], rebalancing: policy },
       allOnOne(8),
     );
     expect(moves).toHaveLength(3);
   });
 
-  it("does nothing without an idle host, however loaded others are", () => {
-    // 9 and 3 of 10 cores: 0.3 is not idle.
+  it("does nothing without an idle host, however loaded the others are", () => {
+    // The hosts have 9 and 3 of 10 cores claimed, and 0.3 is not idle.
     const groups = [claiming(12, 1, 1)];
     const at = [...allOnOne(9), 1, 1, 1];
-    expect(firstLook({ hosts: [{}, {}], groups, rebalancing: policy }, at).moves).toEqual([]);
+    expect(firstRun({ hosts: [{}, {}], groups, rebalancing: policy }, at).moves).toEqual([]);
     const wider = { ...policy, below: 0.3 };
-    // 9 and 3: two may go until the target is at 5.
-    expect(firstLook({ hosts: [{}, {}], groups, rebalancing: wider }, at).moves).toHaveLength(2);
+    // With the higher idle threshold, two instances move, which brings the target from 3 to its limit of 5.
+    expect(firstRun({ hosts: [{}, {}], groups, rebalancing: wider }, at).moves).toHaveLength(2);
   });
 
   it("moves instances of the lowest restart priority first", () => {
@@ -242,13 +251,14 @@ describe("low utilization", () => {
       [4, 1],
     ]) {
       const groups = [claiming(3, 1, 1, { priority: first }), claiming(3, 1, 1, { priority: second })];
-      const { moves } = firstLook({ hosts: [{}, {}], groups, rebalancing: policy }, allOnOne(6));
+      const { moves } = firstRun({ hosts: [{}, {}], groups, rebalancing: policy }, allOnOne(6));
       expect(moves.map(({ instance }) => instance >= 3)).toEqual([second === 4]);
     }
   });
 
-  it("counts what is being moved at its target", () => {
-    // 8 of 10 cores: three leave, and take an hour; nothing more is to be done at the looks meanwhile.
+  it("counts migrating instances on their target", () => {
+    // Three of 8 instances leave, and their migrations take an hour. The controller's runs in the meantime
+    // must add no moves.
     const { simulation, migrations, controller } = rebalancing(
       {
         hosts: [{}, {}],
@@ -265,15 +275,15 @@ describe("low utilization", () => {
     }
   });
 
-  it("keeps to its thresholds in random clusters, and leaves nothing undone", () => {
+  it("respects its thresholds and omits no possible move in random clusters", () => {
     let made = 0;
     fc.assert(
       fc.property(clusters, (spread) => {
         const wide = { ...policy, below: 0.25 };
         const groups = spread.demands.map((claim) => claiming(1, claim, 1));
         const { hosts } = tinyOf(spread);
-        const { moves } = firstLook({ hosts, groups, rebalancing: wide }, spread.at);
-        // Memory is never scarce: 9 bytes of 100 at most.
+        const { moves } = firstRun({ hosts, groups, rebalancing: wide }, spread.at);
+        // Memory is never the scarcer resource, since at most 9 of 100 bytes are claimed.
         const load = (now: Spread, host: number) => loadsOf(now)[host];
         const idle = [...spread.cores.keys()].filter((host) => load(spread, host) <= 0.25);
         let now = spread;
@@ -299,10 +309,10 @@ describe("low utilization", () => {
   });
 });
 
-describe("rules", () => {
-  it("are repaired where the platform does so, whatever the strategy, and left alone elsewhere", () => {
+describe("rule violations", () => {
+  it("are repaired under every strategy, but only if the platform repairs rules", () => {
     const count = (strategy: "deviation" | "overload" | "low-utilization" | "drs", repairsRules: boolean) =>
-      firstLook(
+      firstRun(
         {
           hosts: [{}, {}],
           groups: busy(2),

@@ -11,8 +11,8 @@ import {
 import { hostRule, type TinyCluster, type TinySimulation } from "../tiny-model.ts";
 import { allOnOne, busy, rebalancing } from "./rebalancing-setup.ts";
 
-describe("balancing", () => {
-  it("brings all from one host below the threshold with the fewest moves", () => {
+describe("DRS", () => {
+  it("balances instances that start on one host with the fewest possible moves", () => {
     for (const [instances, hosts, threshold] of [
       [6, 2, 3],
       [7, 3, 3],
@@ -38,7 +38,7 @@ describe("balancing", () => {
     }
   });
 
-  it("of unequal instances needs hardly more moves than the best of all ways", () => {
+  it("needs less than 10 % more moves than the optimum for unequal instances", () => {
     const demands = fc.array(fc.integer({ min: 1, max: 4 }), { minLength: 3, maxLength: 6 });
     let total = 0;
     let best = 0;
@@ -67,20 +67,21 @@ describe("balancing", () => {
     expect(total / best).toBeLessThan(1.1);
   });
 
-  it("does nothing at the threshold's deviation or below it", () => {
-    // 4 hosts, threshold 3: 0.1. Loads 0.5 0.5 0.3 0.3: deviation 0.1.
+  it("does nothing while the deviation is at or below the threshold", () => {
+    // Threshold 3 tolerates a deviation of 0.1 on 4 hosts, which is exactly that of the loads 0.5, 0.5, 0.3
+    // and 0.3.
     const hosts = [{}, {}, {}, {}];
     const places = [0, 0, 0, 0, 0, 1, 1, 1, 1, 1, 2, 2, 2, 3, 3, 3];
     const still = rebalancing({ hosts, groups: busy(16) }, places);
     still.simulation.run(3600);
     expect(still.moves).toEqual([]);
     expect(still.simulation.recorded.incidents).toEqual([]);
-    const one = rebalancing({ hosts, groups: busy(16), rebalancing: { threshold: 4 } }, places);
-    one.simulation.run(3600);
-    expect(one.moves.length).toBeGreaterThan(0);
+    const stricter = rebalancing({ hosts, groups: busy(16), rebalancing: { threshold: 4 } }, places);
+    stricter.simulation.run(3600);
+    expect(stricter.moves.length).toBeGreaterThan(0);
   });
 
-  it("acts on its clock, in one incident per run, and only after a change", () => {
+  it("runs at its interval and only after a change, with one incident per run", () => {
     const { simulation, moves } = rebalancing(
       { hosts: [{}, {}], groups: busy(8), rebalancing: { interval: 300, movesPerRun: 2 } },
       allOnOne(8),
@@ -99,7 +100,7 @@ describe("balancing", () => {
     ]);
   });
 
-  it("counts what is being moved at its target", () => {
+  it("counts migrating instances on their target", () => {
     const { simulation, moves, demand, controller } = rebalancing(
       {
         hosts: [{}, {}],
@@ -120,8 +121,9 @@ describe("balancing", () => {
     expect(moves).toHaveLength(wanted);
   });
 
-  it("needs a gain above the cost", () => {
-    // Moving 1 core from load 0.8 to load 0 of 10 cores each: 0.8 - 0.1 = 0.7 cores for 100 s. A migration takes 10 s.
+  it("moves an instance only if the gain exceeds the cost", () => {
+    // Moving 1 core from load 0.8 to load 0, on hosts of 10 cores, gains 0.8 - 0.1 = 0.7 cores for 100 s. A
+    // migration takes 10 s.
     const tiny: TinyCluster = {
       hosts: [{}, {}],
       groups: busy(8),
@@ -130,12 +132,12 @@ describe("balancing", () => {
     const cheap = rebalancing({ ...tiny, rebalancing: { stability: 100, migrationCpu: 6.9 } }, allOnOne(8));
     cheap.simulation.run(61);
     expect(cheap.migrations.pendingIn(0)).toBe(1);
-    const dear = rebalancing({ ...tiny, rebalancing: { stability: 100, migrationCpu: 7.1 } }, allOnOne(8));
-    dear.simulation.run(61);
-    expect(dear.migrations.pendingIn(0)).toBe(0);
+    const costly = rebalancing({ ...tiny, rebalancing: { stability: 100, migrationCpu: 7.1 } }, allOnOne(8));
+    costly.simulation.run(61);
+    expect(costly.migrations.pendingIn(0)).toBe(0);
   });
 
-  it("takes the next host when nothing may leave the most loaded one", () => {
+  it("tries the next host if no instance may leave the most loaded one", () => {
     const { simulation, moves } = rebalancing(
       {
         hosts: [{}, {}, {}],
@@ -149,8 +151,8 @@ describe("balancing", () => {
     expect(moves).toMatchObject([{ source: 1, target: 2 }]);
   });
 
-  it("moves only what can and may be moved, to where it fits", () => {
-    const one = (tiny: Partial<TinyCluster>, change: (s: TinySimulation) => void = () => {}) => {
+  it("moves nothing if a policy, the instance, a rule or the target forbids it", () => {
+    const moveCount = (tiny: Partial<TinyCluster>, change: (s: TinySimulation) => void = () => {}) => {
       const { simulation, moves } = rebalancing(
         { hosts: [{}, {}], groups: busy(6), rebalancing: { threshold: 4 }, ...tiny },
         allOnOne(6),
@@ -159,31 +161,31 @@ describe("balancing", () => {
       simulation.run(600);
       return moves.length;
     };
-    expect(one({})).toBeGreaterThan(0);
-    expect(one({ rebalancing: { threshold: 1 } })).toBe(0);
-    expect(one({ rebalancing: { enabled: false } })).toBe(0);
-    expect(one({ migration: { enabled: false } })).toBe(0);
-    expect(one({ groups: busy(6).map((group) => ({ ...group, migratable: false })) })).toBe(0);
-    expect(one({ groups: busy(6).map((group) => ({ ...group, cpuClass: 1 })) })).toBe(0);
-    expect(one({ hosts: [{}, { memory: 0.5 }] })).toBe(0);
-    expect(one({ admission: { policy: "dedicated", hosts: 1 } })).toBe(0);
-    expect(one({ rules: [hostRule("pin", true, [0, 1, 2, 3, 4, 5], 2, [0])] })).toBe(0);
-    expect(one({ rules: [hostRule("pin", false, [0, 1, 2, 3, 4, 5], 2, [0])] })).toBe(0);
+    expect(moveCount({})).toBeGreaterThan(0);
+    expect(moveCount({ rebalancing: { threshold: 1 } })).toBe(0);
+    expect(moveCount({ rebalancing: { enabled: false } })).toBe(0);
+    expect(moveCount({ migration: { enabled: false } })).toBe(0);
+    expect(moveCount({ groups: busy(6).map((group) => ({ ...group, migratable: false })) })).toBe(0);
+    expect(moveCount({ groups: busy(6).map((group) => ({ ...group, cpuClass: 1 })) })).toBe(0);
+    expect(moveCount({ hosts: [{}, { memory: 0.5 }] })).toBe(0);
+    expect(moveCount({ admission: { policy: "dedicated", hosts: 1 } })).toBe(0);
+    expect(moveCount({ rules: [hostRule("pin", true, [0, 1, 2, 3, 4, 5], 2, [0])] })).toBe(0);
+    expect(moveCount({ rules: [hostRule("pin", false, [0, 1, 2, 3, 4, 5], 2, [0])] })).toBe(0);
     expect(
-      one({}, ({ state }) => {
+      moveCount({}, ({ state }) => {
         state.setHostPhase(1, HOST_DOWN);
       }),
     ).toBe(0);
   });
 
-  it("leaves a host alone that is cut off", () => {
+  it("ignores a host that is cut off", () => {
     const { simulation, moves } = rebalancing({ hosts: [{}, {}, {}], groups: busy(8) }, allOnOne(8));
     simulation.state.cutOff[0] = 1;
     simulation.run(600);
     expect(moves).toEqual([]);
   });
 
-  it("looks again at what could not be moved before", () => {
+  it("reconsiders a blocked move after capacity has become free", () => {
     const { simulation, controller, moves } = rebalancing(
       {
         hosts: [{}, {}],
@@ -216,8 +218,8 @@ describe("balancing", () => {
   });
 });
 
-describe("rules", () => {
-  it("are repaired before loads, and without any imbalance", () => {
+describe("placement rules", () => {
+  it("are repaired before loads are balanced, and even without any imbalance", () => {
     const { simulation, controller, moves } = rebalancing(
       {
         hosts: [{}, {}],
@@ -241,7 +243,7 @@ describe("rules", () => {
     expect(idle.simulation.recorded.incidents).toHaveLength(1);
   });
 
-  it("that must hold come before those that should", () => {
+  it("that are hard are repaired before soft ones", () => {
     const { simulation, controller, moves } = rebalancing(
       {
         hosts: [{}, {}, {}],
@@ -256,7 +258,7 @@ describe("rules", () => {
     expect(moves.map(({ instance }) => instance)).toEqual([3, 0]);
   });
 
-  it("that nothing can mend are left alone", () => {
+  it("that cannot be repaired cause no moves", () => {
     const { simulation, controller, moves } = rebalancing(
       { hosts: [{}, {}], groups: [{ count: 3 }], rules: [hostRule("separate", false, [0, 1, 2], 2)] },
       [0, 0, 1],
@@ -266,7 +268,7 @@ describe("rules", () => {
     expect(moves).toEqual([]);
   });
 
-  it("are never broken by balancing", () => {
+  it("are never violated by balancing", () => {
     const { simulation, moves } = rebalancing(
       {
         hosts: [{}, {}, {}],
@@ -288,7 +290,10 @@ describe("rules", () => {
   });
 });
 
-/** Fewest moves from host 0 that leave the imbalance of hosts of 10 cores tolerable, by trying every placement. */
+/**
+ * Returns the fewest moves from host 0 that bring the imbalance of 10-core hosts within `tolerated`, by
+ * trying every placement. Returns -1 if there is no such placement.
+ */
 function fewestMovesOf(demands: readonly number[], hosts: number, tolerated: number): number {
   let fewest = -1;
   for (let code = 0; code < hosts ** demands.length; code++) {

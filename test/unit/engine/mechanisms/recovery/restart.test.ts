@@ -1,46 +1,50 @@
-/** The restart queue: order, room, rules, and what is never restarted. Attempts without storage are in test/behaviour/timelines. */
+/**
+ * Tests the restart queue: its order, free capacity, placement rules, and instances that are never restarted.
+ * Restarts without storage are tested in test/behaviour/timelines.
+ */
 import { describe, expect, it } from "vitest";
-import { DAY, History } from "../../../../behaviour/timelines/history.ts";
-import { alike, crashing, failure, type Part, vms, vsphere } from "../../../../behaviour/timelines/story.ts";
+import { DAY, TestTimeline } from "../../../../behaviour/timelines/history.ts";
+import { withDefaults, crashing, failure, type Fragment, vms, vsphere } from "../../../../behaviour/timelines/story.ts";
 
 const T = 10 * DAY;
 const STARTS = /starts|stranded/;
-/** Fills a host of 64 GiB by itself. */
+/** An instance size that fills a host of 64 GiB. */
 const FULL = { memory: "64GiB", reserved: { memory: "64GiB" } };
 const HALF = { memory: "32GiB", reserved: { memory: "32GiB" } };
 
-function story(cluster: Part, more: Part = {}): History {
-  return new History({ horizon: "11d", clusters: { prod: cluster }, ...more }).run();
+function run(cluster: Fragment, more: Fragment = {}): TestTimeline {
+  return new TestTimeline({ horizon: "11d", clusters: { prod: cluster }, ...more }).run();
 }
 
-describe("room", () => {
-  it("is found on the host itself when nobody else has any, and it returns", () => {
+describe("the restart queue", () => {
+  it("starts an instance on its own host when that returns, if no other host has capacity", () => {
     const hosts = { a: crashing(1, "10d", "1h"), b: { count: 1 } };
     for (const restartOnReturn of [true, false]) {
-      const history = story(
+      const timeline = run(
         vsphere({ hosts, instances: { vm: vms(2, FULL) }, policies: { recovery: { restartOnReturn } } }),
       );
-      expect(history.since(T, STARTS)).toEqual(["28 vm-1 stranded", "3600 vm-1 starts on a-01"]);
-      const { activity, incidents } = history.tables();
+      expect(timeline.since(T, STARTS)).toEqual(["28 vm-1 stranded", "3600 vm-1 starts on a-01"]);
+      const { activity, incidents } = timeline.tables();
       expect(activity.stranded_instance_s).toBe(3600 - 28);
       expect(incidents).toMatchObject([{ instances_lost: 1, instances_stranded: 1, instances_restarted: 1 }]);
       expect(incidents[0].instance_lost_s).toBe(3660);
     }
   });
 
-  it("on a host that returned is not taken by what it lost before and somebody else restarts", () => {
-    // a loses half its room to vm-1, which b takes over; big-1 is stranded until a is back, and then fits there.
+  it("gives a returned host all its capacity, without the reservations of instances that restarted elsewhere", () => {
+    // vm-1 takes half of host a and restarts on b. big-1 is stranded until a returns, and then needs all of
+    // it.
     const hosts = { a: crashing(1, "10d", "1h"), b: { count: 1 }, c: crashing(1, "864060s", "1d") };
     const instances = { vm: vms(2, HALF), big: vms(1, FULL) };
-    const history = story(vsphere({ hosts, instances, policies: { recovery: { restartOnReturn: false } } }));
-    expect(history.since(T, STARTS)).toEqual([
+    const timeline = run(vsphere({ hosts, instances, policies: { recovery: { restartOnReturn: false } } }));
+    expect(timeline.since(T, STARTS)).toEqual([
       "28 vm-1 starts on b-01",
       "95 big-1 stranded",
       "3600 big-1 starts on a-01",
     ]);
   });
 
-  it("is given to the higher priority first, and to a smaller one when only that fits", () => {
+  it("gives scarce capacity to the higher priority first", () => {
     const hosts = { a: crashing(1, "10d", "1h"), b: { count: 1 } };
     const instances = {
       keep: vms(1, { ...HALF, priority: "highest" }),
@@ -48,31 +52,31 @@ describe("room", () => {
       low: vms(1, { memory: "16GiB", reserved: { memory: "16GiB" }, priority: "low" }),
     };
     const rules = { a: { pin: ["keep", "low"], to: "a" } };
-    const history = story(vsphere({ hosts, instances, rules }));
-    expect(history.since(T, STARTS)).toEqual([
+    const timeline = run(vsphere({ hosts, instances, rules }));
+    expect(timeline.since(T, STARTS)).toEqual([
       "28 keep-1 starts on b-01",
       "28 low-1 stranded",
       "3600 low-1 starts on a-01",
     ]);
   });
 
-  it("lets a lower priority go first when the higher fits nowhere", () => {
+  it("lets a lower priority go first if the higher one fits nowhere", () => {
     const hosts = { a: crashing(1, "10d", "1h"), b: { count: 1 } };
     const instances = {
       big: vms(1, { ...HALF, priority: "highest" }),
       filler: vms(1, { memory: "48GiB", reserved: { memory: "48GiB" } }),
       small: vms(1, { memory: "16GiB", reserved: { memory: "16GiB" }, priority: "lowest" }),
     };
-    const history = story(vsphere({ hosts, instances }));
-    expect(history.hostsOf("").length).toBe(3);
-    expect(history.since(T, STARTS)).toEqual([
+    const timeline = run(vsphere({ hosts, instances }));
+    expect(timeline.hostsOf("").length).toBe(3);
+    expect(timeline.since(T, STARTS)).toEqual([
       "28 big-1 stranded",
       "28 small-1 starts on b-01",
       "3600 big-1 starts on a-01",
     ]);
   });
 
-  it("is given to whoever comes later, too, while the first of the queue goes on waiting", () => {
+  it("starts instances that are lost later while the head of the queue keeps waiting", () => {
     const small = { memory: "8GiB", reserved: { memory: "8GiB" } };
     const hosts = { a: crashing(1, "10d", "1h"), b: crashing(1, "864300s", "2h"), c: { count: 1 } };
     const instances = {
@@ -82,8 +86,8 @@ describe("room", () => {
       filler: vms(1, { ...HALF, in: "c" }),
     };
     const rules = { a: { pin: ["one", "big"], to: "a" }, b: { pin: "two", to: "b" } };
-    const history = story(vsphere({ hosts, instances, rules }));
-    expect(history.since(T, STARTS)).toEqual([
+    const timeline = run(vsphere({ hosts, instances, rules }));
+    expect(timeline.since(T, STARTS)).toEqual([
       "28 big-1 stranded",
       "28 one-1 starts on b-01",
       "328 big-1 stranded",
@@ -93,19 +97,20 @@ describe("room", () => {
     ]);
   });
 
-  it("for what waits since the beginning is subject to admission control", () => {
-    // late needs a host for itself while one failure is tolerated; it gets in when off is gone for good.
+  it("applies admission control to an instance that has waited since time 0", () => {
+    // `late` needs a whole host while one failure is tolerated. It is admitted once `off` is permanently
+    // down.
     const hosts = { a: crashing(1, "10d", "1h"), b: { count: 1 }, c: { count: 1 } };
     const instances = { off: vms(1, { ...FULL, recovery: "none" }), vm: vms(1, FULL), late: vms(1, FULL) };
     const policies = { recovery: { operator: "never" } };
-    const history = story(vsphere({ hosts, instances, spare: 1, policies }));
-    expect(history.since(0, /late-1 (stranded|starts)/, 1)).toEqual(["0 late-1 stranded"]);
-    // With a away two hosts are left, of which one is to be spared; when it is back all three count.
-    expect(history.since(T, /late-1 starts/)).toEqual(["3600 late-1 starts on c-01"]);
-    expect(history.since(T, /off-1 starts/)).toEqual([]);
+    const timeline = run(vsphere({ hosts, instances, spare: 1, policies }));
+    expect(timeline.since(0, /late-1 (stranded|starts)/, 1)).toEqual(["0 late-1 stranded"]);
+    // While a is down, two hosts remain, of which one must stay free. When a returns, all three count.
+    expect(timeline.since(T, /late-1 starts/)).toEqual(["3600 late-1 starts on c-01"]);
+    expect(timeline.since(T, /off-1 starts/)).toEqual([]);
   });
 
-  it("is not waited for when starts are limited: the next host with a free slot is taken", () => {
+  it("uses the next host with a free start slot instead of waiting for the best host", () => {
     const hosts = {
       a: crashing(1, "10d", "1h"),
       b: { count: 1, cpu: 64, memory: "256GiB" },
@@ -113,7 +118,7 @@ describe("room", () => {
     };
     const instances = { vm: vms(2, { start: "60s" }), other: vms(2) };
     const rules = { on: { pin: ["vm", "other"], to: "a" } };
-    const history = story(
+    const timeline = run(
       vsphere({
         hosts,
         instances,
@@ -121,8 +126,8 @@ describe("room", () => {
         policies: { recovery: { concurrencyPerHost: 1, handling: "60s" } },
       }),
     );
-    // All four begin on a. b has by far the most room, but takes one at a time.
-    expect(history.since(T, STARTS)).toEqual([
+    // All four instances start on a. Host b has by far the most free capacity, but only one start slot.
+    expect(timeline.since(T, STARTS)).toEqual([
       "28 other-2 starts on b-01",
       "28 other-1 starts on c-01",
       "88 vm-2 starts on b-01",
@@ -131,62 +136,62 @@ describe("room", () => {
   });
 });
 
-describe("rules at a restart", () => {
+describe("on a restart", () => {
   const etcd = { etcd: vms(3, { apart: "host" }) };
   const softly = { etcd: vms(3, { spread: "host" }) };
-  /** a dies; b and c stay, so that three members have two hosts. */
+  /** Hosts of which a dies and two remain, so that three members have only two hosts. */
   const three = { a: crashing(1, "10d", "1h"), b: { count: 2 } };
 
-  /** A fourth host without a member, but with the least room. */
+  /** The three hosts plus a fourth, which has no member but the least free capacity. */
   const spare = { ...three, c: { count: 1, memory: "32GiB" } };
   const filler = vms(1, { memory: "16GiB", in: "c" });
 
-  it("V1: anti-affinity is bent by default, and two members share a host", () => {
-    const history = story(vsphere({ hosts: three, instances: etcd }));
-    expect(history.since(T, STARTS)).toEqual(["28 etcd-1 starts on b-01"]);
+  it("anti-affinity is ignored by default, so two members share a host", () => {
+    const timeline = run(vsphere({ hosts: three, instances: etcd }));
+    expect(timeline.since(T, STARTS)).toEqual(["28 etcd-1 starts on b-01"]);
   });
 
-  it("V1: it is not even preferred: the emptiest host is taken although another is free of members", () => {
+  it("the emptiest host is chosen by default, even if another host has no member", () => {
     for (const members of [etcd, softly]) {
-      const history = story(vsphere({ hosts: spare, instances: { ...members, filler } }));
-      expect(history.since(T, STARTS)).toEqual(["28 etcd-1 starts on b-01"]);
+      const timeline = run(vsphere({ hosts: spare, instances: { ...members, filler } }));
+      expect(timeline.since(T, STARTS)).toEqual(["28 etcd-1 starts on b-01"]);
     }
   });
 
-  it("V2: enforced, the instance stays off until a host without a member is there", () => {
+  it("enforced anti-affinity keeps the instance off until a host without a member is available", () => {
     const recovery = { ha: { keepApart: true } };
-    const history = story(vsphere({ hosts: three, instances: etcd, recovery }));
-    expect(history.since(T, STARTS)).toEqual(["28 etcd-1 stranded", "3600 etcd-1 starts on a-01"]);
+    const timeline = run(vsphere({ hosts: three, instances: etcd, recovery }));
+    expect(timeline.since(T, STARTS)).toEqual(["28 etcd-1 stranded", "3600 etcd-1 starts on a-01"]);
   });
 
-  it("a should rule is kept while some host allows it and given up otherwise, where rules are respected", () => {
+  it("an enforced soft rule is kept if some host allows it, and is violated otherwise", () => {
     const recovery = { ha: { keepApart: true } };
-    const kept = story(vsphere({ hosts: spare, instances: { ...softly, filler }, recovery }));
+    const kept = run(vsphere({ hosts: spare, instances: { ...softly, filler }, recovery }));
     expect(kept.since(T, STARTS)).toEqual(["28 etcd-1 starts on c-01"]);
-    const broken = story(vsphere({ hosts: three, instances: softly, recovery }));
+    const broken = run(vsphere({ hosts: three, instances: softly, recovery }));
     expect(broken.since(T, STARTS)).toEqual(["28 etcd-1 starts on b-01"]);
   });
 
-  it("a must pin never bends, a should pin does", () => {
+  it("hard host affinity always holds, whereas soft host affinity can be violated", () => {
     const hosts = { a: crashing(1, "10d", "1h"), b: { count: 2 } };
-    const must = story(vsphere({ hosts, instances: { etcd: vms(1, { in: "a" }) } }));
+    const must = run(vsphere({ hosts, instances: { etcd: vms(1, { in: "a" }) } }));
     expect(must.since(T, STARTS)).toEqual(["28 etcd-1 stranded", "3600 etcd-1 starts on a-01"]);
-    const should = story(
+    const should = run(
       vsphere({ hosts, instances: { etcd: vms(1) }, rules: { licence: { pin: "etcd", to: "a" } } }),
     );
     expect(should.since(T, STARTS)).toEqual(["28 etcd-1 starts on b-01"]);
   });
 
-  it("an older CPU does not do, unless EVC makes all hosts alike", () => {
+  it("a host with an older CPU does not qualify, unless EVC masks the difference", () => {
     const hosts = { a: crashing(1, "10d", "1h", { generation: 2 }), b: { count: 1, generation: 1 } };
     const instances = { vm: vms(1, { generation: 2 }) };
-    const history = story(vsphere({ hosts, instances }));
-    expect(history.since(T, STARTS)).toEqual(["28 vm-1 stranded", "3600 vm-1 starts on a-01"]);
-    const evc = story(vsphere({ hosts, evc: true, instances: { vm: vms(1) } }));
+    const timeline = run(vsphere({ hosts, instances }));
+    expect(timeline.since(T, STARTS)).toEqual(["28 vm-1 stranded", "3600 vm-1 starts on a-01"]);
+    const evc = run(vsphere({ hosts, evc: true, instances: { vm: vms(1) } }));
     expect(evc.since(T, STARTS)).toEqual(["28 vm-1 starts on b-01"]);
   });
 
-  it("members spread over racks go to the rack that has none", () => {
+  it("a member with anti-affinity over racks goes to the rack that has no member", () => {
     const domains = { rack: { count: 3 } };
     const hosts = {
       a: crashing(1, "10d", "1h", { in: "rack-1" }),
@@ -196,16 +201,16 @@ describe("rules at a restart", () => {
     };
     const instances = { etcd: vms(3, { apart: "rack" }) };
     const recovery = { ha: { keepApart: true } };
-    const history = story(vsphere({ hosts, instances, recovery }), { domains });
-    expect(history.since(T, STARTS)).toEqual(["28 etcd-1 starts on b-01"]);
+    const timeline = run(vsphere({ hosts, instances, recovery }), { domains });
+    expect(timeline.since(T, STARTS)).toEqual(["28 etcd-1 starts on b-01"]);
   });
 });
 
-describe("what is not restarted, or not yet", () => {
-  it("without recovery: an operator starts it when its host is back", () => {
+describe("a lost instance", () => {
+  it("without recovery starts only when its host is back", () => {
     const hosts = { a: crashing(1, "10d", "1h"), b: { count: 1 } };
-    const history = story(vsphere({ hosts, instances: { vm: vms(2, { recovery: "none" }) } }));
-    expect(history.since(T, /vm-1/)).toEqual([
+    const timeline = run(vsphere({ hosts, instances: { vm: vms(2, { recovery: "none" }) } }));
+    expect(timeline.since(T, /vm-1/)).toEqual([
       "0 vm-1 unavailable",
       "0 vm-1 lost",
       "3600 vm-1 starts on a-01",
@@ -214,9 +219,9 @@ describe("what is not restarted, or not yet", () => {
     ]);
   });
 
-  it("restarts that need the management plane wait for it", () => {
+  it("waits for the management plane if restarts need it", () => {
     const hosts = { a: crashing(1, "10d", "1h"), b: { count: 2 } };
-    const history = new History({
+    const timeline = new TestTimeline({
       horizon: "11d",
       clusters: {
         prod: vsphere({
@@ -229,15 +234,15 @@ describe("what is not restarted, or not yet", () => {
       },
       services: { vcenter: { needs: "mgmt" } },
     }).run();
-    expect(history.since(T, STARTS)).toEqual(["1800 vm-1 starts on b-01"]);
+    expect(timeline.since(T, STARTS)).toEqual(["1800 vm-1 starts on b-01"]);
   });
 
-  it("an operator who never comes leaves an instance down after the last attempt", () => {
-    const hosts = alike({ needs: "san" }, { a: crashing(1, "864010s", "1d"), b: { count: 1 } });
+  it("stays down after its last attempt if no operator ever arrives", () => {
+    const hosts = withDefaults({ needs: "san" }, { a: crashing(1, "864010s", "1d"), b: { count: 1 } });
     const domains = { san: { kind: "array", failures: { fault: failure("10d", "2h") } } };
     const recovery = { attempts: ["1m"], operator: "never" };
-    const history = story(vsphere({ hosts, instances: { vm: vms(2) }, policies: { recovery } }), { domains });
-    expect(history.since(T, /vm-1 (not|starts)/)).toEqual([
+    const timeline = run(vsphere({ hosts, instances: { vm: vms(2) }, policies: { recovery } }), { domains });
+    expect(timeline.since(T, /vm-1 (not|starts)/)).toEqual([
       "38 vm-1 not powered on",
       "98 vm-1 not powered on",
     ]);

@@ -22,12 +22,12 @@ describe("the waiting list", () => {
     return list;
   };
 
-  it("shows each cluster's own, highest priority first, then in the order they came", () => {
+  it("lists the instances of each cluster by priority, and then in order of arrival", () => {
     expect(listed(waiting(), 0)).toEqual([7, 3, 1, 2]);
     expect(listed(waiting(), 1)).toEqual([5]);
   });
 
-  it("drops who leaves, from the beginning, the middle and the end, and takes them again", () => {
+  it("removes instances from the start, middle and end, and accepts them again", () => {
     for (const leaving of [[3], [1], [2], [3, 2], [7, 3, 1, 2]]) {
       const list = waiting();
       listed(list, 0, (instance) => leaving.includes(instance));

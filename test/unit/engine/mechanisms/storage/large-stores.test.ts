@@ -1,4 +1,4 @@
-/** Where pieces go in clusters so large that not all hosts are looked at. */
+/** Tests replica placement in clusters so large that only some hosts are examined. */
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { dataSetsOf } from "../../../../../src/engine/mechanisms/storage/data-sets.ts";
@@ -21,7 +21,7 @@ clusters:
     {},
   );
 
-test("volumes fill 600 hosts evenly but for a piece or two, each at racks of its own", () => {
+test("volumes fill 600 hosts evenly to within two replicas, and each volume uses three different racks", () => {
   const { initialHostOf, firstReplica, firstWitness, count, store } = dataSetsOf(site(600, 30, 3000));
   const copies = new Array<number>(600).fill(0);
   for (let set = 0; set < count; set++) {
@@ -32,14 +32,14 @@ test("volumes fill 600 hosts evenly but for a piece or two, each at racks of its
   expect(Math.max(...copies) - Math.min(...copies)).toBeLessThanOrEqual(2);
 });
 
-test.each([3, 30])("the emptiest host at a free one of %i places is that of a look at all", (racks) => {
+test.each([3, 30])("the emptiest host in an unused one of %i racks is the one that an exhaustive search finds", (racks) => {
   const model = site(90, racks, 1);
   const [{ placeOfHost }] = dataSetsOf(model).store;
   const bytes = fc.array(fc.constantFrom(0, 1, 2, 3, Infinity), { minLength: 90, maxLength: 90 });
   fc.assert(
     fc.property(bytes, fc.nat(2), (on, free) => {
       const emptiest = new EmptiestHostIndex(model, new StateArrays());
-      for (const [host, own] of on.entries()) emptiest.update(host, own);
+      for (const [host, hostBytes] of on.entries()) emptiest.update(host, hostBytes);
       const [isFree, accepts] = [(place: number) => place % 3 === free, (host: number) => host % 4 > 0];
       const hosts = [...on.keys()].filter(
         (host) => isFree(placeOfHost[host]) && accepts(host) && on[host] < Infinity,

@@ -1,4 +1,4 @@
-/** Hosts with one replicated store whose hosts fail and return at the test's command. */
+/** A test harness with one replicated datastore, whose hosts fail and return when the test says so. */
 
 import { Links } from "../../../../../src/engine/mechanisms/links.ts";
 import { tieBreakerFor } from "../../../../../src/engine/mechanisms/storage/data-sets.ts";
@@ -13,11 +13,11 @@ import { TinySimulation, tinyModel } from "../tiny-model.ts";
 export interface Site {
   readonly hosts: readonly Partial<Host>[];
   readonly store?: Partial<ReplicatedDatastore>;
-  /** Bytes of each volume; one instance each, on the last host. */
+  /** The size of each volume in bytes. Each volume belongs to one instance, which runs on the last host. */
   readonly disks: readonly number[];
 }
 
-/** A store that has two copies of each volume, on any of so many hosts. */
+/** Returns a datastore on `hosts` hosts that keeps two replicas of each volume on different hosts. */
 export const storeOn = (hosts: number): ReplicatedDatastore => ({
   name: "tiny/pool",
   kind: "replicated",
@@ -39,7 +39,10 @@ export const storeOn = (hosts: number): ReplicatedDatastore => ({
   maintenance: "while-available",
 });
 
-/** Names of volumes that put their pieces on the first of several hosts with as many bytes: so tests can say which they are. */
+/**
+ * Yields volume names whose random tie-breaking prefers hosts in index order, so that tests can predict where
+ * replicas go.
+ */
 function* namesInOrder(hosts: number): Generator<string, never> {
   for (let n = 0; ; n++) {
     const lots = Array.from({ length: hosts }, (_, host) => tieBreakerFor(`volume-${n}`)(host));
@@ -51,13 +54,13 @@ export class VolumeSite {
   readonly simulation: TinySimulation;
   readonly volumes: Volumes;
   readonly links: Links;
-  /** "time what" of all that was told. */
+  /** The recorded volume events, each as "<time> <instance> <down, up or lost>". */
   readonly told: string[] = [];
-  /** [time, instance, host] of each piece of a volume that was rebuilt. */
+  /** The [time, instance, new host] of each rebuilt replica or witness. */
   readonly rebuilt: [number, number, number][] = [];
   #places: number[] = [];
 
-  /** Two replicas unless said otherwise; 10 bytes/s at each host. */
+  /** Creates the site. By default, each volume has two replicas and each host a link of 10 bytes/s. */
   constructor({ hosts, store, disks }: Site) {
     const model = tinyModel({
       hosts: hosts.map((host) => ({ bandwidth: 10, ...host })),
@@ -68,42 +71,46 @@ export class VolumeSite {
     const instances = model.instances.map((instance) => ({ ...instance, name: names.next().value }));
     this.simulation = new TinySimulation({ ...model, instances, stores: [replicated] });
     const { context } = this.simulation;
-    const told = (what: string) => this.told.push(`${Math.round(this.simulation.now * 1000) / 1000} ${what}`);
+    const record = (what: string) => this.told.push(`${Math.round(this.simulation.now * 1000) / 1000} ${what}`);
     const { follows } = this.simulation;
     follows.volumeChanged = (instance) =>
-      told(`${instance} ${context.state.volumeDown[instance] === 1 ? "down" : "up"}`);
-    follows.volumeLost = (instance) => told(`${instance} lost`);
-    follows.pieceRebuilt = () => this.#tellRebuilt();
+      record(`${instance} ${context.state.volumeDown[instance] === 1 ? "down" : "up"}`);
+    follows.volumeLost = (instance) => record(`${instance} lost`);
+    follows.pieceRebuilt = () => this.#recordRebuilt();
     this.links = new Links(context);
     this.volumes = new Volumes(context, this.links);
     this.simulation.seal(disks.map(() => hosts.length - 1));
     this.#places = [...this.volumes.replicas.hostOf];
   }
 
-  /** Hosts of the pieces of a volume. */
+  /** Returns the hosts of the replicas and witnesses of `volume`. */
   piecesOf(volume: number): number[] {
     const { sets, hostOf } = this.volumes.replicas;
     return [...hostOf.subarray(sets.firstReplica[volume], sets.firstReplica[volume + 1])];
   }
 
+  /** Takes `host` down with its disks intact. */
   fails(host: number): void {
     this.#setPhase(host, HOST_DOWN);
   }
 
+  /** Takes `host` out of service for maintenance. */
   isTakenOut(host: number): void {
     this.#setPhase(host, HOST_IN_MAINTENANCE);
   }
 
+  /** Takes `host` down and destroys its disks. */
   burns(host: number): void {
     this.#setPhase(host, HOST_DOWN);
     this.volumes.disksLost(host);
   }
 
+  /** Brings `host` back into service. */
   returns(host: number): void {
     this.#setPhase(host, HOST_UP);
   }
 
-  /** Runs on to a time, with all that must hold checked after every event. */
+  /** Runs to the time `until`, in seconds, and checks all invariants after every event. */
   run(until: number): this {
     this.simulation.run(until, () => this.check());
     this.check();
@@ -138,7 +145,7 @@ export class VolumeSite {
     this.volumes.reachabilityChanged(host);
   }
 
-  #tellRebuilt(): void {
+  #recordRebuilt(): void {
     const { hostOf, sets } = this.volumes.replicas;
     hostOf.forEach((host, piece) => {
       if (this.#places[piece] !== host) this.rebuilt.push([this.simulation.now, sets.setOf[piece], host]);

@@ -12,8 +12,8 @@ function hosts(count: number) {
   return Array.from({ length: count }, () => ({}));
 }
 
-describe("pieces before time 0", () => {
-  it("are put one volume after the other where the fewest bytes are", () => {
+describe("initial replicas", () => {
+  it("are placed volume by volume on the hosts with the fewest bytes", () => {
     const site = new VolumeSite({ hosts: hosts(4), disks: [100, 300, 50, 50] });
     expect([0, 1, 2, 3].map((volume) => site.piecesOf(volume))).toEqual([
       [0, 1],
@@ -24,8 +24,11 @@ describe("pieces before time 0", () => {
     expect([...site.volumes.replicas.bytesOn]).toEqual([200, 200, 300, 300]);
   });
 
-  /** Of 12 hosts in 3 blocks of 4, three at random are in one with 3 C(4,3) / C(12,3) = 12 / 220. */
-  it("are on any hosts, neighbours or not", () => {
+  /**
+   * With 12 hosts in 3 blocks of 4, three random hosts are in one block with probability 3 C(4,3) / C(12,3) =
+   * 12 / 220.
+   */
+  it("are placed on random hosts, without favoring neighbors", () => {
     const count = 12_000;
     const model = tinyModel({
       hosts: hosts(12),
@@ -41,19 +44,19 @@ describe("pieces before time 0", () => {
     expect(Math.abs(together - expected)).toBeLessThan(4 * Math.sqrt(expected));
   });
 
-  it("are at different places, of which there may be too few for all", () => {
+  it("go to distinct domains, so a volume has fewer of them if there are too few domains", () => {
     const store = { replicas: 3, witnesses: 1, need: 2, placeOfHost: Int32Array.of(0, 0, 1, -1), places: 2 };
     const site = new VolumeSite({ hosts: hosts(4), store, disks: [100, 100] });
     expect([0, 1].map((volume) => site.piecesOf(volume))).toEqual([
       [0, 2],
       [1, 2],
     ]);
-    // Two replicas, both needed.
+    // Each volume has two replicas and needs both.
     site.fails(0);
     expect(site.told).toEqual(["0 0 down"]);
   });
 
-  it("are on every host where the store is spread", () => {
+  it("are on every host in a striped datastore", () => {
     const store = { layout: "spread", replicas: 2, placeOfHost: Int32Array.of(1, 0, 1), places: 2 } as const;
     const site = new VolumeSite({ hosts: hosts(3), store, disks: [100, 50] });
     expect(site.piecesOf(0)).toEqual([1, 0, 2]);
@@ -61,22 +64,23 @@ describe("pieces before time 0", () => {
   });
 });
 
-describe("availability", () => {
+describe("a volume", () => {
   const TWO_OF_THREE = { replicas: 2, witnesses: 1, need: 2, rebuildAfter: Infinity };
 
-  it("takes so many pieces, a copy among them", () => {
+  it("is available only with `need` replicas and witnesses, including a current replica", () => {
     const site = new VolumeSite({ hosts: hosts(3), store: TWO_OF_THREE, disks: [100] });
     site.fails(2);
     site.run(10).fails(1);
     site.run(20).returns(2);
     site.run(30).fails(0);
-    // The witness and a copy that missed what was written between 10 and 30 s do not suffice; nor does the witness alone.
+    // The witness and a replica that missed the writes from 10 to 30 s do not suffice, nor does the witness
+    // alone.
     site.run(40).returns(1);
     site.run(50).returns(0);
     expect(site.run(60).told).toEqual(["10 0 down", "20 0 up", "30 0 down", "50 0 up"]);
   });
 
-  it("counts what returns only when it is up to date", () => {
+  it("counts a returning replica only once it has resynchronized", () => {
     const store = { ...TWO_OF_THREE, resync: fixed(30) };
     const site = new VolumeSite({ hosts: hosts(3), store, disks: [100] });
     site.fails(0);
@@ -86,18 +90,18 @@ describe("availability", () => {
     expect(site.told).toEqual(["39 0 down", "40 0 up"]);
   });
 
-  it("does not need an update where nothing was written", () => {
+  it("needs no resynchronization of a replica that returns before anything was written", () => {
     const store = { ...TWO_OF_THREE, pause: fixed(5), resync: fixed(1000) };
     const site = new VolumeSite({ hosts: hosts(3), store, disks: [100] });
     site.fails(0);
     site.run(3).returns(0);
     site.fails(1);
-    // I/O goes on 5 s after the second loss, and would have after 5 s without it.
+    // I/O resumes 5 s after the second loss. Without that loss, it would have resumed at 5 s.
     site.run(20);
     expect(site.told).toEqual(["0 0 down", "8 0 up"]);
   });
 
-  it("pauses for the loss of a piece, but not when its host leaves for maintenance", () => {
+  it("pauses when a replica is lost, but not when its host goes into maintenance", () => {
     const store = { ...TWO_OF_THREE, pause: fixed(5) };
     const site = new VolumeSite({ hosts: hosts(3), store, disks: [100] });
     expect(site.volumes.canSpare(0)).toBe(true);
@@ -109,7 +113,7 @@ describe("availability", () => {
     expect(site.told).toEqual(["20 0 down", "25 0 up"]);
   });
 
-  it("takes a copy, however many witnesses there are", () => {
+  it("needs a replica, however many witnesses it has", () => {
     const store = { replicas: 2, witnesses: 2, need: 2, rebuildAfter: Infinity };
     const site = new VolumeSite({ hosts: hosts(4), store, disks: [100] });
     site.fails(0);
@@ -117,7 +121,7 @@ describe("availability", () => {
     expect(site.run(20).told).toEqual(["10 0 down"]);
   });
 
-  it("pauses no shorter because a host leaves for maintenance meanwhile", () => {
+  it("does not shorten a pause because another host goes into maintenance meanwhile", () => {
     const store = { replicas: 3, pause: fixed(5), rebuildAfter: Infinity };
     const site = new VolumeSite({ hosts: hosts(3), store, disks: [100] });
     site.fails(0);
@@ -125,7 +129,7 @@ describe("availability", () => {
     expect(site.run(20).told).toEqual(["0 0 down", "5 0 up"]);
   });
 
-  it("has no pause left over from before an outage", () => {
+  it("does not continue an earlier pause after an outage", () => {
     const site = new VolumeSite({
       hosts: hosts(3),
       store: { ...TWO_OF_THREE, pause: fixed(50) },
@@ -139,7 +143,7 @@ describe("availability", () => {
     expect(site.run(100).told).toEqual(["0 0 down", "20 0 up"]);
   });
 
-  it("can spare a host without pieces, and one whose volumes are down anyway", () => {
+  it("can spare a host that holds none of its replicas, or any host if it is down anyway", () => {
     const store = { rebuildAfter: Infinity };
     const site = new VolumeSite({ hosts: hosts(4), store, disks: [100] });
     site.fails(0);
@@ -149,11 +153,11 @@ describe("availability", () => {
   });
 });
 
-describe("work on hosts", () => {
+describe("host maintenance", () => {
   const WHOLE = { maintenance: "when-whole", resync: fixed(50), rebuildAfter: Infinity } as const;
   const among = [0, 1, 2, 3];
 
-  it("may not take the last current copy while others catch up, though the volume is not there yet", () => {
+  it("may not take the last current replica while others resynchronize, even if the volume is down", () => {
     const site = new VolumeSite({
       hosts: hosts(3),
       store: { replicas: 3, need: 2, resync: fixed(50), rebuildAfter: Infinity },
@@ -166,7 +170,7 @@ describe("work on hosts", () => {
     expect(site.volumes.canSpare(2)).toBe(false);
   });
 
-  it("leaves more time before a copy is rebuilt, if the store says so", () => {
+  it("delays a rebuild by `rebuildAfterWork` if that is longer than the usual delay", () => {
     const store = { rebuildAfter: 100, rebuildAfterWork: 300 };
     const rebuilt = (goes: (site: VolumeSite) => void, more = {}) => {
       const site = new VolumeSite({ hosts: hosts(3), store: { ...store, ...more }, disks: [10] });
@@ -174,13 +178,13 @@ describe("work on hosts", () => {
       site.run(1000);
       return site.rebuilt.map(([time]) => time);
     };
-    // 10 bytes at 10 bytes/s.
+    // The rebuild copies 10 bytes at 10 bytes/s.
     expect(rebuilt((site) => site.fails(0))).toEqual([101]);
     expect(rebuilt((site) => site.isTakenOut(0))).toEqual([301]);
     expect(rebuilt((site) => site.isTakenOut(0), { rebuildAfterWork: 50 })).toEqual([101]);
   });
 
-  it("waits while any copy is behind, that on the same host too", () => {
+  it("waits while any replica is stale, even one on the same host", () => {
     const site = new VolumeSite({ hosts: hosts(4), store: WHOLE, disks: [1] });
     const areWhole = () => among.map((host) => site.volumes.areWholeFor(host));
     expect(areWhole()).toEqual([true, true, true, true]);
@@ -192,12 +196,12 @@ describe("work on hosts", () => {
     expect(areWhole()).toEqual([true, true, true, true]);
   });
 
-  it("waits for no copy that the other hosts have taken over, nor for a host that is not there yet", () => {
+  it("does not wait for data that other hosts have taken over, nor for a host that has not joined yet", () => {
     const spread = { ...WHOLE, layout: "spread", rebuildAfter: 100 } as const;
     const site = new VolumeSite({ hosts: hosts(4), store: spread, disks: [40] });
     site.fails(0);
     site.run(90);
-    // What is missing in its own place is no reason to wait.
+    // Data that is missing in the host's own domain is no reason to wait.
     expect(among.map((host) => site.volumes.areWholeFor(host))).toEqual([true, false, false, false]);
     site.run(1000);
     expect(among.map((host) => site.volumes.areWholeFor(host))).toEqual([true, true, true, true]);
@@ -206,7 +210,7 @@ describe("work on hosts", () => {
   });
 });
 
-describe("a witness that has its place", () => {
+describe("a witness on a fixed host", () => {
   const store = {
     replicas: 2,
     witnesses: 1,
@@ -216,7 +220,7 @@ describe("a witness that has its place", () => {
     places: 3,
   } as const;
 
-  it("stays there, and no copy is put or rebuilt beside it", () => {
+  it("stays there, and no replica is placed or rebuilt on that host", () => {
     const site = new VolumeSite({ hosts: hosts(4), store, disks: [100, 100] });
     expect([site.piecesOf(0), site.piecesOf(1)]).toEqual([
       [0, 1, 3],
@@ -225,7 +229,8 @@ describe("a witness that has its place", () => {
     site.burns(3);
     site.run(200).fails(0);
     site.run(500);
-    // Both copies are needed without it: after 100 s two are rebuilt between the same hosts, at 5 bytes/s each.
+    // Without the witness both replicas are needed. After 100 s, two rebuilds run between the same hosts at 5
+    // bytes/s each.
     expect(site.told).toEqual(["200 0 down", "200 1 down", "320 0 up", "320 1 up"]);
     expect([site.piecesOf(0), site.piecesOf(1)]).toEqual([
       [2, 1, 3],
@@ -238,7 +243,7 @@ describe("rebuilds", () => {
   it.each([
     ["the networks", [80, 7, 100, 20, 40, 50]],
     ["what a host gives to them", [80, 1000, 1000, 1000, 1000, 1000]],
-  ])("share %s", (_, bandwidths) => {
+  ])("share the bandwidth as the oracle predicts, limited by %s", (_, bandwidths) => {
     const disks = [60, 100, 130, 75, 90, 210, 45, 160, 55, 140, 25, 110, 95, 180, 70, 85, 120];
     const cap = 12;
     const site = new VolumeSite({
@@ -266,10 +271,11 @@ describe("rebuilds", () => {
     });
   });
 
-  it("share a network with others that join and leave", () => {
+  it("share a link with other flows that start and end", () => {
     const site = new VolumeSite({ hosts: hosts(3), disks: [100] });
     site.fails(0);
-    // 10 bytes/s from 100 to 104 s, 5 bytes/s to 108 s, 10 bytes/s for the 40 bytes left.
+    // The rebuild copies 10 bytes/s from 100 to 104 s, 5 bytes/s until 108 s, and the last 40 bytes at 10
+    // bytes/s.
     site.run(104);
     site.links.join(2);
     site.run(108);
@@ -278,9 +284,9 @@ describe("rebuilds", () => {
     expect(site.rebuilt).toEqual([[112, 0, 2]]);
   });
 
-  it("wait for their turn at both ends, first come first served", () => {
+  it("queue for the per-host limit at both ends, first come, first served", () => {
     const store = { rebuildsPerHost: 1 };
-    // All on hosts 0 and 1; what is lost with 0 is read from 1.
+    // Volumes 0 and 2 are on hosts 0 and 1, so both rebuilds read from host 1 when host 0 is lost.
     const site = new VolumeSite({
       hosts: hosts(4),
       store: { ...store, placeOfHost: Int32Array.of(0, 1, 2, 3) },
@@ -299,7 +305,7 @@ describe("rebuilds", () => {
     ]);
   });
 
-  it("are read from the copies in turn, and from another one when that is lost", () => {
+  it("spread over the source replicas, and switch to another source if theirs is lost", () => {
     const store = { replicas: 3, rebuildsPerHost: 1 };
     const site = new VolumeSite({ hosts: hosts(6), store, disks: [100, 900, 100, 100] });
     expect([0, 2, 3].map((volume) => site.piecesOf(volume))).toEqual([
@@ -309,7 +315,8 @@ describe("rebuilds", () => {
     ]);
     site.links.join(1);
     site.fails(0);
-    // The first from 1, at half the rate, the second from 2, the third waits for 1, which has copied 5 bytes when it fails.
+    // The first rebuild reads from host 1 at half the rate, and the second from host 2. The third waits for
+    // host 1, which has copied 5 bytes when it fails.
     site.run(101).fails(1);
     site.run(200);
     expect(site.rebuilt.map(([time, volume]) => [time, volume])).toEqual([
@@ -319,16 +326,16 @@ describe("rebuilds", () => {
     ]);
   });
 
-  it("wait where the fewest do", () => {
+  it("queue at the source with the fewest waiting rebuilds", () => {
     const store = { replicas: 3, rebuildsPerHost: 1 };
     const site = new VolumeSite({ hosts: hosts(6), store, disks: [100, 900, 100, 100, 100] });
     site.fails(0);
     site.run(200);
-    // Two at a time, one from each host that has copies.
+    // Two rebuilds run at a time, one from each host that has replicas.
     expect(site.rebuilt.map(([time]) => time)).toEqual([110, 110, 120, 120]);
   });
 
-  it("begin anew on a host that was lost while nothing could be copied to it", () => {
+  it("start over if their target lost its disks while they had no source", () => {
     const site = new VolumeSite({ hosts: hosts(3), store: { rebuildAfter: 100 }, disks: [100] });
     site.fails(0);
     site.run(104).fails(1);
@@ -339,16 +346,16 @@ describe("rebuilds", () => {
     expect(site.rebuilt).toEqual([[130, 0, 2]]);
   });
 
-  it("go on from another copy when their source is lost", () => {
+  it("continue from another replica if their source is lost", () => {
     const site = new VolumeSite({ hosts: hosts(4), store: { replicas: 3, rebuildAfter: 100 }, disks: [100] });
     site.fails(0);
     site.run(104).fails(1);
-    // 40 bytes had been copied; the other lost piece has no place.
+    // The rebuild has copied 40 bytes at this point. The second lost replica has no target.
     site.run(1000);
     expect(site.rebuilt).toEqual([[110, 0, 3]]);
   });
 
-  it("start over on another host when their target is lost", () => {
+  it("start over on another host if their target is lost", () => {
     const site = new VolumeSite({ hosts: hosts(4), disks: [100] });
     site.fails(0);
     site.run(104).fails(2);
@@ -357,7 +364,7 @@ describe("rebuilds", () => {
     expect([...site.volumes.replicas.bytesOn]).toEqual([0, 100, 0, 100]);
   });
 
-  it("need a host without a piece of the volume, and wait for one", () => {
+  it("wait for a target that holds no replica of the volume", () => {
     const site = new VolumeSite({ hosts: hosts(3), disks: [100] });
     site.fails(2);
     site.fails(0);
@@ -366,7 +373,7 @@ describe("rebuilds", () => {
     expect(site.rebuilt).toEqual([[510, 0, 2]]);
   });
 
-  it("may be on a host at the place of the piece lost", () => {
+  it("may target another host in the domain of the lost replica", () => {
     const store = { placeOfHost: Int32Array.of(0, 0, 1), places: 2 };
     const site = new VolumeSite({ hosts: hosts(3), store, disks: [100] });
     site.fails(0);
@@ -374,15 +381,16 @@ describe("rebuilds", () => {
     expect(site.rebuilt).toEqual([[110, 0, 1]]);
   });
 
-  it("of a spread store are over all hosts left, and go on when one of them is lost", () => {
+  it("of a striped datastore use all remaining hosts, and continue if one of them is lost", () => {
     const store = { layout: "spread", replicas: 3, need: 1 } as const;
     const site = new VolumeSite({ hosts: hosts(6), store, disks: [200, 400] });
-    // A part of 300 bytes on each of 6 hosts; from 100 s on five hosts copy it at 50 bytes/s.
+    // Each of 6 hosts holds 300 bytes. From 100 s on, five hosts copy the lost share at 50 bytes/s in total.
     site.fails(0);
     site.run(102);
     expect(site.volumes.rebuilds.countAt(1)).toBe(1);
     site.fails(1);
-    // 200 bytes left, at 40 bytes/s: until 107 s. Then, from 202 s, 1,800 / 5 bytes at 40 bytes/s: 9 s.
+    // The remaining 200 bytes at 40 bytes/s take until 107 s. From 202 s, the second host's 1,800 / 5 bytes
+    // at 40 bytes/s take 9 s.
     site.run(106.9);
     expect(site.volumes.replicas.state[0]).not.toBe(ABSENT);
     site.run(107.1);
@@ -396,12 +404,12 @@ describe("rebuilds", () => {
     expect(site.volumes.replicas.state[0]).toBe(CURRENT);
   });
 
-  it("of a spread store go to a host that is back with new disks", () => {
+  it("of a striped datastore refill a host that returns with new disks", () => {
     const store = { layout: "spread", replicas: 3, need: 1 } as const;
     const site = new VolumeSite({ hosts: hosts(3), store, disks: [200] });
     site.burns(0);
     site.run(50).returns(0);
-    // 200 bytes at the 10 bytes/s of that host.
+    // The host receives 200 bytes over its link of 10 bytes/s.
     site.run(69.9);
     expect(site.volumes.replicas.serves(0)).toBe(false);
     site.run(70.1);
@@ -409,19 +417,19 @@ describe("rebuilds", () => {
   });
 });
 
-describe("loss of data", () => {
-  it("comes with the last disks that hold what was written last", () => {
+describe("data loss", () => {
+  it("occurs when the last current replica is destroyed, even if a stale one exists", () => {
     const site = new VolumeSite({ hosts: hosts(3), store: { rebuildAfter: Infinity }, disks: [100] });
     site.fails(0);
     site.run(10).burns(1);
     site.run(20).returns(0);
-    // Restored on the hosts there are: 0, and 2 instead of 1.
+    // The volume is restored onto the hosts that are up: host 0, and host 2 in place of host 1.
     site.run(2000);
     expect(site.told).toEqual(["10 0 down", "10 0 lost", "1010 0 up"]);
     expect(site.piecesOf(0)).toEqual([0, 2]);
   });
 
-  it("is made good when a host is there, with all pieces as soon as there are places", () => {
+  it("is repaired by a restore once one host is up, and all replicas follow as hosts return", () => {
     const site = new VolumeSite({ hosts: hosts(2), disks: [100] });
     site.burns(0);
     site.burns(1);
@@ -432,7 +440,7 @@ describe("loss of data", () => {
     expect([...site.volumes.replicas.state]).toEqual([CURRENT, CURRENT]);
   });
 
-  it("leaves pieces to be rebuilt for which there is no place", () => {
+  it("leaves the replicas that have no host at the restore to a later rebuild", () => {
     const site = new VolumeSite({ hosts: hosts(3), disks: [100] });
     site.burns(0);
     site.burns(1);
@@ -443,7 +451,7 @@ describe("loss of data", () => {
     expect(site.rebuilt).toEqual([[3010, 0, 2]]);
   });
 
-  it("does not come with all disks at one place", () => {
+  it("does not occur in a striped datastore if all destroyed disks are in one domain", () => {
     const store = {
       layout: "spread",
       replicas: 2,
@@ -454,7 +462,7 @@ describe("loss of data", () => {
     const site = new VolumeSite({ hosts: hosts(4), store, disks: [100] });
     site.burns(0);
     site.burns(1);
-    // Nor can what was there be rebuilt at the other place, which holds everything already.
+    // The lost data cannot be rebuilt in the other domain, which already holds a replica of everything.
     site.run(1000);
     expect(site.told).toEqual([]);
     expect([...site.volumes.replicas.state]).toEqual([EMPTY, EMPTY, CURRENT, CURRENT]);
@@ -462,7 +470,7 @@ describe("loss of data", () => {
     expect(site.told).toContain("1000 0 lost");
   });
 
-  it("takes all volumes of a spread store when as many places as copies are destroyed", () => {
+  it("affects all volumes of a striped datastore once as many domains as replicas are destroyed", () => {
     const store = { layout: "spread", replicas: 2, need: 1, rebuildAfterDiskLoss: 100 } as const;
     const site = new VolumeSite({ hosts: hosts(4), store, disks: [100, 100] });
     site.burns(3);
@@ -473,7 +481,7 @@ describe("loss of data", () => {
   });
 });
 
-describe("random failures", () => {
+describe("random host failures", () => {
   const store = fc.record({
     replicas: fc.integer({ min: 1, max: 3 }),
     witnesses: fc.integer({ min: 0, max: 2 }),
@@ -495,21 +503,21 @@ describe("random failures", () => {
   const site = fc.record({
     hosts: fc.integer({ min: 2, max: 6 }),
     perPlace: fc.constantFrom(1, 1, 2),
-    /** The last host only votes. */
+    /** Whether the last host holds only witnesses. */
     hasVoter: fc.boolean(),
     disks: fc.array(fc.constantFrom(0, 100, 700), { minLength: 1, maxLength: 6 }),
     store,
     steps: fc.array(step, { minLength: 5, maxLength: 60 }),
   });
 
-  type Given = typeof site extends fc.Arbitrary<infer T> ? T : never;
-  type Step = Given["steps"][number];
+  type SiteCase = typeof site extends fc.Arbitrary<infer T> ? T : never;
+  type Step = SiteCase["steps"][number];
 
-  function make({ hosts: count, perPlace, hasVoter, disks, store: chosen }: Given): VolumeSite {
+  function make({ hosts: count, perPlace, hasVoter, disks, store: chosen }: SiteCase): VolumeSite {
     const { replicas, layout } = chosen;
-    const voter = hasVoter && layout === "volumes" ? count - 1 : count;
-    const places = Math.ceil(voter / perPlace);
-    const witnesses = layout === "spread" ? 0 : voter < count ? 1 : chosen.witnesses;
+    const witnessHost = hasVoter && layout === "volumes" ? count - 1 : count;
+    const places = Math.ceil(witnessHost / perPlace);
+    const witnesses = layout === "spread" ? 0 : witnessHost < count ? 1 : chosen.witnesses;
     return new VolumeSite({
       hosts: hosts(count),
       disks,
@@ -517,9 +525,9 @@ describe("random failures", () => {
         ...chosen,
         witnesses,
         need: Math.min(chosen.need, replicas + witnesses, places),
-        ...(voter < count && { witnessAt: { kind: "host", index: voter } }),
+        ...(witnessHost < count && { witnessAt: { kind: "host", index: witnessHost } }),
         placeOfHost: Int32Array.from({ length: count }, (_, host) =>
-          host === voter ? -1 : Math.floor(host / perPlace),
+          host === witnessHost ? -1 : Math.floor(host / perPlace),
         ),
         places,
         pause: fixed(chosen.pause),
@@ -529,35 +537,35 @@ describe("random failures", () => {
     });
   }
 
-  function play(own: VolumeSite, steps: readonly Step[]): void {
-    const { hostPhase } = own.simulation.state;
+  function play(volumeSite: VolumeSite, steps: readonly Step[]): void {
+    const { hostPhase } = volumeSite.simulation.state;
     for (const { after, host, what } of steps) {
-      own.run(own.simulation.now + after);
+      volumeSite.run(volumeSite.simulation.now + after);
       const chosen = host % hostPhase.length;
-      if (what === "returns") own.returns(chosen);
+      if (what === "returns") volumeSite.returns(chosen);
       else if (hostPhase[chosen] === 0 || what === "burns")
-        own[what as "fails" | "burns" | "isTakenOut"](chosen);
-      own.check();
+        volumeSite[what as "fails" | "burns" | "isTakenOut"](chosen);
+      volumeSite.check();
     }
   }
 
-  it("break nothing, and all is well again when they have ended", () => {
+  it("violate no invariant, and every volume recovers fully afterward", () => {
     const seen = { lost: 0, rebuilt: 0, down: 0, pieces: 0 };
     fc.assert(
-      fc.property(site, (given) => {
-        const own = make(given);
-        play(own, given.steps);
-        for (let host = 0; host < given.hosts; host++) own.returns(host);
-        own.run(own.simulation.now + 1e6);
-        const { replicas } = own.volumes;
+      fc.property(site, (siteCase) => {
+        const volumeSite = make(siteCase);
+        play(volumeSite, siteCase.steps);
+        for (let host = 0; host < siteCase.hosts; host++) volumeSite.returns(host);
+        volumeSite.run(volumeSite.simulation.now + 1e6);
+        const { replicas } = volumeSite.volumes;
         expect([...replicas.state].every((state) => state === CURRENT)).toBe(true);
-        expect([...own.simulation.state.volumeDown].every((down) => down === 0)).toBe(true);
-        const bytes = [...replicas.bytesOn].reduce((sum, own) => sum + own, 0);
+        expect([...volumeSite.simulation.state.volumeDown].every((down) => down === 0)).toBe(true);
+        const bytes = [...replicas.bytesOn].reduce((sum, hostBytes) => sum + hostBytes, 0);
         const stored = [...replicas.hostOf.keys()].reduce((sum, piece) => sum + replicas.bytesOf(piece), 0);
-        if (given.store.layout === "volumes") expect(bytes).toBe(stored);
-        seen.lost += own.told.filter((what) => what.includes("lost")).length;
-        seen.down += own.told.filter((what) => what.includes("down")).length;
-        seen.rebuilt += own.rebuilt.length;
+        if (siteCase.store.layout === "volumes") expect(bytes).toBe(stored);
+        seen.lost += volumeSite.told.filter((what) => what.includes("lost")).length;
+        seen.down += volumeSite.told.filter((what) => what.includes("down")).length;
+        seen.rebuilt += volumeSite.rebuilt.length;
         seen.pieces += replicas.state.length;
       }),
       { seed: 20260719, numRuns: cases(200) },
@@ -565,19 +573,19 @@ describe("random failures", () => {
     for (const [what, count] of Object.entries(seen)) expect(count, what).toBeGreaterThan(100);
   });
 
-  it("happen again in the same way from a snapshot", () => {
+  it("replay identically from a snapshot", () => {
     fc.assert(
-      fc.property(site, (given) => {
-        const own = make(given);
-        const half = Math.floor(given.steps.length / 2);
-        play(own, given.steps.slice(0, half));
-        const snapshot = own.simulation.engine.arrays.snapshot();
-        const before = own.told.length;
-        play(own, given.steps.slice(half));
-        const first = own.told.splice(before);
-        own.simulation.engine.arrays.restore(snapshot);
-        play(own, given.steps.slice(half));
-        expect(own.told.splice(before)).toEqual(first);
+      fc.property(site, (siteCase) => {
+        const volumeSite = make(siteCase);
+        const half = Math.floor(siteCase.steps.length / 2);
+        play(volumeSite, siteCase.steps.slice(0, half));
+        const snapshot = volumeSite.simulation.engine.arrays.snapshot();
+        const before = volumeSite.told.length;
+        play(volumeSite, siteCase.steps.slice(half));
+        const first = volumeSite.told.splice(before);
+        volumeSite.simulation.engine.arrays.restore(snapshot);
+        play(volumeSite, siteCase.steps.slice(half));
+        expect(volumeSite.told.splice(before)).toEqual(first);
       }),
       { seed: 20260719, numRuns: cases(20) },
     );
