@@ -1,5 +1,6 @@
 import { writeFileSync } from "node:fs";
 import { expect, test } from "vitest";
+import { provedTest } from "../support/cases.ts";
 import { useTemporaryFolder } from "../support/temporary-folder.ts";
 import { plainSite } from "../unit/analysis/backtest/logs.ts";
 import { range } from "../unit/text/logs/prometheus.ts";
@@ -8,7 +9,7 @@ import { quorate, REPOSITORY, writeScenario } from "./quorate.ts";
 const inFolder = useTemporaryFolder();
 const EXAMPLE = ["examples/backtest/site.yaml", "examples/backtest/tickets.csv"];
 
-test("the example prints one screen with the verdict first, and exits with 99", async () => {
+provedTest("the example prints one screen with the verdict first, and exits with 99", async () => {
   const year = ["--from", "2025-01-01", "--until", "2026-01-01"];
   const { code, stdout, stderr } = await quorate(
     ["backtest", ...EXAMPLE, ...year, "-n", "400", "-q"],
@@ -36,34 +37,53 @@ services: {api: {needs: 1 of esx, failures: {outage: {${mtbf}, mttr: 1h}}}}
   expect(await quorate(["validate", "advised.yaml"], inFolder())).toMatchObject({ code: 0, stderr: "" });
 });
 
-test("the JSON is the same for any number of threads, and its mtbf is valid in a scenario", async () => {
-  writeScenario(inFolder("site.yaml"), plainSite("4d"));
-  writeFileSync(inFolder("up.json"), range({ "ESX01.example.com:9100": `1100${"1".repeat(90)}0011` }, 3600));
-  const run = (workers: string) =>
-    quorate(["backtest", "site.yaml", "up.json", "--json", "-q", "-n", "200", "-w", workers], inFolder());
-  const { code, stdout } = await run("1");
-  expect((await run("2")).stdout).toBe(stdout);
-  const { alarm, subjects } = JSON.parse(stdout);
-  expect([code, alarm]).toEqual([0, false]);
-  expect(subjects).toMatchObject([
-    { name: "hosts", parts: 1, figures: { failures: { had: 2 }, down_s: { had: 14_400 } } },
-  ]);
-  writeScenario(inFolder("fitted.yaml"), plainSite(subjects[0].mtbf));
-  expect((await quorate(["validate", "fitted.yaml"], inFolder())).code).toBe(0);
-});
+provedTest(
+  "the JSON is the same for any number of threads, and its mtbf is valid in a scenario",
+  async () => {
+    writeScenario(inFolder("site.yaml"), plainSite("4d"));
+    writeFileSync(
+      inFolder("up.json"),
+      range({ "ESX01.example.com:9100": `1100${"1".repeat(90)}0011` }, 3600),
+    );
+    const run = (workers: string) =>
+      quorate(["backtest", "site.yaml", "up.json", "--json", "-q", "-n", "200", "-w", workers], inFolder());
+    const { code, stdout } = await run("1");
+    expect((await run("2")).stdout).toBe(stdout);
+    const { alarm, subjects } = JSON.parse(stdout);
+    expect([code, alarm]).toEqual([0, false]);
+    expect(subjects).toMatchObject([
+      { name: "hosts", parts: 1, figures: { failures: { had: 2 }, down_s: { had: 14_400 } } },
+    ]);
+    writeScenario(inFolder("fitted.yaml"), plainSite(subjects[0].mtbf));
+    expect((await quorate(["validate", "fitted.yaml"], inFolder())).code).toBe(0);
+  },
+);
 
-test("with many subjects, one screen shows those with an alarm and suggests only a lower bound for an MTBF without failures", async () => {
-  const services = Array.from({ length: 6 }, (_, i) => `  one-${i + 1}: {needs: esx-0${i + 1}}\n`).join("");
-  writeScenario(inFolder("site.yaml"), plainSite("1y", services));
-  writeFileSync(inFolder("log.csv"), "host,start,end\nesx-01,2025-03-01 10:00,2025-03-01 11:00\n");
-  const options = ["--from", "2025-01-01", "--until", "2026-01-01", "--of", "hosts,services", "-n", "200", "-q"];
-  const { stdout } = await quorate(["backtest", "site.yaml", "log.csv", ...options], inFolder());
-  expect(stdout).toMatch(
-    /^host failures\n +count .* !.*\n[\s\S]*^all outages\n +count .* !.*\n[\s\S]*^7 more groups/m,
-  );
-  expect(stdout.trimEnd().split("\n").length).toBeLessThanOrEqual(24);
-  expect(stdout.replaceAll(/\s+/g, " ")).toContain("suggests an MTBF above 4.2y");
-});
+provedTest(
+  "with many subjects, one screen shows those with an alarm and suggests only a lower bound for an MTBF without failures",
+  async () => {
+    const services = Array.from({ length: 6 }, (_, i) => `  one-${i + 1}: {needs: esx-0${i + 1}}\n`).join("");
+    writeScenario(inFolder("site.yaml"), plainSite("1y", services));
+    writeFileSync(inFolder("log.csv"), "host,start,end\nesx-01,2025-03-01 10:00,2025-03-01 11:00\n");
+    const options = [
+      "--from",
+      "2025-01-01",
+      "--until",
+      "2026-01-01",
+      "--of",
+      "hosts,services",
+      "-n",
+      "200",
+      "-q",
+    ];
+    const { stdout } = await quorate(["backtest", "site.yaml", "log.csv", ...options], inFolder());
+    expect(stdout).toMatch(
+      /^host failures\n +count .* !.*\n[\s\S]*^all outages\n +count .* !.*\n[\s\S]*^7 more groups/m,
+    );
+    expect(stdout.trimEnd().split("\n").length).toBeLessThanOrEqual(24);
+    expect(stdout.replaceAll(/\s+/g, " ")).toContain("suggests an MTBF above 4.2y");
+  },
+);
 
 test.each<[string[], RegExp]>([
   [[EXAMPLE[0], "none.csv"], /^none\.csv:1:1 there is no such file/],

@@ -28,10 +28,13 @@ const compare = (...args: string[]) =>
   );
 /** Runs `quorate run` with the same options as `compare`. */
 const run = (...args: string[]) =>
-  quorate(["run", "--method", "plain", "-n", String(REPLICATIONS_PER_RUN), ...args, "-q", "--no-report"], inFolder());
+  quorate(
+    ["run", "--method", "plain", "-n", String(REPLICATIONS_PER_RUN), ...args, "-q", "--no-report"],
+    inFolder(),
+  );
 
 describe("quorate compare", () => {
-  it("compares a scenario with its variants and reports which is best", async () => {
+  provedTest("compares a scenario with its variants and reports which is best", async () => {
     const { code, stdout, stderr } = await compare(file(), "--out", "out", "-n", "200", "--full");
     expect(stderr).toBe("");
     expect(code).toBe(0);
@@ -43,7 +46,7 @@ describe("quorate compare", () => {
     );
   });
 
-  it("writes differences that match the tables of the variants", async () => {
+  provedTest("writes differences that match the tables of the variants", async () => {
     await compare(file(), "--out", "out");
     const rowsOf = async (variant: string) => {
       const { columns, names } = await readTable(inFolder("out", variant, REPLICATIONS.file), REPLICATIONS);
@@ -66,7 +69,7 @@ describe("quorate compare", () => {
     expect(columns.replications[matchingRows[0]]).toBe(REPLICATIONS_PER_RUN);
   });
 
-  it("stores each variant as a run that equals a standalone run and can be replayed", async () => {
+  provedTest("stores each variant as a run that equals a standalone run and can be replayed", async () => {
     const path = file();
     await compare(path, "--out", "out");
     await run(path, "--out", "alone");
@@ -83,7 +86,7 @@ describe("quorate compare", () => {
     expect(service.downtime_s).toBe(columns.downtime_s[row]);
   });
 
-  it("writes the same bytes with one thread as with two", async () => {
+  provedTest("writes the same bytes with one thread as with two", async () => {
     const path = file();
     await compare(path, "--out", "one", "--workers", "1");
     await compare(path, "--out", "two", "--workers", "2");
@@ -92,7 +95,7 @@ describe("quorate compare", () => {
     }
   });
 
-  it("compares several files and prints the whole result as JSON", async () => {
+  provedTest("compares several files and prints the whole result as JSON", async () => {
     const a = file(twoOfThree());
     const b = writeScenario(inFolder("b.yaml"), twoOfThree().replace("20h", "10h"));
     const { stdout, code } = await compare(a, b, "--json");
@@ -104,12 +107,12 @@ describe("quorate compare", () => {
     expect(runs.map(({ scenario }: { scenario: { name: string } }) => scenario.name)).toEqual(["small", "b"]);
   });
 
-  it("exits with 99 only when every variant misses its objective", async () => {
+  provedTest("exits with 99 only when every variant misses its objective", async () => {
     const text = VARIANTS.replace("99.9%", "99.9999%");
     expect((await compare(file(text), "--out", "out")).code).toBe(99);
   });
 
-  it("replaces an earlier comparison and removes variants that no longer exist", async () => {
+  provedTest("replaces an earlier comparison and removes variants that no longer exist", async () => {
     await compare(file(), "--out", "out", "-n", "3");
     const { stdout, code } = await compare(
       file(VARIANTS.replace("  same: {}\n", "")),
@@ -125,7 +128,7 @@ describe("quorate compare", () => {
     expect(existsSync(inFolder("out", "five", "run.json"))).toBe(true);
   });
 
-  it("keeps files that it did not write", async () => {
+  provedTest("keeps files that it did not write", async () => {
     await compare(file(), "--out", "out", "-n", "3");
     writeFileSync(inFolder("out", "same", "notes.txt"), "mine");
     await compare(file(VARIANTS.replace("  same: {}\n", "")), "--out", "out", "-n", "3");
@@ -154,20 +157,23 @@ describe("quorate compare", () => {
     expect(existsSync(inFolder("results"))).toBe(false);
   });
 
-  it("gives the same metrics for a variant as run --variant, which explain also accepts", async () => {
-    const path = file();
-    const { stdout } = await quorate(["explain", path, "--variant", "five"], inFolder());
-    expect(stdout).toMatch(/count +5 +set by you/);
-    await run(path, "--variant", "five", "-o", "five");
-    await compare(path, "--out", "out");
-    const metrics = (folder: string) => readFileSync(inFolder(folder, METRICS.file));
-    expect(metrics("five").equals(metrics("out/five"))).toBe(true);
-    const wrong = await run(path, "--variant", "six");
-    expect(wrong.code).toBe(2);
-    expect(wrong.stderr).toContain('no variant "six"; its variants are five, same');
-  });
+  provedTest(
+    "gives the same metrics for a variant as run --variant, which explain also accepts",
+    async () => {
+      const path = file();
+      const { stdout } = await quorate(["explain", path, "--variant", "five"], inFolder());
+      expect(stdout).toMatch(/count +5 +set by you/);
+      await run(path, "--variant", "five", "-o", "five");
+      await compare(path, "--out", "out");
+      const metrics = (folder: string) => readFileSync(inFolder(folder, METRICS.file));
+      expect(metrics("five").equals(metrics("out/five"))).toBe(true);
+      const wrong = await run(path, "--variant", "six");
+      expect(wrong.code).toBe(2);
+      expect(wrong.stderr).toContain('no variant "six"; its variants are five, same');
+    },
+  );
 
-  it("writes a folder for which replay lists the variants to choose from", async () => {
+  provedTest("writes a folder for which replay lists the variants to choose from", async () => {
     await compare(file(), "--out", "out", "-n", "2");
     const { code, stderr } = await quorate(["replay", "out", "--worst", "any"], inFolder());
     expect(code).toBe(2);

@@ -2,6 +2,7 @@
 import { execFileSync } from "node:child_process";
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { beforeEach, describe, expect, test } from "vitest";
+import { provedTest } from "../support/cases.ts";
 import { useTemporaryFolder } from "../support/temporary-folder.ts";
 import { hasProgram } from "../support/tools.ts";
 import { PROGRAM, quorate, twoOfThree, writeScenario } from "./quorate.ts";
@@ -114,7 +115,7 @@ describe.each(["bash", "zsh", "fish"] as const)("in %s", (shell) => {
     expect(run(shell, ["-n", "script"])).toEqual([]);
   });
 
-  test("commands, options and names are completed, and files only where they belong", () => {
+  provedTest("commands, options and names are completed, and files only where they belong", () => {
     const expected = [
       ...COMPLETED,
       ...COMPLETED_FILES.map(([line, word]) => [line, shell === "bash" ? FILES : word]),
@@ -123,7 +124,7 @@ describe.each(["bash", "zsh", "fish"] as const)("in %s", (shell) => {
     expect(expected.map(([line], i) => [line, words[i]])).toEqual(expected);
   });
 
-  test("an option's value is completed after =", () => {
+  provedTest("an option's value is completed after =", () => {
     const [word] = complete(["quorate init --platform=nut"]);
     expect(word).toBe(shell === "bash" ? "nutanix" : "--platform=nutanix");
   });

@@ -3,6 +3,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { readTable } from "../../src/storage/read-table.ts";
 import { CONTINGENCIES } from "../../src/tables/tables.ts";
+import { provedTest } from "../support/cases.ts";
 import { useTemporaryFolder } from "../support/temporary-folder.ts";
 import { quorate, twoOfThree, writeScenario } from "./quorate.ts";
 
@@ -26,7 +27,7 @@ const RACKS = JSON.stringify({
   services: { "key value": { quorum: { etcd: "prod" } }, any: { needs: "1 of prod" } },
 });
 
-test("prints the number of sets by outcome and the minimal cut sets of each service", async () => {
+provedTest("prints the number of sets by outcome and the minimal cut sets of each service", async () => {
   writeFileSync(inFolder("small.yaml"), RACKS);
   const { code, stdout, stderr } = await quorate(
     ["contingency", "small.yaml", "-q", "-w", "1", "-o", "out"],
@@ -70,7 +71,7 @@ All sets that cause an outage: out/contingencies.arrow
   expect(election).toMatch(/^[1-5]\.\d s$/);
 });
 
-test("writes the same table whatever the number of workers", async () => {
+provedTest("writes the same table whatever the number of workers", async () => {
   writeFileSync(inFolder("small.yaml"), RACKS);
   const tables: Buffer[] = [];
   for (const workers of ["1", "2", "3"]) {
@@ -171,7 +172,7 @@ test("tests only smaller sets if there are fewer components than --size", async 
   expect(stdout).not.toContain("N-2");
 });
 
-test("warns that uncertain parameters are not sampled", async () => {
+provedTest("warns that uncertain parameters are not sampled", async () => {
   writeFileSync(inFolder("small.yaml"), twoOfThree().replace("1000h", "{unknown: 500h..2000h}"));
   const { stdout } = await quorate(["contingency", "small.yaml", "-q", "-w", "1"], inFolder());
   expect(stdout).toContain("! Uncertain parameters are fixed at their medians");

@@ -16,62 +16,70 @@ interface Bounds {
   readonly upper: number;
 }
 
-test("the intervals for the example log contain the true parameters, and the fitted fragment runs", async () => {
-  const args = ["fit", EXAMPLE, ...WINDOW, "--json", "--fragment", "fragment.yaml"];
-  const { code, stdout, stderr } = await quorate(args, inFolder());
-  expect(stderr).toBe("");
-  expect(code).toBe(0);
-  const { quantities, fragment } = JSON.parse(stdout);
-  const [lifetime, repair] = quantities;
-  expect(lifetime).toMatchObject({ quantity: "lifetime", verdict: "fits", take: "weibull" });
-  expect(repair).toMatchObject({ quantity: "repair", verdict: "fits", take: "lognormal" });
-  const within = (value: number, { lower, upper }: Bounds) => {
-    expect(lower).toBeLessThan(value);
-    expect(upper).toBeGreaterThan(value);
-  };
-  within(0.7, lifetime.families[0].estimates.shape);
-  within(120 * 86_400, lifetime.families[0].estimates.mean_s);
-  within(1.2, repair.families[0].estimates.sigma);
-  within(7200, repair.families[0].estimates.median_s);
-  expect(
-    lifetime.families.map(({ weight }: { weight: number }) => weight).reduce((a: number, b: number) => a + b),
-  ).toBeCloseTo(1, 9);
-  expect(lifetime.families[0].goodness_of_fit.simulations).toBe(999);
+provedTest(
+  "the intervals for the example log contain the true parameters, and the fitted fragment runs",
+  async () => {
+    const args = ["fit", EXAMPLE, ...WINDOW, "--json", "--fragment", "fragment.yaml"];
+    const { code, stdout, stderr } = await quorate(args, inFolder());
+    expect(stderr).toBe("");
+    expect(code).toBe(0);
+    const { quantities, fragment } = JSON.parse(stdout);
+    const [lifetime, repair] = quantities;
+    expect(lifetime).toMatchObject({ quantity: "lifetime", verdict: "fits", take: "weibull" });
+    expect(repair).toMatchObject({ quantity: "repair", verdict: "fits", take: "lognormal" });
+    const within = (value: number, { lower, upper }: Bounds) => {
+      expect(lower).toBeLessThan(value);
+      expect(upper).toBeGreaterThan(value);
+    };
+    within(0.7, lifetime.families[0].estimates.shape);
+    within(120 * 86_400, lifetime.families[0].estimates.mean_s);
+    within(1.2, repair.families[0].estimates.sigma);
+    within(7200, repair.families[0].estimates.median_s);
+    expect(
+      lifetime.families
+        .map(({ weight }: { weight: number }) => weight)
+        .reduce((a: number, b: number) => a + b),
+    ).toBeCloseTo(1, 9);
+    expect(lifetime.families[0].goodness_of_fit.simulations).toBe(999);
 
-  const text = readFileSync(inFolder("fragment.yaml"), "utf8");
-  expect(text).toMatch(/^# Fitted by quorate fit to /);
-  expect(parse(text)).toEqual(parse(fragment));
-  const pasted = text.replaceAll(/^(?=.)/gm, "            ");
-  const scenario = `clusters:\n  site:\n    platform: plain\n    hosts:\n      host:\n        failures:\n          crash:\n${pasted}services:\n  s: {needs: site}\n`;
-  const run = await quorate(
-    ["run", writeScenario(inFolder("t.yaml"), scenario), "-n", "3", "--method", "plain", "-q"],
-    inFolder(),
-  );
-  expect(run.stderr).toBe("");
-  expect(run.code).toBe(0);
-});
+    const text = readFileSync(inFolder("fragment.yaml"), "utf8");
+    expect(text).toMatch(/^# Fitted by quorate fit to /);
+    expect(parse(text)).toEqual(parse(fragment));
+    const pasted = text.replaceAll(/^(?=.)/gm, "            ");
+    const scenario = `clusters:\n  site:\n    platform: plain\n    hosts:\n      host:\n        failures:\n          crash:\n${pasted}services:\n  s: {needs: site}\n`;
+    const run = await quorate(
+      ["run", writeScenario(inFolder("t.yaml"), scenario), "-n", "3", "--method", "plain", "-q"],
+      inFolder(),
+    );
+    expect(run.stderr).toBe("");
+    expect(run.code).toBe(0);
+  },
+);
 
-test("the text output has sentences, tables, plots and a fragment, fits the terminal, and is colored only on request", async () => {
-  const { code, stdout } = await quorate(["fit", EXAMPLE, ...WINDOW, "--simulations", "19"], inFolder());
-  expect(code).toBe(0);
-  expect(stdout).toContain("The Weibull distribution fits best");
-  expect(stdout).toMatch(/Weibull shape +0\.\d+ \(0\.\d+ … 0\.\d+\)/);
-  expect(stdout).toMatch(/lognormal median +[\d.]+ h \(/);
-  expect(stdout).toMatch(/100 % ┤[█▓░]/);
-  expect(stdout).toContain("19 bootstrap samples");
-  expect(stdout).toMatch(
-    /in your scenario:\n\n {2}lifetime: \{weibull: .*\n {2}renewed: repair\n {2}repair: \{median: /,
-  );
-  expect(Math.max(...stdout.split("\n").map((line) => line.length))).toBeLessThanOrEqual(80);
-  expect(stdout).not.toContain("\u001b");
-  const colored = await quorate(["fit", EXAMPLE, "--simulations", "19"], inFolder(), { FORCE_COLOR: "1" });
-  expect(colored.stdout).toContain("\u001b");
-  const plain = await quorate(["fit", EXAMPLE, "--simulations", "19"], inFolder(), {
-    FORCE_COLOR: "1",
-    NO_COLOR: "1",
-  });
-  expect(plain.stdout).not.toContain("\u001b");
-});
+provedTest(
+  "the text output has sentences, tables, plots and a fragment, fits the terminal, and is colored only on request",
+  async () => {
+    const { code, stdout } = await quorate(["fit", EXAMPLE, ...WINDOW, "--simulations", "19"], inFolder());
+    expect(code).toBe(0);
+    expect(stdout).toContain("The Weibull distribution fits best");
+    expect(stdout).toMatch(/Weibull shape +0\.\d+ \(0\.\d+ … 0\.\d+\)/);
+    expect(stdout).toMatch(/lognormal median +[\d.]+ h \(/);
+    expect(stdout).toMatch(/100 % ┤[█▓░]/);
+    expect(stdout).toContain("19 bootstrap samples");
+    expect(stdout).toMatch(
+      /in your scenario:\n\n {2}lifetime: \{weibull: .*\n {2}renewed: repair\n {2}repair: \{median: /,
+    );
+    expect(Math.max(...stdout.split("\n").map((line) => line.length))).toBeLessThanOrEqual(80);
+    expect(stdout).not.toContain("\u001b");
+    const colored = await quorate(["fit", EXAMPLE, "--simulations", "19"], inFolder(), { FORCE_COLOR: "1" });
+    expect(colored.stdout).toContain("\u001b");
+    const plain = await quorate(["fit", EXAMPLE, "--simulations", "19"], inFolder(), {
+      FORCE_COLOR: "1",
+      NO_COLOR: "1",
+    });
+    expect(plain.stdout).not.toContain("\u001b");
+  },
+);
 
 test("reads a UTF-16 export from PowerShell and matches it to the hosts of a scenario", async () => {
   const tickets = readFileSync(`${REPOSITORY}/examples/backtest/tickets.csv`, "utf8").replaceAll(
@@ -96,7 +104,7 @@ test("reads a UTF-16 export from PowerShell and matches it to the hosts of a sce
   );
 });
 
-test("the same seed gives the same bytes", async () => {
+provedTest("the same seed gives the same bytes", async () => {
   const run = async (seed: string) =>
     (await quorate(["fit", EXAMPLE, "--seed", seed, "--simulations", "19", "--json"], inFolder())).stdout;
   const first = await run("7");

@@ -36,7 +36,7 @@ const THRESHOLDS = [
   ["{availability: 99.99%, longest: 45m, years: 57%}", "{availability: 99.99%, longest: 45m, years: 63%}"],
 ];
 
-test.each([[["-n", "20"]], [["-n", "8000", "--method", "plain"]]])(
+provedTest.each([[["-n", "20"]], [["-n", "8000", "--method", "plain"]]])(
   "every kind of threshold is met just below its exact value and missed just above, with %o",
   async (options) => {
     for (const [side, verdict, exit] of [
@@ -56,7 +56,7 @@ test.each([[["-n", "20"]], [["-n", "8000", "--method", "plain"]]])(
   },
 );
 
-test("one missed objective among several fails the run and is named", async () => {
+provedTest("one missed objective among several fails the run and is named", async () => {
   const { code, stdout } = await gate("[99.9%, {longest: 1h, years: 95%}]", "--method", "plain");
   expect(code).toBe(99);
   expect(stdout.replace(/\s+/g, " ")).toMatch(
@@ -64,7 +64,7 @@ test("one missed objective among several fails the run and is named", async () =
   );
 });
 
-test("an undecided objective passes, unless --fail-on undecided is given", async () => {
+provedTest("an undecided objective passes, unless --fail-on undecided is given", async () => {
   const few = ["-n", "25", "--method", "plain"];
   expect((await gate("99.9878%", ...few)).code).toBe(0);
   expect((await gate("99.9878%", ...few, "--fail-on", "undecided")).code).toBe(99);

@@ -2,13 +2,14 @@ import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { PLATFORM_NAMES } from "../../src/catalog/platforms/index.ts";
 import { listed } from "../../src/text/nearest.ts";
+import { provedTest } from "../support/cases.ts";
 import { useTemporaryFolder } from "../support/temporary-folder.ts";
 import { quorate } from "./quorate.ts";
 
 const inFolder = useTemporaryFolder();
 const init = (...args: string[]) => quorate(["init", ...args], inFolder());
 
-test("writes a scenario and suggests commands for it that work", async () => {
+provedTest("writes a scenario and suggests commands for it that work", async () => {
   const { code, stdout, stderr } = await init("berlin site.yaml", "--platform", "kind");
   expect([code, stderr]).toEqual([0, ""]);
   const commands = [...stdout.matchAll(/^ {2}quorate (.*)$/gm)].map(([, words]) => words);

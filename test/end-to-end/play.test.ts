@@ -29,15 +29,18 @@ async function page(...args: string[]) {
   return { stdout, text, document, opening: openings[0] };
 }
 
-test("the page contains the scenario but not its path, and shows the site without JavaScript", async () => {
-  const { stdout, text, document, opening } = await page(inFolder("site.yaml"));
-  expect(stdout).toContain("! Single point of failure: if rack-1 fails, most is still down 1 h later.");
-  expect(opening.written.text).toBe(SITE);
-  expect(text).not.toContain(inFolder());
-  expect(document.querySelector("h1")!.textContent).toBe("</script><!-- <b>");
-  expect(document.querySelectorAll(".box .host")).toHaveLength(3);
-  expect((await page("site.yaml")).text).toBe(text);
-});
+provedTest(
+  "the page contains the scenario but not its path, and shows the site without JavaScript",
+  async () => {
+    const { stdout, text, document, opening } = await page(inFolder("site.yaml"));
+    expect(stdout).toContain("! Single point of failure: if rack-1 fails, most is still down 1 h later.");
+    expect(opening.written.text).toBe(SITE);
+    expect(text).not.toContain(inFolder());
+    expect(document.querySelector("h1")!.textContent).toBe("</script><!-- <b>");
+    expect(document.querySelectorAll(".box .host")).toHaveLength(3);
+    expect((await page("site.yaml")).text).toBe(text);
+  },
+);
 
 test("--at shows the state at the given time", async () => {
   const { stdout, document } = await page("site.yaml", "--variant", "lost", "--at", "2d");
@@ -53,7 +56,9 @@ provedTest(
     expect(history.branch).toBeDefined();
     const simulator = new PlaygroundSimulator(written);
     simulator.begin(history);
-    const outage = new IncidentNarrative(simulator.record(0, Infinity).events).outages.find(({ from }) => from > at)!;
+    const outage = new IncidentNarrative(simulator.record(0, Infinity).events).outages.find(
+      ({ from }) => from > at,
+    )!;
     const { stdout } = await quorate(["replay", "run", "--worst", "most", "--json"], inFolder());
     expect(outage.from).toBeCloseTo(at + 2, 6);
     expect(stdout).toContain(String(outage.to - outage.from));
@@ -70,7 +75,7 @@ test("without --out, the page is opened in the browser", async () => {
   );
 });
 
-test.each([
+provedTest.each([
   [[], "missing required argument"],
   [["site.yaml", "nowhere.yaml"], "nowhere.yaml:1:1"],
   [["site.yaml", "--at", "3y"], "ends after 365 d"],

@@ -1,5 +1,6 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { expect, test } from "vitest";
+import { provedTest } from "../support/cases.ts";
 import { useTemporaryFolder } from "../support/temporary-folder.ts";
 import { quorate, REPOSITORY, writeScenario } from "./quorate.ts";
 
@@ -18,16 +19,19 @@ test("the scenario in the README runs", async () => {
   expect([0, 99]).toContain(code);
 });
 
-test("the sample output is what `npm start` prints, on one screen (UPDATE_ANSWERS=1 regenerates it)", async () => {
-  const { stdout } = await quorate(
-    ["run", `${REPOSITORY}/scenarios/opencenter-vsphere.yaml`, "-q"],
-    inFolder(),
-  );
-  const shown = readme.replace(/(?<=:\n\n```\n)[\s\S]*?(?=```)/, () => stdout);
-  expect(shown).toContain(stdout);
-  const lines = stdout.trimEnd().split("\n");
-  expect(lines.length).toBeLessThanOrEqual(27);
-  expect(lines.filter(({ length }) => length > 80)).toEqual([]);
-  if (process.env.UPDATE_ANSWERS !== undefined) writeFileSync(`${REPOSITORY}/README.md`, shown);
-  else expect(readme).toBe(shown);
-});
+provedTest(
+  "the sample output is what `npm start` prints, on one screen (UPDATE_ANSWERS=1 regenerates it)",
+  async () => {
+    const { stdout } = await quorate(
+      ["run", `${REPOSITORY}/scenarios/opencenter-vsphere.yaml`, "-q"],
+      inFolder(),
+    );
+    const shown = readme.replace(/(?<=:\n\n```\n)[\s\S]*?(?=```)/, () => stdout);
+    expect(shown).toContain(stdout);
+    const lines = stdout.trimEnd().split("\n");
+    expect(lines.length).toBeLessThanOrEqual(27);
+    expect(lines.filter(({ length }) => length > 80)).toEqual([]);
+    if (process.env.UPDATE_ANSWERS !== undefined) writeFileSync(`${REPOSITORY}/README.md`, shown);
+    else expect(readme).toBe(shown);
+  },
+);

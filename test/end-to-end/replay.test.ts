@@ -47,91 +47,103 @@ async function run(...args: string[]): Promise<string> {
 }
 
 describe("replaying a run", () => {
-  test.each([[[]], [["--horizon", "300d"]]])("reproduces the outages in its tables, for the run options %j", async (args) => {
-    const folder = await run(...args);
-    const { columns, names, rows } = await readTable(`${folder}/${OUTAGES.file}`, OUTAGES);
-    let seen = 0;
-    for (const replication of [0, 5, 11]) {
-      const { outages, seed, horizon_s } = await asJson(folder, "-k", String(replication));
-      expect(seed).toBe("a seed");
-      expect(horizon_s).toBe(args.length === 0 ? 2 * 365 * 86_400 : 300 * 86_400);
-      const replicationRows = Array.from({ length: rows }, (_, row) => row).filter(
-        (row) => columns.replication[row] === replication,
-      );
-      seen += replicationRows.length;
-      const replayed = outages.map((outage: Record<string, unknown>) =>
-        [outage.service, outage.start_s, outage.duration_s, outage.incident, outage.censored].join(" "),
-      );
-      const written = replicationRows.map((row) =>
-        [
-          names.service[columns.service[row]],
-          columns.start_s[row],
-          columns.duration_s[row],
-          columns.incident[row],
-          columns.censored[row] === 1,
-        ].join(" "),
-      );
-      expect(replayed.sort()).toEqual(written.sort());
-    }
-    expect(seen).toBeGreaterThan(1);
-  });
+  provedTest.each([[[]], [["--horizon", "300d"]]])(
+    "reproduces the outages in its tables, for the run options %j",
+    async (args) => {
+      const folder = await run(...args);
+      const { columns, names, rows } = await readTable(`${folder}/${OUTAGES.file}`, OUTAGES);
+      let seen = 0;
+      for (const replication of [0, 5, 11]) {
+        const { outages, seed, horizon_s } = await asJson(folder, "-k", String(replication));
+        expect(seed).toBe("a seed");
+        expect(horizon_s).toBe(args.length === 0 ? 2 * 365 * 86_400 : 300 * 86_400);
+        const replicationRows = Array.from({ length: rows }, (_, row) => row).filter(
+          (row) => columns.replication[row] === replication,
+        );
+        seen += replicationRows.length;
+        const replayed = outages.map((outage: Record<string, unknown>) =>
+          [outage.service, outage.start_s, outage.duration_s, outage.incident, outage.censored].join(" "),
+        );
+        const written = replicationRows.map((row) =>
+          [
+            names.service[columns.service[row]],
+            columns.start_s[row],
+            columns.duration_s[row],
+            columns.incident[row],
+            columns.censored[row] === 1,
+          ].join(" "),
+        );
+        expect(replayed.sort()).toEqual(written.sort());
+      }
+      expect(seen).toBeGreaterThan(1);
+    },
+  );
 
-  test("needs only the scenario and seed, works for any replication number, and matches replaying the scenario file", async () => {
-    const folder = await run();
-    const bare = inFolder("bare");
-    mkdirSync(bare);
-    for (const file of ["run.json", "scenario.yaml", "SHA256SUMS"]) {
-      writeFileSync(`${bare}/${file}`, readFileSync(`${folder}/${file}`));
-    }
-    const fromRun = await replay(bare, "-k", "123456");
-    const fromFile = await replay("small.yaml", "-k", "123456", "--seed", "a seed");
-    expect(fromRun.code).toBe(0);
-    expect(fromRun.stdout).toBe(fromFile.stdout);
-  });
+  provedTest(
+    "needs only the scenario and seed, works for any replication number, and matches replaying the scenario file",
+    async () => {
+      const folder = await run();
+      const bare = inFolder("bare");
+      mkdirSync(bare);
+      for (const file of ["run.json", "scenario.yaml", "SHA256SUMS"]) {
+        writeFileSync(`${bare}/${file}`, readFileSync(`${folder}/${file}`));
+      }
+      const fromRun = await replay(bare, "-k", "123456");
+      const fromFile = await replay("small.yaml", "-k", "123456", "--seed", "a seed");
+      expect(fromRun.code).toBe(0);
+      expect(fromRun.stdout).toBe(fromFile.stdout);
+    },
+  );
 
-  test("fails with one message if the seed, the scenario or run.json does not match the run", async () => {
-    const folder = await run();
-    const seed = await replay(folder, "-k", "1", "--seed", "b");
-    expect(seed.stderr).toContain("was run with seed a seed");
-    writeFileSync(`${folder}/scenario.yaml`, `${readFileSync(`${folder}/scenario.yaml`, "utf8")}\n`);
-    const changed = await replay(folder, "-k", "1");
-    expect(changed.stderr).toContain("scenario.yaml does not match the scenario hash");
-    writeFileSync(`${folder}/run.json`, '{"version": 1}');
-    const damaged = await replay(folder, "-k", "1");
-    expect(damaged.stderr).toContain("run.json is damaged");
-    const none = await replay(inFolder(), "-k", "1");
-    expect(none.stderr).toContain("contains several runs; specify one, such as");
-    for (const { code, stdout, stderr } of [seed, changed, damaged, none]) {
-      expect(code).toBe(2);
-      expect(stdout).toBe("");
-      expect(stderr.trim().split("\n").length).toBe(1);
-    }
-  });
+  provedTest(
+    "fails with one message if the seed, the scenario or run.json does not match the run",
+    async () => {
+      const folder = await run();
+      const seed = await replay(folder, "-k", "1", "--seed", "b");
+      expect(seed.stderr).toContain("was run with seed a seed");
+      writeFileSync(`${folder}/scenario.yaml`, `${readFileSync(`${folder}/scenario.yaml`, "utf8")}\n`);
+      const changed = await replay(folder, "-k", "1");
+      expect(changed.stderr).toContain("scenario.yaml does not match the scenario hash");
+      writeFileSync(`${folder}/run.json`, '{"version": 1}');
+      const damaged = await replay(folder, "-k", "1");
+      expect(damaged.stderr).toContain("run.json is damaged");
+      const none = await replay(inFolder(), "-k", "1");
+      expect(none.stderr).toContain("contains several runs; specify one, such as");
+      for (const { code, stdout, stderr } of [seed, changed, damaged, none]) {
+        expect(code).toBe(2);
+        expect(stdout).toBe("");
+        expect(stderr.trim().split("\n").length).toBe(1);
+      }
+    },
+  );
 });
 
 describe("--worst", () => {
-  test("selects the replication with the most downtime, whether from a run or from the scenario file", async () => {
-    const folder = await run("-n", "200", "--seed", "1");
-    const { columns, names, rows } = await readTable(`${folder}/${REPLICATIONS.file}`, REPLICATIONS);
-    const service = names.service.indexOf("two-of-three");
-    let worst = -1;
-    let downtime = 0;
-    for (let row = 0; row < rows; row++) {
-      if (columns.service[row] !== service || columns.downtime_s[row] <= downtime) continue;
-      worst = columns.replication[row];
-      downtime = columns.downtime_s[row];
-    }
-    const fromRun = await asJson(folder, "--worst", "two-of-three");
-    expect(fromRun.replication).toBe(worst);
-    expect(fromRun.services[0]).toMatchObject({ service: "two-of-three", downtime_s: downtime });
-    const fromFile = await asJson("small.yaml", "--worst", "two-of-three", "-q");
-    expect(fromFile).toEqual({ ...fromRun, run: null });
-    expect(fromRun.outages.every((outage: { service: string }) => outage.service === "two-of-three")).toBe(
-      true,
-    );
-  });
+  provedTest(
+    "selects the replication with the most downtime, whether from a run or from the scenario file",
+    async () => {
+      const folder = await run("-n", "200", "--seed", "1");
+      const { columns, names, rows } = await readTable(`${folder}/${REPLICATIONS.file}`, REPLICATIONS);
+      const service = names.service.indexOf("two-of-three");
+      let worst = -1;
+      let downtime = 0;
+      for (let row = 0; row < rows; row++) {
+        if (columns.service[row] !== service || columns.downtime_s[row] <= downtime) continue;
+        worst = columns.replication[row];
+        downtime = columns.downtime_s[row];
+      }
+      const fromRun = await asJson(folder, "--worst", "two-of-three");
+      expect(fromRun.replication).toBe(worst);
+      expect(fromRun.services[0]).toMatchObject({ service: "two-of-three", downtime_s: downtime });
+      const fromFile = await asJson("small.yaml", "--worst", "two-of-three", "-q");
+      expect(fromFile).toEqual({ ...fromRun, run: null });
+      expect(fromRun.outages.every((outage: { service: string }) => outage.service === "two-of-three")).toBe(
+        true,
+      );
+    },
+  );
 
-  test("exits with 2 for a service that was never down", async () => {
+  provedTest("exits with 2 for a service that was never down", async () => {
     const file = writeScenario(inFolder("small.yaml"), twoOfThree().replace("1000h", "100000y"));
     const { code, stderr } = await replay(file, "--worst", "any", "-q");
     expect(stderr).toContain("any had no outage in 200 replications");
@@ -173,7 +185,7 @@ describe("replay", () => {
     );
   });
 
-  test("fits 80 columns, has no colors in a pipe, and honors FORCE_COLOR and NO_COLOR", async () => {
+  provedTest("fits 80 columns, has no colors in a pipe, and honors FORCE_COLOR and NO_COLOR", async () => {
     const file = `${REPOSITORY}/scenarios/harvester-two-nodes.yaml`;
     const { stdout } = await replay(file, "-k", "3");
     expect(Math.max(...stdout.split("\n").map((line) => line.length))).toBeLessThanOrEqual(80);
@@ -185,7 +197,7 @@ describe("replay", () => {
     expect(refused.stdout).toBe(stdout);
   });
 
-  test("filters the timeline by incident, component, time and service", async () => {
+  provedTest("filters the timeline by incident, component, time and service", async () => {
     const file = `${REPOSITORY}/scenarios/same-workload.yaml`;
     const all = await asJson(file, "-k", "0", "--all");
     const events = (replayed: { timeline: unknown[] }) => replayed.timeline;
@@ -299,7 +311,7 @@ describe("timeline.arrow", () => {
   });
 });
 
-test("docs/guides/investigate.md shows the actual output of replay", async () => {
+provedTest("docs/guides/investigate.md shows the actual output of replay", async () => {
   const path = `${REPOSITORY}/docs/guides/investigate.md`;
   const text = readFileSync(path, "utf8");
   const [, command] = /\n {4}quorate (replay .*)\n/.exec(text) ?? [];

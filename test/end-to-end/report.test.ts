@@ -13,6 +13,7 @@ import { join } from "node:path";
 import { parseHTML } from "linkedom";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { completeFolder } from "../../src/storage/folder/checksums.ts";
+import { provedTest } from "../support/cases.ts";
 import { quorate, twoOfThree, writeScenario } from "./quorate.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "quorate-report-"));
@@ -48,7 +49,7 @@ describe("quorate report", () => {
     );
   });
 
-  test("shows a command that reproduces the same tables", async () => {
+  provedTest("shows a command that reproduces the same tables", async () => {
     const { document } = parseHTML(readFileSync(inFolder("run", "report.html"), "utf8"));
     const command = document.querySelector("#reproduce-content pre")?.textContent ?? "";
     expect(command).toMatch(/^quorate run scenario\.yaml /);
@@ -63,7 +64,7 @@ describe("quorate report", () => {
     }
   });
 
-  test("shows the conclusion of a comparison, followed by a full report for each variant", async () => {
+  provedTest("shows the conclusion of a comparison, followed by a full report for each variant", async () => {
     const text = `${twoOfThree()}variants:\n  four:\n    clusters.site.hosts.host.count: 4\n`;
     writeScenario(inFolder("small.yaml"), text);
     await quorate(["compare", "small.yaml", "-n", "30", "--method", "plain", "-o", "compared", "-q"], folder);

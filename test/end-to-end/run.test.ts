@@ -8,7 +8,15 @@ import { provedTest } from "../support/cases.ts";
 import { useTemporaryFolder } from "../support/temporary-folder.ts";
 import { hasPolars, readWithPolars } from "../unit/storage/polars.ts";
 import { resultIn } from "./endurance/folders.ts";
-import { finished, quorate, REPOSITORY, checkpointWritten, start, twoOfThree, writeScenario } from "./quorate.ts";
+import {
+  checkpointWritten,
+  finished,
+  quorate,
+  REPOSITORY,
+  start,
+  twoOfThree,
+  writeScenario,
+} from "./quorate.ts";
 
 const inFolder = useTemporaryFolder();
 const runFile = (folder: string) => JSON.parse(readFileSync(`${folder}/run.json`, "utf8"));
@@ -91,7 +99,7 @@ describe("the result files are byte-identical", () => {
 });
 
 describe("the exit code", () => {
-  test("is 99 if an objective is missed, and 0 if it is met or undecided", async () => {
+  provedTest("is 99 if an objective is missed, and 0 if it is met or undecided", async () => {
     const run = (objective: string) =>
       quorate(
         [
@@ -159,7 +167,7 @@ describe("the exit code", () => {
 });
 
 describe("an interrupted run", () => {
-  test("keeps its finished replications as a valid run", async () => {
+  provedTest("keeps its finished replications as a valid run", async () => {
     const file = writeScenario(inFolder("small.yaml"));
     const child = start(
       ["run", file, "-n", "100000000", "--method", "plain", "--no-report", "-w", "1", "-o", inFolder("cut")],
@@ -199,7 +207,7 @@ describe("an interrupted run", () => {
 });
 
 describe("quorate run", () => {
-  test("prints with --json only one object, which agrees with the metrics table", async () => {
+  provedTest("prints with --json only one object, which agrees with the metrics table", async () => {
     const file = writeScenario(inFolder("small.yaml"));
     const { stdout } = await quorate(
       ["run", file, "--json", "--seed", "json", "-n", "20", "--method", "plain"],
@@ -222,7 +230,7 @@ describe("quorate run", () => {
     expect(new Set(table.values.variant)).toEqual(new Set(["small"]));
   });
 
-  test("prints text that fits 80 columns and has no colors in a pipe", async () => {
+  provedTest("prints text that fits 80 columns and has no colors in a pipe", async () => {
     const file = writeScenario(inFolder("small.yaml"));
     const { stdout } = await quorate(["run", file, "-n", "3", "-q"], inFolder());
     expect(Math.max(...stdout.split("\n").map((line) => line.length))).toBeLessThanOrEqual(80);
@@ -232,7 +240,7 @@ describe("quorate run", () => {
     }
   });
 
-  test("honors FORCE_COLOR and NO_COLOR", async () => {
+  provedTest("honors FORCE_COLOR and NO_COLOR", async () => {
     const args = [
       "run",
       writeScenario(inFolder("small.yaml")),
@@ -249,7 +257,7 @@ describe("quorate run", () => {
     expect(refused.stdout).not.toContain("\u001b");
   });
 
-  test("reports a lower bound instead of 100 % if a short horizon has no outage", async () => {
+  provedTest("reports a lower bound instead of 100 % if a short horizon has no outage", async () => {
     const text = twoOfThree().replace("mtbf: 1000h", "mtbf: 100000y");
     const args = [
       "run",
@@ -266,21 +274,24 @@ describe("quorate run", () => {
     expect(runFile(inFolder("results", "small-1")).horizon_s).toBe(30 * 86_400);
   });
 
-  test("replaces an earlier run in its folder, and removes tables that only the earlier run had", async () => {
-    const args = [
-      "run",
-      writeScenario(inFolder("small.yaml")),
-      "-n",
-      "2",
-      "--method",
-      "plain",
-      "--no-report",
-    ];
-    await quorate([...args, "--tables", "migrations"], inFolder());
-    expect(readdirSync(inFolder("results", "small-1"))).toContain("migrations.arrow");
-    await quorate(args, inFolder());
-    expect(readdirSync(inFolder("results", "small-1"))).not.toContain("migrations.arrow");
-  });
+  provedTest(
+    "replaces an earlier run in its folder, and removes tables that only the earlier run had",
+    async () => {
+      const args = [
+        "run",
+        writeScenario(inFolder("small.yaml")),
+        "-n",
+        "2",
+        "--method",
+        "plain",
+        "--no-report",
+      ];
+      await quorate([...args, "--tables", "migrations"], inFolder());
+      expect(readdirSync(inFolder("results", "small-1"))).toContain("migrations.arrow");
+      await quorate(args, inFolder());
+      expect(readdirSync(inFolder("results", "small-1"))).not.toContain("migrations.arrow");
+    },
+  );
 });
 
 /** Returns the scenario `text` with a `cost` for its cluster and a cost for its downtime. */
@@ -304,40 +315,43 @@ describe("running several scenarios", () => {
   const OPENSTACK = "{staff: 520 kUSD/y, training: 50 kUSD}";
   const HARVESTER = "{staff: 195 kUSD/y, suse-support: 0..24 kUSD/y}";
 
-  test("prints one table in 80 columns, writes a folder for each, and exits with 99 if any misses its objective", async () => {
-    const files = [
-      write("vsphere", "1500h", VSPHERE, "99%"),
-      write("openstack", "300h", OPENSTACK, "99%"),
-      write("harvester", "300h", HARVESTER),
-    ];
-    const { code, stdout, stderr } = await quorate(
-      ["run", ...files, "--full", "-n", "200", "--method", "plain", "-q", "--no-report"],
-      inFolder(),
-    );
-    expect(stderr).toBe("");
-    expect(code).toBe(99);
-    expect(Math.max(...stdout.split("\n").map(({ length }) => length))).toBeLessThanOrEqual(80);
-    const [, sideBySide] = stdout.split("\nSide by side\n");
-    const row = (label: string) =>
-      sideBySide.split("\n").find((line) => line.startsWith(`  ${label} `)) ?? "";
-    expect(sideBySide).toMatch(/^ {2}two-of-three +vsphere +openstack +harvester$/m);
-    expect(sideBySide).toMatch(/^ {2}any +vsphere +openstack/m);
-    expect(row("SLO")).toMatch(/99 %: met +99 %: not met +99.9 %: not met/);
-    expect(row("availability").match(/99\.\d+ %|98\.\d+ %/g)).toHaveLength(3);
-    for (const label of ["nines of", "expected", "outages per year", "median outage", "host failures"])
-      expect(row(label), label).not.toBe("");
-    expect(row("cost excluding")).toMatch(/822 kUSD +1,090 kUSD +390 kUSD$/);
-    expect(sideBySide).toContain("(438 kUSD with");
-    expect(sideBySide).toMatch(/cost over 2\s+years/);
-    // For the same nines, openstack costs more than harvester, whereas vsphere has more nines.
-    expect(sideBySide).toMatch(/two-of-three +[\d,]+ kUSD.* no significant.* cheapest\n/);
-    for (const name of ["vsphere", "openstack", "harvester"]) {
-      expect(runFile(inFolder("results", `${name}-1`)).scenario.name).toBe(name);
-      expect(stdout).toContain(`results/${name}-1`);
-    }
-  });
+  provedTest(
+    "prints one table in 80 columns, writes a folder for each, and exits with 99 if any misses its objective",
+    async () => {
+      const files = [
+        write("vsphere", "1500h", VSPHERE, "99%"),
+        write("openstack", "300h", OPENSTACK, "99%"),
+        write("harvester", "300h", HARVESTER),
+      ];
+      const { code, stdout, stderr } = await quorate(
+        ["run", ...files, "--full", "-n", "200", "--method", "plain", "-q", "--no-report"],
+        inFolder(),
+      );
+      expect(stderr).toBe("");
+      expect(code).toBe(99);
+      expect(Math.max(...stdout.split("\n").map(({ length }) => length))).toBeLessThanOrEqual(80);
+      const [, sideBySide] = stdout.split("\nSide by side\n");
+      const row = (label: string) =>
+        sideBySide.split("\n").find((line) => line.startsWith(`  ${label} `)) ?? "";
+      expect(sideBySide).toMatch(/^ {2}two-of-three +vsphere +openstack +harvester$/m);
+      expect(sideBySide).toMatch(/^ {2}any +vsphere +openstack/m);
+      expect(row("SLO")).toMatch(/99 %: met +99 %: not met +99.9 %: not met/);
+      expect(row("availability").match(/99\.\d+ %|98\.\d+ %/g)).toHaveLength(3);
+      for (const label of ["nines of", "expected", "outages per year", "median outage", "host failures"])
+        expect(row(label), label).not.toBe("");
+      expect(row("cost excluding")).toMatch(/822 kUSD +1,090 kUSD +390 kUSD$/);
+      expect(sideBySide).toContain("(438 kUSD with");
+      expect(sideBySide).toMatch(/cost over 2\s+years/);
+      // For the same nines, openstack costs more than harvester, whereas vsphere has more nines.
+      expect(sideBySide).toMatch(/two-of-three +[\d,]+ kUSD.* no significant.* cheapest\n/);
+      for (const name of ["vsphere", "openstack", "harvester"]) {
+        expect(runFile(inFolder("results", `${name}-1`)).scenario.name).toBe(name);
+        expect(stdout).toContain(`results/${name}-1`);
+      }
+    },
+  );
 
-  test("gives each scenario the same result as running it alone", async () => {
+  provedTest("gives each scenario the same result as running it alone", async () => {
     const files = [write("a", "1000h", VSPHERE), write("b", "700h")];
     await quorate(
       ["run", ...files, "-o", inFolder("out"), "--seed", "7", "-n", "20", "--method", "plain"],
@@ -351,25 +365,28 @@ describe("running several scenarios", () => {
     expect(hashes(inFolder("out", "b"))).toEqual(hashes(inFolder("alone")));
   });
 
-  provedTest("fits nine scenarios in 80 columns, and leaves a scenario out of the table of a service that it lacks", async () => {
-    const files = Array.from({ length: 9 }, (_, i) =>
-      write(`same-workload-variant-${i}`, `${500 + 100 * i}h`),
-    );
-    writeScenario(files[8], readFileSync(files[8], "utf8").replace("any:", "all-of-it:"));
-    const { code, stdout } = await quorate(
-      ["run", ...files, "--full", "-n", "20", "--method", "plain", "-q", "--no-report"],
-      inFolder(),
-    );
-    expect([0, 99]).toContain(code);
-    expect(Math.max(...stdout.split("\n").map(({ length }) => length))).toBeLessThanOrEqual(80);
-    const headings = stdout.match(/^ {2}any +same-workload.*/gm) ?? [];
-    expect(headings.length).toBeGreaterThan(1);
-    expect(headings.join(" ").match(/same-workload-variant-\d/g)).toEqual(
-      Array.from({ length: 8 }, (_, i) => `same-workload-variant-${i}`),
-    );
-  });
+  provedTest(
+    "fits nine scenarios in 80 columns, and leaves a scenario out of the table of a service that it lacks",
+    async () => {
+      const files = Array.from({ length: 9 }, (_, i) =>
+        write(`same-workload-variant-${i}`, `${500 + 100 * i}h`),
+      );
+      writeScenario(files[8], readFileSync(files[8], "utf8").replace("any:", "all-of-it:"));
+      const { code, stdout } = await quorate(
+        ["run", ...files, "--full", "-n", "20", "--method", "plain", "-q", "--no-report"],
+        inFolder(),
+      );
+      expect([0, 99]).toContain(code);
+      expect(Math.max(...stdout.split("\n").map(({ length }) => length))).toBeLessThanOrEqual(80);
+      const headings = stdout.match(/^ {2}any +same-workload.*/gm) ?? [];
+      expect(headings.length).toBeGreaterThan(1);
+      expect(headings.join(" ").match(/same-workload-variant-\d/g)).toEqual(
+        Array.from({ length: 8 }, (_, i) => `same-workload-variant-${i}`),
+      );
+    },
+  );
 
-  test("prints with --json an array of runs with their costs, and the cost per nine", async () => {
+  provedTest("prints with --json an array of runs with their costs, and the cost per nine", async () => {
     const files = [write("vsphere", "3000h", VSPHERE), write("harvester", "300h", HARVESTER)];
     const { stdout } = await quorate(
       ["run", ...files, "--json", "-n", "200", "--method", "plain", "--no-report"],
@@ -404,7 +421,7 @@ describe("running several scenarios", () => {
     expect(rows[0].upper).toBeGreaterThan(rows[0].estimate);
   });
 
-  test("gives a downtime cost that matches the closed form for two of three hosts", async () => {
+  provedTest("gives a downtime cost that matches the closed form for two of three hosts", async () => {
     const file = write("priced", "300h", HARVESTER);
     const { stdout } = await quorate(
       ["run", file, "--json", "-n", "200", "--method", "plain", "--no-report"],
@@ -459,7 +476,7 @@ describe("running several scenarios", () => {
   });
 });
 
-test("the full output of one scenario lists its costs item by item", async () => {
+provedTest("the full output of one scenario lists its costs item by item", async () => {
   const text = priced(twoOfThree(), "{staff: 195 kUSD/y, suse-support: 0..24 kUSD/y}");
   const { stdout } = await quorate(
     ["run", writeScenario(inFolder("small.yaml"), text), "--full", "--method", "plain", "-q"],

@@ -2,6 +2,7 @@
 import { existsSync, readFileSync } from "node:fs";
 import { type Table, tableFromIPC } from "apache-arrow";
 import { describe, expect, test } from "vitest";
+import { provedTest } from "../support/cases.ts";
 import { useTemporaryFolder } from "../support/temporary-folder.ts";
 import { hasPolars, readWithPolars } from "../unit/storage/polars.ts";
 import { resultIn } from "./endurance/folders.ts";
@@ -58,7 +59,7 @@ function zScore(estimate: number, lower: number, upper: number, truth: number): 
 }
 
 describe("in a grid", () => {
-  test("every design matches its closed form, and the table records its parameter values", async () => {
+  provedTest("every design matches its closed form, and the table records its parameter values", async () => {
     const { code, stdout } = await sweep(
       "--set",
       `${FAILURE}.mttr=5h,20h,40h`,
@@ -100,53 +101,65 @@ describe("in a grid", () => {
     });
   });
 
-  test("a parameter whose values are names has a single column, and the JSON equals the tables", async () => {
-    const { stdout } = await sweep(
-      "--set",
-      `${FAILURE}.mttr=5h,20h`,
-      "--set",
-      "clusters.site.platform=plain,kind",
-      "-n",
-      "40",
-      "--json",
-    );
-    const { points, sensitivity, conclusion } = JSON.parse(stdout);
-    expect(conclusion).toMatchObject({ design: null, decided: false, confidence: null });
-    expect(points.map((row: Row) => row["clusters.site.platform"])).toEqual([
-      "plain",
-      "kind",
-      "plain",
-      "kind",
-    ]);
-    expect(points[0]["clusters.site.platform as written"]).toBeUndefined();
-    expect(rowsOf(arrow("sweep.arrow"))).toEqual(points);
-    expect(rowsOf(arrow("sensitivity.arrow"))).toEqual(sensitivity);
-  });
+  provedTest(
+    "a parameter whose values are names has a single column, and the JSON equals the tables",
+    async () => {
+      const { stdout } = await sweep(
+        "--set",
+        `${FAILURE}.mttr=5h,20h`,
+        "--set",
+        "clusters.site.platform=plain,kind",
+        "-n",
+        "40",
+        "--json",
+      );
+      const { points, sensitivity, conclusion } = JSON.parse(stdout);
+      expect(conclusion).toMatchObject({ design: null, decided: false, confidence: null });
+      expect(points.map((row: Row) => row["clusters.site.platform"])).toEqual([
+        "plain",
+        "kind",
+        "plain",
+        "kind",
+      ]);
+      expect(points[0]["clusters.site.platform as written"]).toBeUndefined();
+      expect(rowsOf(arrow("sweep.arrow"))).toEqual(points);
+      expect(rowsOf(arrow("sensitivity.arrow"))).toEqual(sensitivity);
+    },
+  );
 });
 
 describe("in a sensitivity analysis", () => {
-  test("one-at-a-time differences match their closed form, with a narrower interval than an unpaired estimate", async () => {
-    await sweep("--one-at-a-time", "--set", `${FAILURE}.mttr=10h,20h`, "--set", `${FAILURE}.mtbf=200h..800h`);
-    const changes = rowsOf(arrow("sensitivity.arrow"));
-    const base = unavailability(400, 20);
-    const truths: Record<string, number> = {
-      "10h": unavailability(400, 10) - base,
-      "200h": unavailability(200, 20) - base,
-      "800h": unavailability(800, 20) - base,
-    };
-    expect(changes.map(({ value }) => value)).toEqual(Object.keys(truths));
-    for (const { value, estimate, lower, upper } of changes)
-      expect(
-        zScore(Number(estimate), Number(lower), Number(upper), truths[String(value)] * YEAR),
-      ).toBeLessThan(4);
-    const [baseline] = rowsOf(arrow("sweep.arrow"));
-    const width = ({ lower, upper }: Row) => Number(upper) - Number(lower);
-    expect(width(changes[0])).toBeLessThan(
-      Number(baseline.downtime_per_year_s_upper) - Number(baseline.downtime_per_year_s_lower),
-    );
-  });
+  provedTest(
+    "one-at-a-time differences match their closed form, with a narrower interval than an unpaired estimate",
+    async () => {
+      await sweep(
+        "--one-at-a-time",
+        "--set",
+        `${FAILURE}.mttr=10h,20h`,
+        "--set",
+        `${FAILURE}.mtbf=200h..800h`,
+      );
+      const changes = rowsOf(arrow("sensitivity.arrow"));
+      const base = unavailability(400, 20);
+      const truths: Record<string, number> = {
+        "10h": unavailability(400, 10) - base,
+        "200h": unavailability(200, 20) - base,
+        "800h": unavailability(800, 20) - base,
+      };
+      expect(changes.map(({ value }) => value)).toEqual(Object.keys(truths));
+      for (const { value, estimate, lower, upper } of changes)
+        expect(
+          zScore(Number(estimate), Number(lower), Number(upper), truths[String(value)] * YEAR),
+        ).toBeLessThan(4);
+      const [baseline] = rowsOf(arrow("sweep.arrow"));
+      const width = ({ lower, upper }: Row) => Number(upper) - Number(lower);
+      expect(width(changes[0])).toBeLessThan(
+        Number(baseline.downtime_per_year_s_upper) - Number(baseline.downtime_per_year_s_lower),
+      );
+    },
+  );
 
-  test("Sobol indices match those of the closed form within four standard errors", async () => {
+  provedTest("Sobol indices match those of the closed form within four standard errors", async () => {
     await sweep(
       "--sobol",
       "12",
@@ -193,47 +206,53 @@ describe("a selection", () => {
     `${FAILURE}.mttr+clusters.site.cost=5h+4 kEUR/y,40h+0.5 kEUR/y`,
   ];
 
-  test("picks the cheapest design that meets the objective, and spends replications only where they affect the choice", async () => {
-    // With the fast and the slow repair, one host is down 1.2 % and 9.1 % of the time, and two hosts 0.02 %
-    // and 0.8 %. These designs cost 18, 11, 28 and 21 kEUR.
-    const { code, stdout } = await sweep("--select", ...designs);
-    expect(code).toBe(0);
-    expect(stdout).toContain("Selected: design 0 (host.count=1, failure.mttr=5h+4 kEUR/y)");
-    expect(stdout).toContain("18 kEUR");
-    expect(Math.max(...stdout.split("\n").map(({ length }) => length))).toBeLessThanOrEqual(80);
-    const { selection, replications } = runFile();
-    expect(selection).toMatchObject({ goal: "cheapest", selected: 0, decided: true });
-    expect(selection.points.map(({ standing }: Row) => standing)).toEqual([
-      "meets",
-      "misses",
-      "dropped",
-      "dropped",
-      "dropped",
-      "dropped",
-    ]);
-    expect(replications.finished).toBeLessThan(2000);
-    expect(rowsOf(arrow("sweep.arrow")).map(({ point }) => point)).toEqual([0, 1]);
-  });
+  provedTest(
+    "picks the cheapest design that meets the objective, and spends replications only where they affect the choice",
+    async () => {
+      // With the fast and the slow repair, one host is down 1.2 % and 9.1 % of the time, and two hosts 0.02 %
+      // and 0.8 %. These designs cost 18, 11, 28 and 21 kEUR.
+      const { code, stdout } = await sweep("--select", ...designs);
+      expect(code).toBe(0);
+      expect(stdout).toContain("Selected: design 0 (host.count=1, failure.mttr=5h+4 kEUR/y)");
+      expect(stdout).toContain("18 kEUR");
+      expect(Math.max(...stdout.split("\n").map(({ length }) => length))).toBeLessThanOrEqual(80);
+      const { selection, replications } = runFile();
+      expect(selection).toMatchObject({ goal: "cheapest", selected: 0, decided: true });
+      expect(selection.points.map(({ standing }: Row) => standing)).toEqual([
+        "meets",
+        "misses",
+        "dropped",
+        "dropped",
+        "dropped",
+        "dropped",
+      ]);
+      expect(replications.finished).toBeLessThan(2000);
+      expect(rowsOf(arrow("sweep.arrow")).map(({ point }) => point)).toEqual([0, 1]);
+    },
+  );
 
-  test("exits with 99 if no design meets the objective, and picks the least downtime if there are no costs", async () => {
-    const none = await sweep("--select", "--set", `${FAILURE}.mttr=60h,80h`);
-    expect(none.stdout).toContain("No design meets the SLO of host.");
-    expect(none.code).toBe(99);
-    writeScenario(inFolder("small.yaml"), UNPRICED);
-    const least = await sweep("--select", "--set", `${FAILURE}.mttr=60h,20h,3600m`, "--json");
-    expect(JSON.parse(least.stdout).selection).toMatchObject({
-      goal: "least-downtime",
-      selected: 1,
-      decided: true,
-    });
-    expect(least.code).toBe(0);
-  });
+  provedTest(
+    "exits with 99 if no design meets the objective, and picks the least downtime if there are no costs",
+    async () => {
+      const none = await sweep("--select", "--set", `${FAILURE}.mttr=60h,80h`);
+      expect(none.stdout).toContain("No design meets the SLO of host.");
+      expect(none.code).toBe(99);
+      writeScenario(inFolder("small.yaml"), UNPRICED);
+      const least = await sweep("--select", "--set", `${FAILURE}.mttr=60h,20h,3600m`, "--json");
+      expect(JSON.parse(least.stdout).selection).toMatchObject({
+        goal: "least-downtime",
+        selected: 1,
+        decided: true,
+      });
+      expect(least.code).toBe(0);
+    },
+  );
 });
 
 describe("with too few replications", () => {
   const rare = UNPRICED.replace("95%", "99.99%");
 
-  test("an effect without an interval gets no bar", async () => {
+  provedTest("an effect without an interval gets no bar", async () => {
     writeScenario(inFolder("small.yaml"), rare);
     const { stdout } = await sweep("-n", "20", "--set", `${FAILURE}.mtbf=300000h,100000h`);
     expect(stdout).toMatch(/failure\.mtbf +100 % \(too few outages for a CI\)\n/);
@@ -241,7 +260,7 @@ describe("with too few replications", () => {
     expect(stdout).toContain("undecided (CI includes the SLO)");
   });
 
-  test("the selection is reported as undecided, in sentences and in JSON fields", async () => {
+  provedTest("the selection is reported as undecided, in sentences and in JSON fields", async () => {
     writeScenario(inFolder("small.yaml"), rare);
     const designs = ["--select", "-n", "20", "--set", `${FAILURE}.mtbf=200000000h,100000000h`];
     const { version, seed, confidence, conclusion, points } = JSON.parse(
@@ -261,7 +280,7 @@ describe("with too few replications", () => {
   });
 });
 
-test("the result files are byte-identical for any number of workers", async () => {
+provedTest("the result files are byte-identical for any number of workers", async () => {
   const hashes = async (...args: string[]) => {
     await sweep("--set", `${FAILURE}.mttr=5h..40h`, "--set", `${HOST}.count=1,2`, "-n", "12", ...args);
     return resultIn(inFolder("out"));

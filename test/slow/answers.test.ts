@@ -8,7 +8,7 @@ import { expect, it } from "vitest";
 import { parse } from "yaml";
 import { loadScenario, run } from "../../src/index.ts";
 import type { ServiceEstimates } from "../../src/metrics/estimates/result.ts";
-import { serviceLabel, isShown, withAnswers } from "../regression/scenarios/answers.ts";
+import { isShown, serviceLabel, withAnswers } from "../regression/scenarios/answers.ts";
 
 const IS_UPDATE = process.env.UPDATE_ANSWERS !== undefined;
 

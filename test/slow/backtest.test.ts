@@ -6,7 +6,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { FALSE_ALARM_RATE } from "../../src/analysis/backtest/backtest.ts";
 import { quorate, REPOSITORY } from "../end-to-end/quorate.ts";
-import { reportMeasurement } from "../support/found.ts";
+import { reportMeasurement } from "../support/measurements.ts";
 import { A_YEAR, countAlarms, modelOf, plainSite } from "../unit/analysis/backtest/logs.ts";
 
 test("docs/guides/calibrate.md shows the actual output of backtest", async () => {
@@ -55,7 +55,9 @@ test.each([
 ])("false alarms on the model's own logs occur at about the stated rate (%s)", (_, count) => {
   const share = count() / YEARS;
   reportMeasurement(`alarms on ${(100 * share).toFixed(1)} % of ${YEARS} years`);
-  expect(share).toBeLessThan(FALSE_ALARM_RATE + 3 * Math.sqrt((FALSE_ALARM_RATE * (1 - FALSE_ALARM_RATE)) / YEARS));
+  expect(share).toBeLessThan(
+    FALSE_ALARM_RATE + 3 * Math.sqrt((FALSE_ALARM_RATE * (1 - FALSE_ALARM_RATE)) / YEARS),
+  );
   expect(share).toBeGreaterThan(FALSE_ALARM_RATE / 2);
 });
 

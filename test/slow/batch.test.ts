@@ -11,7 +11,7 @@ import { promisify } from "node:util";
 import { beforeEach, expect, onTestFinished, test } from "vitest";
 import { parse } from "yaml";
 import { resultIn, SITE } from "../end-to-end/endurance/folders.ts";
-import { PROGRAM, quorate, REPOSITORY, checkpointWritten, writeScenario } from "../end-to-end/quorate.ts";
+import { checkpointWritten, PROGRAM, quorate, REPOSITORY, writeScenario } from "../end-to-end/quorate.ts";
 import { useTemporaryFolder } from "../support/temporary-folder.ts";
 import { hasProgram } from "../support/tools.ts";
 

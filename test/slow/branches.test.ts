@@ -8,8 +8,8 @@ import { estimate } from "../../src/metrics/estimates/estimate.ts";
 import type { ServiceResult } from "../../src/metrics/estimates/result.ts";
 import { compile, parseScenario } from "../../src/scenario/index.ts";
 import type { Interval } from "../../src/statistics/interval.ts";
-import { reportMeasurement } from "../support/found.ts";
-import { runPilotInProcess } from "../support/learned.ts";
+import { reportMeasurement } from "../support/measurements.ts";
+import { runPilotInProcess } from "../support/pilot.ts";
 import { tailUnavailability } from "../validation/oracles/k-of-n.ts";
 
 const model = compile(
@@ -72,6 +72,8 @@ test("95 % intervals from 20 replications with branches cover the exact availabi
     const { lower, upper } = resultOf(simulation, 20 * run, 20).metrics.availability;
     if (lower <= exact && exact <= upper) covered++;
   }
-  reportMeasurement(`${((100 * covered) / runs).toFixed(1)} % of ${runs} intervals hold the exact availability`);
+  reportMeasurement(
+    `${((100 * covered) / runs).toFixed(1)} % of ${runs} intervals hold the exact availability`,
+  );
   expect(covered / runs).toBeGreaterThan(0.95 - 3.3 * Math.sqrt((0.95 * 0.05) / runs));
 });

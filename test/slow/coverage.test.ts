@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { availabilityInterval } from "../../src/statistics/availability.ts";
-import { reportMeasurement } from "../support/found.ts";
+import { reportMeasurement } from "../support/measurements.ts";
 import { simulate, unavailability } from "../support/simulate.ts";
 import { binomial, tailUnavailability } from "../validation/oracles/k-of-n.ts";
 

@@ -213,7 +213,7 @@ describe("in the scenario domains-two-to-three", () => {
    */
   function shareUntilResponse(): number {
     // In seconds: 30 to 45 until the node is not ready, and 300 more until it is unhealthy.
-    const noticed = 337; 
+    const noticed = 337;
     const sigma = Math.log(8) / 1.6448536;
     const step = 0.01;
     let spared = 0;

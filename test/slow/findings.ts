@@ -3,7 +3,7 @@
  * and the largest distance of any estimate from its exact value.
  */
 import type { TestModule } from "vitest/node";
-import type {} from "../support/found.ts";
+import type {} from "../support/measurements.ts";
 
 export default class MeasurementReporter {
   onTestRunEnd(modules: readonly TestModule[]): void {

@@ -8,8 +8,8 @@ import { REPLICATIONS_MIN, replan } from "../../src/runner/pilot.ts";
 import { DEFAULT_PRECISION_GOAL, type Plan } from "../../src/runner/precision.ts";
 import { compile, loadScenario, parseScenario } from "../../src/scenario/index.ts";
 import { availabilityInterval } from "../../src/statistics/availability.ts";
-import { reportMeasurement } from "../support/found.ts";
-import { runPilotInProcess } from "../support/learned.ts";
+import { reportMeasurement } from "../support/measurements.ts";
+import { runPilotInProcess } from "../support/pilot.ts";
 import { mean } from "../support/simulate.ts";
 import { uniforms } from "../unit/statistics/random.ts";
 
@@ -34,11 +34,18 @@ function sharesOf(variant: string): number[][] {
 }
 
 function runOf(pool: readonly number[][], uniform: () => number): Float64Array[] {
-  let plan: Plan = { goal: DEFAULT_PRECISION_GOAL, replications: REPLICATIONS_MIN, pilotReplications: 0, services: [] };
+  let plan: Plan = {
+    goal: DEFAULT_PRECISION_GOAL,
+    replications: REPLICATIONS_MIN,
+    pilotReplications: 0,
+    services: [],
+  };
   const drawn: number[] = [];
   for (;;) {
     while (drawn.length < plan.replications) drawn.push(Math.floor(uniform() * pool[0].length));
-    const shares = pool.map((serviceShares) => new Float64Array(drawn.map((replication) => serviceShares[replication])));
+    const shares = pool.map(
+      (serviceShares) => new Float64Array(drawn.map((replication) => serviceShares[replication])),
+    );
     plan = replan(
       plan,
       shares.map((serviceShares) => availabilityInterval(serviceShares, 0.95)),
@@ -59,11 +66,14 @@ function expectCoverage(variant: string): void {
   );
   const biases = truths.map((truth, i) => mean(runs.map((run) => run[i].estimate)) / truth - 1);
   const percents = (shares: number[]) => shares.map((share) => (100 * share).toFixed(1)).join(", ");
-  reportMeasurement(`${percents(coverage)} % of intervals hold the truth; estimates are off by ${percents(biases)} %`);
+  reportMeasurement(
+    `${percents(coverage)} % of intervals hold the truth; estimates are off by ${percents(biases)} %`,
+  );
   expect(Math.min(...coverage)).toBeGreaterThan(0.92);
   expect(Math.max(...biases.map(Math.abs))).toBeLessThan(0.01);
 }
 
-test.each(["openstack", "kubevirt", "harvester", "nutanix", "bare-metal"])("on %s, runs that stop at their target precision keep over 92 % coverage and under 1 % bias", (variant) =>
-  expectCoverage(variant),
+test.each(["openstack", "kubevirt", "harvester", "nutanix", "bare-metal"])(
+  "on %s, runs that stop at their target precision keep over 92 % coverage and under 1 % bias",
+  (variant) => expectCoverage(variant),
 );

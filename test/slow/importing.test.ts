@@ -6,7 +6,7 @@ import { spawnSync } from "node:child_process";
 import { cpSync, readFileSync, writeFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { PROGRAM, quorate, REPOSITORY } from "../end-to-end/quorate.ts";
-import { reportMeasurement } from "../support/found.ts";
+import { reportMeasurement } from "../support/measurements.ts";
 import { useTemporaryFolder } from "../support/temporary-folder.ts";
 import { largeSheets, siteNodes, sitePlaces, siteSheets, siteVms } from "../unit/import/site.ts";
 import { csv, workbook } from "../unit/import/workbook.ts";

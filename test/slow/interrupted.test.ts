@@ -4,9 +4,9 @@ import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { tableFromIPC } from "apache-arrow";
 import { expect, test } from "vitest";
 import {
+  checkpointWritten,
   finished,
   REPOSITORY,
-  checkpointWritten,
   start,
   twoOfThree,
   writeScenario,

@@ -12,8 +12,8 @@ import { savedBy } from "../../src/metrics/estimates/importance.ts";
 import type { Model } from "../../src/model/model.ts";
 import { compile, loadScenario, parseScenario } from "../../src/scenario/index.ts";
 import type { Estimate } from "../../src/text/format/format.ts";
-import { reportMeasurement } from "../support/found.ts";
-import { runPilotInProcess } from "../support/learned.ts";
+import { reportMeasurement } from "../support/measurements.ts";
+import { runPilotInProcess } from "../support/pilot.ts";
 
 const REPLICATIONS = 30;
 /** The number of each service's most important components whose intervals are checked. */
@@ -61,7 +61,8 @@ function coverage(models: readonly Model[], runs: number, branchFraction: number
       record.add(simulation.take());
       return record;
     });
-    for (const [name, interval] of intervalsOf(records)) byName.set(name, [...(byName.get(name) ?? []), interval]);
+    for (const [name, interval] of intervalsOf(records))
+      byName.set(name, [...(byName.get(name) ?? []), interval]);
   }
   // An interval that only some runs report is skipped, because those runs would be selected by their outcome.
   const always = [...byName].filter(([, intervals]) => intervals.length === runs);
@@ -94,10 +95,13 @@ test.each<[what: string, runs: number, part: number, least: number, models: () =
     0.92,
     () => [modelOf("same-workload"), modelOf("same-workload", {}, "proxmox")],
   ],
-])("for %s, the intervals of %i runs have close to nominal coverage", (_, runs, branchFraction, least, models) => {
-  const shares = coverage(models(), runs, branchFraction);
-  for (const [name, share] of shares) reportMeasurement(`${(100 * share).toFixed(1)} % ${name}`);
-  expect(shares.size).toBeGreaterThan(8);
-  const standardError = Math.sqrt((least * (1 - least)) / runs);
-  for (const [name, share] of shares) expect(share, name).toBeGreaterThan(least - 3 * standardError);
-});
+])(
+  "for %s, the intervals of %i runs have close to nominal coverage",
+  (_, runs, branchFraction, least, models) => {
+    const shares = coverage(models(), runs, branchFraction);
+    for (const [name, share] of shares) reportMeasurement(`${(100 * share).toFixed(1)} % ${name}`);
+    expect(shares.size).toBeGreaterThan(8);
+    const standardError = Math.sqrt((least * (1 - least)) / runs);
+    for (const [name, share] of shares) expect(share, name).toBeGreaterThan(least - 3 * standardError);
+  },
+);

@@ -5,7 +5,7 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { finished, start, writeScenario } from "../end-to-end/quorate.ts";
-import { reportMeasurement } from "../support/found.ts";
+import { reportMeasurement } from "../support/measurements.ts";
 import { useTemporaryFolder } from "../support/temporary-folder.ts";
 
 const inFolder = useTemporaryFolder();

@@ -3,7 +3,7 @@
  * is ample, and all timers have the platform's defaults.
  */
 import type { Model } from "../../src/model/model.ts";
-import { modelOf, type Fragment } from "../behaviour/timelines/story.ts";
+import { type Fragment, modelOf } from "../behaviour/timelines/scenario-builders.ts";
 
 /** The age at which the host fails. It fails only once before the horizon. */
 const LIFE = "1000h";

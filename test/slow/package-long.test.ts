@@ -16,7 +16,8 @@ import {
   tarball,
 } from "./installation.ts";
 
-test("the package works when it is installed locally from git", async () => expectWorking(await install(await gitUrl(), "local")));
+test("the package works when it is installed locally from git", async () =>
+  expectWorking(await install(await gitUrl(), "local")));
 
 test("the package works when it is installed globally from the tarball of a fresh clone", async () =>
   expectWorking(await install(await tarball(await freshClone()), "global")));

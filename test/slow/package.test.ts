@@ -5,9 +5,11 @@
 import { expect, test } from "vitest";
 import { expectWorking, gitUrl, install, installed, newFolder, shell } from "./installation.ts";
 
-test("the package works when it is installed globally from git", async () => expectWorking(await install(await gitUrl(), "global")));
+test("the package works when it is installed globally from git", async () =>
+  expectWorking(await install(await gitUrl(), "global")));
 
-test("the package works when it is installed locally from a tarball", async () => expectWorking(await installed()));
+test("the package works when it is installed locally from a tarball", async () =>
+  expectWorking(await installed()));
 
 test("the installed package imports its RVTools workbook and runs the result", async () => {
   const { bin, project } = await installed();

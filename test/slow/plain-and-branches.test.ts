@@ -7,7 +7,7 @@ import { expect, test } from "vitest";
 import { type Distribution, EXPONENTIAL, WEIBULL } from "../../src/kernel/distributions.ts";
 import type { Model } from "../../src/model/model.ts";
 import { compile, loadScenario, parseScenario } from "../../src/scenario/index.ts";
-import { recordZScore } from "../support/found.ts";
+import { recordZScore } from "../support/measurements.ts";
 import { mean, type Simulated, simulate, standardError, totals } from "../support/simulate.ts";
 import { simulateBranches } from "../support/simulate-branches.ts";
 import { simulationOf, withAllCauses } from "../validation/properties/scenarios.ts";
@@ -70,9 +70,14 @@ test.each(["kubevirt-fenced", "openstack", "harvester"])(
     const plain = simulate(model, 400, { seed: "another" });
     model.services.forEach(({ name }, service) => {
       for (const column of COLUMNS)
-        expectSameMean(`${name} ${column}`, totals(branched, column, service), totals(plain, column, service));
+        expectSameMean(
+          `${name} ${column}`,
+          totals(branched, column, service),
+          totals(plain, column, service),
+        );
     });
-    for (const statistic of [incidents, failedTime]) expectSameMean(statistic.name, statistic(branched), statistic(plain));
+    for (const statistic of [incidents, failedTime])
+      expectSameMean(statistic.name, statistic(branched), statistic(plain));
   },
 );
 
@@ -81,16 +86,23 @@ const SITES = fc
   .sample(withAllCauses, { seed: 20261225, numRuns: 12 })
   .map((site, i) => [i % 4 === 1 ? 1 : 0.05, site] as const);
 
-test.each(SITES)("in random scenario %# with %f times its failure rates, branches agree with plain Monte Carlo", (times, site) => {
-  const original = simulationOf(site)?.context.model;
-  if (original === undefined) return;
-  const model = { ...accelerated(original, times), horizon: Math.min(original.horizon, 10 * 86_400) };
-  const branched = simulateBranches(model, 60);
-  const plain = simulate(model, 500, { seed: "another" });
-  model.services.forEach(({ name }, service) => {
-    // With fewer replications that have an outage, the standard error of plain Monte Carlo is unreliable.
-    if (totals(plain, "outages", service).filter((outages) => outages > 0).length < 100) return;
-    for (const column of COLUMNS)
-      expectSameMean(`${name} ${column}`, totals(branched, column, service), totals(plain, column, service));
-  });
-});
+test.each(SITES)(
+  "in random scenario %# with %f times its failure rates, branches agree with plain Monte Carlo",
+  (times, site) => {
+    const original = simulationOf(site)?.context.model;
+    if (original === undefined) return;
+    const model = { ...accelerated(original, times), horizon: Math.min(original.horizon, 10 * 86_400) };
+    const branched = simulateBranches(model, 60);
+    const plain = simulate(model, 500, { seed: "another" });
+    model.services.forEach(({ name }, service) => {
+      // With fewer replications that have an outage, the standard error of plain Monte Carlo is unreliable.
+      if (totals(plain, "outages", service).filter((outages) => outages > 0).length < 100) return;
+      for (const column of COLUMNS)
+        expectSameMean(
+          `${name} ${column}`,
+          totals(branched, column, service),
+          totals(plain, column, service),
+        );
+    });
+  },
+);

@@ -7,8 +7,8 @@
 import { describe, expect, it } from "vitest";
 import { PLATFORMS } from "../../src/catalog/platforms/index.ts";
 import type { Model } from "../../src/model/model.ts";
-import { modelOf } from "../behaviour/timelines/story.ts";
-import { recordZScore } from "../support/found.ts";
+import { modelOf } from "../behaviour/timelines/scenario-builders.ts";
+import { recordZScore } from "../support/measurements.ts";
 import {
   durations,
   mean,
@@ -31,8 +31,8 @@ import {
   uniform,
 } from "../validation/oracles/recovery-clocks.ts";
 import { listSchedule } from "../validation/oracles/restart-queue.ts";
-import { LONG_REPAIR, LARGE, oneHostDies } from "./one-host-dies.ts";
-import { nameOf, recoveryTime, RECOVERY_CASES, type RecoveryCase } from "./ways-back.ts";
+import { LARGE, LONG_REPAIR, oneHostDies } from "./one-host-dies.ts";
+import { nameOf, RECOVERY_CASES, type RecoveryCase, recoveryTime } from "./ways-back.ts";
 
 /** The largest distance allowed, in standard errors. One comparison in 16,000 exceeds it by chance. */
 const Z_MAX = 4;
@@ -78,7 +78,9 @@ function expectLaw(times: readonly number[], distribution: Time, observe: (time:
   const deviation = (time: number) => (observe(time) - center) * (observe(time) - center);
   expectNear(zScore(times.map(observe), center), "mean");
   expectNear(zScore(times.map(deviation), expectation(distribution, deviation)), "variance");
-  expect(kolmogorovTail(kolmogorovSmirnov(times, distribution)), "level of the distribution").toBeGreaterThan(LEVEL);
+  expect(kolmogorovTail(kolmogorovSmirnov(times, distribution)), "level of the distribution").toBeGreaterThan(
+    LEVEL,
+  );
 }
 
 /** Asserts that all `times` are within the bounds of `distribution`, up to rounding. */
@@ -109,19 +111,27 @@ describe("the time from a host's failure until its instance runs again", () => {
   });
 
   // Compare the moments of the logarithm, because those of a lognormal response time are too noisy.
-  it.each(attended)("is distributed as the sum of the timers and the operator's response time (%s)", (_, recoveryCase) => {
-    expectLaw(recoveries(recoveryCase, 10_000), recoveryTime(recoveryCase), Math.log);
-  });
+  it.each(attended)(
+    "is distributed as the sum of the timers and the operator's response time (%s)",
+    (_, recoveryCase) => {
+      expectLaw(recoveries(recoveryCase, 10_000), recoveryTime(recoveryCase), Math.log);
+    },
+  );
 
   // The operator's response time varies by hours and hides any other timers, so those are also tested without
   // it.
-  const clocked = attended.filter(([, recoveryCase]) => range({ bounded: recoveryTime(recoveryCase).bounded })[1] > 0);
-  it.each(clocked)("is distributed as the sum of the other timers if the operator acts at once (%s)", (_, recoveryCase) => {
-    const { bounded } = recoveryTime(recoveryCase);
-    const times = recoveries(recoveryCase, 10_000, "0s");
-    expectLaw(times, { bounded }, (time) => time);
-    expectBounded(times, { bounded });
-  });
+  const clocked = attended.filter(
+    ([, recoveryCase]) => range({ bounded: recoveryTime(recoveryCase).bounded })[1] > 0,
+  );
+  it.each(clocked)(
+    "is distributed as the sum of the other timers if the operator acts at once (%s)",
+    (_, recoveryCase) => {
+      const { bounded } = recoveryTime(recoveryCase);
+      const times = recoveries(recoveryCase, 10_000, "0s");
+      expectLaw(times, { bounded }, (time) => time);
+      expectBounded(times, { bounded });
+    },
+  );
 });
 
 /**
@@ -165,7 +175,9 @@ const GUEST_ALONE = uniform(30, 100);
  * The cases for the long-run test. It omits failures of the primary, which is the last host and never fails
  * here, and vSAN, whose replicas are on the failing hosts.
  */
-const LONG_RUN = RECOVERY_CASES.filter(({ isPrimary, what }) => isPrimary !== true && what?.includes("vSAN") !== true);
+const LONG_RUN = RECOVERY_CASES.filter(
+  ({ isPrimary, what }) => isPrimary !== true && what?.includes("vSAN") !== true,
+);
 
 function longLived({ platform, recovery, cluster }: RecoveryCase): Model {
   const crash = { mtbf: `${MTBF}s`, repair: `${REPAIR}s` };
@@ -190,12 +202,15 @@ function longLived({ platform, recovery, cluster }: RecoveryCase): Model {
 }
 
 describe("the long-run unavailability of one instance", () => {
-  it.each(LONG_RUN.map((recoveryCase) => [nameOf(recoveryCase), recoveryCase] as const))("matches the closed form (%s)", (_, recoveryCase) => {
-    const observed = unavailability(simulate(longLived(recoveryCase), 60, { seed: nameOf(recoveryCase) }));
-    const exact = longRun(recoveryCase);
-    expectNear(zScore(observed, exact), "mean");
-    expect(standardError(observed) / exact, "relative standard error").toBeLessThan(0.05);
-  });
+  it.each(LONG_RUN.map((recoveryCase) => [nameOf(recoveryCase), recoveryCase] as const))(
+    "matches the closed form (%s)",
+    (_, recoveryCase) => {
+      const observed = unavailability(simulate(longLived(recoveryCase), 60, { seed: nameOf(recoveryCase) }));
+      const exact = longRun(recoveryCase);
+      expectNear(zScore(observed, exact), "mean");
+      expect(standardError(observed) / exact, "relative standard error").toBeLessThan(0.05);
+    },
+  );
 });
 
 /** A restart queue in which `servers` of `count` instances are handled at a time. */

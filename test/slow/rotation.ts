@@ -3,7 +3,8 @@
  * gives the sample:
  *
  * - every test of the `ALWAYS` files,
- * - one in `period` tests of each ordinary file,
+ * - one in `period` tests of each ordinary file in test/slow/,
+ * - three in `period` of the other files that have a `provedTest`, each in full,
  * - a single test of one of the `LONG` files, so that no sample has two tests that take minutes.
  */
 import { execFileSync } from "node:child_process";
@@ -68,10 +69,16 @@ export function longFileOf({ turn }: Sample): string {
   return LONG[turn % LONG.length];
 }
 
+/** Returns the share of the `files` outside test/slow/ that `sample` runs. */
+export function sampledFiles({ period, turn }: Sample, files: readonly string[]): string[] {
+  const step = Math.ceil(period / 3);
+  return files.toSorted().filter((_, index) => index % step === turn % step);
+}
+
 /** Returns whether `sample` includes the test at `index` among the `count` tests of `file`. */
 export function isSampled(sample: Sample, file: string, index: number, count: number): boolean {
   const { period, turn } = sample;
-  if (ALWAYS.some((path) => file.startsWith(path))) return true;
+  if (!file.startsWith("test/slow/") || ALWAYS.some((path) => file.startsWith(path))) return true;
   if (LONG.includes(file))
     return file === longFileOf(sample) && index === Math.floor(turn / LONG.length) % count;
   // Without an offset, the tests of all short files would fall on the first few turns.

@@ -7,7 +7,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { defineConfig } from "vitest/config";
 import { BaseSequencer, type TestSpecification } from "vitest/node";
 import tests from "../../vitest.config.ts";
-import { LONG, longFileOf, sampleOf, TOO_LONG } from "./rotation.ts";
+import { LONG, longFileOf, sampledFiles, sampleOf, TOO_LONG } from "./rotation.ts";
 
 const FOLDERS = [
   "slow",
@@ -49,7 +49,8 @@ const filesIn = (folders: string[]) => folders.map((folder) => `test/${folder}/*
 function filesWithProvedTests(): string[] {
   return readdirSync("test", { recursive: true, encoding: "utf8" })
     .map((file) => `test/${file}`)
-    .filter((file) => file.endsWith(".test.ts") && readFileSync(file, "utf8").includes("provedTest"));
+    .filter((file) => file.endsWith(".test.ts") && !file.startsWith("test/slow/"))
+    .filter((file) => readFileSync(file, "utf8").includes("provedTest"));
 }
 
 /** Returns a Vitest project whose files run after all projects with a lower `groupOrder` have finished. */
@@ -84,7 +85,7 @@ function projects() {
   console.log(
     `Sample: SAMPLE=${sample.period} SAMPLE_TURN=${sample.turn} npm run prove (its long test is in ${long})`,
   );
-  const include = [...filesIn(["slow"]), ...filesWithProvedTests()];
+  const include = [...filesIn(["slow"]), ...sampledFiles(sample, filesWithProvedTests())];
   return [
     project("sample", 1, include, [SPEED, FRAMES, ...TOO_LONG, ...LONG.filter((file) => file !== long)]),
   ];

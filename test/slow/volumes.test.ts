@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { Simulation } from "../../src/engine/simulation.ts";
 import type { Model } from "../../src/model/model.ts";
-import { modelOf, type Fragment } from "../behaviour/timelines/story.ts";
+import { type Fragment, modelOf } from "../behaviour/timelines/scenario-builders.ts";
 import { simulate, unavailability } from "../support/simulate.ts";
 import { expectMean } from "../validation/closed-forms/expect-exact.ts";
 import * as kOfN from "../validation/oracles/k-of-n.ts";
@@ -110,14 +110,17 @@ describe("the unavailability of a volume", () => {
     expectMean(unavailabilityOf(3, 2, 100), exact);
   });
 
-  test.each([2, 3])("with %i copies, of which one is enough, lasts until the last copy to fail returns", (copies) => {
-    const exact = unavailabilityOfCopies({ copies, l, m });
-    // The outage lasts until the last copy that was up returns, which is much longer than all copies are
-    // down.
-    const allDown = kOfN.unavailability({ n: copies, need: 1, failureRate: l, repairRate: m });
-    expect(exact / allDown).toBeGreaterThan(1.8);
-    expectMean(unavailabilityOf(copies, 1, 150 * copies), exact, 0.025);
-  });
+  test.each([2, 3])(
+    "with %i copies, of which one is enough, lasts until the last copy to fail returns",
+    (copies) => {
+      const exact = unavailabilityOfCopies({ copies, l, m });
+      // The outage lasts until the last copy that was up returns, which is much longer than all copies are
+      // down.
+      const allDown = kOfN.unavailability({ n: copies, need: 1, failureRate: l, repairRate: m });
+      expect(exact / allDown).toBeGreaterThan(1.8);
+      expectMean(unavailabilityOf(copies, 1, 150 * copies), exact, 0.025);
+    },
+  );
 });
 
 describe("the mean time to data loss", () => {
@@ -136,27 +139,33 @@ describe("the mean time to data loss", () => {
   test.each([
     [2, 0.2],
     [3, 0.6],
-  ])("matches the Markov chain for %i copies, the last of which is destroyed with probability %d", (copies, diskLoss) => {
-    const failures = {
-      mttr: "10h",
-      effect: { [`${100 * diskLoss}%`]: "destroyed", [`${100 - 100 * diskLoss}%`]: "down" },
-    };
-    const volume = site({ hosts: copies, failures, copies, horizon: 200_000 });
-    expectMean(firstLosses(volume, 3000), meanTimeToStaleLoss({ copies, l, m, diskLoss }));
-  });
+  ])(
+    "matches the Markov chain for %i copies, the last of which is destroyed with probability %d",
+    (copies, diskLoss) => {
+      const failures = {
+        mttr: "10h",
+        effect: { [`${100 * diskLoss}%`]: "destroyed", [`${100 - 100 * diskLoss}%`]: "down" },
+      };
+      const volume = site({ hosts: copies, failures, copies, horizon: 200_000 });
+      expectMean(firstLosses(volume, 3000), meanTimeToStaleLoss({ copies, l, m, diskLoss }));
+    },
+  );
 
   test.each([
     [0, 5],
     [5, 5],
     [2, 20],
-  ])("matches the closed form for two copies with a wait of %i h and a rebuild of %i h onto a host that may fail too", (wait, copy) => {
-    const store = {
-      rebuildAfterDiskLoss: `${wait}h`,
-      rebuildBandwidth: `${900_000 / (copy * HOUR)}MB/s`,
-    };
-    // Repairs are short enough that there is always a host to copy to, but longer than the wait.
-    const failures = { repair: "6h", effect: "destroyed" };
-    const volume = site({ hosts: 12, failures, copies: 2, store, disk: "900GB", horizon: 100_000 });
-    expectMean(firstLosses(volume, 3000), meanTimeToLossOfTwo(l, wait * HOUR, copy * HOUR));
-  });
+  ])(
+    "matches the closed form for two copies with a wait of %i h and a rebuild of %i h onto a host that may fail too",
+    (wait, copy) => {
+      const store = {
+        rebuildAfterDiskLoss: `${wait}h`,
+        rebuildBandwidth: `${900_000 / (copy * HOUR)}MB/s`,
+      };
+      // Repairs are short enough that there is always a host to copy to, but longer than the wait.
+      const failures = { repair: "6h", effect: "destroyed" };
+      const volume = site({ hosts: 12, failures, copies: 2, store, disk: "900GB", horizon: 100_000 });
+      expectMean(firstLosses(volume, 3000), meanTimeToLossOfTwo(l, wait * HOUR, copy * HOUR));
+    },
+  );
 });

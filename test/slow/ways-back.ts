@@ -4,7 +4,7 @@
  * is marked as an assumption has no source.
  */
 
-import type { Fragment } from "../behaviour/timelines/story.ts";
+import type { Fragment } from "../behaviour/timelines/scenario-builders.ts";
 import { certain, later, lognormal, sum, type Time, uniform } from "../validation/oracles/recovery-clocks.ts";
 
 const MINUTE = 60;

@@ -24,7 +24,7 @@ export function cases(count: number): number {
 }
 
 /**
- * Declares a test that runs only in `npm run prove`. Use it for further variants of a check, when a test in
- * `npm test` already catches the same faults.
+ * Declares a test that runs only in `npm run prove`. Use it for a test that takes more than about half a second,
+ * provided that `npm test` keeps a check of the same kind.
  */
 export const provedTest = test.runIf(inject("isProving"));

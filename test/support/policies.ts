@@ -3,8 +3,9 @@
  * values are those of src/scenario/schema/policies.ts. Scenarios cannot set policies directly. Use this with
  * `platform: plain`, which takes no action by itself.
  */
-import { type DefaultValue, sourced } from "../../src/catalog/sourced-default.ts";
+
 import type { EnginePolicies } from "../../src/catalog/platforms/platform.ts";
+import { type DefaultValue, sourced } from "../../src/catalog/sourced-default.ts";
 import type { Cluster } from "../../src/model/clusters.ts";
 import type { Model } from "../../src/model/model.ts";
 import type { Quorum } from "../../src/model/quorums.ts";
@@ -46,7 +47,10 @@ export function withPolicies(model: Model, policies: Policies): Model {
   const stores = model.stores.map((store) =>
     store.kind === "external"
       ? store
-      : { ...store, ...valuesOf(POLICY_SETTINGS.store, policiesOf(model.clusters[store.cluster].name).store) },
+      : {
+          ...store,
+          ...valuesOf(POLICY_SETTINGS.store, policiesOf(model.clusters[store.cluster].name).store),
+        },
   );
   const quorums = model.quorums.map((quorum) => ({
     ...quorum,

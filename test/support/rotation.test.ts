@@ -2,7 +2,8 @@
 import { createHash } from "node:crypto";
 import { existsSync } from "node:fs";
 import { expect, test } from "vitest";
-import { isSampled, LONG, sampleOf } from "../slow/rotation.ts";
+import { isSampled, LONG, sampledFiles, sampleOf } from "../slow/rotation.ts";
+import { provedTest } from "./cases.ts";
 
 const range = (count: number) => Array.from({ length: count }, (_, i) => i);
 const sampled = (turn: number, file: string, count: number) =>
@@ -18,12 +19,20 @@ test.each([1, 5, 12, 71])(
   },
 );
 
+test("four turns run each file outside test/slow/ exactly once, with all its tests", () => {
+  const files = range(10).map((i) => `test/unit/${i}.test.ts`);
+  const turns = range(4).map((turn) => sampledFiles({ period: 12, turn: 1000 + turn }, files));
+  expect(turns.flat().sort()).toEqual(files);
+  expect(Math.max(...turns.map(({ length }) => length))).toBe(3);
+  expect(sampled(5, files[0], 3)).toEqual([0, 1, 2]);
+});
+
 test("each turn runs exactly one long test", () => {
   const counts = range(200).map((turn) => LONG_FILES.flatMap((file) => sampled(turn, file, 7)).length);
   expect(new Set(counts)).toEqual(new Set([1]));
 });
 
-test.each([1, 2, 17, 68])("each of the %i tests of each long file gets a turn", (count) => {
+provedTest.each([1, 2, 17, 68])("each of the %i tests of each long file gets a turn", (count) => {
   for (const file of LONG_FILES) {
     const run = new Set(range(LONG.length * count).flatMap((turn) => sampled(turn, file, count)));
     expect(run.size, file).toBe(count);

@@ -3,7 +3,7 @@
  * first.
  */
 import type { Model } from "../../src/model/model.ts";
-import { runPilotInProcess } from "./learned.ts";
+import { runPilotInProcess } from "./pilot.ts";
 import { modelFor, rowsOf, SEED, type Simulated, type TestSimulationOptions } from "./simulate.ts";
 
 export function simulateBranches(

@@ -66,7 +66,10 @@ export function simulate(
  * Compiles `scenario` if it is text, and returns the model with the `policies` and `change` of `options`
  * applied.
  */
-export function modelFor(scenario: string | Model, options: Pick<TestSimulationOptions, "policies" | "change">): Model {
+export function modelFor(
+  scenario: string | Model,
+  options: Pick<TestSimulationOptions, "policies" | "change">,
+): Model {
   const { policies = {}, change = (model) => model } = options;
   const compiled = typeof scenario === "string" ? compile(parseScenario(scenario, "test.yaml")) : scenario;
   return change(withPolicies(compiled, policies));

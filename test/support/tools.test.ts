@@ -1,3 +1,4 @@
+import { provedTest } from "cases.ts";
 import { afterEach, describe, expect, test, vi } from "vitest";
 import { hasProgram, hasPython, hasTool } from "./tools.ts";
 
@@ -16,7 +17,7 @@ describe.each([
     expect(check).toThrow(`${name} is missing`);
   });
 
-  test.each([undefined, "false"])("tests are skipped with a message when CI is %s", (value) => {
+  provedTest.each([undefined, "false"])("tests are skipped with a message when CI is %s", (value) => {
     vi.stubEnv("CI", value);
     const write = vi.spyOn(process.stderr, "write").mockReturnValue(true);
     expect(check()).toBe(false);

@@ -6,8 +6,8 @@
  * s.
  */
 import { describe, expect, it } from "vitest";
-import { withDefaults, crashing, failure, type Fragment } from "../timelines/story.ts";
-import { expectTimeline, PATCHES, type PlatformSetup, runOn } from "./platform-story.ts";
+import { crashing, type Fragment, failure, withDefaults } from "../timelines/scenario-builders.ts";
+import { expectTimeline, PATCHES, type PlatformSetup, runOn } from "./platform-timeline.ts";
 
 const PROVISION = [600 + 60, 1800 + 60] as const;
 

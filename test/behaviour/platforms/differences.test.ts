@@ -4,9 +4,9 @@
  * test/slow/recovery-times.test.ts.
  */
 import { describe, expect, it } from "vitest";
-import { DAY, type TestTimeline } from "../timelines/history.ts";
-import { withDefaults, crashing, failure, type Fragment, vms } from "../timelines/story.ts";
-import { type PlatformSetup, T, runOn } from "./platform-story.ts";
+import { crashing, type Fragment, failure, vms, withDefaults } from "../timelines/scenario-builders.ts";
+import { DAY, type TestTimeline } from "../timelines/test-timeline.ts";
+import { type PlatformSetup, runOn, T } from "./platform-timeline.ts";
 
 interface Setup extends PlatformSetup {
   /** The definition of the management service. By default it needs only the machine outside the cluster. */
@@ -58,7 +58,10 @@ const needsManagement = (platform: string) => platform !== "vsphere" && platform
 const ONE_VM = { vm: vms(1, { storage: "shared" }) };
 const TWO_VMS = { vm: vms(2, { storage: "shared" }) };
 /** Returns `count` hosts that crash at `T` and take `repair` to return, plus three healthy hosts. */
-const dying = (repair: string, count = 1): Fragment => ({ a: crashing(count, "10d", repair), b: { count: 3 } });
+const dying = (repair: string, count = 1): Fragment => ({
+  a: crashing(count, "10d", repair),
+  b: { count: 3 },
+});
 
 describe("when a host dies while the management plane is down", () => {
   /**
@@ -278,17 +281,14 @@ describe("when two of three hosts die", () => {
     ["openstack", "masakari"],
     ["nutanix", "ha"],
     ["bare-metal", "health-check"],
-  ])(
-    "%s (%s) leaves restarts to operators, because too few hosts are healthy",
-    (platform, recovery) => {
-      const instances = platform === "bare-metal" ? { vm: vms(2) } : TWO_VMS;
-      const policies = { recovery: { operator: "2h" } };
-      const timeline = run(platform, { ...twoDead, recovery, instances, policies });
-      expect(timeline.since(T, /declared/, T + 3 * HOUR)).toEqual([]);
-      expect(first(timeline, /starts on b/)).toBeGreaterThanOrEqual(2 * HOUR);
-      expect(first(timeline, /starts on b/)).toBeLessThanOrEqual(2 * HOUR + 10 * MINUTE);
-    },
-  );
+  ])("%s (%s) leaves restarts to operators, because too few hosts are healthy", (platform, recovery) => {
+    const instances = platform === "bare-metal" ? { vm: vms(2) } : TWO_VMS;
+    const policies = { recovery: { operator: "2h" } };
+    const timeline = run(platform, { ...twoDead, recovery, instances, policies });
+    expect(timeline.since(T, /declared/, T + 3 * HOUR)).toEqual([]);
+    expect(first(timeline, /starts on b/)).toBeGreaterThanOrEqual(2 * HOUR);
+    expect(first(timeline, /starts on b/)).toBeLessThanOrEqual(2 * HOUR + 10 * MINUTE);
+  });
 
   it.each([
     ["vsphere", "ha"],

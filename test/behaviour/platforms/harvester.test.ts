@@ -12,8 +12,8 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { compile, parseScenario } from "../../../src/scenario/index.ts";
-import { withDefaults, crashing, failure, type Fragment, vms } from "../timelines/story.ts";
-import { expectTimeline, PATCHES, type PlatformSetup, T, runOn } from "./platform-story.ts";
+import { crashing, type Fragment, failure, vms, withDefaults } from "../timelines/scenario-builders.ts";
+import { expectTimeline, PATCHES, type PlatformSetup, runOn, T } from "./platform-timeline.ts";
 
 /**
  * The bounds, in seconds after a host dies, of the out-of-service mark (`RESET`), the restart on another host
@@ -243,7 +243,8 @@ describe("the reference clusters", () => {
 });
 
 describe("a two-server cluster, which is a documented misconfiguration,", () => {
-  const runTwoServers = (a: Fragment, b: Fragment) => run({ a, b }, { storage: { longhorn: { copies: 2 } }, etcd: "a" });
+  const runTwoServers = (a: Fragment, b: Fragment) =>
+    run({ a, b }, { storage: { longhorn: { copies: 2 } }, etcd: "a" });
 
   it("restarts the VM on the other server if the server without etcd dies", () => {
     expectTimeline(runTwoServers({}, crashing(1, "10d", "2h")), /vm-2 (lost|starts|runs)/, [

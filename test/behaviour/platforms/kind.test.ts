@@ -1,8 +1,8 @@
 /** Timelines of Kind, where all nodes run on one machine and stop and restart with it (kind issue 3463). */
 import { describe, expect, it } from "vitest";
-import { DAY } from "../timelines/history.ts";
-import { withDefaults, failure, type Fragment } from "../timelines/story.ts";
-import { expectTimeline, runOn } from "./platform-story.ts";
+import { type Fragment, failure, withDefaults } from "../timelines/scenario-builders.ts";
+import { DAY } from "../timelines/test-timeline.ts";
+import { expectTimeline, runOn } from "./platform-timeline.ts";
 
 const run = (host: Fragment, domains = {}) =>
   runOn("kind", {

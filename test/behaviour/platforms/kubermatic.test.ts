@@ -5,9 +5,9 @@
  */
 import { describe, expect, it } from "vitest";
 import { simulate } from "../../support/simulate.ts";
-import { crashing, failure, vms } from "../timelines/story.ts";
-import { runKubeVirt, describeKubeVirtPlatform } from "./kubevirt-stories.ts";
-import { expectTimeline, PATCHES, T } from "./platform-story.ts";
+import { crashing, failure, vms } from "../timelines/scenario-builders.ts";
+import { describeKubeVirtPlatform, runKubeVirt } from "./kubevirt-suite.ts";
+import { expectTimeline, PATCHES, T } from "./platform-timeline.ts";
 
 const RESTART = [340 + 10, 355 + 60 + 20] as const;
 const UP = [10 + 60, 20 + 60] as const;

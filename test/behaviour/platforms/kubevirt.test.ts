@@ -3,9 +3,9 @@
  * (kubernetes issues 121793, 127352), and leases are renewed every 10 s and checked every 5 s.
  */
 import { describe, expect, it } from "vitest";
-import { type Fragment, vms } from "../timelines/story.ts";
-import { runKubeVirt, describeKubeVirtPlatform } from "./kubevirt-stories.ts";
-import { PATCHES } from "./platform-story.ts";
+import { type Fragment, vms } from "../timelines/scenario-builders.ts";
+import { describeKubeVirtPlatform, runKubeVirt } from "./kubevirt-suite.ts";
+import { PATCHES } from "./platform-timeline.ts";
 
 describeKubeVirtPlatform("kubevirt", [40, 55]);
 

@@ -10,9 +10,9 @@
  * - vSAN 6.5 GUID-73493C3C (ensure accessibility).
  */
 import { describe, expect, it } from "vitest";
-import { DAY, type TestTimeline } from "../timelines/history.ts";
-import { crashing, type Fragment, vms } from "../timelines/story.ts";
-import { PATCHES, T, runOn } from "./platform-story.ts";
+import { crashing, type Fragment, vms } from "../timelines/scenario-builders.ts";
+import { DAY, type TestTimeline } from "../timelines/test-timeline.ts";
+import { PATCHES, runOn, T } from "./platform-timeline.ts";
 
 const HOUR = 3600;
 

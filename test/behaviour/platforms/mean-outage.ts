@@ -4,7 +4,7 @@
  */
 import { expect } from "vitest";
 import { simulate } from "../../support/simulate.ts";
-import { withDefaults, vms } from "../timelines/story.ts";
+import { vms, withDefaults } from "../timelines/scenario-builders.ts";
 
 const YEARS = 60;
 /** The largest accepted z-score. A correct simulator exceeds it with a probability of 1 in 15,000. */

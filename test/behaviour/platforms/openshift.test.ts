@@ -5,10 +5,10 @@
  * "OpenShift Virtualization High-Level Design"). The other timings are listed in kubevirt-suite.ts.
  */
 import { describe, expect, it } from "vitest";
-import { TestTimeline } from "../timelines/history.ts";
-import { crashing, failure, vms } from "../timelines/story.ts";
-import { runKubeVirt, describeKubeVirtPlatform } from "./kubevirt-stories.ts";
-import { expectTimeline, PATCHES, T } from "./platform-story.ts";
+import { crashing, failure, vms } from "../timelines/scenario-builders.ts";
+import { TestTimeline } from "../timelines/test-timeline.ts";
+import { describeKubeVirtPlatform, runKubeVirt } from "./kubevirt-suite.ts";
+import { expectTimeline, PATCHES, T } from "./platform-timeline.ts";
 
 const FENCE_AGENT = "fence-agent";
 const FENCED = [330 + 10, 345 + 60] as const;

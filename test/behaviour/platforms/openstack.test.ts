@@ -12,9 +12,9 @@
  *   to 30 s, and the next report follows after 10 s).
  */
 import { describe, expect, it } from "vitest";
-import { crashing, failure, type Fragment, vms } from "../timelines/story.ts";
+import { crashing, type Fragment, failure, vms } from "../timelines/scenario-builders.ts";
 import { expectMeanOutage } from "./mean-outage.ts";
-import { expectTimeline, type PlatformSetup, T, runOn } from "./platform-story.ts";
+import { expectTimeline, type PlatformSetup, runOn, T } from "./platform-timeline.ts";
 
 const OPERATOR = { recovery: { operator: "1h" } };
 
@@ -23,7 +23,12 @@ interface Setup extends PlatformSetup {
    * The failure modes of the control plane. `db`, `mq` and `api` each apply to two of the three machines of
    * that tier, and `one` applies to the third machine of every tier.
    */
-  readonly control?: { readonly db?: Fragment; readonly mq?: Fragment; readonly api?: Fragment; readonly one?: Fragment };
+  readonly control?: {
+    readonly db?: Fragment;
+    readonly mq?: Fragment;
+    readonly api?: Fragment;
+    readonly one?: Fragment;
+  };
 }
 
 /**

@@ -9,9 +9,9 @@
  * - A new master gives unseen hosts another 60 s (NodeStatus.pm fence_delay), which adds 60 to 80 s.
  */
 import { describe, expect, it } from "vitest";
-import { crashing, failure, vms } from "../timelines/story.ts";
+import { crashing, failure, vms } from "../timelines/scenario-builders.ts";
 import { expectMeanOutage } from "./mean-outage.ts";
-import { expectTimeline, type PlatformSetup, T, runOn } from "./platform-story.ts";
+import { expectTimeline, type PlatformSetup, runOn, T } from "./platform-timeline.ts";
 
 /**
  * Runs a Proxmox cluster whose corosync quorum consists of the hosts in `voters`. The first host is the

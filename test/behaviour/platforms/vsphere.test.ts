@@ -11,15 +11,18 @@
  *   7 min 40 s (March 2015).
  */
 import { describe, expect, it } from "vitest";
-import { crashing, failure, type Fragment, vms } from "../timelines/story.ts";
+import { crashing, type Fragment, failure, vms } from "../timelines/scenario-builders.ts";
 import { expectMeanOutage } from "./mean-outage.ts";
-import { expectTimeline, type PlatformSetup, T, runOn } from "./platform-story.ts";
+import { expectTimeline, type PlatformSetup, runOn, T } from "./platform-timeline.ts";
 
 /**
  * Runs a vSphere cluster, whose highest-numbered host is the primary. By default, `vcenter` runs on a machine
  * outside the cluster.
  */
-const run = ({ vcenter = { needs: "beside" }, ...overrides }: PlatformSetup & { readonly vcenter?: Fragment }) =>
+const run = ({
+  vcenter = { needs: "beside" },
+  ...overrides
+}: PlatformSetup & { readonly vcenter?: Fragment }) =>
   runOn("vsphere", {
     management: "vcenter",
     services: { vcenter },

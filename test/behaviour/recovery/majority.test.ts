@@ -3,6 +3,7 @@
  * Otherwise operators rebuild it from the survivors.
  */
 import { describe, expect, it } from "vitest";
+import { provedTest } from "../../support/cases.ts";
 import { durations, simulate } from "../../support/simulate.ts";
 import { HOUR, MINUTE } from "./site.ts";
 
@@ -47,8 +48,8 @@ describe("when two of three rooms are down for ten days", () => {
   it("the survivor is a single point of failure until the other members have rejoined", () => {
     const policies = { patience: "2h", restore: "1h", settle: "0s", replacement: "4h" };
     const outageMinutes = (at: string) =>
-      quorumOutages(`${gone}, {at: ${at}, fail: room-3, for: 10m}`, { policies, histories: 1 }).map((duration) =>
-        Math.round(duration / MINUTE),
+      quorumOutages(`${gone}, {at: ${at}, fail: room-3, for: 10m}`, { policies, histories: 1 }).map(
+        (duration) => Math.round(duration / MINUTE),
       );
     expect(outageMinutes("15d")).toEqual([180, 10]);
     expect(outageMinutes("483h")).toEqual([180, 10]);
@@ -71,7 +72,10 @@ describe("operators do not rebuild a group", () => {
   const policies = { patience: "2h", restore: "10h", settle: "0s" };
 
   it("whose majority returns before their decision or during the rebuild", () => {
-    expect(median(quorumOutages("{at: 10d, fail: [room-1, room-2], for: 1h}", { policies }))).toBeCloseTo(HOUR, -1);
+    expect(median(quorumOutages("{at: 10d, fail: [room-1, room-2], for: 1h}", { policies }))).toBeCloseTo(
+      HOUR,
+      -1,
+    );
     expect(median(quorumOutages("{at: 10d, fail: [room-1, room-2], for: 5h}", { policies }))).toBeCloseTo(
       5 * HOUR,
       -1,
@@ -79,7 +83,10 @@ describe("operators do not rebuild a group", () => {
   });
 
   it("whose members are running and only unreachable", () => {
-    const outages = quorumOutages("{at: 10d, fail: [switch-1, switch-2], for: 10d}", { policies, histories: 5 });
+    const outages = quorumOutages("{at: 10d, fail: [switch-1, switch-2], for: 10d}", {
+      policies,
+      histories: 5,
+    });
     expect(median(outages)).toBeCloseTo(10 * DAY, -1);
   });
 });
@@ -118,10 +125,14 @@ describe("when all members lose power at once", () => {
   });
 
   it("Galera distributions without automatic bootstrap wait for operators, who are already present after ten hours", () => {
-    const long = quorumOutages("{at: 10d, fail: [room-1, room-2, room-3], for: 10h}", { kind: "galera-kolla" });
+    const long = quorumOutages("{at: 10d, fail: [room-1, room-2, room-3], for: 10h}", {
+      kind: "galera-kolla",
+    });
     expect(Math.min(...long)).toBeGreaterThan(10 * HOUR + 10 * MINUTE);
     expect(Math.max(...long)).toBeLessThan(11 * HOUR + MINUTE);
-    const short = quorumOutages("{at: 10d, fail: [room-1, room-2, room-3], for: 10m}", { kind: "galera-bitnami" });
+    const short = quorumOutages("{at: 10d, fail: [room-1, room-2, room-3], for: 10m}", {
+      kind: "galera-bitnami",
+    });
     expect(Math.min(...short)).toBeGreaterThan(HOUR);
     expect(Math.max(...short)).toBeLessThan(5 * HOUR + MINUTE);
   });
@@ -129,7 +140,11 @@ describe("when all members lose power at once", () => {
 
 /** The failed room holds most hosts, quorum members and controllers. The shared storage is unaffected. */
 describe("when the site with the majority is down for ten days", () => {
-  const runSiteLoss = (platform: string, cluster = "", hosts = "host: {count: 7, in: {room-1: 5, room-2: 2}}") =>
+  const runSiteLoss = (
+    platform: string,
+    cluster = "",
+    hosts = "host: {count: 7, in: {room-1: 5, room-2: 2}}",
+  ) =>
     simulate(
       `
 horizon: 60d
@@ -154,7 +169,7 @@ script: [{at: 10d, fail: room-1, for: 10d}]`,
     expect(Math.max(...durations(runSiteLoss("vsphere")))).toBeLessThan(3 * MINUTE);
   });
 
-  it.each([
+  provedTest.each([
     // The platform's own quorum is rebuilt first, after a decision of 1 to 4 h. The platform's usual recovery
     // follows.
     ["openstack", "", CONTROLLERS],
@@ -168,16 +183,19 @@ script: [{at: 10d, fail: room-1, for: 10d}]`,
     ["harvester", "", CONTROLLERS],
     ["bare-metal", "", CONTROLLERS],
     ["proxmox", "", undefined],
-  ])("%s %s restarts everything in the other room after operators have rebuilt its control plane", (platform, cluster, hosts) => {
-    const outages = durations(runSiteLoss(platform, cluster, hosts));
-    expect(outages).toHaveLength(40);
-    expect(Math.min(...outages)).toBeGreaterThan(HOUR);
-    expect(median(outages)).toBeGreaterThan(2 * HOUR);
-    expect(median(outages)).toBeLessThan(9 * HOUR);
-    expect(Math.max(...outages)).toBeLessThan(5 * DAY);
-  });
+  ])(
+    "%s %s restarts everything in the other room after operators have rebuilt its control plane",
+    (platform, cluster, hosts) => {
+      const outages = durations(runSiteLoss(platform, cluster, hosts));
+      expect(outages).toHaveLength(40);
+      expect(Math.min(...outages)).toBeGreaterThan(HOUR);
+      expect(median(outages)).toBeGreaterThan(2 * HOUR);
+      expect(median(outages)).toBeLessThan(9 * HOUR);
+      expect(Math.max(...outages)).toBeLessThan(5 * DAY);
+    },
+  );
 
-  it("Nutanix leaves restarts to operators while most hosts are down", () => {
+  provedTest("Nutanix leaves restarts to operators while most hosts are down", () => {
     const outages = durations(runSiteLoss("nutanix"));
     expect(median(outages)).toBeGreaterThan(30 * MINUTE);
     expect(median(outages)).toBeLessThan(3 * HOUR);

@@ -4,6 +4,7 @@
  * docs/reference/platforms.md.
  */
 import { describe, expect, it } from "vitest";
+import { provedTest } from "../../support/cases.ts";
 import { durations, simulate } from "../../support/simulate.ts";
 import { HOUR, MINUTE, outage } from "./site.ts";
 
@@ -41,14 +42,17 @@ describe("when a switch restarts or is down for an hour", () => {
     ["proxmox", "recovery: none"],
     ["nutanix", "recovery: none"],
     ["bare-metal", ""],
-  ])("%s %s keeps its guests running, and they are available as soon as the switch is back", (platform, cluster) => {
-    for (const minutes of [4, 60]) {
-      const { least, most } = outage(twoOfSeven(platform, cluster, switchDown(minutes)), 5);
-      expect([least, most]).toEqual([minutes * MINUTE, minutes * MINUTE]);
-    }
-  });
+  ])(
+    "%s %s keeps its guests running, and they are available as soon as the switch is back",
+    (platform, cluster) => {
+      for (const minutes of [4, 60]) {
+        const { least, most } = outage(twoOfSeven(platform, cluster, switchDown(minutes)), 5);
+        expect([least, most]).toEqual([minutes * MINUTE, minutes * MINUTE]);
+      }
+    },
+  );
 
-  it.each([
+  provedTest.each([
     ["kubevirt", ""],
     ["kubevirt", "recovery: people"],
     ["openshift", ""],
@@ -69,7 +73,7 @@ describe("when a switch restarts or is down for an hour", () => {
     },
   );
 
-  it.each([
+  provedTest.each([
     // Each row gives the earliest and latest restart in seconds, as sums of detection, fencing, preparation
     // and handling.
     ["kubevirt", "recovery: self-remediation", 340 + 180 + 0 + 10, 355 + 180 + 20 + 20],
@@ -191,9 +195,12 @@ clusters:
 services: {web: {needs: web}}
 script: [{at: 10d, fail: SWITCH, for: ${minutes}m}]`;
 
-  it.each(["switch-1", "core"])("guests resume by themselves if %s cuts them off from an NFS or iSCSI array for two minutes", (failed) => {
-    expect(outage(site("needs: core", 2).replace("SWITCH", failed), 5).most).toBe(2 * MINUTE);
-  });
+  it.each(["switch-1", "core"])(
+    "guests resume by themselves if %s cuts them off from an NFS or iSCSI array for two minutes",
+    (failed) => {
+      expect(outage(site("needs: core", 2).replace("SWITCH", failed), 5).most).toBe(2 * MINUTE);
+    },
+  );
 
   it("every guest needs a reset if the core switch cuts it off from an NFS or iSCSI array for ten minutes", () => {
     expect(outage(site("needs: core", 10).replace("SWITCH", "core"), 5).least).toBeGreaterThan(11 * MINUTE);

@@ -4,6 +4,7 @@
  * response time of operators, are not repeated.
  */
 import { describe, expect, it } from "vitest";
+import { provedTest } from "../../support/cases.ts";
 import { durations, simulate } from "../../support/simulate.ts";
 import { HOUR, MINUTE, outage, site } from "./site.ts";
 
@@ -14,7 +15,7 @@ describe("when all hosts lose power for ten hours", () => {
    * Hosts boot in 10 min and guests start in 1 min. Each row gives the platform's longest delay between the
    * two, in seconds.
    */
-  it.each([
+  provedTest.each([
     ["vsphere", 2 * MINUTE],
     ["proxmox", 2 * MINUTE],
     ["nutanix", 3 * MINUTE],
@@ -41,13 +42,16 @@ describe("when all hosts lose power for ten hours", () => {
     expect(median).toBeLessThanOrEqual(10 * HOUR + 15 * MINUTE);
   });
 
-  it.each(["openstack", "vsphere", "proxmox"])("%s without autostart still waits for operators if the outage lasts only ten minutes", (platform) => {
-    const script = "{at: 10d, fail: room, for: 10m}";
-    const { median } = outage(site({ platform, cluster: "recovery: none", script }), 100);
-    expect(median).toBeGreaterThan(40 * MINUTE);
-    const withAutostart = site({ platform, cluster: "recovery: {none: {autostart: true}}", script });
-    expect(outage(withAutostart).most).toBeLessThan(25 * MINUTE);
-  });
+  provedTest.each(["openstack", "vsphere", "proxmox"])(
+    "%s without autostart still waits for operators if the outage lasts only ten minutes",
+    (platform) => {
+      const script = "{at: 10d, fail: room, for: 10m}";
+      const { median } = outage(site({ platform, cluster: "recovery: none", script }), 100);
+      expect(median).toBeGreaterThan(40 * MINUTE);
+      const withAutostart = site({ platform, cluster: "recovery: {none: {autostart: true}}", script });
+      expect(outage(withAutostart).most).toBeLessThan(25 * MINUTE);
+    },
+  );
 });
 
 /** A cluster setting with which guests never time out on their disks. */

@@ -53,6 +53,7 @@ function withoutDefaultFailures(instances: string): string {
  */
 export function outage(text: string, replications = 15): { least: number; median: number; most: number } {
   const sorted = durations(simulate(text, replications, { checked: true })).sort((a, b) => a - b);
-  if (sorted.length !== replications) throw new Error(`${sorted.length} outages in ${replications} histories`);
+  if (sorted.length !== replications)
+    throw new Error(`${sorted.length} outages in ${replications} histories`);
   return { least: sorted[0], median: sorted[sorted.length >> 1], most: sorted[sorted.length - 1] };
 }

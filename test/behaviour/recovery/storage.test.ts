@@ -4,13 +4,14 @@
  * unless the platform monitors the guest.
  */
 import { describe, expect, it } from "vitest";
+import { provedTest } from "../../support/cases.ts";
 import { durations, simulate } from "../../support/simulate.ts";
 import { HOUR, MINUTE, outage, site } from "./site.ts";
 
 const arrayDown = (minutes: number) => `{at: 10d, fail: array, for: ${minutes}m}`;
 
 describe("guests resume by themselves", () => {
-  it.each(["openstack", "proxmox", "nutanix", "bare-metal"])(
+  provedTest.each(["openstack", "proxmox", "nutanix", "bare-metal"])(
     "on %s as soon as the array is back",
     (platform) => {
       for (const minutes of [1, 5, 80]) {
@@ -59,7 +60,10 @@ describe("guests whose disks timed out", () => {
     const instances =
       "{web: {count: 60, cpu: 1, memory: 4GB, start: 60s, priority: low}, db: {cpu: 1, memory: 4GB, start: 60s, priority: high}}";
     const services = "{db: {needs: db}, some: {needs: 1 of web}, all: {needs: web}}";
-    const simulated = simulate(site({ platform: "vsphere", instances, services, script: arrayDown(2000) }), 30);
+    const simulated = simulate(
+      site({ platform: "vsphere", instances, services, script: arrayDown(2000) }),
+      30,
+    );
     const [db, some, all] = [0, 1, 2].map((service) => {
       const sorted = durations(simulated, service).sort((a, b) => a - b);
       return sorted[15];

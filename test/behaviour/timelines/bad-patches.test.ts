@@ -3,8 +3,8 @@
  * instances are patched one at a time, for an hour each, starting on day 10. Every timer is fixed.
  */
 import { describe, expect, it } from "vitest";
-import { DAY, TestTimeline } from "./history.ts";
-import { type Fragment, vms, vsphere } from "./story.ts";
+import { type Fragment, vms, vsphere } from "./scenario-builders.ts";
+import { DAY, TestTimeline } from "./test-timeline.ts";
 
 const HOUR = 3600;
 
@@ -113,7 +113,9 @@ describe("a bad patch", () => {
   });
 
   it("opens no incident if it harms no host or its chance is 0", () => {
-    expect(firstRolloutEvents(rollouts(patch({ after: "never" })).run(), /down|incident of prod/)).toEqual([]);
+    expect(firstRolloutEvents(rollouts(patch({ after: "never" })).run(), /down|incident of prod/)).toEqual(
+      [],
+    );
     expect(firstRolloutEvents(rollouts(patch({ chance: "0%" })).run(), /down|incident of prod/)).toEqual([]);
   });
 

@@ -2,8 +2,8 @@
 import { describe, expect, it, test } from "vitest";
 import { simulate } from "../../support/simulate.ts";
 import { expectMean } from "../../validation/closed-forms/expect-exact.ts";
-import { DAY, TestTimeline } from "./history.ts";
-import { withDefaults, crashing, type Fragment, vms, vsphere } from "./story.ts";
+import { crashing, type Fragment, vms, vsphere, withDefaults } from "./scenario-builders.ts";
+import { DAY, TestTimeline } from "./test-timeline.ts";
 
 const T = 10 * DAY;
 

@@ -4,8 +4,8 @@
  */
 import { describe, expect, it } from "vitest";
 import { fixed, uniform } from "../../../src/kernel/distributions.ts";
-import { DAY, TestTimeline } from "./history.ts";
-import { crashing, failure, type Fragment, addCommonCause } from "./story.ts";
+import { addCommonCause, crashing, type Fragment, failure } from "./scenario-builders.ts";
+import { DAY, TestTimeline } from "./test-timeline.ts";
 
 const MINUTE = 60;
 
@@ -46,9 +46,9 @@ describe("a cooling failure", () => {
       "3900 host-02 back",
       "3900 host-03 back",
     ]);
-    expect(new Set(timeline.happened.filter(({ what }) => / down/.test(what)).map((x) => x.incident))).toEqual(
-      new Set([0]),
-    );
+    expect(
+      new Set(timeline.happened.filter(({ what }) => / down/.test(what)).map((x) => x.incident)),
+    ).toEqual(new Set([0]));
     const { incidents, outages, parts } = timeline.tables();
     expect(incidents.map(({ cause, hosts_lost, recovery_s }) => [cause, hosts_lost, recovery_s])).toEqual([
       ["cooling fault", 3, 3900],

@@ -3,8 +3,8 @@
  * them.
  */
 import { describe, expect, it } from "vitest";
-import { DAY, TestTimeline } from "./history.ts";
-import { withDefaults, crashing, failure, type Fragment, vms, vsphere } from "./story.ts";
+import { crashing, type Fragment, failure, vms, vsphere, withDefaults } from "./scenario-builders.ts";
+import { DAY, TestTimeline } from "./test-timeline.ts";
 
 const T = 10 * DAY;
 const ETCD = { electionTimeout: "1s", heartbeat: "100ms", settle: "200ms", voteWindow: "0s" };

@@ -1,7 +1,7 @@
 /** Tests which hosts a change targets: whole clusters, host groups or single hosts. */
 import { expect, it } from "vitest";
-import { TestTimeline } from "./history.ts";
-import { vsphere } from "./story.ts";
+import { vsphere } from "./scenario-builders.ts";
+import { TestTimeline } from "./test-timeline.ts";
 
 /** Returns the hosts that one rollout patches, in order, if the change targets `to`. */
 function workedOn(to: string | readonly string[]): string[] {

@@ -3,8 +3,8 @@
  * dependency graph.
  */
 import { describe, expect, it } from "vitest";
-import { TestTimeline } from "./history.ts";
-import { failure, type Fragment, vsphere } from "./story.ts";
+import { type Fragment, failure, vsphere } from "./scenario-builders.ts";
+import { TestTimeline } from "./test-timeline.ts";
 
 const HOUR = 3600;
 
@@ -113,11 +113,14 @@ describe.each(IMPAIRMENTS)("a scripted failure of a domain with the effect %j", 
     expect(effectsOf(feeds, scriptEntry("feed-1", effect))).toEqual(
       sorted(span("single-01", engineEffect), span("carried-01", engineEffect, 10)),
     );
-    expect(effectsOf(feeds, scriptEntry("feed-1", effect, { for: "5m" }))).toEqual(span("single-01", engineEffect, 0, 5));
+    expect(effectsOf(feeds, scriptEntry("feed-1", effect, { for: "5m" }))).toEqual(
+      span("single-01", engineEffect, 0, 5),
+    );
   });
 
   it("reaches a host with two supplies while the other one is impaired or down", () => {
-    const dual = (...script: Fragment[]) => effectsOf(feeds, ...script).filter((text) => text.includes("dual"));
+    const dual = (...script: Fragment[]) =>
+      effectsOf(feeds, ...script).filter((text) => text.includes("dual"));
     const meanwhile = { at: "80m", for: "20m" };
     expect(dual(scriptEntry("feed", effect))).toEqual(span("dual-01", engineEffect));
     expect(dual(scriptEntry("feed-1", effect), scriptEntry("feed-2", effect, meanwhile))).toEqual(
@@ -141,7 +144,10 @@ describe.each(IMPAIRMENTS)("a scripted failure of a domain with the effect %j", 
       hosts: { host: { count: 2 } },
       services: { api: { quorum: { etcd: ["host", "witness"] } } },
     };
-    const { history: timeline } = run(site, [scriptEntry("witness", effect), scriptEntry("host-01", undefined, { at: "80m" })]);
+    const { history: timeline } = run(site, [
+      scriptEntry("witness", effect),
+      scriptEntry("host-01", undefined, { at: "80m" }),
+    ]);
     const isUnreachable = engineEffect === "cut-off" || engineEffect === "partition";
     expect(timeline.since(HOUR, /without majority/)).toEqual(
       isUnreachable ? ["1200 etcd without majority"] : [],
@@ -149,7 +155,9 @@ describe.each(IMPAIRMENTS)("a scripted failure of a domain with the effect %j", 
   });
 
   it("affects a host once if the script names both the host and its rack", () => {
-    expect(effectsOf(nested, scriptEntry(["rack-1", "host-01"], effect))).toEqual(span("host-01", engineEffect));
+    expect(effectsOf(nested, scriptEntry(["rack-1", "host-01"], effect))).toEqual(
+      span("host-01", engineEffect),
+    );
   });
 });
 

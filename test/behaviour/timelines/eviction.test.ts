@@ -1,7 +1,7 @@
 /** Tests how a drain treats instances that cannot or should not be live-migrated. */
 import { describe, expect, it } from "vitest";
-import { DAY, TestTimeline } from "./history.ts";
-import { crashing, type Fragment, vms, vsphere } from "./story.ts";
+import { crashing, type Fragment, vms, vsphere } from "./scenario-builders.ts";
+import { DAY, TestTimeline } from "./test-timeline.ts";
 
 const T = 10 * DAY;
 

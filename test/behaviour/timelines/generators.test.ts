@@ -3,8 +3,8 @@
  * start.
  */
 import { expect, it } from "vitest";
-import { DAY, TestTimeline } from "./history.ts";
-import { failure, type Fragment } from "./story.ts";
+import { type Fragment, failure } from "./scenario-builders.ts";
+import { DAY, TestTimeline } from "./test-timeline.ts";
 
 const T = 10 * DAY;
 

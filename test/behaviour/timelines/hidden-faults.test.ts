@@ -3,8 +3,8 @@
  * day 12.
  */
 import { expect, test } from "vitest";
-import { DAY, TestTimeline } from "./history.ts";
-import { type Fragment, vms, vsphere } from "./story.ts";
+import { type Fragment, vms, vsphere } from "./scenario-builders.ts";
+import { DAY, TestTimeline } from "./test-timeline.ts";
 
 const broken = (tested = "15d") => ({ failures: { dead: { lifetime: "10d", tested, repair: "2h" } } });
 
@@ -15,7 +15,11 @@ function outagesOf(scenario: Fragment): string[] {
   );
 }
 
-const outagesWithStandby = (name: string, standby: Fragment, script: Fragment = { at: "12d", fail: "feed-a", for: "5h" }) =>
+const outagesWithStandby = (
+  name: string,
+  standby: Fragment,
+  script: Fragment = { at: "12d", fail: "feed-a", for: "5h" },
+) =>
   outagesOf({
     domains: { "feed-a": {}, [name]: standby },
     clusters: { c: { platform: "plain", hosts: { host: { needs: `1 of feed-a + ${name}` } } } },
@@ -29,16 +33,18 @@ test("the repair of a standby feed starts when it is needed, or at an earlier pr
 });
 
 test("the fault of a feed that is carrying the load is revealed immediately", () => {
-  expect(outagesWithStandby("feed-b", broken(), { at: "9d", fail: "feed-a", for: "5d" })).toEqual(["day 10: 120 min"]);
+  expect(outagesWithStandby("feed-b", broken(), { at: "9d", fail: "feed-a", for: "5d" })).toEqual([
+    "day 10: 120 min",
+  ]);
 });
 
 test("a battery carries no load once it has failed, whether before, during or at the start of the outage", () => {
   const lasts = "6h";
   expect(outagesWithStandby("battery", { lasts })).toEqual([]);
   expect(outagesWithStandby("battery", { lasts, ...broken() })).toEqual(["day 12: 300 min"]);
-  expect(outagesWithStandby("battery", { lasts, ...broken() }, { at: "9d20h", fail: "feed-a", for: "5h" })).toEqual([
-    "day 10: 60 min",
-  ]);
+  expect(
+    outagesWithStandby("battery", { lasts, ...broken() }, { at: "9d20h", fail: "feed-a", for: "5h" }),
+  ).toEqual(["day 10: 60 min"]);
   const failures = { flat: { chance: "100%", repair: "1d" } };
   expect(outagesWithStandby("battery", { lasts, needs: "feed-a", failures })).toEqual(["day 12: 300 min"]);
 });

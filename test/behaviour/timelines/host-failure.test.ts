@@ -7,8 +7,8 @@
  * - Guests start in 60 s, as set by the scenario.
  */
 import { describe, expect, it } from "vitest";
-import { DAY, TestTimeline } from "./history.ts";
-import { withDefaults, crashing, failure, type Fragment, vms, vsphere } from "./story.ts";
+import { crashing, type Fragment, failure, vms, vsphere, withDefaults } from "./scenario-builders.ts";
+import { DAY, TestTimeline } from "./test-timeline.ts";
 
 const T = 10 * DAY;
 const RESTARTS = /declared dead|starts on|runs/;

@@ -3,8 +3,8 @@
  * nodes.
  */
 import { describe, expect, it } from "vitest";
-import { TestTimeline } from "./history.ts";
-import { crashing, failure, type Fragment, vms, vsphere } from "./story.ts";
+import { crashing, type Fragment, failure, vms, vsphere } from "./scenario-builders.ts";
+import { TestTimeline } from "./test-timeline.ts";
 
 const T = 10 * 24 * 3600;
 const HOUR = 3600;

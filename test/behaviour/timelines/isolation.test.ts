@@ -12,8 +12,8 @@
  * deep dive).
  */
 import { describe, expect, it } from "vitest";
-import { DAY, TestTimeline } from "./history.ts";
-import { crashing, failure, type Fragment, vms, vsphere } from "./story.ts";
+import { crashing, type Fragment, failure, vms, vsphere } from "./scenario-builders.ts";
+import { DAY, TestTimeline } from "./test-timeline.ts";
 
 const T = 10 * DAY;
 

@@ -1,8 +1,8 @@
 /** Tests hosts that join a running cluster. */
 import { describe, expect, it } from "vitest";
 import { fixed } from "../../../src/kernel/distributions.ts";
-import { DAY, TestTimeline } from "./history.ts";
-import { crashing, failure, type Fragment, addCommonCause, vms, vsphere } from "./story.ts";
+import { addCommonCause, crashing, type Fragment, failure, vms, vsphere } from "./scenario-builders.ts";
+import { DAY, TestTimeline } from "./test-timeline.ts";
 
 const T = 10 * DAY;
 const LATE = { count: 1, joins: "10d" };
@@ -127,7 +127,9 @@ describe("a host that joins later", () => {
       rebalancing: "drs",
       policies: { rebalancing: { interval: "5m" } },
     });
-    const timeline = new TestTimeline({ horizon: "11d", domains, clusters: { prod: cluster } }).runUntil(T - 1);
+    const timeline = new TestTimeline({ horizon: "11d", domains, clusters: { prod: cluster } }).runUntil(
+      T - 1,
+    );
     const zones = () =>
       timeline
         .hostsOf("etcd")

@@ -3,8 +3,8 @@
  * run, who restarts lost instances, and what happens to a host that is silent but still running.
  */
 import { describe, expect, it } from "vitest";
-import { DAY, TestTimeline } from "./history.ts";
-import { withDefaults, crashing, failure, type Fragment, vms, vsphere } from "./story.ts";
+import { crashing, type Fragment, failure, vms, vsphere, withDefaults } from "./scenario-builders.ts";
+import { DAY, TestTimeline } from "./test-timeline.ts";
 
 const T = 10 * DAY;
 const HOUR = 3600;
@@ -240,16 +240,18 @@ describe("a running host that is cut off", () => {
 
   it("is fenced after the detection timeout, and its instance is restarted elsewhere", () => {
     const timeline = run(hosts, { domains, recovery: { whenSilent: "fence" } });
-    expect(timeline.since(T, /a-01|vm-1|net/, T + DAY).filter((line) => !line.includes("available"))).toEqual([
-      "0 incident of net",
-      "90 a-01 down",
-      "90 vm-1 lost",
-      "110 a-01 declared dead",
-      "110 vm-1 starts on b-02",
-      "175 vm-1 runs",
-      // The host returns after ten minutes of booting, but is still cut off.
-      "690 a-01 back",
-    ]);
+    expect(timeline.since(T, /a-01|vm-1|net/, T + DAY).filter((line) => !line.includes("available"))).toEqual(
+      [
+        "0 incident of net",
+        "90 a-01 down",
+        "90 vm-1 lost",
+        "110 a-01 declared dead",
+        "110 vm-1 starts on b-02",
+        "175 vm-1 runs",
+        // The host returns after ten minutes of booting, but is still cut off.
+        "690 a-01 back",
+      ],
+    );
     expect(timeline.tables().activity.fencings).toBe(1);
   });
 
@@ -283,15 +285,17 @@ describe("a running host that is cut off", () => {
       domains,
       recovery: { whenSilent: "fence", selfFenceAfter: "60s" },
     });
-    expect(timeline.since(T, /a-01|vm-1|net/, T + DAY).filter((line) => !line.includes("available"))).toEqual([
-      "0 incident of net",
-      "60 a-01 down",
-      "60 vm-1 lost",
-      "110 a-01 declared dead",
-      "110 vm-1 starts on b-02",
-      "175 vm-1 runs",
-      "660 a-01 back",
-    ]);
+    expect(timeline.since(T, /a-01|vm-1|net/, T + DAY).filter((line) => !line.includes("available"))).toEqual(
+      [
+        "0 incident of net",
+        "60 a-01 down",
+        "60 vm-1 lost",
+        "110 a-01 declared dead",
+        "110 vm-1 starts on b-02",
+        "175 vm-1 runs",
+        "660 a-01 back",
+      ],
+    );
   });
 });
 
@@ -378,7 +382,12 @@ describe("when too few hosts are healthy", () => {
 });
 
 describe("a management plane that runs on instances of the cluster that it manages", () => {
-  const runSelfManaged = (members: number, operator: string, recovery: Fragment = {}, failures: Fragment = {}) =>
+  const runSelfManaged = (
+    members: number,
+    operator: string,
+    recovery: Fragment = {},
+    failures: Fragment = {},
+  ) =>
     new TestTimeline({
       horizon: "20d",
       clusters: {

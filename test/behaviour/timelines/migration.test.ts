@@ -6,8 +6,8 @@
  */
 import { describe, expect, it } from "vitest";
 import { MIGRATION_OUTCOMES } from "../../../src/engine/mechanisms/migration/outcomes.ts";
-import { DAY, TestTimeline } from "./history.ts";
-import { withDefaults, failure, type Fragment, vsphere } from "./story.ts";
+import { type Fragment, failure, vsphere, withDefaults } from "./scenario-builders.ts";
+import { DAY, TestTimeline } from "./test-timeline.ts";
 
 const T = 10 * DAY;
 
@@ -224,23 +224,28 @@ describe("if the source dies", () => {
 
   it("after post-copy has finished, the guest is unaffected", () => {
     const timeline = run({ crash: { a: 174 }, migration: { timeoutAction: "post-copy" } });
-    expect(timeline.since(T + 170, /vm-1|guest/, T + 1000)).toEqual(["3.5 vm-1 from a-01 to b-01: completed"]);
+    expect(timeline.since(T + 170, /vm-1|guest/, T + 1000)).toEqual([
+      "3.5 vm-1 from a-01 to b-01: completed",
+    ]);
   });
 });
 
 describe("if the target dies", () => {
-  it.each([60, 165.25])("%d s after the drain starts, the guest stays on the source and later migrates to another host", (seconds) => {
-    const timeline = run({ crash: { b: seconds }, migration: { timeoutAction: "post-copy" } });
-    expect(timeline.since(T + seconds, /./, T + 1000)).toEqual([
-      "0 incident of b-01",
-      "0 b-01 down",
-      "0 vm-1 from a-01 to b-01: target lost",
-      "28 b-01 declared dead",
-      "465.5 vm-1 is on c-01",
-      "473.5 vm-1 from a-01 to c-01: completed",
-      "473.5 a-01 taken out",
-    ]);
-  });
+  it.each([60, 165.25])(
+    "%d s after the drain starts, the guest stays on the source and later migrates to another host",
+    (seconds) => {
+      const timeline = run({ crash: { b: seconds }, migration: { timeoutAction: "post-copy" } });
+      expect(timeline.since(T + seconds, /./, T + 1000)).toEqual([
+        "0 incident of b-01",
+        "0 b-01 down",
+        "0 vm-1 from a-01 to b-01: target lost",
+        "28 b-01 declared dead",
+        "465.5 vm-1 is on c-01",
+        "473.5 vm-1 from a-01 to c-01: completed",
+        "473.5 a-01 taken out",
+      ]);
+    },
+  );
 
   it("while the guest is paused, the guest resumes on the source", () => {
     const timeline = run({ crash: { b: 170 }, migration: { timeoutAction: "pause" } });

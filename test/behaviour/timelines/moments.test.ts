@@ -5,8 +5,8 @@
 import { describe, expect, it } from "vitest";
 import { conditionOf } from "../../../src/model/moment.ts";
 import { partNames } from "../../../src/model/parts.ts";
-import { DAY, TestTimeline } from "./history.ts";
-import { type Fragment, vms, vsphere } from "./story.ts";
+import { type Fragment, vms, vsphere } from "./scenario-builders.ts";
+import { DAY, TestTimeline } from "./test-timeline.ts";
 
 const T = 3 * DAY;
 
@@ -35,7 +35,10 @@ function at({ simulation, model }: TestTimeline, time: number): string {
   simulation.advance(time);
   const moment = simulation.moment();
   const names = partNames(model).map((name) => name.replace("prod/", ""));
-  const conditions = Array.from(moment.conditions, (_, part) => `${names[part]} ${conditionOf(moment, part)}`);
+  const conditions = Array.from(
+    moment.conditions,
+    (_, part) => `${names[part]} ${conditionOf(moment, part)}`,
+  );
   return [
     ...conditions.filter((condition) => !condition.endsWith(" up")),
     `on ${moment.hosts.filter((host) => host >= 0)}`,

@@ -3,8 +3,8 @@
  * layer.
  */
 import { describe, expect, it } from "vitest";
-import { DAY, TestTimeline } from "./history.ts";
-import { crashing, failure, type Fragment, vms, vsphere } from "./story.ts";
+import { crashing, type Fragment, failure, vms, vsphere } from "./scenario-builders.ts";
+import { DAY, TestTimeline } from "./test-timeline.ts";
 
 const T = 10 * DAY;
 /**
@@ -27,7 +27,10 @@ function nestedOn(group: string, { host = {}, node = "node", ...rest }: Fragment
  * Returns a timeline of two pods on two VMs on two physical hosts. The parameter `a` defines the first
  * physical host.
  */
-function twoLayers(a: Fragment, { inner = {}, outer = {}, ...more }: Record<string, Fragment> = {}): TestTimeline {
+function twoLayers(
+  a: Fragment,
+  { inner = {}, outer = {}, ...more }: Record<string, Fragment> = {},
+): TestTimeline {
   return new TestTimeline({
     horizon: "11d",
     clusters: {
@@ -420,7 +423,10 @@ describe("a nested host whose VM does not fit initially", () => {
           hosts: { a: { count: 1 }, late: { count: 1, joins: "10d" } },
           instances: { vm: vms(2, { cpu: 10, reserved: { cpu: 10 } }) },
         }),
-        inner: nestedOn("vm", { instances: { pod: vms(2, { ...POD, reserved: { cpu: 1 }, ...pod }) }, ...inner }),
+        inner: nestedOn("vm", {
+          instances: { pod: vms(2, { ...POD, reserved: { cpu: 1 }, ...pod }) },
+          ...inner,
+        }),
       },
       services: APP,
     }).run();

@@ -1,7 +1,7 @@
 /** Tests how a failed switch, a network partition and stalled storage affect hosts and their instances. */
 import { describe, expect, it } from "vitest";
-import { DAY, TestTimeline } from "./history.ts";
-import { withDefaults, crashing, failure, type Fragment, vms, vsphere } from "./story.ts";
+import { crashing, type Fragment, failure, vms, vsphere, withDefaults } from "./scenario-builders.ts";
+import { DAY, TestTimeline } from "./test-timeline.ts";
 
 const T = 10 * DAY;
 

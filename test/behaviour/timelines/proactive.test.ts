@@ -5,9 +5,17 @@
  */
 import { describe, expect, it } from "vitest";
 import { fixed } from "../../../src/kernel/distributions.ts";
-import { DAY, type TestTimeline } from "./history.ts";
-import { timelineWithMigrations } from "./migrations-told.ts";
-import { withDefaults, crashing, failure, type Fragment, addCommonCause, vms, vsphere } from "./story.ts";
+import { timelineWithMigrations } from "./migration-timeline.ts";
+import {
+  addCommonCause,
+  crashing,
+  type Fragment,
+  failure,
+  vms,
+  vsphere,
+  withDefaults,
+} from "./scenario-builders.ts";
+import { DAY, type TestTimeline } from "./test-timeline.ts";
 
 /** The times, in seconds, at which host a-01 fails (`T`) and at which that failure is announced (`W`). */
 const T = 10 * DAY;
@@ -19,7 +27,10 @@ const MODERATE = { warning: { ...ANNOUNCED, severity: "moderate" } };
 
 /** Returns two healthy hosts and one that fails at `T` for an hour, with the warning given in `more`. */
 function dying(more: Fragment = SEVERE, common: Fragment = FAST): Fragment {
-  return withDefaults(common, { a: { count: 1, failures: { crash: failure("10d", "1h", more) } }, b: { count: 2 } });
+  return withDefaults(common, {
+    a: { count: 1, failures: { crash: failure("10d", "1h", more) } },
+    b: { count: 2 },
+  });
 }
 
 function cluster(mode: string, { policies, ...more }: Fragment = {}): Fragment {
@@ -327,7 +338,10 @@ describe("a severe warning", () => {
   it("ends with its failure, so mixed mode only quarantines the host at the next, moderate warning", () => {
     const failures = { crash: failure("10d", "1h", SEVERE), fan: failure("15d", "1h", MODERATE) };
     const hosts = withDefaults(FAST, { a: { count: 1, failures }, b: { count: 2 } });
-    const timeline = timelineWithMigrations({ horizon: "20d", clusters: { prod: cluster("mixed", { hosts }) } });
+    const timeline = timelineWithMigrations({
+      horizon: "20d",
+      clusters: { prod: cluster("mixed", { hosts }) },
+    });
     const modesAt = (time: number) => {
       const { quarantined, draining } = timeline.runUntil(time).simulation.context.state;
       return [Number(quarantined.has(0)), draining[0]];

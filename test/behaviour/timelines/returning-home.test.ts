@@ -4,9 +4,9 @@
  * is copied in negligible time.
  */
 import { describe, expect, it } from "vitest";
-import { DAY, type TestTimeline } from "./history.ts";
-import { timelineWithMigrations } from "./migrations-told.ts";
-import { withDefaults, crashing, type Fragment, vms, vsphere } from "./story.ts";
+import { timelineWithMigrations } from "./migration-timeline.ts";
+import { crashing, type Fragment, vms, vsphere, withDefaults } from "./scenario-builders.ts";
+import { DAY, type TestTimeline } from "./test-timeline.ts";
 
 const T = 10 * DAY;
 const PLACES = /starts on|runs|migrates| back|declared dead/;
@@ -67,7 +67,9 @@ describe("an instance restarted elsewhere", () => {
   it("returns to its own home host when two hosts fail in turn", () => {
     // b-01 dies after a-01 has returned. Its instance restarts on another host and later returns to b-01.
     const hosts = { a: crashing(1, "10d", "1h"), b: crashing(1, "244h", "1h"), c: { count: 1 } };
-    const timeline = createTimeline(returning({ hosts: withDefaults({ network: "10000000Gbps" }, hosts) })).run();
+    const timeline = createTimeline(
+      returning({ hosts: withDefaults({ network: "10000000Gbps" }, hosts) }),
+    ).run();
     const homes = timeline.hostsOf("vm");
     expect(homes).toEqual(["a-01", "b-01", "c-01"]);
     expect(timeline.since(T, /migrates/)).toEqual([

@@ -3,8 +3,8 @@
  * is fixed, and day 0 is a Monday.
  */
 import { expect, test } from "vitest";
-import { DAY, TestTimeline } from "./history.ts";
-import type { Fragment } from "./story.ts";
+import type { Fragment } from "./scenario-builders.ts";
+import { DAY, TestTimeline } from "./test-timeline.ts";
 
 const HOUR = 3600;
 
@@ -21,7 +21,8 @@ const runChange = (change: Fragment, more: Fragment = {}) =>
     ...more,
   }).run();
 
-const hoursOf = (timeline: TestTimeline, matching: RegExp) => timeline.times(matching).map((time) => time / HOUR);
+const hoursOf = (timeline: TestTimeline, matching: RegExp) =>
+  timeline.times(matching).map((time) => time / HOUR);
 const badChange = (more: Fragment) => ({ failures: { bug: { chance: "100%", repair: "1h", ...more } } });
 
 test.each([
@@ -58,7 +59,9 @@ test("instances restart one at a time, and the rollout waits while any of them i
 });
 
 test("a bad change that shows immediately stops at the first instance, and a late one reaches all and is rolled back together", () => {
-  expect(runChange({ to: "vm", ...badChange({ noticed: "30m" }) }).since(DAY, /lost|shop/)).toEqual(["0 vm-1 lost"]);
+  expect(runChange({ to: "vm", ...badChange({ noticed: "30m" }) }).since(DAY, /lost|shop/)).toEqual([
+    "0 vm-1 lost",
+  ]);
   const late = runChange(
     { to: "vm", ...badChange({ after: "10m", noticed: "30m" }) },
     { people: { team: { response: "5m" } } },
@@ -83,11 +86,14 @@ test.each([
 test.each([
   ["nothing", {}, []],
   ["a slip", { slip: { chance: "100%", when: "work", hits: "another", repair: "2m" } }, [120, 120]],
-])("work on two redundant switches causes an outage only through an operator error (injected: %s)", (_, failures, durations) => {
-  const more = { domains: { switch: { count: 2, failures } }, services: { net: { needs: "1 of switch" } } };
-  const { outages } = runChange({ to: "switch", takes: "10m" }, more).tables();
-  expect(outages.map(({ duration_s }) => duration_s)).toEqual(durations);
-});
+])(
+  "work on two redundant switches causes an outage only through an operator error (injected: %s)",
+  (_, failures, durations) => {
+    const more = { domains: { switch: { count: 2, failures } }, services: { net: { needs: "1 of switch" } } };
+    const { outages } = runChange({ to: "switch", takes: "10m" }, more).tables();
+    expect(outages.map(({ duration_s }) => duration_s)).toEqual(durations);
+  },
+);
 
 test("work on a switch reveals a hidden fault in its partner", () => {
   const domains = {
@@ -102,17 +108,25 @@ test("work on a switch reveals a hidden fault in its partner", () => {
 });
 
 test("`only: infrastructure` keeps host maintenance, but drops bad changes and work on instances and services", () => {
-  const timeline = runChange({ to: ["b", "vm", "shop"], takes: "1h", ...badChange({}) }, { only: "infrastructure" });
+  const timeline = runChange(
+    { to: ["b", "vm", "shop"], takes: "1h", ...badChange({}) },
+    { only: "infrastructure" },
+  );
   expect(timeline.since(DAY, /down|lost|back/)).toEqual(["3600 b-01 back", "7200 b-02 back"]);
 });
 
 test("a canary that is down blocks the rest of its group", () => {
-  expect(runChange({ to: ["vm-1", "vm"], ...badChange({ noticed: "5h" }) }).since(DAY, /lost/)).toEqual(["0 vm-1 lost"]);
+  expect(runChange({ to: ["vm-1", "vm"], ...badChange({ noticed: "5h" }) }).since(DAY, /lost/)).toEqual([
+    "0 vm-1 lost",
+  ]);
 });
 
 test("a release that waits for a standby service reveals the hidden fault in its dependency", () => {
   const domains = { backup: { failures: { dead: { lifetime: "20h", tested: "1y", repair: "2h" } } } };
-  const timeline = runChange({ to: "spare" }, { domains, services: { spare: { needs: "backup", standby: true } } });
+  const timeline = runChange(
+    { to: "spare" },
+    { domains, services: { spare: { needs: "backup", standby: true } } },
+  );
   expect(hoursOf(timeline, /incident of spare/)).toEqual([26]);
 });
 
@@ -125,18 +139,21 @@ test("a change renews components that it does not target when its rollout ends",
 test.each([
   ["work", ["3660 tenant-1 up", "3720 tenant-2 up", "86460 tenant-2 up"]],
   ["vm", ["60 tenant-1 up", "120 tenant-2 up", "90000 tenant-2 up"]],
-])("a per-tenant failure with `when: %s` is triggered only through that tenant's instance", (when, expected) => {
-  const timeline = runChange(
-    { to: "vm" },
-    {
-      clusters: {
-        c: { platform: "plain", hosts: { c: {} }, instances: { vm: { per: "tenant", start: "1m" } } },
+])(
+  "a per-tenant failure with `when: %s` is triggered only through that tenant's instance",
+  (when, expected) => {
+    const timeline = runChange(
+      { to: "vm" },
+      {
+        clusters: {
+          c: { platform: "plain", hosts: { c: {} }, instances: { vm: { per: "tenant", start: "1m" } } },
+        },
+        services: {
+          tenant: { count: 2, needs: "vm", failures: { slip: { chance: "100%", when, repair: "1h" } } },
+        },
+        script: [{ at: "2d", fail: "tenant-2-vm-1", for: "1m" }],
       },
-      services: {
-        tenant: { count: 2, needs: "vm", failures: { slip: { chance: "100%", when, repair: "1h" } } },
-      },
-      script: [{ at: "2d", fail: "tenant-2-vm-1", for: "1m" }],
-    },
-  );
-  expect(timeline.since(DAY, /up/).slice(-3)).toEqual(expected);
-});
+    );
+    expect(timeline.since(DAY, /up/).slice(-3)).toEqual(expected);
+  },
+);

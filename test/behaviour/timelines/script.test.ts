@@ -1,14 +1,20 @@
 /** Tests scripted events second by second. The platform's timers are listed in host-failure.test.ts. */
 import { describe, expect, it } from "vitest";
-import { DAY, TestTimeline } from "./history.ts";
-import { withDefaults, type Fragment, vms, vsphere } from "./story.ts";
+import { type Fragment, vms, vsphere, withDefaults } from "./scenario-builders.ts";
+import { DAY, TestTimeline } from "./test-timeline.ts";
 
 const T = 3 * DAY;
 const HOSTS = { host: { count: 3, failures: { crash: { mtbf: "20d", mttr: "1h" } } } };
 
 function run(script: readonly Fragment[], more: Fragment = {}): TestTimeline {
   const cluster = vsphere({ hosts: HOSTS, instances: { vm: vms(3) } });
-  return new TestTimeline({ horizon: "10d", only: "script", clusters: { prod: cluster }, script, ...more }).run();
+  return new TestTimeline({
+    horizon: "10d",
+    only: "script",
+    clusters: { prod: cluster },
+    script,
+    ...more,
+  }).run();
 }
 
 describe("a scripted host failure", () => {
@@ -192,7 +198,12 @@ describe("a scripted crash of a guest", () => {
       { at: "4d", fail: "prod/host-01", for: "2h" },
       { at: "97h", fail: "prod/vm-1" },
     ];
-    const timeline = new TestTimeline({ horizon: "10d", only: "script", clusters: { prod: cluster }, script });
+    const timeline = new TestTimeline({
+      horizon: "10d",
+      only: "script",
+      clusters: { prod: cluster },
+      script,
+    });
     expect(timeline.run().since(T, /vm-1 (lost|starts|runs)/)).toEqual([
       "0 vm-1 lost",
       "0 vm-1 starts on host-01",

@@ -3,8 +3,8 @@
  * Monday.
  */
 import { describe, expect, test } from "vitest";
-import { DAY, TestTimeline } from "./history.ts";
-import { type Fragment, vms, vsphere } from "./story.ts";
+import { type Fragment, vms, vsphere } from "./scenario-builders.ts";
+import { DAY, TestTimeline } from "./test-timeline.ts";
 
 const HOUR = 3600;
 
@@ -37,15 +37,12 @@ describe("a guest that crashes", () => {
     [{ platform: { kubevirt: { livenessProbe: true } } }, 21, 31],
     [{ platform: { openstack: { hw_watchdog_action: "reset" } } }, 30, 30],
     [{ platform: { proxmox: { watchdog: true } } }, 30, 30],
-  ])(
-    "with %j is reset after %i to %i s, unless its recovery is disabled",
-    (cluster, least, most) => {
-      const [{ duration_s }] = run({ failures }, cluster).tables().outages;
-      expect(duration_s - 60).toBeGreaterThanOrEqual(least);
-      expect(duration_s - 60).toBeLessThanOrEqual(most);
-      expect(run({ failures, recovery: "none" }, cluster).tables().outages[0].duration_s).toBe(3990);
-    },
-  );
+  ])("with %j is reset after %i to %i s, unless its recovery is disabled", (cluster, least, most) => {
+    const [{ duration_s }] = run({ failures }, cluster).tables().outages;
+    expect(duration_s - 60).toBeGreaterThanOrEqual(least);
+    expect(duration_s - 60).toBeLessThanOrEqual(most);
+    expect(run({ failures, recovery: "none" }, cluster).tables().outages[0].duration_s).toBe(3990);
+  });
 
   test("is cleared by the loss of its host, unlike a fault that needs a repair", () => {
     const more = { script: [{ at: "10d1m", fail: "esx-01", for: "1d" }] };
@@ -79,10 +76,13 @@ test.each([
   ["just before work", "31h", { onCall: "3h" }, 2],
   ["Monday night, nobody on call", "22h", {}, 11],
   ["late on Friday, nobody on call", "113.5h", {}, 63],
-])("a service that fails on %s waits for the team according to its working hours", (_, lifetime, more, hours) => {
-  const people = { team: { hours: "Mon..Fri 08:00..18:00", response: "1h", ...more } };
-  const services = { shop: { needs: "vm", failures: { quota: { lifetime, repair: "10m" } } } };
-  const { outages, parts } = run({}, {}, { people, services }).tables();
-  expect(outages[0]).toMatchObject({ cause: "shop quota", operator_s: hours * HOUR, repair_s: 600 });
-  expect(parts.at(-1)).toMatchObject({ part: "shop", critical_s: parts[0].failed_s });
-});
+])(
+  "a service that fails on %s waits for the team according to its working hours",
+  (_, lifetime, more, hours) => {
+    const people = { team: { hours: "Mon..Fri 08:00..18:00", response: "1h", ...more } };
+    const services = { shop: { needs: "vm", failures: { quota: { lifetime, repair: "10m" } } } };
+    const { outages, parts } = run({}, {}, { people, services }).tables();
+    expect(outages[0]).toMatchObject({ cause: "shop quota", operator_s: hours * HOUR, repair_s: 600 });
+    expect(parts.at(-1)).toMatchObject({ part: "shop", critical_s: parts[0].failed_s });
+  },
+);

@@ -5,7 +5,7 @@ import { Simulation } from "../../../src/engine/simulation.ts";
 import { rowsOf } from "../../support/simulate.ts";
 import { useTemporaryFolder } from "../../support/temporary-folder.ts";
 import { range } from "../../unit/text/logs/prometheus.ts";
-import { modelOf, type Fragment } from "./story.ts";
+import { type Fragment, modelOf } from "./scenario-builders.ts";
 
 const inFolder = useTemporaryFolder();
 const HOUR = 3600;

@@ -6,8 +6,8 @@
  * - Ceph waits 20 s and 600 s (osd_heartbeat_grace, mon_osd_down_out_interval).
  */
 import { describe, expect, it } from "vitest";
-import { TestTimeline } from "./history.ts";
-import { crashing, failure, type Fragment, vms, vsphere } from "./story.ts";
+import { crashing, type Fragment, failure, vms, vsphere } from "./scenario-builders.ts";
+import { TestTimeline } from "./test-timeline.ts";
 
 /** The time at which host a first fails, in seconds. */
 const T = 100_000;
@@ -248,7 +248,11 @@ describe("a volume with three replicas, of which one suffices (Longhorn)", () =>
 
   it("resumes with any replica if all fail together, because nothing was written in between", () => {
     const timeline = run(LONGHORN, { a: fails(0, 500), b: fails(0, 300), c: fails(5, 400) });
-    expect(storageEvents(timeline)).toEqual(["0 vm-1 unavailable", "5 volume of vm-1 down", "300 vm-1 available"]);
+    expect(storageEvents(timeline)).toEqual([
+      "0 vm-1 unavailable",
+      "5 volume of vm-1 down",
+      "300 vm-1 available",
+    ]);
   });
 
   it("has only two replicas in a cluster of two hosts", () => {

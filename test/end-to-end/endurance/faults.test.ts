@@ -7,9 +7,9 @@
 import { cpSync, existsSync, readdirSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { isDeepStrictEqual } from "node:util";
-import { expect, test } from "vitest";
-import { cases } from "../../support/cases.ts";
-import { reportMeasurement } from "../../support/found.ts";
+import { expect } from "vitest";
+import { cases, provedTest } from "../../support/cases.ts";
+import { reportMeasurement } from "../../support/measurements.ts";
 import { useTemporaryFolder } from "../../support/temporary-folder.ts";
 import { uniforms } from "../../unit/statistics/random.ts";
 import { quorate, writeScenario } from "../quorate.ts";
@@ -62,7 +62,8 @@ const COMMANDS: Record<string, (out: string) => string[][]> = {
 
 type Files = Record<string, string>;
 
-const isAmong = (subset: Files, superset: Files) => Object.entries(subset).every(([name, hash]) => superset[name] === hash);
+const isAmong = (subset: Files, superset: Files) =>
+  Object.entries(subset).every(([name, hash]) => superset[name] === hash);
 /** Returns `files` without HTML pages and exports, which are derived from a result after it is complete. */
 const resultFiles = (files: Files) =>
   Object.fromEntries(Object.entries(files).filter(([name]) => !/\.(html|csv)$/.test(name)));
@@ -85,50 +86,56 @@ async function expectSound(out: string, old: Files, fresh: Files, moment: string
   expect(resultFiles(resultIn(out)), `resumed, ${moment}`).toEqual(resultFiles(fresh));
 }
 
-test.each(Object.keys(COMMANDS))("%s leaves a consistent or resumable folder if it is killed or a write fails", async (name) => {
-  writeScenario(inFolder("pair.yaml"), PAIR);
-  const out = inFolder("out");
-  const [first, then] = COMMANDS[name](out);
-  const putBack = (copy: string) => {
-    rmSync(out, { recursive: true });
-    cpSync(inFolder(copy), out, { recursive: true });
-  };
-  await runCommand(first);
-  const old = resultIn(out);
-  cpSync(out, inFolder("old"), { recursive: true });
-  let calls = 0;
-  await withDisk(
-    out,
-    () => calls++,
-    () => runCommand(then),
-  );
-  const fresh = resultIn(out);
-  expect(fresh).not.toEqual(old);
-  const uniform = uniforms(name);
-  const allCalls = Array.from({ length: calls }, (_, call) => call);
-  const chosen =
-    cases(1) > 1 ? allCalls : [...new Set([uniform(), 0.7 + 0.3 * uniform()].map((u) => Math.floor(u * calls)))];
-
-  putBack("old");
-  let call = 0;
-  const copy = () =>
-    chosen.includes(call++) && cpSync(out, inFolder(`killed-${call - 1}`), { recursive: true });
-  await withDisk(out, copy, () => runCommand(then));
-  for (const at of chosen.filter((index) => index < call)) {
-    putBack(`killed-${at}`);
-    await expectSound(out, old, fresh, `killed before call ${at}`);
-  }
-
-  for (const at of chosen) {
-    putBack("old");
-    let now = 0;
-    const fail = (what: string) => {
-      if (at % 2 === 0 ? now++ >= at : now++ === at) throw diskFull(what);
+provedTest.each(Object.keys(COMMANDS))(
+  "%s leaves a consistent or resumable folder if it is killed or a write fails",
+  async (name) => {
+    writeScenario(inFolder("pair.yaml"), PAIR);
+    const out = inFolder("out");
+    const [first, then] = COMMANDS[name](out);
+    const putBack = (copy: string) => {
+      rmSync(out, { recursive: true });
+      cpSync(inFolder(copy), out, { recursive: true });
     };
-    const { code, stderr } = await withDisk(out, fail, () => runCommand(then));
-    if (code === 0) expect(resultIn(out), `done, though call ${at} failed`).toEqual(fresh);
-    else expect([code, stderr], `call ${at} fails`).toEqual([2, expect.stringContaining("the disk is full")]);
-    await expectSound(out, old, fresh, `call ${at} fails`);
-  }
-  reportMeasurement(`${chosen.length} of ${calls} calls`);
-});
+    await runCommand(first);
+    const old = resultIn(out);
+    cpSync(out, inFolder("old"), { recursive: true });
+    let calls = 0;
+    await withDisk(
+      out,
+      () => calls++,
+      () => runCommand(then),
+    );
+    const fresh = resultIn(out);
+    expect(fresh).not.toEqual(old);
+    const uniform = uniforms(name);
+    const allCalls = Array.from({ length: calls }, (_, call) => call);
+    const chosen =
+      cases(1) > 1
+        ? allCalls
+        : [...new Set([uniform(), 0.7 + 0.3 * uniform()].map((u) => Math.floor(u * calls)))];
+
+    putBack("old");
+    let call = 0;
+    const copy = () =>
+      chosen.includes(call++) && cpSync(out, inFolder(`killed-${call - 1}`), { recursive: true });
+    await withDisk(out, copy, () => runCommand(then));
+    for (const at of chosen.filter((index) => index < call)) {
+      putBack(`killed-${at}`);
+      await expectSound(out, old, fresh, `killed before call ${at}`);
+    }
+
+    for (const at of chosen) {
+      putBack("old");
+      let now = 0;
+      const fail = (what: string) => {
+        if (at % 2 === 0 ? now++ >= at : now++ === at) throw diskFull(what);
+      };
+      const { code, stderr } = await withDisk(out, fail, () => runCommand(then));
+      if (code === 0) expect(resultIn(out), `done, though call ${at} failed`).toEqual(fresh);
+      else
+        expect([code, stderr], `call ${at} fails`).toEqual([2, expect.stringContaining("the disk is full")]);
+      await expectSound(out, old, fresh, `call ${at} fails`);
+    }
+    reportMeasurement(`${chosen.length} of ${calls} calls`);
+  },
+);

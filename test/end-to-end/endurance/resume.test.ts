@@ -1,8 +1,8 @@
 import { cpSync, existsSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { writeReport } from "../../../src/report/write.ts";
-import { completeFolder } from "../../../src/storage/folder/checksums.ts";
 import { readCheckpointBlocks, writeCheckpoint } from "../../../src/storage/folder/checkpoint-file.ts";
+import { completeFolder } from "../../../src/storage/folder/checksums.ts";
 import { provedTest } from "../../support/cases.ts";
 import { useTemporaryFolder } from "../../support/temporary-folder.ts";
 import { quorate, twoOfThree, writeScenario } from "../quorate.ts";
@@ -56,53 +56,67 @@ async function expectShardsToEqualOneRun([command, ...options]: string[], method
 describe.each(Object.entries(COMMANDS))(
   "shards of %s, with one missing and one repeated, that are joined and extended",
   (_, words) => {
-    test("equal a run on one machine", () => expectShardsToEqualOneRun(words, "plain"));
-    provedTest("equal a run on one machine under importance sampling", () => expectShardsToEqualOneRun(words, "forced"));
+    provedTest("equal a run on one machine", () => expectShardsToEqualOneRun(words, "plain"));
+    provedTest("equal a run on one machine under importance sampling", () =>
+      expectShardsToEqualOneRun(words, "forced"),
+    );
   },
 );
 
-test("resume does not simulate replications again that a shard or a finished run already has", async () => {
-  await plain("run", "-n", "10", "-o", "out", "--part", "1/2");
-  // Mark replication 0 with an impossible event count, which simulating it again would overwrite.
-  for (const path of checkpointsIn("out")) {
-    const stretches = readCheckpointBlocks(path).map((stretch) => ({ ...stretch, batches: stretch.read() }));
-    if (stretches[0].from === 0) stretches[0].batches[1].columns[2][0] = 1e9;
-    rmSync(path);
-    writeCheckpoint(inFolder("out", "unfinished"), path.split(/[/-]/).at(-2) ?? "", stretches);
-  }
-  for (const more of [[], ["-n", "20"]]) {
-    const { stdout } = await runCommand("resume", "out", "--json", "--no-report", ...more);
-    expect(JSON.parse(stdout).timing.events).toBeGreaterThan(1e9);
-  }
-});
+provedTest(
+  "resume does not simulate replications again that a shard or a finished run already has",
+  async () => {
+    await plain("run", "-n", "10", "-o", "out", "--part", "1/2");
+    // Mark replication 0 with an impossible event count, which simulating it again would overwrite.
+    for (const path of checkpointsIn("out")) {
+      const stretches = readCheckpointBlocks(path).map((stretch) => ({
+        ...stretch,
+        batches: stretch.read(),
+      }));
+      if (stretches[0].from === 0) stretches[0].batches[1].columns[2][0] = 1e9;
+      rmSync(path);
+      writeCheckpoint(inFolder("out", "unfinished"), path.split(/[/-]/).at(-2) ?? "", stretches);
+    }
+    for (const more of [[], ["-n", "20"]]) {
+      const { stdout } = await runCommand("resume", "out", "--json", "--no-report", ...more);
+      expect(JSON.parse(stdout).timing.events).toBeGreaterThan(1e9);
+    }
+  },
+);
 
-test("resume gives the same result as a new run even if two failing components share a name, which the tables cannot distinguish", async () => {
-  const fails = "{failures: {outage: {mtbf: 100d, repair: 1h}}}";
-  writeScenario(
-    inFolder("twins.yaml"),
-    `domains: {rack: ${fails}}\nclusters: {c: {platform: plain, hosts: {h: {in: rack}}}}\nservices: {rack: {needs: h, ${fails.slice(1).replace("outage", "bug")}}`,
-  );
-  for (const [n, out] of [
-    ["5", "grown"],
-    ["9", "whole"],
-  ])
-    await runCommand("run", "twins.yaml", "--method", "plain", "-n", n, "-o", out);
-  expect((await runCommand("resume", "grown", "-n", "9")).code).toBe(0);
-  expect(resultIn(inFolder("grown"))).toEqual(resultIn(inFolder("whole")));
-});
+provedTest(
+  "resume gives the same result as a new run even if two failing components share a name, which the tables cannot distinguish",
+  async () => {
+    const fails = "{failures: {outage: {mtbf: 100d, repair: 1h}}}";
+    writeScenario(
+      inFolder("twins.yaml"),
+      `domains: {rack: ${fails}}\nclusters: {c: {platform: plain, hosts: {h: {in: rack}}}}\nservices: {rack: {needs: h, ${fails.slice(1).replace("outage", "bug")}}`,
+    );
+    for (const [n, out] of [
+      ["5", "grown"],
+      ["9", "whole"],
+    ])
+      await runCommand("run", "twins.yaml", "--method", "plain", "-n", n, "-o", out);
+    expect((await runCommand("resume", "grown", "-n", "9")).code).toBe(0);
+    expect(resultIn(inFolder("grown"))).toEqual(resultIn(inFolder("whole")));
+  },
+);
 
-provedTest("resume --precision stops where a new run would, but never with fewer replications than it already has", async () => {
-  await plain("run", "--precision", "60%", "-o", "whole");
-  await plain("run", "-n", "20", "-o", "grown");
-  await runCommand("resume", "grown", "--precision", "60%", "--no-report");
-  expect(resultIn(inFolder("grown"))).toEqual(resultIn(inFolder("whole")));
-  const replications = async (...more: string[]) =>
-    JSON.parse((await runCommand("resume", "grown", "--json", "--no-report", ...more)).stdout).replications
-      .finished;
-  const more = JSON.parse(readFileSync(inFolder("whole", "run.json"), "utf8")).replications.finished + 5;
-  expect(await replications("-n", `${more}`)).toBe(more);
-  expect(await replications("--precision", "90%")).toBe(more);
-});
+provedTest(
+  "resume --precision stops where a new run would, but never with fewer replications than it already has",
+  async () => {
+    await plain("run", "--precision", "60%", "-o", "whole");
+    await plain("run", "-n", "20", "-o", "grown");
+    await runCommand("resume", "grown", "--precision", "60%", "--no-report");
+    expect(resultIn(inFolder("grown"))).toEqual(resultIn(inFolder("whole")));
+    const replications = async (...more: string[]) =>
+      JSON.parse((await runCommand("resume", "grown", "--json", "--no-report", ...more)).stdout).replications
+        .finished;
+    const more = JSON.parse(readFileSync(inFolder("whole", "run.json"), "utf8")).replications.finished + 5;
+    expect(await replications("-n", `${more}`)).toBe(more);
+    expect(await replications("--precision", "90%")).toBe(more);
+  },
+);
 
 provedTest(
   "resume keeps the run's branches, uncertain parameters, variant, horizon and extra tables",
@@ -127,7 +141,7 @@ provedTest(
   },
 );
 
-test("a report is not written if the result is replaced while it is being read", async () => {
+provedTest("a report is not written if the result is replaced while it is being read", async () => {
   await plain("run", "-n", "4", "-o", "out");
   const page = writeReport(inFolder("out"));
   // Only run.json changes, so the tables can still be read.
@@ -139,7 +153,7 @@ test("a report is not written if the result is replaced while it is being read",
   expect(existsSync(inFolder("out", "report.html"))).toBe(false);
 });
 
-test("the shards of one run are never joined to another run or discarded for it", async () => {
+provedTest("the shards of one run are never joined to another run or discarded for it", async () => {
   await plain("run", "-n", "4", "-o", "out", "--part", "1/2");
   for (const other of [["run", "--seed", "2"], ["run", "--seed", "2", "--part", "2/2"], ["compare"]]) {
     const { code, stderr } = await plain(...other, "-n", "4", "-o", "out");
@@ -168,7 +182,7 @@ describe("a damaged file is rejected by name", () => {
     expect([code, stderr]).toEqual([2, expect.stringContaining(`${file} is damaged`)]);
   };
 
-  test.each([
+  provedTest.each([
     ["replications.arrow", ["report", "export", "resume"]],
     ["outages.arrow", ["report", "export", "resume"]],
     ["metrics.arrow", ["report", "export"]],
@@ -184,7 +198,7 @@ describe("a damaged file is rejected by name", () => {
       );
   });
 
-  test.each([0, 0.002, 0.5, 0.999])(
+  provedTest.each([0, 0.002, 0.5, 0.999])(
     "if a bit is flipped at the fraction %s of a checkpoint, and resume succeeds without that checkpoint",
     async (place) => {
       await plain("run", "-n", "8", "-o", "out", "--part", "1/2");
@@ -203,22 +217,28 @@ describe("a damaged file is rejected by name", () => {
     await expectDamaged(["resume", "out"], "request.json");
   });
 
-  test("if a table or variant comes from another run, or the replication count does not match the tables", async () => {
-    await plain("compare", "-n", "4", "-o", "out");
-    await plain("compare", "-n", "5", "-o", "other");
-    cpSync(inFolder("other", "five"), inFolder("out", "five"), { recursive: true });
-    await expectDamaged(["report", "out"], "five/SHA256SUMS");
-    cpSync(inFolder("other", "small", "replications.arrow"), inFolder("out", "small", "replications.arrow"));
-    await expectDamaged(["report", "out/small"], "replications.arrow");
-    completeFolder(
-      inFolder("out", "small"),
-      JSON.parse(readFileSync(inFolder("out", "small", "run.json"), "utf8")),
-    );
-    await expectDamaged(["report", "out/small"], "replications.arrow");
-    await expectDamaged(["export", "out/small", "-f", "csv"], "replications.arrow");
-  });
+  provedTest(
+    "if a table or variant comes from another run, or the replication count does not match the tables",
+    async () => {
+      await plain("compare", "-n", "4", "-o", "out");
+      await plain("compare", "-n", "5", "-o", "other");
+      cpSync(inFolder("other", "five"), inFolder("out", "five"), { recursive: true });
+      await expectDamaged(["report", "out"], "five/SHA256SUMS");
+      cpSync(
+        inFolder("other", "small", "replications.arrow"),
+        inFolder("out", "small", "replications.arrow"),
+      );
+      await expectDamaged(["report", "out/small"], "replications.arrow");
+      completeFolder(
+        inFolder("out", "small"),
+        JSON.parse(readFileSync(inFolder("out", "small", "run.json"), "utf8")),
+      );
+      await expectDamaged(["report", "out/small"], "replications.arrow");
+      await expectDamaged(["export", "out/small", "-f", "csv"], "replications.arrow");
+    },
+  );
 
-  test("if it is a symbolic link, and nothing is written through a link", async () => {
+  provedTest("if it is a symbolic link, and nothing is written through a link", async () => {
     await plain("run", "-n", "4", "-o", "out");
     writeFileSync(inFolder("secret"), "secret");
     for (const name of ["report.html", "report.html.tmp"])

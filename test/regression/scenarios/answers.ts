@@ -53,12 +53,16 @@ export function withAnswers(text: string, services: readonly ServiceEstimates[])
   while (lines[end].startsWith("#   ")) end++;
   const answer = [
     "# Answer (95 % intervals of quorate run):",
-    ...services.flatMap(({ name, metrics: { availability, availability_infrastructure: infrastructure } }) => [
-      `#   ${name}: available${formatInterval(availability)}`,
-      ...(infrastructure === undefined || infrastructure.estimate === 1 || formatInterval(infrastructure) === formatInterval(availability)
-        ? []
-        : [`#     infrastructure only${formatInterval(infrastructure)}`]),
-    ]),
+    ...services.flatMap(
+      ({ name, metrics: { availability, availability_infrastructure: infrastructure } }) => [
+        `#   ${name}: available${formatInterval(availability)}`,
+        ...(infrastructure === undefined ||
+        infrastructure.estimate === 1 ||
+        formatInterval(infrastructure) === formatInterval(availability)
+          ? []
+          : [`#     infrastructure only${formatInterval(infrastructure)}`]),
+      ],
+    ),
   ];
   return [...lines.slice(0, start), ...answer, ...lines.slice(end)].join("\n");
 }

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { answersText, parseAnswers, problemWith } from "./answers.ts";
-import { metricDigest, rowHashes } from "./history-digest.ts";
+import { metricDigest, rowHashes } from "./result-digest.ts";
 
 const metric = (name: string, estimate: number) => ({
   metric: name,

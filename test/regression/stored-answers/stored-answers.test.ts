@@ -13,7 +13,7 @@ import { ENGINE_VERSION } from "../../../src/storage/provenance.ts";
 import { useTemporaryFolder } from "../../support/temporary-folder.ts";
 import { CURRENT_SCENARIOS } from "../scenarios/current.ts";
 import { answersText, type Digest, hashOf, parseAnswers, problemWith } from "./answers.ts";
-import { digestOf, digestOfFolder, withFailures } from "./history-digest.ts";
+import { digestOf, digestOfFolder, withFailures } from "./result-digest.ts";
 
 const inFolder = useTemporaryFolder();
 const IS_UPDATE = process.env.UPDATE_ANSWERS !== undefined;

@@ -5,7 +5,7 @@
 import { writeFileSync } from "node:fs";
 import { expect, onTestFinished, test } from "vitest";
 import { scenario, site } from "../../../bench/sites.ts";
-import { reportMeasurement } from "../../support/found.ts";
+import { reportMeasurement } from "../../support/measurements.ts";
 import { useTemporaryFolder } from "../../support/temporary-folder.ts";
 import { browserIsMissing, startBrowser } from "./browsers.ts";
 import { player } from "./player.ts";
@@ -23,24 +23,27 @@ test.skipIf(browserIsMissing("chromium")).each([
   [20, 60, scenario("opencenter-vsphere")],
   [200, 60, scenario("two-hundred-servers-openstack")],
   [4000, 30, site("openstack", { hosts: 4000, vms: 12_000, days: 365 })],
-])("a site of %i hosts is painted within half a second and plays at %i frames a second", async (hosts, targetRate, text) => {
-  const browser = await startBrowser("chromium");
-  onTestFinished(() => browser.close());
-  // The first page of a browser waits for the rest of its start.
-  await (await browser.newPage()).setContent("text");
-  writeFileSync(inFolder("site.yaml"), text);
-  const { page, choose, press, sees } = await player(browser, inFolder(), ["site.yaml"]);
-  const [seen, live] = await page.evaluate<number[]>(`[${FIRST_PAINT}, performance.now()]`);
-  await choose("rack-1");
-  await press("Inject failure");
-  await sees("article", "Injected failure of rack-1");
-  const inFailure = await page.evaluate<number>(FRAMES_A_SECOND);
-  await page.getByLabel("Position in the full timeline").fill("0.04");
-  await press("Play");
-  const inYear = await page.evaluate<number>(FRAMES_A_SECOND);
-  reportMeasurement(
-    `${hosts} hosts: seen after ${Math.round(seen)} ms, live after ${Math.round(live)} ms; ${inFailure} frames a second as a rack is lost, ${inYear} through the year`,
-  );
-  expect(seen).toBeLessThan((500 * 4) / 3);
-  expect(Math.min(inFailure, inYear)).toBeGreaterThan((targetRate * 3) / 4);
-});
+])(
+  "a site of %i hosts is painted within half a second and plays at %i frames a second",
+  async (hosts, targetRate, text) => {
+    const browser = await startBrowser("chromium");
+    onTestFinished(() => browser.close());
+    // The first page of a browser waits for the rest of its start.
+    await (await browser.newPage()).setContent("text");
+    writeFileSync(inFolder("site.yaml"), text);
+    const { page, choose, press, sees } = await player(browser, inFolder(), ["site.yaml"]);
+    const [seen, live] = await page.evaluate<number[]>(`[${FIRST_PAINT}, performance.now()]`);
+    await choose("rack-1");
+    await press("Inject failure");
+    await sees("article", "Injected failure of rack-1");
+    const inFailure = await page.evaluate<number>(FRAMES_A_SECOND);
+    await page.getByLabel("Position in the full timeline").fill("0.04");
+    await press("Play");
+    const inYear = await page.evaluate<number>(FRAMES_A_SECOND);
+    reportMeasurement(
+      `${hosts} hosts: seen after ${Math.round(seen)} ms, live after ${Math.round(live)} ms; ${inFailure} frames a second as a rack is lost, ${inYear} through the year`,
+    );
+    expect(seen).toBeLessThan((500 * 4) / 3);
+    expect(Math.min(inFailure, inYear)).toBeGreaterThan((targetRate * 3) / 4);
+  },
+);

@@ -8,7 +8,7 @@ import { IncidentNarrative } from "../../../src/report/narrative/incident-narrat
 import { formatAvailability, formatDuration } from "../../../src/text/format/format.ts";
 import { inBrackets } from "../../../src/text/format/rough.ts";
 import { quorate } from "../../end-to-end/quorate.ts";
-import { reportMeasurement } from "../../support/found.ts";
+import { reportMeasurement } from "../../support/measurements.ts";
 import { useTemporaryFolder } from "../../support/temporary-folder.ts";
 import { BROWSERS, browserIsMissing, startBrowser } from "./browsers.ts";
 import { NAMES, scenario } from "./hostile.ts";
@@ -81,9 +81,15 @@ describe.each(BROWSERS)("in %s", (name) => {
       const replayed: { service: string; start_s: number; duration_s: number }[] = JSON.parse(stdout).outages;
       const heard: ReplayedEvent[] = JSON.parse(await page.evaluate("JSON.stringify(heard)"));
       expect(
-        new IncidentNarrative(heard).outages.map(({ part, from, to }) => `${part} ${from} ${to - from}`).sort(),
-      ).toEqual(replayed.map(({ service, start_s, duration_s }) => `${service} ${start_s} ${duration_s}`).sort());
-      reportMeasurement(`${replayed.length} outages of ${site} in ${name} are those of the command line, to the last bit`);
+        new IncidentNarrative(heard).outages
+          .map(({ part, from, to }) => `${part} ${from} ${to - from}`)
+          .sort(),
+      ).toEqual(
+        replayed.map(({ service, start_s, duration_s }) => `${service} ${start_s} ${duration_s}`).sort(),
+      );
+      reportMeasurement(
+        `${replayed.length} outages of ${site} in ${name} are those of the command line, to the last bit`,
+      );
     },
   );
 
@@ -208,24 +214,27 @@ describe.each(BROWSERS)("in %s", (name) => {
     ["desk, light", "opencenter-vsphere", { ...DESK, colorScheme: "light" }],
     ["desk, dark", "two-hundred-servers-openstack", { ...DESK, colorScheme: "dark" }],
     ["phone, dark", "nested-three-deep", { ...PHONE, colorScheme: "dark" }],
-  ] as const)("with the screen %s and the site %s, axe finds no violations and nothing scrolls sideways", async (_, site, options) => {
-    const { page, press, choose, sees, select } = await open(scenarioFile(site), options);
-    await page.evaluate(`${AXE_SOURCE}; 0`);
-    const expectClean = async () => {
-      // Wait for color transitions to finish.
-      await page.waitForTimeout(700);
-      expect(await page.evaluate(axeViolations())).toEqual([]);
-      const [content, window] = await page.evaluate<[number, number]>(WIDTHS);
-      expect(content).toBeLessThanOrEqual(window);
-    };
-    await choose("rack-1");
-    await sees(".forecast", "down");
-    await expectClean();
-    await press("Inject and stay paused");
-    await sees(".service.down", "down");
-    await expectClean();
-    await select("Compare with", "platform kubevirt");
-    await press("Edit scenario");
-    await expectClean();
-  });
+  ] as const)(
+    "with the screen %s and the site %s, axe finds no violations and nothing scrolls sideways",
+    async (_, site, options) => {
+      const { page, press, choose, sees, select } = await open(scenarioFile(site), options);
+      await page.evaluate(`${AXE_SOURCE}; 0`);
+      const expectClean = async () => {
+        // Wait for color transitions to finish.
+        await page.waitForTimeout(700);
+        expect(await page.evaluate(axeViolations())).toEqual([]);
+        const [content, window] = await page.evaluate<[number, number]>(WIDTHS);
+        expect(content).toBeLessThanOrEqual(window);
+      };
+      await choose("rack-1");
+      await sees(".forecast", "down");
+      await expectClean();
+      await press("Inject and stay paused");
+      await sees(".service.down", "down");
+      await expectClean();
+      await select("Compare with", "platform kubevirt");
+      await press("Edit scenario");
+      await expectClean();
+    },
+  );
 });

@@ -107,28 +107,25 @@ describe.skipIf(isMissing).each(["run", "comparison", "sweep"] as const)("the re
   test.each([
     ["wide", LIGHT],
     ["narrow", NARROW],
-  ])(
-    "shows every chart legibly in a %s window, without scrolling sideways",
-    async (size, options) => {
-      await withPage(path, options, async ({ page }) => {
-        await page.evaluate(OPEN_ALL);
-        const charts = await page.evaluate<ShownChart[]>(CHARTS);
-        // Each run has four charts: causes, recovery phases, durations and years. A comparison adds a chart
-        // of the differences.
-        expect(charts.length).toBeGreaterThanOrEqual({ run: 4, comparison: 9, sweep: 1 }[kind]);
-        for (const drawing of [".picture", ".close-up"])
-          expect(await page.locator(`${drawing}:visible`).count()).toBe(RESULTS[kind].length);
-        for (const { classes, width, height, leastText } of charts) {
-          expect(classes).toEqual([size]);
-          expect(width).toBeGreaterThan(250);
-          expect(height).toBeGreaterThan(50);
-          expect(leastText).toBeGreaterThanOrEqual(10);
-        }
-        const [content, window] = await page.evaluate<[number, number]>(WIDTHS);
-        expect(content).toBeLessThanOrEqual(window);
-      });
-    },
-  );
+  ])("shows every chart legibly in a %s window, without scrolling sideways", async (size, options) => {
+    await withPage(path, options, async ({ page }) => {
+      await page.evaluate(OPEN_ALL);
+      const charts = await page.evaluate<ShownChart[]>(CHARTS);
+      // Each run has four charts: causes, recovery phases, durations and years. A comparison adds a chart
+      // of the differences.
+      expect(charts.length).toBeGreaterThanOrEqual({ run: 4, comparison: 9, sweep: 1 }[kind]);
+      for (const drawing of [".picture", ".close-up"])
+        expect(await page.locator(`${drawing}:visible`).count()).toBe(RESULTS[kind].length);
+      for (const { classes, width, height, leastText } of charts) {
+        expect(classes).toEqual([size]);
+        expect(width).toBeGreaterThan(250);
+        expect(height).toBeGreaterThan(50);
+        expect(leastText).toBeGreaterThanOrEqual(10);
+      }
+      const [content, window] = await page.evaluate<[number, number]>(WIDTHS);
+      expect(content).toBeLessThanOrEqual(window);
+    });
+  });
 
   test.each([
     ["light", LIGHT, undefined],

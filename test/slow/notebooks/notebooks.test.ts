@@ -98,18 +98,21 @@ describe("the Python notebook", () => {
     execFileSync(PYTHON, ["-c", program], { input: JSON.stringify(cells) });
   });
 
-  it.runIf(hasJupyter)("reports the same numbers as the TypeScript notebook when it is executed", async () => {
-    const hasReader = hasPython("pyarrow");
-    const tables = ["differences", "metrics", "outages", "replications"].join(",");
-    if (!hasReader)
-      await quorate(["export", comparison, "--format", "csv", "--tables", tables, "-q"], folder);
-    console.log(
-      `${IN_PYTHON}: executed, tables read ${hasReader ? "with pyarrow" : "as CSV, there is no pyarrow"}`,
-    );
-    const inKernel = shownIn(await executeNotebook(IN_PYTHON, comparison, join(folder, "python")));
-    expect(markdownOf(inKernel)).toEqual(markdownOf([...shown.values()].flat()));
-    expect(figuresOf(inKernel).length).toBe(FIGURES.length);
-  });
+  it.runIf(hasJupyter)(
+    "reports the same numbers as the TypeScript notebook when it is executed",
+    async () => {
+      const hasReader = hasPython("pyarrow");
+      const tables = ["differences", "metrics", "outages", "replications"].join(",");
+      if (!hasReader)
+        await quorate(["export", comparison, "--format", "csv", "--tables", tables, "-q"], folder);
+      console.log(
+        `${IN_PYTHON}: executed, tables read ${hasReader ? "with pyarrow" : "as CSV, there is no pyarrow"}`,
+      );
+      const inKernel = shownIn(await executeNotebook(IN_PYTHON, comparison, join(folder, "python")));
+      expect(markdownOf(inKernel)).toEqual(markdownOf([...shown.values()].flat()));
+      expect(figuresOf(inKernel).length).toBe(FIGURES.length);
+    },
+  );
 });
 
 /** Returns the cells of a Markdown table by row, without its heading. */

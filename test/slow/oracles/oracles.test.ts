@@ -203,7 +203,7 @@ describe("limited crews", () => {
     near(crews.crewedOutageFrequency(units), (0.5 / 1.625) * 0.25);
     near(crews.crewedMeanOutage(units), 1);
     // On average, (0.5 + 2 x 0.125)/1.625 machines are down and (2 + 0.5)/1.625 are up.
-    near(crews.meanTimeDown(units), 0.75 / (0.25 * 2.5)); 
+    near(crews.meanTimeDown(units), 0.75 / (0.25 * 2.5));
   });
 
   test("the closed form matches the Markov chain for several sizes, and is binomial with a crew for each machine", () => {
@@ -421,7 +421,7 @@ describe("renewal", () => {
     expect(renewal.deterministicCycles(10, 3, 12)).toEqual({ downtime: 2, failures: 1 });
     expect(renewal.deterministicCycles(10, 3, 13)).toEqual({ downtime: 3, failures: 1 });
     // The last two outages are from 36 to 39 and from 49 to 50.
-    expect(renewal.deterministicCycles(10, 3, 50)).toEqual({ downtime: 10, failures: 4 }); 
+    expect(renewal.deterministicCycles(10, 3, 50)).toEqual({ downtime: 10, failures: 4 });
     expect(renewal.deterministicCycles(10, 3, 10)).toEqual({ downtime: 0, failures: 1 });
   });
 
@@ -439,7 +439,7 @@ describe("renewal", () => {
     const erlang = renewal.renewalFunction((x) => 1 - Math.exp(-x) * (1 + x), 0, 6, 800);
     near(renewal.expectedFailures(erlang), 3 - 0.25 + Math.exp(-12) / 4, 1e-5);
     // This Erlang-2 distribution has the mean 2 and the second moment 6.
-    near(renewal.renewalAsymptote(6, 2, 6), 2.75); 
+    near(renewal.renewalAsymptote(6, 2, 6), 2.75);
   });
 
   test("the renewal function of a fixed lifetime counts renewals, or cycles if repairs take time", () => {
@@ -527,7 +527,7 @@ describe("restart of an instance", () => {
     const scale = moments.weibullScale(0.7, 1);
     const survival = (x: number) => 1 - moments.weibullCdf(x, 0.7, scale);
     // This is the integral of x S(x) dx, with the substitution x = y^2.
-    const byIntegral = integrate((y) => y * y * 2 * y * survival(y * y), 0, 9, 4000); 
+    const byIntegral = integrate((y) => y * y * 2 * y * survival(y * y), 0, 9, 4000);
     near(restart.meanResidualLife(1, moments.weibullSecondMoment(0.7, scale)), byIntegral, 1e-6);
     near(byIntegral, 1.57, 1e-3);
     near(restart.restartOnAgedHostUnavailability(5, 50, 1, 2), 3 / 8);
@@ -945,7 +945,7 @@ describe("balancing", () => {
     expect(balancing.fewestMovesFromOneHost(6, 3, 1, 0)).toBe(4);
     expect(balancing.fewestMovesFromOneHost(6, 3, 1, 1.42)).toBe(2);
     // Three moves give (3,2,1) or (3,1,2), with a deviation of sqrt(2/3).
-    expect(balancing.fewestMovesFromOneHost(6, 3, 1, 1.41)).toBe(3); 
+    expect(balancing.fewestMovesFromOneHost(6, 3, 1, 1.41)).toBe(3);
     expect(balancing.fewestMovesFromOneHost(5, 2, 0.1, 0)).toBe(-1);
     expect(balancing.fewestMovesFromOneHost(5, 2, 0.1, 0.05)).toBe(2);
   });
@@ -982,10 +982,12 @@ describe("capacity", () => {
   });
 
   test("memory limits the placement even if there are enough cores", () => {
-    expect(capacity.placement([resources(8, 4)], [resources(1, 3), resources(1, 2)], capacity.noRules(1, 2))).toBeNull();
-    expect(capacity.placement([resources(8, 5)], [resources(1, 3), resources(1, 2)], capacity.noRules(1, 2))).toEqual([
-      0, 0,
-    ]);
+    expect(
+      capacity.placement([resources(8, 4)], [resources(1, 3), resources(1, 2)], capacity.noRules(1, 2)),
+    ).toBeNull();
+    expect(
+      capacity.placement([resources(8, 5)], [resources(1, 3), resources(1, 2)], capacity.noRules(1, 2)),
+    ).toEqual([0, 0]);
   });
 
   test("anti-affinity by rack and pinning restrict the placements", () => {

@@ -1,8 +1,8 @@
 /** docs/reference/field-data.md has a generated summary of each data set. UPDATE_DOCS=1 regenerates them. */
 import { readFileSync, writeFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { type DefaultTree, isSourcedDefault } from "../../../src/catalog/sourced-default.ts";
 import { FIELD_DATA, type FieldData } from "../../../src/catalog/field-data/index.ts";
+import { type DefaultTree, isSourcedDefault } from "../../../src/catalog/sourced-default.ts";
 import { shortText } from "../../../src/scenario/schema/type.ts";
 
 const FILE = "docs/reference/field-data.md";
@@ -13,14 +13,17 @@ const RATE_LABELS = { mtbf: "MTBF", afr: "AFR", lifetime: "lifetime", chance: "p
 function rateText(failure: DefaultTree): string {
   for (const [key, label] of Object.entries(RATE_LABELS)) {
     const rate = failure[key];
-    if (isSourcedDefault(rate)) return `${label} ${shortText(rate.value)}${rate.isAssumed ? " (assumed)" : ""}`;
+    if (isSourcedDefault(rate))
+      return `${label} ${shortText(rate.value)}${rate.isAssumed ? " (assumed)" : ""}`;
   }
   throw new Error(`no rate among ${Object.keys(failure).join(", ")}`);
 }
 
 function summary({ name, title, citation, leavesOut, kinds }: FieldData): string {
   const rates = Object.entries(kinds).flatMap(([kind, failures]) =>
-    Object.entries(failures).map(([key, failure]) => `${kind} \`${key}\`, ${rateText(failure as DefaultTree)}`),
+    Object.entries(failures).map(
+      ([key, failure]) => `${kind} \`${key}\`, ${rateText(failure as DefaultTree)}`,
+    ),
   );
   const limitations = leavesOut.map((line) => `- ${line}\n`).join("");
   return `## ${name}\n\n${title}. ${citation}.\n\nFailures: ${rates.join("; ")}.\n\nLimitations:\n\n${limitations}`;

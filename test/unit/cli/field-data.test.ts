@@ -1,7 +1,11 @@
 import { Command } from "commander";
 import { afterEach, expect, test, vi } from "vitest";
-import { type SourcedDefault, type DefaultTree, isSourcedDefault } from "../../../src/catalog/sourced-default.ts";
 import { FIELD_DATA } from "../../../src/catalog/field-data/index.ts";
+import {
+  type DefaultTree,
+  isSourcedDefault,
+  type SourcedDefault,
+} from "../../../src/catalog/sourced-default.ts";
 import { register } from "../../../src/cli/field-data.ts";
 import { listed } from "../../../src/text/nearest.ts";
 

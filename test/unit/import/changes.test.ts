@@ -1,7 +1,8 @@
 /** Tests the report of what has changed between two imports. */
-import { expect, test } from "vitest";
+import { expect } from "vitest";
 import { changesBetween, newSinglePoints } from "../../../src/import/changes.ts";
 import { compile, parseScenario } from "../../../src/scenario/index.ts";
+import { provedTest } from "../../support/cases.ts";
 import { useImport } from "./imported.ts";
 import { siteNodes, sitePlaces, siteSheets, siteVms } from "./site.ts";
 import { csv, type Rows, workbook } from "./workbook.ts";
@@ -20,7 +21,7 @@ async function stateOf(sheets: Record<string, Rows>) {
 
 const SHEETS = siteSheets();
 
-test.each<[string, Record<string, Rows>, string[], string[]]>([
+provedTest.each<[string, Record<string, Rows>, string[], string[]]>([
   ["nothing", SHEETS, [], []],
   [
     "a voter moved to another's rack",
@@ -76,8 +77,11 @@ test.each<[string, Record<string, Rows>, string[], string[]]>([
     ],
     [],
   ],
-])("the changes and new single points of failure are reported for the case \"%s\"", async (_, sheets, changes, fragile) => {
-  const [before, now] = [await stateOf(SHEETS), await stateOf(sheets)];
-  expect(changesBetween(before, now)).toEqual(changes);
-  expect(newSinglePoints(before.model, now.model)).toEqual(fragile);
-});
+])(
+  'the changes and new single points of failure are reported for the case "%s"',
+  async (_, sheets, changes, fragile) => {
+    const [before, now] = [await stateOf(SHEETS), await stateOf(sheets)];
+    expect(changesBetween(before, now)).toEqual(changes);
+    expect(newSinglePoints(before.model, now.model)).toEqual(fragile);
+  },
+);

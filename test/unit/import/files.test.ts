@@ -1,5 +1,6 @@
 /** Tests importing files that are invalid, unusual or malicious. */
 import { describe, expect, test } from "vitest";
+import { provedTest } from "../../support/cases.ts";
 import { totalsOf, useImport } from "./imported.ts";
 import { list, node } from "./site.ts";
 import { partsOf, workbook, zip } from "./workbook.ts";
@@ -73,7 +74,7 @@ describe("the workbook reader", () => {
   });
 });
 
-test("a zip bomb is rejected, whether or not it declares its true size", async () => {
+provedTest("a zip bomb is rejected, whether or not it declares its true size", async () => {
   const parts = partsOf({ vInfo: HEADER + vm() + " ".repeat(20e6) });
   expect(await refusal({ "a.xlsx": zip(parts) })).toBe(
     "a.xlsx: cannot read the workbook: it expands to 20 MB, and the limit is 300 MB or 100 times the compressed size; export it as CSV files",
@@ -126,35 +127,38 @@ test.each<[string, string | Buffer | object, RegExp]>([
   expect(await refusal({ a: content })).toMatch(message);
 });
 
-test("imported names cannot inject lines or be mistaken for keywords of the scenario language", async () => {
-  const names = [
-    "none",
-    "a/b|c",
-    "x: {y}\nscript: secret.csv",
-    "007",
-    "true",
-    "__proto__",
-    "\u001b[2J",
-    "esx1..esx9",
-    "1 of a + b",
-    "Größe",
-    "日本",
-    "rack-01",
-    "rack 1",
-  ];
-  const vInfo = [
-    ["VM", "CPUs", "Memory", "Host", "Cluster"],
-    ...names.flatMap((name) => [
-      [name, 1, 1024, name, name],
-      [name, 1, 1024, `${name}!`, name],
-    ]),
-  ];
-  const places = [["host", "room", "rack", "feed"], ...names.map((name) => [name, name, name, name])];
-  const { model, text } = await imported({
-    "a.xlsx": workbook({ vInfo }),
-    "b.xlsx": workbook({ Sheet1: places }),
-  });
-  expect(totalsOf(model)).toMatchObject({ hosts: 2 * names.length, vms: 2 * names.length + 1 });
-  expect(text).not.toMatch(/^script|[^\n\P{Cc}]/mu);
-  expect(text).not.toContain(inFolder());
-});
+provedTest(
+  "imported names cannot inject lines or be mistaken for keywords of the scenario language",
+  async () => {
+    const names = [
+      "none",
+      "a/b|c",
+      "x: {y}\nscript: secret.csv",
+      "007",
+      "true",
+      "__proto__",
+      "\u001b[2J",
+      "esx1..esx9",
+      "1 of a + b",
+      "Größe",
+      "日本",
+      "rack-01",
+      "rack 1",
+    ];
+    const vInfo = [
+      ["VM", "CPUs", "Memory", "Host", "Cluster"],
+      ...names.flatMap((name) => [
+        [name, 1, 1024, name, name],
+        [name, 1, 1024, `${name}!`, name],
+      ]),
+    ];
+    const places = [["host", "room", "rack", "feed"], ...names.map((name) => [name, name, name, name])];
+    const { model, text } = await imported({
+      "a.xlsx": workbook({ vInfo }),
+      "b.xlsx": workbook({ Sheet1: places }),
+    });
+    expect(totalsOf(model)).toMatchObject({ hosts: 2 * names.length, vms: 2 * names.length + 1 });
+    expect(text).not.toMatch(/^script|[^\n\P{Cc}]/mu);
+    expect(text).not.toContain(inFolder());
+  },
+);

@@ -8,8 +8,8 @@ import { firstScenario } from "../../../src/import/write/scenario.ts";
 import { compile, parseScenario } from "../../../src/scenario/index.ts";
 import { singlePointWarnings } from "../../../src/warnings/single-point-warnings.ts";
 import { warningsOn } from "../../../src/warnings/warnings.ts";
-import { cases } from "../../support/cases.ts";
-import { domainsOfHost, totalsOf, type Files, useImport } from "./imported.ts";
+import { cases, provedTest } from "../../support/cases.ts";
+import { domainsOfHost, type Files, totalsOf, useImport } from "./imported.ts";
 import { CONTROL, list, node, siteNodes, sitePlaces, siteSheets, siteVms, uuidOf } from "./site.ts";
 import { csv, type Rows, workbook } from "./workbook.ts";
 
@@ -19,20 +19,28 @@ const SITE = { ...WORKBOOK, "nodes.json": siteNodes() };
 const ZONE = "topology.kubernetes.io/zone";
 
 describe("Kubernetes nodes", () => {
-  test("are matched to VMs by providerID, and become groups, a quorum and two services that are marked as assumed", async () => {
-    const { model, at, text, checks } = await imported(SITE);
-    expect(totalsOf(model)).toMatchObject({ hosts: 8, vms: 72, vcpus: 272, apart: ["3 should", "2 should"] });
-    expect(at("clusters.prod.instances")).toMatchObject({
-      "control-plane": { count: 3, spread: "host", in: { esx01: 1, esx03: 1, esx05: 1 } },
-      "worker-8x32": { count: 12 },
-    });
-    expect(at("services")).toEqual({
-      "kubernetes-api": { quorum: { etcd: "prod/control-plane" } },
-      "kubernetes-workers": { needs: "80% of prod/worker-8x32" },
-    });
-    expect(text.match(/^ {2}kubernetes-.*# assumed$/gm)).toHaveLength(2);
-    expect(checks).toEqual([]);
-  });
+  provedTest(
+    "are matched to VMs by providerID, and become groups, a quorum and two services that are marked as assumed",
+    async () => {
+      const { model, at, text, checks } = await imported(SITE);
+      expect(totalsOf(model)).toMatchObject({
+        hosts: 8,
+        vms: 72,
+        vcpus: 272,
+        apart: ["3 should", "2 should"],
+      });
+      expect(at("clusters.prod.instances")).toMatchObject({
+        "control-plane": { count: 3, spread: "host", in: { esx01: 1, esx03: 1, esx05: 1 } },
+        "worker-8x32": { count: 12 },
+      });
+      expect(at("services")).toEqual({
+        "kubernetes-api": { quorum: { etcd: "prod/control-plane" } },
+        "kubernetes-workers": { needs: "80% of prod/worker-8x32" },
+      });
+      expect(text.match(/^ {2}kubernetes-.*# assumed$/gm)).toHaveLength(2);
+      expect(checks).toEqual([]);
+    },
+  );
 
   test("are also matched by an uppercase or byte-swapped UUID, or by the guest's systemUUID", async () => {
     const { items } = siteNodes();
@@ -44,7 +52,9 @@ describe("Kubernetes nodes", () => {
       },
     ];
     const bare = [...odd, ...items.slice(2)].map((item) => ({ ...item, kind: undefined }));
-    expect(await textOf({ ...WORKBOOK, "n.json": { kind: "NodeList", items: bare } })).toBe(await textOf(SITE));
+    expect(await textOf({ ...WORKBOOK, "n.json": { kind: "NodeList", items: bare } })).toBe(
+      await textOf(SITE),
+    );
   });
 
   test("are otherwise matched by name, excluded if their VM is off, and treated as bare metal if they have no VM", async () => {
@@ -101,13 +111,20 @@ describe("Kubernetes nodes", () => {
     });
   });
 
-  test("pass their zone on to other hosts in the rack, but give no zone to a host whose nodes disagree", async () => {
-    const zoned = siteNodes(({ host }) => ({ [ZONE]: `z${Math.ceil(host / 2)}` })).items;
-    const racks = await imported({ ...WORKBOOK, "n.json": list(zoned.slice(0, 3)), "p.csv": csv(sitePlaces()) });
-    expect(domainsOfHost(racks.model, "esx04")).toEqual(["a02", "hall", "z2"]);
-    const mixed = await imported({ ...WORKBOOK, "n.json": siteNodes(({ name }) => ({ [ZONE]: name })) });
-    expect(mixed.model.domains).toEqual([]);
-  });
+  provedTest(
+    "pass their zone on to other hosts in the rack, but give no zone to a host whose nodes disagree",
+    async () => {
+      const zoned = siteNodes(({ host }) => ({ [ZONE]: `z${Math.ceil(host / 2)}` })).items;
+      const racks = await imported({
+        ...WORKBOOK,
+        "n.json": list(zoned.slice(0, 3)),
+        "p.csv": csv(sitePlaces()),
+      });
+      expect(domainsOfHost(racks.model, "esx04")).toEqual(["a02", "hall", "z2"]);
+      const mixed = await imported({ ...WORKBOOK, "n.json": siteNodes(({ name }) => ({ [ZONE]: name })) });
+      expect(mixed.model.domains).toEqual([]);
+    },
+  );
 
   test("become a bare-metal cluster if imported alone, with a warning that they may be VMs", async () => {
     const { model, checks } = await imported({
@@ -124,7 +141,7 @@ describe("Kubernetes nodes", () => {
 describe("location data", () => {
   const withPlaces = (rows: Rows) => ({ ...SITE, "places.csv": csv(rows) });
 
-  test("determines the single points of failure from where the quorum members run now", async () => {
+  provedTest("determines the single points of failure from where the quorum members run now", async () => {
     const racks = { "places.csv": csv(sitePlaces().map(([host, , rack]) => [host, rack])) };
     const singlePointsFor = async (memberHosts: number[]) => {
       const { model } = await imported({
@@ -153,7 +170,12 @@ describe("location data", () => {
         ["printer", "South", "9", "", "", ""],
       ]),
     );
-    expect(domainsOfHost(model, "esx02")).toEqual(["1 of feed-a + feed-b", "1 of sw1 + sw2", "north", "rack-1"]);
+    expect(domainsOfHost(model, "esx02")).toEqual([
+      "1 of feed-a + feed-b",
+      "1 of sw1 + sw2",
+      "north",
+      "rack-1",
+    ]);
     expect(domainsOfHost(model, "esx03")).toEqual(["feed-c", "rack-2", "south", "sw3"]);
     expect(checks).toEqual([expect.stringMatching(/^The location data omits 5 hosts \(.*\) out of 8\./)]);
   });
@@ -164,44 +186,49 @@ describe("location data", () => {
     );
   });
 
-  test("gives every host exactly the room, rack, switches and feeds that a random table lists", async () => {
-    const subsetOf = (...names: string[]) => fc.subarray(names).map((subset) => subset.join(";"));
-    const row = fc.tuple(
-      fc.constantFrom("r1", "r2"),
-      fc.constantFrom("k1", "k2"),
-      fc.constantFrom("z1", "z2", "z1"),
-      subsetOf("s1", "s2", "s3"),
-      subsetOf("f1", "f2"),
-    );
-    const rows = fc.tuple(
-      fc.array(row, { minLength: 1, maxLength: 4 }),
-      fc.array(fc.nat(), { minLength: 8, maxLength: 8 }),
-    );
-    await fc.assert(
-      fc.asyncProperty(rows, async ([kinds, picks]) => {
-        const locations = picks.map((pick) => kinds[pick % kinds.length]);
-        const { model } = await imported(
-          withPlaces([
-            ["host", "room", "rack", "zone", "switches", "feeds"],
-            ...locations.map((cells, i) => [`esx0${i + 1}`, ...cells]),
-          ]),
-        );
-        const domainsByHost = locations.map((_, i) => domainsOfHost(model, `esx0${i + 1}`));
-        const racks = domainsByHost.map((hostDomains) => hostDomains.filter((domain) => /k\d$/.test(domain)).join());
-        for (const [i, [room, rack, , switches, feeds]] of locations.entries()) {
-          const needs = [switches, feeds].flatMap((names) =>
-            names.includes(";") ? `1 of ${names.replaceAll(";", " + ")}` : names || [],
+  provedTest(
+    "gives every host exactly the room, rack, switches and feeds that a random table lists",
+    async () => {
+      const subsetOf = (...names: string[]) => fc.subarray(names).map((subset) => subset.join(";"));
+      const row = fc.tuple(
+        fc.constantFrom("r1", "r2"),
+        fc.constantFrom("k1", "k2"),
+        fc.constantFrom("z1", "z2", "z1"),
+        subsetOf("s1", "s2", "s3"),
+        subsetOf("f1", "f2"),
+      );
+      const rows = fc.tuple(
+        fc.array(row, { minLength: 1, maxLength: 4 }),
+        fc.array(fc.nat(), { minLength: 8, maxLength: 8 }),
+      );
+      await fc.assert(
+        fc.asyncProperty(rows, async ([kinds, picks]) => {
+          const locations = picks.map((pick) => kinds[pick % kinds.length]);
+          const { model } = await imported(
+            withPlaces([
+              ["host", "room", "rack", "zone", "switches", "feeds"],
+              ...locations.map((cells, i) => [`esx0${i + 1}`, ...cells]),
+            ]),
           );
-          expect(domainsByHost[i].filter((domain) => /[sf]\d$/.test(domain))).toEqual(needs.sort());
-          expect(domainsByHost[i].filter((domain) => /^r\d$/.test(domain))).toEqual([room]);
-          expect(racks.map((domain) => domain === racks[i])).toEqual(
-            locations.map((other) => other[0] === room && other[1] === rack),
+          const domainsByHost = locations.map((_, i) => domainsOfHost(model, `esx0${i + 1}`));
+          const racks = domainsByHost.map((hostDomains) =>
+            hostDomains.filter((domain) => /k\d$/.test(domain)).join(),
           );
-        }
-      }),
-      { numRuns: cases(15), seed: 1 },
-    );
-  });
+          for (const [i, [room, rack, , switches, feeds]] of locations.entries()) {
+            const needs = [switches, feeds].flatMap((names) =>
+              names.includes(";") ? `1 of ${names.replaceAll(";", " + ")}` : names || [],
+            );
+            expect(domainsByHost[i].filter((domain) => /[sf]\d$/.test(domain))).toEqual(needs.sort());
+            expect(domainsByHost[i].filter((domain) => /^r\d$/.test(domain))).toEqual([room]);
+            expect(racks.map((domain) => domain === racks[i])).toEqual(
+              locations.map((other) => other[0] === room && other[1] === rack),
+            );
+          }
+        }),
+        { numRuns: cases(15), seed: 1 },
+      );
+    },
+  );
 
   describe("from NetBox", () => {
     const named = (id: number, name: string) => ({ id, name });
@@ -248,7 +275,13 @@ describe("location data", () => {
         "r.json": racks,
         "f.json": feeds,
       });
-      expect(domainsOfHost(model, "esx01")).toEqual(["1 of panel-1 + panel-2", "main", "r1", "row-1", "tor-1"]);
+      expect(domainsOfHost(model, "esx01")).toEqual([
+        "1 of panel-1 + panel-2",
+        "main",
+        "r1",
+        "row-1",
+        "tor-1",
+      ]);
       expect(domainsOfHost(model, "esx03")).toEqual(["cage", "main", "panel-1", "r2", "tor-2"]);
       expect(checks[0]).toBe("The NetBox export (f.json) is incomplete. Add the remaining pages.");
       expect(await refusal({ ...WORKBOOK, "f.json": feeds })).toMatch(
@@ -258,7 +291,7 @@ describe("location data", () => {
   });
 });
 
-test.each<[string, Files, string[]]>([
+provedTest.each<[string, Files, string[]]>([
   ["no places", {}, ["racks", "switches", "power feeds", "storage arrays"]],
   ["racks", { "p.csv": csv(sitePlaces()) }, ["switches", "power feeds", "storage arrays"]],
   [
@@ -271,18 +304,21 @@ test.each<[string, Files, string[]]>([
     { "p.csv": csv(sitePlaces().map((row, i) => [...row, i === 0 ? "feeds" : "A+B"])) },
     ["switches", "storage arrays"],
   ],
-])("with %s, the placeholder lines of the first scenario work once they are uncommented", async (_, files, kinds) => {
-  const estate = await imported({ ...SITE, ...files });
-  const scenario = firstScenario(estate);
-  const over = (text: string) => parseScenario(text, "scenario.yaml", {}, { "estate.yaml": estate.text });
-  expect(estate.missing.kinds).toEqual(kinds);
-  expect(compile(over(scenario)).domains).toEqual(estate.model.domains);
-  const filled = over(scenario.replace(/^# /gm, ""));
-  const model = compile(filled);
-  expect(warningsOn(filled, model)).toEqual([]);
-  expect(domainsOfHost(model, "esx08").join()).toMatch(/1 of feed.*1 of switch.*array/);
-  expect(model.services[0].objective).toBeCloseTo(0.9995, 9);
-});
+])(
+  "with %s, the placeholder lines of the first scenario work once they are uncommented",
+  async (_, files, kinds) => {
+    const estate = await imported({ ...SITE, ...files });
+    const scenario = firstScenario(estate);
+    const over = (text: string) => parseScenario(text, "scenario.yaml", {}, { "estate.yaml": estate.text });
+    expect(estate.missing.kinds).toEqual(kinds);
+    expect(compile(over(scenario)).domains).toEqual(estate.model.domains);
+    const filled = over(scenario.replace(/^# /gm, ""));
+    const model = compile(filled);
+    expect(warningsOn(filled, model)).toEqual([]);
+    expect(domainsOfHost(model, "esx08").join()).toMatch(/1 of feed.*1 of switch.*array/);
+    expect(model.services[0].objective).toBeCloseTo(0.9995, 9);
+  },
+);
 
 test("an anonymous import contains no name from the files, and describes the same estate", async () => {
   const places = sitePlaces()

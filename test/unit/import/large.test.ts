@@ -2,6 +2,7 @@
 import { expect, test } from "vitest";
 import type { Model } from "../../../src/model/model.ts";
 import { compile, parseScenario } from "../../../src/scenario/index.ts";
+import { provedTest } from "../../support/cases.ts";
 import { domainsOfHost, useImport } from "./imported.ts";
 import { CONTROL, hostName, list, node, type SiteVm, siteSheets, uuidOf } from "./site.ts";
 import { workbook } from "./workbook.ts";
@@ -75,7 +76,7 @@ test("a group whose name would be too long gets a shorter one", async () => {
   expect(groups.filter(({ name }) => name.includes("𠀀"))).toHaveLength(2);
 });
 
-test("an estate over a limit is rejected with its size and the limit", async () => {
+provedTest("an estate over a limit is rejected with its size and the limit", async () => {
   const hosts = Array.from({ length: 1001 }, (_, i) => `esx${i},8,65536`);
   const files = {
     "RVTools_tabvInfo.csv": "VM,Powerstate,CPUs,Memory,Host\nvm,poweredOn,1,1024,esx1\n",

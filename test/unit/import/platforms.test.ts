@@ -228,7 +228,9 @@ describe("a KubeVirt import", () => {
       },
       affinity: { podAntiAffinity: { preferredDuringSchedulingIgnoredDuringExecution: [softRule] } },
     };
-    const vms = list(numbered(5, (n) => instance(`g${n}`, n, spec, { "harvesterhci.io/creator": "harvester" })));
+    const vms = list(
+      numbered(5, (n) => instance(`g${n}`, n, spec, { "harvesterhci.io/creator": "harvester" })),
+    );
     const guest = list(numbered(5, (n) => node(`guest${n}`, n <= 3 ? CONTROL : {}, `harvester://uid-g${n}`)));
     const { model, at } = await imported({
       "v.json": vms,
@@ -256,7 +258,13 @@ describe("a Proxmox import", () => {
   });
   const RESOURCES = [
     { type: "pool", pool: "p" },
-    ...numbered(3, (n) => ({ type: "node", node: `pve${n}`, maxcpu: 48, maxmem: 256 * GIB, status: "online" })),
+    ...numbered(3, (n) => ({
+      type: "node",
+      node: `pve${n}`,
+      maxcpu: 48,
+      maxmem: 256 * GIB,
+      status: "online",
+    })),
     { type: "storage", node: "pve1", plugintype: "rbd", content: "images,rootdir", shared: 1 },
     ...numbered(4, (n) => guest(100 + n)),
     guest(105, { type: "lxc", hastate: undefined }),

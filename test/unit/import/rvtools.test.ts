@@ -4,6 +4,7 @@
  */
 import { describe, expect, test } from "vitest";
 import { mapValues } from "../../../src/scenario/paths.ts";
+import { provedTest } from "../../support/cases.ts";
 import { totalsOf, useImport } from "./imported.ts";
 import { hostName, type SiteVm, siteSheets, siteVms } from "./site.ts";
 import { csv, type Rows, workbook } from "./workbook.ts";
@@ -22,7 +23,7 @@ const withHeadings = (to: (heading: string, sheet: string) => string) =>
 const asFiles = (text: (rows: Rows) => string | Buffer, sheets = SHEETS) =>
   Object.fromEntries(Object.values(sheets).map((rows, i) => [`export/${i}.csv`, text(rows)]));
 
-test("a workbook yields the site's hosts, cores, memory, VMs, rules, HA and DRS settings", async () => {
+provedTest("a workbook yields the site's hosts, cores, memory, VMs, rules, HA and DRS settings", async () => {
   const { model, at, leftOut, checks } = await imported(asWorkbook(SHEETS));
   // vCPUs: 3 x 4 + 12 x 8 + 2 x 16 + 10 x 4 + 30 x 2 + 4 + 14 x 2.
   // Memory in GiB: 48 + 384 + 256 + 160 + 232 + 21 + 56.
@@ -56,7 +57,7 @@ test("a workbook yields the site's hosts, cores, memory, VMs, rules, HA and DRS 
 });
 
 describe("the CPU demand", () => {
-  test("comes from the hosts' usage: 12 % of 192 cores is 9 % of 244 vCPUs", async () => {
+  provedTest("comes from the hosts' usage: 12 % of 192 cores is 9 % of 244 vCPUs", async () => {
     expect((await imported(asWorkbook(SHEETS))).at("clusters.prod.demand")).toBe("9%");
   });
 
@@ -71,7 +72,9 @@ describe("the CPU demand", () => {
   test("is limited to what the hosts can serve if both usages are missing", async () => {
     const vHost = changed(without(SHEETS.vHost, "CPU usage %"), "# Cores", () => 16);
     // Half of the 96 cores is 20 % of the 244 vCPUs.
-    expect((await imported(asWorkbook({ vInfo: SHEETS.vInfo, vHost }))).at("clusters.prod.demand")).toBe("20%");
+    expect((await imported(asWorkbook({ vInfo: SHEETS.vInfo, vHost }))).at("clusters.prod.demand")).toBe(
+      "20%",
+    );
   });
 });
 
@@ -105,7 +108,7 @@ describe("the estate is identical, byte for byte,", () => {
   const german = (rows: Rows) =>
     csv(grouping("de")(rows), ";").replaceAll("True", "WAHR").replaceAll("False", "FALSCH");
 
-  test.each<[string, Parameters<typeof textOf>[0]]>([
+  provedTest.each<[string, Parameters<typeof textOf>[0]]>([
     [
       "version 3: tabvInfo, MB, UUID",
       asWorkbook(Object.fromEntries(old.map(([name, rows]) => [`tab${name}`, rows]))),
@@ -194,7 +197,9 @@ describe("an irregular export still yields a scenario, with a note where needed,
       { name: "vCLS-1", host: 1, cpu: 1, gib: 1 },
       { name: "orphan", host: 1, cpu: 0, gib: 0 },
     ]);
-    const { checks, leftOut, model } = await imported(asWorkbook({ ...SHEETS, vInfo: [...vInfo, vInfo[20]] }));
+    const { checks, leftOut, model } = await imported(
+      asWorkbook({ ...SHEETS, vInfo: [...vInfo, vInfo[20]] }),
+    );
     expect(checks).toEqual(["Ignored 1 duplicate row (app3) in the vInfo sheet."]);
     expect(leftOut).toContain("1 vCLS agent, 1 without a size");
     expect(model.instances).toHaveLength(72);
@@ -217,7 +222,7 @@ describe("an irregular export still yields a scenario, with a note where needed,
     expect(comments).toMatch(/1 VM-VM affinity rule \(pair\)/);
   });
 
-  test("if the vInfo sheet lacks power states and rule names", async () => {
+  provedTest("if the vInfo sheet lacks power states and rule names", async () => {
     const { checks } = await imported(
       asWorkbook({ ...SHEETS, vInfo: without(SHEETS.vInfo, "Powerstate", "Cluster rule name(s)") }),
     );
@@ -240,7 +245,7 @@ describe("an irregular export still yields a scenario, with a note where needed,
     expect(comments).toMatch(/Applied 1 rule \(SQL nodes\) only partially/);
   });
 
-  test("if hosts are outside any cluster, and two vCenters use the same cluster name", async () => {
+  provedTest("if hosts are outside any cluster, and two vCenters use the same cluster name", async () => {
     const other = mapValues(SHEETS, (rows) =>
       changed(
         changed(rows, "VI SDK Server", () => "vc02"),
@@ -291,7 +296,10 @@ test.each<[Parameters<typeof refusal>[0], string]>([
     "rv.xlsx: the RVTools export has no vInfo sheet with the columns VM, CPUs and Memory; export all sheets",
   ],
   [
-    asWorkbook({ ...SHEETS, vInfo: changed(SHEETS.vInfo, "CPUs", (cpu, row) => (row === 4 ? "eight" : cpu)) }),
+    asWorkbook({
+      ...SHEETS,
+      vInfo: changed(SHEETS.vInfo, "CPUs", (cpu, row) => (row === 4 ? "eight" : cpu)),
+    }),
     'rv.xlsx:vInfo!E5 CPUs: "eight" is not a valid number; use a value such as 4 or 8192',
   ],
   [
@@ -362,7 +370,7 @@ describe("govc output", () => {
     expect(at("clusters.test.recovery")).toBe("people");
   });
 
-  test.each([
+  provedTest.each([
     [{ failoverLevel: 1, memoryFailoverResourcesPercent: 17, autoComputePercentages: true }, 1],
     [{ failoverLevel: 1, memoryFailoverResourcesPercent: 50, autoComputePercentages: false }, 3],
     [{ failoverLevel: 1, memoryFailoverResourcesPercent: 99 }, 5],
@@ -384,7 +392,9 @@ describe("govc output", () => {
     expect(await refusal({ ...asWorkbook(SHEETS), "rules.json": bare })).toMatch(
       /^rules.json: cannot determine which cluster/,
     );
-    expect((await imported({ ...asWorkbook(SHEETS), "Test.json": bare })).at("clusters.test.rebalancing")).toEqual({
+    expect(
+      (await imported({ ...asWorkbook(SHEETS), "Test.json": bare })).at("clusters.test.rebalancing"),
+    ).toEqual({
       drs: { threshold: 2 },
     });
     expect(await refusal({ "Test.json": bare })).toMatch(/add the RVTools export$/);

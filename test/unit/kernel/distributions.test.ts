@@ -19,6 +19,7 @@ import {
   weibullMean,
 } from "../../../src/kernel/distributions.ts";
 import { Streams } from "../../../src/kernel/streams.ts";
+import { provedTest } from "../../support/cases.ts";
 
 const SAMPLES = 100_000;
 
@@ -201,7 +202,7 @@ describe.each(cases)("$name", ({ d, mean: expectedMean, variance, cdf }) => {
     expect(Math.abs(averageSquare - variance) / Math.sqrt(spread / SAMPLES)).toBeLessThan(4);
   });
 
-  test("samples follow the distribution function (Kolmogorov-Smirnov)", () => {
+  provedTest("samples follow the distribution function (Kolmogorov-Smirnov)", () => {
     expect(kolmogorovSmirnov(values, cdf)).toBeLessThan(2.2);
   });
 });
@@ -211,7 +212,7 @@ describe("distributions", () => {
     expect(kolmogorovSmirnov(samplesOf(exponential(1)), exponentialCdf(1.03))).toBeGreaterThan(2.2);
   });
 
-  test("that are degenerate always return the same value", () => {
+  provedTest("that are degenerate always return the same value", () => {
     expect(new Set(samplesOf(fixed(3)))).toEqual(new Set([3]));
     expect(new Set(samplesOf(exponential(Infinity)))).toEqual(new Set([Infinity]));
     expect(new Set(samplesOf(exponential(0)))).toEqual(new Set([0]));
@@ -264,7 +265,7 @@ describe("distributions", () => {
     expect(shorter.every((x, i) => x < longer[i])).toBe(true);
   });
 
-  test("are plain data that survive a message to a worker", () => {
+  provedTest("are plain data that survive a message to a worker", () => {
     const d = mixture([1, 2], [empirical([1, 2]), piecewiseHazard([1], [1, 2])]);
     const copy = structuredClone(d);
     expect(copy).toEqual(d);

@@ -36,10 +36,13 @@ describe("hazard", () => {
     ["Weibull, shape 3", weibull(3, 5), (u) => -Math.log(u)],
     ["lognormal", lognormal(2, 1.3), (u) => -Math.log(1 - u)],
   ];
-  test.each(kinds)("of %s integrates to minus the logarithm of the survival probability", (_, d, expected) => {
-    for (const u of [0.001, 0.2, 0.5, 0.8, 0.999])
-      expect(integratedHazard(d, valueAt(d, u))).toBeCloseTo(expected(u), 5);
-  });
+  test.each(kinds)(
+    "of %s integrates to minus the logarithm of the survival probability",
+    (_, d, expected) => {
+      for (const u of [0.001, 0.2, 0.5, 0.8, 0.999])
+        expect(integratedHazard(d, valueAt(d, u))).toBeCloseTo(expected(u), 5);
+    },
+  );
 
   test("of a gamma distribution with two stages of mean 3 is t / (3 (3 + t))", () => {
     for (const t of [0.1, 3, 50]) expect(hazard(gamma(2, 3), t)).toBeCloseTo(t / (3 * (3 + t)), 10);

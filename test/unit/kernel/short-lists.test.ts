@@ -22,7 +22,8 @@ test("each owner's members stay in ascending order through any additions and rem
       }
       expected.forEach((members, owner) => {
         const found: number[] = [];
-        for (let member = lists.first(owner); member !== NONE; member = lists.next(member)) found.push(member);
+        for (let member = lists.first(owner); member !== NONE; member = lists.next(member))
+          found.push(member);
         expect(found).toEqual([...members].toSorted((a, b) => a - b));
         expect(lists.count(owner)).toBe(members.size);
       });

@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { flatten } from "../../../src/model/lists.ts";
 import { causeNames, engineCause, Parts, partNames } from "../../../src/model/parts.ts";
-import { DAY } from "../../behaviour/timelines/history.ts";
-import { failure, modelOf, vms, vsphere } from "../../behaviour/timelines/story.ts";
+import { failure, modelOf, vms, vsphere } from "../../behaviour/timelines/scenario-builders.ts";
+import { DAY } from "../../behaviour/timelines/test-timeline.ts";
 
 const model = modelOf({
   horizon: "1d",

@@ -42,7 +42,7 @@ provedTest("the progressive estimate ends exactly equal to that of a run", async
   });
 });
 
-test.each(["opencenter-vsphere", "openstack-reference", "nested-three-deep"])(
+provedTest.each(["opencenter-vsphere", "openstack-reference", "nested-three-deep"])(
   "setting the editable settings of %s to their current values leaves the model unchanged",
   (name) => {
     const { settings, model } = new PlaygroundSimulator(design(name)).begin(REPLICATION);
@@ -52,15 +52,16 @@ test.each(["opencenter-vsphere", "openstack-reference", "nested-three-deep"])(
     expect(set.length).toBeGreaterThan(8);
     const rates = set.filter(([path]) => !String(path).endsWith("recovery"));
     expect(
-      new PlaygroundSimulator(design(name, { overrides: Object.fromEntries(rates) })).begin(REPLICATION).model,
+      new PlaygroundSimulator(design(name, { overrides: Object.fromEntries(rates) })).begin(REPLICATION)
+        .model,
     ).toEqual(model);
   },
 );
 
 test("switching platforms drops and lists the settings that the new platform does not support", () => {
-  const { model, leftOut } = new PlaygroundSimulator(design("nested-three-deep", { platform: "openstack" })).begin(
-    REPLICATION,
-  );
+  const { model, leftOut } = new PlaygroundSimulator(
+    design("nested-three-deep", { platform: "openstack" }),
+  ).begin(REPLICATION);
   expect(model.clusters.map(({ platform }) => platform)).toEqual(["openstack", "openshift", "kubevirt"]);
   expect(leftOut).toEqual(["clusters.site.recovery"]);
 });

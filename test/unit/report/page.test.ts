@@ -11,8 +11,9 @@ import { differencesSection } from "../../../src/report/views/compare/difference
 import { commandBlocks, reproduceSection } from "../../../src/report/views/run/reproduce.ts";
 import { writeReport } from "../../../src/report/write.ts";
 import { formatAvailability, formatDurationInterval } from "../../../src/text/format/format.ts";
-import { compareInto } from "./a-comparison.ts";
-import { runInto, TWO_OF_THREE } from "./a-run.ts";
+import { provedTest } from "../../support/cases.ts";
+import { compareInto } from "./write-comparison.ts";
+import { runInto, TWO_OF_THREE } from "./write-run.ts";
 
 /**
  * Markup to inject: `NASTY_TITLE` goes into free text, and `NASTY` has only the characters that a name may
@@ -163,7 +164,9 @@ describe("on the report page", () => {
 
   test("metrics are listed under their labels for each service", () => {
     const metricsTable = documentOf("run").querySelector("[aria-label='All metrics of each service']");
-    const labels = [...(metricsTable?.querySelectorAll("th[scope=row]") ?? [])].map((head) => head.textContent);
+    const labels = [...(metricsTable?.querySelectorAll("th[scope=row]") ?? [])].map(
+      (head) => head.textContent,
+    );
     for (const label of ["nines of availability", "mean outage duration", "median downtime per year"]) {
       expect(labels.filter((text) => text === label)).toHaveLength(2);
     }
@@ -226,7 +229,7 @@ describe("on the report page", () => {
     expect(second?.textContent).toMatch(/The other \d+ inputs are the same as in .*, and are listed there\./);
   });
 
-  test("variants of one file show its text once, and the others refer to the first", async () => {
+  provedTest("variants of one file show its text once, and the others refer to the first", async () => {
     const text = `${TWO_OF_THREE}variants:\n  four:\n    clusters.site.hosts.host.count: 4\n`;
     const both = join(folder, "variants");
     await runInto(join(both, "a"), text);
@@ -243,7 +246,9 @@ describe("on the report page", () => {
   test("availability charts show each service's SLO", () => {
     const chart = documentOf("run").querySelector("#services-content figure svg.wide");
     expect(chart?.querySelector("desc")?.textContent).toMatch(/^api.*SLO 99\.9 %\. any: /);
-    expect([...(chart?.querySelectorAll("text") ?? [])].map((element) => element.textContent)).toContain("SLO");
+    expect([...(chart?.querySelectorAll("text") ?? [])].map((element) => element.textContent)).toContain(
+      "SLO",
+    );
     const compared = documentOf("comparison").querySelector("#side-by-side-content figure svg.wide desc");
     expect(compared?.textContent?.match(/SLO 99\.9 %/g)).toHaveLength(2);
   });

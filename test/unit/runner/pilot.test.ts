@@ -3,7 +3,8 @@ import { RunAccumulator } from "../../../src/metrics/accumulators/run-accumulato
 import { estimate } from "../../../src/metrics/estimates/estimate.ts";
 import { FIRST_PILOT_REPLICATION, planReplications } from "../../../src/runner/pilot.ts";
 import { decidingService, precisionReached, precisionWarnings } from "../../../src/runner/precision.ts";
-import { StubSimulator, HOUR, LocalRunner, STUB_MODEL, YEAR } from "../../support/simulator.ts";
+import { provedTest } from "../../support/cases.ts";
+import { HOUR, LocalRunner, STUB_MODEL, StubSimulator, YEAR } from "../../support/simulator.ts";
 import { exponential, uniforms } from "../statistics/random.ts";
 
 const model = (services: number) => ({
@@ -43,8 +44,20 @@ describe("planReplications", () => {
   });
 
   test("grows the pilot until every service has failed often enough, so the rarest decides", async () => {
-    const single = await planReplications(new LocalRunner(simulatorFactory(1), 2, noDelay), model(1), "s", goal, 0.95);
-    const both = await planReplications(new LocalRunner(simulatorFactory(2), 2, noDelay), model(2), "s", goal, 0.95);
+    const single = await planReplications(
+      new LocalRunner(simulatorFactory(1), 2, noDelay),
+      model(1),
+      "s",
+      goal,
+      0.95,
+    );
+    const both = await planReplications(
+      new LocalRunner(simulatorFactory(2), 2, noDelay),
+      model(2),
+      "s",
+      goal,
+      0.95,
+    );
     // 128 replications include ten failures of the rarer service, but the pilot must grow to 512 to be a
     // tenth of the planned run.
     expect(both?.pilotReplications).toBe(512);
@@ -52,10 +65,12 @@ describe("planReplications", () => {
     expect(both?.replications).toBeGreaterThan(10 * (single?.replications ?? 0));
   });
 
-  test("does not depend on the batch size or the number of workers", async () => {
+  provedTest("does not depend on the batch size or the number of workers", async () => {
     const plans = await Promise.all(
       [1, 5, undefined].map((batchSize, i) =>
-        planReplications(new LocalRunner(simulatorFactory(2), i + 1), model(2), "s", goal, 0.95, { batchSize }),
+        planReplications(new LocalRunner(simulatorFactory(2), i + 1), model(2), "s", goal, 0.95, {
+          batchSize,
+        }),
       ),
     );
     expect(plans[1]).toEqual(plans[0]);
@@ -79,49 +94,66 @@ describe("planReplications", () => {
     const stop = new AbortController();
     stop.abort();
     const options = { signal: stop.signal };
-    const plan = await planReplications(new LocalRunner(simulatorFactory(3)), model(3), "s", goal, 0.95, options);
+    const plan = await planReplications(
+      new LocalRunner(simulatorFactory(3)),
+      model(3),
+      "s",
+      goal,
+      0.95,
+      options,
+    );
     expect(plan).toBeUndefined();
   });
 });
 
 describe("the requested precision", () => {
-  test("is reached for both of two services in nine of ten runs, and the rarer service sets the run's size", async () => {
-    const runs = 50;
-    const reached = [0, 0];
-    const deciding = [0, 0];
-    const twoServices = model(2);
-    for (let run = 0; run < runs; run++) {
-      // Service 0 is down in every year and service 1 in one year of four, both for exponential durations.
-      const outages = (replication: number) => {
-        const uniform = uniforms(`reach ${run} ${replication}`);
-        const often = { service: 0, duration: exponential(uniform, 2) * HOUR, cause: 0 };
-        const rare = { service: 1, duration: exponential(uniform, 2) * HOUR, cause: 0 };
-        return uniform() < 0.25 ? [often, rare] : [often];
-      };
-      const runner = new LocalRunner(() => new StubSimulator(outages, 2), 1, noDelay);
-      const plan = await planReplications(runner, twoServices, "s", { precision: 0.4, maximum: 20_000 }, 0.95);
-      if (plan === undefined) throw new Error("not planned");
-      const record = new RunAccumulator(twoServices);
-      const simulator = new StubSimulator(outages, 2);
-      for (let replication = 0; replication < plan.replications; replication++) {
-        simulator.run("s", replication);
-      }
-      record.add(simulator.take());
-      const { services } = estimate(record, 0.95);
-      services.forEach((service, i) => {
-        if ((precisionReached(service) ?? Number.POSITIVE_INFINITY) <= plan.services[i].precision) {
-          reached[i]++;
+  provedTest(
+    "is reached for both of two services in nine of ten runs, and the rarer service sets the run's size",
+    async () => {
+      const runs = 50;
+      const reached = [0, 0];
+      const deciding = [0, 0];
+      const twoServices = model(2);
+      for (let run = 0; run < runs; run++) {
+        // Service 0 is down in every year and service 1 in one year of four, both for exponential durations.
+        const outages = (replication: number) => {
+          const uniform = uniforms(`reach ${run} ${replication}`);
+          const often = { service: 0, duration: exponential(uniform, 2) * HOUR, cause: 0 };
+          const rare = { service: 1, duration: exponential(uniform, 2) * HOUR, cause: 0 };
+          return uniform() < 0.25 ? [often, rare] : [often];
+        };
+        const runner = new LocalRunner(() => new StubSimulator(outages, 2), 1, noDelay);
+        const plan = await planReplications(
+          runner,
+          twoServices,
+          "s",
+          { precision: 0.4, maximum: 20_000 },
+          0.95,
+        );
+        if (plan === undefined) throw new Error("not planned");
+        const record = new RunAccumulator(twoServices);
+        const simulator = new StubSimulator(outages, 2);
+        for (let replication = 0; replication < plan.replications; replication++) {
+          simulator.run("s", replication);
         }
-      });
-      deciding[decidingService(plan) === plan.services[1] ? 1 : 0]++;
-      expect(precisionWarnings(plan, services)).toHaveLength(
-        services.filter((service, i) => (precisionReached(service) ?? 0) > plan.services[i].precision).length,
-      );
-    }
-    expect(deciding).toEqual([0, runs]);
-    expect(reached[1] / runs).toBeGreaterThan(0.9 - 3 * Math.sqrt((0.9 * 0.1) / runs));
-    expect(reached[0]).toBe(runs);
-  });
+        record.add(simulator.take());
+        const { services } = estimate(record, 0.95);
+        services.forEach((service, i) => {
+          if ((precisionReached(service) ?? Number.POSITIVE_INFINITY) <= plan.services[i].precision) {
+            reached[i]++;
+          }
+        });
+        deciding[decidingService(plan) === plan.services[1] ? 1 : 0]++;
+        expect(precisionWarnings(plan, services)).toHaveLength(
+          services.filter((service, i) => (precisionReached(service) ?? 0) > plan.services[i].precision)
+            .length,
+        );
+      }
+      expect(deciding).toEqual([0, runs]);
+      expect(reached[1] / runs).toBeGreaterThan(0.9 - 3 * Math.sqrt((0.9 * 0.1) / runs));
+      expect(reached[0]).toBe(runs);
+    },
+  );
 });
 
 describe("precisionWarnings", () => {

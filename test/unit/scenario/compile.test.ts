@@ -213,7 +213,7 @@ describe("placement rules", () => {
     expect([...softRule.placeOfHost]).toEqual([0, 0, 1, 1]);
   });
 
-  test("allow the hosts and domains that \"in\" lists", () => {
+  test('allow the hosts and domains that "in" lists', () => {
     const [rule] = rulesWith("in: [host-01, rack-2]");
     expect([...rule.allowed]).toEqual([1, 0, 1, 1]);
     expect(rule.instances).toEqual([0, 1, 2]);

@@ -81,7 +81,7 @@ services:
   api: {needs: site${downtime}}
 `;
 
-  test("count every component, including those created with \"per\" or listed by name", () => {
+  test('count every component, including those created with "per" or listed by name', () => {
     const cost = costOf(`
 domains: {rack: {count: 3}, switch: {count: 2, per: rack, cost: 1 USD}}
 clusters:

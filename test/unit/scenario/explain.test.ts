@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { loadScenario, resolveNames, parseScenario, defaultRates } from "../../../src/scenario/index.ts";
+import { defaultRates, loadScenario, parseScenario, resolveNames } from "../../../src/scenario/index.ts";
 import { SMALL } from "./texts.ts";
 
 const valuesOf = (text: string, changes = {}) => parseScenario(text, "s.yaml", changes).values;

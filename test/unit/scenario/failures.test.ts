@@ -57,7 +57,7 @@ describe("the default failure modes", () => {
     expect(() => model("start: 25")).not.toThrow(/repair:/);
   });
 
-  test("can be removed with \"none\", individually or all at once", () => {
+  test('can be removed with "none", individually or all at once', () => {
     expect(names(model("failures: {hardware: none}"))).toEqual(["prod/esx-01 crash"]);
     expect(names(model("failures: none"))).toEqual([]);
   });
@@ -81,10 +81,12 @@ describe("the default failure modes", () => {
     const allScaled = model("failures: 3x");
     expect(rate(allScaled, "prod/esx-01 crash")[0]).toBeCloseTo(0.3, 5);
     expect(rate(allScaled, "prod/esx-01 hardware")[0]).toBeCloseTo(3 * hazard, 5);
-    expect(rate(allScaled, "prod/esx-01 hardware")[1]).toBe(rate(model("age: 0s"), "prod/esx-01 hardware")[1]);
-    expect(allScaled.processes.find(({ name }) => name === "prod/esx-01 no-start")?.atStart?.chance).toBeCloseTo(
-      0.03,
+    expect(rate(allScaled, "prod/esx-01 hardware")[1]).toBe(
+      rate(model("age: 0s"), "prod/esx-01 hardware")[1],
     );
+    expect(
+      allScaled.processes.find(({ name }) => name === "prod/esx-01 no-start")?.atStart?.chance,
+    ).toBeCloseTo(0.03);
     const hardwareScaled = model("failures: {hardware: 0.5x}");
     expect(rate(hardwareScaled, "prod/esx-01 hardware")[0]).toBeCloseTo(hazard / 2, 5);
     expect(rate(hardwareScaled, "prod/esx-01 crash")[0]).toBeCloseTo(0.1, 5);

@@ -72,7 +72,7 @@ describe("entries with the same name in both files", () => {
       "clusters: {prod: {recovery: {ha: {monitoring: true}}}}",
       { clusters: { prod: { recovery: { ha: { isolation: "power-off", monitoring: true } } } } },
     ],
-  ])("are merged in the case \"%s\"", (_, text, expected) => {
+  ])('are merged in the case "%s"', (_, text, expected) => {
     expect(withInclude(text).written).toMatchObject(expected);
   });
 
@@ -87,7 +87,7 @@ describe("entries with the same name in both files", () => {
     expect(Object.keys(failures)).toContain("psu");
   });
 
-  test("can be removed with \"none\", and changed by a variant", () => {
+  test('can be removed with "none", and changed by a variant', () => {
     expect(compile(withInclude("services: {web: none}")).services.map(({ name }) => name)).toEqual([
       "management-plane",
     ]);
@@ -99,7 +99,10 @@ describe("entries with the same name in both files", () => {
 describe("a problem is reported in the file that contains it,", () => {
   test("with a quoted line for the scenario but not for the included file", () => {
     const message = messageOf(() =>
-      withInclude(`horizon: soon${"\n# a line of the scenario".repeat(10)}`, ESTATE.replace("cpu: 2", "cpu: many")),
+      withInclude(
+        `horizon: soon${"\n# a line of the scenario".repeat(10)}`,
+        ESTATE.replace("cpu: 2", "cpu: many"),
+      ),
     );
     const lines = message.split("\n");
     expect(lines[0]).toMatch(/^site\/mine\.yaml:2:10 horizon: /);
@@ -198,6 +201,9 @@ test("the included text is stored with the scenario, and is part of its hash", (
 
 test("ranges at the same line and column of the two files are separate uncertain parameters", () => {
   const feed = (name: string) => `domains: {feed-${name}: {failures: {outage: {mtbf: {unknown: 2y..9y}}}}}`;
-  const { ranges } = withInclude(feed("a"), `#\n${feed("b")}\nclusters: {c: {platform: plain, hosts: {h: 1}}}`);
+  const { ranges } = withInclude(
+    feed("a"),
+    `#\n${feed("b")}\nclusters: {c: {platform: plain, hosts: {h: 1}}}`,
+  );
   expect(new Set(ranges.map(({ input }) => input)).size).toBe(2);
 });

@@ -62,7 +62,10 @@ const IMPOSSIBLE: Record<string, [text: string, message: RegExp]> = {
   "a long amount": [site({ top: `warmUp: ${"1h".repeat(400)}` }), /too long for a duration/],
   "what is no map or list": [site({ top: "title: !!binary aGk=" }), /tag \(!!\) is not supported/],
   "a key that maps have": [site({ top: "only: {toString: 1}" }), /cannot be a key/],
-  "many variants": [site({ top: `variants: {${repeated(101, (i) => `v${i}: {}`)}}` }), /at most 100 variants/],
+  "many variants": [
+    site({ top: `variants: {${repeated(101, (i) => `v${i}: {}`)}}` }),
+    /at most 100 variants/,
+  ],
   "a horizon of aeons": [site({ top: "horizon: 1e9y" }), /the maximum is 10000y/],
   "a count": [site({ hosts: "count: 1e9" }), /too large/],
   "a count in a place": [site({ hosts: "in: {rack-1: 1e9}" }), /50,000 hosts/],
@@ -114,7 +117,10 @@ function expectRejected(_: string, [text, message]: [string, RegExp]): void {
   expect(problems.map((problem) => problem.message)).toEqual([expect.stringMatching(message)]);
 }
 
-test.each(Object.entries(IMPOSSIBLE))("a scenario with %s is rejected with a single error", expectRejected);
+provedTest.each(Object.entries(IMPOSSIBLE))(
+  "a scenario with %s is rejected with a single error",
+  expectRejected,
+);
 provedTest.each(Object.entries(LARGE))("a scenario with %s is rejected with a single error", expectRejected);
 
 provedTest("16,384 hosts, each with its power supplies, and 200,000 instances are simulated", () => {
@@ -128,7 +134,9 @@ provedTest("16,384 hosts, each with its power supplies, and 200,000 instances ar
 });
 
 test("thousands of long errors are reported in less than 4 kB, with a count of those omitted", () => {
-  const { message, problems } = errorOf(site({ top: repeated(2000, (i) => `${"€".repeat(200)}${i}: 1`, "\n") }));
+  const { message, problems } = errorOf(
+    site({ top: repeated(2000, (i) => `${"€".repeat(200)}${i}: 1`, "\n") }),
+  );
   expect(Buffer.byteLength(message)).toBeLessThan(3400);
   const printed = message.match(/^s\.yaml/gm)?.length ?? 0;
   expect([problems.length, message.split("\n").at(-1)]).toEqual([2000, `... and ${2000 - printed} more`]);

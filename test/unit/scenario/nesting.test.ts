@@ -105,7 +105,7 @@ describe("invalid nesting is rejected", () => {
     ],
   ];
 
-  test.each(cases)("at its position in the case \"%s\"", (_what, original, replacement, message) => {
+  test.each(cases)('at its position in the case "%s"', (_what, original, replacement, message) => {
     const { text, line, column } = marked(original, replacement);
     let found: unknown;
     try {

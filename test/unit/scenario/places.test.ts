@@ -34,7 +34,7 @@ describe("hosts are distributed over domains", () => {
   });
 });
 
-describe("with \"per\",", () => {
+describe('with "per",', () => {
   test("each rack depends on its own two switches", () => {
     const domains = "rack: {count: 2, needs: 1 of switch}, switch: {count: 2, per: rack}";
     expect(hostsOf(domains, "esx: {count: 2, in: rack}")).toEqual([
@@ -75,7 +75,7 @@ clusters: {prod: {platform: plain, hosts: {old: {count: 1}, esx: {count: 2, in: 
     ]);
   });
 
-  test("an unknown target or an additional \"in\" is rejected, and too low a count with \"in\" suggests \"per\"", () => {
+  test('an unknown target or an additional "in" is rejected, and too low a count with "in" suggests "per"', () => {
     const domains = "rack: {count: 4}, switch: {count: 2, in: rack}";
     expect(() => hostsOf(domains, "esx: {in: rack}")).toThrow(
       /a count of 2 cannot cover the 4 domains of "rack".*per: rack/,

@@ -43,7 +43,9 @@ const LOSSES = {
 };
 
 function startText({ chance, after }: DefaultTree): string {
-  return isSourcedDefault(after) ? `stops after \`${shortText(after.value)}\`` : `${chance.value} of starts fail`;
+  return isSourcedDefault(after)
+    ? `stops after \`${shortText(after.value)}\``
+    : `${chance.value} of starts fail`;
 }
 
 /** Returns the table of domain kinds. Kinds with the same effect and default failures share a row. */

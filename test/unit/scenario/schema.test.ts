@@ -1,6 +1,7 @@
 import { readdirSync } from "node:fs";
 import { expect, test } from "vitest";
 import { compile, jsonSchema, loadScenario, scenarioHash } from "../../../src/scenario/index.ts";
+import { provedTest } from "../../support/cases.ts";
 
 test("the schema requires the keys that have no default, and describes units", () => {
   const schema = jsonSchema();
@@ -13,7 +14,7 @@ test("the schema requires the keys that have no default, and describes units", (
   expect(properties.horizon.description).toContain("simulated time per replication");
 });
 
-test("every bundled scenario is valid and names its schema", () => {
+provedTest("every bundled scenario is valid and names its schema", () => {
   const files = readdirSync("scenarios").filter((file) => file.endsWith(".yaml"));
   expect(files.length).toBeGreaterThanOrEqual(4);
   for (const file of files) {

@@ -34,14 +34,20 @@ function meanObservations(results: readonly BestResult[]): number {
 test("selects the best of twenty at the stated rate when the others are worse by exactly the indifference zone, with normal data", () => {
   const uniform = uniforms("best normal");
   // The variance is 4, so that the first decision does not end the selection.
-  const results = runSelections(cases(20), 0.3, () => (design) => (design === 0 ? 0 : 0.3) + 2 * normal(uniform));
+  const results = runSelections(
+    cases(20),
+    0.3,
+    () => (design) => (design === 0 ? 0 : 0.3) + 2 * normal(uniform),
+  );
   expectCorrectSelectionRate(results);
   expect(meanObservations(results)).toBeLessThan(1500);
 });
 
 test("selects the best of twenty at the stated rate when the others are worse by exactly the indifference zone, with compound Poisson data", () => {
   const uniform = uniforms("best slippage");
-  expectCorrectSelectionRate(runSelections(cases(15), 0.3, () => (design) => compoundPoisson(uniform, design === 0 ? 1 : 1.3, 1)));
+  expectCorrectSelectionRate(
+    runSelections(cases(15), 0.3, () => (design) => compoundPoisson(uniform, design === 0 ? 1 : 1.3, 1)),
+  );
 });
 
 test("selects the best of twenty when the others have rare, long outages", () => {
@@ -69,7 +75,11 @@ test("selects the best of twenty with few replications when the designs share ou
 
 test("needs under a sixth of the replications of equal allocation when designs are progressively worse", () => {
   const uniform = uniforms("best easy");
-  const results = runSelections(cases(6), 0.1, () => (design) => compoundPoisson(uniform, 1 + 0.3 * design, 1));
+  const results = runSelections(
+    cases(6),
+    0.1,
+    () => (design) => compoundPoisson(uniform, 1 + 0.3 * design, 1),
+  );
   expectCorrectSelectionRate(results);
   // To separate two designs of variance about 2, equal allocation needs n = (z sqrt(2 + 2.2) / 0.1)^2
   // replications each. z is the Bonferroni quantile for 19 comparisons, so z^2 is the chi-square quantile at

@@ -58,5 +58,8 @@ test("a negative count cancels part of an earlier count of the same amount", () 
     periods: 1,
   };
   const net = { amounts: Float64Array.from([1, 4]), counts: Float64Array.from([0.3, 0.2]), periods: 1 };
-  expect(total(compoundPoissonMasses(withNegative, 4.5))).toBeCloseTo(total(compoundPoissonMasses(net, 4.5)), 12);
+  expect(total(compoundPoissonMasses(withNegative, 4.5))).toBeCloseTo(
+    total(compoundPoissonMasses(net, 4.5)),
+    12,
+  );
 });

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import type { Interval } from "../../../src/statistics/interval.ts";
 import { type PeriodData, Periods } from "../../../src/statistics/periods.ts";
-import { cases } from "../../support/cases.ts";
+import { cases, provedTest } from "../../support/cases.ts";
 import { exponential, uniforms } from "./random.ts";
 
 const HIGHEST = 1000;
@@ -115,14 +115,17 @@ describe.each([
     expect(Math.abs(mean - truth)).toBeLessThan(0.3 * Math.sqrt(spread));
   }
 
-  test.each([0, 1, 3])("the share of periods with downtime up to %d has the stated coverage and little bias", (level) => {
-    check(
-      samples.map((sample) => sample.upTo(level, 0.95)),
-      exactCdf(rate, level),
-    );
-  });
+  provedTest.each([0, 1, 3])(
+    "the share of periods with downtime up to %d has the stated coverage and little bias",
+    (level) => {
+      check(
+        samples.map((sample) => sample.upTo(level, 0.95)),
+        exactCdf(rate, level),
+      );
+    },
+  );
 
-  test("an upper quantile has the stated coverage and little bias", () => {
+  provedTest("an upper quantile has the stated coverage and little bias", () => {
     const probability = 1 - rate / 10;
     check(
       samples.map((sample) => sample.quantile(probability, 0.95)),

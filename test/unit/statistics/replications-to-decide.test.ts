@@ -2,6 +2,7 @@ import { describe, expect, test } from "vitest";
 import { availabilityInterval } from "../../../src/statistics/availability.ts";
 import { normalCdf, studentQuantile } from "../../../src/statistics/distributions.ts";
 import { replicationsToDecide } from "../../../src/statistics/replications-to-decide.ts";
+import { provedTest } from "../../support/cases.ts";
 import { exponential, uniforms } from "./random.ts";
 
 /** Returns whether the confidence interval of the mean excludes `limit`. */
@@ -11,7 +12,7 @@ function decides(values: Float64Array, limit: number): boolean {
 }
 
 describe("replicationsToDecide", () => {
-  test("suggests a size that decides four in five of 400 undecided runs with random true means", () => {
+  provedTest("suggests a size that decides four in five of 400 undecided runs with random true means", () => {
     const uniform = uniforms("decide");
     const limit = 0.01;
     const present = 60;
@@ -61,11 +62,14 @@ describe("replicationsToDecide", () => {
     expect(decides(new Float64Array(needed - 1), 1e-4)).toBe(false);
   });
 
-  test.each([0.2, 0.31])("suggests just enough to exclude the limit %d when all values are equal", (limit) => {
-    const needed = replicationsToDecide(new Float64Array(5).fill(0.3), limit, 0.95);
-    expect(decides(new Float64Array(needed).fill(0.3), limit)).toBe(true);
-    expect(decides(new Float64Array(needed - 1).fill(0.3), limit)).toBe(false);
-  });
+  test.each([0.2, 0.31])(
+    "suggests just enough to exclude the limit %d when all values are equal",
+    (limit) => {
+      const needed = replicationsToDecide(new Float64Array(5).fill(0.3), limit, 0.95);
+      expect(decides(new Float64Array(needed).fill(0.3), limit)).toBe(true);
+      expect(decides(new Float64Array(needed - 1).fill(0.3), limit)).toBe(false);
+    },
+  );
 
   test("returns Infinity if all values equal the limit and NaN for a single value, and rejects an empty sample", () => {
     expect(replicationsToDecide(new Float64Array(5).fill(0.3), 0.3, 0.95)).toBe(Infinity);

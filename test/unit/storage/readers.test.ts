@@ -8,9 +8,10 @@ import { readTable } from "../../../src/storage/read-table.ts";
 import { type CellValue, writeRows } from "../../../src/storage/write-rows.ts";
 import type { Column, Table } from "../../../src/tables/table.ts";
 import { TABLES, TIMELINE } from "../../../src/tables/tables.ts";
+import { provedTest } from "../../support/cases.ts";
 import { useTemporaryFolder } from "../../support/temporary-folder.ts";
 import { queryWithDuckDb, quoted } from "./duckdb.ts";
-import { NAMES } from "./export/hard-table.ts";
+import { NAMES } from "./export/edge-case-table.ts";
 import { hasPolars, readWithPolars } from "./polars.ts";
 
 const inFolder = useTemporaryFolder();
@@ -78,14 +79,14 @@ const asStored = (columns: Record<string, CellValue[]>) =>
 const ALL_TABLES: readonly Table[] = [...TABLES, TIMELINE];
 
 describe.each(ALL_TABLES)("$file", (table) => {
-  test.runIf(hasPolars)("is read back unchanged by Polars and by readTable", async () => {
+  provedTest.runIf(hasPolars)("is read back unchanged by Polars and by readTable", async () => {
     const columns = randomColumns(table);
     const path = await write(table, columns);
     expect(readWithPolars(path).values).toEqual(asStored(columns));
     expect(await readBack(path, table)).toEqual(columns);
   });
 
-  test("is read back unchanged by DuckDB after export to Parquet", async () => {
+  provedTest("is read back unchanged by DuckDB after export to Parquet", async () => {
     const columns = randomColumns(table);
     const source = { name: table.name, variant: "", path: await write(table, columns) };
     const [{ path }] = await exportTables([source], { format: "parquet", folder: inFolder() });

@@ -83,7 +83,7 @@ describe("parseCsv returns the cells", () => {
         ["1", "2", "", ""],
       ],
     ],
-  ])("in the case \"%s\"", (_, text, expected) => {
+  ])('in the case "%s"', (_, text, expected) => {
     expect(cellsOf(text)).toEqual(expected);
   });
 });

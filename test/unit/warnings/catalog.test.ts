@@ -4,7 +4,13 @@
  */
 import { readFileSync, writeFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { CATALOG, type WarningFinding, kindOf, toWarning, type WarningCode } from "../../../src/warnings/catalog.ts";
+import {
+  CATALOG,
+  kindOf,
+  toWarning,
+  type WarningCode,
+  type WarningFinding,
+} from "../../../src/warnings/catalog.ts";
 import { type Warning, warningLine } from "../../../src/warnings/warning.ts";
 
 const FILE = "docs/reference/warnings.md";

@@ -3,6 +3,7 @@ import { expect, test } from "vitest";
 import { compile, parseScenario } from "../../../src/scenario/index.ts";
 import { singlePointWarnings } from "../../../src/warnings/single-point-warnings.ts";
 import { warningsOn } from "../../../src/warnings/warnings.ts";
+import { provedTest } from "../../support/cases.ts";
 
 const SITE = `domains: {room: 3, rack: {count: 6, in: room}}
 clusters:
@@ -19,7 +20,7 @@ const [VM, MEMBER, HOSTS] = ["clusters.c.instances.vm", "clusters.c.instances.vo
 
 type Case = [changes: Record<string, unknown>, ...said: string[]];
 
-test.each<Case>([
+provedTest.each<Case>([
   [{}],
   [
     { [`${VM}.count`]: 78 },

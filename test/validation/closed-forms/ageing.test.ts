@@ -3,7 +3,7 @@
  * process whose rate is the hazard at the component's age.
  */
 import { describe, expect, test } from "vitest";
-import { cases } from "../../support/cases.ts";
+import { cases, provedTest } from "../../support/cases.ts";
 import { firstOutages, outagesBegun, simulate, unavailability } from "../../support/simulate.ts";
 import { expectMean } from "./expect-exact.ts";
 
@@ -39,16 +39,19 @@ function expectedFailures(from: number, to: number): number {
 }
 
 describe("with negligible repair times", () => {
-  test.each([0, 1, 2.5, 7])("the number of failures in 4 years from age %d y has the integral of the hazard as its mean and variance", (age) => {
-    const begun = outagesBegun(simulate(shop(`${AFRS}, repair: 1s`, { age: `${age}y` }), cases(1200)));
-    const exact = expectedFailures(age, age + 4);
-    expectMean(begun, exact);
-    // The variance of a Poisson count equals its mean. The relative standard error of its estimate from n
-    // replications is sqrt((2 + 1 / mean) / n).
-    const mean = begun.reduce((sum, n) => sum + n, 0) / begun.length;
-    const variance = begun.reduce((sum, n) => sum + (n - mean) * (n - mean), 0) / (begun.length - 1);
-    expect(Math.abs(variance / exact - 1)).toBeLessThan(4 * Math.sqrt((2 + 1 / exact) / begun.length));
-  });
+  provedTest.each([0, 1, 2.5, 7])(
+    "the number of failures in 4 years from age %d y has the integral of the hazard as its mean and variance",
+    (age) => {
+      const begun = outagesBegun(simulate(shop(`${AFRS}, repair: 1s`, { age: `${age}y` }), cases(1200)));
+      const exact = expectedFailures(age, age + 4);
+      expectMean(begun, exact);
+      // The variance of a Poisson count equals its mean. The relative standard error of its estimate from n
+      // replications is sqrt((2 + 1 / mean) / n).
+      const mean = begun.reduce((sum, n) => sum + n, 0) / begun.length;
+      const variance = begun.reduce((sum, n) => sum + (n - mean) * (n - mean), 0) / (begun.length - 1);
+      expect(Math.abs(variance / exact - 1)).toBeLessThan(4 * Math.sqrt((2 + 1 / exact) / begun.length));
+    },
+  );
 
   test("the number of failures in each successive year matches the hazard at that age", () => {
     const { outages, count } = simulate(
@@ -68,22 +71,25 @@ describe("with negligible repair times", () => {
   });
 });
 
-test("the time to the first failure follows the residual life distribution at three ages (Kolmogorov-Smirnov test)", () => {
-  for (const age of [0, 0.5, 2.25]) {
-    const text = shop(`${AFRS}, repair: 1s`, { age: `${age}y`, horizon: "10y" });
-    const first = firstOutages(simulate(text, cases(600)))
-      .map((start) => start / YEAR)
-      .sort((a, b) => a - b);
-    const distance = Math.max(
-      ...first.map((x, i) => {
-        const exact = 1 - Math.exp(-cumulativeHazard(age, age + x));
-        return Math.max(Math.abs(exact - i / first.length), Math.abs(exact - (i + 1) / first.length));
-      }),
-    );
-    // The Kolmogorov-Smirnov distance exceeds 1.95 / sqrt(n) by chance once in a thousand times.
-    expect(distance * Math.sqrt(first.length)).toBeLessThan(1.95);
-  }
-});
+provedTest(
+  "the time to the first failure follows the residual life distribution at three ages (Kolmogorov-Smirnov test)",
+  () => {
+    for (const age of [0, 0.5, 2.25]) {
+      const text = shop(`${AFRS}, repair: 1s`, { age: `${age}y`, horizon: "10y" });
+      const first = firstOutages(simulate(text, cases(600)))
+        .map((start) => start / YEAR)
+        .sort((a, b) => a - b);
+      const distance = Math.max(
+        ...first.map((x, i) => {
+          const exact = 1 - Math.exp(-cumulativeHazard(age, age + x));
+          return Math.max(Math.abs(exact - i / first.length), Math.abs(exact - (i + 1) / first.length));
+        }),
+      );
+      // The Kolmogorov-Smirnov distance exceeds 1.95 / sqrt(n) by chance once in a thousand times.
+      expect(distance * Math.sqrt(first.length)).toBeLessThan(1.95);
+    }
+  },
+);
 
 /** Returns the exact integral of the hazard between two ages in years. */
 function cumulativeHazard(from: number, to: number): number {

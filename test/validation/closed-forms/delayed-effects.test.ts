@@ -50,13 +50,16 @@ describe("delayed effects of losing a domain", () => {
     expectMean(estimate(`lasts: ${battery}h, recharge: 0`, "{in: feed}"), SHARE * Math.exp(-battery / DOWN));
   });
 
-  test.each([1, 10, 40])("a battery that recharges %d times as slowly as it drains matches the fluid queue", (recharge) => {
-    const battery = 3;
-    expectMean(
-      estimate(`lasts: ${battery}h, recharge: ${recharge}`, "{in: feed}"),
-      emptyShare(battery, recharge),
-    );
-  });
+  test.each([1, 10, 40])(
+    "a battery that recharges %d times as slowly as it drains matches the fluid queue",
+    (recharge) => {
+      const battery = 3;
+      expectMean(
+        estimate(`lasts: ${battery}h, recharge: ${recharge}`, "{in: feed}"),
+        emptyShare(battery, recharge),
+      );
+    },
+  );
 
   test("an exponential battery life is drawn again for each power loss", () => {
     const battery = 3;

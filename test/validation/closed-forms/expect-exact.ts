@@ -5,7 +5,7 @@
  * fail by chance, but the seeds are fixed.
  */
 import { expect } from "vitest";
-import { recordZScore } from "../../support/found.ts";
+import { recordZScore } from "../../support/measurements.ts";
 import { mean, standardError } from "../../support/simulate.ts";
 
 const Z_MAX = 4;

@@ -121,7 +121,10 @@ describe("the migration of a guest that dirties memory quickly", () => {
   // Round 0 sends 16 GB in 16 s, and each later round sends 8 GB. A timeout of 12 s falls in round 0, and one
   // of 30 s in round 2.
   test.each([30, 12, 16.5, 400])("times out %d s after the first byte", (timeout) => {
-    const migrated = migrateGuest(HALF, { whenNotConverging: "go-on", timeoutPerByte: `${timeout / 16}s/GB` });
+    const migrated = migrateGuest(HALF, {
+      whenNotConverging: "go-on",
+      timeoutPerByte: `${timeout / 16}s/GB`,
+    });
     expect(migrated.outcome).toBe(TIMED_OUT);
     expect(migrated.duration).toBeCloseTo(6 + timeout, 6);
     expect(migrated.downtime).toBe(0);
@@ -138,27 +141,41 @@ describe("the migration of a guest that dirties memory quickly", () => {
     expect(migrated.duration).toBeCloseTo(6 + 80, 6);
   });
 
-  test.each([30, 12, 16.5, 400])("pauses the guest after a timeout of %d s until all memory is sent", (timeout) => {
-    const left = leftUnconverged(HALF, GB, timeout);
-    const timeoutPerByte = `${timeout / 16}s/GB`;
-    const migrated = migrateGuest(HALF, { whenNotConverging: "go-on", timeoutPerByte, timeoutAction: "pause" });
-    expect(migrated.outcome).toBe(COMPLETED);
-    expect(migrated.downtime).toBeCloseTo(left / GB, 6);
-    expect(migrated.duration).toBeCloseTo(6 + timeout + left / GB, 6);
-    expect(migrated.bytes / (timeout * GB + left)).toBeCloseTo(1, 9);
-    expect(migrated.rounds).toBe(roundsUnconverged(HALF, GB, timeout));
-  });
+  test.each([30, 12, 16.5, 400])(
+    "pauses the guest after a timeout of %d s until all memory is sent",
+    (timeout) => {
+      const left = leftUnconverged(HALF, GB, timeout);
+      const timeoutPerByte = `${timeout / 16}s/GB`;
+      const migrated = migrateGuest(HALF, {
+        whenNotConverging: "go-on",
+        timeoutPerByte,
+        timeoutAction: "pause",
+      });
+      expect(migrated.outcome).toBe(COMPLETED);
+      expect(migrated.downtime).toBeCloseTo(left / GB, 6);
+      expect(migrated.duration).toBeCloseTo(6 + timeout + left / GB, 6);
+      expect(migrated.bytes / (timeout * GB + left)).toBeCloseTo(1, 9);
+      expect(migrated.rounds).toBe(roundsUnconverged(HALF, GB, timeout));
+    },
+  );
 
-  test.each([30, 12, 16.5, 400])("switches to post-copy after a timeout of %d s and fetches the remaining memory", (timeout) => {
-    const left = leftUnconverged(HALF, GB, timeout);
-    const timeoutPerByte = `${timeout / 16}s/GB`;
-    const migrated = migrateGuest(HALF, { whenNotConverging: "go-on", timeoutPerByte, timeoutAction: "post-copy" });
-    expect(migrated.outcome).toBe(COMPLETED);
-    expect(migrated.downtime).toBeCloseTo(0.5, 6);
-    expect(migrated.duration).toBeCloseTo(6 + timeout + 0.5 + left / GB, 6);
-    expect(migrated.bytes / (timeout * GB + left)).toBeCloseTo(1, 9);
-    expect(migrated.rounds).toBe(roundsUnconverged(HALF, GB, timeout));
-  });
+  test.each([30, 12, 16.5, 400])(
+    "switches to post-copy after a timeout of %d s and fetches the remaining memory",
+    (timeout) => {
+      const left = leftUnconverged(HALF, GB, timeout);
+      const timeoutPerByte = `${timeout / 16}s/GB`;
+      const migrated = migrateGuest(HALF, {
+        whenNotConverging: "go-on",
+        timeoutPerByte,
+        timeoutAction: "post-copy",
+      });
+      expect(migrated.outcome).toBe(COMPLETED);
+      expect(migrated.downtime).toBeCloseTo(0.5, 6);
+      expect(migrated.duration).toBeCloseTo(6 + timeout + 0.5 + left / GB, 6);
+      expect(migrated.bytes / (timeout * GB + left)).toBeCloseTo(1, 9);
+      expect(migrated.rounds).toBe(roundsUnconverged(HALF, GB, timeout));
+    },
+  );
 
   test("times out in the middle of a round even if it would have converged", () => {
     // The first rounds send 16 GB in 16 s and 8 GB in 8 s. Two seconds into the round of 4 GB, 2 GB are
@@ -244,21 +261,24 @@ clusters:
     { busy: 7, demand: 100, threshold: 3 },
     { busy: 8, demand: 100, threshold: 5 },
     { busy: 4, demand: 30, threshold: 2 },
-  ])("makes the fewest moves that balance $busy instances of $demand % demand at threshold $threshold", ({ busy, demand, threshold }) => {
-    const load = (2 * demand) / 100 / 16;
-    const tolerated = toleratedImbalance(threshold, HOSTS);
-    const atFirst = [busy, 0, 0, 0];
-    const result = simulate(lopsided(busy, demand, threshold), 1, { checked: true });
-    const counts = [...atFirst];
-    result.migrations.source.forEach((source, i) => {
-      counts[source]--;
-      counts[result.migrations.target[i]]++;
-    });
-    const moves = result.activity.rebalancing_moves[0];
-    expect(moves).toBe(greedyMoves(atFirst, load, tolerated));
-    expect(moves).toBe(fewestMovesFromOneHost(busy, HOSTS, load, tolerated));
-    expect(imbalance(counts.map((count) => count * load))).toBeLessThanOrEqual(tolerated + 1e-9);
-  });
+  ])(
+    "makes the fewest moves that balance $busy instances of $demand % demand at threshold $threshold",
+    ({ busy, demand, threshold }) => {
+      const load = (2 * demand) / 100 / 16;
+      const tolerated = toleratedImbalance(threshold, HOSTS);
+      const atFirst = [busy, 0, 0, 0];
+      const result = simulate(lopsided(busy, demand, threshold), 1, { checked: true });
+      const counts = [...atFirst];
+      result.migrations.source.forEach((source, i) => {
+        counts[source]--;
+        counts[result.migrations.target[i]]++;
+      });
+      const moves = result.activity.rebalancing_moves[0];
+      expect(moves).toBe(greedyMoves(atFirst, load, tolerated));
+      expect(moves).toBe(fewestMovesFromOneHost(busy, HOSTS, load, tolerated));
+      expect(imbalance(counts.map((count) => count * load))).toBeLessThanOrEqual(tolerated + 1e-9);
+    },
+  );
 
   test("moves nothing at threshold 1, or if the stability period is too short for a move to pay off", () => {
     expect(simulate(lopsided(6, 100, 1), 1).activity.migrations[0]).toBe(0);

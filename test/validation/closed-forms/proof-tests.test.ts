@@ -3,8 +3,8 @@
  * of fault-tree tools. Times are in hours.
  */
 import { expect, test } from "vitest";
-import { cases } from "../../support/cases.ts";
-import { reportMeasurement } from "../../support/found.ts";
+import { cases, provedTest } from "../../support/cases.ts";
+import { reportMeasurement } from "../../support/measurements.ts";
 import { mean, simulate, unavailability } from "../../support/simulate.ts";
 import { simulateBranches } from "../../support/simulate-branches.ts";
 import { expectMean } from "./expect-exact.ts";
@@ -44,7 +44,7 @@ const CELLS = [
   [1, 2, 87600, 2.5e-6, 0.9, 0.02, 3.8e-4],
 ];
 
-test.each(CELLS)(
+provedTest.each(CELLS)(
   "%i of %i channels tested every %i h, with rate %f / h, coverage %f and beta %f, match the IEC 61508-6 value %f",
   (k, n, tested, rate, diagnosed, beta, table) => {
     const [hidden, seen] = [rate * (1 - diagnosed), rate * diagnosed];
@@ -103,7 +103,11 @@ function hippsAt(time: number): number {
   const working = (rate: number, tested: number) => 1 - failedAt(time, rate, tested);
   return (
     1 -
-    atLeast(2, 3, working(7e-7, 720)) * working(3.5e-8, 720) * working(5.2e-6, 1440) * working(8.2e-6, 2160) * (1 - 1e-5)
+    atLeast(2, 3, working(7e-7, 720)) *
+      working(3.5e-8, 720) *
+      working(5.2e-6, 1440) *
+      working(8.2e-6, 2160) *
+      (1 - 1e-5)
   );
 }
 

@@ -16,7 +16,12 @@ import { expectMean, expectRatio } from "./expect-exact.ts";
 const HOUR = 3600;
 
 /** Simulates a quorum whose `n` members are bare hosts, and observes it for 6,000 h. */
-function simulateQuorum(n: number, failures: string, replications: number, quorum: Policies["quorum"]): Simulated {
+function simulateQuorum(
+  n: number,
+  failures: string,
+  replications: number,
+  quorum: Policies["quorum"],
+): Simulated {
   const text = `
 horizon: 6500h
 warmUp: 500h

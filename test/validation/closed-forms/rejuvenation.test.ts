@@ -1,8 +1,8 @@
 /** Tests software aging and its rejuvenation by restarts. Times are in hours. */
 import { expect, test } from "vitest";
 import { causeNames } from "../../../src/model/parts.ts";
-import { cases } from "../../support/cases.ts";
-import { reportMeasurement } from "../../support/found.ts";
+import { cases, provedTest } from "../../support/cases.ts";
+import { reportMeasurement } from "../../support/measurements.ts";
 import { mean, modelFor, simulate, totals, unavailability } from "../../support/simulate.ts";
 import { simulateBranches } from "../../support/simulate-branches.ts";
 import { expectMean } from "./expect-exact.ts";
@@ -18,9 +18,11 @@ test.each([
   [240, 1.65725, 0.009961998, 0.000812995],
   [1050, 1.79039, 0.007976219, 0.001609911],
   [4320, 1.80168, 0.008021764, 0.001833637],
-])("a restart at the age of %i h matches the published unavailability", (age, takes, unavailable, unnoticed) => {
-  const result = simulate(
-    `
+])(
+  "a restart at the age of %i h matches the published unavailability",
+  (age, takes, unavailable, unnoticed) => {
+    const result = simulate(
+      `
 horizon: 51y
 warmUp: 1y
 clusters:
@@ -33,16 +35,19 @@ clusters:
           rejuvenation: {lifetime: ${age}h, mttr: ${takes}h}
 services: {s: {needs: server}}
 `,
-    cases(20),
-  );
-  expectMean(unavailability(result), unavailable, 0.02);
-  const shares = new Array<number>(result.count).fill(0);
-  result.outages.replication.forEach((replication, row) => {
-    shares[replication] += result.outages.detection_s[row] / (result.horizon - result.warmUp);
-  });
-  expectMean(shares, unnoticed, 0.06);
-  reportMeasurement(`restart at ${age} h: ${mean(unavailability(result)).toPrecision(4)}, published ${unavailable}`);
-});
+      cases(20),
+    );
+    expectMean(unavailability(result), unavailable, 0.02);
+    const shares = new Array<number>(result.count).fill(0);
+    result.outages.replication.forEach((replication, row) => {
+      shares[replication] += result.outages.detection_s[row] / (result.horizon - result.warmUp);
+    });
+    expectMean(shares, unnoticed, 0.06);
+    reportMeasurement(
+      `restart at ${age} h: ${mean(unavailability(result)).toPrecision(4)}, published ${unavailable}`,
+    );
+  },
+);
 
 const leaking = (scale: number, more = "") =>
   `{leak: {lifetime: {weibull: {shape: 3, scale: ${scale}d}}, repair: 1s${more}}}`;
@@ -53,13 +58,16 @@ changes: {restarts: {to: ${to}, every: 7d, first: 7d}}
 services: {s: {needs: vm}}
 `;
 
-test.each([
+provedTest.each([
   ["a host", weekly(leaking(700), "none", "host")],
   ["a guest", weekly("none", leaking(700), "vm")],
   ["a guest with its host", weekly("none", leaking(700), "host").replace("first: 7d", "first: 167h")],
-])("%s that is restarted weekly fails (7 / 700)^3 times a week, as rare-event sampling estimates", (_, text) => {
-  expectMean(totals(simulateBranches(text, cases(12)), "downtime_s"), 52e-6);
-});
+])(
+  "%s that is restarted weekly fails (7 / 700)^3 times a week, as rare-event sampling estimates",
+  (_, text) => {
+    expectMean(totals(simulateBranches(text, cases(12)), "downtime_s"), 52e-6);
+  },
+);
 
 test("a failure mode that only a repair renews is not affected by restarts", () => {
   const failures = (text: string) => {

@@ -30,7 +30,7 @@ services:
     ["both", 1, 1 - (1 - storage) * (1 - compute)],
     ["storage", 2, storage],
     ["compute", 3, compute],
-  ])("the service \"%s\" matches its exact unavailability", (_, service, exact) => {
+  ])('the service "%s" matches its exact unavailability', (_, service, exact) => {
     expectMean(unavailability(result, service), exact);
   });
 });

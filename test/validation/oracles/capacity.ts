@@ -80,12 +80,20 @@ function permitted(i: number, h: number, place: readonly number[], rules: Rules)
 }
 
 /** Returns a placement of all instances, or null if there is none. */
-export function placement(hosts: readonly Resources[], instances: readonly Resources[], rules: Rules): number[] | null {
+export function placement(
+  hosts: readonly Resources[],
+  instances: readonly Resources[],
+  rules: Rules,
+): number[] | null {
   return placements(hosts, instances, rules, 1)[0] ?? null;
 }
 
 /** Returns the largest number of instances that can be placed together, by trying all 2^n subsets. */
-export function mostPlaceable(hosts: readonly Resources[], instances: readonly Resources[], rules: Rules): number {
+export function mostPlaceable(
+  hosts: readonly Resources[],
+  instances: readonly Resources[],
+  rules: Rules,
+): number {
   let most = 0;
   for (let choice = 0; choice < 1 << instances.length; choice++) {
     const chosen = instances.map((_, i) => i).filter((i) => ((choice >> i) & 1) === 1);
@@ -96,7 +104,11 @@ export function mostPlaceable(hosts: readonly Resources[], instances: readonly R
 }
 
 /** Returns the `chosen` instances, and the rules renumbered to refer to positions in that list. */
-function restrictTo(chosen: readonly number[], instances: readonly Resources[], rules: Rules): [Resources[], Rules] {
+function restrictTo(
+  chosen: readonly number[],
+  instances: readonly Resources[],
+  rules: Rules,
+): [Resources[], Rules] {
   const renumber = (set: readonly number[]) => set.map((i) => chosen.indexOf(i)).filter((i) => i >= 0);
   return [
     chosen.map((i) => instances[i]),

@@ -125,7 +125,8 @@ export function randomSite(seed: string): Site {
     Array.from({ length: candidates.length === 0 ? 0 : below(maxCount + 1) }, () => {
       const { effect } = pick(candidates);
       const sameEffect = candidates.filter((domain) => domain.effect === effect && next() < 0.7);
-      const of = sameEffect.length === 0 ? candidates.filter((domain) => domain.effect === effect) : sameEffect;
+      const of =
+        sameEffect.length === 0 ? candidates.filter((domain) => domain.effect === effect) : sameEffect;
       return { of: of.map(({ name }) => name), atLeast: 1 + below(of.length) };
     });
   const count = below(5);
@@ -186,7 +187,9 @@ export function scenarioOf({ domains, hosts, instances, quorums, services }: Sit
     value: (thing: T) => V,
     named = (name: string) => name,
   ) => Object.fromEntries(things.map((thing) => [named(thing.name), value(thing)]));
-  const quorumMembers = entries(quorums, ({ members }) => (members === "hosts" ? "prod" : instancesOf(members)));
+  const quorumMembers = entries(quorums, ({ members }) =>
+    members === "hosts" ? "prod" : instancesOf(members),
+  );
   // A quorum's members are declared by the first service that needs it.
   const firstUse = entries(quorums, ({ name }) =>
     services.find(({ terms }) => terms.some((term) => term.kind === "quorum" && term.name === name)),

@@ -33,7 +33,8 @@ export function hasFreeCapacity(
   const here = placed.filter((other) => other.host === host);
   const sum = (instances: readonly Placed[], amountOf: (instance: Placed) => number) =>
     instances.reduce((total, instance) => total + amountOf(instance), 0);
-  const isHuge = (instance: { readonly usesHugePages: boolean }) => machine.hugePages > 0 && instance.usesHugePages;
+  const isHuge = (instance: { readonly usesHugePages: boolean }) =>
+    machine.hugePages > 0 && instance.usesHugePages;
   const all = [...here, { ...newcomer, host, node: -1 }];
   const huge = all.filter(isHuge);
   const ordinary = all.filter((instance) => !isHuge(instance));

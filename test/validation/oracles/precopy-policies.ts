@@ -39,7 +39,13 @@ export function throttledPreCopy(guest: Guest, bandwidth: number, overhead: numb
   const roundBytes = throttledRounds(guest, bandwidth);
   const bytes = roundBytes.reduce((sum, round) => sum + round, 0);
   const downtime = roundBytes[roundBytes.length - 1] / bandwidth;
-  return { converged: true, rounds: roundBytes.length - 1, bytes, time: bytes / bandwidth + overhead, downtime };
+  return {
+    converged: true,
+    rounds: roundBytes.length - 1,
+    bytes,
+    time: bytes / bandwidth + overhead,
+    downtime,
+  };
 }
 
 /**
@@ -148,7 +154,14 @@ function flowOf(guest: Guest): Flow {
   };
 }
 
-function advance(flow: Flow, migration: PlannedMigration, policy: Policy, bandwidth: number, step: number, now: number): void {
+function advance(
+  flow: Flow,
+  migration: PlannedMigration,
+  policy: Policy,
+  bandwidth: number,
+  step: number,
+  now: number,
+): void {
   if (flow.phase === "waiting") return;
   changePhase(flow, migration, policy, bandwidth, step, now);
   sendFor(flow, migration.guest, policy, bandwidth, step);
@@ -168,7 +181,8 @@ function changePhase(
   else if (flow.phase === "switching" && flow.switchedFor >= guest.downtimeTarget - step / 2) {
     flow.phase = "fetching";
     flow.fate.ranAtTarget = now;
-  } else if ((flow.phase === "stopped" || flow.phase === "fetching") && isSent) finish(flow, "completed", now);
+  } else if ((flow.phase === "stopped" || flow.phase === "fetching") && isSent)
+    finish(flow, "completed", now);
 }
 
 function sendFor(flow: Flow, guest: Guest, policy: Policy, bandwidth: number, step: number): void {

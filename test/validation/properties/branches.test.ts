@@ -3,7 +3,7 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { BranchingSimulation } from "../../../src/engine/rare-events/branching-simulation.ts";
 import { ScenarioError } from "../../../src/scenario/index.ts";
-import { modelOf } from "../../behaviour/timelines/story.ts";
+import { modelOf } from "../../behaviour/timelines/scenario-builders.ts";
 import { cases } from "../../support/cases.ts";
 import { rowsOf, simulate } from "../../support/simulate.ts";
 import { type Site, withAllCauses } from "./scenarios.ts";

@@ -6,7 +6,7 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { Simulation } from "../../../src/engine/simulation.ts";
 import { causeNames, partNames } from "../../../src/model/parts.ts";
-import { modelOf, type Fragment } from "../../behaviour/timelines/story.ts";
+import { type Fragment, modelOf } from "../../behaviour/timelines/scenario-builders.ts";
 import { cases } from "../../support/cases.ts";
 import { rowsOf } from "../../support/simulate.ts";
 import { type Site, scenario, withClusters } from "./scenarios.ts";

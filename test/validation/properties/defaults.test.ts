@@ -95,7 +95,7 @@ provedTest.each(CURRENT_SCENARIOS)("%s has the same tables with its defaults wri
   expect(problems).toEqual([]);
 });
 
-test("a site of two arrays has the same tables with each of its defaults written out", () => {
+provedTest("a site of two arrays has the same tables with each of its defaults written out", () => {
   const resolved = parseScenario(
     `
     horizon: 20d
@@ -141,7 +141,7 @@ const generated = fc
     return { ...site, horizon: "4d", warmUp: undefined, clusters: plain, script: lines };
   });
 
-test("random sites have the same tables with their defaults written out, together and singly", () => {
+provedTest("random sites have the same tables with their defaults written out, together and singly", () => {
   fc.assert(
     fc.property(generated, fc.array(fc.nat(), { minLength: 4, maxLength: 4 }), (site, picks) => {
       let resolved: Resolved;

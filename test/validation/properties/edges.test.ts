@@ -27,14 +27,17 @@ describe("in degenerate scenarios", () => {
     expect(result.incidents.start_s).toHaveLength(0);
   });
 
-  test.each(["services: {}", ""])("a scenario without services (%j) records host failures but no outages", (services) => {
-    const result = simulate(scenario("horizon: 100h", "lifetime: 10h, repair: 1h", services), 2, {
-      checked: true,
-    });
-    expect(result.replications.service).toHaveLength(0);
-    expect(result.outages.start_s).toHaveLength(0);
-    expect([...result.activity.host_failures]).toEqual([27, 27]);
-  });
+  test.each(["services: {}", ""])(
+    "a scenario without services (%j) records host failures but no outages",
+    (services) => {
+      const result = simulate(scenario("horizon: 100h", "lifetime: 10h, repair: 1h", services), 2, {
+        checked: true,
+      });
+      expect(result.replications.service).toHaveLength(0);
+      expect(result.outages.start_s).toHaveLength(0);
+      expect([...result.activity.host_failures]).toEqual([27, 27]);
+    },
+  );
 
   test("hosts that never fail cause no events and no downtime", () => {
     const result = simulate(`{clusters: {shop: {platform: plain, hosts: {host: {count: 2}}}}, ${LINE}}`, 2, {

@@ -6,8 +6,14 @@
 import fc from "fast-check";
 import { expect, it } from "vitest";
 import { HOST_UP, RUNNING } from "../../../src/engine/state/state.ts";
-import { DAY, TestTimeline } from "../../behaviour/timelines/history.ts";
-import { withDefaults, failure, type Fragment, vms, vsphere } from "../../behaviour/timelines/story.ts";
+import {
+  type Fragment,
+  failure,
+  vms,
+  vsphere,
+  withDefaults,
+} from "../../behaviour/timelines/scenario-builders.ts";
+import { DAY, TestTimeline } from "../../behaviour/timelines/test-timeline.ts";
 import { cases } from "../../support/cases.ts";
 
 /** A failure within the first two hours of the second day, whose repair takes up to two hours. */

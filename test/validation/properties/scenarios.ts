@@ -6,7 +6,7 @@
 import fc from "fast-check";
 import { Simulation } from "../../../src/engine/simulation.ts";
 import { ScenarioError } from "../../../src/scenario/index.ts";
-import { modelOf, type Fragment } from "../../behaviour/timelines/story.ts";
+import { type Fragment, modelOf } from "../../behaviour/timelines/scenario-builders.ts";
 
 type Parts = Readonly<Record<string, Fragment>>;
 
@@ -226,29 +226,47 @@ export const scenario: fc.Arbitrary<Site> = fc
       electionTimeout: fc.constantFrom("1s", "0s", "1h"),
     }),
   })
-  .map(({ days, warmUpShare, domains: allDomains, one: firstCluster, two: secondCluster, patches, slip, slips, quorum }): Site => {
-    const { host } = firstCluster.hosts;
-    const slipping = patches && slip && { slip: { ...slip, after: undefined, when: "patches" } };
-    const withSlip = <T extends { readonly failures: object }>(thing: T, name: string) =>
-      slips === name ? { ...thing, failures: { ...thing.failures, ...slipping } } : thing;
-    return {
-      horizon: `${days}d`,
-      warmUp: `${Math.floor(days * 24 * warmUpShare)}h`,
-      people: { team: {} },
-      domains: { ...allDomains, feed: withSlip(allDomains.feed, "feed") },
-      clusters: { one: { ...firstCluster, hosts: { host: withSlip(host, "host") } }, ...(secondCluster && { two: secondCluster }) },
-      changes: patches === undefined ? {} : { patches: { ...patches, to: secondCluster ? ["one", "two"] : "one" } },
-      policies: { quorum },
-      services: {
-        both: { needs: ["metal", "managed"] },
-        metal: { quorum: { machines: "one/host" } },
-        managed: { needs: "1 of one/a" },
-        cluster: { quorum: { guests: ["one/a", "one/b"] }, needs: "50% of one" },
-        power: { needs: "1 of feed" },
-        ...(secondCluster && { second: { needs: "50% of two/b" } }),
-      },
-    };
-  });
+  .map(
+    ({
+      days,
+      warmUpShare,
+      domains: allDomains,
+      one: firstCluster,
+      two: secondCluster,
+      patches,
+      slip,
+      slips,
+      quorum,
+    }): Site => {
+      const { host } = firstCluster.hosts;
+      const slipping = patches && slip && { slip: { ...slip, after: undefined, when: "patches" } };
+      const withSlip = <T extends { readonly failures: object }>(thing: T, name: string) =>
+        slips === name ? { ...thing, failures: { ...thing.failures, ...slipping } } : thing;
+      return {
+        horizon: `${days}d`,
+        warmUp: `${Math.floor(days * 24 * warmUpShare)}h`,
+        people: { team: {} },
+        domains: { ...allDomains, feed: withSlip(allDomains.feed, "feed") },
+        clusters: {
+          one: { ...firstCluster, hosts: { host: withSlip(host, "host") } },
+          ...(secondCluster && { two: secondCluster }),
+        },
+        changes:
+          patches === undefined
+            ? {}
+            : { patches: { ...patches, to: secondCluster ? ["one", "two"] : "one" } },
+        policies: { quorum },
+        services: {
+          both: { needs: ["metal", "managed"] },
+          metal: { quorum: { machines: "one/host" } },
+          managed: { needs: "1 of one/a" },
+          cluster: { quorum: { guests: ["one/a", "one/b"] }, needs: "50% of one" },
+          power: { needs: "1 of feed" },
+          ...(secondCluster && { second: { needs: "50% of two/b" } }),
+        },
+      };
+    },
+  );
 
 const HOURS = fc.constantFrom(undefined, "Mon..Fri 08:00..18:00", "22:00..04:00");
 const unseen = {

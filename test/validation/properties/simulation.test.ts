@@ -5,8 +5,8 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { Simulation } from "../../../src/engine/simulation.ts";
-import { modelOf } from "../../behaviour/timelines/story.ts";
-import { cases } from "../../support/cases.ts";
+import { modelOf } from "../../behaviour/timelines/scenario-builders.ts";
+import { cases, provedTest } from "../../support/cases.ts";
 import { rowsOf, type Simulated } from "../../support/simulate.ts";
 import { type Site, withAllCauses } from "./scenarios.ts";
 
@@ -22,7 +22,9 @@ function rows(simulated: Pick<Simulated, "replications">, replication: number): 
   return Object.entries(simulated)
     .map(([table, columns]) => {
       const columnsByName = columns as Record<string, ArrayLike<number>>;
-      const kept = Array.from(columnsByName.replication).flatMap((rowReplication, row) => (rowReplication === replication ? [row] : []));
+      const kept = Array.from(columnsByName.replication).flatMap((rowReplication, row) =>
+        rowReplication === replication ? [row] : [],
+      );
       return `${table} ${Object.entries(columnsByName).map(([name, values]) => `${name}: ${kept.map((row) => values[row])}`)}`;
     })
     .join("\n");
@@ -133,7 +135,7 @@ describe("in random scenarios", () => {
    */
   const happened = new Map<string, number>();
 
-  test("no invariant breaks, and outages add up to downtime within the time observed", () => {
+  provedTest("no invariant breaks, and outages add up to downtime within the time observed", () => {
     fc.assert(
       fc.property(withAllCauses, (site) => {
         const subject = simulation(site);
@@ -153,7 +155,7 @@ describe("in random scenarios", () => {
     for (const counter of COUNTED) expect(happened.get(counter), counter).toBeGreaterThan(0);
   });
 
-  test("a replication gives the same rows alone as within a run of many", () => {
+  provedTest("a replication gives the same rows alone as within a run of many", () => {
     fc.assert(
       fc.property(withAllCauses, (site) => {
         const many = simulation(site);

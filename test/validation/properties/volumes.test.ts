@@ -6,7 +6,7 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { Simulation } from "../../../src/engine/simulation.ts";
 import type { Model } from "../../../src/model/model.ts";
-import { modelOf, type Fragment, vms, vsphere } from "../../behaviour/timelines/story.ts";
+import { type Fragment, modelOf, vms, vsphere } from "../../behaviour/timelines/scenario-builders.ts";
 import { cases } from "../../support/cases.ts";
 import { withPolicies } from "../../support/policies.ts";
 import { rowsOf } from "../../support/simulate.ts";

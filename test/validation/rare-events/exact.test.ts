@@ -10,7 +10,7 @@ import { totals, unavailability } from "../../support/simulate.ts";
 import { simulateBranches } from "../../support/simulate-branches.ts";
 import { expectMean } from "../closed-forms/expect-exact.ts";
 import { shockedOutageFrequency, shockedUnavailability } from "../oracles/common-cause.ts";
-import { unavailability as kOfN, outageFrequency, heterogeneousUnavailability } from "../oracles/k-of-n.ts";
+import { heterogeneousUnavailability, unavailability as kOfN, outageFrequency } from "../oracles/k-of-n.ts";
 import { crewedUnavailability } from "../oracles/limited-crews.ts";
 import { nestedUnavailability } from "../oracles/nested-parts.ts";
 import { twoFeedsUnavailability } from "../oracles/shared-domains.ts";
@@ -69,16 +69,19 @@ describe.each([
   });
 });
 
-test("the unavailability is exact when some repairs take fifty times as long as most", () => {
+provedTest("the unavailability is exact when some repairs take fifty times as long as most", () => {
   const failures = "{breakdown: {mtbf: 5000h, repair: {80%: 15m, 20%: 12h}}}";
-  const result = simulateBranches(site(`{host: {count: 5, failures: ${failures}}}`, "3 of shop"), REPLICATIONS);
+  const result = simulateBranches(
+    site(`{host: {count: 5, failures: ${failures}}}`, "3 of shop"),
+    REPLICATIONS,
+  );
   // Only the mean repair time matters, not its spread.
   const mean = 0.8 * 0.25 + 0.2 * 12;
   const exact = heterogeneousUnavailability(3, new Array<number>(5).fill(mean / (5000 + mean)));
   expectMean(unavailability(result), exact, PRECISION);
 });
 
-test("a rare outage is estimated correctly next to hosts of which some are nearly always down", () => {
+provedTest("a rare outage is estimated correctly next to hosts of which some are nearly always down", () => {
   const hosts = `{good: {count: 2, failures: ${breakdown(1e5)}}, bad: {count: 8, failures: {wear: {mtbf: 200h, mttr: 200h}}}}`;
   const result = simulateBranches(site(hosts, "1 of good}, other: {needs: 2 of bad"), REPLICATIONS);
   expectMean(unavailability(result), down(1e5) ** 2, 3 * PRECISION);
@@ -91,15 +94,21 @@ provedTest("hosts of one cluster with different failure rates match the exact un
   expectMean(unavailability(simulateBranches(site(hosts, "2 of shop"), REPLICATIONS)), exact, PRECISION);
 });
 
-test("a rare shock that hits each host with some probability gives the exact unavailability and outage frequency", () => {
-  const hits = "hits: {shocks: {mtbf: 10000000h, chance: 40%}}";
-  const failures = `{breakdown: {mtbf: 1000000h, mttr: ${REPAIR}h, ${hits}}, unrelated: {mtbf: 1000000y, mttr: 1s}}`;
-  const result = simulateBranches(site(`{host: {count: 3, failures: ${failures}}}`, "2 of shop"), REPLICATIONS);
-  const units = { n: 3, need: 2, ...rates(1e6), shockRate: 1 / (1e7 * HOUR), hitProbability: 0.4 };
-  expectMean(unavailability(result), shockedUnavailability(units), PRECISION);
-  const perSecond = totals(result, "outages").map((outages) => outages / (10_000 * HOUR));
-  expectMean(perSecond, shockedOutageFrequency(units), PRECISION);
-});
+provedTest(
+  "a rare shock that hits each host with some probability gives the exact unavailability and outage frequency",
+  () => {
+    const hits = "hits: {shocks: {mtbf: 10000000h, chance: 40%}}";
+    const failures = `{breakdown: {mtbf: 1000000h, mttr: ${REPAIR}h, ${hits}}, unrelated: {mtbf: 1000000y, mttr: 1s}}`;
+    const result = simulateBranches(
+      site(`{host: {count: 3, failures: ${failures}}}`, "2 of shop"),
+      REPLICATIONS,
+    );
+    const units = { n: 3, need: 2, ...rates(1e6), shockRate: 1 / (1e7 * HOUR), hitProbability: 0.4 };
+    expectMean(unavailability(result), shockedUnavailability(units), PRECISION);
+    const perSecond = totals(result, "outages").map((outages) => outages / (10_000 * HOUR));
+    expectMean(perSecond, shockedOutageFrequency(units), PRECISION);
+  },
+);
 
 provedTest("hosts that share one repairer match the machine repair model", () => {
   const hosts = `{host: {count: 3, failures: ${breakdown(1e5)}}}`;
@@ -115,10 +124,14 @@ provedTest("hosts on redundant feeds match the exact unavailability", () => {
   const hosts = `{host: {count: 3, needs: 1 of feed, failures: ${breakdown(1e5)}}}`;
   const feeds = `domains: {feed: {count: 2, failures: {outage: {mtbf: 30000h, mttr: ${REPAIR}h}}}}`;
   const exact = twoFeedsUnavailability(down(3e4), down(3e4), 3, 2, down(1e5));
-  expectMean(unavailability(simulateBranches(site(hosts, "2 of shop", feeds), REPLICATIONS)), exact, PRECISION);
+  expectMean(
+    unavailability(simulateBranches(site(hosts, "2 of shop", feeds), REPLICATIONS)),
+    exact,
+    PRECISION,
+  );
 });
 
-test("two of three guests, of which two share a host, match state enumeration", () => {
+provedTest("two of three guests, of which two share a host, match state enumeration", () => {
   const result = simulateBranches(
     `
 horizon: 10500h

@@ -57,7 +57,7 @@ describe("the deprecated command and flags of 0.1.0", () => {
     expect(filtered).not.toEqual(await replay(""));
   });
 
-  it("include fit --component, which gives the named column the role \"component\"", async () => {
+  it('include fit --component, which gives the named column the role "component"', async () => {
     const { columns } = await json("fit outages.csv --component host --simulations 39");
     expect(columns).toContainEqual({ role: "component", name: "host", found_by_name: false });
   });

@@ -36,9 +36,13 @@ it("a program written for each release still type-checks, as does an import of a
 /** Lists the values of `recorded` that `current` lacks, or that differ there by more than rounding error. */
 function differences(recorded: unknown, current: unknown, path = ""): string[] {
   if (typeof recorded === "object" && recorded !== null)
-    return Object.entries(recorded).flatMap(([key, value]) => differences(value, current?.[key], `${path}.${key}`));
+    return Object.entries(recorded).flatMap(([key, value]) =>
+      differences(value, current?.[key], `${path}.${key}`),
+    );
   const isClose =
-    typeof recorded === "number" && typeof current === "number" && Math.abs(current - recorded) <= 1e-9 * Math.abs(recorded);
+    typeof recorded === "number" &&
+    typeof current === "number" &&
+    Math.abs(current - recorded) <= 1e-9 * Math.abs(recorded);
   return recorded === current || isClose ? [] : [`${path}: ${recorded}, now ${current}`];
 }
 

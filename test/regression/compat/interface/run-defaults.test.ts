@@ -68,7 +68,10 @@ describe("the default method and number of replications", () => {
     expect(defaults({}, old, old.with({ replications: 9 }))).toEqual(["plain", 9]);
     expect(defaults({}, old.with({ replications: null }))).toEqual(["plain", 200]);
     expect(defaults({ method: "forced", replications: 2 }, withPrecision)).toEqual(["forced", 2]);
-    expect(defaults({ precision: 0.5 }, withPrecision)).toEqual(["plain", { precision: 0.5, maximum: 20_000 }]);
+    expect(defaults({ precision: 0.5 }, withPrecision)).toEqual([
+      "plain",
+      { precision: 0.5, maximum: 20_000 },
+    ]);
   });
 
   it("are the current defaults in a comparison that includes a current file", () => {

@@ -81,7 +81,10 @@ const HOST_FAILURES = [
 
 function failureCases(at: string, isForHosts: boolean, given: Changes = {}): Case[] {
   const base = { mtbf: "3y", mttr: "1h" };
-  const variations = [...SHARED.map((commonCause) => ({ commonCause })), ...(isForHosts ? HOST_FAILURES : [])];
+  const variations = [
+    ...SHARED.map((commonCause) => ({ commonCause })),
+    ...(isForHosts ? HOST_FAILURES : []),
+  ];
   return [...FAILURES, ...variations.map((variation) => ({ ...base, ...variation }))].flatMap((value) =>
     casesAt(at, { wear: value }, given),
   );

@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { parse } from "yaml";
 import { languageFor } from "../../../../src/cli/input/language.ts";
 import { convert } from "../../../../src/compat/scenario/convert.ts";
-import { compile, parseScenario, parseRaw } from "../../../../src/scenario/index.ts";
+import { compile, parseRaw, parseScenario } from "../../../../src/scenario/index.ts";
 
 const OLD = `# Two racks.
 name: shop

@@ -5,7 +5,7 @@ import { stringify } from "yaml";
 import { languageFor } from "../../../../src/cli/input/language.ts";
 import { convert } from "../../../../src/compat/scenario/convert.ts";
 import type { Model } from "../../../../src/model/model.ts";
-import { compile, parseScenario, parseRaw } from "../../../../src/scenario/index.ts";
+import { compile, parseRaw, parseScenario } from "../../../../src/scenario/index.ts";
 import { applyOverrides } from "../../../../src/scenario/load/overrides.ts";
 import { type Case, labelOf } from "./cases.ts";
 import { type Fields, fieldsOf } from "./fields.ts";

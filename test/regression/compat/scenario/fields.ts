@@ -23,7 +23,10 @@ export function fieldsOf(model: Any): Fields {
     Array.from(indices, (index) => model.processes[index].name);
   const parts = (components: Any[]) => components.map(({ kind, index }) => `${kind} ${named(kind, index)}`);
   const needs = (requirements: Any[]) =>
-    requirements.map(({ isIn, ...requirement }) => ({ ...requirement, domains: names("domain", requirement.domains) }));
+    requirements.map(({ isIn, ...requirement }) => ({
+      ...requirement,
+      domains: names("domain", requirement.domains),
+    }));
 
   const { name, title, horizon, warmUp } = model;
   put("scenario", {

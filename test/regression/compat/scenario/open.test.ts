@@ -4,10 +4,10 @@
  */
 import { readdirSync, readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
-import { exportYaml } from "../../../../src/analysis/live/export-yaml.ts";
 import { editableSettingsOf } from "../../../../src/analysis/live/editable-settings.ts";
+import { exportYaml } from "../../../../src/analysis/live/export-yaml.ts";
 import { quantityOf } from "../../../../src/analysis/sweep/parameter.ts";
-import { checkPaths, baselineValuesOf } from "../../../../src/analysis/sweep/points.ts";
+import { baselineValuesOf, checkPaths } from "../../../../src/analysis/sweep/points.ts";
 import { loadScenario } from "../../../../src/index.ts";
 import { compile, parseScenario, parseVariants, ScenarioError } from "../../../../src/scenario/index.ts";
 import { warningsOn } from "../../../../src/warnings/warnings.ts";
@@ -231,7 +231,12 @@ test("a sweep accepts old paths, including those that the file leaves at their d
   ];
   const parameters = paths.map((name) => ({ name, paths: [name], values: [] }));
   checkPaths(parameters, open());
-  expect(baselineValuesOf(parameters, open()).map((value) => value?.text)).toEqual(["10m", "15s", "1", "100ms"]);
+  expect(baselineValuesOf(parameters, open()).map((value) => value?.text)).toEqual([
+    "10m",
+    "15s",
+    "1",
+    "100ms",
+  ]);
   expect(quantityOf("2.5GHz")).toEqual({ value: 2.5e9, unit: "Hz" });
 });
 
@@ -244,7 +249,10 @@ test("the playground edits old paths, and saves a file that opens again", () => 
       "clusters.edge.hosts.failures.crash.mtbf",
     ]),
   );
-  const unchanged = settings.map(({ path, value }) => [path, Number.isNaN(Number(value)) ? value : Number(value)]);
+  const unchanged = settings.map(({ path, value }) => [
+    path,
+    Number.isNaN(Number(value)) ? value : Number(value),
+  ]);
   expect(compile(open(Object.fromEntries(unchanged)))).toEqual(compile(open()));
   const { scenario } = exportYaml(open({ "quorums.etcd.electionTimeout": "5s" }), [
     { at: 60_000, verb: "fail", part: "rack-1", lasts: 600_000 },

@@ -63,7 +63,9 @@ const cases = CASES.map((testCase) => {
 });
 const schema = old.jsonSchema();
 // The components of a mixture repeat the keys of the other distribution families.
-const distributionKeys = keysOf(schema.$defs.Distribution, "").filter((key) => !/^mixture\.(?!weight)/.test(key));
+const distributionKeys = keysOf(schema.$defs.Distribution, "").filter(
+  (key) => !/^mixture\.(?!weight)/.test(key),
+);
 const keys = [
   ...new Set([...keysOf(schema, ""), ...distributionKeys.map((key) => `domains.*.failures.*.repair.${key}`)]),
 ];

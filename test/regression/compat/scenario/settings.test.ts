@@ -34,17 +34,23 @@ test.each(LABELLED.filter(([label, testCase]) => !isRefused(testCase) && !REPEAT
   (_, testCase) => expectAsRecorded(testCase, modelOf(testCase)),
 );
 
-test.each(LABELLED.filter(([, testCase]) => isRefused(testCase)))("%s is rejected with an error that names the key", (_, testCase) => {
-  const problem = {
-    path: expect.stringContaining(testCase.path.replace(/\.cpu$/, "")),
-    message: expect.stringMatching(/no longer simulated: .+; remove/),
-  };
-  expect(() => modelOf(testCase)).toThrow(
-    expect.objectContaining({ problems: [expect.objectContaining(problem)] }),
-  );
-});
+test.each(LABELLED.filter(([, testCase]) => isRefused(testCase)))(
+  "%s is rejected with an error that names the key",
+  (_, testCase) => {
+    const problem = {
+      path: expect.stringContaining(testCase.path.replace(/\.cpu$/, "")),
+      message: expect.stringMatching(/no longer simulated: .+; remove/),
+    };
+    expect(() => modelOf(testCase)).toThrow(
+      expect.objectContaining({ problems: [expect.objectContaining(problem)] }),
+    );
+  },
+);
 
 // This test converts every 24th case, and test/slow/old-settings.test.ts converts all of them.
-test.each(LABELLED.filter((_, i) => i % 24 === 0))("%s is either carried over by convert or listed as lost", (_, testCase) => {
-  expectCarriedOrNamed(testCase);
-});
+test.each(LABELLED.filter((_, i) => i % 24 === 0))(
+  "%s is either carried over by convert or listed as lost",
+  (_, testCase) => {
+    expectCarriedOrNamed(testCase);
+  },
+);

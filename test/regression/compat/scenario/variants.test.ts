@@ -6,7 +6,7 @@ import { expect, test } from "vitest";
 import { parse } from "yaml";
 import { languageFor } from "../../../../src/cli/input/language.ts";
 import { convert } from "../../../../src/compat/scenario/convert.ts";
-import { compile, parseScenario, parseRaw } from "../../../../src/scenario/index.ts";
+import { compile, parseRaw, parseScenario } from "../../../../src/scenario/index.ts";
 
 const FILE = "shop.yaml";
 
@@ -183,21 +183,24 @@ const converted = convertedOf(
   ),
 );
 
-test.each(Object.entries(VARIANTS))("the variant \"%s\" converts to the expected overrides, and compiles like the edited scenario", (name, [, replacements, expected]) => {
-  expect(parse(converted).variants[name]).toEqual(expected);
-  const changed = replacements.reduce((text, [from, to]) => {
-    expect(text).toContain(from);
-    return text.replace(from, to);
-  }, OLD);
-  // Without `meaningOf`, convert keeps values that equal their defaults, so the reference is not simplified.
-  const alone = convertedOf(changed, { ...language, meaningOf: () => undefined });
-  const variant = parseScenario(converted, FILE, { name: "shop" }, {}, name);
-  const [variantModel, editedModel] = [variant, parseScenario(alone, FILE)].map(compile).map((model) => ({
-    ...model,
-    changes: model.changes.map(({ name: _, ...change }) => change),
-  }));
-  expect(variantModel).toEqual(editedModel);
-});
+test.each(Object.entries(VARIANTS))(
+  'the variant "%s" converts to the expected overrides, and compiles like the edited scenario',
+  (name, [, replacements, expected]) => {
+    expect(parse(converted).variants[name]).toEqual(expected);
+    const changed = replacements.reduce((text, [from, to]) => {
+      expect(text).toContain(from);
+      return text.replace(from, to);
+    }, OLD);
+    // Without `meaningOf`, convert keeps values that equal their defaults, so the reference is not simplified.
+    const alone = convertedOf(changed, { ...language, meaningOf: () => undefined });
+    const variant = parseScenario(converted, FILE, { name: "shop" }, {}, name);
+    const [variantModel, editedModel] = [variant, parseScenario(alone, FILE)].map(compile).map((model) => ({
+      ...model,
+      changes: model.changes.map(({ name: _, ...change }) => change),
+    }));
+    expect(variantModel).toEqual(editedModel);
+  },
+);
 
 test("the base scenario is converted in the same way with and without variants", () => {
   const withoutHead = converted.replace(/^# Not carried over: .*\n/, "");

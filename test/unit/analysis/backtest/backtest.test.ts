@@ -2,6 +2,7 @@ import { describe, expect, test } from "vitest";
 import { outageStatistics } from "../../../../src/text/logs/statistics.ts";
 import { zoneCalled } from "../../../../src/text/logs/zones.ts";
 import { DAY, HOUR, YEAR } from "../../../../src/text/units.ts";
+import { provedTest } from "../../../support/cases.ts";
 import { range } from "../../text/logs/prometheus.ts";
 import { A_YEAR, countAlarms, csvOf, MONDAY, modelOf, plainSite, type Row, runBacktest } from "./logs.ts";
 
@@ -45,8 +46,11 @@ test("summarizes outages by failure count, median and total duration, multi-comp
 });
 
 describe("a backtest with a closed-form answer", () => {
-  test("predicts Poisson counts and gives Garwood's interval for the rate", () => {
-    const { figure, subjects, isAlarm } = runBacktest(SITE, csvOf(evenOutages(27)), { ...A_YEAR, histories: 2000 });
+  provedTest("predicts Poisson counts and gives Garwood's interval for the rate", () => {
+    const { figure, subjects, isAlarm } = runBacktest(SITE, csvOf(evenOutages(27)), {
+      ...A_YEAR,
+      histories: 2000,
+    });
     const { had, expected, chance, factor } = figure("hosts", "count");
     // Outages shorter than a minute, which are one in 120, are not counted.
     const mean = 20 * (1 - 1 / 120);
@@ -65,7 +69,7 @@ describe("a backtest with a closed-form answer", () => {
     expect(subjects[0].mtbf.upper / YEAR).toBeCloseTo(20 / 19.06, 2);
   });
 
-  test("predicts negative binomial counts if the failure rate is uncertain", () => {
+  provedTest("predicts negative binomial counts if the failure rate is uncertain", () => {
     // The 5 % and 95 % quantiles of a gamma distribution of shape 4 are 1.3663 and 7.7537. The mean rate is
     // one failure per host and year.
     const model = modelOf(plainSite(`{unknown: ${4 / 7.7537}y..${4 / 1.3663}y}`));
@@ -96,29 +100,37 @@ describe("a backtest with a closed-form answer", () => {
 });
 
 describe("backtest alarms", () => {
-  test("are rare on logs drawn from the model itself, and frequent on logs with doubled failure rates", () => {
-    // At a 5 % level, more than 19 alarms in 200 have a probability of 0.003, and no alarms at all are very
-    // unlikely.
-    const falseAlarms = countAlarms(SITE, SITE, 200, A_YEAR, 25);
-    expect(falseAlarms).toBeGreaterThan(0);
-    expect(falseAlarms).toBeLessThan(20);
-    expect(countAlarms(SITE, modelOf(plainSite("0.5y")), 50, A_YEAR, 25)).toBeGreaterThan(30);
-  });
+  provedTest(
+    "are rare on logs drawn from the model itself, and frequent on logs with doubled failure rates",
+    () => {
+      // At a 5 % level, more than 19 alarms in 200 have a probability of 0.003, and no alarms at all are very
+      // unlikely.
+      const falseAlarms = countAlarms(SITE, SITE, 200, A_YEAR, 25);
+      expect(falseAlarms).toBeGreaterThan(0);
+      expect(falseAlarms).toBeLessThan(20);
+      expect(countAlarms(SITE, modelOf(plainSite("0.5y")), 50, A_YEAR, 25)).toBeGreaterThan(30);
+    },
+  );
 
-  test("distinguish deviations in duration and in simultaneous failures from deviations in count", () => {
-    const alarmed = (rows: Row[]) =>
-      runBacktest(SITE, csvOf(rows), { ...A_YEAR, histories: 400 }).subjects[0].figures.flatMap((statistic) =>
-        statistic.isAlarm ? statistic.measure : [],
-      );
-    expect(alarmed(evenOutages(20))).toEqual([]);
-    expect(alarmed(evenOutages(20, 6 * HOUR))).toEqual(["median", "total"]);
-    const [[, start, end]] = evenOutages(20);
-    const more = [2, 3, 4, 5].map((host): Row => [`esx-${host}`, start + 120, end]);
-    expect(alarmed([...evenOutages(20), ...more])).toContain("most");
-  });
+  provedTest(
+    "distinguish deviations in duration and in simultaneous failures from deviations in count",
+    () => {
+      const alarmed = (rows: Row[]) =>
+        runBacktest(SITE, csvOf(rows), { ...A_YEAR, histories: 400 }).subjects[0].figures.flatMap(
+          (statistic) => (statistic.isAlarm ? statistic.measure : []),
+        );
+      expect(alarmed(evenOutages(20))).toEqual([]);
+      expect(alarmed(evenOutages(20, 6 * HOUR))).toEqual(["median", "total"]);
+      const [[, start, end]] = evenOutages(20);
+      const more = [2, 3, 4, 5].map((host): Row => [`esx-${host}`, start + 120, end]);
+      expect(alarmed([...evenOutages(20), ...more])).toContain("most");
+    },
+  );
 
   test("cover a service that the log does not name only if --of lists it", () => {
-    expect(runBacktest(SITE, csvOf(evenOutages(20)), A_YEAR).subjects.map(({ name }) => name)).toEqual(["hosts"]);
+    expect(runBacktest(SITE, csvOf(evenOutages(20)), A_YEAR).subjects.map(({ name }) => name)).toEqual([
+      "hosts",
+    ]);
     const { figure } = runBacktest(SITE, csvOf(evenOutages(20)), { ...A_YEAR, of: ["hosts", "all"] });
     expect(figure("all", "count")).toMatchObject({ had: 0, isAlarm: true });
   });
@@ -142,8 +154,8 @@ test("applies working hours according to the weekday and time zone in which the 
   const model = modelOf(plainSite("10d", people, "repair: 30m"));
   const longest = (from: number, zone = "UTC") => {
     const period = { from: MONDAY + from, until: MONDAY + from + 6 * HOUR, zone: zoneCalled(zone) };
-    return runBacktest(model, csvOf([["esx-01", from, from + HOUR]]), period).figure("hosts", "median").expected
-      .upper;
+    return runBacktest(model, csvOf([["esx-01", from, from + HOUR]]), period).figure("hosts", "median")
+      .expected.upper;
   };
   expect(longest(2 * DAY + 11 * HOUR)).toBeLessThan(2 * HOUR);
   expect(longest(5 * DAY + 11 * HOUR)).toBeGreaterThan(5 * HOUR);
@@ -213,7 +225,12 @@ test.each<[string, string, object, RegExp]>([
   ],
   ["no names", "start,end\n2025-02-01,2025-02-02", A_YEAR, /a single service with --of/],
   ["one outage and no period", csvOf(evenOutages(1)), {}, /observation period is empty or unknown/],
-  ["nothing long enough", csvOf(evenOutages(3)), { shortest: DAY, ...A_YEAR }, /exclude every outage in the log/],
+  [
+    "nothing long enough",
+    csvOf(evenOutages(3)),
+    { shortest: DAY, ...A_YEAR },
+    /exclude every outage in the log/,
+  ],
   ["--of what is not there", csvOf(evenOutages(3)), { of: ["mosr"] }, /did you mean "most"/],
 ])("rejects invalid input: %s", (_, log, options, message) => {
   expect(() => runBacktest(SITE, log, options)).toThrow(message);

@@ -1,7 +1,7 @@
 /** Test helpers that generate outage logs and run backtests without worker threads. */
 import { type BacktestOptions, testObservation } from "../../../../src/analysis/backtest/backtest.ts";
-import { setupOf } from "../../../../src/analysis/backtest/replications.ts";
 import { observe } from "../../../../src/analysis/backtest/observation.ts";
+import { setupOf } from "../../../../src/analysis/backtest/replications.ts";
 import { Simulation } from "../../../../src/engine/simulation.ts";
 import type { Model } from "../../../../src/model/model.ts";
 import { partNames } from "../../../../src/model/parts.ts";
@@ -75,7 +75,8 @@ export function runBacktest(
   const observation = observe(model, readLog(text, { namedBy: "command" }), options);
   const simulator = new BacktestSimulator(setupOf(model, observation, options));
   const replications = Array.from({ length: overrides.histories ?? 200 }, (_, i) => i);
-  const histories = reused ?? grouped(replications, parameterSampleOf).flatMap(([, batch]) => simulator.run(batch));
+  const histories =
+    reused ?? grouped(replications, parameterSampleOf).flatMap(([, batch]) => simulator.run(batch));
   const result = testObservation(observation, histories);
   const figure = (subject: string, measure: string) => {
     const found = result.subjects

@@ -9,7 +9,8 @@ import { setsOf } from "../../../../src/analysis/contingency/sets.ts";
 import type { Model } from "../../../../src/model/model.ts";
 import { cutSetText, recoveryTimeText } from "../../../../src/report/views/contingency.ts";
 import { type ContingencySetup, ContingencySimulator } from "../../../../workers/contingency-task.ts";
-import { modelOf, type Fragment, vms, vsphere } from "../../../behaviour/timelines/story.ts";
+import { type Fragment, modelOf, vms, vsphere } from "../../../behaviour/timelines/scenario-builders.ts";
+import { provedTest } from "../../../support/cases.ts";
 import { type Analysis, analyse, setsIn } from "../analyse.ts";
 
 const HOUR = 3600;
@@ -59,7 +60,9 @@ describe("quorum members that are restarted elsewhere", () => {
   it("cause a sustained outage when there is no free capacity", () => {
     const etcd = vms(3, { memory: "40GiB", reserved: { memory: "40GiB" } });
     const full = { hosts: { host: { count: 3 } }, instances: { etcd } };
-    expect(cutSetTexts(analyse(site(full), 2), "losing")).toEqual(["any 2 of 3 hosts (prod/host-01 to host-03)"]);
+    expect(cutSetTexts(analyse(site(full), 2), "losing")).toEqual([
+      "any 2 of 3 hosts (prod/host-01 to host-03)",
+    ]);
   });
 
   it("cause only a temporary outage when the instances themselves crash", () => {
@@ -170,7 +173,10 @@ it("counts a witness site as a candidate: losing it and one host takes down all 
     },
     { domains: { "small-site": {} } },
   );
-  expect(cutSetTexts(analyse(stretched, 2), "losing")).toEqual(["prod/host-01", "prod/host-02 and small-site"]);
+  expect(cutSetTexts(analyse(stretched, 2), "losing")).toEqual([
+    "prod/host-01",
+    "prod/host-02 and small-site",
+  ]);
 });
 
 describe("sequential failures", () => {
@@ -214,25 +220,28 @@ describe("sequential failures", () => {
     expect(times(interrupting)).toEqual([7]);
   });
 
-  it.each([0, HOUR])("give the same result whichever set was simulated before (%d s apart)", (apart) => {
-    const members = site({ hosts: FOUR_HOSTS, instances: { etcd: vms(3), vm: vms(5) } });
-    const timing = { at: HOUR, apart, duration: 4 * HOUR };
-    const prepared = contingencyModel(members, ["hosts"], timing, 3);
-    const setup: ContingencySetup = { model: prepared.model, seed: "test", ...timing };
-    const sets = [...setsOf(4, 3, apart > 0)];
-    const run = (order: readonly (readonly number[])[]) => {
-      const simulator = new ContingencySimulator(setup);
-      const results = order.map((set) => {
-        const { seconds, effects } = simulator.run({ size: 3, sets: Int32Array.from(set) });
-        return [set.join(), `${seconds} ${effects}`] as const;
-      });
-      return new Map([...results].sort(([a], [b]) => (a < b ? -1 : 1)));
-    };
-    const inOrder = run(sets);
-    expect(run([...sets].reverse())).toEqual(inOrder);
-    const alone = sets.map((set) => [...run([set])][0]);
-    expect(new Map(alone)).toEqual(inOrder);
-  });
+  provedTest.each([0, HOUR])(
+    "give the same result whichever set was simulated before (%d s apart)",
+    (apart) => {
+      const members = site({ hosts: FOUR_HOSTS, instances: { etcd: vms(3), vm: vms(5) } });
+      const timing = { at: HOUR, apart, duration: 4 * HOUR };
+      const prepared = contingencyModel(members, ["hosts"], timing, 3);
+      const setup: ContingencySetup = { model: prepared.model, seed: "test", ...timing };
+      const sets = [...setsOf(4, 3, apart > 0)];
+      const run = (order: readonly (readonly number[])[]) => {
+        const simulator = new ContingencySimulator(setup);
+        const results = order.map((set) => {
+          const { seconds, effects } = simulator.run({ size: 3, sets: Int32Array.from(set) });
+          return [set.join(), `${seconds} ${effects}`] as const;
+        });
+        return new Map([...results].sort(([a], [b]) => (a < b ? -1 : 1)));
+      };
+      const inOrder = run(sets);
+      expect(run([...sets].reverse())).toEqual(inOrder);
+      const alone = sets.map((set) => [...run([set])][0]);
+      expect(new Map(alone)).toEqual(inOrder);
+    },
+  );
 });
 
 describe("the healthy initial site", () => {

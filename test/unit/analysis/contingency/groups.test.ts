@@ -2,6 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { groupSets } from "../../../../src/analysis/contingency/groups.ts";
 import { countSets, keyOf, properSubsets, setsOf } from "../../../../src/analysis/contingency/sets.ts";
+import { provedTest } from "../../../support/cases.ts";
 import { numbersFrom } from "../../../validation/oracles/contingency.ts";
 
 describe("component sets", () => {
@@ -48,12 +49,15 @@ function expanded(picks: readonly { need: number; of: readonly number[] }[]): st
     [...setsOf(of.length, need, false)].map((positions) => positions.map((position) => of[position])),
   );
   return choices
-    .reduce<number[][]>((sets, more) => sets.flatMap((set) => more.map((choice) => [...set, ...choice])), [[]])
+    .reduce<number[][]>(
+      (sets, more) => sets.flatMap((set) => more.map((choice) => [...set, ...choice])),
+      [[]],
+    )
     .map((set) => set.sort((a, b) => a - b).join());
 }
 
 describe("groups of sets", () => {
-  it("expand to exactly the original sets, each once", () => {
+  provedTest("expand to exactly the original sets, each once", () => {
     const next = numbersFrom("groups");
     let saved = 0;
     for (let round = 0; round < 300; round++) {

@@ -1,8 +1,9 @@
 import { describe, expect, test } from "vitest";
-import { type SpecifiedColumns, isRepairColumn, unitOfName } from "../../../../src/analysis/fit/columns.ts";
+import { isRepairColumn, type SpecifiedColumns, unitOfName } from "../../../../src/analysis/fit/columns.ts";
 import { readDurations } from "../../../../src/analysis/fit/durations.ts";
 
-const read = (text: string, columns: SpecifiedColumns = {}, unit?: string) => readDurations(text, columns, unit);
+const read = (text: string, columns: SpecifiedColumns = {}, unit?: string) =>
+  readDurations(text, columns, unit);
 
 test("reads durations, censoring flags and counts from the specified columns, in the specified unit", () => {
   const { observed, columns } = read(

@@ -7,6 +7,7 @@ import { Streams } from "../../../../src/kernel/streams.ts";
 import { FAMILIES, fitFamily } from "../../../../src/statistics/fit/fit.ts";
 import { parseIsoTime } from "../../../../src/text/iso-time.ts";
 import { readLog } from "../../../../src/text/logs/read.ts";
+import { provedTest } from "../../../support/cases.ts";
 import { lifetimesOf } from "../../statistics/fit/data.ts";
 import { range } from "../../text/logs/prometheus.ts";
 
@@ -158,7 +159,7 @@ describe("95 % intervals fitted to 200 logs drawn from known distributions", () 
     return { text: `host,start,end\n${rows.join("\n")}\n`, parts: 12 };
   }
 
-  test.each([
+  provedTest.each([
     ["from the beginning", { from: "2023-01-01", until: "2026-01-01", population: 12 }],
     ["from the first repairs on", { until: "2026-01-01" }],
   ])("cover the true parameters at the stated rate when observed %s", (_, window) => {

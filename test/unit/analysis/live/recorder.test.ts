@@ -19,9 +19,9 @@ import { Simulation } from "../../../../src/engine/simulation.ts";
 import type { Model } from "../../../../src/model/model.ts";
 import { IncidentNarrative } from "../../../../src/report/narrative/incident-narrative.ts";
 import { compile, loadScenario, parseScenario } from "../../../../src/scenario/index.ts";
-import { modelOf } from "../../../behaviour/timelines/story.ts";
+import { modelOf } from "../../../behaviour/timelines/scenario-builders.ts";
 import { cases, provedTest } from "../../../support/cases.ts";
-import { reportMeasurement } from "../../../support/found.ts";
+import { reportMeasurement } from "../../../support/measurements.ts";
 import { simulationOf, withAllCauses } from "../../../validation/properties/scenarios.ts";
 
 const REPLICATION = { seed: "test", replication: 1 };
@@ -135,7 +135,7 @@ const SITES = [
   ...loadScenario("scenarios/same-workload.yaml").variants.map((variant) => ["same-workload", variant]),
 ];
 
-test.each(SITES)("an interactive session matches its script on %s %s", (name, variant) => {
+provedTest.each(SITES)("an interactive session matches its script on %s %s", (name, variant) => {
   const { text } = loadScenario(`scenarios/${name}.yaml`).source;
   const modelWith = (script: unknown[]) =>
     compile(parseScenario(text, "t.yaml", { horizon: "20d", script }, {}, variant));
@@ -157,7 +157,10 @@ test("a forecast matches what then happens if nothing else fails", () => {
     const { outages } = new IncidentNarrative(recorder.record(0, Infinity).events);
     expect(ahead.length).toBeGreaterThan(0);
     model.services.forEach(({ name }, index) => {
-      const down = outages.reduce((sum, outage) => sum + (outage.part === name ? outage.to - outage.from : 0), 0);
+      const down = outages.reduce(
+        (sum, outage) => sum + (outage.part === name ? outage.to - outage.from : 0),
+        0,
+      );
       expect(ahead.find(({ service }) => service === index)?.down ?? 0).toBeCloseTo(down, 5);
     });
   }
@@ -169,7 +172,9 @@ test("a forecast contains no random failures", () => {
     clusters: { c: { platform: "plain", hosts: { host: { count: 2, failures } } } },
     services: { any: { needs: "1 of host" } },
   });
-  expect(new Recorder(model, REPLICATION).lookAhead(0, [{ verb: "fail", part: "c/host-01" }], 1e6)).toEqual([[]]);
+  expect(new Recorder(model, REPLICATION).lookAhead(0, [{ verb: "fail", part: "c/host-01" }], 1e6)).toEqual([
+    [],
+  ]);
 });
 
 test("a forecast includes the repair of current faults, but no later faults", () => {

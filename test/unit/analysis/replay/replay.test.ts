@@ -10,8 +10,16 @@ import { Simulation } from "../../../../src/engine/simulation.ts";
 import type { Model } from "../../../../src/model/model.ts";
 import { compile, parseScenario } from "../../../../src/scenario/index.ts";
 import { OUTAGES } from "../../../../src/tables/tables.ts";
-import { DAY } from "../../../behaviour/timelines/history.ts";
-import { crashing, failure, modelOf, type Fragment, vms, vsphere } from "../../../behaviour/timelines/story.ts";
+import {
+  crashing,
+  type Fragment,
+  failure,
+  modelOf,
+  vms,
+  vsphere,
+} from "../../../behaviour/timelines/scenario-builders.ts";
+import { DAY } from "../../../behaviour/timelines/test-timeline.ts";
+import { provedTest } from "../../../support/cases.ts";
 
 const T = 10 * DAY;
 const ALL = Number.POSITIVE_INFINITY;
@@ -191,7 +199,7 @@ describe("a replay", () => {
     "storage-tiering",
   ];
 
-  it.each(SCENARIOS)(
+  provedTest.each(SCENARIOS)(
     "of %s writes the same rows to all tables as a run without a timeline, for several seeds and replications",
     (name) => {
       const site = scenarioFile(name);
@@ -215,46 +223,49 @@ describe("a replay", () => {
     },
   );
 
-  it.each(SCENARIOS)("of %s reports the outages of the outages table, and their total downtime", (name) => {
-    const site = scenarioFile(name);
-    for (const [seed, replication] of [
-      ["1", 1],
-      ["x", 7],
-    ] as const) {
-      const simulation = new Simulation(site);
-      simulation.run(seed, replication);
-      const batch = simulation.take().find(({ table }) => table === OUTAGES.name);
-      const column = (column: string) =>
-        batch?.columns[OUTAGES.columns.findIndex((c) => c.name === column)] ?? [];
-      const { outages, services } = overviewOf(site, { seed, replication });
-      const sorted = (rows: string[]) => rows.sort();
-      expect(
-        sorted(
-          outages.map(
-            ({ service, start, duration, incident }) => `${service} ${start} ${duration} ${incident ?? -1}`,
+  provedTest.each(SCENARIOS)(
+    "of %s reports the outages of the outages table, and their total downtime",
+    (name) => {
+      const site = scenarioFile(name);
+      for (const [seed, replication] of [
+        ["1", 1],
+        ["x", 7],
+      ] as const) {
+        const simulation = new Simulation(site);
+        simulation.run(seed, replication);
+        const batch = simulation.take().find(({ table }) => table === OUTAGES.name);
+        const column = (column: string) =>
+          batch?.columns[OUTAGES.columns.findIndex((c) => c.name === column)] ?? [];
+        const { outages, services } = overviewOf(site, { seed, replication });
+        const sorted = (rows: string[]) => rows.sort();
+        expect(
+          sorted(
+            outages.map(
+              ({ service, start, duration, incident }) => `${service} ${start} ${duration} ${incident ?? -1}`,
+            ),
           ),
-        ),
-      ).toEqual(
-        sorted(
-          Array.from(
-            { length: batch?.rows ?? 0 },
-            (_, row) =>
-              `${site.services[column("service")[row]].name} ${column("start_s")[row]} ${column("duration_s")[row]} ${column("incident")[row]}`,
+        ).toEqual(
+          sorted(
+            Array.from(
+              { length: batch?.rows ?? 0 },
+              (_, row) =>
+                `${site.services[column("service")[row]].name} ${column("start_s")[row]} ${column("duration_s")[row]} ${column("incident")[row]}`,
+            ),
           ),
-        ),
-      );
-      for (const service of services) {
-        const serviceOutages = outages.filter((outage) => outage.service === service.name);
-        expect(service.outages).toBe(serviceOutages.length);
-        expect(service.downtime).toBeCloseTo(
-          serviceOutages.reduce((sum, { duration }) => sum + duration, 0),
-          3,
         );
+        for (const service of services) {
+          const serviceOutages = outages.filter((outage) => outage.service === service.name);
+          expect(service.outages).toBe(serviceOutages.length);
+          expect(service.downtime).toBeCloseTo(
+            serviceOutages.reduce((sum, { duration }) => sum + duration, 0),
+            3,
+          );
+        }
       }
-    }
-  });
+    },
+  );
 
-  it("has a \"service up\" event with the matching duration for every outage that ended", () => {
+  provedTest('has a "service up" event with the matching duration for every outage that ended', () => {
     const site = scenarioFile("openstack-reference");
     const { outages } = overviewOf(site, { seed: "1", replication: 1 });
     const ups = allEvents(site, "1", 1).filter(({ event }) => event === "service up");

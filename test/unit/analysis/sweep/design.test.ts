@@ -2,14 +2,14 @@ import { describe, expect, test } from "vitest";
 import {
   createDesign,
   overridesOfPoint,
-  type SweepPlan,
   pointText,
   rowsOfPlan,
+  type SweepPlan,
 } from "../../../../src/analysis/sweep/design.ts";
 import {
   type Parameter,
-  quantityOf,
   type ParameterRange,
+  quantityOf,
   type Value,
 } from "../../../../src/analysis/sweep/parameter.ts";
 import { sweepRandom } from "../../../../src/analysis/sweep/random.ts";

@@ -3,7 +3,7 @@ import { GROUPS, PointRecord } from "../../../../src/analysis/sweep/point-record
 import { RunAccumulator } from "../../../../src/metrics/accumulators/run-accumulator.ts";
 import { estimate } from "../../../../src/metrics/estimates/estimate.ts";
 import { runTask } from "../../../../workers/task.ts";
-import { StubSimulator, STUB_MODEL, YEAR } from "../../../support/simulator.ts";
+import { STUB_MODEL, StubSimulator, YEAR } from "../../../support/simulator.ts";
 import { uniforms } from "../../statistics/random.ts";
 
 /**
@@ -38,22 +38,25 @@ function resultOf(withRareOutages: boolean, sizes: readonly number[], confidence
   return record.result(confidence);
 }
 
-test.each([true, false])("a sweep point has the same estimates as a full run (rare outages: %s)", (withRareOutages) => {
-  const simulator = new StubSimulator((replication) => outagesOf(replication, withRareOutages), 2);
-  for (let replication = 0; replication < 100; replication++) simulator.run("1", replication);
-  const services = [
-    { name: "first", objective: Number.NaN },
-    { name: "second", objective: 0.999 },
-  ];
-  const record = new RunAccumulator({ ...MODEL, services, causes: [], ...STUB_MODEL, instances: 0 });
-  record.add(simulator.take());
-  const [first, second] = estimate(record, 0.95).services;
-  const point = resultOf(withRareOutages, [64, 36]);
-  expect(point).toMatchObject({ replications: 100, events: 1000 });
-  for (const [i, { name, metrics, objective }] of [second, first].entries()) {
-    expect(point.services[i]).toMatchObject({ name, metrics, objective });
-  }
-});
+test.each([true, false])(
+  "a sweep point has the same estimates as a full run (rare outages: %s)",
+  (withRareOutages) => {
+    const simulator = new StubSimulator((replication) => outagesOf(replication, withRareOutages), 2);
+    for (let replication = 0; replication < 100; replication++) simulator.run("1", replication);
+    const services = [
+      { name: "first", objective: Number.NaN },
+      { name: "second", objective: 0.999 },
+    ];
+    const record = new RunAccumulator({ ...MODEL, services, causes: [], ...STUB_MODEL, instances: 0 });
+    record.add(simulator.take());
+    const [first, second] = estimate(record, 0.95).services;
+    const point = resultOf(withRareOutages, [64, 36]);
+    expect(point).toMatchObject({ replications: 100, events: 1000 });
+    for (const [i, { name, metrics, objective }] of [second, first].entries()) {
+      expect(point.services[i]).toMatchObject({ name, metrics, objective });
+    }
+  },
+);
 
 test("group means average the replications with the same number modulo GROUPS, whatever the batch sizes", () => {
   const [whole, batched] = [resultOf(true, [100]), resultOf(true, [7, 1, 50, 42])];

@@ -94,7 +94,12 @@ test("drops the previous estimate when the label changes", () => {
 });
 
 /** Returns the progress line, without colors, when 412 of 1,000 replications are done after 5 s. */
-function progressLine(columns: number, label: string, service: string, phase: Progress["phase"] = "run"): string {
+function progressLine(
+  columns: number,
+  label: string,
+  service: string,
+  phase: Progress["phase"] = "run",
+): string {
   const out = new Output(true, columns);
   const printer = new ProgressPrinter(out, () => 5000);
   const current = () => ({ service, availability });
@@ -118,11 +123,16 @@ test.each([
   [46, LABEL, "kubernetes-api", `${"━".repeat(15)}  ${WORK}`],
   [29, LABEL, "kubernetes-api", WORK],
   [20, LABEL, "kubernetes-api", `${WORK.slice(0, 18)}…`],
-])("prints what fits in %i columns with label %j and service %s, giving priority to the rate and time left", (columns, label, service, text) => {
-  expect(progressLine(columns, label, service)).toBe(text);
-});
+])(
+  "prints what fits in %i columns with label %j and service %s, giving priority to the rate and time left",
+  (columns, label, service, text) => {
+    expect(progressLine(columns, label, service)).toBe(text);
+  },
+);
 
 test("abbreviates the pilot and contingency phases too", () => {
   expect(progressLine(50, "", "api", "pilot")).toBe(`${"━".repeat(20)}  412 of 1,000 (pilot), 82/s`);
-  expect(progressLine(50, "", "api", "sets")).toBe(`${"━".repeat(6)}  412 of 1,000 combinations, 82/s, 7 s left`);
+  expect(progressLine(50, "", "api", "sets")).toBe(
+    `${"━".repeat(6)}  412 of 1,000 combinations, 82/s, 7 s left`,
+  );
 });

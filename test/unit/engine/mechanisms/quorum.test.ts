@@ -4,8 +4,9 @@
  * test/validation/closed-forms.
  */
 import { describe, expect, it } from "vitest";
-import { DAY, TestTimeline } from "../../../behaviour/timelines/history.ts";
-import { failure, type Fragment, vms, vsphere } from "../../../behaviour/timelines/story.ts";
+import { type Fragment, failure, vms, vsphere } from "../../../behaviour/timelines/scenario-builders.ts";
+import { DAY, TestTimeline } from "../../../behaviour/timelines/test-timeline.ts";
+import { provedTest } from "../../../support/cases.ts";
 
 const T = 10 * DAY;
 const TIMEOUT = 100;
@@ -324,7 +325,13 @@ describe("a quorum", () => {
  * Runs a quorum of `members` instances, in which a migration pauses member `which` for `pause` seconds after
  * one day.
  */
-function paused(members: number, which: number, pause: number, seed = "story", heartbeat = "10s"): TestTimeline {
+function paused(
+  members: number,
+  which: number,
+  pause: number,
+  seed = "story",
+  heartbeat = "10s",
+): TestTimeline {
   const timeline = new TestTimeline({
     horizon: "2d",
     clusters: {
@@ -341,7 +348,7 @@ function paused(members: number, which: number, pause: number, seed = "story", h
 }
 
 describe("a paused member", () => {
-  it("stays leader if the pause is shorter than every election timeout", () => {
+  provedTest("stays leader if the pause is shorter than every election timeout", () => {
     // Followers wait at least one election timeout after the last heartbeat, which is at most 10 s old.
     for (const seed of SEEDS) expect(paused(3, 0, TIMEOUT - 10, seed).times(/api down/)).toEqual([]);
   });
@@ -356,15 +363,18 @@ describe("a paused member", () => {
     }
   });
 
-  it("is sometimes replaced as leader for pauses in between, if the first of two followers times out", () => {
-    // The first of two timeouts, uniform in 100 to 200 s, minus a heartbeat age of 0 to 10 s, is below 125 s
-    // with a probability of about 0.5.
-    const replaced = SEEDS.filter((seed) => paused(3, 0, 125, seed).times(/api down/).length > 0).length;
-    expect(replaced).toBeGreaterThan(4);
-    expect(replaced).toBeLessThan(26);
-  });
+  provedTest(
+    "is sometimes replaced as leader for pauses in between, if the first of two followers times out",
+    () => {
+      // The first of two timeouts, uniform in 100 to 200 s, minus a heartbeat age of 0 to 10 s, is below 125 s
+      // with a probability of about 0.5.
+      const replaced = SEEDS.filter((seed) => paused(3, 0, 125, seed).times(/api down/).length > 0).length;
+      expect(replaced).toBeGreaterThan(4);
+      expect(replaced).toBeLessThan(26);
+    },
+  );
 
-  it("is replaced as leader sooner the older its last heartbeat is", () => {
+  provedTest("is replaced as leader sooner the older its last heartbeat is", () => {
     const replaced = SEEDS.filter((seed) => paused(3, 0, TIMEOUT, seed, "100s").times(/api down/).length > 0);
     expect(replaced.length).toBeGreaterThan(4);
     expect(replaced.length).toBeLessThan(28);

@@ -1,7 +1,13 @@
 /** Tests services, which are Boolean functions of component availability made of k-of-n terms. */
 import { describe, expect, it } from "vitest";
-import { DAY, TestTimeline } from "../../../behaviour/timelines/history.ts";
-import { crashing, failure, type Fragment, vms, vsphere } from "../../../behaviour/timelines/story.ts";
+import {
+  crashing,
+  type Fragment,
+  failure,
+  vms,
+  vsphere,
+} from "../../../behaviour/timelines/scenario-builders.ts";
+import { DAY, TestTimeline } from "../../../behaviour/timelines/test-timeline.ts";
 
 const T = 10 * DAY;
 

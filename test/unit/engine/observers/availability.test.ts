@@ -5,7 +5,7 @@
 import { describe, expect, it } from "vitest";
 import { Availability } from "../../../../src/engine/observers/availability.ts";
 import { TinySimulation, tinyModel } from "../mechanisms/tiny-model.ts";
-import { attributionOf } from "./made-of.ts";
+import { attributionOf } from "./observer-setup.ts";
 import { rowsOf } from "./rows.ts";
 
 const SERVICES = ["api", "web"].map((name) => ({ name, terms: [], objective: Number.NaN }));

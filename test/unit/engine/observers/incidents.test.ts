@@ -2,7 +2,7 @@
 import { describe, expect, it } from "vitest";
 import type { Incidents } from "../../../../src/engine/observers/incidents.ts";
 import { TinySimulation, tinyModel } from "../mechanisms/tiny-model.ts";
-import { incidentsOf } from "./made-of.ts";
+import { incidentsOf } from "./observer-setup.ts";
 import { rowsOf } from "./rows.ts";
 
 function setUp() {

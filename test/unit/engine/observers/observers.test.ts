@@ -1,8 +1,8 @@
 /** Tests all observers together. Their results must be reproducible, also after restoring a snapshot. */
 import { describe, expect, it } from "vitest";
 import { Simulation } from "../../../../src/engine/simulation.ts";
-import { DAY } from "../../../behaviour/timelines/history.ts";
-import { modelOf, vms, vsphere } from "../../../behaviour/timelines/story.ts";
+import { modelOf, vms, vsphere } from "../../../behaviour/timelines/scenario-builders.ts";
+import { DAY } from "../../../behaviour/timelines/test-timeline.ts";
 
 const SCENARIO = {
   horizon: "60d",

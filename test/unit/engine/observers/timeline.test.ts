@@ -7,7 +7,7 @@ import {
 } from "../../../../src/engine/observers/timeline.ts";
 import { Parts } from "../../../../src/model/parts.ts";
 import { TIMELINE } from "../../../../src/tables/tables.ts";
-import { modelOf, vms, vsphere } from "../../../behaviour/timelines/story.ts";
+import { modelOf, vms, vsphere } from "../../../behaviour/timelines/scenario-builders.ts";
 import { TinySimulation } from "../mechanisms/tiny-model.ts";
 
 const MODEL = modelOf({

@@ -1,11 +1,11 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import {
-  type HostFilter,
   CapacityIndex,
-  fitsInto,
-  HostSearch,
   EXCLUDED,
+  fitsInto,
+  type HostFilter,
+  HostSearch,
 } from "../../../../src/engine/state/capacity-index.ts";
 import { StateArrays } from "../../../../src/kernel/arrays.ts";
 

@@ -3,7 +3,7 @@ import { rowsOf } from "../../../../src/metrics/accumulators/columns.ts";
 import { ServiceAccumulator } from "../../../../src/metrics/accumulators/service-accumulator.ts";
 import { ServiceAccumulators } from "../../../../src/metrics/accumulators/service-accumulators.ts";
 import { OUTAGES, REPLICATIONS } from "../../../../src/tables/tables.ts";
-import { StubSimulator, HOUR, YEAR } from "../../../support/simulator.ts";
+import { HOUR, StubSimulator, YEAR } from "../../../support/simulator.ts";
 
 test("keeps only the first replications' outages beyond the limit, but continues the totals", () => {
   const record = new ServiceAccumulator(HOUR, YEAR + HOUR, 5);

@@ -6,7 +6,7 @@ import { describe, expect, test } from "vitest";
 import { RunAccumulator } from "../../../../src/metrics/accumulators/run-accumulator.ts";
 import { estimate } from "../../../../src/metrics/estimates/estimate.ts";
 import { warningsOf } from "../../../../src/metrics/estimates/warnings.ts";
-import { type StubOutage, StubSimulator, HOUR, STUB_MODEL, YEAR } from "../../../support/simulator.ts";
+import { HOUR, STUB_MODEL, type StubOutage, StubSimulator, YEAR } from "../../../support/simulator.ts";
 
 function recordOf(
   replications: readonly (readonly StubOutage[])[],

@@ -7,7 +7,7 @@ import { RunAccumulator, summarizeModel } from "../../../../src/metrics/accumula
 import { estimate } from "../../../../src/metrics/estimates/estimate.ts";
 import type { Interval } from "../../../../src/statistics/interval.ts";
 import { provedTest } from "../../../support/cases.ts";
-import { runPilotInProcess } from "../../../support/learned.ts";
+import { runPilotInProcess } from "../../../support/pilot.ts";
 import { modelFor } from "../../../support/simulate.ts";
 
 /** Returns the first service's metrics, with 99.9 % intervals, for each of `runs` runs of 30 replications. */
@@ -37,22 +37,25 @@ changes: {release: {to: shop, every: 7d, first: 34h, failures: {bug: {chance: 2%
 services: {shop: {needs: host}, machine: {needs: host}}
 `;
 
-provedTest("splits outages by working hours and infrastructure, given one crash a year and 1.04 bad releases on Tuesdays", () => {
-  const [metrics] = metricsOf(SITE);
-  // The team is on call for 118 h a week. In the last 4 h before each working day, the day shift arrives
-  // sooner than the on-call responder.
-  const wait = (118 * 4 - 5 * 8) / 118;
-  // Subtract 0.04 % for crashes that occur during an outage, and 0.04 % for outages that the horizon censors.
-  const byCrashes = (0.9992 * (1 + (wait * 118) / 168)) / (364 * 24);
-  expectToCover(metrics.outages_in_hours_share, (1.04 + 50 / 168) / 2.04);
-  expectToCover(metrics.outage_duration_in_hours, 3600);
-  expectToCover(metrics.outage_duration_out_of_hours, 3600 * (1 + wait));
-  expectToCover(metrics.availability, 1 - byCrashes - 1.04 / (364 * 24), byCrashes / 4);
-  expectToCover(metrics.availability_infrastructure, 1 - byCrashes, byCrashes / 4);
-  const [infrastructure] = metricsOf(`${SITE}only: infrastructure`);
-  expectToCover(infrastructure.availability, 1 - byCrashes, byCrashes / 4);
-  expect(infrastructure.availability_infrastructure).toBeUndefined();
-});
+provedTest(
+  "splits outages by working hours and infrastructure, given one crash a year and 1.04 bad releases on Tuesdays",
+  () => {
+    const [metrics] = metricsOf(SITE);
+    // The team is on call for 118 h a week. In the last 4 h before each working day, the day shift arrives
+    // sooner than the on-call responder.
+    const wait = (118 * 4 - 5 * 8) / 118;
+    // Subtract 0.04 % for crashes that occur during an outage, and 0.04 % for outages that the horizon censors.
+    const byCrashes = (0.9992 * (1 + (wait * 118) / 168)) / (364 * 24);
+    expectToCover(metrics.outages_in_hours_share, (1.04 + 50 / 168) / 2.04);
+    expectToCover(metrics.outage_duration_in_hours, 3600);
+    expectToCover(metrics.outage_duration_out_of_hours, 3600 * (1 + wait));
+    expectToCover(metrics.availability, 1 - byCrashes - 1.04 / (364 * 24), byCrashes / 4);
+    expectToCover(metrics.availability_infrastructure, 1 - byCrashes, byCrashes / 4);
+    const [infrastructure] = metricsOf(`${SITE}only: infrastructure`);
+    expectToCover(infrastructure.availability, 1 - byCrashes, byCrashes / 4);
+    expect(infrastructure.availability_infrastructure).toBeUndefined();
+  },
+);
 
 provedTest("intervals allow for a hidden fault that never occurred on a nominal path", () => {
   const text = `

@@ -12,7 +12,7 @@ import type { RunManifest } from "../../../../src/metrics/estimates/manifest.ts"
 import { metricRows } from "../../../../src/metrics/estimates/metric-rows.ts";
 import type { Cost } from "../../../../src/model/cost.ts";
 import { compile, parseScenario } from "../../../../src/scenario/index.ts";
-import { type StubOutage, StubSimulator, HOUR, STUB_MODEL, YEAR } from "../../../support/simulator.ts";
+import { HOUR, STUB_MODEL, type StubOutage, StubSimulator, YEAR } from "../../../support/simulator.ts";
 
 /** The costs of 20 hosts over 3 years in the reference comparison of platforms. */
 const REFERENCE = {

@@ -2,8 +2,8 @@
 import { expect, test } from "vitest";
 import { RunAccumulator } from "../../../../src/metrics/accumulators/run-accumulator.ts";
 import { estimate } from "../../../../src/metrics/estimates/estimate.ts";
-import { cases } from "../../../support/cases.ts";
-import { type StubOutage, StubSimulator, HOUR, STUB_MODEL, YEAR } from "../../../support/simulator.ts";
+import { cases, provedTest } from "../../../support/cases.ts";
+import { HOUR, STUB_MODEL, type StubOutage, StubSimulator, YEAR } from "../../../support/simulator.ts";
 import { exponential, uniforms } from "../../statistics/random.ts";
 
 function chanceFrom(replications: readonly (readonly StubOutage[])[], horizon: number) {
@@ -36,7 +36,7 @@ test("counts each whole year in which an outage longer than an hour begins once,
   expect(chanceFrom(replications.slice(3), 0.5 * YEAR)).toBeUndefined();
 });
 
-test("has an interval with the stated coverage for Poisson outages with exponential durations", () => {
+provedTest("has an interval with the stated coverage for Poisson outages with exponential durations", () => {
   // There are two outages a year, and each exceeds an hour with probability exp(-1).
   const truth = 1 - Math.exp(-2 * Math.exp(-1));
   const runs = cases(100);

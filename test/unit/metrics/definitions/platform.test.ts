@@ -7,7 +7,7 @@ import { RunAccumulator } from "../../../../src/metrics/accumulators/run-accumul
 import { estimate } from "../../../../src/metrics/estimates/estimate.ts";
 import { ColumnLog } from "../../../../src/tables/column-log.ts";
 import { ACTIVITY } from "../../../../src/tables/tables.ts";
-import { StubSimulator, HOUR, STUB_MODEL, YEAR } from "../../../support/simulator.ts";
+import { HOUR, STUB_MODEL, StubSimulator, YEAR } from "../../../support/simulator.ts";
 
 /**
  * Returns the platform metrics for one replication per row. Each has five instances and lasts two years, of

@@ -12,8 +12,8 @@ import { warningsOf } from "../../../../src/metrics/estimates/warnings.ts";
 import type { Blocks } from "../../../../src/report/document/document.ts";
 import { renderBlocks } from "../../../../src/report/document/terminal.ts";
 import { servicesSection } from "../../../../src/report/views/run/all-metrics.ts";
-import { ONE_SCREEN, runSummary } from "../../../../src/report/views/run/summary.ts";
 import { setSentences } from "../../../../src/report/views/run/sentences.ts";
+import { ONE_SCREEN, runSummary } from "../../../../src/report/views/run/summary.ts";
 import { compile, parseScenario } from "../../../../src/scenario/index.ts";
 import { REPLICATIONS } from "../../../../src/tables/tables.ts";
 

@@ -4,7 +4,7 @@ import { verdictOf } from "../../../../src/metrics/definitions/service/objective
 import { estimate } from "../../../../src/metrics/estimates/estimate.ts";
 import { metricRows } from "../../../../src/metrics/estimates/metric-rows.ts";
 import { warningsOf } from "../../../../src/metrics/estimates/warnings.ts";
-import { type StubOutage, StubSimulator, HOUR, STUB_MODEL, YEAR } from "../../../support/simulator.ts";
+import { HOUR, STUB_MODEL, type StubOutage, StubSimulator, YEAR } from "../../../support/simulator.ts";
 
 function recordOf(
   replications: readonly (readonly StubOutage[])[],

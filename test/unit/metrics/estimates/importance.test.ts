@@ -5,7 +5,7 @@ import { importanceFor } from "../../../../src/metrics/estimates/importance.ts";
 import { studentQuantile } from "../../../../src/statistics/distributions.ts";
 import { ColumnLog } from "../../../../src/tables/column-log.ts";
 import { PARTS } from "../../../../src/tables/tables.ts";
-import { StubSimulator, STUB_MODEL, YEAR } from "../../../support/simulator.ts";
+import { STUB_MODEL, StubSimulator, YEAR } from "../../../support/simulator.ts";
 
 /**
  * One row per replication, in seconds: the downtime, the time for which the component was failed, and its

@@ -3,8 +3,9 @@ import { describe, expect, test } from "vitest";
 import { readResult } from "../../../../src/metrics/estimates/read.ts";
 import { readManifest } from "../../../../src/metrics/estimates/read-manifest.ts";
 import type { Result } from "../../../../src/metrics/estimates/result.ts";
+import { provedTest } from "../../../support/cases.ts";
 import { useTemporaryFolder } from "../../../support/temporary-folder.ts";
-import { runInto, TWO_OF_THREE } from "../../report/a-run.ts";
+import { runInto, TWO_OF_THREE } from "../../report/write-run.ts";
 
 const inFolder = useTemporaryFolder();
 
@@ -40,7 +41,7 @@ services:
 `;
 
 describe("a stored result", () => {
-  test.each([
+  provedTest.each([
     ["a small run", TWO_OF_THREE],
     ["histories shorter than a year", TWO_OF_THREE.replace("horizon: 2y", "horizon: 90d")],
     ["everything that a result can have", EVERYTHING],

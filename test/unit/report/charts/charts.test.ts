@@ -148,14 +148,20 @@ describe.each([
   ["light", LIGHT],
   ["dark", DARK],
 ])("in the %s theme", (_, colors) => {
-  test.each(["ink", "quiet", "accent", "good", "bad", "warn"])("%s has a contrast of at least 4.5 as text", (name) => {
-    expect(contrast(colors[name], colors.paper)).toBeGreaterThanOrEqual(4.5);
-    expect(contrast(colors[name], colors.wash)).toBeGreaterThanOrEqual(4.5);
-  });
+  test.each(["ink", "quiet", "accent", "good", "bad", "warn"])(
+    "%s has a contrast of at least 4.5 as text",
+    (name) => {
+      expect(contrast(colors[name], colors.paper)).toBeGreaterThanOrEqual(4.5);
+      expect(contrast(colors[name], colors.wash)).toBeGreaterThanOrEqual(4.5);
+    },
+  );
 
-  test.each(["bar", ...[1, 2, 3, 4, 5, 6].map((n) => `series-${n}`)])("%s has a contrast of at least 3 as a graphic", (name) => {
-    expect(contrast(colors[name], colors.paper)).toBeGreaterThanOrEqual(3);
-  });
+  test.each(["bar", ...[1, 2, 3, 4, 5, 6].map((n) => `series-${n}`)])(
+    "%s has a contrast of at least 3 as a graphic",
+    (name) => {
+      expect(contrast(colors[name], colors.paper)).toBeGreaterThanOrEqual(3);
+    },
+  );
 });
 
 /** Returns the WCAG 2.2 contrast ratio of two colors written like #1c2329. */

@@ -3,6 +3,7 @@ import { describe, expect, test } from "vitest";
 import type { IntervalChart } from "../../../../src/report/charts/index.ts";
 import { drawIntervals } from "../../../../src/report/charts/index.ts";
 import { widthOf } from "../../../../src/report/svg/text.ts";
+import { provedTest } from "../../../support/cases.ts";
 import { axisFrom, type Drawing, find, HOSTILE, numbers, read, textAt } from "./read-chart.ts";
 import { allElements, type XmlElement } from "./strict-xml.ts";
 
@@ -153,19 +154,22 @@ describe("an open interval", () => {
   test.each([
     ["null", null],
     ["infinite", Number.POSITIVE_INFINITY],
-  ])("whose upper bound is %s extends past all finite values and ends in an arrow instead of a cap", (_, upper) => {
-    const drawing = draw({ rows: [closed, { label: "open", estimate: 5, lower: 4, upper }] });
-    const toPx = axisFrom(drawing, ["4 s", 4], ["6 s", 6]);
-    const [, [, x2, y]] = bars(drawing);
-    expect(x2).toBeGreaterThan(toPx(6) + 30);
-    const caps = find(drawing, "line")
-      .map((line) => numbers(line, "x1", "x2", "y1", "y2"))
-      .filter(([x1, cx2, y1, y2]) => x1 === cx2 && y1 < y && y2 > y && y2 - y1 < 20);
-    expect(caps).toHaveLength(1);
-    const arrows = find(drawing, "path").map(({ attributes }) => attributes.get("d") ?? "");
-    expect(arrows).toHaveLength(1);
-    expect(arrows[0]).toContain(`M${x2},${y - 5}l9,5`);
-  });
+  ])(
+    "whose upper bound is %s extends past all finite values and ends in an arrow instead of a cap",
+    (_, upper) => {
+      const drawing = draw({ rows: [closed, { label: "open", estimate: 5, lower: 4, upper }] });
+      const toPx = axisFrom(drawing, ["4 s", 4], ["6 s", 6]);
+      const [, [, x2, y]] = bars(drawing);
+      expect(x2).toBeGreaterThan(toPx(6) + 30);
+      const caps = find(drawing, "line")
+        .map((line) => numbers(line, "x1", "x2", "y1", "y2"))
+        .filter(([x1, cx2, y1, y2]) => x1 === cx2 && y1 < y && y2 > y && y2 - y1 < 20);
+      expect(caps).toHaveLength(1);
+      const arrows = find(drawing, "path").map(({ attributes }) => attributes.get("d") ?? "");
+      expect(arrows).toHaveLength(1);
+      expect(arrows[0]).toContain(`M${x2},${y - 5}l9,5`);
+    },
+  );
 
   test("has an arrow on the left if it has no lower bound", () => {
     const drawing = draw({ rows: [{ label: "open", estimate: 5, lower: null, upper: 6 }] });
@@ -224,20 +228,23 @@ const row = fc
   })
   .map((entry) => ({ ...entry, group: entry.label, detail: entry.value }));
 
-test("keeps coordinates finite and within the canvas, and axis labels apart, for arbitrary values and names", () => {
-  fc.assert(
-    fc.property(
-      fc.array(row, { minLength: 1, maxLength: 6 }),
-      fc.option(value, { nil: undefined }),
-      (rows, reference) => {
-        const compared = rows.map((entry) => ({ ...entry, ...(reference !== undefined && { reference }) }));
-        const chart = { ...PLAIN, rows: compared, axis: "the axis", reference: HOSTILE[rows.length] };
-        for (const drawing of Object.values(read(drawIntervals(chart)))) checkDrawing(drawing);
-      },
-    ),
-    { numRuns: 60, seed: 5 },
-  );
-});
+provedTest(
+  "keeps coordinates finite and within the canvas, and axis labels apart, for arbitrary values and names",
+  () => {
+    fc.assert(
+      fc.property(
+        fc.array(row, { minLength: 1, maxLength: 6 }),
+        fc.option(value, { nil: undefined }),
+        (rows, reference) => {
+          const compared = rows.map((entry) => ({ ...entry, ...(reference !== undefined && { reference }) }));
+          const chart = { ...PLAIN, rows: compared, axis: "the axis", reference: HOSTILE[rows.length] };
+          for (const drawing of Object.values(read(drawIntervals(chart)))) checkDrawing(drawing);
+        },
+      ),
+      { numRuns: 60, seed: 5 },
+    );
+  },
+);
 
 function checkDrawing(drawing: Drawing): void {
   const { svg, width, height, texts } = drawing;

@@ -85,7 +85,8 @@ export function find(drawing: Drawing, name: string, attributes: Record<string, 
 
 export function textAt(drawing: Drawing, text: string): Text {
   const found = drawing.texts.find((label) => label.text === text);
-  if (found === undefined) throw new Error(`no text ${text} among ${drawing.texts.map((label) => label.text)}`);
+  if (found === undefined)
+    throw new Error(`no text ${text} among ${drawing.texts.map((label) => label.text)}`);
   return found;
 }
 

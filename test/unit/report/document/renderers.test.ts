@@ -67,7 +67,10 @@ More
 
   test("continues a wide table below itself and repeats the first column", () => {
     const columns = Array.from({ length: 12 }, (_, i) => [`c${i}`, () => `99.999999999${i} %`] as const);
-    const output = renderBlocks(table("Wide", ["api"], [["service", (name) => name], ...columns]), styleFor(80));
+    const output = renderBlocks(
+      table("Wide", ["api"], [["service", (name) => name], ...columns]),
+      styleFor(80),
+    );
     expect(output.match(/^api /gm)).toHaveLength(3);
     for (const [, cell] of columns) expect(output).toContain(cell());
   });

@@ -3,13 +3,13 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { compareVariants } from "../../../../src/analysis/compare/comparison.ts";
-import { writeReport } from "../../../../src/report/write.ts";
 import { readResults } from "../../../../src/report/read/results.ts";
 import type { RunData } from "../../../../src/report/read/run-data.ts";
+import { writeReport } from "../../../../src/report/write.ts";
 import { completeFolder } from "../../../../src/storage/folder/checksums.ts";
 import { useTemporaryFolder } from "../../../support/temporary-folder.ts";
-import { compareInto } from "../a-comparison.ts";
-import { runInto, TWO_OF_THREE } from "../a-run.ts";
+import { compareInto } from "../write-comparison.ts";
+import { runInto, TWO_OF_THREE } from "../write-run.ts";
 
 const inFolder = useTemporaryFolder();
 const FOUR_HOSTS = TWO_OF_THREE.replace("count: 3", "count: 4");

@@ -4,7 +4,7 @@ import { RunAccumulator } from "../../../../src/metrics/accumulators/run-accumul
 import { estimate } from "../../../../src/metrics/estimates/estimate.ts";
 import { renderBlocks } from "../../../../src/report/document/terminal.ts";
 import { servicesSection } from "../../../../src/report/views/run/all-metrics.ts";
-import { StubSimulator, HOUR, STUB_MODEL, YEAR } from "../../../support/simulator.ts";
+import { HOUR, STUB_MODEL, StubSimulator, YEAR } from "../../../support/simulator.ts";
 
 /**
  * Renders the metrics of a service whose downtime in each replication is given by `hours`, and returns the

@@ -3,7 +3,7 @@ import { rowsOf } from "../../../../src/metrics/accumulators/columns.ts";
 import { replicate } from "../../../../src/runner/pool/replicate.ts";
 import { REPLICATIONS } from "../../../../src/tables/tables.ts";
 import type { ReplicationBatch } from "../../../../workers/task.ts";
-import { StubSimulator, LocalRunner } from "../../../support/simulator.ts";
+import { LocalRunner, StubSimulator } from "../../../support/simulator.ts";
 
 const withoutOutages = () => new StubSimulator(() => []);
 

@@ -28,7 +28,11 @@ interface Followed {
  * Returns a copy of `scenario` in which `change` has edited the map or list that contains the last key of
  * `path`.
  */
-export function edited(scenario: RawMap, path: KeyPath, change: (parent: RawMap, key: string) => void): RawMap {
+export function edited(
+  scenario: RawMap,
+  path: KeyPath,
+  change: (parent: RawMap, key: string) => void,
+): RawMap {
   const copy = structuredClone(scenario);
   change(valueAt(copy, path.slice(0, -1)) as RawMap, String(path.at(-1)));
   return copy;
@@ -122,7 +126,9 @@ function forValue(scenario: RawMap, path: KeyPath, message: string): Followed[] 
   }
   if (lines !== undefined) {
     const key = typeof path.at(-1) === "number" ? path.slice(0, -1) : path;
-    return [{ text: lines, scenario: edited(scenario, key, (parent) => mergeInto(parent, parse(`{${lines}}`))) }];
+    return [
+      { text: lines, scenario: edited(scenario, key, (parent) => mergeInto(parent, parse(`{${lines}}`))) },
+    ];
   }
   const text = VALUES.map((pattern) => pattern.exec(message)?.[1]).find((found) => found !== undefined);
   return (text?.split(/,? or /) ?? []).map((alternative) => replaced(alternative, parse(`[${alternative}]`)));

@@ -114,7 +114,9 @@ export function mistakesIn(scenario: RawMap): Mistake[] {
       withKey(mistyped(key), value, true),
       withKey(mistyped(key), "zzzzzz", false),
       ...(typeof value === "object" ? [] : [withKey(`${key}:${value}`, null, true)]),
-      ...OTHER_WORDS.filter((word) => KEY_SYNONYMS[key]?.includes(word)).map((word) => withKey(word, value, true)),
+      ...OTHER_WORDS.filter((word) => KEY_SYNONYMS[key]?.includes(word)).map((word) =>
+        withKey(word, value, true),
+      ),
       ...(isFirst ? Object.entries(unknownKeys).map(([word, invalid]) => withKey(word, invalid, false)) : []),
     ];
   });

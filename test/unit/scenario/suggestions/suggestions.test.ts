@@ -4,7 +4,7 @@
 import { describe, expect, test } from "vitest";
 import { compile, type Problem, parseScenario } from "../../../../src/scenario/index.ts";
 import type { RawMap } from "../../../../src/scenario/paths.ts";
-import { cases } from "../../../support/cases.ts";
+import { cases, provedTest } from "../../../support/cases.ts";
 import { type Advice, ERRORS, WARNINGS } from "./advice.ts";
 import { faultsOf, followed } from "./follow.ts";
 import { mistakesIn } from "./mistakes.ts";
@@ -43,21 +43,27 @@ test("the base scenario of the mistakes is valid", () => {
   expect(errorsOf(SITE)).toEqual([]);
 });
 
-test.each(ERRORS.map((advice) => [advice[0], advice] as const))("the error about %s suggests a valid correction", (_, advice) => {
-  const [mistake, correction] = advice;
-  const problems = covered(advice, errorsOf);
-  expect(problems, messagesOf(errorsOf(changed(SITE, mistake))).join("\n")).not.toEqual([]);
-  if (correction !== undefined) corrected(mistake, correction, problems);
-  else expect(problems.flatMap((problem) => faultsOf(changed(SITE, mistake), problem))).toEqual([]);
-});
+test.each(ERRORS.map((advice) => [advice[0], advice] as const))(
+  "the error about %s suggests a valid correction",
+  (_, advice) => {
+    const [mistake, correction] = advice;
+    const problems = covered(advice, errorsOf);
+    expect(problems, messagesOf(errorsOf(changed(SITE, mistake))).join("\n")).not.toEqual([]);
+    if (correction !== undefined) corrected(mistake, correction, problems);
+    else expect(problems.flatMap((problem) => faultsOf(changed(SITE, mistake), problem))).toEqual([]);
+  },
+);
 
-test.each(WARNINGS.map((advice) => [advice[0], advice] as const))("the warning about %s suggests a correction that removes it", (_, advice) => {
-  const [mistake, correction = ""] = advice;
-  expect(messagesOf(errorsOf(changed(SITE, mistake)))).toEqual([]);
-  const problems = covered(advice, warningsOf);
-  const after = messagesOf(warningsOf(corrected(mistake, correction, problems)));
-  expect(messagesOf(problems).filter((message) => after.includes(message))).toEqual([]);
-});
+test.each(WARNINGS.map((advice) => [advice[0], advice] as const))(
+  "the warning about %s suggests a correction that removes it",
+  (_, advice) => {
+    const [mistake, correction = ""] = advice;
+    expect(messagesOf(errorsOf(changed(SITE, mistake)))).toEqual([]);
+    const problems = covered(advice, warningsOf);
+    const after = messagesOf(warningsOf(corrected(mistake, correction, problems)));
+    expect(messagesOf(problems).filter((message) => after.includes(message))).toEqual([]);
+  },
+);
 
 test("every message in the source that suggests something has a case in advice.ts", () => {
   const problems = [
@@ -70,7 +76,7 @@ test("every message in the source that suggests something has a case in advice.t
   expect(untested.map(({ file, parts }) => `${file}: ${parts.join("…")}`)).toEqual([]);
 });
 
-test("every suggestion for a plausible mistake at any key is accepted", () => {
+provedTest("every suggestion for a plausible mistake at any key is accepted", () => {
   const mistakes = mistakesIn(SITE);
   // `npm test` tries every 23rd mistake, and `npm run prove` tries all of them.
   const step = cases(1) > 1 ? 1 : 23;

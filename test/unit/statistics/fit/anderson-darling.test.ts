@@ -4,6 +4,7 @@ import { exponential } from "../../../../src/statistics/fit/exponential.ts";
 import type { Family } from "../../../../src/statistics/fit/family.ts";
 import { FAMILIES, fitFamilies } from "../../../../src/statistics/fit/fit.ts";
 import { survivalCurve } from "../../../../src/statistics/survival.ts";
+import { provedTest } from "../../../support/cases.ts";
 import { BALL_BEARINGS, lifetimesOf, REMISSIONS } from "./data.ts";
 
 /**
@@ -14,14 +15,17 @@ test.each([
   ["weibull", 0.328609728, 0.15108755],
   ["lognormal", 0.188815044, 0.08978695],
   ["gamma", 0.215365234, 0.12297176],
-])("equals the usual Anderson-Darling A² and Kolmogorov-Smirnov D without censoring: %s", (name, statistic, distance) => {
-  const data = lifetimesOf(BALL_BEARINGS.ended);
-  const { fits } = fitFamilies(data, 0.95);
-  const fit = fits.find(({ family }) => family.name === name);
-  const found = discrepancy(data, family(name), fit?.point ?? { spread: 0, location: 0 });
-  expect(found.statistic).toBeCloseTo(statistic, 6);
-  expect(found.distance).toBeCloseTo(distance, 6);
-});
+])(
+  "equals the usual Anderson-Darling A² and Kolmogorov-Smirnov D without censoring: %s",
+  (name, statistic, distance) => {
+    const data = lifetimesOf(BALL_BEARINGS.ended);
+    const { fits } = fitFamilies(data, 0.95);
+    const fit = fits.find(({ family }) => family.name === name);
+    const found = discrepancy(data, family(name), fit?.point ?? { spread: 0, location: 0 });
+    expect(found.statistic).toBeCloseTo(statistic, 6);
+    expect(found.distance).toBeCloseTo(distance, 6);
+  },
+);
 
 test("matches the formula of D'Agostino and Stephens (1986, section 4.7) under type 1 censoring", () => {
   const ended = [0.1, 0.15, 0.4, 0.9, 1.1];
@@ -42,7 +46,7 @@ test("matches the formula of D'Agostino and Stephens (1986, section 4.7) under t
   expect(found.statistic).toBeCloseTo(expected, 10);
 });
 
-test("matches numerical integration of its definition when censoring times vary", () => {
+provedTest("matches numerical integration of its definition when censoring times vary", () => {
   const data = lifetimesOf(REMISSIONS.ended, REMISSIONS.censored);
   const mean = 30;
   const allTimes = [...REMISSIONS.ended, ...REMISSIONS.censored];

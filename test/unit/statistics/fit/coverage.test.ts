@@ -2,7 +2,7 @@
  * Fits data drawn from known parameters, and checks the coverage of the intervals and the bias of the
  * estimates.
  */
-import { describe, expect, test } from "vitest";
+import { describe, expect } from "vitest";
 import {
   type Distribution,
   exponential,
@@ -13,7 +13,8 @@ import {
 import type { FamilyName } from "../../../../src/statistics/fit/family.ts";
 import { FAMILIES, fitFamily } from "../../../../src/statistics/fit/fit.ts";
 import type { Interval } from "../../../../src/statistics/interval.ts";
-import { reportMeasurement } from "../../../support/found.ts";
+import { provedTest } from "../../../support/cases.ts";
+import { reportMeasurement } from "../../../support/measurements.ts";
 import { Draws } from "./data.ts";
 
 const SETS = 300;
@@ -41,7 +42,7 @@ describe.each([
   // About 7 in 10 lifetimes are censored.
   { name: "most cut off", n: 150, censoring: exponential(40) },
 ])("a fit to lifetimes ($name)", ({ name, n, censoring }) => {
-  test.each(CASES)(
+  provedTest.each(CASES)(
     "of the $family family has 95 % coverage in 300 data sets, and little bias",
     (truth) => {
       const draws = new Draws();
@@ -68,7 +69,11 @@ describe.each([
       }
       if (censoring === undefined) expect(ended).toBe(n * SETS);
       else expect(ended).toBeLessThan(0.5 * n * SETS);
-      const least = Math.min(covered.location, covered.mean, truth.family === "exponential" ? SETS : covered.spread);
+      const least = Math.min(
+        covered.location,
+        covered.mean,
+        truth.family === "exponential" ? SETS : covered.spread,
+      );
       reportMeasurement(
         `${truth.family}, ${name}: ${((100 * least) / SETS).toFixed(1)} % of the intervals at 95 % hold the truth`,
       );

@@ -28,7 +28,8 @@ export function gFunction(a: readonly number[]): Model {
  */
 export function gIndices(a: readonly number[]): { first: number[]; total: number[] } {
   const parts = a.map((ai) => 1 / (3 * (1 + ai) * (1 + ai)));
-  const product = (values: readonly number[]) => values.reduce((accumulated, part) => accumulated * (1 + part), 1);
+  const product = (values: readonly number[]) =>
+    values.reduce((accumulated, part) => accumulated * (1 + part), 1);
   const variance = product(parts) - 1;
   return {
     first: parts.map((part) => part / variance),

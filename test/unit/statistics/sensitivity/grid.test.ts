@@ -2,6 +2,7 @@ import { describe, expect, test } from "vitest";
 import { mainEffects } from "../../../../src/statistics/sensitivity/main-effects.ts";
 import { crossProduct } from "../../../../src/statistics/sensitivity/noisy-output.ts";
 import { pairedChange } from "../../../../src/statistics/sensitivity/paired-change.ts";
+import { provedTest } from "../../../support/cases.ts";
 import { uniforms } from "../random.ts";
 import { counts, exactOutputs, GROUPS, noisyOutputs } from "./functions.ts";
 
@@ -38,7 +39,7 @@ describe("the main effects of a grid", () => {
     expect([estimate, lower, upper]).toEqual([Number.NaN, -Infinity, Infinity]);
   });
 
-  test("are not inflated by noise, and their intervals allow for it", () => {
+  provedTest("are not inflated by noise, and their intervals allow for it", () => {
     const design = LEVELS.map((level) => Float64Array.from(level));
     const runs = Array.from({ length: 30 }, (_, i) => {
       const outputs = noisyOutputs(([x]) => x, design, { own: 2, common: 4 }, `grid ${i}`);
@@ -102,6 +103,7 @@ test("the mean product of different groups is an unbiased estimate of the square
   expect(Math.abs(mean - 4) / Math.sqrt(spread / estimates.length)).toBeLessThan(4);
   // Checks the definition directly: the mean product over all pairs of different groups.
   let pairs = 0;
-  for (const [g, a] of groupMeans.entries()) for (const [h, b] of groupMeans.entries()) if (g !== h) pairs += a * b;
+  for (const [g, a] of groupMeans.entries())
+    for (const [h, b] of groupMeans.entries()) if (g !== h) pairs += a * b;
   expect(crossProduct(groupMeans, zeros, groupMeans, zeros, counts)).toBeCloseTo(pairs / (30 * 29), 9);
 });

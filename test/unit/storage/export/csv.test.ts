@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { exportTables } from "../../../../src/storage/export/export-tables.ts";
 import { useTemporaryFolder } from "../../../support/temporary-folder.ts";
 import { queryWithDuckDb, quoted } from "../duckdb.ts";
-import { HARD, type HardRow, ROWS, writeHardTable } from "./hard-table.ts";
+import { HARD, type HardRow, ROWS, writeHardTable } from "./edge-case-table.ts";
 
 const inFolder = useTemporaryFolder();
 

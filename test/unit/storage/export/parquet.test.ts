@@ -7,7 +7,7 @@ import { useTemporaryFolder } from "../../../support/temporary-folder.ts";
 import { queryWithDuckDb, quoted } from "../duckdb.ts";
 import { hasPolars, readParquetWithPolars } from "../polars.ts";
 import { HOSTS, SAMPLE, sampleBatch, sampleRows } from "../sample-table.ts";
-import { HARD, type HardRow, ROWS, writeHardTable } from "./hard-table.ts";
+import { HARD, type HardRow, ROWS, writeHardTable } from "./edge-case-table.ts";
 
 const inFolder = useTemporaryFolder();
 

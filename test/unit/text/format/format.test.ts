@@ -74,7 +74,7 @@ test("a negative whole percentage has a minus sign instead of a hyphen", () => {
   expect([0.376, -0.08, -0.001].map(formatWholePercent)).toEqual(["38 %", "−8 %", "0 %"]);
 });
 
-test("a share is shown as \"all seen\" or \"none seen\" only if it is exactly 1 or 0", () => {
+test('a share is shown as "all seen" or "none seen" only if it is exactly 1 or 0', () => {
   expect(formatShare(interval(0.54, 0.48, 0.6))).toEqual({ estimate: "54 %", interval: "48 … 60 %" });
   expect(formatShare(interval(0.9975, 0.986, 0.9996))).toEqual({
     estimate: "99.75 %",

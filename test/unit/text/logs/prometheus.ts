@@ -8,7 +8,10 @@ export const MARCH = Date.UTC(2026, 2, 1) / 1000;
  * dot for a missing sample.
  */
 export function series(metric: Readonly<Record<string, string>>, samples: string, step = 60) {
-  return { metric, values: [...samples].flatMap((sample, i) => (sample === "." ? [] : [[MARCH + i * step, sample]])) };
+  return {
+    metric,
+    values: [...samples].flatMap((sample, i) => (sample === "." ? [] : [[MARCH + i * step, sample]])),
+  };
 }
 
 export function rangeResponse(...result: readonly unknown[]): string {

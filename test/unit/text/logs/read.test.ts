@@ -6,7 +6,8 @@ import { namesIn, outagesByPart } from "../../../../src/text/logs/outages.ts";
 import { partFinder } from "../../../../src/text/logs/part-names.ts";
 import { LogError } from "../../../../src/text/logs/problems.ts";
 import { readLog } from "../../../../src/text/logs/read.ts";
-import { rangeResponse, MARCH, range, series } from "./prometheus.ts";
+import { provedTest } from "../../../support/cases.ts";
+import { MARCH, range, rangeResponse, series } from "./prometheus.ts";
 
 const read = (text: string, options: Partial<LogOptions> = {}) =>
   readLog(text, { namedBy: "command", ...options });
@@ -160,7 +161,7 @@ describe("in a ticket export,", () => {
       `a,\u001b[2J${"x".repeat(9000)},`,
       /^2:3 "\\u001b\[2Jx{30}…" is not a valid time/,
     ],
-  ])("a row is rejected in the case \"%s\"", (_, rows, message) => {
+  ])('a row is rejected in the case "%s"', (_, rows, message) => {
     expect(() => read(`part,start,end\n${rows}\n`)).toThrow(message);
   });
 
@@ -189,8 +190,13 @@ describe("in a Prometheus response,", () => {
   test("only the Ready condition of a node counts", () => {
     const conditionSeries = (condition: string, status: string, samples: string) =>
       series({ node: "n1", instance: "reporter:8080", condition, status }, samples);
-    const others = [conditionSeries("Ready", "unknown", "0110"), conditionSeries("DiskPressure", "true", "0000")];
-    expect(outages(rangeResponse(conditionSeries("Ready", "true", "1001"), ...others))).toEqual([["n1", 1, 3]]);
+    const others = [
+      conditionSeries("Ready", "unknown", "0110"),
+      conditionSeries("DiskPressure", "true", "0000"),
+    ];
+    expect(outages(rangeResponse(conditionSeries("Ready", "true", "1001"), ...others))).toEqual([
+      ["n1", 1, 3],
+    ]);
     expect(outages(rangeResponse(...others))).toEqual([["n1", 1, 3]]);
   });
 
@@ -282,12 +288,16 @@ describe("reading gives either a log or a short LogError", () => {
       "\uFEFF",
     ];
     fc.assert(
-      fc.property(fc.array(fc.constantFrom(...pieces), { maxLength: 20 }), (tokens) => tryToRead(tokens.join(""))),
+      fc.property(fc.array(fc.constantFrom(...pieces), { maxLength: 20 }), (tokens) =>
+        tryToRead(tokens.join("")),
+      ),
       { seed: 1, numRuns: 1000 },
     );
     const shapes = [
-      (first: unknown, second: unknown) => rangeResponse({ metric: first, values: second }, { values: [first, [1, second]] }),
-      (first: unknown, second: unknown) => JSON.stringify([{ start: first, end: second, host: first }, second]),
+      (first: unknown, second: unknown) =>
+        rangeResponse({ metric: first, values: second }, { values: [first, [1, second]] }),
+      (first: unknown, second: unknown) =>
+        JSON.stringify([{ start: first, end: second, host: first }, second]),
       (first: unknown, second: unknown) =>
         JSON.stringify({ incidents: [{ incident_updates: first, components: second }] }),
     ];
@@ -301,7 +311,7 @@ describe("reading gives either a log or a short LogError", () => {
 
   // Each of these inputs would take minutes with a quadratic algorithm.
   const repeated = (text: string) => text.repeat(300_000);
-  test.each([
+  provedTest.each([
     ["columns", () => `${"host,".repeat(50_000)}start,end\n${"a\n".repeat(3000)}`],
     ["quotes", () => `host,start,end\n"${repeated('""')}`],
     ["blanks", () => `${repeated(" ")}x${repeated(" ")}"\n${repeated("\n")}`],

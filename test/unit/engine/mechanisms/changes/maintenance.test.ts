@@ -211,7 +211,7 @@ describe("a rollout", () => {
   });
 });
 
-describe("a rollout", () => {
+describe("a rollout on a degraded cluster", () => {
   const tiny: TinyCluster = {
     hosts: THREE_HOSTS,
     groups: [{ count: 3 }],

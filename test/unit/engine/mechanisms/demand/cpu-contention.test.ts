@@ -114,7 +114,9 @@ describe("for random inputs, grantCpu", () => {
       fc.property(...cases, (cores, requests) => {
         const guaranteed = requests.map(({ demand, reserved }) => Math.min(demand, reserved));
         fc.pre(sum(guaranteed) <= cores);
-        const perShare = grants(cores, requests).map((grant, i) => (grant - guaranteed[i]) / requests[i].shares);
+        const perShare = grants(cores, requests).map(
+          (grant, i) => (grant - guaranteed[i]) / requests[i].shares,
+        );
         const unsatisfied = perShare.filter((_, i) => grants(cores, requests)[i] < requests[i].demand - 1e-6);
         fc.pre(unsatisfied.length > 0);
         const level = Math.max(...unsatisfied);

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { SERIES_HOURS, noiseSeriesOf } from "../../../../../src/engine/mechanisms/demand/noise.ts";
+import { noiseSeriesOf, SERIES_HOURS } from "../../../../../src/engine/mechanisms/demand/noise.ts";
 import { Profiles } from "../../../../../src/engine/mechanisms/demand/profiles.ts";
 import { TinySimulation, tinyModel } from "../tiny-model.ts";
 
@@ -42,7 +42,8 @@ test("the daily sums over many instances equal the hourly values bit for bit, ar
   for (let day = 0; day < SERIES_HOURS + 24; day += 24) {
     profiles.sumDay(instances.slice(), instances.length, day, sums, 0);
     sums.forEach((sum, hour) => {
-      if (sum !== instances.reduce((total, instance) => total + profiles.at(instance, day + hour), 0)) wrong++;
+      if (sum !== instances.reduce((total, instance) => total + profiles.at(instance, day + hour), 0))
+        wrong++;
       if (Math.abs(profiles.at(2, day + hour) - 0.7) < 1e-9) capped++;
     });
     for (const instance of instances) profiles.addRestOfDay(instance, day + 5, -1, sums, 0);

@@ -2,8 +2,8 @@
  * Tests how failures propagate through the dependency graph of failure domains, for every kind of membership.
  */
 import { describe, expect, it } from "vitest";
-import { DAY, TestTimeline } from "../../../../behaviour/timelines/history.ts";
-import { failure, type Fragment } from "../../../../behaviour/timelines/story.ts";
+import { type Fragment, failure } from "../../../../behaviour/timelines/scenario-builders.ts";
+import { DAY, TestTimeline } from "../../../../behaviour/timelines/test-timeline.ts";
 import { zScore } from "../../../../support/simulate.ts";
 
 const T = 10 * DAY;

@@ -4,15 +4,16 @@
  */
 import { describe, expect, it } from "vitest";
 import { fixed } from "../../../../../src/kernel/distributions.ts";
-import { DAY, TestTimeline } from "../../../../behaviour/timelines/history.ts";
 import {
-  crashing,
-  failure,
-  type Fragment,
   addCommonCause,
+  crashing,
+  type Fragment,
+  failure,
   vms,
   vsphere,
-} from "../../../../behaviour/timelines/story.ts";
+} from "../../../../behaviour/timelines/scenario-builders.ts";
+import { DAY, TestTimeline } from "../../../../behaviour/timelines/test-timeline.ts";
+import { provedTest } from "../../../../support/cases.ts";
 
 const HOUR = 3600;
 
@@ -98,7 +99,11 @@ describe("a failure process with the effect", () => {
   });
 
   it("`hanging` makes the host's instances hang until the repair", () => {
-    expect(runWithEffect("hanging")).toEqual(["0 incident of host-01", "0 vm-1 unavailable", "3600 vm-1 available"]);
+    expect(runWithEffect("hanging")).toEqual([
+      "0 incident of host-01",
+      "0 vm-1 unavailable",
+      "3600 vm-1 available",
+    ]);
   });
 
   it("`cut-off` merges with a domain failure of the same effect, until both have ended", () => {
@@ -163,9 +168,9 @@ describe("a repair crew", () => {
 
   it("keeps each repair in the incident of its failure", () => {
     const timeline = run(groups, { people: { night: { count: 1 } }, horizon: "15d" });
-    expect(timeline.happened.filter(({ what }) => / back/.test(what)).map(({ incident }) => incident)).toEqual(
-      [0, 1, 2, 3],
-    );
+    expect(
+      timeline.happened.filter(({ what }) => / back/.test(what)).map(({ incident }) => incident),
+    ).toEqual([0, 1, 2, 3]);
     expect(timeline.tables().incidents.map(({ recovery_s }) => recovery_s)).toEqual([
       // The service that needs all hosts went down in the first incident, which therefore lasts until the
       // last repair.
@@ -236,7 +241,7 @@ describe("a common cause", () => {
     ]);
   });
 
-  it("hits each process independently with its probability", () => {
+  provedTest("hits each process independently with its probability", () => {
     const many = { host: { count: 400, failures: { crash: failure("1000d", "1h") } } };
     const timeline = run(many, { engine: addCommonCause({ ...bug, probability: 0.3 }), horizon: "25d" });
     const first = timeline.times(/host-.* down/).filter((time) => time === 10 * DAY).length;

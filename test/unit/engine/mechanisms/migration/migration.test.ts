@@ -5,8 +5,13 @@ import { Migrations } from "../../../../../src/engine/mechanisms/migration/migra
 import { MAINTENANCE, REBALANCING, RULE } from "../../../../../src/engine/mechanisms/migration/outcomes.ts";
 import { HOST_DOWN, LOST } from "../../../../../src/engine/state/state.ts";
 import { fixed } from "../../../../../src/kernel/distributions.ts";
+import { provedTest } from "../../../../support/cases.ts";
 import { preCopy } from "../../../../validation/oracles/precopy.ts";
-import { type FluidMigrationResult, migrateUnder, type Policy } from "../../../../validation/oracles/precopy-policies.ts";
+import {
+  type FluidMigrationResult,
+  migrateUnder,
+  type Policy,
+} from "../../../../validation/oracles/precopy-policies.ts";
 import { migrateSharing, twoQuietMigrations } from "../../../../validation/oracles/precopy-shared.ts";
 import { type TinyCluster, TinySimulation, tinyModel } from "../tiny-model.ts";
 
@@ -23,7 +28,7 @@ const TWO_HOSTS = [{}, {}];
 const THREE_HOSTS = [{}, {}, {}];
 
 describe("a single migration", () => {
-  it("matches the pre-copy formula in rounds, duration and pause", () => {
+  provedTest("matches the pre-copy formula in rounds, duration and pause", () => {
     const guests = fc.record({
       memory: fc.integer({ min: 200, max: 1_000_000 }),
       ratio: fc.double({ min: 0, max: 0.95, noNaN: true }),
@@ -113,10 +118,7 @@ describe("a single migration", () => {
   });
 
   it("claims capacity on both hosts while it runs, and only on the target afterward", () => {
-    const { simulation, migrations } = setUp(
-      { hosts: TWO_HOSTS, groups: [{ count: 1, memory: 50 }] },
-      [0],
-    );
+    const { simulation, migrations } = setUp({ hosts: TWO_HOSTS, groups: [{ count: 1, memory: 50 }] }, [0]);
     const { state } = simulation;
     migrations.request(0, 1, REBALANCING);
     expect([state.allocatedMemory[0], state.allocatedMemory[1]]).toEqual([50, 50]);
@@ -149,10 +151,7 @@ describe("a single migration", () => {
 
   it("is refused if the policy, the instance, either host or management does not allow it", () => {
     const refused = (tiny: Partial<TinyCluster>, change: (s: TinySimulation) => void = () => {}) => {
-      const { simulation, migrations } = setUp(
-        { hosts: TWO_HOSTS, groups: [{ count: 1 }], ...tiny },
-        [0],
-      );
+      const { simulation, migrations } = setUp({ hosts: TWO_HOSTS, groups: [{ count: 1 }], ...tiny }, [0]);
       change(simulation);
       return !migrations.request(0, 1, REBALANCING) && simulation.state.targetOf[0] === -1;
     };
@@ -418,7 +417,7 @@ describe("non-converging migrations on a link with a changing number of other fl
     return { fates, events };
   }
 
-  it.each<Policy>([
+  provedTest.each<Policy>([
     { throttles: false, timeout: 66, action: "abort" },
     { throttles: false, timeout: 66, action: "pause" },
     { throttles: false, timeout: 66, action: "post-copy" },
@@ -426,20 +425,23 @@ describe("non-converging migrations on a link with a changing number of other fl
     { throttles: true, timeout: 40, action: "abort" },
     { throttles: true, timeout: 40, action: "post-copy" },
     { throttles: true, timeout: 1000, action: "abort" },
-  ])("match a numerically integrated fluid model (throttling $throttles, timeout $timeout s, action $action)", (policy) => {
-    const exact = migrateUnder(policy, GUESTS, LINK, othersAt, STEP, 400);
-    const { fates, events } = simulated(policy);
-    fates.forEach((fate, i) => {
-      expect(fate.outcome).toBe(exact[i].outcome);
-      expect(fate.rounds).toBe(exact[i].rounds);
-      expect(Math.abs(fate.end - exact[i].end)).toBeLessThan(0.1);
-      expect(Math.abs(fate.downtime - exact[i].downtime)).toBeLessThan(0.02);
-      expect(Math.abs(fate.bytes / exact[i].bytes - 1)).toBeLessThan(0.002);
-      if (Number.isNaN(exact[i].ranAtTarget)) expect(fate.ranAtTarget).toBeNaN();
-      else expect(Math.abs(fate.ranAtTarget - exact[i].ranAtTarget)).toBeLessThan(0.02);
-    });
-    expect(events).toBeLessThan(150);
-  });
+  ])(
+    "match a numerically integrated fluid model (throttling $throttles, timeout $timeout s, action $action)",
+    (policy) => {
+      const exact = migrateUnder(policy, GUESTS, LINK, othersAt, STEP, 400);
+      const { fates, events } = simulated(policy);
+      fates.forEach((fate, i) => {
+        expect(fate.outcome).toBe(exact[i].outcome);
+        expect(fate.rounds).toBe(exact[i].rounds);
+        expect(Math.abs(fate.end - exact[i].end)).toBeLessThan(0.1);
+        expect(Math.abs(fate.downtime - exact[i].downtime)).toBeLessThan(0.02);
+        expect(Math.abs(fate.bytes / exact[i].bytes - 1)).toBeLessThan(0.002);
+        if (Number.isNaN(exact[i].ranAtTarget)) expect(fate.ranAtTarget).toBeNaN();
+        else expect(Math.abs(fate.ranAtTarget - exact[i].ranAtTarget)).toBeLessThan(0.02);
+      });
+      expect(events).toBeLessThan(150);
+    },
+  );
 });
 
 describe("a migration", () => {
@@ -689,7 +691,8 @@ describe("a guest in a post-copy migration", () => {
       [0, 0, 1],
     );
     const happened: string[] = [];
-    const record = (what: string) => happened.push(`${Math.round(1000 * setup.simulation.now) / 1000} ${what}`);
+    const record = (what: string) =>
+      happened.push(`${Math.round(1000 * setup.simulation.now) / 1000} ${what}`);
     setup.simulation.follows.instanceMoved = (instance, source, downtime) =>
       record(`${instance} moved from ${source} after ${Math.round(downtime)}`);
     setup.simulation.follows.guestLost = (instance) => {

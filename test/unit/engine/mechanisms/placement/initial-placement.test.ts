@@ -1,7 +1,7 @@
 /** Tests the initial state of a replication: where instances are placed, and which have to wait. */
 import { describe, expect, it } from "vitest";
-import { DAY, TestTimeline } from "../../../../behaviour/timelines/history.ts";
-import { crashing, type Fragment, vms, vsphere } from "../../../../behaviour/timelines/story.ts";
+import { crashing, type Fragment, vms, vsphere } from "../../../../behaviour/timelines/scenario-builders.ts";
+import { DAY, TestTimeline } from "../../../../behaviour/timelines/test-timeline.ts";
 
 const HALF = { memory: "32GiB", reserved: { memory: "32GiB" } };
 

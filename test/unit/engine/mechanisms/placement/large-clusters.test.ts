@@ -3,10 +3,11 @@
  * host that the oracle finds by scoring all of them.
  */
 import fc from "fast-check";
-import { expect, test } from "vitest";
+import { expect } from "vitest";
 import { DEFAULT_PLACEMENT, Placement } from "../../../../../src/engine/mechanisms/placement/placement.ts";
 import { HOST_DOWN, HOST_UP } from "../../../../../src/engine/state/state.ts";
 import type { Rule } from "../../../../../src/model/rules.ts";
+import { provedTest } from "../../../../support/cases.ts";
 import { sumsOf } from "../../../../validation/oracles/placement.ts";
 import { hostRule, TinySimulation, tinyModel } from "../tiny-model.ts";
 
@@ -24,70 +25,79 @@ const cases = fc.record({
   steps: fc.array(fc.tuple(fc.nat(9), fc.nat(1000)), { minLength: 40, maxLength: 40 }),
 });
 
-test.each(["most-free", "weighers"] as const)("the strategy %s chooses the same host among 300 as an exhaustive search", (strategy) => {
-  let placed = 0;
-  fc.assert(
-    fc.property(cases, ({ kind, must, places, members, pinnedTo, sizes, steps }) => {
-      const instances = Array.from({ length: members }, (_, instance) => instance);
-      const placeOf = (host: number) => host % places;
-      const rule: Rule = {
-        ...hostRule("separate", must, instances, HOSTS),
-        ...(kind === "spread" ? { kind, maxSkew: 1 } : {}),
-        placeOfHost: Int32Array.from(ALL_HOSTS, placeOf),
-        places,
-      };
-      const pin = hostRule("pin", true, instances, HOSTS, ALL_HOSTS.slice(0, pinnedTo));
-      const hosts = ALL_HOSTS.map((host) => ({ cores: sizes[host % 7], memory: 10 * sizes[(3 * host) % 7] }));
-      const groups = [{ count: members, cpu: 8, memory: 64, reservedCpu: 8, reservedMemory: 64 }];
-      const simulation = new TinySimulation(
-        tinyModel({ hosts, groups, rules: [rule, pin], placement: { strategy } }),
-      );
-      const placement = new Placement(simulation.context);
-      simulation.seal(instances.map((instance) => instance % HOSTS));
-      const { state } = simulation;
-
-      const scores = (instance: number, isCandidate: (host: number) => boolean): Map<number, number> => {
-        const others = new Array<number>(places).fill(0);
-        for (const member of instances.filter((other) => other !== instance)) {
-          const ends = [state.hostOf[member], state.targetOf[member]].filter((host) => host >= 0);
-          for (const place of new Set(ends.map(placeOf))) others[place]++;
-        }
-        const limit = kind === "spread" ? Math.min(...others) + 1 : 1;
-        const free = (host: number) => ({
-          freeCpu: hosts[host].cores - state.reservedCpu[host],
-          freeMemory: hosts[host].memory - state.reservedMemory[host],
-          group: must ? 0 : -others[placeOf(host)],
-        });
-        const fit = ALL_HOSTS.slice(0, pinnedTo).filter(
-          (host) =>
-            isCandidate(host) && state.isOpen(host) && free(host).freeCpu >= 8 && free(host).freeMemory >= 64,
+provedTest.each(["most-free", "weighers"] as const)(
+  "the strategy %s chooses the same host among 300 as an exhaustive search",
+  (strategy) => {
+    let placed = 0;
+    fc.assert(
+      fc.property(cases, ({ kind, must, places, members, pinnedTo, sizes, steps }) => {
+        const instances = Array.from({ length: members }, (_, instance) => instance);
+        const placeOf = (host: number) => host % places;
+        const rule: Rule = {
+          ...hostRule("separate", must, instances, HOSTS),
+          ...(kind === "spread" ? { kind, maxSkew: 1 } : {}),
+          placeOfHost: Int32Array.from(ALL_HOSTS, placeOf),
+          places,
+        };
+        const pin = hostRule("pin", true, instances, HOSTS, ALL_HOSTS.slice(0, pinnedTo));
+        const hosts = ALL_HOSTS.map((host) => ({
+          cores: sizes[host % 7],
+          memory: 10 * sizes[(3 * host) % 7],
+        }));
+        const groups = [{ count: members, cpu: 8, memory: 64, reservedCpu: 8, reservedMemory: 64 }];
+        const simulation = new TinySimulation(
+          tinyModel({ hosts, groups, rules: [rule, pin], placement: { strategy } }),
         );
-        const obeying = fit.filter((host) => others[placeOf(host)] < limit);
-        const among = must || (strategy === "most-free" && obeying.length > 0) ? obeying : fit;
-        const sums =
-          strategy === "most-free" ? among.map((host) => state.freeShare(host)) : sumsOf(among.map(free));
-        return new Map(among.map((host, i) => [host, sums[i]]));
-      };
+        const placement = new Placement(simulation.context);
+        simulation.seal(instances.map((instance) => instance % HOSTS));
+        const { state } = simulation;
 
-      for (const [action, number] of steps) {
-        const instance = number % members;
-        if (action < 3) {
-          for (const host of ALL_HOSTS.filter((candidate) => placeOf(candidate) === placeOf(number)))
-            state.setHostPhase(host, action === 0 ? HOST_UP : HOST_DOWN);
-        } else if (state.targetOf[instance] >= 0) state.switchToTarget(instance);
-        else {
-          const isCandidate = (host: number) => host !== state.hostOf[instance];
-          const expected = scores(instance, isCandidate);
-          const best = Math.max(...expected.values());
-          const chosen = placement.choose(instance, DEFAULT_PLACEMENT, isCandidate);
-          expect(chosen).toBe([...expected].find(([, score]) => score === best)?.[0] ?? -1);
-          if (chosen < 0) continue;
-          state.reserveTarget(instance, chosen);
-          placed++;
+        const scores = (instance: number, isCandidate: (host: number) => boolean): Map<number, number> => {
+          const others = new Array<number>(places).fill(0);
+          for (const member of instances.filter((other) => other !== instance)) {
+            const ends = [state.hostOf[member], state.targetOf[member]].filter((host) => host >= 0);
+            for (const place of new Set(ends.map(placeOf))) others[place]++;
+          }
+          const limit = kind === "spread" ? Math.min(...others) + 1 : 1;
+          const free = (host: number) => ({
+            freeCpu: hosts[host].cores - state.reservedCpu[host],
+            freeMemory: hosts[host].memory - state.reservedMemory[host],
+            group: must ? 0 : -others[placeOf(host)],
+          });
+          const fit = ALL_HOSTS.slice(0, pinnedTo).filter(
+            (host) =>
+              isCandidate(host) &&
+              state.isOpen(host) &&
+              free(host).freeCpu >= 8 &&
+              free(host).freeMemory >= 64,
+          );
+          const obeying = fit.filter((host) => others[placeOf(host)] < limit);
+          const among = must || (strategy === "most-free" && obeying.length > 0) ? obeying : fit;
+          const sums =
+            strategy === "most-free" ? among.map((host) => state.freeShare(host)) : sumsOf(among.map(free));
+          return new Map(among.map((host, i) => [host, sums[i]]));
+        };
+
+        for (const [action, number] of steps) {
+          const instance = number % members;
+          if (action < 3) {
+            for (const host of ALL_HOSTS.filter((candidate) => placeOf(candidate) === placeOf(number)))
+              state.setHostPhase(host, action === 0 ? HOST_UP : HOST_DOWN);
+          } else if (state.targetOf[instance] >= 0) state.switchToTarget(instance);
+          else {
+            const isCandidate = (host: number) => host !== state.hostOf[instance];
+            const expected = scores(instance, isCandidate);
+            const best = Math.max(...expected.values());
+            const chosen = placement.choose(instance, DEFAULT_PLACEMENT, isCandidate);
+            expect(chosen).toBe([...expected].find(([, score]) => score === best)?.[0] ?? -1);
+            if (chosen < 0) continue;
+            state.reserveTarget(instance, chosen);
+            placed++;
+          }
         }
-      }
-    }),
-    { seed: 5, numRuns: 150 },
-  );
-  expect(placed).toBeGreaterThan(500);
-});
+      }),
+      { seed: 5, numRuns: 150 },
+    );
+    expect(placed).toBeGreaterThan(500);
+  },
+);

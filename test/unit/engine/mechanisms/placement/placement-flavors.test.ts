@@ -5,8 +5,13 @@
  */
 import { describe, expect, it } from "vitest";
 import { RUNNING } from "../../../../../src/engine/state/state.ts";
-import { DAY, TestTimeline } from "../../../../behaviour/timelines/history.ts";
-import { withDefaults, crashing, type Fragment, vsphere } from "../../../../behaviour/timelines/story.ts";
+import {
+  crashing,
+  type Fragment,
+  vsphere,
+  withDefaults,
+} from "../../../../behaviour/timelines/scenario-builders.ts";
+import { DAY, TestTimeline } from "../../../../behaviour/timelines/test-timeline.ts";
 
 const SMALL = { cpu: 4, memory: "8GB", pinned: true, hugePages: true };
 const MEDIUM = { cpu: 8, memory: "16GB", pinned: true, hugePages: true };
@@ -15,7 +20,11 @@ const GENERAL = { cpu: 4, memory: "16GB", hugePages: true };
 const COMPUTE = { cpu: 8, memory: "16GB", pinned: true };
 const MEMORY = { cpu: 4, memory: "32GB", hugePages: true };
 
-function cloud(hosts: Fragment, instances: Fragment, { policies, changes = {} }: Fragment = {}): TestTimeline {
+function cloud(
+  hosts: Fragment,
+  instances: Fragment,
+  { policies, changes = {} }: Fragment = {},
+): TestTimeline {
   return new TestTimeline({
     horizon: "39d",
     clusters: {
@@ -119,7 +128,10 @@ describe("a region with all flavors", () => {
   it("cannot restart an instance that fits no single NUMA node, even if a host as a whole has capacity", () => {
     // Three hosts with 12 cores per node each run two instances of 8 cores. When one host dies, each of the
     // four remaining nodes has 4 free cores.
-    const hosts = withDefaults({ cpu: 24, memory: "256GiB" }, { a: crashing(1, "5d", "6h"), b: { count: 2 } });
+    const hosts = withDefaults(
+      { cpu: 24, memory: "256GiB" },
+      { a: crashing(1, "5d", "6h"), b: { count: 2 } },
+    );
     const restarted = (numa: number) =>
       cloud(withDefaults({ numa }, hosts), { vm: { count: 6, ...MEDIUM } })
         .run()

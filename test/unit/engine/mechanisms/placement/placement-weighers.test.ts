@@ -1,8 +1,12 @@
 /** Tests placement by Nova's weighers, with worked examples and with random clusters against an oracle. */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { Placement, type PlacementOptions } from "../../../../../src/engine/mechanisms/placement/placement.ts";
+import {
+  Placement,
+  type PlacementOptions,
+} from "../../../../../src/engine/mechanisms/placement/placement.ts";
 import type { Rule } from "../../../../../src/model/rules.ts";
+import { provedTest } from "../../../../support/cases.ts";
 import { normalized, sumsOf } from "../../../../validation/oracles/placement.ts";
 import { hostRule, type TinyCluster, TinySimulation, tinyModel } from "../tiny-model.ts";
 
@@ -113,7 +117,7 @@ describe("against the placement oracle", () => {
     memory: fc.integer({ min: 0, max: 40 }),
   });
 
-  it("the chosen host has the highest weight in random clusters", () => {
+  provedTest("the chosen host has the highest weight in random clusters", () => {
     let decided = 0;
     fc.assert(
       fc.property(cases, ({ hosts, at, must, closed, cpu, memory }) => {

@@ -1,6 +1,9 @@
 /** Tests which hosts qualify for an instance and which one is chosen, on directly constructed states. */
 import { describe, expect, it } from "vitest";
-import { Placement, type PlacementOptions } from "../../../../../src/engine/mechanisms/placement/placement.ts";
+import {
+  Placement,
+  type PlacementOptions,
+} from "../../../../../src/engine/mechanisms/placement/placement.ts";
 import {
   HOST_BOOTING,
   HOST_DOWN,

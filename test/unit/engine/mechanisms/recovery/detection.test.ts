@@ -4,8 +4,14 @@
  */
 import { describe, expect, it } from "vitest";
 import { HOST_IN_MAINTENANCE } from "../../../../../src/engine/state/state.ts";
-import { DAY, TestTimeline } from "../../../../behaviour/timelines/history.ts";
-import { crashing, failure, type Fragment, vms, vsphere } from "../../../../behaviour/timelines/story.ts";
+import {
+  crashing,
+  type Fragment,
+  failure,
+  vms,
+  vsphere,
+} from "../../../../behaviour/timelines/scenario-builders.ts";
+import { DAY, TestTimeline } from "../../../../behaviour/timelines/test-timeline.ts";
 
 const T = 10 * DAY;
 const DECLARED = /declared/;

@@ -3,8 +3,15 @@
  * Restarts without storage are tested in test/behaviour/timelines.
  */
 import { describe, expect, it } from "vitest";
-import { DAY, TestTimeline } from "../../../../behaviour/timelines/history.ts";
-import { withDefaults, crashing, failure, type Fragment, vms, vsphere } from "../../../../behaviour/timelines/story.ts";
+import {
+  crashing,
+  type Fragment,
+  failure,
+  vms,
+  vsphere,
+  withDefaults,
+} from "../../../../behaviour/timelines/scenario-builders.ts";
+import { DAY, TestTimeline } from "../../../../behaviour/timelines/test-timeline.ts";
 
 const T = 10 * DAY;
 const STARTS = /starts|stranded/;

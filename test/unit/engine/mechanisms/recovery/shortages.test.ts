@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { HOST, OTHER, CAPACITY, Shortages } from "../../../../../src/engine/mechanisms/recovery/shortages.ts";
+import { CAPACITY, HOST, OTHER, Shortages } from "../../../../../src/engine/mechanisms/recovery/shortages.ts";
 import { TinySimulation, tinyModel } from "../tiny-model.ts";
 
 /**
@@ -30,10 +30,13 @@ test.each([
   ["all hosts are busy", [CAPACITY, HOST, HOST], HOST, true],
   ["one is yet to be found stranded", [CAPACITY, HOST, CAPACITY], CAPACITY, false],
   ["one lacked something else", [CAPACITY, OTHER, CAPACITY], CAPACITY, false],
-])("a pass over the queue ends once each kind has been tried, unless more could change (%s)", (_, before, now, ends) => {
-  const shortages = visitedAgain(before);
-  shortages.foundNone(0, now);
-  expect(shortages.isRestInVain(false)).toBe(false);
-  shortages.foundNone(2, now);
-  expect(shortages.isRestInVain(false)).toBe(ends);
-});
+])(
+  "a pass over the queue ends once each kind has been tried, unless more could change (%s)",
+  (_, before, now, ends) => {
+    const shortages = visitedAgain(before);
+    shortages.foundNone(0, now);
+    expect(shortages.isRestInVain(false)).toBe(false);
+    shortages.foundNone(2, now);
+    expect(shortages.isRestInVain(false)).toBe(ends);
+  },
+);

@@ -4,6 +4,7 @@ import { expect, test } from "vitest";
 import { dataSetsOf } from "../../../../../src/engine/mechanisms/storage/data-sets.ts";
 import { EmptiestHostIndex } from "../../../../../src/engine/mechanisms/storage/emptiest-host-index.ts";
 import { StateArrays } from "../../../../../src/kernel/arrays.ts";
+import { provedTest } from "../../../../support/cases.ts";
 import { modelFor } from "../../../../support/simulate.ts";
 
 const site = (hosts: number, racks: number, vms: number) =>
@@ -21,31 +22,37 @@ clusters:
     {},
   );
 
-test("volumes fill 600 hosts evenly to within two replicas, and each volume uses three different racks", () => {
-  const { initialHostOf, firstReplica, firstWitness, count, store } = dataSetsOf(site(600, 30, 3000));
-  const copies = new Array<number>(600).fill(0);
-  for (let set = 0; set < count; set++) {
-    const hosts = [...initialHostOf.subarray(firstReplica[set], firstReplica[set + 1])];
-    expect(new Set(hosts.map((host) => store[set].placeOfHost[host])).size).toBe(3);
-    for (const host of hosts.slice(0, firstWitness[set] - firstReplica[set])) copies[host]++;
-  }
-  expect(Math.max(...copies) - Math.min(...copies)).toBeLessThanOrEqual(2);
-});
+provedTest(
+  "volumes fill 600 hosts evenly to within two replicas, and each volume uses three different racks",
+  () => {
+    const { initialHostOf, firstReplica, firstWitness, count, store } = dataSetsOf(site(600, 30, 3000));
+    const copies = new Array<number>(600).fill(0);
+    for (let set = 0; set < count; set++) {
+      const hosts = [...initialHostOf.subarray(firstReplica[set], firstReplica[set + 1])];
+      expect(new Set(hosts.map((host) => store[set].placeOfHost[host])).size).toBe(3);
+      for (const host of hosts.slice(0, firstWitness[set] - firstReplica[set])) copies[host]++;
+    }
+    expect(Math.max(...copies) - Math.min(...copies)).toBeLessThanOrEqual(2);
+  },
+);
 
-test.each([3, 30])("the emptiest host in an unused one of %i racks is the one that an exhaustive search finds", (racks) => {
-  const model = site(90, racks, 1);
-  const [{ placeOfHost }] = dataSetsOf(model).store;
-  const bytes = fc.array(fc.constantFrom(0, 1, 2, 3, Infinity), { minLength: 90, maxLength: 90 });
-  fc.assert(
-    fc.property(bytes, fc.nat(2), (on, free) => {
-      const emptiest = new EmptiestHostIndex(model, new StateArrays());
-      for (const [host, hostBytes] of on.entries()) emptiest.update(host, hostBytes);
-      const [isFree, accepts] = [(place: number) => place % 3 === free, (host: number) => host % 4 > 0];
-      const hosts = [...on.keys()].filter(
-        (host) => isFree(placeOfHost[host]) && accepts(host) && on[host] < Infinity,
-      );
-      expect(emptiest.best(0, isFree, accepts)).toBe(hosts.sort((a, b) => on[a] - on[b] || a - b)[0] ?? -1);
-    }),
-    { seed: 1 },
-  );
-});
+test.each([3, 30])(
+  "the emptiest host in an unused one of %i racks is the one that an exhaustive search finds",
+  (racks) => {
+    const model = site(90, racks, 1);
+    const [{ placeOfHost }] = dataSetsOf(model).store;
+    const bytes = fc.array(fc.constantFrom(0, 1, 2, 3, Infinity), { minLength: 90, maxLength: 90 });
+    fc.assert(
+      fc.property(bytes, fc.nat(2), (on, free) => {
+        const emptiest = new EmptiestHostIndex(model, new StateArrays());
+        for (const [host, hostBytes] of on.entries()) emptiest.update(host, hostBytes);
+        const [isFree, accepts] = [(place: number) => place % 3 === free, (host: number) => host % 4 > 0];
+        const hosts = [...on.keys()].filter(
+          (host) => isFree(placeOfHost[host]) && accepts(host) && on[host] < Infinity,
+        );
+        expect(emptiest.best(0, isFree, accepts)).toBe(hosts.sort((a, b) => on[a] - on[b] || a - b)[0] ?? -1);
+      }),
+      { seed: 1 },
+    );
+  },
+);

@@ -6,8 +6,8 @@ import { checkVolumes } from "../../../../../src/engine/mechanisms/storage/volum
 import { Volumes } from "../../../../../src/engine/mechanisms/storage/volumes.ts";
 import { HOST_DOWN, HOST_IN_MAINTENANCE, HOST_UP } from "../../../../../src/engine/state/state.ts";
 import { fixed } from "../../../../../src/kernel/distributions.ts";
-import type { Host } from "../../../../../src/model/hosts.ts";
 import type { ReplicatedDatastore } from "../../../../../src/model/datastores.ts";
+import type { Host } from "../../../../../src/model/hosts.ts";
 import { TinySimulation, tinyModel } from "../tiny-model.ts";
 
 export interface Site {
@@ -71,7 +71,8 @@ export class VolumeSite {
     const instances = model.instances.map((instance) => ({ ...instance, name: names.next().value }));
     this.simulation = new TinySimulation({ ...model, instances, stores: [replicated] });
     const { context } = this.simulation;
-    const record = (what: string) => this.told.push(`${Math.round(this.simulation.now * 1000) / 1000} ${what}`);
+    const record = (what: string) =>
+      this.told.push(`${Math.round(this.simulation.now * 1000) / 1000} ${what}`);
     const { follows } = this.simulation;
     follows.volumeChanged = (instance) =>
       record(`${instance} ${context.state.volumeDown[instance] === 1 ? "down" : "up"}`);

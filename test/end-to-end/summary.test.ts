@@ -1,0 +1,220 @@
+/** Tests the default summaries of `run` and `compare`, on models with exact answers. */
+import { mkdirSync, readdirSync, readFileSync } from "node:fs";
+import { parseHTML } from "linkedom";
+import { expect, test } from "vitest";
+import { readRows } from "../../src/storage/read-rows.ts";
+import { INPUTS, OUTAGES } from "../../src/tables/tables.ts";
+import { provedTest } from "../support/cases.ts";
+import { useTemporaryFolder } from "../support/temporary-folder.ts";
+import { quorate, writeScenario } from "./quorate.ts";
+
+const inFolder = useTemporaryFolder();
+
+/**
+ * Per year, room outages cost 0.2 x 5 h x 11 kEUR/h, long disk failures cost 0.5 x 8 h x 1 kEUR/h, and
+ * one-second failures cost almost nothing.
+ */
+const SITE = `
+domains: {room: {count: 2, failures: {outage: {mtbf: 5y, repair: 5h}}}}
+clusters:
+  c:
+    platform: plain
+    hosts:
+      web: {count: 2, in: room-1}
+      db: {count: 1, in: room-1, failures: {disk: {mtbf: 1y, repair: {50%: 1s, rest: 8h}}}}
+services:
+  shop: {needs: 1 of web, objective: 99.9%, downtime: 10 kEUR/h}
+  books: {needs: db, downtime: 1 kEUR/h}
+variants:
+  apart: {clusters.c.hosts.web.in: room, clusters.c.cost: 4 kEUR/y}
+  golden: {clusters.c.hosts.web.in: room, clusters.c.cost: 40 kEUR/y}
+`;
+
+const FEW = ["-n", "2", "--method", "plain", "--no-report"];
+
+async function printed(command: string, text: string, ...options: string[]) {
+  writeScenario(inFolder("s.yaml"), text);
+  const { stdout, stderr } = await quorate([command, "s.yaml", "-q", ...options], inFolder());
+  expect(stderr).toBe("");
+  return stdout;
+}
+
+const unwrapped = (text: string) => text.replace(/\s+/g, " ");
+
+provedTest(
+  "run prints one screen with the years, the root causes by cost and the single points of failure",
+  async () => {
+    const text = await printed("run", SITE, "-n", "20");
+    expect(text.split("\n").length).toBeLessThan(23);
+    expect(text.split("\n").filter(({ length }) => length > 80)).toEqual([]);
+    expect(text).toMatch(/^shop +(59.\d|60(.\d)?) min.* 5.0 h +10 h +18 % +1.[78] %$/m);
+    expect(unwrapped(text)).toMatch(
+      /room outage shop, books 5.0 y 5 h 60 min 11 kEUR host disk books 2.0 y 8 h 4.0 h 4.0 kEUR/,
+    );
+    // One hour a year is 11.4 % of the error budget of 8.76 h.
+    expect(text).toMatch(/^shop meets its 99.9 % SLO on average, using 11(.4)? % of the error budget\.$/m);
+    expect(text).toContain("! room-1 is a single point of failure: it holds 2 of 2 hosts of shop.");
+    const page = unwrapped(readFileSync(inFolder("results/s-1/report.html"), "utf8"));
+    for (const phrase of ["The SLO is met", "shop, books", "11 kEUR"]) expect(page).toContain(phrase);
+  },
+);
+
+provedTest("services with an SLO come first, starting with one that misses it", async () => {
+  const services =
+    "services:\n  free: {needs: db}\n  lax: {needs: db, objective: 90%}\n  strict: {needs: db, objective: 99.99%}\n";
+  const text = await printed(
+    "run",
+    SITE.split("services:")[0] + services,
+    "-n",
+    "200",
+    "--method",
+    "plain",
+    "--no-report",
+  );
+  expect(text.match(/^(free|lax|strict)\b/gm)?.slice(0, 3)).toEqual(["strict", "lax", "free"]);
+});
+
+provedTest(
+  "an SLO that is undecided for lack of replications says so beside the verdict, and in JSON",
+  async () => {
+    const few = ["-n", "10", "--no-report"];
+    const site = SITE.replace("99.9%", "50%");
+    expect(unwrapped(await printed("run", site, ...few))).toMatch(
+      /50 %: undecided (\(.*?\) )?\(too few replications\)/,
+    );
+    expect(JSON.parse(await printed("run", site, ...few, "--json")).objectives[0].reason).toBe(
+      "The simulation has too few replications (10); use --replications 20 or more.",
+    );
+  },
+);
+
+provedTest.each(["run", "compare"])(
+  "%s shows the same warnings in the terminal, Markdown, JSON and the report",
+  async (command) => {
+    const site = SITE.replace("domains: {", "domains: {unused: {kind: rack}, ");
+    const output = (...options: string[]) =>
+      printed(command, site, "-n", "3", "--method", "plain", "-o", "out", ...options);
+    const json = JSON.parse(await output("--json"));
+    const warnings = (json.runs ?? [json]).flatMap(({ diagnostics }) => diagnostics);
+    expect(warnings.map(({ code }) => code)).toEqual(
+      expect.arrayContaining(["unused-domain", "single-point-of-failure"]),
+    );
+    const messages = [...new Set(warnings.map(({ message }) => message))];
+    const { document } = parseHTML(readFileSync(inFolder("out/report.html"), "utf8"));
+    const inReport = [...document.querySelectorAll("[aria-labelledby=warnings] p")].map(
+      (line) => line.textContent,
+    );
+    expect(inReport).toHaveLength(messages.length);
+    const markdown = (await output("--markdown", "--no-report")).replaceAll("\\", "");
+    for (const text of [inReport.join(" "), markdown, await output("--no-report")])
+      for (const message of messages) expect(unwrapped(text)).toContain(message);
+  },
+);
+
+provedTest("compare gives the change in cost, and the break-even price of a design", async () => {
+  const text = unwrapped(await printed("compare", SITE, "-n", "8", "--no-report"));
+  expect(text).toMatch(
+    /apart costs 4 kEUR more, and its break-even price \(.*?\) is (9.9\d?|10(.0)?) kEUR( \([^)]*\))?\. It pays off/,
+  );
+  expect(text).toMatch(/golden costs 40 kEUR more, and [^,]*\. It does not pay off/);
+  expect(text).toMatch(/golden 40 kEUR 45(.0)? kEUR[^+]*\+30(.0)? kEUR/);
+});
+
+provedTest(
+  "without a downtime cost, compare gives the break-even cost per hour, and --variant omits the other variants",
+  async () => {
+    const text = unwrapped(
+      await printed(
+        "compare",
+        SITE.replace(/, downtime: [^}]*/g, ""),
+        "-n",
+        "30",
+        "--no-report",
+        "--variant",
+        "golden",
+      ),
+    );
+    expect(text).toMatch(/breaks even if an hour of shop downtime costs (39.\d|40(.\d)?) kEUR/);
+    expect(text).not.toContain("apart");
+  },
+);
+
+provedTest.each([["run"], ["run", "--full"], ["compare"], ["compare", "--full"]])(
+  "%s prints no yearly rates for a scenario that is only a script (%#)",
+  async (command, ...options) => {
+    const script = `only: script\nhorizon: 30d\nscript: [{at: 3d, fail: room-1, for: 10h}]${SITE}`;
+    const text = await printed(command, script, "-n", "20", "-o", "out", ...options);
+    expect(text).toMatch(command === "run" ? /day 3 00:00 +shop +10 h/ : /^ +s +10 h/m);
+    expect(text).not.toMatch(/(a|per) year/);
+    expect(readFileSync(inFolder("out/report.html"), "utf8")).not.toMatch(/5.d.2.h/);
+  },
+);
+
+provedTest(
+  "with uncertain parameters, run suggests what to measure, and any thread count and replay use the same parameter samples",
+  async () => {
+    const site = SITE.replace("repair: 5h", "repair: {unknown: 2h..8h}");
+    const options = ["-n", "16", "--no-report", "-o"];
+    expect(await printed("run", site, ...options, "one")).toContain(
+      'Measuring "room outage repair" would narrow the CI most.',
+    );
+    await printed("run", site, ...options, "two", "-w", "2");
+    expect(
+      readFileSync(inFolder("one/metrics.arrow")).equals(readFileSync(inFolder("two/metrics.arrow"))),
+    ).toBe(true);
+    const outages = await readRows(inFolder("one/outages.arrow"), OUTAGES);
+    const [{ branch, duration_s }] = outages.filter(
+      ({ replication, service }) => replication === 7 && service === "shop",
+    );
+    const inputs = await readRows(inFolder("one/inputs.arrow"), INPUTS);
+    expect(duration_s).toBeCloseTo(3600 * inputs[3].value, 3);
+    const { stdout } = await quorate(
+      ["replay", "one", "-k", "7", "--branch", String(branch), "--json"],
+      inFolder(),
+    );
+    expect(stdout).toContain(String(duration_s));
+  },
+);
+
+provedTest("names are escaped in Markdown", async () => {
+  const text = await printed("run", SITE.replace("books:", '"<b>@all [x](y)":'), ...FEW, "--markdown");
+  expect(text).toContain("| \\<b\\>@\u200ball \\[x\\](y) |");
+});
+
+provedTest("--variant changes the result of contingency, replay, sweep and validate", async () => {
+  const site = `only: script\nscript: [{at: 3d, fail: room-1, for: 10h}]${SITE}`;
+  for (const [command, ...options] of [
+    ["contingency", "--size", "1"],
+    ["replay", "-k", "0"],
+    ["sweep", "-n", "2", "--set", "clusters.c.hosts.web.count=2,4"],
+  ]) {
+    const ofShop = (text: string) => text.slice(text.indexOf("shop")).split("results/")[0];
+    expect(ofShop(await printed(command, site, ...options, "--variant", "apart"))).not.toBe(
+      ofShop(await printed(command, site, ...options)),
+    );
+  }
+  expect((await quorate(["validate", "s.yaml"], inFolder())).stdout).toContain("room-1 is a single point");
+  expect((await quorate(["validate", "s.yaml", "--variant", "apart"], inFolder())).stdout).not.toContain(
+    "room-1 is a single point",
+  );
+});
+
+provedTest("different scenarios and variants with the same name get separate results folders", async () => {
+  mkdirSync(inFolder("other"));
+  for (const file of ["apart.yaml", "other/apart.yaml"])
+    writeScenario(inFolder(file), SITE.split("variants")[0]);
+  for (const file of ["apart.yaml", "other/apart.yaml", "./apart.yaml"])
+    await quorate(["run", file, ...FEW], inFolder());
+  await printed("run", SITE, ...FEW, "--variant", "apart");
+  expect(readdirSync(inFolder("results"))).toEqual(["apart-1", "apart-1.2", "apart-1.3"]);
+});
+
+test("validate prints at most ten errors and quotes only the invalid values", async () => {
+  const groups = Array.from({ length: 30 }, (_, i) => `h${i}: {count: 1, memory: 16Gi}`);
+  writeScenario(inFolder("s.yaml"), `clusters: {c: {platform: plain, hosts: {${groups}}}}`);
+  const lines = (await quorate(["validate", "s.yaml"], inFolder())).stderr.trimEnd().split("\n");
+  expect(lines).toHaveLength(31);
+  expect(lines[0]).toContain("did you mean 16GiB");
+  expect(lines.slice(28, 30)).toEqual(["    1 | memory: 16Gi", "      |         ^"]);
+  expect(lines[30]).toBe("... and 20 more");
+});

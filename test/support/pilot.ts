@@ -1,0 +1,38 @@
+/** Runs the pilot replications of rare-event sampling in this process, to obtain a model's branch plan. */
+
+import type { BranchPlan } from "../../src/engine/rare-events/branch-plan.ts";
+import { BranchingSimulation } from "../../src/engine/rare-events/branching-simulation.ts";
+import { PilotPlanner } from "../../src/engine/rare-events/pilot-planner.ts";
+import type { SimulationOptions } from "../../src/engine/simulation.ts";
+import type { Model } from "../../src/model/model.ts";
+
+/**
+ * The number of the first pilot replication. It is high so that the pilot shares no random streams with the
+ * main run.
+ */
+const FIRST_PILOT_REPLICATION = 1_000_000;
+
+export interface PilotOutcome {
+  readonly simulation: BranchingSimulation;
+  readonly plan: BranchPlan;
+  /** The number of events in the longest pilot replication. */
+  readonly mostEvents: number;
+}
+
+export function runPilotInProcess(model: Model, seed: string, options: SimulationOptions = {}): PilotOutcome {
+  const simulation = new BranchingSimulation(model, options);
+  const pilot = new PilotPlanner(model);
+  let next = FIRST_PILOT_REPLICATION;
+  let mostEvents = 0;
+  while (pilot.roundsLeft.length > 0) {
+    const round = Array.from({ length: pilot.roundsLeft[0] }, () => {
+      simulation.run(seed, next++, pilot.plan);
+      const statistics = simulation.takePilotStatistics();
+      mostEvents = Math.max(mostEvents, statistics.events);
+      return statistics;
+    });
+    pilot.add(round);
+  }
+  simulation.take();
+  return { simulation, plan: pilot.plan, mostEvents };
+}

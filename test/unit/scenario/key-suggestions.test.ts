@@ -1,0 +1,275 @@
+/**
+ * An error message never suggests something invalid: the line that it proposes is accepted at the place where
+ * it belongs.
+ */
+import { describe, expect, test } from "vitest";
+import { parse } from "yaml";
+import { compile, parseScenario } from "../../../src/scenario/index.ts";
+import { isMap, type KeyPath, pathText, type RawMap, valueAt } from "../../../src/scenario/paths.ts";
+import { ConfigNode, type Diagnostic, ReadContext } from "../../../src/scenario/schema/config-node.ts";
+import { EXAMPLE_LINES, exampleOf, KEY_SYNONYMS } from "../../../src/scenario/schema/key-suggestions.ts";
+import { KINDS } from "../../../src/scenario/schema/kinds.ts";
+import { managementDefaults } from "../../../src/scenario/schema/management.ts";
+import { scenario } from "../../../src/scenario/schema/scenario.ts";
+import { shortText, type Type } from "../../../src/scenario/schema/type.ts";
+import { cases, provedTest } from "../../support/cases.ts";
+
+const BASE = parse(`
+people: {engineers: {count: 1}}
+domains: {rack: {count: 2, failures: {outage: {mtbf: 5y}}}}
+clusters:
+  prod:
+    platform: proxmox
+    storage: {ceph: {copies: 3}}
+    recovery: {people: {takes: 2h}}
+    overcommit: {cpu: 4}
+    hosts: {host: {count: 2, reserved: {cpu: 1}, failures: {crash: {mtbf: 1y, repair: 1h}}}}
+    instances: {web: {count: 2, spread: {over: host}}}
+services: {web: {needs: web}}
+changes: {patches: {to: prod, every: 30d}}
+script: [{at: 1h, fail: rack-1}]
+`) as RawMap;
+
+function diagnosticsOf(tree: RawMap): Diagnostic[] {
+  const reading = new ReadContext();
+  new ConfigNode(reading, [], tree, managementDefaults(tree)).read(scenario);
+  return reading.diagnostics;
+}
+
+/**
+ * Merges `over` into `under` in place. Maps are merged recursively, and any other value replaces the existing
+ * one.
+ */
+function mergeInto(under: RawMap, over: RawMap): void {
+  for (const [key, value] of Object.entries(over)) {
+    if (isMap(under[key]) && isMap(value)) mergeInto(under[key], value);
+    else under[key] = value;
+  }
+}
+
+const isBelow = (path: KeyPath, above: KeyPath) => above.every((key, i) => String(path[i]) === String(key));
+
+/**
+ * Returns the line that the error for an unknown `key` at the path `at` suggests, or undefined if it suggests
+ * none. Fails the test if the suggested line is itself rejected.
+ */
+function checkSuggestion(at: KeyPath, key: string, value: unknown): string | undefined {
+  const tree = structuredClone(BASE);
+  const place = valueAt(tree, at) as RawMap;
+  if (Object.hasOwn(place, key)) return undefined;
+  place[key] = value;
+  const diagnostic = diagnosticsOf(tree).find(
+    ({ path, atKey }) => atKey && pathText(path) === pathText([...at, key]),
+  );
+  const [, line, atTopLevel] = /write `(.*?)`( at the top level)?/.exec(diagnostic?.message ?? "") ?? [];
+  // Keys of 0.1.0 are skipped, because `quorate convert` handles them more completely.
+  if (diagnostic === undefined || line === undefined || diagnostic.isOld) return undefined;
+  delete place[key];
+  const suggestion = parse(line) as RawMap;
+  expect(suggestion, "what was written is proposed").not.toEqual({ [key]: value });
+  const target = atTopLevel === undefined ? at : [];
+  mergeInto(valueAt(tree, target) as RawMap, suggestion);
+  // Conflicts between mutually exclusive keys are ignored, because the user would remove the other key.
+  const refused = diagnosticsOf(tree).filter(
+    ({ path, message }) =>
+      Object.keys(suggestion).some((word) => isBelow(path, [...target, word])) &&
+      !message.startsWith("only one of"),
+  );
+  const shown = `${[...at, key].join(".")}: ${shortText(value)} -> ${line}`;
+  expect(
+    refused.map(({ path, message }) => `${path.join(".")}: ${message}`),
+    shown,
+  ).toEqual([]);
+  return line;
+}
+
+/** The keys of maps whose entries have user-chosen names, so that no key inside them is unknown. */
+const BY_NAME = [
+  "people",
+  "domains",
+  "clusters",
+  "hosts",
+  "instances",
+  "failures",
+  "services",
+  "changes",
+  "storage",
+  "recovery",
+];
+
+/** Returns the path of every map in `value` whose keys are keywords rather than user-chosen names. */
+function placesIn(value: unknown, path: KeyPath = []): KeyPath[] {
+  if (Array.isArray(value)) return value.flatMap((child, i) => placesIn(child, [...path, i]));
+  if (!isMap(value)) return [];
+  const isByName = BY_NAME.includes(String(path.at(-1))) && !BY_NAME.includes(String(path.at(-2)));
+  const inner = Object.entries(value).flatMap(([key, child]) => placesIn(child, [...path, key]));
+  return isByName ? inner : [path, ...inner];
+}
+
+const PLACES = placesIn(BASE);
+
+const WORDS = [
+  ...new Set([...Object.entries(KEY_SYNONYMS), ...Object.values(EXAMPLE_LINES)].flat(2)),
+  ...Object.keys(KINDS),
+];
+const VALUES = [5, "2y", "10%", "rack-1", { count: 3 }, { every: "2y", for: "1h" }, ["rack-1"]];
+
+/** Every combination of a word that users may try as a key with a sample value. */
+const WRITTEN = VALUES.flatMap((_, n) =>
+  WORDS.map((word, i) => [word, VALUES[(i + n) % VALUES.length]] as const),
+);
+
+provedTest.each(PLACES.map((place, i) => [place.join(".") || "the top", place, i] as const))(
+  "the lines suggested for unknown keys at %s are valid",
+  (_, place, first) => {
+    // Each place checks a different subset of the combinations.
+    const stride = Math.ceil(WRITTEN.length / cases(60));
+    const lines = WRITTEN.filter((_, i) => i % stride === first % stride).map(([word, value]) =>
+      checkSuggestion(place, word, value),
+    );
+    expect(lines.filter((line) => line !== undefined).length).toBeGreaterThan(0);
+  },
+);
+
+test("the example value of every key is valid at that key", () => {
+  const tree = structuredClone(BASE);
+  const root = new ConfigNode(new ReadContext(), [], tree, managementDefaults(tree));
+  const check = (type: Type<unknown>, at: ConfigNode) => {
+    for (const [key, { type: inner }] of Object.entries(type.settings ?? {})) {
+      const example = exampleOf(inner);
+      if (example === undefined) continue;
+      expect(at.at(key).accepts(inner, parse(example)), `${[...at.path, key].join(".")}: ${example}`).toBe(
+        true,
+      );
+      check(inner, at.at(key));
+    }
+    if (type.each !== undefined)
+      check(type.each, at.at(Object.keys(isMap(at.written) ? at.written : {})[0] ?? "thing"));
+  };
+  check(scenario, root);
+});
+
+describe("the exact replacement line is suggested", () => {
+  test.each([
+    [[], "rooms", { "room-a": {}, "room-b": {} }, "domains: {room-a: {}, room-b: {}}"],
+    [[], "hosts", 5, "clusters: {prod: {hosts: {esx: 5}}}"],
+    [[], "replay", "last-year.csv", "script: last-year.csv"],
+    [["clusters", "prod"], "racks", 5, "domains: {rack: 5}"],
+    [["clusters", "prod"], "zones", ["a", "b"], "domains: {a: {kind: zone}, b: {kind: zone}}"],
+    [["clusters", "prod", "storage", "ceph"], "size", 2, "copies: 2"],
+    [
+      ["domains", "rack"],
+      "fails",
+      { every: "15 years", for: "12 hours" },
+      "failures: {outage: {mtbf: 15 years, repair: 12 hours}}",
+    ],
+    [["domains", "rack", "failures", "outage"], "every", "2y", "mtbf: 2y"],
+    [["domains", "rack", "failures", "outage"], "rate", "8% per year", "afr: 8% per year"],
+    [["clusters", "prod", "instances", "web"], "rack", [2, 2, 1], "spread: rack"],
+    [["clusters", "prod", "hosts", "host"], "domain", "rack-1", "in: rack-1"],
+  ] as [KeyPath, string, unknown, string][])("at %j for %s: %j", (at, key, value, line) => {
+    expect(checkSuggestion(at, key, value)).toBe(line);
+  });
+});
+
+describe("advice that takes more than one line leads to a valid scenario", () => {
+  const errorOf = (text: string) => {
+    try {
+      compile(parseScenario(text, "s.yaml"));
+      return "";
+    } catch (error) {
+      return (error as Error).message;
+    }
+  };
+  const offices = "domains: {office: {count: 3}, small-site: {}}\n";
+  const edge = "platform: proxmox, hosts: {pve: 2}";
+
+  test("for a cluster in each office", () => {
+    const [, first, second] =
+      /entry for each: (.*), then (.*})$/m.exec(
+        errorOf(`${offices}clusters: {edge: {per: office, ${edge}}}`),
+      ) ?? [];
+    const model = compile(parseScenario(`${offices}clusters:\n  ${first}\n  ${second}\n`, "s.yaml"));
+    const places = model.hosts.map(({ requirements }) => model.domains[requirements[0].domains[0]].name);
+    expect(places).toEqual(["office-1", "office-1", "office-2", "office-2"]);
+  });
+
+  test("for a third quorum member", () => {
+    const [, domains, quorum] =
+      /`(domains: .*?)`.*`(quorum: .*?)`/.exec(errorOf(`clusters: {edge: {witness: cloud, ${edge}}}`)) ?? [];
+    expect(
+      errorOf(`${domains}\nclusters: {edge: {${edge}}}\nservices: {management-plane: {${quorum}}}`),
+    ).toBe("");
+    expect(
+      errorOf(
+        `${offices}clusters: {edge: {${edge}}}\nservices: {s: {quorum: {corosync: pve, witness: small-site}}}`,
+      ),
+    ).toMatch(/list all members together/);
+  });
+
+  test("for a platform's option that is written outside its choice", () => {
+    const site = (platform: string, more: string) =>
+      `${offices}clusters: {edge: {platform: ${platform}, hosts: {esx: 4}, ${more}}}`;
+    const expectSuggestion = (platform: string, line: string, more: string) => {
+      expect(errorOf(site(platform, more))).toContain(`write \`${line}\``);
+      expect(errorOf(site(platform, line))).toBe("");
+    };
+    expectSuggestion("openstack", "recovery: masakari", "masakari: true");
+    expectSuggestion("vsphere", "rebalancing: {drs: {threshold: 2}}", "drs: {threshold: 2}");
+    expectSuggestion(
+      "vsphere",
+      "storage: {vsan: {witness: small-site}}",
+      "storage: vsan, witness: small-site",
+    );
+  });
+
+  test("for a network partition between two sites", () => {
+    const cluster = `clusters: {edge: {${edge}, hosts: {pve: {count: 2, in: site}}}}`.replace(
+      " hosts: {pve: 2},",
+      "",
+    );
+    const message = errorOf(`domains: {site: 2, link: {between: [site-1, site-2]}}\n${cluster}`);
+    const [, script] = /`(script: .*?)`/.exec(message) ?? [];
+    expect(errorOf(`domains: {site: 2}\n${cluster}\n${script}`)).toBe("");
+  });
+
+  test("for a host that depends only on a battery", () => {
+    const power = (needs: string) =>
+      errorOf(
+        `domains: {mains: {}, ups: {needs: mains}}\nclusters: {edge: {platform: proxmox, hosts: {pve: {needs: ${needs}}}}}`,
+      );
+    const [, both] = /that it backs up: (.*)$/m.exec(power("ups")) ?? [];
+    expect(both).toBe("1 of mains + ups");
+    expect(power(both)).toBe("");
+  });
+
+  test("for an array with two controllers", () => {
+    const message = errorOf(
+      `domains: {array: {controllers: 2}}\nclusters: {edge: {storage: array, ${edge}}}`,
+    );
+    const [, domains, needs] = /`domains: {(.*?)}`.*`(needs: .*?)`/.exec(message) ?? [];
+    expect(
+      errorOf(`domains: {${domains}, array: {${needs}}}\nclusters: {edge: {storage: array, ${edge}}}`),
+    ).toBe("");
+  });
+
+  test("for a synonym of a domain kind", () => {
+    const zones = (word: string) =>
+      `domains: {az1: {}, az2: {}}\nclusters: {c: {platform: plain, hosts: {n: {per: ${word}}}}}`;
+    expect(errorOf(zones("az"))).toMatch(/no domain "az"; did you mean "zone"/);
+    expect(errorOf(zones("zone"))).toBe("");
+  });
+
+  test("and never suggests an undefined name", () => {
+    const power = (value: string) =>
+      errorOf(`domains: {rack: {power: ${value}}, feed: {}}\nclusters: {edge: {${edge}}}`);
+    expect(power("feed")).toMatch(/write `needs: feed`/);
+    expect(power("2 feeds")).toMatch(/the key for this is `needs`/);
+  });
+
+  test("for instances that are declared per host", () => {
+    const message = errorOf(`clusters: {edge: {${edge}, instances: {vm: {per: host}}}}`);
+    const [, line] = /write (count: 2, apart: host)/.exec(message) ?? [];
+    expect(errorOf(`clusters: {edge: {${edge}, instances: {vm: {${line}}}}}`)).toBe("");
+  });
+});

@@ -1,0 +1,140 @@
+/** Checks that optimizations do not change results, by running scenarios with and without each fast path. */
+import fc from "fast-check";
+import { afterEach, expect, test, vi } from "vitest";
+import { MULTI_CAUSE } from "../../../src/engine/attribution/members.ts";
+import { SoleCauses } from "../../../src/engine/attribution/sole-causes.ts";
+import { Demand } from "../../../src/engine/mechanisms/demand/demand.ts";
+import { OTHER, Shortages } from "../../../src/engine/mechanisms/recovery/shortages.ts";
+import { FreeCapacity } from "../../../src/engine/state/free-capacity.ts";
+import { compile, loadScenario } from "../../../src/scenario/index.ts";
+import { withFailures } from "../../regression/stored-answers/result-digest.ts";
+import { cases, provedTest } from "../../support/cases.ts";
+import { rowsOf, simulate } from "../../support/simulate.ts";
+import { type Site, simulationOf, withAllCauses } from "./scenarios.ts";
+
+afterEach(() => {
+  vi.restoreAllMocks();
+});
+
+const disableEquivalenceClasses = () =>
+  vi.spyOn(SoleCauses.prototype, "kinOf").mockImplementation((part) => ~part);
+
+/**
+ * Makes the engine retry every waiting instance each time. Returns a function that reports how often the fast
+ * path would have been taken.
+ */
+function disableRetrySkipping(): () => number {
+  const { isRestInVain } = Shortages.prototype;
+  let fastPathUses = 0;
+  vi.spyOn(Shortages.prototype, "knownOf").mockReturnValue(OTHER);
+  vi.spyOn(Shortages.prototype, "isRestInVain").mockImplementation(function (this: Shortages, areBusy) {
+    if (isRestInVain.call(this, areBusy)) fastPathUses++;
+    return false;
+  });
+  return () => fastPathUses;
+}
+
+function attributionRows(site: Site) {
+  const simulation = simulationOf(site);
+  if (simulation === undefined) return undefined;
+  simulation.run("test", 0);
+  const { outages, chains, parts } = rowsOf(simulation);
+  return { outages, chains, parts };
+}
+
+provedTest("the sole-cause fast path attributes outages exactly as walking the whole fault tree does", () => {
+  let outages = 0;
+  fc.assert(
+    fc.property(withAllCauses, (site) => {
+      vi.restoreAllMocks();
+      const quick = attributionRows(site);
+      vi.spyOn(SoleCauses.prototype, "of").mockReturnValue(MULTI_CAUSE);
+      disableEquivalenceClasses();
+      expect(quick).toEqual(attributionRows(site));
+      outages += quick?.outages.outage.length ?? 0;
+    }),
+    { seed: 20261225, numRuns: cases(8) },
+  );
+  expect(outages).toBeGreaterThan(50);
+});
+
+provedTest("skipping a cluster's quiet hours gives the same results as evaluating every hour", () => {
+  const model = withFailures(compile(loadScenario("scenarios/opencenter-vsphere.yaml")), 10);
+  const quick = simulate(model, cases(1));
+  vi.spyOn(Demand.prototype, "rest").mockReturnValue();
+  const slow = simulate(model, cases(1));
+  expect(quick.activity.events[0]).toBeLessThan(0.7 * slow.activity.events[0]);
+  expect(quick.migrations).toEqual(slow.migrations);
+  expect({ ...quick.activity, events: 0 }).toEqual({ ...slow.activity, events: 0 });
+});
+
+test("guests are reset exactly as if every waiting guest were retried each time", () => {
+  const model = {
+    ...withFailures(compile(loadScenario("scenarios/opencenter-vsphere.yaml")), 300),
+    horizon: 5e6,
+  };
+  const quick = simulate(model, cases(1));
+  const fastPathUses = disableRetrySkipping();
+  expect(quick).toEqual(simulate(model, cases(1)));
+  expect(fastPathUses()).toBeGreaterThan(20);
+});
+
+provedTest.each([
+  ["vsphere", "array"],
+  ["openstack", "ceph"],
+  ["kubevirt", "longhorn"],
+])(
+  "on %s, many instances that lack capacity or volumes are restarted and attributed as if each were handled separately",
+  (platform, storage) => {
+    const scenario = `
+horizon: 20d
+domains:
+  zone: {count: 3, failures: {outage: {mtbf: 3d, repair: 1h..9h}}}
+  ${storage === "array" ? "array: {failures: {outage: {mtbf: 2d, repair: 5m..2h}}}" : ""}
+clusters:
+  prod:
+    platform: ${platform}
+    management: none
+    storage: ${storage}
+    hosts: {host: {count: 6, cpu: 64, memory: 150GB, in: zone}}
+    instances:
+      small: {count: 40, cpu: 1, memory: 4GB}
+      large: {count: 12, cpu: 2, memory: 24GB}
+      even: {count: 9, cpu: 1, memory: 4GB, spread: {over: zone, strict: true}}
+services:
+  work: {needs: [90% of small, 80% of large, 7 of even]}
+`;
+    const quick = simulate(scenario, cases(1));
+    const fastPathUses = disableRetrySkipping();
+    disableEquivalenceClasses();
+    expect(quick).toEqual(simulate(scenario, cases(1)));
+    expect(fastPathUses()).toBeGreaterThan(0);
+    expect(quick.outages.outage.length).toBeGreaterThan(5);
+  },
+);
+
+provedTest.each(["drs", "deviation", "overload", "low-utilization"] as const)(
+  "the strategy %s makes the same moves whether it searches only the hosts that rules allow or all hosts",
+  (strategy) => {
+    const scenario = `
+horizon: 2d
+domains: {rack: {count: 20}}
+clusters:
+  prod:
+    platform: vsphere
+    management: none
+    hosts: {host: {count: 100, cpu: 16, memory: 128GB, in: rack}}
+    instances:
+      even: {count: 400, cpu: 4, memory: 16GB, reserved: {cpu: 2}, demand: 40%..90%, spread: {over: rack, strict: true}}
+services:
+  work: {needs: 90% of even}
+script:
+  - {at: 1h, fail: host-1, for: 2h}
+`;
+    const options = { policies: { rebalancing: { strategy, deviation: "3%", above: "60%", below: "30%" } } };
+    const quick = simulate(scenario, 1, options);
+    vi.spyOn(FreeCapacity.prototype, "confining").mockReturnValue(undefined);
+    expect(quick).toEqual(simulate(scenario, 1, options));
+    expect(quick.activity.rebalancing_moves[0]).toBeGreaterThan(0);
+  },
+);

@@ -1,0 +1,67 @@
+/** Checks that a branch that is replayed alone has the same outages as in the full replication. */
+import { readFileSync } from "node:fs";
+import { expect, test } from "vitest";
+import { beginBranchReplay } from "../../../src/engine/rare-events/branch-path.ts";
+import { BranchingSimulation } from "../../../src/engine/rare-events/branching-simulation.ts";
+import { rowsOf } from "../../../src/metrics/accumulators/columns.ts";
+import { tuneBranches } from "../../../src/runner/pool/branches.ts";
+import { compile, parseScenario } from "../../../src/scenario/index.ts";
+import type { ColumnBatch } from "../../../src/tables/table.ts";
+import { OUTAGES } from "../../../src/tables/tables.ts";
+import { cases } from "../../support/cases.ts";
+import { LocalRunner } from "../../support/simulator.ts";
+
+/**
+ * The columns that differ in a replay. Outages and incidents are numbered differently, and an outage of a
+ * single branch has weight 1.
+ */
+const IGNORED_COLUMNS = ["outage", "incident", "weight"];
+
+/**
+ * Returns the outage rows of each branch as text, except for outages that are censored before the horizon.
+ */
+function outagesByBranch(batches: readonly ColumnBatch[], horizon: number): Map<number, string[]> {
+  const { rows, columns } = rowsOf(batches, OUTAGES);
+  const byBranch = new Map<number, string[]>();
+  for (let row = 0; row < rows; row++) {
+    const end = columns.start_s[row] + columns.duration_s[row];
+    if (columns.censored[row] === 1 && end < horizon - 1) continue;
+    const values = Object.entries(columns).flatMap(([name, column]) =>
+      IGNORED_COLUMNS.includes(name) ? [] : `${name} ${column[row]}`,
+    );
+    const branch = columns.branch[row];
+    byBranch.set(branch, [...(byBranch.get(branch) ?? []), values.join(", ")]);
+  }
+  return byBranch;
+}
+
+/** The approximate number of branches to replay. */
+const REPLAYED_BRANCHES = 12;
+
+test.each([["common-cause-beta", 2] as const, ["harvester-two-nodes", 1] as const].slice(0, cases(1)))(
+  "replayed branches of %s have the same outages, including branches at depth %i",
+  async (name, depth) => {
+    const file = `scenarios/${name}.yaml`;
+    const model = compile(parseScenario(readFileSync(file, "utf8"), file));
+    const simulation = new BranchingSimulation(model);
+    const learned = await tuneBranches(new LocalRunner(() => simulation), model, "1");
+    const plan = learned?.plan ?? expect.unreachable();
+    simulation.run("1", 3, plan);
+    const outages = outagesByBranch(simulation.take(), model.horizon);
+    let deepest = 0;
+    const branches = [...outages].filter(([number]) => number >= 0);
+    const stride = Math.floor(branches.length / REPLAYED_BRANCHES);
+    for (const [branch, expected] of branches.filter((_, i) => i % stride === 0)) {
+      const branchPath = simulation.findBranchPath(branch, "1", 3, plan);
+      if (branchPath === undefined) throw new Error(`no way into branch ${branch}`);
+      deepest = Math.max(deepest, branchPath.branchPoints.length);
+      const alone = beginBranchReplay(model, "1", 3, branchPath, {});
+      alone.end(alone.advance(branchPath.end));
+      // An outage that is still in progress when a further failure occurs belongs to other branches, so it is
+      // not compared.
+      expect(outagesByBranch(alone.take(), model.horizon).get(branch)).toEqual(expected);
+    }
+    expect(deepest).toBeGreaterThanOrEqual(depth);
+    expect(simulation.findBranchPath(1_000_000, "1", 3, plan)).toBeUndefined();
+  },
+);
