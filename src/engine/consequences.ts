@@ -7,7 +7,7 @@
 import type { Effect, Slowness } from "../model/effects.ts";
 import type { Mechanisms } from "./mechanisms/all.ts";
 import type { Context } from "./mechanisms/context.ts";
-import type { Events } from "./mechanisms/events.ts";
+import type { EventHandlers } from "./mechanisms/dispatcher.ts";
 import { HOST_UP, OFF } from "./state/state.ts";
 
 /** Returns the listener that forwards each event to the mechanisms that must react to it. */
@@ -48,7 +48,7 @@ export function consequences(
     services,
     nesting,
   }: Mechanisms,
-): Partial<Events> {
+): EventHandlers {
   /** Applies the effect of a failure of the host itself, or of the outer instance that backs it. */
   function hostFailed(host: number, effect: Effect, slow?: Slowness): void {
     if (effect === "down") hosts.fault(host);

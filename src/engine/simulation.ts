@@ -18,7 +18,8 @@ import { Conditions } from "./attribution/conditions.ts";
 import { consequences } from "./consequences.ts";
 import { createMechanisms, type Mechanisms } from "./mechanisms/all.ts";
 import type { Context } from "./mechanisms/context.ts";
-import { connect, Events } from "./mechanisms/events.ts";
+import { connect, type EventHandlers, type Subscriber } from "./mechanisms/dispatcher.ts";
+import { Events } from "./mechanisms/events.ts";
 import { placeAll } from "./mechanisms/placement/initial-placement.ts";
 import { checkVolumes } from "./mechanisms/storage/volume-invariants.ts";
 import { type ObservedSnapshot, Observers } from "./observers/observers.ts";
@@ -49,7 +50,7 @@ export interface SimulationOptions {
  * act (`afterEvent`) and stop `advance` (`isStopped`).
  */
 export interface Extension {
-  readonly listeners: readonly Partial<Events>[];
+  readonly listeners: readonly Subscriber[];
   readonly afterEvent?: () => void;
   readonly isStopped?: () => boolean;
 }
@@ -109,8 +110,8 @@ export class Simulation {
    * Attaches the listeners in their fixed order: incident numbering, the observers, `others`, and finally the
    * consequences.
    */
-  private connect(others: readonly Partial<Events>[]): void {
-    const incidentNumbering: Partial<Events> = {
+  private connect(others: readonly Subscriber[]): void {
+    const incidentNumbering: EventHandlers = {
       incidentOpened: () => {
         this.engine.queue.incident = this.incidents[0]++;
       },

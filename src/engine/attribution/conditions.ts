@@ -5,7 +5,8 @@
 import { NONE } from "../../kernel/none.ts";
 import { CONDITIONS, type Condition, type Moment, type MomentChanges } from "../../model/moment.ts";
 import type { Context } from "../mechanisms/context.ts";
-import type { EventName, Events } from "../mechanisms/events.ts";
+import type { EventHandlers } from "../mechanisms/dispatcher.ts";
+import type { EventName } from "../mechanisms/events.ts";
 import { HOST_UP, LOST, OFF, STARTING } from "../state/state.ts";
 import { DETECTION, OPERATOR, RESTART } from "./phases.ts";
 import type { Reasons } from "./reasons.ts";
@@ -40,7 +41,7 @@ const INSTANCE_EVENTS = [
 ] satisfies EventName[];
 
 export class Conditions {
-  readonly listener: Partial<Events>;
+  readonly listener: EventHandlers;
   private readonly context: Context;
   private readonly reasons: Reasons;
   /** The condition and host of each component as last recorded, against which changes are detected. */

@@ -2,7 +2,7 @@
 
 import { engineCause } from "../../model/parts.ts";
 import type { Context } from "../mechanisms/context.ts";
-import type { Events } from "../mechanisms/events.ts";
+import { Listener } from "../mechanisms/dispatcher.ts";
 import { HOST_IN_MAINTENANCE } from "../state/state.ts";
 
 /**
@@ -23,7 +23,7 @@ export interface DownTime {
  * Collects the down periods of all components. It supports only plain Monte Carlo replications, not
  * importance-sampling branches or snapshots.
  */
-export class DownTimes implements Partial<Events> {
+export class DownTimes extends Listener {
   private readonly context: Context;
   private readonly withPlanned: boolean;
   private readonly plannedCauses: ReadonlySet<number | undefined>;
@@ -36,6 +36,7 @@ export class DownTimes implements Partial<Events> {
    * service that is down because of planned work always counts.
    */
   constructor(context: Context, withPlanned: boolean) {
+    super();
     this.context = context;
     this.withPlanned = withPlanned;
     const { model } = context;
@@ -48,11 +49,11 @@ export class DownTimes implements Partial<Events> {
     ]);
   }
 
-  incidentOpened(cause: number): void {
+  override incidentOpened(cause: number): void {
     this.causes[this.context.engine.queue.incident] = cause;
   }
 
-  partChanged(part: number, up: boolean): void {
+  override partChanged(part: number, up: boolean): void {
     const open = this.open.get(part);
     if (!up) {
       if (this.withPlanned || !this.isPlanned(part)) this.begin(part);
@@ -63,7 +64,7 @@ export class DownTimes implements Partial<Events> {
   }
 
   /** Starts a down period for a host that fails to return from planned work. */
-  hostStaysDown(host: number): void {
+  override hostStaysDown(host: number): void {
     this.begin(host);
   }
 

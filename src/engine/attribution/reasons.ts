@@ -13,7 +13,7 @@ import { flatten, type Lists } from "../../model/lists.ts";
 import type { Model } from "../../model/model.ts";
 import type { Parts } from "../../model/parts.ts";
 import type { Context } from "../mechanisms/context.ts";
-import type { Events } from "../mechanisms/events.ts";
+import { Listener } from "../mechanisms/dispatcher.ts";
 import { DirtyParts } from "../observers/dirty-parts.ts";
 import { type ClusterState, LOST, OFF, RUNNING } from "../state/state.ts";
 import {
@@ -58,7 +58,7 @@ export interface VolumeHolders {
   visitHolders(instance: number, visit: (part: number) => void): void;
 }
 
-export class Reasons implements Partial<Events> {
+export class Reasons extends Listener {
   /** Holds 1 for each component that is available. */
   readonly up: Uint8Array;
   /** The incident that was current when each component last became unavailable. */
@@ -138,6 +138,7 @@ export class Reasons implements Partial<Events> {
   private readonly parts: Parts;
 
   constructor(context: Context, holders: VolumeHolders) {
+    super();
     const { model, engine, state, parts } = context;
     this.holders = holders;
     this.model = model;
@@ -188,24 +189,24 @@ export class Reasons implements Partial<Events> {
     this.stalledIn = arrays.int32(model.clusters.length);
   }
 
-  processFailed(process: number): void {
+  override processFailed(process: number): void {
     this.processIncident[process] = this.engine.queue.incident;
     this.setProcessPhase(process, this.firstPhase[process]);
   }
 
-  faultHidden(process: number): void {
+  override faultHidden(process: number): void {
     this.setProcessPhase(process, DETECTION);
   }
 
-  faultNoticed(process: number): void {
+  override faultNoticed(process: number): void {
     this.setProcessPhase(process, REPAIR);
   }
 
-  repairAwaited(process: number): void {
+  override repairAwaited(process: number): void {
     this.setProcessPhase(process, OPERATOR);
   }
 
-  repairBegan(process: number): void {
+  override repairBegan(process: number): void {
     this.setProcessPhase(process, REPAIR);
   }
 
@@ -228,7 +229,7 @@ export class Reasons implements Partial<Events> {
     return farthest === NONE ? otherwise : farthest;
   }
 
-  processRepaired(process: number): void {
+  override processRepaired(process: number): void {
     this.processIncident[process] = NONE;
     const part = this.ownerOf[process];
     this.markChanged(part);
@@ -238,7 +239,7 @@ export class Reasons implements Partial<Events> {
       this.instanceHost[instance] = this.state.hostOf[instance];
   }
 
-  partChanged(part: number, up: boolean): void {
+  override partChanged(part: number, up: boolean): void {
     const { firstInstance, firstService } = this.parts;
     if (part < firstInstance) this.setHost(part, up ? 1 : 0, this.stalled[part]);
     else if (part >= firstService && this.isManagement[part - firstService] === 1) this.changes.addAll();
@@ -250,64 +251,64 @@ export class Reasons implements Partial<Events> {
     if (instance >= 0 && part < this.parts.firstDomain) this.captureInstanceState(instance);
   }
 
-  hostLost(host: number): void {
+  override hostLost(host: number): void {
     this.hostPhase[host] = REPAIR;
     this.markHostChanged(host);
     this.downIncident[host] = this.engine.queue.incident;
   }
 
-  hostBooting(host: number): void {
+  override hostBooting(host: number): void {
     this.hostPhase[host] = BOOT;
     this.markHostChanged(host);
     this.downIncident[host] = this.engine.queue.incident;
   }
 
-  hostStaysDown(host: number): void {
+  override hostStaysDown(host: number): void {
     this.hostPhase[host] = REPAIR;
     this.markHostChanged(host);
   }
 
-  requirementEffectChanged(part: number, position: number, isFelt: boolean): void {
+  override requirementEffectChanged(part: number, position: number, isFelt: boolean): void {
     this.shortfalls.setInEffect(part, position, isFelt);
     this.markChanged(part);
   }
 
-  hostTakenOut(host: number): void {
+  override hostTakenOut(host: number): void {
     this.hostPhase[host] = MAINTENANCE;
     this.markHostChanged(host);
     this.downIncident[host] = this.engine.queue.incident;
   }
 
-  hostReturned(host: number): void {
+  override hostReturned(host: number): void {
     this.hostPhase[host] = NO_PHASE;
     this.markHostChanged(host);
   }
 
-  effectBegan(host: number, effect: Effect): void {
+  override effectBegan(host: number, effect: Effect): void {
     if (effect === "stall") this.setHost(host, this.up[host], 1);
   }
 
-  effectEnded(host: number, effect: Effect): void {
+  override effectEnded(host: number, effect: Effect): void {
     if (effect === "stall") this.setHost(host, this.up[host], 0);
   }
 
-  instanceLost(instance: number): void {
+  override instanceLost(instance: number): void {
     this.captureInstanceState(instance);
   }
 
-  instanceWaiting(instance: number): void {
+  override instanceWaiting(instance: number): void {
     this.setInstancePhase(instance, RESTART);
   }
 
-  instanceStranded(instance: number): void {
+  override instanceStranded(instance: number): void {
     this.setInstancePhase(instance, CAPACITY);
   }
 
-  operatorCalled(instance: number): void {
+  override operatorCalled(instance: number): void {
     this.setInstancePhase(instance, OPERATOR);
   }
 
-  instanceStarting(instance: number): void {
+  override instanceStarting(instance: number): void {
     this.setInstancePhase(instance, BOOT);
   }
 
@@ -319,39 +320,39 @@ export class Reasons implements Partial<Events> {
     this.changes.add(this.parts.firstInstance + instance);
   }
 
-  instanceRunning(instance: number): void {
+  override instanceRunning(instance: number): void {
     this.instancePhase[instance] = NO_PHASE;
     this.isPaused[instance] = 0;
     this.instanceHost[instance] = this.state.hostOf[instance];
     this.changes.add(this.parts.firstInstance + instance);
   }
 
-  memberDiskLost(quorum: number, member: number): void {
+  override memberDiskLost(quorum: number, member: number): void {
     this.diskIncident[this.memberOf(quorum, member)] = this.engine.queue.incident;
   }
 
-  memberReplaced(quorum: number, member: number): void {
+  override memberReplaced(quorum: number, member: number): void {
     this.diskIncident[this.memberOf(quorum, member)] = NONE;
     this.isInGroup[this.memberOf(quorum, member)] = 1;
   }
 
-  memberRemoved(quorum: number, member: number): void {
+  override memberRemoved(quorum: number, member: number): void {
     this.isInGroup[this.memberOf(quorum, member)] = 0;
   }
 
-  rebuildBegan(quorum: number): void {
+  override rebuildBegan(quorum: number): void {
     this.dataIncident[quorum] = this.engine.queue.incident;
   }
 
-  rebuildStopped(quorum: number): void {
+  override rebuildStopped(quorum: number): void {
     this.dataIncident[quorum] = NONE;
   }
 
-  dataLost(quorum: number): void {
+  override dataLost(quorum: number): void {
     this.dataIncident[quorum] = this.engine.queue.incident;
   }
 
-  dataRestored(quorum: number): void {
+  override dataRestored(quorum: number): void {
     this.dataIncident[quorum] = NONE;
     this.diskIncident.fill(NONE, this.firstMember[quorum], this.firstMember[quorum + 1]);
     this.isInGroup.fill(1, this.firstMember[quorum], this.firstMember[quorum + 1]);

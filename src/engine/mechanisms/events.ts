@@ -2,203 +2,197 @@
  * The events of a simulation. A mechanism first updates its own state, and then emits an event by calling the
  * method of that name once. The event queue supplies the time and the current incident.
  *
- * A listener (`implements Partial<Events>`) receives an event by having a method of the same name. Listeners
- * are called in a fixed order: first the observers that record the event, then its consequences
- * (../consequences.ts).
+ * dispatcher.ts delivers each event to its listeners in a fixed order: first the observers that record the
+ * event, then its consequences (../consequences.ts).
  */
 
 import type { Effect } from "../../model/effects.ts";
 import type { MigrationOutcome, MigrationReason } from "./migration/outcomes.ts";
 
 /**
- * The event dispatcher. Each method does nothing until `connect` attaches listeners. A `part` parameter is a
- * host, instance, domain, quorum group or service, numbered as in `Parts`.
+ * The list of events, with one method for each. A method does nothing until `connect` attaches listeners. A
+ * `part` parameter is a host, instance, domain, quorum group or service, numbered as in `Parts`.
  */
 export class Events {
   /**
    * A new incident has opened and become current, so everything that is scheduled from now on belongs to it.
    */
-  incidentOpened = (_cause: number, _part: number): void => {};
+  incidentOpened(_cause: number, _part: number): void {}
 
   /** A random failure source, numbered as in `SourceNumbers`, is about to fail. */
-  sourceFailing = (_source: number): void => {};
+  sourceFailing(_source: number): void {}
   /**
    * An on-demand failure source, numbered as in `SourceNumbers`, could have failed at this moment but did
    * not.
    */
-  sourceSpared = (_source: number): void => {};
+  sourceSpared(_source: number): void {}
 
   /** A failure process has failed, within the current incident. */
-  processFailed = (_process: number): void => {};
+  processFailed(_process: number): void {}
   /** A failed process has been repaired. */
-  processRepaired = (_process: number): void => {};
+  processRepaired(_process: number): void {}
   /** A process has failed, and nobody has noticed yet. */
-  faultHidden = (_process: number): void => {};
+  faultHidden(_process: number): void {}
   /** A failure that was hidden has been noticed. */
-  faultNoticed = (_process: number): void => {};
+  faultNoticed(_process: number): void {}
   /** The repair of an instance or service is waiting for responders to arrive. */
-  repairAwaited = (_process: number): void => {};
+  repairAwaited(_process: number): void {}
   /** Responders have arrived for the repair of an instance or service that was waiting for them. */
-  repairBegan = (_process: number): void => {};
+  repairBegan(_process: number): void {}
   /** A host has issued a warning that it is going to fail. */
-  hostDegraded = (_host: number, _isSevere: boolean): void => {};
+  hostDegraded(_host: number, _isSevere: boolean): void {}
   /** The outer instance that backs a nested host has failed, with the given effect on that host. */
-  outerInstanceFailed = (_host: number, _effect: Effect): void => {};
+  outerInstanceFailed(_host: number, _effect: Effect): void {}
   /** The outer instance that backs a nested host no longer has the given effect on that host. */
-  outerInstanceRecovered = (_host: number, _effect: Effect): void => {};
+  outerInstanceRecovered(_host: number, _effect: Effect): void {}
   /** The disks in a host have been destroyed. */
-  disksLost = (_host: number): void => {};
+  disksLost(_host: number): void {}
   /**
    * The failure of a domain's process is destructive: it destroys the disks of the hosts that it takes down.
    */
-  domainDestroyed = (_process: number): void => {};
+  domainDestroyed(_process: number): void {}
   /**
    * An instance has lost its data, because its host's disks or its volume were destroyed, or because it was
    * recreated elsewhere with empty disks.
    */
-  instanceDiskLost = (_instance: number): void => {};
+  instanceDiskLost(_instance: number): void {}
 
   /**
    * An unmet requirement of a host or domain has outlasted its ride-through time and taken effect, or is met
    * again. `position` is its index among the requirements of that part.
    */
-  requirementEffectChanged = (_part: number, _position: number, _isInEffect: boolean): void => {};
+  requirementEffectChanged(_part: number, _position: number, _isInEffect: boolean): void {}
   /**
    * A ride-through reserve, such as a battery, has run out, and the host or domain that relied on it is now
    * affected.
    */
-  reserveExhausted = (): void => {};
+  reserveExhausted(): void {}
   /** A host has begun to suffer an effect, because of an unmet requirement or a failed process. */
-  effectBegan = (_host: number, _effect: Effect): void => {};
+  effectBegan(_host: number, _effect: Effect): void {}
   /** The last reason for a host to suffer an effect has ended. */
-  effectEnded = (_host: number, _effect: Effect): void => {};
+  effectEnded(_host: number, _effect: Effect): void {}
   /** An effect has begun, and the host is up but unreachable. */
-  hostCutOff = (_host: number): void => {};
+  hostCutOff(_host: number): void {}
   /** An effect has ended, and no network fault makes the host unreachable. */
-  hostReconnected = (_host: number): void => {};
+  hostReconnected(_host: number): void {}
   /**
    * The fraction of a host's network bandwidth and CPU that is available has changed. Its messages are
    * delayed once, by `pause` seconds.
    */
-  hostSlowed = (_host: number, _pause: number): void => {};
+  hostSlowed(_host: number, _pause: number): void {}
 
   /** All requirements of a domain are about to be met again, as when its power returns. */
-  domainSupplied = (_domain: number): void => {};
+  domainSupplied(_domain: number): void {}
   /** All requirements of a domain are met again, and its start time has begun. */
-  domainStarting = (_domain: number): void => {};
+  domainStarting(_domain: number): void {}
 
   /** A host has been added to its cluster. `hostReturned` follows as soon as nothing keeps it down. */
-  hostJoined = (_host: number): void => {};
+  hostJoined(_host: number): void {}
   /** The instances on a host are being shut down gracefully, because the host is about to lose power. */
-  hostShuttingDown = (_host: number): void => {};
+  hostShuttingDown(_host: number): void {}
   /** A host has gone down, together with all its instances. */
-  hostLost = (_host: number): void => {};
+  hostLost(_host: number): void {}
   /** A host is back in service after a boot, a repair or maintenance. */
-  hostReturned = (_host: number): void => {};
+  hostReturned(_host: number): void {}
   /** Nothing keeps a host down any longer, and it has started to boot. */
-  hostBooting = (_host: number): void => {};
+  hostBooting(_host: number): void {}
   /**
    * A host that was booting, or was due back from maintenance, stays down because of a failure in the
    * meantime.
    */
-  hostStaysDown = (_host: number): void => {};
+  hostStaysDown(_host: number): void {}
   /** A silent host has been fenced by the platform or by its own watchdog, and is about to reboot. */
-  hostFenced = (_host: number): void => {};
+  hostFenced(_host: number): void {}
 
   /** A cluster has a new primary host, or no longer has any. */
-  primaryElected = (_cluster: number): void => {};
+  primaryElected(_cluster: number): void {}
   /**
    * A host has been declared dead, or has powered off its instances after being isolated, so its instances
    * can be restarted elsewhere.
    */
-  hostDeclaredDead = (_host: number): void => {};
+  hostDeclaredDead(_host: number): void {}
 
   /**
    * A host is due to be declared dead, but too few hosts are healthy, so its instances are left to
    * responders.
    */
-  verdictWithheld = (_host: number): void => {};
+  verdictWithheld(_host: number): void {}
 
   /**
    * A host that may still be running has been disconnected for too long, and its instances are evicted. The
    * host learns of this when it reconnects.
    */
-  hostEvicted = (_host: number): void => {};
+  hostEvicted(_host: number): void {}
 
   /** A host has started draining for maintenance. */
-  maintenanceBegan = (_host: number): void => {};
+  maintenanceBegan(_host: number): void {}
   /** The maintenance of a host has ended, whether or not the work was done. */
-  maintenanceEnded = (_host: number): void => {};
+  maintenanceEnded(_host: number): void {}
   /** A drained host has been taken out of service for maintenance. */
-  hostTakenOut = (_host: number): void => {};
+  hostTakenOut(_host: number): void {}
   /** A host could not be drained, so it stays in service and its maintenance is skipped. */
-  hostSkipped = (_host: number): void => {};
+  hostSkipped(_host: number): void {}
 
   /** A rollout of a change has begun. */
-  rolloutBegan = (_change: number): void => {};
+  rolloutBegan(_change: number): void {}
   /** The current stage of a rollout has ended. */
-  stageEnded = (_change: number): void => {};
+  stageEnded(_change: number): void {}
   /** A rollout has ended, because it is complete or was stopped. */
-  rolloutEnded = (_change: number): void => {};
+  rolloutEnded(_change: number): void {}
   /** Operators inspect the hosts of a cluster before they work on it, which reveals hidden faults. */
-  clusterChecked = (_cluster: number): void => {};
+  clusterChecked(_cluster: number): void {}
   /** A rollout has begun to work on a part. */
-  workBegan = (_change: number, _part: number): void => {};
+  workBegan(_change: number, _part: number): void {}
   /** A rollout has finished its work on a part, which is about to be put back into service. */
-  workDone = (_change: number, _part: number): void => {};
+  workDone(_change: number, _part: number): void {}
   /** A part is back from the work, and now has the version that the rollout delivers. */
-  changeApplied = (_change: number, _part: number): void => {};
+  changeApplied(_change: number, _part: number): void {}
   /** The current rollout of a change has been found to be bad and must stop. */
-  changeWithdrawn = (_change: number): void => {};
+  changeWithdrawn(_change: number): void {}
 
   /** A running instance is about to be shut down gracefully. */
-  instanceStopping = (_instance: number): void => {};
+  instanceStopping(_instance: number): void {}
   /** An instance has stopped running, because it was lost with its host, killed or powered off. */
-  instanceLost = (_instance: number): void => {};
+  instanceLost(_instance: number): void {}
   /** An instance is waiting in the restart queue. */
-  instanceWaiting = (_instance: number): void => {};
+  instanceWaiting(_instance: number): void {}
   /**
    * No host can currently start an instance. This state lasts until `instanceStarting` or `instanceRunning`.
    */
-  instanceStranded = (_instance: number): void => {};
+  instanceStranded(_instance: number): void {}
   /** Responders have been notified that an instance needs a manual start. */
-  operatorCalled = (_instance: number): void => {};
+  operatorCalled(_instance: number): void {}
   /** An instance is being powered on at a host. */
-  instanceStarting = (_instance: number): void => {};
+  instanceStarting(_instance: number): void {}
   /** An attempt to restart an instance has failed. It will be retried, or left to responders. */
-  restartFailed = (_instance: number): void => {};
+  restartFailed(_instance: number): void {}
   /** An instance got stuck while starting, and will not work until a responder has fixed it. */
-  startStuck = (_instance: number): void => {};
+  startStuck(_instance: number): void {}
   /** An instance has finished starting and is running. */
-  instanceRunning = (_instance: number): void => {};
+  instanceRunning(_instance: number): void {}
 
   /** A live migration has begun its setup, possibly after waiting in the queue. */
-  migrationStarted = (
-    _instance: number,
-    _source: number,
-    _target: number,
-    _reason: MigrationReason,
-  ): void => {};
+  migrationStarted(_instance: number, _source: number, _target: number, _reason: MigrationReason): void {}
   /** A migration has paused a guest for long enough that clients notice, or such a pause has ended. */
-  instancePaused = (_instance: number): void => {};
+  instancePaused(_instance: number): void {}
   /** A running instance has migrated from the host `source`, after a pause of `downtime` seconds. */
-  instanceMoved = (_instance: number, _source: number, _downtime: number): void => {};
+  instanceMoved(_instance: number, _source: number, _downtime: number): void {}
   /** The disk I/O of a running instance has stalled (`hang` is true) or resumed (`hang` is false). */
-  disksHang = (_instance: number, _hang: boolean): void => {};
+  disksHang(_instance: number, _hang: boolean): void {}
   /** A storage stall has outlasted the guest's disk timeout, so the guest needs a reset. */
-  guestHung = (_instance: number): void => {};
+  guestHung(_instance: number): void {}
   /** A guest that survived a storage stall has resumed, some time after its disks returned. */
-  guestResumed = (_instance: number): void => {};
+  guestResumed(_instance: number): void {}
   /**
    * A guest has died, because it crashed or because a post-copy migration broke before all its memory had
    * arrived.
    */
-  guestLost = (_instance: number): void => {};
+  guestLost(_instance: number): void {}
   /**
    * A migration that had started has ended, successfully or not. Times are in seconds, and `transferred` is
    * in bytes.
    */
-  migrationEnded = (
+  migrationEnded(
     _instance: number,
     _source: number,
     _target: number,
@@ -208,124 +202,85 @@ export class Events {
     _downtime: number,
     _rounds: number,
     _transferred: number,
-  ): void => {};
+  ): void {}
   /**
    * A queued or running migration has ended without moving its instance, so another migration may be
    * requested.
    */
-  migrationFailed = (_instance: number): void => {};
+  migrationFailed(_instance: number): void {}
 
   /**
    * An instance's volume has become unavailable, because its array is down or too few replicas are reachable.
    */
-  volumeDown = (_instance: number): void => {};
+  volumeDown(_instance: number): void {}
   /** All current replicas of an instance's volume have been destroyed. */
-  volumeLost = (_instance: number): void => {};
+  volumeLost(_instance: number): void {}
   /** A replica or witness in a datastore has been rebuilt on another host. */
-  pieceRebuilt = (_store: number): void => {};
+  pieceRebuilt(_store: number): void {}
   /**
    * The I/O of an instance's volume has stopped, either for an outage or for a brief pause, or has resumed.
    */
-  volumeChanged = (_instance: number): void => {};
+  volumeChanged(_instance: number): void {}
   /** Volumes in a cluster have regained replicas, so they may now be able to spare a host for maintenance. */
-  redundancyRestored = (_cluster: number): void => {};
+  redundancyRestored(_cluster: number): void {}
 
   /** A quorum group has elected a new leader after an interruption. */
-  leaderElected = (_quorum: number): void => {};
+  leaderElected(_quorum: number): void {}
   /** A quorum group has lost its majority. */
-  quorumLost = (_quorum: number): void => {};
+  quorumLost(_quorum: number): void {}
   /** A quorum member, given by its part number, has lost its disk and can no longer vote. */
-  memberDiskLost = (_quorum: number, _member: number): void => {};
+  memberDiskLost(_quorum: number, _member: number): void {}
   /** The replacement for a quorum member, given by its part number, has joined the group. */
-  memberReplaced = (_quorum: number, _member: number): void => {};
+  memberReplaced(_quorum: number, _member: number): void {}
   /**
    * Operators have given up on the majority of a quorum group, and are rebuilding it from the surviving
    * members.
    */
-  rebuildBegan = (_quorum: number): void => {};
+  rebuildBegan(_quorum: number): void {}
   /**
    * The rebuild of a quorum group has been canceled, because the majority has returned or the data has been
    * lost.
    */
-  rebuildStopped = (_quorum: number): void => {};
+  rebuildStopped(_quorum: number): void {}
   /**
    * A rebuild or restore has removed an unavailable member, given by its part number, from its quorum group.
    * `memberReplaced` follows when it rejoins.
    */
-  memberRemoved = (_quorum: number, _member: number): void => {};
+  memberRemoved(_quorum: number, _member: number): void {}
   /** A quorum group has lost too many disks to form a majority, and must be restored from backup. */
-  dataLost = (_quorum: number): void => {};
+  dataLost(_quorum: number): void {}
   /**
    * A quorum group has been restored or rebuilt, and consists of the members that are currently available.
    */
-  dataRestored = (_quorum: number): void => {};
+  dataRestored(_quorum: number): void {}
 
   /** A restore has failed because no backup is working. */
-  backupUnavailable = (): void => {};
+  backupUnavailable(): void {}
 
   /** A part has become available (`up` is true) or unavailable (`up` is false). */
-  partChanged = (_part: number, _up: boolean): void => {};
+  partChanged(_part: number, _up: boolean): void {}
 
   /**
    * The management plane of a cluster has gone down, so the detection and migrations that depend on it are
    * suspended.
    */
-  managementLost = (_cluster: number): void => {};
+  managementLost(_cluster: number): void {}
   /** The management plane of a cluster is up again. */
-  managementReturned = (_cluster: number): void => {};
+  managementReturned(_cluster: number): void {}
   /**
    * A cluster has gained free capacity or regained its management plane, so waiting operations may be
    * retried.
    */
-  capacityFreed = (_cluster: number): void => {};
+  capacityFreed(_cluster: number): void {}
   /**
    * The CPU demand of a cluster has changed. `demanded` and `unmet` are in cores, and apply from the time
    * `since`, in seconds, which may be in the past, until the next such event.
    */
-  demandChanged = (_cluster: number, _demanded: number, _unmet: number, _since: number): void => {};
+  demandChanged(_cluster: number, _demanded: number, _unmet: number, _since: number): void {}
 }
 
 export type EventName = keyof Events;
 
-const NO_OP_EVENTS = new Events();
-
-export const EVENT_NAMES = Object.keys(NO_OP_EVENTS) as EventName[];
-
-/** Whether `new Function` may be used. Outside Node, a content security policy commonly forbids it. */
-const CAN_GENERATE_CODE = "process" in globalThis;
-
-/** Makes each method of `events` call, in order, the `listeners` that have a method of the same name. */
-export function connect(events: Events, listeners: readonly Partial<Events>[]): void {
-  for (const name of EVENT_NAMES) {
-    const subscribers = listeners.filter((listener) => listener[name] !== undefined);
-    Object.assign(events, {
-      [name]: CAN_GENERATE_CODE
-        ? generatedDispatcher(name, subscribers)
-        : loopingDispatcher(name, subscribers),
-    });
-  }
-}
-
-/**
- * Generates a dispatcher for the event `name` with one call site per listener, which the JavaScript engine
- * can inline. Without this, the machine-repair benchmark is a fifth slower.
- */
-function generatedDispatcher(name: EventName, subscribers: readonly Partial<Events>[]): unknown {
-  const details = Array.from({ length: NO_OP_EVENTS[name].length }, (_, index) => `detail${index}`).join(
-    ", ",
-  );
-  const parameters = subscribers.map((_, index) => `listener${index}`);
-  const calls = parameters.map((listener) => `${listener}.${name}(${details});`).join(" ");
-  return new Function(...parameters, `return (${details}) => { ${calls} };`)(...subscribers);
-}
-
-/**
- * Returns a dispatcher for the event `name` that loops over the listeners, for use where code cannot be
- * generated.
- */
-function loopingDispatcher(name: EventName, subscribers: readonly Partial<Events>[]): unknown {
-  const methods = subscribers.map((listener) => listener[name] as (...details: unknown[]) => void);
-  return (...details: unknown[]) => {
-    for (let i = 0; i < methods.length; i++) methods[i].apply(subscribers[i], details);
-  };
-}
+export const EVENT_NAMES = Object.getOwnPropertyNames(Events.prototype).filter(
+  (name) => name !== "constructor",
+) as EventName[];

@@ -9,7 +9,7 @@ import type { Model } from "../../model/model.ts";
 import { ColumnLog } from "../../tables/column-log.ts";
 import { ACTIVITY } from "../../tables/tables.ts";
 import type { Context } from "../mechanisms/context.ts";
-import type { Events } from "../mechanisms/events.ts";
+import { Listener } from "../mechanisms/dispatcher.ts";
 import {
   COMPLETED,
   type MigrationOutcome,
@@ -36,7 +36,7 @@ export const COUNTER = Object.fromEntries(COUNTERS.map((name, index) => [name, i
 /** The value of `strandedSince` for an instance that is not waiting for a host to take it. */
 const NOT_STRANDED = -1;
 
-export class Activity implements Partial<Events> {
+export class Activity extends Listener {
   readonly rows = new ColumnLog(ACTIVITY);
   private readonly model: Model;
   private readonly engine: Engine;
@@ -55,6 +55,7 @@ export class Activity implements Partial<Events> {
   private readonly unmet: Float64Array;
 
   constructor({ model, engine }: Context) {
+    super();
     this.model = model;
     this.engine = engine;
     const { arrays } = engine;
@@ -69,20 +70,20 @@ export class Activity implements Partial<Events> {
   }
 
   /** Each of the following event handlers increments one counter column of the activity table. */
-  readonly hostLost = () => this.count(COUNTER.host_failures);
-  readonly instanceLost = () => this.count(COUNTER.instance_failures);
-  readonly restartFailed = () => this.count(COUNTER.restarts_failed);
-  readonly instanceRunning = () => this.count(COUNTER.restarts);
-  readonly maintenanceBegan = () => this.count(COUNTER.maintenance_hosts);
-  readonly leaderElected = () => this.count(COUNTER.elections);
-  readonly quorumLost = () => this.count(COUNTER.quorum_losses);
-  readonly dataLost = () => this.count(COUNTER.data_losses);
-  readonly hostFenced = () => this.count(COUNTER.fencings);
-  readonly volumeDown = () => this.count(COUNTER.volume_outages);
-  readonly volumeLost = () => this.count(COUNTER.volumes_lost);
-  readonly pieceRebuilt = () => this.count(COUNTER.rebuilds);
+  override readonly hostLost = () => this.count(COUNTER.host_failures);
+  override readonly instanceLost = () => this.count(COUNTER.instance_failures);
+  override readonly restartFailed = () => this.count(COUNTER.restarts_failed);
+  override readonly instanceRunning = () => this.count(COUNTER.restarts);
+  override readonly maintenanceBegan = () => this.count(COUNTER.maintenance_hosts);
+  override readonly leaderElected = () => this.count(COUNTER.elections);
+  override readonly quorumLost = () => this.count(COUNTER.quorum_losses);
+  override readonly dataLost = () => this.count(COUNTER.data_losses);
+  override readonly hostFenced = () => this.count(COUNTER.fencings);
+  override readonly volumeDown = () => this.count(COUNTER.volume_outages);
+  override readonly volumeLost = () => this.count(COUNTER.volumes_lost);
+  override readonly pieceRebuilt = () => this.count(COUNTER.rebuilds);
 
-  migrationEnded(
+  override migrationEnded(
     _instance: number,
     _source: number,
     _target: number,
@@ -94,18 +95,18 @@ export class Activity implements Partial<Events> {
     if (reason === REBALANCING) this.count(COUNTER.rebalancing_moves);
   }
 
-  instanceStranded(instance: number): void {
+  override instanceStranded(instance: number): void {
     if (this.strandedSince.of(instance) === NOT_STRANDED)
       this.strandedSince.set(instance, this.engine.queue.now);
   }
 
-  instanceStarting(instance: number): void {
+  override instanceStarting(instance: number): void {
     if (this.strandedSince.of(instance) === NOT_STRANDED) return;
     this.strandedSeconds[0] += this.engine.queue.now - this.strandedSince.of(instance);
     this.strandedSince.set(instance, NOT_STRANDED);
   }
 
-  demandChanged(cluster: number, demanded: number, unmet: number, since: number): void {
+  override demandChanged(cluster: number, demanded: number, unmet: number, since: number): void {
     this.accumulateDemand(cluster, since);
     this.demandNow[cluster] = demanded;
     this.unmetNow[cluster] = unmet;

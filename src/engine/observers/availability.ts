@@ -12,7 +12,7 @@ import { OUTAGES, REPLICATIONS } from "../../tables/tables.ts";
 import type { OutageAttribution } from "../attribution/outage-attribution.ts";
 import { PHASES } from "../attribution/phases.ts";
 import type { Context } from "../mechanisms/context.ts";
-import type { Events } from "../mechanisms/events.ts";
+import { Listener } from "../mechanisms/dispatcher.ts";
 import type { Path } from "../state/path.ts";
 import type { Incidents } from "./incidents.ts";
 
@@ -27,7 +27,7 @@ export const STATISTICS_PER_SERVICE = 3;
 
 const PHASE_COLUMNS = PHASES.map((phase) => `${phase}_s` as const);
 
-export class Availability implements Partial<Events> {
+export class Availability extends Listener {
   readonly outages = new ColumnLog(OUTAGES);
   readonly totals = new ColumnLog(REPLICATIONS);
   private readonly firstService: number;
@@ -52,6 +52,7 @@ export class Availability implements Partial<Events> {
   private readonly outagesWritten: Int32Array;
 
   constructor({ model, engine, parts, path }: Context, incidents: Incidents, attribution: OutageAttribution) {
+    super();
     this.firstService = parts.firstService;
     this.model = model;
     this.engine = engine;
@@ -70,7 +71,7 @@ export class Availability implements Partial<Events> {
     this.outagesWritten = engine.counts.int32(1);
   }
 
-  partChanged(part: number, up: boolean): void {
+  override partChanged(part: number, up: boolean): void {
     const service = part - this.firstService;
     if (service < 0) return;
     if (up) this.close(service, false);

@@ -13,11 +13,11 @@ import { ColumnLog } from "../../tables/column-log.ts";
 import { INCIDENTS } from "../../tables/tables.ts";
 import type { PartTimes } from "../attribution/part-times.ts";
 import type { Context } from "../mechanisms/context.ts";
-import type { Events } from "../mechanisms/events.ts";
+import { Listener } from "../mechanisms/dispatcher.ts";
 import type { Path } from "../state/path.ts";
 import { RowUndoLog } from "./row-undo-log.ts";
 
-export class Incidents implements Partial<Events> {
+export class Incidents extends Listener {
   readonly rows = new ColumnLog(INCIDENTS);
   private readonly engine: Engine;
   private readonly partTimes: PartTimes;
@@ -44,6 +44,7 @@ export class Incidents implements Partial<Events> {
   private readonly isStranded: Uint8Array;
 
   constructor({ model, engine, parts, path }: Context, partTimes: PartTimes) {
+    super();
     this.engine = engine;
     this.partTimes = partTimes;
     this.parts = parts;
@@ -68,7 +69,7 @@ export class Incidents implements Partial<Events> {
     this.opened[0] = 0;
   }
 
-  incidentOpened(cause: number, part: number): void {
+  override incidentOpened(cause: number, part: number): void {
     this.opened[0]++;
     const row = this.rows.add();
     const { columns } = this.rows;
@@ -120,17 +121,17 @@ export class Incidents implements Partial<Events> {
     return incident === NONE ? NONE : this.rows.columns.part[this.firstRow + incident];
   }
 
-  processFailed(process: number): void {
+  override processFailed(process: number): void {
     this.processFailedBy[process] = this.engine.queue.incident;
     this.partTimes.beginFailure(this.failedPartOf(process));
   }
 
-  processRepaired(process: number): void {
+  override processRepaired(process: number): void {
     this.partTimes.endFailure(this.failedPartOf(process));
     this.processFailedBy[process] = NONE;
   }
 
-  hostLost(host: number): void {
+  override hostLost(host: number): void {
     const { incident } = this.engine.queue;
     this.hostLostBy[host] = incident;
     if (incident === NONE) return;
@@ -139,14 +140,14 @@ export class Incidents implements Partial<Events> {
     this.addLoss(incident);
   }
 
-  hostReturned(host: number): void {
+  override hostReturned(host: number): void {
     const incident = this.hostLostBy[host];
     if (incident === NONE) return;
     this.hostLostBy[host] = NONE;
     this.removeLoss(incident);
   }
 
-  hostCutOff(host: number): void {
+  override hostCutOff(host: number): void {
     const { incident } = this.engine.queue;
     if (incident === NONE || this.hostCutOffBy[host] !== NONE) return;
     this.hostCutOffBy[host] = incident;
@@ -154,14 +155,14 @@ export class Incidents implements Partial<Events> {
     this.addLoss(incident);
   }
 
-  hostReconnected(host: number): void {
+  override hostReconnected(host: number): void {
     const incident = this.hostCutOffBy[host];
     if (incident === NONE) return;
     this.hostCutOffBy[host] = NONE;
     this.removeLoss(incident);
   }
 
-  instanceLost(instance: number): void {
+  override instanceLost(instance: number): void {
     const { incident, now } = this.engine.queue;
     this.instanceBack(instance);
     this.instanceLostBy[instance] = incident;
@@ -172,14 +173,14 @@ export class Incidents implements Partial<Events> {
     this.addLoss(incident);
   }
 
-  instanceStranded(instance: number): void {
+  override instanceStranded(instance: number): void {
     const incident = this.instanceLostBy[instance];
     if (incident === NONE || this.isStranded[instance] === 1) return;
     this.isStranded[instance] = 1;
     this.rows.columns.instances_stranded[this.rowForUpdate(incident)]++;
   }
 
-  instanceRunning(instance: number): void {
+  override instanceRunning(instance: number): void {
     const incident = this.instanceLostBy[instance];
     if (incident === NONE) return;
     this.rows.columns.instances_restarted[this.rowForUpdate(incident)]++;

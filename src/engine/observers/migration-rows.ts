@@ -3,18 +3,19 @@ import type { Engine } from "../../kernel/engine.ts";
 import { ColumnLog } from "../../tables/column-log.ts";
 import { MIGRATIONS } from "../../tables/tables.ts";
 import type { Context } from "../mechanisms/context.ts";
-import type { Events } from "../mechanisms/events.ts";
+import { Listener } from "../mechanisms/dispatcher.ts";
 import type { MigrationOutcome, MigrationReason } from "../mechanisms/migration/outcomes.ts";
 
-export class MigrationRows implements Partial<Events> {
+export class MigrationRows extends Listener {
   readonly rows = new ColumnLog(MIGRATIONS);
   private readonly engine: Engine;
 
   constructor({ engine }: Context) {
+    super();
     this.engine = engine;
   }
 
-  migrationEnded(
+  override migrationEnded(
     instance: number,
     source: number,
     target: number,

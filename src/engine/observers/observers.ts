@@ -9,7 +9,8 @@ import { OutageAttribution } from "../attribution/outage-attribution.ts";
 import { PartTimes } from "../attribution/part-times.ts";
 import { Reasons, type VolumeHolders } from "../attribution/reasons.ts";
 import type { Context } from "../mechanisms/context.ts";
-import { EVENT_NAMES, type Events } from "../mechanisms/events.ts";
+import { type EventHandlers, handles, type Subscriber } from "../mechanisms/dispatcher.ts";
+import { EVENT_NAMES } from "../mechanisms/events.ts";
 import { Activity } from "./activity.ts";
 import { Availability } from "./availability.ts";
 import { Incidents } from "./incidents.ts";
@@ -23,7 +24,7 @@ export interface ObservedSnapshot {
 
 export class Observers {
   /** The observers' event listeners, in the order in which they must be notified. */
-  readonly listeners: readonly Partial<Events>[];
+  readonly listeners: readonly Subscriber[];
   readonly reasons: Reasons;
   private readonly partTimes: PartTimes;
   private readonly incidents: Incidents;
@@ -79,9 +80,11 @@ export class Observers {
    * Returns a listener for every event that `reasons` handles. It runs first, and attributes the elapsed
    * downtime to the reasons that held before the event.
    */
-  private attributeBefore(reasons: Reasons): Partial<Events> {
+  private attributeBefore(reasons: Reasons): EventHandlers {
     const settle = () => this.attribution.settle();
-    return Object.fromEntries(EVENT_NAMES.filter((name) => name in reasons).map((name) => [name, settle]));
+    return Object.fromEntries(
+      EVENT_NAMES.filter((name) => handles(reasons, name)).map((name) => [name, settle]),
+    );
   }
 
   /** Prepares the observers for a new replication. */

@@ -9,13 +9,13 @@ import type { Model } from "../../model/model.ts";
 import { ColumnLog } from "../../tables/column-log.ts";
 import { VIOLATIONS } from "../../tables/tables.ts";
 import type { Context } from "../mechanisms/context.ts";
-import type { Events } from "../mechanisms/events.ts";
+import { Listener } from "../mechanisms/dispatcher.ts";
 import type { Rules } from "../state/rules.ts";
 import type { Incidents } from "./incidents.ts";
 
 const NEVER = -1;
 
-export class RuleViolations implements Partial<Events> {
+export class RuleViolations extends Listener {
   readonly rows = new ColumnLog(VIOLATIONS);
   private readonly model: Model;
   private readonly engine: Engine;
@@ -29,6 +29,7 @@ export class RuleViolations implements Partial<Events> {
   private readonly incident: Int32Array;
 
   constructor({ model, engine, state }: Context, incidents: Incidents) {
+    super();
     this.model = model;
     this.engine = engine;
     this.incidents = incidents;
@@ -44,20 +45,20 @@ export class RuleViolations implements Partial<Events> {
     for (let rule = 0; rule < this.since.length; rule++) this.check(rule);
   }
 
-  instanceMoved(instance: number): void {
+  override instanceMoved(instance: number): void {
     this.checkRulesOf(instance);
   }
 
-  instanceLost(instance: number): void {
+  override instanceLost(instance: number): void {
     this.checkRulesOf(instance);
   }
 
-  instanceStarting(instance: number): void {
+  override instanceStarting(instance: number): void {
     this.checkRulesOf(instance);
   }
 
   /** Rechecks the spread rules, because the joining host may add a failure domain to spread over. */
-  hostJoined(host: number): void {
+  override hostJoined(host: number): void {
     this.model.rules.forEach(({ kind, placeOfHost }, rule) => {
       if (kind === "spread" && placeOfHost[host] >= 0) this.check(rule);
     });

@@ -17,7 +17,7 @@ import { ColumnLog } from "../../tables/column-log.ts";
 import type { ColumnBatch, ColumnsOf } from "../../tables/table.ts";
 import { TIMELINE } from "../../tables/tables.ts";
 import type { Context } from "../mechanisms/context.ts";
-import type { Events } from "../mechanisms/events.ts";
+import { Listener } from "../mechanisms/dispatcher.ts";
 import {
   MIGRATION_OUTCOMES,
   MIGRATION_REASONS,
@@ -137,7 +137,7 @@ class SpanTracker {
   }
 }
 
-export class Timeline implements Partial<Events> {
+export class Timeline extends Listener {
   private readonly rows = new ColumnLog(TIMELINE);
   private readonly model: Model;
   private readonly engine: Engine;
@@ -180,6 +180,7 @@ export class Timeline implements Partial<Events> {
 
   /** Allocates state arrays, so it must be called before the engine is sealed. */
   constructor({ model, engine, state, parts }: Context) {
+    super();
     this.model = model;
     this.engine = engine;
     this.state = state;
@@ -224,33 +225,33 @@ export class Timeline implements Partial<Events> {
     this.rows.clear();
   }
 
-  incidentOpened(cause: number, part: number): void {
+  override incidentOpened(cause: number, part: number): void {
     this.causes[this.engine.queue.incident] = cause;
     this.add(EVENT["incident opened"], part);
   }
 
-  processFailed(process: number): void {
+  override processFailed(process: number): void {
     this.failed.begin(process);
     const row = this.add(EVENT["process failed"], this.ownerOf(process));
     this.rows.columns.detail[row] = this.causeDetails[this.model.processes[process].cause];
   }
 
-  processRepaired(process: number): void {
+  override processRepaired(process: number): void {
     const row = this.addEnd(EVENT["process repaired"], this.ownerOf(process), this.failed, process);
     this.rows.columns.detail[row] = this.causeDetails[this.model.processes[process].cause];
   }
 
-  faultNoticed(process: number): void {
+  override faultNoticed(process: number): void {
     const { resetBy, subject } = this.model.processes[process];
     if (resetBy === undefined) this.add(EVENT["fault noticed"], this.ownerOf(process));
     else if (this.state.phase[subject] === RUNNING) this.guestFailure = "crashed";
   }
 
-  repairBegan(process: number): void {
+  override repairBegan(process: number): void {
     this.add(EVENT["repair began"], this.ownerOf(process));
   }
 
-  partChanged(part: number, up: boolean): void {
+  override partChanged(part: number, up: boolean): void {
     const { firstInstance, firstDomain, firstQuorum, firstService } = this.parts;
     if (part >= firstService) this.recordTransition(part, up, EVENT["service up"], EVENT["service down"]);
     else if (part >= firstQuorum) this.recordTransition(part, up, EVENT["quorum up"], EVENT["quorum down"]);
@@ -299,68 +300,68 @@ export class Timeline implements Partial<Events> {
     return REASONS_LOST.indexOf(this.state.hostPhase[host] === HOST_UP ? "stopped" : "with its host");
   }
 
-  hostLost(host: number): void {
+  override hostLost(host: number): void {
     this.down.begin(host);
     this.add(EVENT["host lost"], host);
   }
 
-  hostReturned(host: number): void {
+  override hostReturned(host: number): void {
     this.addEnd(EVENT["host back"], host, this.down, host);
   }
 
-  domainStarting(domain: number): void {
+  override domainStarting(domain: number): void {
     this.add(EVENT["domain starting"], this.parts.firstDomain + domain);
   }
 
-  hostBooting(host: number): void {
+  override hostBooting(host: number): void {
     this.add(EVENT["host booting"], host, this.down.incidentOf(host));
   }
 
-  hostStaysDown(host: number): void {
+  override hostStaysDown(host: number): void {
     this.add(EVENT["host stays down"], host);
   }
 
-  hostTakenOut(host: number): void {
+  override hostTakenOut(host: number): void {
     this.down.begin(host);
     this.add(EVENT["host taken out"], host);
   }
 
-  hostDeclaredDead(host: number): void {
+  override hostDeclaredDead(host: number): void {
     this.add(EVENT["host declared dead"], host);
   }
 
-  hostEvicted(host: number): void {
+  override hostEvicted(host: number): void {
     this.add(EVENT["host given up"], host);
   }
 
-  hostFenced(host: number): void {
+  override hostFenced(host: number): void {
     this.add(EVENT["host fenced"], host);
   }
 
-  maintenanceBegan(host: number): void {
+  override maintenanceBegan(host: number): void {
     this.add(EVENT["maintenance began"], host);
   }
 
-  effectBegan(host: number, effect: Effect): void {
+  override effectBegan(host: number, effect: Effect): void {
     this.effects.begin(this.effectOn(host, effect));
     const row = this.add(EVENT["effect began"], host);
     this.rows.columns.detail[row] = this.effectDetails.get(effect) ?? NONE;
   }
 
-  effectEnded(host: number, effect: Effect): void {
+  override effectEnded(host: number, effect: Effect): void {
     const row = this.addEnd(EVENT["effect ended"], host, this.effects, this.effectOn(host, effect));
     this.rows.columns.detail[row] = this.effectDetails.get(effect) ?? NONE;
   }
 
-  guestHung(): void {
+  override guestHung(): void {
     this.guestFailure = "hung";
   }
 
-  startStuck(): void {
+  override startStuck(): void {
     this.guestFailure = "stuck";
   }
 
-  instanceLost(instance: number): void {
+  override instanceLost(instance: number): void {
     this.unavailable.end(instance);
     this.isStranded[instance] = 0;
     this.down.begin(this.parts.firstInstance + instance);
@@ -372,78 +373,78 @@ export class Timeline implements Partial<Events> {
     this.guestFailure = undefined;
   }
 
-  instanceWaiting(instance: number): void {
+  override instanceWaiting(instance: number): void {
     this.addLostInstance(EVENT["instance waiting"], instance);
   }
 
-  instanceStranded(instance: number): void {
+  override instanceStranded(instance: number): void {
     if (this.isStranded[instance] === 0) this.addLostInstance(EVENT["instance stranded"], instance);
     this.isStranded[instance] = 1;
   }
 
-  instanceStarting(instance: number): void {
+  override instanceStarting(instance: number): void {
     this.isStranded[instance] = 0;
     this.addLostInstance(EVENT["instance starting"], instance);
   }
 
-  restartFailed(instance: number): void {
+  override restartFailed(instance: number): void {
     this.addLostInstance(EVENT["power-on failed"], instance);
   }
 
-  operatorCalled(instance: number): void {
+  override operatorCalled(instance: number): void {
     this.addLostInstance(EVENT["operator called"], instance);
   }
 
-  instanceRunning(instance: number): void {
+  override instanceRunning(instance: number): void {
     this.ranAt[instance] = this.engine.queue.now;
     const part = this.parts.firstInstance + instance;
     const row = this.addEnd(EVENT["instance running"], part, this.down, part);
     this.rows.columns.at[row] = this.state.hostOf[instance];
   }
 
-  leaderElected(quorum: number): void {
+  override leaderElected(quorum: number): void {
     this.add(EVENT["leader elected"], this.parts.firstQuorum + quorum);
   }
 
-  quorumLost(quorum: number): void {
+  override quorumLost(quorum: number): void {
     this.add(EVENT["majority lost"], this.parts.firstQuorum + quorum);
   }
 
-  memberDiskLost(quorum: number, member: number): void {
+  override memberDiskLost(quorum: number, member: number): void {
     const row = this.add(EVENT["voter disk lost"], this.parts.firstQuorum + quorum);
     this.rows.columns.at[row] = member;
   }
 
-  memberReplaced(quorum: number, member: number): void {
+  override memberReplaced(quorum: number, member: number): void {
     const row = this.add(EVENT["voter replaced"], this.parts.firstQuorum + quorum);
     this.rows.columns.at[row] = member;
   }
 
-  rebuildBegan(quorum: number): void {
+  override rebuildBegan(quorum: number): void {
     this.add(EVENT["quorum given up"], this.parts.firstQuorum + quorum);
   }
 
-  dataLost(quorum: number): void {
+  override dataLost(quorum: number): void {
     this.add(EVENT["quorum data lost"], this.parts.firstQuorum + quorum);
   }
 
-  dataRestored(quorum: number): void {
+  override dataRestored(quorum: number): void {
     this.add(EVENT["quorum data restored"], this.parts.firstQuorum + quorum);
   }
 
-  volumeDown(instance: number): void {
+  override volumeDown(instance: number): void {
     this.addInstance(EVENT["volume down"], instance, this.engine.queue.incident);
   }
 
-  volumeLost(instance: number): void {
+  override volumeLost(instance: number): void {
     this.addInstance(EVENT["volume lost"], instance, this.engine.queue.incident);
   }
 
-  pieceRebuilt(store: number): void {
+  override pieceRebuilt(store: number): void {
     this.add(EVENT["piece rebuilt"], this.firstStore + store);
   }
 
-  migrationStarted(instance: number, source: number, target: number, reason: MigrationReason): void {
+  override migrationStarted(instance: number, source: number, target: number, reason: MigrationReason): void {
     const row = this.add(EVENT["migration started"], this.parts.firstInstance + instance);
     const { columns } = this.rows;
     columns.at[row] = source;
@@ -451,7 +452,7 @@ export class Timeline implements Partial<Events> {
     columns.detail[row] = this.reasonDetails[reason];
   }
 
-  migrationEnded(
+  override migrationEnded(
     instance: number,
     source: number,
     target: number,

@@ -15,7 +15,7 @@
  */
 import { NONE } from "../../kernel/none.ts";
 import type { Context } from "../mechanisms/context.ts";
-import type { Events } from "../mechanisms/events.ts";
+import { Listener } from "../mechanisms/dispatcher.ts";
 import { type BranchPlan, firstPlan, frequencyOf } from "./branch-plan.ts";
 import { Episode, type IsSettled } from "./episode.ts";
 import { DIMENSIONS, type LowDiscrepancySequence, weylElement } from "./low-discrepancy-sequence.ts";
@@ -65,7 +65,7 @@ export interface BranchStart {
   readonly repair: number;
 }
 
-export class BranchClock implements Partial<Events> {
+export class BranchClock extends Listener {
   readonly episode: Episode;
   private readonly context: Context;
   private readonly sources: Sources;
@@ -123,6 +123,7 @@ export class BranchClock implements Partial<Events> {
   isBudgetSpent = false;
 
   constructor(context: Context, sources: Sources, sequence: LowDiscrepancySequence, isSettled: IsSettled) {
+    super();
     this.context = context;
     this.sequence = sequence;
     this.sources = sources;
@@ -240,7 +241,7 @@ export class BranchClock implements Partial<Events> {
    * Handles a demand at which `source` could have failed but did not. Branches that force the failure split
    * off immediately, before any other event; see `secondsPerDemand`.
    */
-  sourceSpared(source: number): void {
+  override sourceSpared(source: number): void {
     const sourceClass = this.sources.classOf[source];
     if (sourceClass < 0) return;
     const { weight } = this.context.path;
@@ -310,7 +311,7 @@ export class BranchClock implements Partial<Events> {
     this.reschedule();
   }
 
-  sourceFailing(source: number): void {
+  override sourceFailing(source: number): void {
     const sourceClass = this.sources.classOf[source];
     if (sourceClass < 0) return;
     const { weight } = this.context.path;
@@ -335,11 +336,11 @@ export class BranchClock implements Partial<Events> {
     return this.frequencyScales[sourceClass] * frequencyOf(this.plan, this.stratum[0], sourceClass);
   }
 
-  maintenanceBegan(): void {
+  override maintenanceBegan(): void {
     if (this.hostsInMaintenance[0]++ === 0) this.reschedule();
   }
 
-  maintenanceEnded(): void {
+  override maintenanceEnded(): void {
     if (--this.hostsInMaintenance[0] === 0) this.reschedule();
   }
 

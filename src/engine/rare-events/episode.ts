@@ -4,7 +4,7 @@
  * end does not bias the estimates, provided that it is a stopping time (it does not depend on the future).
  */
 import type { Context } from "../mechanisms/context.ts";
-import type { Events } from "../mechanisms/events.ts";
+import { Listener } from "../mechanisms/dispatcher.ts";
 
 /**
  * Returns whether all background work, such as rebuilding replicas, is done. It is polled until it returns
@@ -22,7 +22,7 @@ const POLL_FRACTION = 0.1;
 /** The minimum delay until `isSettled` is polled again, in seconds. */
 const MIN_POLL_SECONDS = 60;
 
-export class Episode implements Partial<Events> {
+export class Episode extends Listener {
   private readonly context: Context;
   private readonly isSettled: IsSettled;
   private readonly onEnd: () => void;
@@ -44,6 +44,7 @@ export class Episode implements Partial<Events> {
   private readonly affectedCount: Int32Array;
 
   constructor(context: Context, isSettled: IsSettled, onEnd: () => void) {
+    super();
     this.context = context;
     this.isSettled = isSettled;
     this.onEnd = onEnd;
@@ -71,22 +72,22 @@ export class Episode implements Partial<Events> {
     queue.schedule(this.timer, queue.now);
   }
 
-  incidentOpened(cause: number): void {
+  override incidentOpened(cause: number): void {
     const isLate = this.isActive[0] === 1 && this.lateCauses.has(cause);
     if (this.claimsNextIncident[0] === 0 && !isLate) return;
     this.claimsNextIncident[0] = 0;
     if (this.count[0] < INCIDENTS_MAX) this.incidents[this.count[0]++] = this.context.engine.queue.incident;
   }
 
-  partChanged(part: number, up: boolean): void {
+  override partChanged(part: number, up: boolean): void {
     this.set(part, up);
   }
 
-  processFailed(process: number): void {
+  override processFailed(process: number): void {
     this.set(this.context.parts.count + process, false);
   }
 
-  processRepaired(process: number): void {
+  override processRepaired(process: number): void {
     this.set(this.context.parts.count + process, true);
   }
 

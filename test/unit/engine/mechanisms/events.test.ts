@@ -1,8 +1,9 @@
 /** Tests which listeners receive an event, in which order and with which arguments. */
 import { expect, test } from "vitest";
-import { connect, EVENT_NAMES, Events } from "../../../../src/engine/mechanisms/events.ts";
+import { connect, Listener, type Subscriber } from "../../../../src/engine/mechanisms/dispatcher.ts";
+import { EVENT_NAMES, Events } from "../../../../src/engine/mechanisms/events.ts";
 
-function connected(...listeners: Partial<Events>[]): Events {
+function connected(...listeners: Subscriber[]): Events {
   const events = new Events();
   connect(events, listeners);
   return events;
@@ -26,9 +27,9 @@ test("an event reaches its listeners in registration order, with all its argumen
 });
 
 test("a listener's method is called with the listener as `this`", () => {
-  class Counter implements Partial<Events> {
+  class Counter extends Listener {
     #lost = 0;
-    hostLost(): void {
+    override hostLost(): void {
       this.#lost++;
     }
     get lost(): number {

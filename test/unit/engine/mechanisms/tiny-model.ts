@@ -4,7 +4,8 @@
  */
 
 import type { Context } from "../../../../src/engine/mechanisms/context.ts";
-import { connect, EVENT_NAMES, Events } from "../../../../src/engine/mechanisms/events.ts";
+import { connect, type EventHandlers } from "../../../../src/engine/mechanisms/dispatcher.ts";
+import { EVENT_NAMES, Events } from "../../../../src/engine/mechanisms/events.ts";
 import {
   MIGRATION_OUTCOMES,
   MIGRATION_REASONS,
@@ -308,7 +309,7 @@ export class TinySimulation {
   }
 
   /** Returns a listener that fills `recorded` and assigns incident numbers. */
-  #recorder(): Partial<Events> {
+  #recorder(): EventHandlers {
     const { recorded } = this;
     return {
       incidentOpened: (cause, part) => {

@@ -1,0 +1,60 @@
+/** Delivers the events of events.ts to the listeners that handle them. */
+
+import { EVENT_NAMES, type EventName, Events } from "./events.ts";
+
+/**
+ * The base class of listeners. A listener handles an event by overriding the method of that name. The compiler
+ * demands `override` on each handler, and therefore rejects a handler whose event was renamed or removed.
+ */
+export abstract class Listener extends Events {}
+
+/**
+ * Event handlers in an object literal, in which the compiler rejects unknown event names. The index signature
+ * excludes class instances, whose method names would go unchecked: a class must extend `Listener`.
+ */
+export type EventHandlers = Partial<Events> & { readonly [key: symbol]: never };
+
+/** Anything that `connect` can deliver events to. */
+export type Subscriber = Listener | EventHandlers;
+
+/** Whether `new Function` may be used. Outside Node, a content security policy commonly forbids it. */
+const CAN_GENERATE_CODE = "process" in globalThis;
+
+/** Returns whether `subscriber` has a handler for the event `name`, other than the inherited empty method. */
+export function handles(subscriber: Subscriber, name: EventName): boolean {
+  return subscriber[name] !== undefined && subscriber[name] !== Events.prototype[name];
+}
+
+/** Makes each method of `events` call, in order, the `listeners` that handle that event. */
+export function connect(events: Events, listeners: readonly Subscriber[]): void {
+  for (const name of EVENT_NAMES) {
+    const subscribers = listeners.filter((listener) => handles(listener, name));
+    const value = (CAN_GENERATE_CODE ? generatedDispatcher : loopingDispatcher)(name, subscribers);
+    // Adding this many properties by assignment would make V8 store them in a slow hash table.
+    Object.defineProperty(events, name, { value, writable: true, enumerable: true, configurable: true });
+  }
+}
+
+/**
+ * Generates a dispatcher for the event `name` with one call site per listener, which the JavaScript engine
+ * can inline. Without this, the machine-repair benchmark is a fifth slower.
+ */
+function generatedDispatcher(name: EventName, subscribers: readonly Subscriber[]): unknown {
+  const details = Array.from({ length: Events.prototype[name].length }, (_, index) => `detail${index}`).join(
+    ", ",
+  );
+  const parameters = subscribers.map((_, index) => `listener${index}`);
+  const calls = parameters.map((listener) => `${listener}.${name}(${details});`).join(" ");
+  return new Function(...parameters, `return (${details}) => { ${calls} };`)(...subscribers);
+}
+
+/**
+ * Returns a dispatcher for the event `name` that loops over the listeners, for use where code cannot be
+ * generated.
+ */
+function loopingDispatcher(name: EventName, subscribers: readonly Subscriber[]): unknown {
+  const methods = subscribers.map((listener) => listener[name] as (...details: unknown[]) => void);
+  return (...details: unknown[]) => {
+    for (let i = 0; i < methods.length; i++) methods[i].apply(subscribers[i], details);
+  };
+}
