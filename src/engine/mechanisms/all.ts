@@ -6,7 +6,7 @@ import { Maintenance } from "./changes/maintenance.ts";
 import { OperatorErrors } from "./changes/operator-errors.ts";
 import { RollingStages } from "./changes/rolling-stages.ts";
 import { Rollouts } from "./changes/rollouts.ts";
-import type { Context } from "./context.ts";
+import type { Context, Mechanism } from "./context.ts";
 import { Demand } from "./demand/demand.ts";
 import { CommonCauses } from "./failures/common-causes.ts";
 import { Dependencies } from "./failures/dependencies.ts";
@@ -88,6 +88,9 @@ export function createMechanisms(context: Context) {
   const returnHome = new ReturnHome(context, migrations, placement);
   const nesting = new Nesting(context, quorums);
   return {
+    // `createIsSettled` asks in this order, and these two are the likeliest to have unfinished work.
+    quorums,
+    volumes,
     responders,
     failures,
     dependencies,
@@ -105,7 +108,6 @@ export function createMechanisms(context: Context) {
     storageLoss,
     hostEviction,
     links,
-    volumes,
     hangingGuests,
     demand,
     migrations,
@@ -122,8 +124,15 @@ export function createMechanisms(context: Context) {
     traces,
     proactive,
     returnHome,
-    quorums,
     services,
     nesting,
-  };
+  } satisfies Record<string, Mechanism>;
+}
+
+/** Returns a function that checks whether none of the `mechanisms` has unfinished work. */
+export function createIsSettled(mechanisms: Mechanisms): () => boolean {
+  const checks = Object.values<Mechanism>(mechanisms).flatMap((mechanism) =>
+    mechanism.hasUnfinishedWork === false ? [] : [mechanism.hasUnfinishedWork.bind(mechanism)],
+  );
+  return () => !checks.some((hasUnfinishedWork) => hasUnfinishedWork());
 }

@@ -1,4 +1,4 @@
-/** The shared context that every mechanism receives in its constructor. */
+/** The contract of a mechanism: the context that its constructor receives, and what it must declare. */
 
 import type { Engine } from "../../kernel/engine.ts";
 import type { Model } from "../../model/model.ts";
@@ -18,4 +18,13 @@ export interface Context {
   readonly path: Path;
   /** The event dispatcher, through which a mechanism announces what has happened. */
   readonly events: Events;
+}
+
+export interface Mechanism {
+  /**
+   * Returns whether the mechanism has work that must prolong a failure episode even though every affected
+   * component is back, such as lost redundancy to restore or a delayed failure to deliver. A rare-event branch
+   * runs until no mechanism has any. It is `false` for a mechanism whose work never prolongs an episode.
+   */
+  readonly hasUnfinishedWork: (() => boolean) | false;
 }

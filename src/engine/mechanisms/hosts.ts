@@ -7,9 +7,10 @@
 
 import { sample } from "../../kernel/distributions.ts";
 import { HOST_BOOTING, HOST_DOWN, HOST_IN_MAINTENANCE, HOST_UP } from "../state/state.ts";
-import type { Context } from "./context.ts";
+import type { Context, Mechanism } from "./context.ts";
 
-export class Hosts {
+export class Hosts implements Mechanism {
+  readonly hasUnfinishedWork = false;
   private readonly context: Context;
   private readonly bootTimer: number;
   private readonly joinTimer: number;

@@ -6,9 +6,10 @@
 
 import { sample } from "../../kernel/distributions.ts";
 import { HOST_UP, LOST, OFF, RUNNING, STARTING } from "../state/state.ts";
-import type { Context } from "./context.ts";
+import type { Context, Mechanism } from "./context.ts";
 
-export class Instances {
+export class Instances implements Mechanism {
+  readonly hasUnfinishedWork = false;
   private readonly context: Context;
   private readonly startTimer: number;
   private readonly startStream: Int32Array;

@@ -3,9 +3,10 @@
  * rebuilds. A slowed host has only a fraction of its bandwidth. Mechanisms register their flows, and are
  * notified when the bandwidth per flow changes at a host.
  */
-import type { Context } from "./context.ts";
+import type { Context, Mechanism } from "./context.ts";
 
-export class Links {
+export class Links implements Mechanism {
+  readonly hasUnfinishedWork = false;
   /** For each host, the nominal bandwidth of its link, in bytes per second. */
   private readonly bandwidth: Float64Array;
   private readonly flows: Int32Array;

@@ -7,7 +7,7 @@
 import { NONE } from "../../kernel/none.ts";
 import { nestedHostByInstance } from "../../model/nesting.ts";
 import { RUNNING } from "../state/state.ts";
-import type { Context } from "./context.ts";
+import type { Context, Mechanism } from "./context.ts";
 import type { QuorumGroups } from "./quorum.ts";
 
 /** The effects that an outer instance can have on the nested host that it backs: none, cut off, or down. */
@@ -16,7 +16,8 @@ const CUT_OFF = 1;
 const DOWN = 2;
 const EFFECTS = ["cut-off", "cut-off", "down"] as const;
 
-export class Nesting {
+export class Nesting implements Mechanism {
+  readonly hasUnfinishedWork = false;
   private readonly context: Context;
   private readonly quorums: QuorumGroups;
   /** For each instance, the nested host that it backs, or -1. */

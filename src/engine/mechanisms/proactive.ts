@@ -16,7 +16,7 @@ import { NONE } from "../../kernel/none.ts";
 import { ShortLists } from "../../kernel/short-lists.ts";
 import { engineCause } from "../../model/parts.ts";
 import { RUNNING } from "../state/state.ts";
-import type { Context } from "./context.ts";
+import type { Context, Mechanism } from "./context.ts";
 import type { Migrations } from "./migration/migration.ts";
 import { WARNING } from "./migration/outcomes.ts";
 import { DEFAULT_PLACEMENT, type Placement } from "./placement/placement.ts";
@@ -26,7 +26,8 @@ const NO_REACTION = 0;
 const QUARANTINED = 1;
 const DRAINING = 2;
 
-export class Proactive {
+export class Proactive implements Mechanism {
+  readonly hasUnfinishedWork = false;
   private readonly context: Context;
   private readonly migrations: Migrations;
   private readonly placement: Placement;

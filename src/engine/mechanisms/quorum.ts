@@ -16,7 +16,7 @@ import { sample } from "../../kernel/distributions.ts";
 import { NONE } from "../../kernel/none.ts";
 import { flatten, type Lists } from "../../model/lists.ts";
 import { HOST_UP } from "../state/state.ts";
-import type { Context } from "./context.ts";
+import type { Context, Mechanism } from "./context.ts";
 import { tryRestore } from "./storage/backups.ts";
 
 /**
@@ -25,7 +25,7 @@ import { tryRestore } from "./storage/backups.ts";
  */
 const ROUNDS_MAX = 100;
 
-export class QuorumGroups {
+export class QuorumGroups implements Mechanism {
   private readonly context: Context;
   private readonly electedTimer: number;
   private readonly giveUpTimer: number;
@@ -173,9 +173,9 @@ export class QuorumGroups {
     }
   }
 
-  /** Whether every member of every group is enrolled and has an intact disk. */
-  get areIntact(): boolean {
-    return !this.hasDisk.includes(0) && !this.isEnrolled.includes(0);
+  /** Returns whether any member of any group is not enrolled or has lost its disk. */
+  hasUnfinishedWork(): boolean {
+    return this.hasDisk.includes(0) || this.isEnrolled.includes(0);
   }
 
   /**

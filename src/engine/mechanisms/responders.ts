@@ -9,7 +9,7 @@ import { NONE } from "../../kernel/none.ts";
 import type { Crew } from "../../model/failures.ts";
 import { addWorkingTime, nextOpen } from "../../model/hours.ts";
 import type { Model } from "../../model/model.ts";
-import type { Context } from "./context.ts";
+import type { Context, Mechanism } from "./context.ts";
 
 const AT_ONCE = fixed(0);
 
@@ -44,7 +44,8 @@ function teamsOf({ crews, clusters, groups }: Model): ResponderTeam[] {
   ];
 }
 
-export class Responders {
+export class Responders implements Mechanism {
+  readonly hasUnfinishedWork = false;
   private readonly context: Context;
   private readonly teams: readonly ResponderTeam[];
   private readonly responseStream: Int32Array;

@@ -4,9 +4,10 @@
  * change is proportional to the number of terms that contain the part.
  */
 import { flatten, type Lists } from "../../model/lists.ts";
-import type { Context } from "./context.ts";
+import type { Context, Mechanism } from "./context.ts";
 
-export class Services {
+export class Services implements Mechanism {
+  readonly hasUnfinishedWork = false;
   private readonly context: Context;
   /** For each part, the terms that contain it. */
   private readonly termsOf: Lists;

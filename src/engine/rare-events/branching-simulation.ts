@@ -7,6 +7,7 @@
 import { NONE } from "../../kernel/none.ts";
 import type { Model } from "../../model/model.ts";
 import type { ColumnBatch } from "../../tables/table.ts";
+import { createIsSettled } from "../mechanisms/all.ts";
 import { type Extension, Simulation, type SimulationOptions } from "../simulation.ts";
 import { BranchClock, type BranchStart } from "./branch-clock.ts";
 import { type BranchPath, type BranchPoint, enterBranch } from "./branch-path.ts";
@@ -56,17 +57,9 @@ export class BranchingSimulation {
     this.model = model;
     const parts: { sources?: Sources; even?: LowDiscrepancySequence; clock?: BranchClock } = {};
     const extension: SimulationOptions["extension"] = (context, mechanisms): Extension => {
-      const { quorums, volumes, failures, commonCauses, badChanges, operatorErrors } = mechanisms;
-      const isSettled = () =>
-        quorums.areIntact &&
-        volumes.areWhole &&
-        !failures.isPowerUpFailurePending &&
-        !commonCauses.isSpreading &&
-        !badChanges.isAnyPending &&
-        !operatorErrors.isAnyPending;
       const sources = new Sources(context, mechanisms);
       const sequence = new LowDiscrepancySequence(sources.classes);
-      const clock = new BranchClock(context, sources, sequence, isSettled);
+      const clock = new BranchClock(context, sources, sequence, createIsSettled(mechanisms));
       Object.assign(parts, { sources, even: sequence, clock });
       return { listeners: [clock.episode, clock], isStopped: () => clock.isDue || clock.isBranchOver };
     };

@@ -10,12 +10,12 @@
 import { sample } from "../../../kernel/distributions.ts";
 import { NONE } from "../../../kernel/none.ts";
 import { flatten, type Lists, listsBy, ownersOf } from "../../../model/lists.ts";
-import type { Context } from "../context.ts";
+import type { Context, Mechanism } from "../context.ts";
 import type { Failures } from "../failures/failures.ts";
 import { isHit } from "../is-hit.ts";
 import type { Responders } from "../responders.ts";
 
-export class BadChanges {
+export class BadChanges implements Mechanism {
   private readonly context: Context;
   private readonly failures: Failures;
   private readonly responders: Responders;
@@ -87,8 +87,8 @@ export class BadChanges {
     this.incident[badChange] = NONE;
   }
 
-  /** Whether a bad rollout is in progress or any failure that one has caused is still pending. */
-  get isAnyPending(): boolean {
+  /** Returns whether a bad rollout is in progress or any failure that one has caused is still pending. */
+  hasUnfinishedWork(): boolean {
     const { queue } = this.context.engine;
     return (
       this.isBad.includes(1) || this.badChangeOf.some((_, victim) => queue.isPending(this.failTimer + victim))

@@ -10,7 +10,7 @@
 import { NONE } from "../../../kernel/none.ts";
 import { nextOpen } from "../../../model/hours.ts";
 import { LOST, STARTING } from "../../state/state.ts";
-import type { Context } from "../context.ts";
+import type { Context, Mechanism } from "../context.ts";
 import type { AdmissionControl } from "../placement/admission.ts";
 import type { Volumes } from "../storage/volumes.ts";
 import type { Maintenance } from "./maintenance.ts";
@@ -22,7 +22,8 @@ interface HostStagesDeps {
   readonly volumes: Pick<Volumes, "canSpare" | "areWholeFor">;
 }
 
-export class HostStages implements StageRunner {
+export class HostStages implements Mechanism, StageRunner {
+  readonly hasUnfinishedWork = false;
   private readonly context: Context;
   private readonly deps: HostStagesDeps;
   private readonly nextTimer: number;

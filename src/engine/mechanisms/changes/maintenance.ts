@@ -13,7 +13,7 @@ import { ShortLists } from "../../../kernel/short-lists.ts";
 import type { Change } from "../../../model/changes.ts";
 import { engineCause } from "../../../model/parts.ts";
 import { RUNNING, STARTING } from "../../state/state.ts";
-import type { Context } from "../context.ts";
+import type { Context, Mechanism } from "../context.ts";
 import type { Hosts } from "../hosts.ts";
 import type { Instances } from "../instances.ts";
 import type { Migrations } from "../migration/migration.ts";
@@ -37,7 +37,8 @@ const IDLE = 0;
 const DRAINING = 1;
 const WORK = 2;
 
-export class Maintenance {
+export class Maintenance implements Mechanism {
+  readonly hasUnfinishedWork = false;
   private readonly context: Context;
   private readonly deps: MaintenanceDeps;
   private readonly cause: number;

@@ -6,12 +6,12 @@ import { sample } from "../../../kernel/distributions.ts";
 import { NONE } from "../../../kernel/none.ts";
 import type { OperatorError } from "../../../model/changes.ts";
 import { type Lists, listsBy } from "../../../model/lists.ts";
-import type { Context } from "../context.ts";
+import type { Context, Mechanism } from "../context.ts";
 import type { Failures } from "../failures/failures.ts";
 import { isHit } from "../is-hit.ts";
 import type { IsUp } from "../is-up.ts";
 
-export class OperatorErrors {
+export class OperatorErrors implements Mechanism {
   private readonly context: Context;
   private readonly failures: Failures;
   private readonly isUp: IsUp;
@@ -62,8 +62,8 @@ export class OperatorErrors {
     else queue.schedule(this.timer + error, queue.now + delay);
   }
 
-  /** Whether an operator error has occurred whose failure is still pending. */
-  get isAnyPending(): boolean {
+  /** Returns whether an operator error has occurred whose failure is still pending. */
+  hasUnfinishedWork(): boolean {
     const { queue } = this.context.engine;
     return this.stream.some((_, error) => queue.isPending(this.timer + error));
   }

@@ -12,7 +12,7 @@ import { nextOpen } from "../../../model/hours.ts";
 import { isSoftwareStage } from "../../../model/infrastructure.ts";
 import type { Model } from "../../../model/model.ts";
 import { engineCause } from "../../../model/parts.ts";
-import type { Context } from "../context.ts";
+import type { Context, Mechanism } from "../context.ts";
 import type { Failures } from "../failures/failures.ts";
 import type { HiddenFaults } from "../failures/hidden-faults.ts";
 import type { IsUp } from "../is-up.ts";
@@ -26,7 +26,8 @@ interface RollingStagesDeps {
   readonly isUp: IsUp;
 }
 
-export class RollingStages implements StageRunner {
+export class RollingStages implements Mechanism, StageRunner {
+  readonly hasUnfinishedWork = false;
   private readonly context: Context;
   private readonly deps: RollingStagesDeps;
   private readonly nextTimer: number;

@@ -5,7 +5,7 @@
  */
 import { NONE } from "../../../kernel/none.ts";
 import { nextOpen } from "../../../model/hours.ts";
-import type { Context } from "../context.ts";
+import type { Context, Mechanism } from "../context.ts";
 
 /**
  * Runs one stage of a rollout, and emits `stageEnded` when it is done. Changes and stages are given by index.
@@ -16,7 +16,8 @@ export interface StageRunner {
   stopStage(change: number, stage: number): void;
 }
 
-export class Rollouts {
+export class Rollouts implements Mechanism {
+  readonly hasUnfinishedWork = false;
   private readonly context: Context;
   private readonly onHosts: StageRunner;
   private readonly onOthers: StageRunner;

@@ -9,7 +9,7 @@
 import { NONE } from "../../../kernel/none.ts";
 import { isRebalanced } from "../../../model/clusters.ts";
 import { RUNNING } from "../../state/state.ts";
-import type { Context } from "../context.ts";
+import type { Context, Mechanism } from "../context.ts";
 import { grantCpu } from "./cpu-contention.ts";
 import { Forecast } from "./forecast.ts";
 import { STEP, STEPS_PER_DAY } from "./profiles.ts";
@@ -17,7 +17,8 @@ import { STEP, STEPS_PER_DAY } from "./profiles.ts";
 /** The tolerance, in cores, for rounding errors in sums of CPU demand. */
 const ROUNDING = 1e-9;
 
-export class Demand {
+export class Demand implements Mechanism {
+  readonly hasUnfinishedWork = false;
   readonly forecast: Forecast;
   /** The cores that the running instances on each host currently demand. */
   readonly demandOn: Float64Array;

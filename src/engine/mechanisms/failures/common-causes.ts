@@ -23,12 +23,12 @@ import {
 } from "../../../model/common-causes.ts";
 import { flatten, type Lists, listsBy, ownersOf } from "../../../model/lists.ts";
 import { HOST_UP } from "../../state/state.ts";
-import type { Context } from "../context.ts";
+import type { Context, Mechanism } from "../context.ts";
 import { isHit } from "../is-hit.ts";
 import type { IsUp } from "../is-up.ts";
 import type { Failures } from "./failures.ts";
 
-export class CommonCauses {
+export class CommonCauses implements Mechanism {
   private readonly context: Context;
   private readonly failures: Failures;
   private readonly isUp: IsUp;
@@ -152,8 +152,8 @@ export class CommonCauses {
     engine.queue.schedule(this.clockTimer + cause, engine.queue.now + interval);
   }
 
-  /** Whether any delayed hit is still pending. */
-  get isSpreading(): boolean {
+  /** Returns whether any delayed hit is still pending. */
+  hasUnfinishedWork(): boolean {
     const { queue } = this.context.engine;
     return this.hitTime.some((_, hit) => queue.isPending(this.hitTimer + hit));
   }

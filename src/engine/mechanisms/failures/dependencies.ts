@@ -18,11 +18,12 @@ import type { Dependent } from "../../../model/dependents.ts";
 import type { Requirement } from "../../../model/domains.ts";
 import { EFFECTS, type Effect, type Slowness } from "../../../model/effects.ts";
 import { flatten, type Lists } from "../../../model/lists.ts";
-import type { Context } from "../context.ts";
+import type { Context, Mechanism } from "../context.ts";
 import { Reserves } from "./reserves.ts";
 import { Slowdowns } from "./slowdowns.ts";
 
-export class Dependencies {
+export class Dependencies implements Mechanism {
+  readonly hasUnfinishedWork = false;
   private readonly context: Context;
   /**
    * For each requirement, the number of domains that must be up. The requirements of all domains are numbered

@@ -5,10 +5,11 @@
  */
 import { NONE } from "../../../kernel/none.ts";
 import { type Dependent, dependentsOf, passesEffect } from "../../../model/dependents.ts";
-import type { Context } from "../context.ts";
+import type { Context, Mechanism } from "../context.ts";
 import type { Dependencies } from "./dependencies.ts";
 
-export class Destruction {
+export class Destruction implements Mechanism {
+  readonly hasUnfinishedWork = false;
   private readonly context: Context;
   private readonly dependencies: Dependencies;
   /** The failure processes of domains that can destroy disks. */

@@ -19,12 +19,12 @@ import type { Times } from "../../../kernel/times.ts";
 import { type FailureProcess, isNoticedLate } from "../../../model/failures.ts";
 import { type Lists, listsBy } from "../../../model/lists.ts";
 import { RUNNING } from "../../state/state.ts";
-import type { Context } from "../context.ts";
+import type { Context, Mechanism } from "../context.ts";
 import { isHit } from "../is-hit.ts";
 import type { Responders } from "../responders.ts";
 import { Repairs } from "./repairs.ts";
 
-export class Failures {
+export class Failures implements Mechanism {
   readonly repairs: Repairs;
   private readonly context: Context;
   private readonly failTimer: number;
@@ -127,8 +127,8 @@ export class Failures {
     }
   }
 
-  /** Whether any delayed failure caused by the return of power is still pending. */
-  get isPowerUpFailurePending(): boolean {
+  /** Returns whether any delayed failure caused by the return of power is still pending. */
+  hasUnfinishedWork(): boolean {
     const { queue } = this.context.engine;
     return this.atStart.items.some((_, i) => queue.isPending(this.powerUpFailureTimer + i));
   }

@@ -6,11 +6,12 @@
  */
 import { NONE } from "../../../kernel/none.ts";
 import { type Need, needsByPart } from "../../../model/needs.ts";
-import type { Context } from "../context.ts";
+import type { Context, Mechanism } from "../context.ts";
 import type { IsUp } from "../is-up.ts";
 import type { Repairs } from "./repairs.ts";
 
-export class HiddenFaults {
+export class HiddenFaults implements Mechanism {
+  readonly hasUnfinishedWork = false;
   private readonly context: Context;
   private readonly repairs: Repairs;
   private readonly isUp: IsUp;

@@ -7,7 +7,7 @@
 import { sample } from "../../../kernel/distributions.ts";
 import { NONE } from "../../../kernel/none.ts";
 import type { Impairment, ImpairmentPath } from "../../../model/script.ts";
-import type { Context } from "../context.ts";
+import type { Context, Mechanism } from "../context.ts";
 import type { Dependencies } from "./dependencies.ts";
 import type { Failures } from "./failures.ts";
 
@@ -27,7 +27,8 @@ interface TrackedImpairment extends Impairment {
   readonly endTimer: number;
 }
 
-export class Impairments {
+export class Impairments implements Mechanism {
+  readonly hasUnfinishedWork = false;
   private readonly context: Context;
   private readonly failures: Failures;
   private readonly dependencies: Dependencies;

@@ -6,10 +6,11 @@
  */
 import { NONE } from "../../../kernel/none.ts";
 import { type Lists, listsBy } from "../../../model/lists.ts";
-import type { Context } from "../context.ts";
+import type { Context, Mechanism } from "../context.ts";
 import type { Failures } from "./failures.ts";
 
-export class Renewal {
+export class Renewal implements Mechanism {
+  readonly hasUnfinishedWork = false;
   private readonly context: Context;
   private readonly failures: Failures;
   /** For each part, its processes that can be renewed or that model a guest crash. */

@@ -5,11 +5,12 @@
  */
 import { STARTING } from "../../state/state.ts";
 import type { Maintenance } from "../changes/maintenance.ts";
-import type { Context } from "../context.ts";
+import type { Context, Mechanism } from "../context.ts";
 import type { Failures } from "./failures.ts";
 import type { Impairments } from "./impairments.ts";
 
-export class Script {
+export class Script implements Mechanism {
+  readonly hasUnfinishedWork = false;
   private readonly context: Context;
   private readonly failures: Failures;
   private readonly impairments: Impairments;

@@ -7,10 +7,11 @@
  * Outages that start at the same instant form one incident.
  */
 import type { Trace } from "../../../model/traces.ts";
-import type { Context } from "../context.ts";
+import type { Context, Mechanism } from "../context.ts";
 import type { Failures } from "./failures.ts";
 
-export class Traces {
+export class Traces implements Mechanism {
+  readonly hasUnfinishedWork = false;
   private readonly context: Context;
   private readonly failures: Failures;
   private readonly outageTimer: number;

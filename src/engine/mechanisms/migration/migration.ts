@@ -14,7 +14,7 @@ import { QueueSet } from "../../../kernel/queue-set.ts";
 import { ShortLists } from "../../../kernel/short-lists.ts";
 import type { Times } from "../../../kernel/times.ts";
 import { HOST_UP, RUNNING } from "../../state/state.ts";
-import type { Context } from "../context.ts";
+import type { Context, Mechanism } from "../context.ts";
 import type { Links } from "../links.ts";
 import {
   COMPLETED,
@@ -36,7 +36,8 @@ const COPYING = 3;
  */
 const FETCHING = 4;
 
-export class Migrations implements CopyListener {
+export class Migrations implements Mechanism, CopyListener {
+  readonly hasUnfinishedWork = false;
   private readonly context: Context;
   private readonly preCopy: PreCopy;
   private readonly setUpTimer: number;

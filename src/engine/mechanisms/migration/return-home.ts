@@ -9,12 +9,13 @@
 import { NONE } from "../../../kernel/none.ts";
 import { ShortLists } from "../../../kernel/short-lists.ts";
 import { RUNNING } from "../../state/state.ts";
-import type { Context } from "../context.ts";
+import type { Context, Mechanism } from "../context.ts";
 import type { Placement } from "../placement/placement.ts";
 import type { Migrations } from "./migration.ts";
 import { REBALANCING, RETURN, RULE } from "./outcomes.ts";
 
-export class ReturnHome {
+export class ReturnHome implements Mechanism {
+  readonly hasUnfinishedWork = false;
   private readonly context: Context;
   private readonly migrations: Migrations;
   private readonly placement: Placement;

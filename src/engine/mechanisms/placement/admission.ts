@@ -9,12 +9,13 @@
 import { NONE } from "../../../kernel/none.ts";
 import type { Host } from "../../../model/hosts.ts";
 import { HOST_UP, RUNNING, STARTING } from "../../state/state.ts";
-import type { Context } from "../context.ts";
+import type { Context, Mechanism } from "../context.ts";
 
 /** The tolerance for rounding errors in sums of reservations, in cores, bytes or slots. */
 const ROUNDING = 1e-6;
 
-export class AdmissionControl {
+export class AdmissionControl implements Mechanism {
+  readonly hasUnfinishedWork = false;
   private readonly context: Context;
   /**
    * For each instance group, the cores that admission control counts per instance: its reservation, or the

@@ -12,7 +12,7 @@ import { NONE } from "../../../kernel/none.ts";
 import type { InstanceGroup } from "../../../model/instances.ts";
 import { fitsInto, type HostFilter, HostSearch } from "../../state/capacity-index.ts";
 import type { DisjointIndexes, RuleFilter } from "../../state/free-capacity.ts";
-import type { Context } from "../context.ts";
+import type { Context, Mechanism } from "../context.ts";
 import { failoverHosts } from "./failover-hosts.ts";
 import { Weighers } from "./weighers.ts";
 
@@ -36,7 +36,8 @@ export const DEFAULT_PLACEMENT: PlacementOptions = { ignoreSeparation: false, us
 
 export const ANY_HOST: HostFilter = () => true;
 
-export class Placement {
+export class Placement implements Mechanism {
+  readonly hasUnfinishedWork = false;
   private readonly context: Context;
   /** 1 for each instance that is subject to a soft ("should") placement rule. */
   private readonly hasSoftRule: Uint8Array;

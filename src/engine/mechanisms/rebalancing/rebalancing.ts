@@ -7,7 +7,7 @@ import { NONE } from "../../../kernel/none.ts";
 import { isRebalanced } from "../../../model/clusters.ts";
 import { engineCause } from "../../../model/parts.ts";
 import type { RebalancingPolicy } from "../../../model/policies/rebalancing.ts";
-import type { Context } from "../context.ts";
+import type { Context, Mechanism } from "../context.ts";
 import type { Demand } from "../demand/demand.ts";
 import type { Migrations } from "../migration/migration.ts";
 import { type MigrationReason, REBALANCING, RULE } from "../migration/outcomes.ts";
@@ -31,7 +31,8 @@ interface Controller {
   readonly moves: MoveFinder;
 }
 
-export class Rebalancing {
+export class Rebalancing implements Mechanism {
+  readonly hasUnfinishedWork = false;
   private readonly context: Context;
   private readonly migrations: Migrations;
   private readonly rules: RuleRepair;

@@ -19,12 +19,13 @@ import { type Distribution, sample } from "../../../kernel/distributions.ts";
 import { NONE } from "../../../kernel/none.ts";
 import type { Cluster } from "../../../model/clusters.ts";
 import { HOST_UP } from "../../state/state.ts";
-import type { Context } from "../context.ts";
+import type { Context, Mechanism } from "../context.ts";
 
 /** The tolerance for rounding errors when a fraction of a cluster's hosts is compared with a host count. */
 const ROUNDING = 1e-9;
 
-export class Detection {
+export class Detection implements Mechanism {
+  readonly hasUnfinishedWork = false;
   private readonly context: Context;
   private readonly fenceTimer: number;
   private readonly verdictTimer: number;

@@ -5,10 +5,11 @@
  */
 import { sample } from "../../../kernel/distributions.ts";
 import { RUNNING } from "../../state/state.ts";
-import type { Context } from "../context.ts";
+import type { Context, Mechanism } from "../context.ts";
 import type { Restart } from "./restart.ts";
 
-export class HostEviction {
+export class HostEviction implements Mechanism {
+  readonly hasUnfinishedWork = false;
   private readonly context: Context;
   private readonly restart: Restart;
   private readonly streams: Int32Array;

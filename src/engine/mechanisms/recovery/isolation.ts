@@ -8,11 +8,12 @@
 import { type Distribution, sample } from "../../../kernel/distributions.ts";
 import { NONE } from "../../../kernel/none.ts";
 import { STARTING } from "../../state/state.ts";
-import type { Context } from "../context.ts";
+import type { Context, Mechanism } from "../context.ts";
 import type { Instances } from "../instances.ts";
 import type { Detection } from "./detection.ts";
 
-export class Isolation {
+export class Isolation implements Mechanism {
+  readonly hasUnfinishedWork = false;
   private readonly context: Context;
   private readonly instances: Instances;
   private readonly detection: Detection;

@@ -14,7 +14,7 @@
 import { NONE } from "../../../kernel/none.ts";
 import type { Times } from "../../../kernel/times.ts";
 import { LOST, OFF, RUNNING } from "../../state/state.ts";
-import type { Context } from "../context.ts";
+import type { Context, Mechanism } from "../context.ts";
 import type { Instances } from "../instances.ts";
 import type { AdmissionControl } from "../placement/admission.ts";
 import type { Placement } from "../placement/placement.ts";
@@ -23,7 +23,8 @@ import type { Detection } from "./detection.ts";
 import { People } from "./people.ts";
 import { Starts } from "./starts.ts";
 
-export class Restart {
+export class Restart implements Mechanism {
+  readonly hasUnfinishedWork = false;
   private readonly context: Context;
   private readonly instances: Instances;
   private readonly people: People;

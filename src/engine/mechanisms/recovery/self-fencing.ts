@@ -4,9 +4,10 @@
  * restarted elsewhere. It therefore resets itself after a timeout if it runs any restartable instance.
  */
 import { HOST_UP, STARTING } from "../../state/state.ts";
-import type { Context } from "../context.ts";
+import type { Context, Mechanism } from "../context.ts";
 
-export class SelfFencing {
+export class SelfFencing implements Mechanism {
+  readonly hasUnfinishedWork = false;
   private readonly context: Context;
   private readonly timer: number;
 

@@ -7,11 +7,12 @@
 
 import { sample } from "../../../kernel/distributions.ts";
 import { RUNNING } from "../../state/state.ts";
-import type { Context } from "../context.ts";
+import type { Context, Mechanism } from "../context.ts";
 import type { Placement } from "../placement/placement.ts";
 import type { Restart } from "./restart.ts";
 
-export class StorageLoss {
+export class StorageLoss implements Mechanism {
+  readonly hasUnfinishedWork = false;
   private readonly context: Context;
   private readonly placement: Placement;
   private readonly restart: Restart;

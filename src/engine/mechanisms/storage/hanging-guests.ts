@@ -5,9 +5,10 @@
  */
 import type { Times } from "../../../kernel/times.ts";
 import { RUNNING } from "../../state/state.ts";
-import type { Context } from "../context.ts";
+import type { Context, Mechanism } from "../context.ts";
 
-export class HangingGuests {
+export class HangingGuests implements Mechanism {
+  readonly hasUnfinishedWork = false;
   private readonly context: Context;
   private readonly giveUpTimer: number;
   private readonly resumeTimer: number;

@@ -11,7 +11,7 @@ import { BitSet } from "../../../kernel/bit-set.ts";
 import { sample } from "../../../kernel/distributions.ts";
 import { NONE } from "../../../kernel/none.ts";
 import { HOST_IN_MAINTENANCE, HOST_UP, RUNNING } from "../../state/state.ts";
-import type { Context } from "../context.ts";
+import type { Context, Mechanism } from "../context.ts";
 import type { Links } from "../links.ts";
 import { tryRestore } from "./backups.ts";
 import { type DataSets, dataSetsOf } from "./data-sets.ts";
@@ -19,7 +19,7 @@ import { ExternalVolumes } from "./external-volumes.ts";
 import { Rebuilds } from "./rebuilds.ts";
 import { ABSENT, CURRENT, EMPTY, Replicas, STALE } from "./replicas.ts";
 
-export class Volumes {
+export class Volumes implements Mechanism {
   readonly replicas: Replicas;
   readonly rebuilds: Rebuilds;
   /**
@@ -178,12 +178,12 @@ export class Volumes {
     return true;
   }
 
-  /** Whether no replica or witness of any data set is stale or empty. */
-  get areWhole(): boolean {
+  /** Returns whether any replica or witness of any data set is stale or empty. */
+  hasUnfinishedWork(): boolean {
     const { degraded, state } = this.replicas;
     return degraded
       .between(0, state.length)
-      .every((replica) => state[replica] !== STALE && state[replica] !== EMPTY);
+      .some((replica) => state[replica] === STALE || state[replica] === EMPTY);
   }
 
   /**
