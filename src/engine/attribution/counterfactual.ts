@@ -11,8 +11,7 @@ import type { Model } from "../../model/model.ts";
 import { type Parts, partNames } from "../../model/parts.ts";
 import type { ClusterState } from "../state/state.ts";
 import type { Members } from "./members.ts";
-import { CAPACITY, MAINTENANCE, STORAGE } from "./phases.ts";
-import { BY_FAULT, BY_HOST, BY_STALL, BY_VOLUME, type Reasons } from "./reasons.ts";
+import type { Reasons } from "./reasons.ts";
 import { STALLED, UNREACHABLE } from "./shortfalls.ts";
 import type { Terms } from "./terms.ts";
 
@@ -144,7 +143,20 @@ export class Counterfactual {
   }
 
   private isServiceUp(service: number): boolean {
-    if (!this.areFailuresExcluded(this.reasons.processesOfService, service)) return false;
+    const reason = this.reasons.ofService(service);
+    switch (reason) {
+      case "fault":
+        return (
+          this.areFailuresExcluded(this.reasons.processesOfService, service) && this.areTermsMet(service)
+        );
+      case "terms":
+        return this.areTermsMet(service);
+      default:
+        return reason satisfies never;
+    }
+  }
+
+  private areTermsMet(service: number): boolean {
     const terms = this.terms.of(service);
     for (let i = 0; i < terms.length; i++) {
       const { need, members } = terms[i];
@@ -170,43 +182,83 @@ export class Counterfactual {
   }
 
   private isQuorumUp(quorum: number): boolean {
-    const { firstMember, memberPart, diskIncident, dataIncident, downIncident } = this.reasons;
-    if (dataIncident[quorum] !== NONE && !this.isExcluded(dataIncident[quorum])) return false;
-    const first = firstMember[quorum];
-    const end = firstMember[quorum + 1];
-    let now = 0;
-    let without = 0;
-    for (let member = first; member < end; member++) {
-      if (this.reasons.canVote(member)) now++;
+    const incident = this.reasons.downIncident[this.parts.firstQuorum + quorum];
+    const reason = this.reasons.ofQuorum(quorum);
+    switch (reason) {
+      case "restore":
+        if (!this.isExcluded(this.reasons.dataIncident[quorum])) return false;
+        return this.reasons.missingVotes(quorum) > 0
+          ? this.wouldHaveMajority(quorum)
+          : this.isExcluded(incident);
+      case "no-majority":
+        return this.wouldHaveMajority(quorum);
+      case "election":
+        return this.isExcluded(incident);
+      default:
+        return reason satisfies never;
+    }
+  }
+
+  private wouldHaveMajority(quorum: number): boolean {
+    const { firstMember, memberPart, diskIncident } = this.reasons;
+    let votes = 0;
+    for (let member = firstMember[quorum]; member < firstMember[quorum + 1]; member++) {
       if (this.reasons.isInGroup[member] === 0) continue;
       const hasDisk = diskIncident[member] === NONE || this.isExcluded(diskIncident[member]);
-      if (hasDisk && this.isUp(memberPart[member])) without++;
+      if (hasDisk && this.isUp(memberPart[member])) votes++;
     }
-    const majority = this.reasons.majorityOf(quorum);
-    if (now < majority) return without >= majority;
-    return this.isExcluded(downIncident[this.parts.firstQuorum + quorum]);
+    return votes >= this.reasons.majorityOf(quorum);
   }
 
   private isInstanceUp(instance: number): boolean {
-    const { instancePhase, instanceIncident, instanceHost, downIncident } = this.reasons;
-    const host = instanceHost[instance];
     if (!this.areFailuresExcluded(this.reasons.processesOfInstance, instance)) return false;
-    if (instancePhase[instance] <= MAINTENANCE && instanceIncident[instance] !== NONE) {
-      const isItsHostBack = host === NONE || this.isUp(host);
-      if (this.isExcluded(instanceIncident[instance]))
-        return isItsHostBack || !this.reasons.waitsForItsHost(instance);
-      if (this.reasons.waitsForItsHost(instance))
-        return host !== NONE && this.reasons.up[host] === 0 && isItsHostBack;
-      if (this.reasons.waitsForManagement(instance)) return this.isManagementUp(instance);
-      if (instancePhase[instance] === STORAGE) return this.wouldVolumeRecover(instance);
-      return instancePhase[instance] === CAPACITY && this.hasMoreCapacity(instance);
+    return this.reasons.isLostInIncident(instance)
+      ? this.isLostInstanceUp(instance)
+      : this.isRunningInstanceUp(instance);
+  }
+
+  private isLostInstanceUp(instance: number): boolean {
+    const host = this.reasons.instanceHost[instance];
+    const isLossExcluded = this.isExcluded(this.reasons.instanceIncident[instance]);
+    const reason = this.reasons.ofLostInstance(instance);
+    switch (reason) {
+      case "restart":
+        return isLossExcluded;
+      case "host":
+      case "management-and-host":
+        if (host === NONE || this.reasons.up[host] === 1) return isLossExcluded;
+        return this.isUp(host);
+      case "capacity":
+        return isLossExcluded || this.hasMoreCapacity(instance);
+      case "volume":
+        return isLossExcluded || this.wouldVolumeRecover(instance);
+      case "management":
+      case "management-and-capacity":
+        return isLossExcluded || this.isManagementUp(instance);
+      default:
+        return reason satisfies never;
     }
-    const by = this.reasons.unavailableBy(instance);
-    if (by === BY_FAULT) return true;
-    if (by === BY_HOST) return host !== NONE && this.isUp(host);
-    if (by === BY_STALL) return host !== NONE && this.areReasonsGone(host, this.reasons.stalledBy, STALLED);
-    if (by === BY_VOLUME && this.wouldVolumeRecover(instance)) return true;
-    return this.isExcluded(downIncident[this.parts.firstInstance + instance]);
+  }
+
+  private isRunningInstanceUp(instance: number): boolean {
+    const host = this.reasons.instanceHost[instance];
+    const incident = this.reasons.downIncident[this.parts.firstInstance + instance];
+    const reason = this.reasons.ofRunningInstance(instance);
+    switch (reason) {
+      case "fault":
+        // `isInstanceUp` has found all failures of the instance to be excluded.
+        return true;
+      case "host":
+        return this.isUp(host);
+      case "stall":
+        return this.areReasonsGone(host, this.reasons.stalledBy, STALLED);
+      case "pause":
+        return this.isExcluded(incident);
+      case "volume":
+        return this.wouldVolumeRecover(instance) || this.isExcluded(incident);
+      default:
+        return reason satisfies never;
+    }
   }
 
   /**
@@ -247,21 +299,23 @@ export class Counterfactual {
 
   private isHostUp(host: number): boolean {
     if (!this.areReasonsGone(host, this.reasons.unreachableBy, UNREACHABLE)) return false;
-    const outer = this.reasons.outerOf[host];
-    if (outer !== NONE && !this.isUp(outer)) return false;
-    if (!this.reasons.isBootingOrInMaintenance(host) && this.hasReason(host, outer)) return true;
-    return this.isExcluded(this.reasons.downIncident[host]);
-  }
-
-  /** Returns whether any current failure keeps `host` unavailable. `outer` is the VM that backs it, or -1. */
-  private hasReason(host: number, outer: number): boolean {
-    if (outer !== NONE && this.reasons.up[outer] === 0) return true;
-    if (this.reasons.shortfallOf(host).unreachable.length > 0) return true;
-    const { start, items } = this.reasons.processesOfHost;
-    for (let i = start[host]; i < start[host + 1]; i++) {
-      if (this.reasons.processIncident[items[i]] !== NONE) return true;
+    const incident = this.reasons.downIncident[host];
+    const reason = this.reasons.ofHost(host);
+    switch (reason) {
+      case "outer-instance":
+        if (!this.isUp(this.reasons.outerOf[host])) return false;
+        return !this.reasons.isBootingOrInMaintenance(host) || this.isExcluded(incident);
+      case "boot-or-maintenance":
+        return this.isExcluded(incident);
+      case "failure":
+        return (
+          this.reasons.shortfallOf(host).unreachable.length > 0 ||
+          this.reasons.isAnyFailed(this.reasons.processesOfHost, host) ||
+          this.isExcluded(incident)
+        );
+      default:
+        return reason satisfies never;
     }
-    return false;
   }
 
   /**
@@ -276,14 +330,19 @@ export class Counterfactual {
   }
 
   private isDomainUp(domain: number): boolean {
-    if (this.reasons.isStarting(domain))
-      return this.isExcluded(this.reasons.downIncident[this.parts.firstDomain + domain]);
-    return (
-      this.areFailuresExcluded(this.reasons.processesOfDomain, domain) &&
-      this.reasons
-        .shortfallOf(this.parts.firstDomain + domain)
-        .requirements.every((requirement) => this.isMet(requirement))
-    );
+    const part = this.parts.firstDomain + domain;
+    const reason = this.reasons.ofDomain(domain);
+    switch (reason) {
+      case "failure":
+        return (
+          this.areFailuresExcluded(this.reasons.processesOfDomain, domain) &&
+          this.reasons.shortfallOf(part).requirements.every((requirement) => this.isMet(requirement))
+        );
+      case "start":
+        return this.isExcluded(this.reasons.downIncident[part]);
+      default:
+        return reason satisfies never;
+    }
   }
 
   private areFailuresExcluded({ start, items }: Lists, owner: number): boolean {

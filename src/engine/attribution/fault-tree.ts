@@ -9,8 +9,7 @@ import type { Model } from "../../model/model.ts";
 import type { Parts } from "../../model/parts.ts";
 import type { ClusterState } from "../state/state.ts";
 import type { Members } from "./members.ts";
-import { CAPACITY, MAINTENANCE, STORAGE } from "./phases.ts";
-import { BY_FAULT, BY_HOST, BY_STALL, BY_VOLUME, type Reasons } from "./reasons.ts";
+import type { Reasons } from "./reasons.ts";
 import type { Terms } from "./terms.ts";
 
 /**
@@ -76,7 +75,21 @@ export class FaultTree {
   }
 
   private enterService(service: number, depth: number): void {
-    this.reportFailed(this.reasons.processesOfService, service, depth);
+    const reason = this.reasons.ofService(service);
+    switch (reason) {
+      case "fault":
+        this.reportFailed(this.reasons.processesOfService, service, depth);
+        this.enterTerms(service, depth);
+        break;
+      case "terms":
+        this.enterTerms(service, depth);
+        break;
+      default:
+        reason satisfies never;
+    }
+  }
+
+  private enterTerms(service: number, depth: number): void {
     for (const { need, members } of this.terms.of(service)) {
       if (members.lacking(need) > 0) this.enterMembers(members, depth);
     }
@@ -97,17 +110,27 @@ export class FaultTree {
   }
 
   private enterQuorum(quorum: number, depth: number): void {
-    const { firstMember, memberPart, diskIncident, dataIncident, downIncident } = this.reasons;
-    if (dataIncident[quorum] !== NONE) this.report(dataIncident[quorum], depth);
-    const first = firstMember[quorum];
-    const end = firstMember[quorum + 1];
-    let votes = 0;
-    for (let member = first; member < end; member++) if (this.reasons.canVote(member)) votes++;
-    if (votes >= this.reasons.majorityOf(quorum)) {
-      this.reportThroughMember(first, end, downIncident[this.parts.firstQuorum + quorum], depth);
-      return;
+    const reason = this.reasons.ofQuorum(quorum);
+    switch (reason) {
+      case "restore":
+        this.report(this.reasons.dataIncident[quorum], depth);
+        if (this.reasons.missingVotes(quorum) > 0) this.enterMissingVoters(quorum, depth);
+        else this.reportElection(quorum, depth);
+        break;
+      case "no-majority":
+        this.enterMissingVoters(quorum, depth);
+        break;
+      case "election":
+        this.reportElection(quorum, depth);
+        break;
+      default:
+        reason satisfies never;
     }
-    for (let member = first; member < end; member++) {
+  }
+
+  private enterMissingVoters(quorum: number, depth: number): void {
+    const { firstMember, memberPart, diskIncident } = this.reasons;
+    for (let member = firstMember[quorum]; member < firstMember[quorum + 1]; member++) {
       if (this.reasons.isInGroup[member] === 0) continue;
       if (diskIncident[member] !== NONE) this.reportAt(memberPart[member], diskIncident[member], depth);
       this.enterIfDown(memberPart[member], depth);
@@ -115,45 +138,77 @@ export class FaultTree {
   }
 
   /**
-   * Reports `incident` for a quorum group that has a majority but no leader. The causal chain leads through
-   * the member that the incident took down, if that member is still down.
+   * Reports the incident that left a quorum group with a majority but no leader. The causal chain leads
+   * through the member that the incident took down, if that member is still down.
    */
-  private reportThroughMember(first: number, end: number, incident: number, depth: number): void {
-    const { memberPart } = this.reasons;
-    for (let member = first; member < end; member++) {
+  private reportElection(quorum: number, depth: number): void {
+    const { firstMember, memberPart, downIncident } = this.reasons;
+    const incident = downIncident[this.parts.firstQuorum + quorum];
+    for (let member = firstMember[quorum]; member < firstMember[quorum + 1]; member++) {
       if (this.seek(memberPart[member], incident, depth)) return;
     }
     this.report(incident, depth);
   }
 
   private enterInstance(instance: number, depth: number): void {
-    const { instancePhase, instanceIncident, instanceHost, downIncident } = this.reasons;
-    const part = this.parts.firstInstance + instance;
-    const host = instanceHost[instance];
     this.reportFailed(this.reasons.processesOfInstance, instance, depth);
-    if (instanceIncident[instance] !== NONE && this.isLost(instance)) {
-      if (this.reasons.waitsForItsHost(instance) && host !== NONE) this.enterIfDown(host, depth);
-      this.reportThroughHost(host, instanceIncident[instance], depth);
-      if (instancePhase[instance] === CAPACITY) this.enterMissingHosts(instance, depth);
-      if (instancePhase[instance] === STORAGE) this.enterVolume(instance, depth);
-      if (this.reasons.waitsForManagement(instance)) this.enterManagement(instance, depth);
-      return;
-    }
-    const by = this.reasons.unavailableBy(instance);
-    if (by === BY_FAULT) return;
-    if (by !== BY_HOST && by !== BY_STALL) {
-      if (by === BY_VOLUME) this.enterVolume(instance, depth);
-      this.report(downIncident[part], depth);
-    } else if (host !== NONE && by === BY_HOST) this.enterIfDown(host, depth);
-    else if (host !== NONE) this.enterStalledHost(host, depth);
+    if (this.reasons.isLostInIncident(instance)) this.enterLostInstance(instance, depth);
+    else this.enterRunningInstance(instance, depth);
   }
 
-  /**
-   * Returns whether the instance is not running, in which case `instanceIncident` holds the responsible
-   * incident.
-   */
-  private isLost(instance: number): boolean {
-    return this.reasons.instancePhase[instance] <= MAINTENANCE;
+  private enterLostInstance(instance: number, depth: number): void {
+    const host = this.reasons.instanceHost[instance];
+    const reason = this.reasons.ofLostInstance(instance);
+    // The awaited host comes first, because an incident keeps the first causal chain that reaches it.
+    if (host !== NONE && (reason === "host" || reason === "management-and-host"))
+      this.enterIfDown(host, depth);
+    this.reportThroughHost(host, this.reasons.instanceIncident[instance], depth);
+    switch (reason) {
+      case "restart":
+      case "host":
+        break;
+      case "capacity":
+        this.enterMissingHosts(instance, depth);
+        break;
+      case "volume":
+        this.enterVolume(instance, depth);
+        break;
+      case "management":
+      case "management-and-host":
+        this.enterManagement(instance, depth);
+        break;
+      case "management-and-capacity":
+        this.enterMissingHosts(instance, depth);
+        this.enterManagement(instance, depth);
+        break;
+      default:
+        reason satisfies never;
+    }
+  }
+
+  private enterRunningInstance(instance: number, depth: number): void {
+    const host = this.reasons.instanceHost[instance];
+    const incident = this.reasons.downIncident[this.parts.firstInstance + instance];
+    const reason = this.reasons.ofRunningInstance(instance);
+    switch (reason) {
+      case "fault":
+        break;
+      case "host":
+        this.enter(host, depth);
+        break;
+      case "stall":
+        this.enterStalledHost(host, depth);
+        break;
+      case "pause":
+        this.report(incident, depth);
+        break;
+      case "volume":
+        this.enterVolume(instance, depth);
+        this.report(incident, depth);
+        break;
+      default:
+        reason satisfies never;
+    }
   }
 
   /**
@@ -187,23 +242,26 @@ export class FaultTree {
   }
 
   private enterHost(host: number, depth: number): void {
-    const { unreachableBy, processIncident, downIncident } = this.reasons;
+    const { unreachableBy, downIncident } = this.reasons;
     const { unreachable } = this.reasons.shortfallOf(host);
-    let isExplained = unreachable.length > 0;
-    const { start, items } = unreachableBy;
-    for (let i = start[host]; i < start[host + 1]; i++) {
-      const incident = processIncident[items[i]];
-      if (incident === NONE) continue;
-      isExplained = true;
-      this.report(incident, depth);
-    }
+    this.reportFailed(unreachableBy, host, depth);
     this.enterAll(unreachable, depth);
-    const outer = this.reasons.outerOf[host];
-    if (outer !== NONE && this.reasons.up[outer] === 0) {
-      isExplained = true;
-      this.enter(outer, depth);
+    const reason = this.reasons.ofHost(host);
+    switch (reason) {
+      case "outer-instance":
+        this.enter(this.reasons.outerOf[host], depth);
+        if (this.reasons.isBootingOrInMaintenance(host)) this.report(downIncident[host], depth);
+        break;
+      case "boot-or-maintenance":
+        this.report(downIncident[host], depth);
+        break;
+      case "failure":
+        if (unreachable.length === 0 && !this.reasons.isAnyFailed(unreachableBy, host))
+          this.report(downIncident[host], depth);
+        break;
+      default:
+        reason satisfies never;
     }
-    if (!isExplained || this.reasons.isBootingOrInMaintenance(host)) this.report(downIncident[host], depth);
   }
 
   /** Walks the causes of storage loss on a host that is otherwise up. */
@@ -227,10 +285,19 @@ export class FaultTree {
   }
 
   private enterDomain(domain: number, depth: number): void {
-    this.reportFailed(this.reasons.processesOfDomain, domain, depth);
-    this.enterAll(this.reasons.shortfallOf(this.parts.firstDomain + domain).domains, depth);
-    if (this.reasons.isStarting(domain))
-      this.report(this.reasons.downIncident[this.parts.firstDomain + domain], depth);
+    const part = this.parts.firstDomain + domain;
+    const reason = this.reasons.ofDomain(domain);
+    switch (reason) {
+      case "failure":
+        this.reportFailed(this.reasons.processesOfDomain, domain, depth);
+        this.enterAll(this.reasons.shortfallOf(part).domains, depth);
+        break;
+      case "start":
+        this.report(this.reasons.downIncident[part], depth);
+        break;
+      default:
+        reason satisfies never;
+    }
   }
 
   /**

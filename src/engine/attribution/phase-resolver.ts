@@ -13,14 +13,16 @@ import {
   DETECTION,
   ELECTION,
   MANAGEMENT,
+  MIGRATION,
   NO_PHASE,
   OPERATOR,
   type Phase,
   REPAIR,
   RESTART,
   RESTORE,
+  STORAGE,
 } from "./phases.ts";
-import { BY_HOST, phaseOfUnavailability, type Reasons } from "./reasons.ts";
+import type { Reasons } from "./reasons.ts";
 import type { Terms } from "./terms.ts";
 
 export class PhaseResolver {
@@ -47,7 +49,22 @@ export class PhaseResolver {
 
   /** Returns the recovery phase of a service that is down. */
   phaseOf(service: number): Phase {
-    let farthest = this.reasons.phaseOfFaults(this.reasons.processesOfService, service, ELECTION);
+    const reason = this.reasons.ofService(service);
+    switch (reason) {
+      case "fault":
+        return Math.max(
+          this.reasons.phaseOfFaults(this.reasons.processesOfService, service, ELECTION),
+          this.phaseOfTerms(service),
+        );
+      case "terms":
+        return this.phaseOfTerms(service);
+      default:
+        return reason satisfies never;
+    }
+  }
+
+  private phaseOfTerms(service: number): Phase {
+    let farthest = ELECTION;
     for (const { need, members } of this.terms.of(service)) {
       const lacking = members.lacking(need);
       if (lacking > 0) farthest = Math.max(farthest, this.phaseOfTerm(members, lacking));
@@ -74,57 +91,97 @@ export class PhaseResolver {
   }
 
   private phaseOfDomain(domain: number): Phase {
-    const reasons = this.reasons;
-    return reasons.isStarting(domain)
-      ? BOOT
-      : reasons.phaseOfFaults(reasons.processesOfDomain, domain, REPAIR);
+    const reason = this.reasons.ofDomain(domain);
+    switch (reason) {
+      case "failure":
+        return this.reasons.phaseOfFaults(this.reasons.processesOfDomain, domain, REPAIR);
+      case "start":
+        return BOOT;
+      default:
+        return reason satisfies never;
+    }
   }
 
   private phaseOfQuorum(quorum: number): Phase {
-    const { firstMember, memberPart, dataIncident, diskIncident } = this.reasons;
-    if (dataIncident[quorum] !== NONE) return RESTORE;
-    const first = firstMember[quorum];
-    const end = firstMember[quorum + 1];
-    const majority = this.reasons.majorityOf(quorum);
-    let votes = 0;
-    const phases: Phase[] = [];
-    for (let member = first; member < end; member++) {
-      if (this.reasons.canVote(member)) votes++;
-      else if (this.reasons.isInGroup[member] === 0) continue;
-      else if (diskIncident[member] !== NONE) phases.push(RESTORE);
-      else phases.push(this.phaseOfPart(memberPart[member]));
+    const reason = this.reasons.ofQuorum(quorum);
+    switch (reason) {
+      case "restore":
+        return RESTORE;
+      case "no-majority":
+        return this.phaseOfMissingVoters(quorum);
+      case "election":
+        return ELECTION;
+      default:
+        return reason satisfies never;
     }
-    if (votes >= majority) return ELECTION;
-    return phases.sort((a, b) => a - b)[majority - votes - 1];
+  }
+
+  /** Returns the phase of the member whose return would complete the majority of a quorum group. */
+  private phaseOfMissingVoters(quorum: number): Phase {
+    const { firstMember, memberPart, diskIncident } = this.reasons;
+    const phases: Phase[] = [];
+    for (let member = firstMember[quorum]; member < firstMember[quorum + 1]; member++) {
+      if (this.reasons.isInGroup[member] === 0 || this.reasons.canVote(member)) continue;
+      phases.push(diskIncident[member] === NONE ? this.phaseOfPart(memberPart[member]) : RESTORE);
+    }
+    return phases.sort((a, b) => a - b)[this.reasons.missingVotes(quorum) - 1];
   }
 
   private phaseOfInstance(instance: number): Phase {
+    if (this.reasons.instancePhase[instance] === NO_PHASE) return this.phaseOfRunningInstance(instance);
     const faultPhase = this.reasons.phaseOfFaults(this.reasons.processesOfInstance, instance, NO_PHASE);
-    if (faultPhase !== NO_PHASE) return faultPhase;
-    const { instancePhase, instanceHost } = this.reasons;
-    const phase = instancePhase[instance];
-    const host = instanceHost[instance];
-    if (phase === NO_PHASE) {
-      const by = this.reasons.unavailableBy(instance);
-      return by === BY_HOST ? this.phaseOfHost(host) : phaseOfUnavailability(by);
+    return faultPhase === NO_PHASE ? this.phaseOfLostInstance(instance) : faultPhase;
+  }
+
+  private phaseOfRunningInstance(instance: number): Phase {
+    const reason = this.reasons.ofRunningInstance(instance);
+    switch (reason) {
+      case "fault":
+        return this.reasons.phaseOfFaults(this.reasons.processesOfInstance, instance, REPAIR);
+      case "host":
+        return this.phaseOfHost(this.reasons.instanceHost[instance]);
+      case "stall":
+        return REPAIR;
+      case "pause":
+        return MIGRATION;
+      case "volume":
+        return STORAGE;
+      default:
+        return reason satisfies never;
     }
+  }
+
+  private phaseOfLostInstance(instance: number): Phase {
+    const phase = this.reasons.instancePhase[instance];
+    const host = this.reasons.instanceHost[instance];
     // While no host of the cluster is serving, the instance cannot start even if its loss is detected.
     const cluster = this.state.clusterOf(instance);
     if (phase > BOOT && phase <= DETECTION && !this.reasons.isAnyHostServing(cluster)) {
       const nearest = this.nearestHostPhase(cluster);
       if (nearest > phase) return nearest;
     }
-    if (this.reasons.waitsForManagement(instance)) return MANAGEMENT;
-    if (this.reasons.waitsForItsHost(instance)) {
-      const isDown = host !== NONE && this.reasons.up[host] === 0;
-      if (phase === OPERATOR) return isDown ? Math.max(phase, this.phaseOfHost(host)) : phase;
-      return isDown ? this.phaseOfHost(host) : RESTART;
+    const reason = this.reasons.ofLostInstance(instance);
+    switch (reason) {
+      case "restart":
+        // The instance's host may come back and restart it before the loss is detected.
+        return phase === DETECTION && this.reasons.mayResume(instance)
+          ? Math.min(phase, this.phaseOfHost(host))
+          : phase;
+      case "host": {
+        const isDown = host !== NONE && this.reasons.up[host] === 0;
+        if (phase === OPERATOR) return isDown ? Math.max(phase, this.phaseOfHost(host)) : phase;
+        return isDown ? this.phaseOfHost(host) : RESTART;
+      }
+      case "capacity":
+      case "volume":
+        return phase;
+      case "management":
+      case "management-and-host":
+      case "management-and-capacity":
+        return MANAGEMENT;
+      default:
+        return reason satisfies never;
     }
-    // The instance's host may come back and restart it before the loss is detected.
-    if (phase === DETECTION && this.reasons.mayResume(instance)) {
-      return Math.min(phase, this.phaseOfHost(host));
-    }
-    return phase;
   }
 
   /** Returns the recovery phase of the cluster's host that is nearest to accepting instances again. */
@@ -140,10 +197,16 @@ export class PhaseResolver {
   }
 
   private phaseOfHost(host: number): Phase {
-    const outer = this.reasons.outerOf[host];
-    if (outer !== NONE && this.reasons.up[outer] === 0) return this.phaseOfPart(outer);
-    const phase = this.reasons.hostPhase[host];
-    if (phase !== NO_PHASE && phase !== REPAIR) return phase;
-    return this.reasons.phaseOfFaults(this.reasons.unreachableBy, host, REPAIR);
+    const reason = this.reasons.ofHost(host);
+    switch (reason) {
+      case "outer-instance":
+        return this.phaseOfPart(this.reasons.outerOf[host]);
+      case "boot-or-maintenance":
+        return this.reasons.hostPhase[host];
+      case "failure":
+        return this.reasons.phaseOfFaults(this.reasons.unreachableBy, host, REPAIR);
+      default:
+        return reason satisfies never;
+    }
   }
 }

@@ -1,11 +1,9 @@
 /**
- * Tracks which components are unavailable, since which incident, and what they are waiting for. Root causes,
- * causal chains and recovery phases are derived from these records. They change only in event handlers and do
- * not follow the mechanisms' live state, so the time up to a change can still be attributed to the state
- * before it.
+ * Holds which components are unavailable, since which incident, and what they are waiting for, and determines
+ * from these records why each is down. Root causes, causal chains and recovery phases are derived from them.
+ * Only `ReasonRecorder` writes the records.
  */
 
-import type { Engine } from "../../kernel/engine.ts";
 import { NONE } from "../../kernel/none.ts";
 import type { Effect } from "../../model/effects.ts";
 import type { FailureProcess } from "../../model/failures.ts";
@@ -13,36 +11,28 @@ import { flatten, type Lists } from "../../model/lists.ts";
 import type { Model } from "../../model/model.ts";
 import type { Parts } from "../../model/parts.ts";
 import type { Context } from "../mechanisms/context.ts";
-import { Listener } from "../mechanisms/dispatcher.ts";
-import { DirtyParts } from "../observers/dirty-parts.ts";
-import { type ClusterState, LOST, OFF, RUNNING } from "../state/state.ts";
+import type { ClusterState } from "../state/state.ts";
+import { DirtyParts } from "./dirty-parts.ts";
+import type {
+  DomainDownReason,
+  HostDownReason,
+  LostInstanceReason,
+  QuorumDownReason,
+  RunningInstanceReason,
+  ServiceDownReason,
+} from "./down-reasons.ts";
 import {
   BOOT,
   CAPACITY,
   DETECTION,
   MAINTENANCE,
-  MIGRATION,
   NO_PHASE,
   OPERATOR,
   type Phase,
-  REPAIR,
   RESTART,
   STORAGE,
 } from "./phases.ts";
 import { type RequirementShortfall, ShortfallCache, STALLED, UNREACHABLE } from "./shortfalls.ts";
-
-/** A running instance is unavailable because its host is down or unreachable. */
-export const BY_HOST = 0;
-/** A running instance is unavailable because its host has lost its storage. */
-export const BY_STALL = 1;
-/** A running instance is unavailable because its volume is down. */
-export const BY_VOLUME = 2;
-/** A running instance is unavailable because it is paused for a live migration. */
-export const BY_PAUSE = 3;
-/**
- * A running instance is unavailable because it has failed itself. This takes precedence over other reasons.
- */
-export const BY_FAULT = 4;
 
 /** Looks up which components store an instance's volume. */
 export interface VolumeHolders {
@@ -58,7 +48,7 @@ export interface VolumeHolders {
   visitHolders(instance: number, visit: (part: number) => void): void;
 }
 
-export class Reasons extends Listener {
+export class Reasons {
   /** Holds 1 for each component that is available. */
   readonly up: Uint8Array;
   /** The incident that was current when each component last became unavailable. */
@@ -66,7 +56,7 @@ export class Reasons extends Listener {
   /** The incident in which each failure process failed, or -1 while the process is not failed. */
   readonly processIncident: Int32Array;
   /** The recovery phase of each failure process while it is failed. */
-  private readonly processPhase: Uint8Array;
+  readonly processPhase: Uint8Array;
   /**
    * The recovery phase of each host that is out of service (`BOOT`, `MAINTENANCE` or `REPAIR`), otherwise
    * `NO_PHASE`.
@@ -79,9 +69,9 @@ export class Reasons extends Listener {
   /** The host that each instance was on when it was lost or became unavailable. */
   readonly instanceHost: Int32Array;
   /** Holds 1 for each host that has lost its storage. */
-  private readonly stalled: Uint8Array;
+  readonly stalled: Uint8Array;
   /** Holds 1 for each instance whose guest was paused when it became unavailable. */
-  private readonly isPaused: Uint8Array;
+  readonly isPaused: Uint8Array;
   /** The incident in which each quorum member lost its disk, or -1 while the member has its disk. */
   readonly diskIncident: Int32Array;
   /** Holds 1 for each quorum member that currently belongs to its quorum group. */
@@ -93,7 +83,7 @@ export class Reasons extends Listener {
    * intact.
    */
   readonly dataIncident: Int32Array;
-  private readonly shortfalls: ShortfallCache;
+  readonly shortfalls: ShortfallCache;
   /** The component index of the VM that backs each nested host, or -1 for a physical host. */
   readonly outerOf: Int32Array;
   /** The failure processes of each host. */
@@ -117,32 +107,20 @@ export class Reasons extends Listener {
   moment = 0;
   /** The cached result of the latest `holdersDown` call. */
   private lastHolders = { set: NONE, moment: NONE, down: [] as readonly number[] };
-  /** The component that each failure process belongs to. */
-  private readonly ownerOf: Int32Array;
-  /** Holds 1 for each service that is the management plane of a cluster. */
-  private readonly isManagement: Uint8Array;
-  /**
-   * The recovery phase in which each failure process starts: `MAINTENANCE` if it models planned work,
-   * otherwise `REPAIR`.
-   */
-  private readonly firstPhase: Uint8Array;
   /** The number of hosts in each cluster that are up and have their storage. */
-  private readonly serving: Int32Array;
+  readonly serving: Int32Array;
   /** The number of hosts in each cluster that have lost their storage. */
-  private readonly stalledIn: Int32Array;
+  readonly stalledIn: Int32Array;
 
   private readonly holders: VolumeHolders;
   private readonly model: Model;
-  private readonly engine: Engine;
   private readonly state: ClusterState;
   private readonly parts: Parts;
 
   constructor(context: Context, holders: VolumeHolders) {
-    super();
     const { model, engine, state, parts } = context;
     this.holders = holders;
     this.model = model;
-    this.engine = engine;
     this.state = state;
     this.parts = parts;
     const { arrays } = engine;
@@ -177,42 +155,9 @@ export class Reasons extends Listener {
     this.processesOfDomain = processesOf(model, "domain", model.domains.length);
     this.processesOfInstance = processesOf(model, "instance", instances);
     this.processesOfService = processesOf(model, "service", model.services.length);
-    const planned = new Set(model.changes.flatMap(({ stages }) => stages.flatMap(({ work = [] }) => work)));
-    this.firstPhase = Uint8Array.from(model.processes, (_, process) =>
-      planned.has(process) ? MAINTENANCE : REPAIR,
-    );
     this.changes = new DirtyParts(parts.count);
-    this.ownerOf = Int32Array.from(model.processes, (process) => parts.ownerOf(process));
-    this.isManagement = new Uint8Array(model.services.length);
-    for (const { management } of model.clusters) if (management >= 0) this.isManagement[management] = 1;
     this.serving = arrays.int32(model.clusters.length);
     this.stalledIn = arrays.int32(model.clusters.length);
-  }
-
-  override processFailed(process: number): void {
-    this.processIncident[process] = this.engine.queue.incident;
-    this.setProcessPhase(process, this.firstPhase[process]);
-  }
-
-  override faultHidden(process: number): void {
-    this.setProcessPhase(process, DETECTION);
-  }
-
-  override faultNoticed(process: number): void {
-    this.setProcessPhase(process, REPAIR);
-  }
-
-  override repairAwaited(process: number): void {
-    this.setProcessPhase(process, OPERATOR);
-  }
-
-  override repairBegan(process: number): void {
-    this.setProcessPhase(process, REPAIR);
-  }
-
-  private setProcessPhase(process: number, phase: Phase): void {
-    this.processPhase[process] = phase;
-    this.markChanged(this.ownerOf[process]);
   }
 
   /**
@@ -227,135 +172,6 @@ export class Reasons extends Listener {
       farthest = Math.max(farthest, this.processPhase[process]);
     }
     return farthest === NONE ? otherwise : farthest;
-  }
-
-  override processRepaired(process: number): void {
-    this.processIncident[process] = NONE;
-    const part = this.ownerOf[process];
-    this.markChanged(part);
-    // A failed instance may have been migrated since it became unavailable, so refresh its host.
-    const instance = part - this.parts.firstInstance;
-    if (instance >= 0 && part < this.parts.firstDomain && this.instancePhase[instance] === NO_PHASE)
-      this.instanceHost[instance] = this.state.hostOf[instance];
-  }
-
-  override partChanged(part: number, up: boolean): void {
-    const { firstInstance, firstService } = this.parts;
-    if (part < firstInstance) this.setHost(part, up ? 1 : 0, this.stalled[part]);
-    else if (part >= firstService && this.isManagement[part - firstService] === 1) this.changes.addAll();
-    else this.markChanged(part);
-    this.up[part] = up ? 1 : 0;
-    if (up) return;
-    this.downIncident[part] = this.engine.queue.incident;
-    const instance = part - firstInstance;
-    if (instance >= 0 && part < this.parts.firstDomain) this.captureInstanceState(instance);
-  }
-
-  override hostLost(host: number): void {
-    this.hostPhase[host] = REPAIR;
-    this.markHostChanged(host);
-    this.downIncident[host] = this.engine.queue.incident;
-  }
-
-  override hostBooting(host: number): void {
-    this.hostPhase[host] = BOOT;
-    this.markHostChanged(host);
-    this.downIncident[host] = this.engine.queue.incident;
-  }
-
-  override hostStaysDown(host: number): void {
-    this.hostPhase[host] = REPAIR;
-    this.markHostChanged(host);
-  }
-
-  override requirementEffectChanged(part: number, position: number, isFelt: boolean): void {
-    this.shortfalls.setInEffect(part, position, isFelt);
-    this.markChanged(part);
-  }
-
-  override hostTakenOut(host: number): void {
-    this.hostPhase[host] = MAINTENANCE;
-    this.markHostChanged(host);
-    this.downIncident[host] = this.engine.queue.incident;
-  }
-
-  override hostReturned(host: number): void {
-    this.hostPhase[host] = NO_PHASE;
-    this.markHostChanged(host);
-  }
-
-  override effectBegan(host: number, effect: Effect): void {
-    if (effect === "stall") this.setHost(host, this.up[host], 1);
-  }
-
-  override effectEnded(host: number, effect: Effect): void {
-    if (effect === "stall") this.setHost(host, this.up[host], 0);
-  }
-
-  override instanceLost(instance: number): void {
-    this.captureInstanceState(instance);
-  }
-
-  override instanceWaiting(instance: number): void {
-    this.setInstancePhase(instance, RESTART);
-  }
-
-  override instanceStranded(instance: number): void {
-    this.setInstancePhase(instance, CAPACITY);
-  }
-
-  override operatorCalled(instance: number): void {
-    this.setInstancePhase(instance, OPERATOR);
-  }
-
-  override instanceStarting(instance: number): void {
-    this.setInstancePhase(instance, BOOT);
-  }
-
-  private setInstancePhase(instance: number, phase: Phase): void {
-    const isWithoutVolume = phase === CAPACITY && this.state.volumeDown[instance] === 1;
-    const awaited = isWithoutVolume ? STORAGE : phase;
-    if (this.instancePhase[instance] === awaited) return;
-    this.instancePhase[instance] = awaited;
-    this.changes.add(this.parts.firstInstance + instance);
-  }
-
-  override instanceRunning(instance: number): void {
-    this.instancePhase[instance] = NO_PHASE;
-    this.isPaused[instance] = 0;
-    this.instanceHost[instance] = this.state.hostOf[instance];
-    this.changes.add(this.parts.firstInstance + instance);
-  }
-
-  override memberDiskLost(quorum: number, member: number): void {
-    this.diskIncident[this.memberOf(quorum, member)] = this.engine.queue.incident;
-  }
-
-  override memberReplaced(quorum: number, member: number): void {
-    this.diskIncident[this.memberOf(quorum, member)] = NONE;
-    this.isInGroup[this.memberOf(quorum, member)] = 1;
-  }
-
-  override memberRemoved(quorum: number, member: number): void {
-    this.isInGroup[this.memberOf(quorum, member)] = 0;
-  }
-
-  override rebuildBegan(quorum: number): void {
-    this.dataIncident[quorum] = this.engine.queue.incident;
-  }
-
-  override rebuildStopped(quorum: number): void {
-    this.dataIncident[quorum] = NONE;
-  }
-
-  override dataLost(quorum: number): void {
-    this.dataIncident[quorum] = this.engine.queue.incident;
-  }
-
-  override dataRestored(quorum: number): void {
-    this.dataIncident[quorum] = NONE;
-    this.diskIncident.fill(NONE, this.firstMember[quorum], this.firstMember[quorum + 1]);
-    this.isInGroup.fill(1, this.firstMember[quorum], this.firstMember[quorum + 1]);
   }
 
   /** Returns the number of votes that a quorum group needs, given its current membership. */
@@ -409,14 +225,61 @@ export class Reasons extends Listener {
     return this.hostPhase[host] === BOOT || this.hostPhase[host] === MAINTENANCE;
   }
 
-  /** Returns why a running instance is unavailable, as one of the `BY_*` constants. */
-  unavailableBy(instance: number): number {
-    if (this.hasFault(instance)) return BY_FAULT;
+  /** Returns why a running instance is unavailable. */
+  ofRunningInstance(instance: number): RunningInstanceReason {
+    if (this.hasFault(instance)) return "fault";
     const host = this.instanceHost[instance];
-    if (host !== NONE && this.up[host] === 0) return BY_HOST;
+    if (host !== NONE && this.up[host] === 0) return "host";
     if (host !== NONE && this.stalled[host] === 1 && this.state.groupOf(instance).hangsWithHost)
-      return BY_STALL;
-    return this.isPaused[instance] === 1 ? BY_PAUSE : BY_VOLUME;
+      return "stall";
+    return this.isPaused[instance] === 1 ? "pause" : "volume";
+  }
+
+  /** Returns what keeps an instance that is not running from running again. */
+  ofLostInstance(instance: number): LostInstanceReason {
+    const phase = this.instancePhase[instance];
+    if (phase === STORAGE) return "volume";
+    const needsManagement = this.waitsForManagement(instance);
+    if (phase === CAPACITY) return needsManagement ? "management-and-capacity" : "capacity";
+    if (this.waitsForItsHost(instance)) return needsManagement ? "management-and-host" : "host";
+    return needsManagement ? "management" : "restart";
+  }
+
+  /** Returns why a host is down. */
+  ofHost(host: number): HostDownReason {
+    const outer = this.outerOf[host];
+    if (outer !== NONE && this.up[outer] === 0) return "outer-instance";
+    return this.isBootingOrInMaintenance(host) ? "boot-or-maintenance" : "failure";
+  }
+
+  /** Returns why a domain is down. */
+  ofDomain(domain: number): DomainDownReason {
+    if (this.isAnyFailed(this.processesOfDomain, domain)) return "failure";
+    return this.shortfallOf(this.parts.firstDomain + domain).domains.length === 0 ? "start" : "failure";
+  }
+
+  /** Returns why a quorum group is down. */
+  ofQuorum(quorum: number): QuorumDownReason {
+    if (this.dataIncident[quorum] !== NONE) return "restore";
+    return this.missingVotes(quorum) > 0 ? "no-majority" : "election";
+  }
+
+  /** Returns why a service is down. */
+  ofService(service: number): ServiceDownReason {
+    return this.isAnyFailed(this.processesOfService, service) ? "fault" : "terms";
+  }
+
+  /** Returns whether an instance is not running, and `instanceIncident` holds the incident that stopped it. */
+  isLostInIncident(instance: number): boolean {
+    return this.instancePhase[instance] !== NO_PHASE && this.instanceIncident[instance] !== NONE;
+  }
+
+  /** Returns how many more votes a quorum group needs for a majority. The result is 0 or less if it has enough. */
+  missingVotes(quorum: number): number {
+    let missing = this.majorityOf(quorum);
+    for (let member = this.firstMember[quorum]; member < this.firstMember[quorum + 1]; member++)
+      if (this.canVote(member)) missing--;
+    return missing;
   }
 
   /** Returns whether one of the instance's own failure processes is failed, whatever else keeps it down. */
@@ -429,16 +292,8 @@ export class Reasons extends Listener {
     return this.shortfalls.of(part, this.moment);
   }
 
-  /**
-   * Returns whether a domain that is down is starting up: none of its processes is failed and all its
-   * requirements are met.
-   */
-  isStarting(domain: number): boolean {
-    if (this.isAnyFailed(this.processesOfDomain, domain)) return false;
-    return this.shortfallOf(this.parts.firstDomain + domain).domains.length === 0;
-  }
-
-  private isAnyFailed({ start, items }: Lists, owner: number): boolean {
+  /** Returns whether any of the listed failure processes of `owner` is failed. */
+  isAnyFailed({ start, items }: Lists, owner: number): boolean {
     for (let i = start[owner]; i < start[owner + 1]; i++) {
       if (this.processIncident[items[i]] !== NONE) return true;
     }
@@ -446,7 +301,7 @@ export class Reasons extends Listener {
   }
 
   /** Returns whether a lost instance cannot recover until its cluster's management plane is back. */
-  waitsForManagement(instance: number): boolean {
+  private waitsForManagement(instance: number): boolean {
     const phase = this.instancePhase[instance];
     if (phase !== DETECTION && phase !== RESTART && phase !== CAPACITY) return false;
     const { management, recovery } = this.model.clusters[this.state.clusterOf(instance)];
@@ -457,7 +312,7 @@ export class Reasons extends Listener {
   /**
    * Returns whether a lost instance must wait for its original host, because nothing restarts it elsewhere.
    */
-  waitsForItsHost(instance: number): boolean {
+  private waitsForItsHost(instance: number): boolean {
     const phase = this.instancePhase[instance];
     if (phase !== DETECTION && phase !== OPERATOR) return false;
     return !this.state.groupOf(instance).restartsElsewhere || this.state.recoveryOf(instance).by === "nobody";
@@ -486,55 +341,6 @@ export class Reasons extends Listener {
     const host = this.instanceHost[instance];
     return this.state.recoveryOf(instance).restartOnReturn && host !== NONE && this.up[host] === 0;
   }
-
-  private markChanged(part: number): void {
-    if (part < this.parts.firstInstance) this.markHostChanged(part);
-    else if (part >= this.parts.firstDomain && part < this.parts.firstQuorum) this.changes.addAll();
-    else this.changes.add(part);
-  }
-
-  /**
-   * Marks a host as changed. If no host of its cluster is serving, marks all components instead, because the
-   * cluster's instances then all wait for whichever host recovers first.
-   */
-  private markHostChanged(host: number): void {
-    const isLocal = this.state.isBare[host] === 1 || this.isAnyHostServing(this.model.hosts[host].cluster);
-    if (isLocal) this.changes.add(host);
-    else this.changes.addAll();
-  }
-
-  private setHost(host: number, up: number, isStalled: number): void {
-    const change = (up & ~isStalled) - (this.up[host] & ~this.stalled[host]);
-    if (isStalled !== this.stalled[host]) this.stalledIn[this.model.hosts[host].cluster] += 2 * isStalled - 1;
-    this.stalled[host] = isStalled;
-    this.markHostChanged(host);
-    if (change === 0 || this.state.isBare[host] === 1) return;
-    const { cluster } = this.model.hosts[host];
-    this.serving[cluster] += change;
-    if (this.serving[cluster] === 0) this.changes.addAll();
-  }
-
-  /** Captures the host, recovery phase and incident of an instance at the moment it becomes unavailable. */
-  private captureInstanceState(instance: number): void {
-    const state = this.state;
-    const host = state.hostOf[instance];
-    this.instanceHost[instance] = host;
-    this.changes.add(this.parts.firstInstance + instance);
-    const phase = state.phase[instance];
-    if (phase === OFF || phase === LOST) {
-      this.instancePhase[instance] = phase === OFF ? MAINTENANCE : DETECTION;
-      this.instanceIncident[instance] = this.engine.queue.incident;
-    } else if (phase === RUNNING) {
-      this.instancePhase[instance] = NO_PHASE;
-      this.isPaused[instance] = state.paused[instance];
-    }
-  }
-
-  private memberOf(quorum: number, part: number): number {
-    let member = this.firstMember[quorum];
-    while (this.memberPart[member] !== part) member++;
-    return member;
-  }
 }
 
 /**
@@ -553,10 +359,4 @@ function processesOf(
     if (process.owner === owner && isRelevant) lists[process.subject].push(index);
   });
   return flatten(lists);
-}
-
-/** Returns the recovery phase of a running instance that is unavailable for a reason other than `BY_HOST`. */
-export function phaseOfUnavailability(unavailableBy: number): Phase {
-  if (unavailableBy === BY_VOLUME) return STORAGE;
-  return unavailableBy === BY_PAUSE ? MIGRATION : REPAIR;
 }

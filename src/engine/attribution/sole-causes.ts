@@ -9,8 +9,8 @@ import type { Parts } from "../../model/parts.ts";
 import type { Context } from "../mechanisms/context.ts";
 import type { ClusterState } from "../state/state.ts";
 import { MULTI_CAUSE } from "./members.ts";
-import { CAPACITY, NO_PHASE, STORAGE } from "./phases.ts";
-import { BY_HOST, BY_STALL, BY_VOLUME, type Reasons } from "./reasons.ts";
+import { NO_PHASE } from "./phases.ts";
+import type { Reasons } from "./reasons.ts";
 
 export class SoleCauses {
   private readonly parts: Parts;
@@ -62,36 +62,88 @@ export class SoleCauses {
     if (instance < 0 || part >= parts.firstDomain || reasons.hasFault(instance)) return ~part;
     const phase = reasons.instancePhase[instance];
     const incident = phase === NO_PHASE ? reasons.downIncident[part] : reasons.instanceIncident[instance];
-    const isByVolume = phase === NO_PHASE ? reasons.unavailableBy(instance) === BY_VOLUME : phase === STORAGE;
-    const isByCluster =
-      phase === CAPACITY || (reasons.waitsForManagement(instance) && !reasons.waitsForItsHost(instance));
-    const awaited = isByVolume
-      ? reasons.volumeOf(instance)
-      : isByCluster
-        ? this.state.clusterOf(instance)
-        : NONE;
+    const awaited = phase === NO_PHASE ? this.awaitedByRunning(instance) : this.awaitedByLost(instance);
     if (incident === NONE || awaited === NONE) return ~part;
     return (incident * this.keyRadix + awaited) * (NO_PHASE + 1) + phase;
   }
 
-  private ofInstance(instance: number): number {
-    const reasons = this.reasons;
-    const host = reasons.instanceHost[instance];
-    const phase = reasons.instancePhase[instance];
-    const { store } = this.state.groupOf(instance);
-    if (host === NONE || this.isNested[host] === 1 || reasons.hasFault(instance)) return MULTI_CAUSE;
-    if (phase === NO_PHASE) {
-      const by = reasons.unavailableBy(instance);
-      if (by === BY_HOST || by === BY_STALL) return this.cachedCause(host);
-      if (by === BY_VOLUME && store >= 0) return MULTI_CAUSE;
-      return orMultiCause(reasons.downIncident[this.parts.firstInstance + instance]);
+  /** Returns the volume that a running instance waits for together with others, or -1 if there is none. */
+  private awaitedByRunning(instance: number): number {
+    const reason = this.reasons.ofRunningInstance(instance);
+    switch (reason) {
+      case "volume":
+        return this.reasons.volumeOf(instance);
+      case "fault":
+      case "host":
+      case "stall":
+      case "pause":
+        return NONE;
+      default:
+        return reason satisfies never;
     }
-    if (phase === CAPACITY || phase === STORAGE) return MULTI_CAUSE;
-    if (reasons.waitsForManagement(instance)) return MULTI_CAUSE;
-    const lossCause = orMultiCause(reasons.instanceIncident[instance]);
-    return reasons.up[host] === 0 && reasons.waitsForItsHost(instance)
-      ? mergeCauses(lossCause, this.cachedCause(host))
-      : lossCause;
+  }
+
+  /** Returns the volume or cluster that a lost instance waits for together with others, or -1 if there is none. */
+  private awaitedByLost(instance: number): number {
+    const reason = this.reasons.ofLostInstance(instance);
+    switch (reason) {
+      case "volume":
+        return this.reasons.volumeOf(instance);
+      case "capacity":
+      case "management":
+      case "management-and-capacity":
+        return this.state.clusterOf(instance);
+      case "restart":
+      case "host":
+      case "management-and-host":
+        return NONE;
+      default:
+        return reason satisfies never;
+    }
+  }
+
+  private ofInstance(instance: number): number {
+    const host = this.reasons.instanceHost[instance];
+    if (host === NONE || this.isNested[host] === 1) return MULTI_CAUSE;
+    if (this.reasons.instancePhase[instance] === NO_PHASE) return this.ofRunningInstance(instance, host);
+    return this.reasons.hasFault(instance) ? MULTI_CAUSE : this.ofLostInstance(instance, host);
+  }
+
+  private ofRunningInstance(instance: number, host: number): number {
+    const incident = this.reasons.downIncident[this.parts.firstInstance + instance];
+    const reason = this.reasons.ofRunningInstance(instance);
+    switch (reason) {
+      case "fault":
+        return MULTI_CAUSE;
+      case "host":
+      case "stall":
+        return this.cachedCause(host);
+      case "pause":
+        return orMultiCause(incident);
+      case "volume":
+        return this.state.groupOf(instance).store >= 0 ? MULTI_CAUSE : orMultiCause(incident);
+      default:
+        return reason satisfies never;
+    }
+  }
+
+  private ofLostInstance(instance: number, host: number): number {
+    const lossCause = orMultiCause(this.reasons.instanceIncident[instance]);
+    const reason = this.reasons.ofLostInstance(instance);
+    switch (reason) {
+      case "restart":
+        return lossCause;
+      case "host":
+        return this.reasons.up[host] === 0 ? mergeCauses(lossCause, this.cachedCause(host)) : lossCause;
+      case "capacity":
+      case "volume":
+      case "management":
+      case "management-and-host":
+      case "management-and-capacity":
+        return MULTI_CAUSE;
+      default:
+        return reason satisfies never;
+    }
   }
 
   /** Returns the sole cause of a host or domain, computing it at most once per `Reasons.moment`. */
@@ -110,18 +162,34 @@ export class SoleCauses {
       return cause === NONE ? MULTI_CAUSE : cause;
     }
     const cause = this.causeAmong(unreachableBy, host, this.reasons.shortfallOf(host).unreachable);
-    const isExplained = cause !== NONE && !this.reasons.isBootingOrInMaintenance(host);
-    return isExplained ? cause : mergeCauses(cause, orMultiCause(downIncident[host]));
+    const reason = this.reasons.ofHost(host);
+    switch (reason) {
+      case "outer-instance":
+        return MULTI_CAUSE;
+      case "boot-or-maintenance":
+        return mergeCauses(cause, orMultiCause(downIncident[host]));
+      case "failure":
+        return cause === NONE ? orMultiCause(downIncident[host]) : cause;
+      default:
+        return reason satisfies never;
+    }
   }
 
   private ofDomain(part: number): number {
-    const { processesOfDomain, downIncident } = this.reasons;
-    const cause = this.causeAmong(
-      processesOfDomain,
-      part - this.parts.firstDomain,
-      this.reasons.shortfallOf(part).domains,
-    );
-    return cause === NONE ? orMultiCause(downIncident[part]) : cause;
+    const domain = part - this.parts.firstDomain;
+    const reason = this.reasons.ofDomain(domain);
+    switch (reason) {
+      case "failure":
+        return this.causeAmong(
+          this.reasons.processesOfDomain,
+          domain,
+          this.reasons.shortfallOf(part).domains,
+        );
+      case "start":
+        return orMultiCause(this.reasons.downIncident[part]);
+      default:
+        return reason satisfies never;
+    }
   }
 
   /**

@@ -7,6 +7,7 @@ import type { ColumnLog } from "../../tables/column-log.ts";
 import type { ColumnArray, ColumnBatch, Table } from "../../tables/table.ts";
 import { OutageAttribution } from "../attribution/outage-attribution.ts";
 import { PartTimes } from "../attribution/part-times.ts";
+import { ReasonRecorder } from "../attribution/reason-recorder.ts";
 import { Reasons, type VolumeHolders } from "../attribution/reasons.ts";
 import type { Context } from "../mechanisms/context.ts";
 import { type EventHandlers, handles, type Subscriber } from "../mechanisms/dispatcher.ts";
@@ -54,9 +55,10 @@ export class Observers {
     this.activity = new Activity(context);
     this.violations = new RuleViolations(context, this.incidents);
     const migrations = withMigrations ? [new MigrationRows(context)] : [];
+    const recorder = new ReasonRecorder(context, reasons);
     this.listeners = [
-      this.attributeBefore(reasons),
-      reasons,
+      this.attributeBefore(recorder),
+      recorder,
       this.incidents,
       this.availability,
       this.activity,
@@ -77,13 +79,13 @@ export class Observers {
   }
 
   /**
-   * Returns a listener for every event that `reasons` handles. It runs first, and attributes the elapsed
+   * Returns a listener for every event that `recorder` handles. It runs first, and attributes the elapsed
    * downtime to the reasons that held before the event.
    */
-  private attributeBefore(reasons: Reasons): EventHandlers {
+  private attributeBefore(recorder: ReasonRecorder): EventHandlers {
     const settle = () => this.attribution.settle();
     return Object.fromEntries(
-      EVENT_NAMES.filter((name) => handles(reasons, name)).map((name) => [name, settle]),
+      EVENT_NAMES.filter((name) => handles(recorder, name)).map((name) => [name, settle]),
     );
   }
 

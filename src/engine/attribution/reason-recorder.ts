@@ -1,0 +1,270 @@
+/**
+ * Updates the records in `Reasons` on each event. They change only here and do not follow the mechanisms' live
+ * state, so the time up to a change can still be attributed to the state before it.
+ */
+
+import type { Engine } from "../../kernel/engine.ts";
+import { NONE } from "../../kernel/none.ts";
+import type { Effect } from "../../model/effects.ts";
+import type { Model } from "../../model/model.ts";
+import type { Parts } from "../../model/parts.ts";
+import type { Context } from "../mechanisms/context.ts";
+import { Listener } from "../mechanisms/dispatcher.ts";
+import { type ClusterState, LOST, OFF, RUNNING } from "../state/state.ts";
+import {
+  BOOT,
+  CAPACITY,
+  DETECTION,
+  MAINTENANCE,
+  NO_PHASE,
+  OPERATOR,
+  type Phase,
+  REPAIR,
+  RESTART,
+  STORAGE,
+} from "./phases.ts";
+import type { Reasons } from "./reasons.ts";
+
+export class ReasonRecorder extends Listener {
+  private readonly reasons: Reasons;
+  private readonly model: Model;
+  private readonly engine: Engine;
+  private readonly state: ClusterState;
+  private readonly parts: Parts;
+  /** The component that each failure process belongs to. */
+  private readonly ownerOf: Int32Array;
+  /** Holds 1 for each service that is the management plane of a cluster. */
+  private readonly isManagement: Uint8Array;
+  /**
+   * The recovery phase in which each failure process starts: `MAINTENANCE` if it models planned work,
+   * otherwise `REPAIR`.
+   */
+  private readonly firstPhase: Uint8Array;
+
+  constructor({ model, engine, state, parts }: Context, reasons: Reasons) {
+    super();
+    this.reasons = reasons;
+    this.model = model;
+    this.engine = engine;
+    this.state = state;
+    this.parts = parts;
+    const planned = new Set(model.changes.flatMap(({ stages }) => stages.flatMap(({ work = [] }) => work)));
+    this.firstPhase = Uint8Array.from(model.processes, (_, process) =>
+      planned.has(process) ? MAINTENANCE : REPAIR,
+    );
+    this.ownerOf = Int32Array.from(model.processes, (process) => parts.ownerOf(process));
+    this.isManagement = new Uint8Array(model.services.length);
+    for (const { management } of model.clusters) if (management >= 0) this.isManagement[management] = 1;
+  }
+
+  override processFailed(process: number): void {
+    this.reasons.processIncident[process] = this.engine.queue.incident;
+    this.setProcessPhase(process, this.firstPhase[process]);
+  }
+
+  override faultHidden(process: number): void {
+    this.setProcessPhase(process, DETECTION);
+  }
+
+  override faultNoticed(process: number): void {
+    this.setProcessPhase(process, REPAIR);
+  }
+
+  override repairAwaited(process: number): void {
+    this.setProcessPhase(process, OPERATOR);
+  }
+
+  override repairBegan(process: number): void {
+    this.setProcessPhase(process, REPAIR);
+  }
+
+  private setProcessPhase(process: number, phase: Phase): void {
+    this.reasons.processPhase[process] = phase;
+    this.markChanged(this.ownerOf[process]);
+  }
+
+  override processRepaired(process: number): void {
+    this.reasons.processIncident[process] = NONE;
+    const part = this.ownerOf[process];
+    this.markChanged(part);
+    // A failed instance may have been migrated since it became unavailable, so refresh its host.
+    const instance = part - this.parts.firstInstance;
+    if (instance >= 0 && part < this.parts.firstDomain && this.reasons.instancePhase[instance] === NO_PHASE)
+      this.reasons.instanceHost[instance] = this.state.hostOf[instance];
+  }
+
+  override partChanged(part: number, up: boolean): void {
+    const { firstInstance, firstService } = this.parts;
+    if (part < firstInstance) this.setHost(part, up ? 1 : 0, this.reasons.stalled[part]);
+    else if (part >= firstService && this.isManagement[part - firstService] === 1)
+      this.reasons.changes.addAll();
+    else this.markChanged(part);
+    this.reasons.up[part] = up ? 1 : 0;
+    if (up) return;
+    this.reasons.downIncident[part] = this.engine.queue.incident;
+    const instance = part - firstInstance;
+    if (instance >= 0 && part < this.parts.firstDomain) this.captureInstanceState(instance);
+  }
+
+  override hostLost(host: number): void {
+    this.reasons.hostPhase[host] = REPAIR;
+    this.markHostChanged(host);
+    this.reasons.downIncident[host] = this.engine.queue.incident;
+  }
+
+  override hostBooting(host: number): void {
+    this.reasons.hostPhase[host] = BOOT;
+    this.markHostChanged(host);
+    this.reasons.downIncident[host] = this.engine.queue.incident;
+  }
+
+  override hostStaysDown(host: number): void {
+    this.reasons.hostPhase[host] = REPAIR;
+    this.markHostChanged(host);
+  }
+
+  override requirementEffectChanged(part: number, position: number, isInEffect: boolean): void {
+    this.reasons.shortfalls.setInEffect(part, position, isInEffect);
+    this.markChanged(part);
+  }
+
+  override hostTakenOut(host: number): void {
+    this.reasons.hostPhase[host] = MAINTENANCE;
+    this.markHostChanged(host);
+    this.reasons.downIncident[host] = this.engine.queue.incident;
+  }
+
+  override hostReturned(host: number): void {
+    this.reasons.hostPhase[host] = NO_PHASE;
+    this.markHostChanged(host);
+  }
+
+  override effectBegan(host: number, effect: Effect): void {
+    if (effect === "stall") this.setHost(host, this.reasons.up[host], 1);
+  }
+
+  override effectEnded(host: number, effect: Effect): void {
+    if (effect === "stall") this.setHost(host, this.reasons.up[host], 0);
+  }
+
+  override instanceLost(instance: number): void {
+    this.captureInstanceState(instance);
+  }
+
+  override instanceWaiting(instance: number): void {
+    this.setInstancePhase(instance, RESTART);
+  }
+
+  override instanceStranded(instance: number): void {
+    this.setInstancePhase(instance, CAPACITY);
+  }
+
+  override operatorCalled(instance: number): void {
+    this.setInstancePhase(instance, OPERATOR);
+  }
+
+  override instanceStarting(instance: number): void {
+    this.setInstancePhase(instance, BOOT);
+  }
+
+  private setInstancePhase(instance: number, phase: Phase): void {
+    const isWithoutVolume = phase === CAPACITY && this.state.volumeDown[instance] === 1;
+    const awaited = isWithoutVolume ? STORAGE : phase;
+    if (this.reasons.instancePhase[instance] === awaited) return;
+    this.reasons.instancePhase[instance] = awaited;
+    this.reasons.changes.add(this.parts.firstInstance + instance);
+  }
+
+  override instanceRunning(instance: number): void {
+    this.reasons.instancePhase[instance] = NO_PHASE;
+    this.reasons.isPaused[instance] = 0;
+    this.reasons.instanceHost[instance] = this.state.hostOf[instance];
+    this.reasons.changes.add(this.parts.firstInstance + instance);
+  }
+
+  override memberDiskLost(quorum: number, member: number): void {
+    this.reasons.diskIncident[this.memberOf(quorum, member)] = this.engine.queue.incident;
+  }
+
+  override memberReplaced(quorum: number, member: number): void {
+    this.reasons.diskIncident[this.memberOf(quorum, member)] = NONE;
+    this.reasons.isInGroup[this.memberOf(quorum, member)] = 1;
+  }
+
+  override memberRemoved(quorum: number, member: number): void {
+    this.reasons.isInGroup[this.memberOf(quorum, member)] = 0;
+  }
+
+  override rebuildBegan(quorum: number): void {
+    this.reasons.dataIncident[quorum] = this.engine.queue.incident;
+  }
+
+  override rebuildStopped(quorum: number): void {
+    this.reasons.dataIncident[quorum] = NONE;
+  }
+
+  override dataLost(quorum: number): void {
+    this.reasons.dataIncident[quorum] = this.engine.queue.incident;
+  }
+
+  override dataRestored(quorum: number): void {
+    this.reasons.dataIncident[quorum] = NONE;
+    this.reasons.diskIncident.fill(
+      NONE,
+      this.reasons.firstMember[quorum],
+      this.reasons.firstMember[quorum + 1],
+    );
+    this.reasons.isInGroup.fill(1, this.reasons.firstMember[quorum], this.reasons.firstMember[quorum + 1]);
+  }
+
+  private markChanged(part: number): void {
+    if (part < this.parts.firstInstance) this.markHostChanged(part);
+    else if (part >= this.parts.firstDomain && part < this.parts.firstQuorum) this.reasons.changes.addAll();
+    else this.reasons.changes.add(part);
+  }
+
+  /**
+   * Marks a host as changed. If no host of its cluster is serving, marks all components instead, because the
+   * cluster's instances then all wait for whichever host recovers first.
+   */
+  private markHostChanged(host: number): void {
+    const isLocal =
+      this.state.isBare[host] === 1 || this.reasons.isAnyHostServing(this.model.hosts[host].cluster);
+    if (isLocal) this.reasons.changes.add(host);
+    else this.reasons.changes.addAll();
+  }
+
+  private setHost(host: number, up: number, isStalled: number): void {
+    const change = (up & ~isStalled) - (this.reasons.up[host] & ~this.reasons.stalled[host]);
+    if (isStalled !== this.reasons.stalled[host])
+      this.reasons.stalledIn[this.model.hosts[host].cluster] += 2 * isStalled - 1;
+    this.reasons.stalled[host] = isStalled;
+    this.markHostChanged(host);
+    if (change === 0 || this.state.isBare[host] === 1) return;
+    const { cluster } = this.model.hosts[host];
+    this.reasons.serving[cluster] += change;
+    if (this.reasons.serving[cluster] === 0) this.reasons.changes.addAll();
+  }
+
+  /** Captures the host, recovery phase and incident of an instance at the moment it becomes unavailable. */
+  private captureInstanceState(instance: number): void {
+    const state = this.state;
+    const host = state.hostOf[instance];
+    this.reasons.instanceHost[instance] = host;
+    this.reasons.changes.add(this.parts.firstInstance + instance);
+    const phase = state.phase[instance];
+    if (phase === OFF || phase === LOST) {
+      this.reasons.instancePhase[instance] = phase === OFF ? MAINTENANCE : DETECTION;
+      this.reasons.instanceIncident[instance] = this.engine.queue.incident;
+    } else if (phase === RUNNING) {
+      this.reasons.instancePhase[instance] = NO_PHASE;
+      this.reasons.isPaused[instance] = state.paused[instance];
+    }
+  }
+
+  private memberOf(quorum: number, part: number): number {
+    let member = this.reasons.firstMember[quorum];
+    while (this.reasons.memberPart[member] !== part) member++;
+    return member;
+  }
+}
