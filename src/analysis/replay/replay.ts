@@ -8,7 +8,7 @@ import {
   type TimelineColumns,
   type TimelineEvent,
   timelineDictionaries,
-} from "../../engine/observers/timeline.ts";
+} from "../../engine/observers/timeline-names.ts";
 import { NONE } from "../../kernel/none.ts";
 import { rowsOf } from "../../metrics/accumulators/columns.ts";
 import type { Model } from "../../model/model.ts";

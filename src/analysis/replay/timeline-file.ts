@@ -1,6 +1,6 @@
 /** Streams the full timeline of a sample path to an Arrow file while it is simulated. */
 
-import { timelineDictionaries } from "../../engine/observers/timeline.ts";
+import { timelineDictionaries } from "../../engine/observers/timeline-names.ts";
 import type { Model } from "../../model/model.ts";
 import { ResultsError } from "../../storage/results-error.ts";
 import { TableWriter } from "../../storage/table-writer.ts";

@@ -12,9 +12,9 @@ import type { Engine } from "../../kernel/engine.ts";
 import { NONE } from "../../kernel/none.ts";
 import { EFFECTS, type Effect } from "../../model/effects.ts";
 import type { Model } from "../../model/model.ts";
-import { causeNames, type Parts, partNames } from "../../model/parts.ts";
+import type { Parts } from "../../model/parts.ts";
 import { ColumnLog } from "../../tables/column-log.ts";
-import type { ColumnBatch, ColumnsOf } from "../../tables/table.ts";
+import type { ColumnBatch } from "../../tables/table.ts";
 import { TIMELINE } from "../../tables/tables.ts";
 import type { Context } from "../mechanisms/context.ts";
 import { Listener } from "../mechanisms/dispatcher.ts";
@@ -25,78 +25,19 @@ import {
   type MigrationReason,
 } from "../mechanisms/migration/outcomes.ts";
 import { type ClusterState, HOST_UP, RUNNING } from "../state/state.ts";
-
-/** The event names that the codes in the timeline's "event" column refer to. */
-export const TIMELINE_EVENTS = [
-  "incident opened",
-  "process failed",
-  "process repaired",
-  "domain down",
-  "domain up",
-  "domain starting",
-  "effect began",
-  "effect ended",
-  "host lost",
-  "host booting",
-  "host stays down",
-  "host back",
-  "host fenced",
-  "host declared dead",
-  "host given up",
-  "maintenance began",
-  "host taken out",
-  "instance lost",
-  "instance unavailable",
-  "instance available",
-  "instance waiting",
-  "instance stranded",
-  "instance starting",
-  "instance running",
-  "power-on failed",
-  "operator called",
-  "migration started",
-  "migration ended",
-  "quorum down",
-  "quorum up",
-  "majority lost",
-  "leader elected",
-  "voter disk lost",
-  "voter replaced",
-  "quorum given up",
-  "quorum data lost",
-  "quorum data restored",
-  "volume down",
-  "volume lost",
-  "piece rebuilt",
-  "service down",
-  "service up",
-  "fault noticed",
-  "repair began",
-] as const;
-
-export type TimelineEvent = (typeof TIMELINE_EVENTS)[number];
-
-export type TimelineColumns = ColumnsOf<typeof TIMELINE>;
+import {
+  detailNames,
+  REASONS_LOST,
+  REASONS_UNAVAILABLE,
+  TIMELINE_EVENTS,
+  type TimelineEvent,
+} from "./timeline-names.ts";
 
 /** Maps each timeline event name to its index in `TIMELINE_EVENTS`. */
 const EVENT = Object.fromEntries(TIMELINE_EVENTS.map((name, index) => [name, index])) as Record<
   TimelineEvent,
   number
 >;
-
-/**
- * The reasons why a running instance can be unavailable: its host is unreachable, its host has lost storage,
- * its volume is down, it is paused for migration, or it has failed itself.
- */
-export const REASONS_UNAVAILABLE = ["network", "storage", "volume", "pause", "fault"] as const;
-export type UnavailableBy = (typeof REASONS_UNAVAILABLE)[number];
-
-/**
- * The reasons why an instance can be lost: its host went down, it was stopped, no host had capacity for it,
- * or its guest hung for too long, got stuck while starting, or crashed.
- */
-export const REASONS_LOST = ["with its host", "stopped", "no room", "hung", "stuck", "crashed"] as const;
-export type LostBy = (typeof REASONS_LOST)[number];
 
 /** The placeholder timestamp for something that has not begun. */
 const NEVER = -1;
@@ -508,29 +449,4 @@ export class Timeline extends Listener {
   private effectOn(host: number, effect: Effect): number {
     return EFFECTS.indexOf(effect) * this.model.hosts.length + host;
   }
-}
-
-/** Returns the dictionaries that decode the integer codes in timeline rows into names. */
-export function timelineDictionaries(model: Model): Record<string, readonly string[]> {
-  return {
-    variants: [model.name],
-    causes: causeNames(model),
-    events: TIMELINE_EVENTS,
-    parts: [...partNames(model), ...model.stores.map(({ name }) => name)],
-    hosts: model.hosts.map(({ name }) => name),
-    details: detailNames(model),
-  };
-}
-
-function detailNames(model: Model): string[] {
-  return [
-    ...new Set([
-      ...model.causes,
-      ...EFFECTS,
-      ...MIGRATION_REASONS,
-      ...MIGRATION_OUTCOMES,
-      ...REASONS_UNAVAILABLE,
-      ...REASONS_LOST,
-    ]),
-  ];
 }

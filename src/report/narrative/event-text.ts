@@ -5,7 +5,7 @@
  */
 
 import type { ReplayedEvent } from "../../analysis/replay/replay.ts";
-import type { LostBy, TimelineEvent, UnavailableBy } from "../../engine/observers/timeline.ts";
+import type { LostBy, TimelineEvent, UnavailableBy } from "../../engine/observers/timeline-names.ts";
 import type { Effect } from "../../model/effects.ts";
 import { INJECTED_CAUSE } from "../../model/injection-points.ts";
 import { formatCount, formatDuration } from "../../text/format/format.ts";

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { bestBranchFraction } from "../../../src/engine/rare-events/branch-fraction.ts";
+import { bestBranchFraction } from "../../../src/engine/rare-events/pilot-planner.ts";
 import {
   emptyPilotStatistics,
   type PilotStatistics,

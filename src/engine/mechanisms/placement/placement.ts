@@ -10,10 +10,10 @@
 
 import { NONE } from "../../../kernel/none.ts";
 import type { InstanceGroup } from "../../../model/instances.ts";
+import type { Model } from "../../../model/model.ts";
 import { fitsInto, type HostFilter, HostSearch } from "../../state/capacity-index.ts";
 import type { DisjointIndexes, RuleFilter } from "../../state/free-capacity.ts";
 import type { Context, Mechanism } from "../context.ts";
-import { failoverHosts } from "./failover-hosts.ts";
 import { Weighers } from "./weighers.ts";
 
 export interface PlacementOptions {
@@ -196,4 +196,18 @@ export class Placement implements Mechanism {
     }
     return true;
   }
+}
+
+/**
+ * Returns an array with 1 for each host that the dedicated admission policy keeps empty for failover: the last
+ * of each cluster's initial hosts. Such a host receives instances only through restarts.
+ */
+function failoverHosts(model: Model): Uint8Array {
+  const isFailoverHost = new Uint8Array(model.hosts.length);
+  for (const { admission, hosts } of model.clusters) {
+    if (admission.policy !== "dedicated") continue;
+    const first = hosts.filter((host) => model.hosts[host].joins === undefined);
+    for (const host of first.slice(Math.max(0, first.length - admission.hosts))) isFailoverHost[host] = 1;
+  }
+  return isFailoverHost;
 }

@@ -1,0 +1,100 @@
+/** The names of timeline events and their details, and the dictionaries that decode timeline rows. */
+
+import { EFFECTS } from "../../model/effects.ts";
+import type { Model } from "../../model/model.ts";
+import { causeNames, partNames } from "../../model/parts.ts";
+import type { ColumnsOf } from "../../tables/table.ts";
+import type { TIMELINE } from "../../tables/tables.ts";
+import { MIGRATION_OUTCOMES, MIGRATION_REASONS } from "../mechanisms/migration/outcomes.ts";
+
+/** The event names that the codes in the timeline's "event" column refer to. */
+export const TIMELINE_EVENTS = [
+  "incident opened",
+  "process failed",
+  "process repaired",
+  "domain down",
+  "domain up",
+  "domain starting",
+  "effect began",
+  "effect ended",
+  "host lost",
+  "host booting",
+  "host stays down",
+  "host back",
+  "host fenced",
+  "host declared dead",
+  "host given up",
+  "maintenance began",
+  "host taken out",
+  "instance lost",
+  "instance unavailable",
+  "instance available",
+  "instance waiting",
+  "instance stranded",
+  "instance starting",
+  "instance running",
+  "power-on failed",
+  "operator called",
+  "migration started",
+  "migration ended",
+  "quorum down",
+  "quorum up",
+  "majority lost",
+  "leader elected",
+  "voter disk lost",
+  "voter replaced",
+  "quorum given up",
+  "quorum data lost",
+  "quorum data restored",
+  "volume down",
+  "volume lost",
+  "piece rebuilt",
+  "service down",
+  "service up",
+  "fault noticed",
+  "repair began",
+] as const;
+
+export type TimelineEvent = (typeof TIMELINE_EVENTS)[number];
+
+export type TimelineColumns = ColumnsOf<typeof TIMELINE>;
+
+/**
+ * The reasons why a running instance can be unavailable: its host is unreachable, its host has lost storage,
+ * its volume is down, it is paused for migration, or it has failed itself.
+ */
+export const REASONS_UNAVAILABLE = ["network", "storage", "volume", "pause", "fault"] as const;
+export type UnavailableBy = (typeof REASONS_UNAVAILABLE)[number];
+
+/**
+ * The reasons why an instance can be lost: its host went down, it was stopped, no host had capacity for it,
+ * or its guest hung for too long, got stuck while starting, or crashed.
+ */
+export const REASONS_LOST = ["with its host", "stopped", "no room", "hung", "stuck", "crashed"] as const;
+export type LostBy = (typeof REASONS_LOST)[number];
+
+/** Returns the dictionaries that decode the integer codes in timeline rows into names. */
+export function timelineDictionaries(model: Model): Record<string, readonly string[]> {
+  return {
+    variants: [model.name],
+    causes: causeNames(model),
+    events: TIMELINE_EVENTS,
+    parts: [...partNames(model), ...model.stores.map(({ name }) => name)],
+    hosts: model.hosts.map(({ name }) => name),
+    details: detailNames(model),
+  };
+}
+
+/** Returns the names that the codes in the timeline's "detail" column refer to. */
+export function detailNames(model: Model): string[] {
+  return [
+    ...new Set([
+      ...model.causes,
+      ...EFFECTS,
+      ...MIGRATION_REASONS,
+      ...MIGRATION_OUTCOMES,
+      ...REASONS_UNAVAILABLE,
+      ...REASONS_LOST,
+    ]),
+  ];
+}
