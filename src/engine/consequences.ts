@@ -36,7 +36,7 @@ export function consequences(
     rebalancing,
     renewal,
     hiddenFaults,
-    rounds,
+    rollouts,
     hostStages,
     rollingStages,
     badChanges,
@@ -251,8 +251,8 @@ export function consequences(
     maintenanceEnded: (host) => hostStages.wake(model.hosts[host].cluster),
     hostSkipped: (host) => hostStages.hostSkipped(host),
     rolloutBegan: (change) => badChanges.rolloutBegan(change),
-    stageEnded: (change) => rounds.stageEnded(change),
-    changeWithdrawn: (change) => rounds.stop(change),
+    stageEnded: (change) => rollouts.stageEnded(change),
+    changeWithdrawn: (change) => rollouts.stop(change),
 
     rolloutEnded(change) {
       badChanges.rolloutEnded(change);

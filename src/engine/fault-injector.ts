@@ -35,7 +35,7 @@ export class FaultInjector {
   }
 
   /**
-   * Fails `part` now for `duration` seconds, as a new incident. With Infinity, it stays failed until `mend`
+   * Fails `part` now for `duration` seconds, as a new incident. With Infinity, it stays failed until `repair`
    * is called.
    */
   fail(part: number, duration: number): void {
@@ -47,7 +47,7 @@ export class FaultInjector {
   }
 
   /** Ends the injected failure of `part` now. Any other reason for the part to be down remains. */
-  mend(part: number): void {
+  repair(part: number): void {
     this.simulation.intervene(({ failures }) => failures.repairNow(this.firstInjectionPoint + part));
   }
 
@@ -100,7 +100,7 @@ export class FaultInjector {
       action();
       for (const { part, time } of repairs.filter((repair) => repair.time < until)) {
         simulation.advanceWithoutNewFaults(time);
-        this.mend(part);
+        this.repair(part);
       }
       simulation.advanceWithoutNewFaults(until);
     });

@@ -42,7 +42,7 @@ export function startClocks(mechanisms: Mechanisms): void {
   mechanisms.script.start();
   mechanisms.traces.start();
   mechanisms.demand.start();
-  mechanisms.rounds.start();
+  mechanisms.rollouts.start();
   mechanisms.returnHome.start();
 }
 

@@ -65,7 +65,7 @@ export async function chooseSampling(
     const started = performance.now();
     const tuning = await tuneBranches(runners[i], model, seed, {
       signal,
-      ...(i > 0 && { known: { plan: shared(i), part: tunings[0].part } }),
+      ...(i > 0 && { known: { plan: shared(i), branchFraction: tunings[0].branchFraction } }),
       onProgress: (done, of) =>
         onProgress?.({ phase: "learn", done, of, elapsed: (performance.now() - started) / 1000 }, i),
     });

@@ -24,7 +24,7 @@ export interface PeriodData {
    */
   readonly seen: Float64Array;
   /** The number of replications. */
-  readonly histories: number;
+  readonly replications: number;
   /** The length of one replication in periods, including any fractional period at its end. */
   readonly length: number;
   /** The episodes found in importance-sampling branches, which add to the amounts in `seen`. */
@@ -38,7 +38,7 @@ export interface PeriodData {
 export interface Episodes {
   readonly amounts: Float64Array;
   readonly weights: Float64Array;
-  readonly histories: Float64Array;
+  readonly replicationOf: Float64Array;
 }
 
 /**
@@ -73,7 +73,7 @@ export class Periods {
     const share = this.shareAt(level);
     // If the share is 0 or 1 up to rounding, no nominal path showed an exception, so the rule of three
     // applies.
-    const unseen = unvaryingInterval(0, this.#data.histories, confidence).upper;
+    const unseen = unvaryingInterval(0, this.#data.replications, confidence).upper;
     if (share > 1 - ROUNDING) return this.#interval(1, 1 - unseen, 1, confidence);
     if (share < ROUNDING) return this.#interval(0, 0, unseen, confidence);
     const margin = this.#logitMarginAt(level, confidence);
@@ -112,7 +112,7 @@ export class Periods {
 
   #interval(estimate: number, lower: number, upper: number, confidence: number): Interval {
     checkConfidence(confidence);
-    return { estimate, lower, upper, confidence, observations: this.#data.histories, method: METHOD };
+    return { estimate, lower, upper, confidence, observations: this.#data.replications, method: METHOD };
   }
 
   /**
@@ -134,9 +134,9 @@ export class Periods {
   #cdfsUpTo(level: number): PeriodCdfs {
     let shares = this.#shares.get(level);
     if (shares === undefined) {
-      const { seen, histories, length, episodes } = this.#data;
+      const { seen, replications, length, episodes } = this.#data;
       const { amounts, weights: counts } = episodes;
-      const episodeMasses = compoundPoissonMasses({ amounts, counts, periods: histories * length }, level);
+      const episodeMasses = compoundPoissonMasses({ amounts, counts, periods: replications * length }, level);
       const nominal = discretize(seen, new Float64Array(seen.length).fill(1 / seen.length), level);
       shares = { total: cumulated(convolve(nominal, episodeMasses)), episodes: cumulated(episodeMasses) };
       this.#shares.set(level, shares);
@@ -146,23 +146,23 @@ export class Periods {
 
   /** Returns the half-width, on the logit scale, of the interval for the share of periods up to `level`. */
   #logitMarginAt(level: number, confidence: number): number {
-    const { seen, histories, length, episodes } = this.#data;
+    const { seen, replications, length, episodes } = this.#data;
     const { total, episodes: episodeCdf } = this.#cdfsUpTo(level);
     const share = total[CELLS];
-    if (histories < 2 || share <= 0 || share >= 1) return Number.POSITIVE_INFINITY;
+    if (replications < 2 || share <= 0 || share >= 1) return Number.POSITIVE_INFINITY;
     const shareUpTo = (shares: Float64Array, rest: number) =>
       rest < 0 ? 0 : interpolate(shares, rest / (level || 1));
-    const influences = new Float64Array(histories);
-    const size = seen.length / histories;
+    const influences = new Float64Array(replications);
+    const size = seen.length / replications;
     seen.forEach((amount, period) => {
       influences[Math.floor(period / size)] += shareUpTo(episodeCdf, level - amount) / size;
     });
     episodes.amounts.forEach((amount, i) => {
       const change = shareUpTo(total, level - amount) - share;
-      influences[episodes.histories[i]] += (episodes.weights[i] / length) * change;
+      influences[episodes.replicationOf[i]] += (episodes.weights[i] / length) * change;
     });
-    const error = Math.sqrt(variance(momentsOf(influences)) / histories);
-    return (studentQuantile((1 + confidence) / 2, histories - 1) * error) / (share * (1 - share));
+    const error = Math.sqrt(variance(momentsOf(influences)) / replications);
+    return (studentQuantile((1 + confidence) / 2, replications - 1) * error) / (share * (1 - share));
   }
 }
 

@@ -2,7 +2,7 @@
  * Warns about designs that work until something fails: too little memory or too few failure domains for
  * failover, and a management plane that depends on itself.
  */
-import { neededByOwnManagement } from "../engine/mechanisms/recovery/management-needs.ts";
+import { neededByClusterManagement } from "../engine/mechanisms/recovery/management-needs.ts";
 import type { Cluster } from "../model/clusters.ts";
 import type { InstanceGroup } from "../model/instances.ts";
 import type { Model } from "../model/model.ts";
@@ -83,7 +83,7 @@ export function noFailoverDomain(scenario: Scenario, model: Model): ScenarioFind
  * restart.
  */
 export function selfHostedManagement(model: Model): ScenarioFinding[] {
-  const isNeeded = neededByOwnManagement(model);
+  const isNeeded = neededByClusterManagement(model);
   return model.clusters.flatMap(({ name, instances, management, recovery }): ScenarioFinding[] => {
     if (!recovery.needsManagement && recovery.detection !== "management") return [];
     const carrier = instances.find((instance) => isNeeded[instance] === 1);

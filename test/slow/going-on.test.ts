@@ -28,7 +28,7 @@ function sharesOf(variant: string): number[][] {
   const replications: Float64Array[] = [];
   for (let events = 0; events < EVENTS; simulation.take()) {
     events += simulation.run("going on", replications.length, plan);
-    replications.push(simulation.takePilotStatistics().figures);
+    replications.push(simulation.takePilotStatistics().totals);
   }
   return model.services.map((_, service) => replications.map((figures) => figures[service] / model.horizon));
 }

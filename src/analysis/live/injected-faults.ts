@@ -24,7 +24,7 @@ export interface InjectedFault extends UserAction {
 /** A single intervention in the simulation. `time` and `duration` are in seconds. */
 export interface Intervention {
   readonly time: number;
-  readonly verb: UserAction["verb"] | "mend";
+  readonly verb: UserAction["verb"] | "repair";
   readonly part: string;
   readonly duration: number;
 }
@@ -102,7 +102,7 @@ export function interventionsOf(faults: readonly InjectedFault[]): Intervention[
       };
       return fault.repairedAfter === undefined
         ? [step]
-        : [step, { ...step, verb: "mend", time: endOfFault(fault) }];
+        : [step, { ...step, verb: "repair", time: endOfFault(fault) }];
     })
     .sort((a, b) => a.time - b.time);
 }

@@ -96,7 +96,7 @@ export class OutageAttribution {
     const soleCauses = new SoleCauses(context, reasons);
     this.terms = new Terms(model, parts, reasons, {
       soleCauseOf: (part) => soleCauses.of(part),
-      equivalenceKeyOf: (part) => soleCauses.kinOf(part),
+      equivalenceKeyOf: (part) => soleCauses.equivalenceKeyOf(part),
       originOf: partOf,
       phaseOf: (part) => this.phaseResolver.phaseOfPart(part),
     });

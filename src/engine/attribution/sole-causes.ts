@@ -56,7 +56,7 @@ export class SoleCauses {
    * same incident took them down and they wait for the same thing: capacity or the management plane in their
    * cluster, or a shared volume. Every other component gets a unique negative key.
    */
-  kinOf(part: number): number {
+  equivalenceKeyOf(part: number): number {
     const { reasons, parts } = this;
     const instance = part - parts.firstInstance;
     if (instance < 0 || part >= parts.firstDomain || reasons.hasFault(instance)) return ~part;

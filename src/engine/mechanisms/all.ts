@@ -77,7 +77,7 @@ export function createMechanisms(context: Context) {
     hostStages.isAtWorkIn(cluster),
   );
   const rollingStages = new RollingStages(context, { failures, hiddenFaults, restart, isUp });
-  const rounds = new Rollouts(context, hostStages, rollingStages);
+  const rollouts = new Rollouts(context, hostStages, rollingStages);
   const badChanges = new BadChanges(context, failures, responders);
   const operatorErrors = new OperatorErrors(context, failures, isUp);
   const destruction = new Destruction(context, dependencies);
@@ -114,7 +114,7 @@ export function createMechanisms(context: Context) {
     rebalancing,
     renewal,
     hiddenFaults,
-    rounds,
+    rollouts,
     hostStages,
     rollingStages,
     badChanges,

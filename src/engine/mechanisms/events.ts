@@ -216,7 +216,7 @@ export class Events {
   /** All current replicas of an instance's volume have been destroyed. */
   volumeLost(_instance: number): void {}
   /** A replica or witness in a datastore has been rebuilt on another host. */
-  pieceRebuilt(_store: number): void {}
+  replicaRebuilt(_store: number): void {}
   /**
    * The I/O of an instance's volume has stopped, either for an outage or for a brief pause, or has resumed.
    */

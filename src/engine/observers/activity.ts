@@ -81,7 +81,7 @@ export class Activity extends Listener {
   override readonly hostFenced = () => this.count(COUNTER.fencings);
   override readonly volumeDown = () => this.count(COUNTER.volume_outages);
   override readonly volumeLost = () => this.count(COUNTER.volumes_lost);
-  override readonly pieceRebuilt = () => this.count(COUNTER.rebuilds);
+  override readonly replicaRebuilt = () => this.count(COUNTER.rebuilds);
 
   override migrationEnded(
     _instance: number,

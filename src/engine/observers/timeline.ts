@@ -381,7 +381,7 @@ export class Timeline extends Listener {
     this.addInstance(EVENT["volume lost"], instance, this.engine.queue.incident);
   }
 
-  override pieceRebuilt(store: number): void {
+  override replicaRebuilt(store: number): void {
     this.add(EVENT["piece rebuilt"], this.firstStore + store);
   }
 

@@ -16,7 +16,7 @@ export interface BranchPoint {
   readonly time: number;
   readonly branch: number;
   /** The name of the failing source's class. */
-  readonly what: string;
+  readonly className: string;
   /** The number of branches of this class that had already split off the same path. */
   readonly count: number;
   /** The number of the failure source that is forced to fail. */
@@ -48,7 +48,7 @@ export function enterBranch(
   replication: number,
 ): void {
   path.branch = branchPoints[branchPoints.length - 1].branch;
-  const name = branchPoints.map(({ what, count }) => `${what} ${count}`).join("/");
+  const name = branchPoints.map(({ className, count }) => `${className} ${count}`).join("/");
   engine.streams.reseed(`${seed}|branch=${name}`, replication);
 }
 

@@ -283,11 +283,11 @@ function relativeMeanSquares({
   classes,
   branches,
   squares,
-  figures,
+  totals,
   replications,
 }: PilotStatistics): Float64Array[] {
   return squares.map((sums, statistic) => {
-    const expected = figures[statistic] / replications;
+    const expected = totals[statistic] / replications;
     const means = shrunkenMeans(sums, branches, classes);
     return means.map((square) => (expected > 0 ? Math.max(0, square) / (expected * expected) : 0));
   });

@@ -55,17 +55,17 @@ export class BranchingSimulation {
 
   constructor(model: Model, options: SimulationOptions = {}) {
     this.model = model;
-    const parts: { sources?: Sources; even?: LowDiscrepancySequence; clock?: BranchClock } = {};
+    const parts: { sources?: Sources; sequence?: LowDiscrepancySequence; clock?: BranchClock } = {};
     const extension: SimulationOptions["extension"] = (context, mechanisms): Extension => {
       const sources = new Sources(context, mechanisms);
       const sequence = new LowDiscrepancySequence(sources.classes);
       const clock = new BranchClock(context, sources, sequence, createIsSettled(mechanisms));
-      Object.assign(parts, { sources, even: sequence, clock });
+      Object.assign(parts, { sources, sequence, clock });
       return { listeners: [clock.episode, clock], isStopped: () => clock.isDue || clock.isBranchOver };
     };
     this.simulation = new Simulation(model, { ...options, extension });
     this.sources = parts.sources as Sources;
-    this.sequence = parts.even as LowDiscrepancySequence;
+    this.sequence = parts.sequence as LowDiscrepancySequence;
     this.clock = parts.clock as BranchClock;
     this.plan = firstPlan(this.sources.classes, model.horizon);
     this.statistics = emptyPilotStatistics(model.services.length, this.sources.classes.length);
@@ -81,7 +81,7 @@ export class BranchingSimulation {
     this.replication = replication;
     this.branches = 0;
     this.events = 0;
-    this.squares[0] = new Float64Array(this.statistics.figures.length);
+    this.squares[0] = new Float64Array(this.statistics.totals.length);
     this.simulation.begin(seed, replication);
     this.sequence.begin(seed, replication, []);
     this.clock.begin(this.plan);
@@ -95,7 +95,7 @@ export class BranchingSimulation {
       exposure[cell] += this.clock.exposure[cell];
     });
     this.simulation.runningTotals().forEach((value, statistic) => {
-      this.statistics.figures[statistic] += value;
+      this.statistics.totals[statistic] += value;
     });
     return this.events;
   }
@@ -177,8 +177,8 @@ export class BranchingSimulation {
     this.squares[depth] ??= new Float64Array(counted.length);
     this.before[depth].set(counted);
     this.squares[depth].fill(0);
-    const what = this.sources.classes[sourceClass].name;
-    const branchPoint = { time: queue.now, branch: this.branches++, what, count, source, repair };
+    const className = this.sources.classes[sourceClass].name;
+    const branchPoint = { time: queue.now, branch: this.branches++, className, count, source, repair };
     this.branchPoints.push(branchPoint);
     enterBranch(context, this.branchPoints, this.seed, this.replication);
     this.sequence.begin(this.seed, this.replication, this.branchPoints);

@@ -45,7 +45,9 @@ export class LowDiscrepancySequence {
   begin(seed: string, replication: number, branchPoints: readonly BranchPoint[]): void {
     this.outerIndex = branchPoints[0]?.count ?? 0;
     this.depth = branchPoints.length;
-    const keys = branchPoints.map(({ what, count }, i) => (i === 0 ? what : `${what} ${count}`));
+    const keys = branchPoints.map(({ className, count }, i) =>
+      i === 0 ? className : `${className} ${count}`,
+    );
     this.streams.reseed(`${seed}|branches=${keys.join("/")}`, replication);
   }
 

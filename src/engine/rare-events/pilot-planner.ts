@@ -52,12 +52,12 @@ const FINAL_EVEN_SHARE = 0.1;
 const SURVEY = { replications: 48, fraction: 1 / 32, maxCost: 6 };
 
 /**
- * The outcome of an earlier pilot on a similar model: its plan, and in `part` the fraction of the usual
- * branch budget that was worthwhile.
+ * The outcome of an earlier pilot on a similar model: its plan, and the fraction of the usual branch budget
+ * that was worthwhile.
  */
 export interface PriorPilot {
   readonly plan: BranchPlan;
-  readonly part: number;
+  readonly branchFraction: number;
 }
 
 export class PilotPlanner {
@@ -80,7 +80,7 @@ export class PilotPlanner {
     this.sources = sourceClasses(model);
     this.statistics = emptyPilotStatistics(model.services.length, this.sources.length);
     this.mayReduceBranches = prior === undefined;
-    this.branchFraction = prior?.part ?? 1;
+    this.branchFraction = prior?.branchFraction ?? 1;
     this.plan = prior?.plan ?? firstPlan(this.sources, model.horizon);
     this.roundsLeft = prior === undefined ? ROUNDS : ROUNDS.slice(-1);
   }
@@ -173,6 +173,6 @@ export function bestBranchFraction(
 }
 
 function relativeVariance(round: readonly PilotStatistics[], statistic: number): number {
-  const values = momentsOf(round.map((pilot) => pilot.figures[statistic]));
+  const values = momentsOf(round.map((pilot) => pilot.totals[statistic]));
   return values.mean > 0 ? variance(values) / values.mean ** 2 : 0;
 }

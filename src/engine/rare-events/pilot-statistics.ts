@@ -17,7 +17,7 @@ export interface PilotStatistics {
    * The statistics being estimated, summed over replications: all services' downtimes, then their outage
    * counts, then their infrastructure downtimes.
    */
-  readonly figures: Float64Array;
+  readonly totals: Float64Array;
   /**
    * The weighted time in seconds during which failures could occur, indexed by stratum and then source class.
    */
@@ -45,7 +45,7 @@ export function emptyPilotStatistics(services: number, classes: number): PilotSt
     replications: 0,
     nominalEvents: 0,
     events: 0,
-    figures: new Float64Array(statistics),
+    totals: new Float64Array(statistics),
     exposure: new Float64Array(cells),
     branches: new Float64Array(cells),
     branchEvents: new Float64Array(cells),
@@ -75,7 +75,7 @@ export function addPilotStatistics(total: PilotStatistics, more: PilotStatistics
   total.replications += more.replications;
   total.nominalEvents += more.nominalEvents;
   total.events += more.events;
-  for (const name of ["figures", "exposure", "branches", "branchEvents", "branchSeconds"] as const)
+  for (const name of ["totals", "exposure", "branches", "branchEvents", "branchSeconds"] as const)
     add(total[name], more[name]);
   total.squares.forEach((squares, statistic) => {
     add(squares, more.squares[statistic]);

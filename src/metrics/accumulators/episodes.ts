@@ -36,12 +36,12 @@ export function branchEpisodes(
   outages: OutageLog,
   combine: (amount: number, duration: number) => number,
 ): Episodes {
-  const episodes = { amounts: new NumberList(), weights: new NumberList(), histories: new NumberList() };
+  const episodes = { amounts: new NumberList(), weights: new NumberList(), replicationOf: new NumberList() };
   const add = (amount: number, weight: number, replication: number) => {
     if (amount === 0) return;
     episodes.amounts.push(amount);
     episodes.weights.push(weight);
-    episodes.histories.push(replication);
+    episodes.replicationOf.push(replication);
   };
   const duration = outages.durations.values();
   const weight = outages.weights.values();
@@ -58,7 +58,7 @@ export function branchEpisodes(
   return {
     amounts: episodes.amounts.values(),
     weights: episodes.weights.values(),
-    histories: episodes.histories.values(),
+    replicationOf: episodes.replicationOf.values(),
   };
 }
 

@@ -79,7 +79,7 @@ export async function tuneBranches(
   const eventCost = relativeEventCost(model);
   return {
     plan: pilot.plan,
-    part: pilot.branchFraction,
+    branchFraction: pilot.branchFraction,
     isMostlyBroken: pilot.isMostlyBroken,
     last,
     events: eventCost * events,

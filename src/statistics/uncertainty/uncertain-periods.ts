@@ -62,8 +62,8 @@ export class UncertainPeriods {
 
   /** Returns the share of periods whose amount exceeds `level`, for each half of each parameter sample. */
   #above(level: number, method: "shareAt" | "shareNear" = "shareNear"): Float64Array {
-    const { seen, histories } = this.#data;
-    const size = seen.length / histories;
+    const { seen, replications } = this.#data;
+    const size = seen.length / replications;
     const shares =
       this.#halves.length === 0
         ? byHalf(Float64Array.from(countsUpTo(seen, size, level), (count) => count / size))
@@ -85,7 +85,7 @@ export class UncertainPeriods {
 
   #interval(shares: Float64Array, confidence: number): Interval {
     const interval = this.#uncertainty.mean(availabilityInterval(shares, confidence), shares, 1);
-    return { ...interval, observations: this.#data.histories };
+    return { ...interval, observations: this.#data.replications };
   }
 
   #lowestLevel(isEnough: (level: number) => boolean): number {
@@ -104,25 +104,25 @@ export class UncertainPeriods {
  * Splits the data into subsets that each cover `halves` halves of parameter samples. Episodes keep their
  * original replication numbers, so a subset supports point estimates but not intervals.
  */
-function splitByHalves({ seen, histories, length, episodes }: PeriodData, halves: number): PeriodData[] {
-  const size = seen.length / histories;
+function splitByHalves({ seen, replications, length, episodes }: PeriodData, halves: number): PeriodData[] {
+  const size = seen.length / replications;
   const periods = rowsByHalf(
     seen.map((_, period) => Math.floor(period / size)),
-    histories,
+    replications,
   );
-  const episodeRows = rowsByHalf(episodes.histories, histories);
+  const episodeRows = rowsByHalf(episodes.replicationOf, replications);
   return Array.from({ length: Math.ceil(periods.length / halves) }, (_, subset) => {
     const picked = (values: Float64Array, rows = episodeRows) =>
       Float64Array.from(rows.slice(subset * halves, (subset + 1) * halves).flat(), (row) => values[row]);
     const subsetSeen = picked(seen, periods);
     return {
       seen: subsetSeen,
-      histories: subsetSeen.length / size,
+      replications: subsetSeen.length / size,
       length,
       episodes: {
         amounts: picked(episodes.amounts),
         weights: picked(episodes.weights),
-        histories: picked(episodes.histories),
+        replicationOf: picked(episodes.replicationOf),
       },
     };
   });

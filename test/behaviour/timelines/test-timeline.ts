@@ -154,7 +154,7 @@ export class TestTimeline {
     before(events, "dataLost", (index) => record(`${model.quorums[index].name} loses its data`));
     before(events, "volumeDown", (index) => record(`volume of ${instance(index)} down`));
     before(events, "volumeLost", (index) => record(`volume of ${instance(index)} lost`));
-    before(events, "pieceRebuilt", (index) => record(`${short(model.stores[index].name)} rebuilt`));
+    before(events, "replicaRebuilt", (index) => record(`${short(model.stores[index].name)} rebuilt`));
     before(events, "maintenanceBegan", (index) => record(`maintenance of ${host(index)}`));
     before(events, "hostDeclaredDead", (index) => record(`${host(index)} declared dead`));
     const { firstQuorum, firstInstance, firstDomain, firstService } = parts;

@@ -9,13 +9,13 @@ const HIGHEST = 1000;
 describe("with equal episodes at a rate of one in two periods", () => {
   const found: PeriodData = {
     seen: new Float64Array(8),
-    histories: 4,
+    replications: 4,
     length: 2,
     // Each replication has one expected episode, sampled as four branches with a weight of one quarter each.
     episodes: {
       amounts: new Float64Array(16).fill(10),
       weights: new Float64Array(16).fill(0.25),
-      histories: Float64Array.from({ length: 16 }, (_, i) => i % 4),
+      replicationOf: Float64Array.from({ length: 16 }, (_, i) => i % 4),
     },
   };
   const periods = new Periods(found, HIGHEST);
@@ -40,8 +40,8 @@ describe("with equal episodes at a rate of one in two periods", () => {
   test("identical replications give an interval of zero width, and a single replication gives [0, 1]", () => {
     const { lower, upper } = periods.upTo(0, 0.95);
     expect(upper - lower).toBeLessThan(1e-12);
-    const episodes = { ...found.episodes, histories: new Float64Array(16) };
-    const single = new Periods({ ...found, histories: 1, seen: new Float64Array(2), episodes }, HIGHEST);
+    const episodes = { ...found.episodes, replicationOf: new Float64Array(16) };
+    const single = new Periods({ ...found, replications: 1, seen: new Float64Array(2), episodes }, HIGHEST);
     expect(single.upTo(0, 0.95)).toMatchObject({ lower: 0, upper: 1 });
   });
 });
@@ -82,28 +82,28 @@ function exactQuantile(rate: number, probability: number): number {
  * Draws replications of five periods. Each has a Poisson number of branches, 15 on average, whose episodes
  * are weighted to give `rate` episodes per period.
  */
-function drawPeriods(uniform: () => number, rate: number, histories: number): Periods {
+function drawPeriods(uniform: () => number, rate: number, replications: number): Periods {
   const amounts: number[] = [];
   const from: number[] = [];
-  for (let replication = 0; replication < histories; replication++) {
+  for (let replication = 0; replication < replications; replication++) {
     for (let time = exponential(uniform, 1); time < 15; time += exponential(uniform, 1)) {
       amounts.push(exponential(uniform, 1));
       from.push(replication);
     }
   }
   const weights = new Float64Array(amounts.length).fill((5 * rate) / 15);
-  const episodes = { amounts: Float64Array.from(amounts), weights, histories: Float64Array.from(from) };
-  return new Periods({ seen: new Float64Array(5 * histories), histories, length: 5, episodes }, HIGHEST);
+  const episodes = { amounts: Float64Array.from(amounts), weights, replicationOf: Float64Array.from(from) };
+  return new Periods({ seen: new Float64Array(5 * replications), replications, length: 5, episodes }, HIGHEST);
 }
 
 describe.each([
   [0.01, 30],
   [0.8, 30],
   [0.8, 100],
-])("with %d exponential episodes per period and %d replications", (rate, histories) => {
+])("with %d exponential episodes per period and %d replications", (rate, replications) => {
   const runs = cases(100);
-  const uniform = uniforms(`periods ${rate} ${histories}`);
-  const samples = Array.from({ length: runs }, () => drawPeriods(uniform, rate, histories));
+  const uniform = uniforms(`periods ${rate} ${replications}`);
+  const samples = Array.from({ length: runs }, () => drawPeriods(uniform, rate, replications));
 
   function check(intervals: readonly Interval[], truth: number): void {
     const covered = intervals.filter(({ lower, upper }) => lower <= truth && truth <= upper).length;

@@ -17,18 +17,18 @@ afterEach(() => {
 });
 
 const disableEquivalenceClasses = () =>
-  vi.spyOn(SoleCauses.prototype, "kinOf").mockImplementation((part) => ~part);
+  vi.spyOn(SoleCauses.prototype, "equivalenceKeyOf").mockImplementation((part) => ~part);
 
 /**
  * Makes the engine retry every waiting instance each time. Returns a function that reports how often the fast
  * path would have been taken.
  */
 function disableRetrySkipping(): () => number {
-  const { isRestInVain } = Shortages.prototype;
+  const { canSkipRest } = Shortages.prototype;
   let fastPathUses = 0;
-  vi.spyOn(Shortages.prototype, "knownOf").mockReturnValue(OTHER);
-  vi.spyOn(Shortages.prototype, "isRestInVain").mockImplementation(function (this: Shortages, areBusy) {
-    if (isRestInVain.call(this, areBusy)) fastPathUses++;
+  vi.spyOn(Shortages.prototype, "cachedShortageOf").mockReturnValue(OTHER);
+  vi.spyOn(Shortages.prototype, "canSkipRest").mockImplementation(function (this: Shortages, areBusy) {
+    if (canSkipRest.call(this, areBusy)) fastPathUses++;
     return false;
   });
   return () => fastPathUses;

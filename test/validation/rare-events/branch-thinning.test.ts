@@ -33,7 +33,7 @@ test.each([5, 13, 40, 200])(
     const shares = Array.from({ length: 100 }, (_, replication) => {
       simulation.run(SEED, replication, plan);
       simulation.take();
-      return simulation.takePilotStatistics().figures[0] / model.horizon;
+      return simulation.takePilotStatistics().totals[0] / model.horizon;
     });
     expectMean(shares, (REPAIR / (MTBF + REPAIR)) ** 2, 0.006);
   },

@@ -8,7 +8,7 @@ import {
 /** Pilot replications of 1,000 events each, whose downtimes have a variance of 5 times their squared mean. */
 const pilot: readonly PilotStatistics[] = [0, 0, 0, 0, 5].map((downtime) => ({
   ...emptyPilotStatistics(1, 1),
-  figures: Float64Array.of(downtime),
+  totals: Float64Array.of(downtime),
 }));
 const VARIANCE = 5;
 
@@ -26,6 +26,6 @@ test("keeps the most efficient fraction of the branches if the nominal paths add
 });
 
 test("ignores a service that was never down", () => {
-  const silent = pilot.map((statistics) => ({ ...statistics, figures: Float64Array.of(0) }));
+  const silent = pilot.map((statistics) => ({ ...statistics, totals: Float64Array.of(0) }));
   expect(bestBranchFraction(silent, [0], [0], 1000, 4000)).toBe(1);
 });

@@ -267,7 +267,7 @@ export class PreCopy {
     const { timeoutAction } = this.policyOf(copy);
     if (timeoutAction === "abort") this.end(copy, TIMED_OUT);
     else if (timeoutAction === "pause") this.pauseForRest(copy);
-    else this.handToTarget(copy);
+    else this.switchToTarget(copy);
   }
 
   private pause(copy: number, bytes: number): void {
@@ -290,7 +290,7 @@ export class PreCopy {
   }
 
   /** Starts the switch to post-copy, which pauses the guest for the policy's downtime target. */
-  private handToTarget(copy: number): void {
+  private switchToTarget(copy: number): void {
     const { downtimeTarget } = this.policyOf(copy);
     this.postCopyBytes[copy] = this.bytesLeft(copy);
     this.stage[copy] = HANDING_OVER;

@@ -11,7 +11,7 @@ import type { Part } from "../../../model/services.ts";
  * Returns, for each instance, 1 if it is among the direct or indirect dependencies of its own cluster's
  * management plane.
  */
-export function neededByOwnManagement(model: Model): Uint8Array {
+export function neededByClusterManagement(model: Model): Uint8Array {
   const isNeeded = new Uint8Array(model.instances.length);
   model.clusters.forEach(({ management, instances }) => {
     if (management < 0) return;

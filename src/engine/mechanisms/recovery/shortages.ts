@@ -127,7 +127,7 @@ export class Shortages {
    * Returns the shortage that another instance of the same kind has just run into, or `OTHER` if there is
    * none.
    */
-  knownOf(instance: number): number {
+  cachedShortageOf(instance: number): number {
     const kind = this.kindOf[instance];
     return this.failedAfter[kind] === this.epoch ? this.found[kind] : OTHER;
   }
@@ -136,12 +136,12 @@ export class Shortages {
    * Returns whether the current pass can stop early, because no instance in the rest of the queue could
    * start.
    */
-  isRestInVain(arePeopleBusy: boolean): boolean {
+  canSkipRest(arePeopleBusy: boolean): boolean {
     const before = this.shortageBefore;
     const needed = this.isAnyStranded ? CAPACITY : HOST;
-    const isInVain =
+    const canSkip =
       before === PEOPLE ? arePeopleBusy : this.failed >= this.kindsBefore && (before & needed) === needed;
-    if (!isInVain) return false;
+    if (!canSkip) return false;
     this.commonShortage[this.cluster] &= before;
     this.kinds[this.cluster] = this.kindsBefore;
     return true;

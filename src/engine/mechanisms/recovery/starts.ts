@@ -16,7 +16,7 @@ import type { Instances } from "../instances.ts";
 import type { AdmissionControl } from "../placement/admission.ts";
 import { DEFAULT_PLACEMENT, type Placement, type PlacementOptions } from "../placement/placement.ts";
 import type { Detection } from "./detection.ts";
-import { neededByOwnManagement } from "./management-needs.ts";
+import { neededByClusterManagement } from "./management-needs.ts";
 import type { People } from "./people.ts";
 import { PowerOns } from "./power-ons.ts";
 import { CAPACITY, HOST, OTHER, PEOPLE, Shortages } from "./shortages.ts";
@@ -67,7 +67,7 @@ export class Starts {
     else this.shortages.stays(instance, this.shortage);
     return leaves;
   };
-  private readonly isRestInVain = () => this.shortages.isRestInVain(this.people.areBusyIn(this.cluster));
+  private readonly canSkipRest = () => this.shortages.canSkipRest(this.people.areBusyIn(this.cluster));
   private readonly hasSlot = (host: number) => this.powerOns.mayBeginAt(host);
 
   /** For each instance, the host that it was last lost with, or `NONE`. */
@@ -115,7 +115,7 @@ export class Starts {
     this.dispatchTimer = timers.block(model.clusters.length, (cluster) => this.dispatch(cluster));
     this.retryStream = Int32Array.from(model.instances, ({ name }) => engine.stream(`${name}|retry`));
     this.stuckStream = Int32Array.from(model.instances, ({ name }) => engine.stream(`${name}|stuck`));
-    this.backsManagement = neededByOwnManagement(model).map((isNeeded, instance) => {
+    this.backsManagement = neededByClusterManagement(model).map((isNeeded, instance) => {
       const { detection, needsManagement } = model.clusters[state.clusterOf(instance)].recovery;
       return isNeeded === 1 && (needsManagement || detection === "management") ? 1 : 0;
     });
@@ -293,7 +293,7 @@ export class Starts {
     this.cluster = cluster;
     this.isStorageLost = this.hasNoStorage(cluster);
     this.shortages.begin(cluster);
-    this.waiting.visit(cluster, this.leaves, this.isRestInVain);
+    this.waiting.visit(cluster, this.leaves, this.canSkipRest);
   }
 
   private lacksOnlyPeople(instance: number): boolean {
@@ -348,7 +348,7 @@ export class Starts {
       events.instanceStranded(instance);
       return false;
     }
-    let shortage = isNew ? OTHER : this.shortages.knownOf(instance);
+    let shortage = isNew ? OTHER : this.shortages.cachedShortageOf(instance);
     if (shortage === OTHER) {
       // An instance that has never run gets an ordinary placement, which breaks no rules and uses no failover
       // hosts.

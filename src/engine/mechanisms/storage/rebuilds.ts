@@ -99,7 +99,7 @@ export class Rebuilds {
       this.withdraw(replica);
       this.replicas.move(replica, host);
       this.replicas.setState(replica, CURRENT);
-      this.context.events.pieceRebuilt(storeIndex[set]);
+      this.context.events.replicaRebuilt(storeIndex[set]);
     }
   }
 
@@ -280,7 +280,7 @@ export class Rebuilds {
     this.withdraw(replica);
     if (target !== NONE) this.replicas.move(replica, target);
     this.replicas.setState(replica, target === NONE ? ABSENT : CURRENT);
-    this.context.events.pieceRebuilt(this.sets.storeIndex[set]);
+    this.context.events.replicaRebuilt(this.sets.storeIndex[set]);
     this.rebuilt(set);
   }
 

@@ -104,19 +104,19 @@ function synthesizedPeriods(
   confidence: number,
   uncertainty: ParameterUncertainty,
 ): PeriodEstimators {
-  const histories = outages.replications;
+  const replications = outages.replications;
   const size = Math.max(1, yearly.years);
   const periodsOf = (combine: CombineOutage) => {
     const seen = nominalPeriods(outages, span, size, combine);
     const episodes = branchEpisodes(outages, combine);
-    const found = { seen, histories, length: observed / span, episodes };
+    const found = { seen, replications, length: observed / span, episodes };
     return uncertainty.isNone ? new Periods(found, span) : new UncertainPeriods(found, span, uncertainty);
   };
   const downtimes = periodsOf((downtime, duration) => downtime + duration);
-  const ifAnyData = <Value>(compute: () => Value) => (histories === 0 ? undefined : compute());
+  const ifAnyData = <Value>(compute: () => Value) => (replications === 0 ? undefined : compute());
   return {
     downtimes: () =>
-      Float64Array.from({ length: histories === 0 ? 0 : YEARS_SHOWN }, (_, i) =>
+      Float64Array.from({ length: replications === 0 ? 0 : YEARS_SHOWN }, (_, i) =>
         downtimes.levelOf((i + 0.5) / YEARS_SHOWN),
       ),
     upTo: (downtime) => ifAnyData(() => downtimes.upTo(downtime, confidence)),

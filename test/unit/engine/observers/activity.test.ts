@@ -38,7 +38,7 @@ describe("the activity observer", () => {
       fencings: activity.hostFenced,
       volume_outages: activity.volumeDown,
       volumes_lost: activity.volumeLost,
-      rebuilds: activity.pieceRebuilt,
+      rebuilds: activity.replicaRebuilt,
     };
     Object.values(counted).forEach((happen, i) => {
       for (let n = 0; n <= i; n++) happen();

@@ -20,9 +20,9 @@ function visitedAgain(shortfalls: readonly number[]) {
 test("a shortage found for one instance applies to all of its kind, until an instance starts", () => {
   const shortages = visitedAgain([CAPACITY, CAPACITY, CAPACITY]);
   shortages.foundNone(0, CAPACITY);
-  expect([shortages.knownOf(1), shortages.knownOf(2)]).toEqual([CAPACITY, OTHER]);
+  expect([shortages.cachedShortageOf(1), shortages.cachedShortageOf(2)]).toEqual([CAPACITY, OTHER]);
   shortages.left();
-  expect(shortages.knownOf(1)).toBe(OTHER);
+  expect(shortages.cachedShortageOf(1)).toBe(OTHER);
 });
 
 test.each([
@@ -35,8 +35,8 @@ test.each([
   (_, before, now, ends) => {
     const shortages = visitedAgain(before);
     shortages.foundNone(0, now);
-    expect(shortages.isRestInVain(false)).toBe(false);
+    expect(shortages.canSkipRest(false)).toBe(false);
     shortages.foundNone(2, now);
-    expect(shortages.isRestInVain(false)).toBe(ends);
+    expect(shortages.canSkipRest(false)).toBe(ends);
   },
 );

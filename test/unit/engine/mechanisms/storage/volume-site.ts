@@ -77,7 +77,7 @@ export class VolumeSite {
     follows.volumeChanged = (instance) =>
       record(`${instance} ${context.state.volumeDown[instance] === 1 ? "down" : "up"}`);
     follows.volumeLost = (instance) => record(`${instance} lost`);
-    follows.pieceRebuilt = () => this.#recordRebuilt();
+    follows.replicaRebuilt = () => this.#recordRebuilt();
     this.links = new Links(context);
     this.volumes = new Volumes(context, this.links);
     this.simulation.seal(disks.map(() => hosts.length - 1));
