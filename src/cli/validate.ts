@@ -58,7 +58,7 @@ async function contentsOf(file: string, text: string, only: string | undefined) 
     "../scenario/index.ts"
   );
   const { parseVariant } = await import("../scenario/load/single-variant.ts");
-  const { inVariant } = await import("../warnings/catalog.ts");
+  const { inVariant } = await import("../warnings/warning.ts");
   const { singlePointWarnings } = await import("../warnings/single-point-warnings.ts");
   const [resolved, ...variants] =
     only === undefined ? parseVariants(text, file) : [parseVariant(text, file, only)];

@@ -4,8 +4,7 @@
 
 import type { ServiceEstimates } from "../metrics/estimates/result.ts";
 import type { Estimate } from "../text/format/format.ts";
-import { toWarning } from "../warnings/catalog.ts";
-import type { Warning } from "../warnings/warning.ts";
+import { toWarning, type Warning } from "../warnings/warning.ts";
 
 /**
  * The stopping rule of a run. Precision is the half-width of the confidence interval of a service's mean

@@ -7,7 +7,7 @@ import { hostsNamed } from "../scenario/compile/counts.ts";
 import { groupsOf } from "../scenario/compile/groups.ts";
 import type { Resolved, Scenario } from "../scenario/index.ts";
 import { pathText } from "../scenario/paths.ts";
-import type { ScenarioFinding } from "./scenario-finding.ts";
+import type { ScenarioFinding } from "./warning.ts";
 
 export function ambiguousNeeds({ scenario, values }: Resolved): ScenarioFinding[] {
   const written = new Map(

@@ -1,11 +1,10 @@
 /**
  * Defines the wording of every warning. A check returns a `WarningFinding` (a code, the affected components
- * and the values for the message), and `toWarning` adds the message. The table in docs/reference/warnings.md
+ * and the values for the message), and `messageOf` formats the message. The table in docs/reference/warnings.md
  * is generated from this file.
  */
 import { formatCount, formatDuration, formatWholePercent } from "../text/format/format.ts";
 import { nameList } from "../text/format/name-list.ts";
-import type { Warning } from "./warning.ts";
 
 type WarningParts = readonly string[];
 
@@ -337,25 +336,10 @@ export type WarningFinding<Code extends WarningCode = WarningCode> = {
   [Each in Code]: { readonly code: Each; readonly parts: WarningParts } & FiguresOf<Each>;
 }[Code];
 
-/** Converts a finding to a warning by formatting its message. */
-export function toWarning({ code, parts, figures }: WarningFinding): Warning {
+/** Formats the message of a finding. */
+export function messageOf({ code, parts, figures }: WarningFinding): string {
   const { message }: WarningDefinition = ENTRIES[code];
-  // Store non-finite numbers as strings: JSON cannot represent them, and run.json must read back unchanged.
-  const stored = Object.entries(figures ?? {}).flatMap(([key, value]) =>
-    value === undefined ? [] : [[key, Number.isFinite(value) ? value : String(value)]],
-  );
-  return { code, parts, figures: Object.fromEntries(stored), message: message(parts, figures as never) };
-}
-
-/** Returns the kind of a warning, or undefined if its code was stored by a later release and is unknown. */
-export function kindOf({ code }: Warning): WarningKind | undefined {
-  return (Object.keys(CATALOG) as WarningKind[]).find((kind) => Object.hasOwn(CATALOG[kind], code));
-}
-
-/** Marks a warning that applies to a variant but not to the baseline. */
-export function inVariant(warning: Warning, variant: string): Warning {
-  const figures = { ...warning.figures, variant };
-  return { ...warning, figures, message: `In the variant ${variant}: ${warning.message}` };
+  return message(parts, figures as never);
 }
 
 /** The number of members of a redundant group that one failure takes down, and the size of that group. */

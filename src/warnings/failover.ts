@@ -9,8 +9,8 @@ import type { Model } from "../model/model.ts";
 import type { Scenario } from "../scenario/index.ts";
 import { capacityOf, hostsForInstances } from "./capacity.ts";
 import { pathsOfGroups } from "./placement.ts";
-import type { ScenarioFinding } from "./scenario-finding.ts";
 import { SinglePoints } from "./single-points.ts";
+import type { ScenarioFinding } from "./warning.ts";
 
 /**
  * Finds the clusters that have too little memory after losing one host or location, and names the smallest

@@ -5,7 +5,7 @@ import { hasRandomFaults } from "../model/without-random-faults.ts";
 import type { Resolved, Scenario } from "../scenario/index.ts";
 import type { KeyPath } from "../scenario/paths.ts";
 import type { FailureSpec } from "../scenario/schema/failures.ts";
-import type { ScenarioFinding } from "./scenario-finding.ts";
+import type { ScenarioFinding } from "./warning.ts";
 
 type Failing = Readonly<Record<string, { readonly failures?: Readonly<Record<string, FailureSpec>> }>>;
 

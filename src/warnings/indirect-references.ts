@@ -5,7 +5,7 @@
 import type { Model } from "../model/model.ts";
 import type { Scenario } from "../scenario/index.ts";
 import { KINDS } from "../scenario/schema/kinds.ts";
-import type { ScenarioFinding } from "./scenario-finding.ts";
+import type { ScenarioFinding } from "./warning.ts";
 
 export function indirectReferences(scenario: Scenario, model: Model): ScenarioFinding[] {
   return [...placesWithNeeds(scenario), ...undrained(model)];

@@ -10,7 +10,7 @@ import type { Model } from "../model/model.ts";
 import type { Scenario } from "../scenario/index.ts";
 import type { KeyPath } from "../scenario/paths.ts";
 import type { FailureSpec } from "../scenario/schema/failures.ts";
-import type { ScenarioFinding } from "./scenario-finding.ts";
+import type { ScenarioFinding } from "./warning.ts";
 
 export function lateFailures(scenario: Scenario, model: Model): ScenarioFinding[] {
   return failuresIn(scenario).flatMap(([path, failure]) => [

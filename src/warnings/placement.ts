@@ -9,7 +9,7 @@ import { groupsOf } from "../scenario/compile/groups.ts";
 import type { Resolved, Scenario } from "../scenario/index.ts";
 import { type KeyPath, parsePath, pathText } from "../scenario/paths.ts";
 import { capacityOf, hostsForInstances, unplacedInstances } from "./capacity.ts";
-import type { ScenarioFinding } from "./scenario-finding.ts";
+import type { ScenarioFinding } from "./warning.ts";
 
 /**
  * Finds the hosts that a platform reserves for its control plane because the scenario names no controllers.

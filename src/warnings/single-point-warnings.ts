@@ -3,9 +3,9 @@
 import type { Model } from "../model/model.ts";
 import type { Part, Term } from "../model/services.ts";
 import { grouped } from "../text/format/grouped.ts";
-import { lossText, type RedundancyLoss, toWarning, type WarningFinding } from "./catalog.ts";
+import { lossText, type RedundancyLoss, type WarningFinding } from "./catalog.ts";
 import { type FailurePoint, SinglePoints } from "./single-points.ts";
-import type { Warning } from "./warning.ts";
+import { toWarning, type Warning } from "./warning.ts";
 
 /** A quorum, or a k-of-n term of a service, that tolerates the loss of some of its members. */
 interface RedundantGroup extends Term {

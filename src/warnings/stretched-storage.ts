@@ -5,11 +5,11 @@
 
 import type { ReplicatedDatastore } from "../model/datastores.ts";
 import type { Model } from "../model/model.ts";
-import { ancestorsOf } from "../scenario/compile/domains.ts";
+import { ancestorsOf } from "../scenario/compile/domain-graph.ts";
 import type { Resolved } from "../scenario/index.ts";
 import { pathText } from "../scenario/paths.ts";
 import { KINDS } from "../scenario/schema/kinds.ts";
-import type { ScenarioFinding } from "./scenario-finding.ts";
+import type { ScenarioFinding } from "./warning.ts";
 
 /** The kinds of failure domains that are physical locations, from the largest to the smallest. */
 const PLACES = Object.keys(KINDS).filter((kind) => KINDS[kind].isPlace);

@@ -3,7 +3,7 @@
  */
 import type { Model } from "../model/model.ts";
 import type { Scenario } from "../scenario/index.ts";
-import type { ScenarioFinding } from "./scenario-finding.ts";
+import type { ScenarioFinding } from "./warning.ts";
 
 export function twoMemberQuorums(
   { services: written = {} }: Scenario,

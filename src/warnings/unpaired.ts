@@ -6,7 +6,7 @@
 import type { Scenario } from "../scenario/index.ts";
 import type { DomainSpec } from "../scenario/schema/domains.ts";
 import type { HostGroupSpec } from "../scenario/schema/hosts.ts";
-import type { ScenarioFinding } from "./scenario-finding.ts";
+import type { ScenarioFinding } from "./warning.ts";
 
 /**
  * The group size from which needing any member triggers the warning. Two racks that share two power feeds are

@@ -1,9 +1,9 @@
 /** Warns about failure domains that have no effect on the results. */
 import type { Model } from "../model/model.ts";
-import { ancestorsOf } from "../scenario/compile/domains.ts";
+import { ancestorsOf } from "../scenario/compile/domain-graph.ts";
 import type { Resolved } from "../scenario/index.ts";
 import { isMap } from "../scenario/paths.ts";
-import type { ScenarioFinding } from "./scenario-finding.ts";
+import type { ScenarioFinding } from "./warning.ts";
 
 /** Finds the failure domains that contain nothing and that nothing depends on. */
 export function unusedDomains({ scenario, raw }: Resolved, model: Model): ScenarioFinding[] {

@@ -1,7 +1,6 @@
-/**
- * Defines the warning that all outputs receive, and formats it as the one line of text that they all print.
- */
-import type { WarningCode } from "./catalog.ts";
+/** Defines the warning that all outputs receive, builds it from a finding and formats it as a line. */
+import type { KeyPath } from "../scenario/paths.ts";
+import { CATALOG, messageOf, type WarningCode, type WarningFinding, type WarningKind } from "./catalog.ts";
 
 export interface Warning {
   /** The identifier of the kind of warning. Codes are stable, whereas messages may be reworded. */
@@ -21,6 +20,30 @@ export interface WarningLocation {
   readonly line: number;
   readonly column: number;
   readonly path: string;
+}
+
+/** A finding about the setting at `path`. With `atKey`, its location is the key instead of the value. */
+export type ScenarioFinding = WarningFinding & { readonly path: KeyPath; readonly atKey?: boolean };
+
+/** Converts a finding to a warning by formatting its message. */
+export function toWarning(finding: WarningFinding): Warning {
+  const { code, parts, figures } = finding;
+  // Store non-finite numbers as strings: JSON cannot represent them, and run.json must read back unchanged.
+  const stored = Object.entries(figures ?? {}).flatMap(([key, value]) =>
+    value === undefined ? [] : [[key, Number.isFinite(value) ? value : String(value)]],
+  );
+  return { code, parts, figures: Object.fromEntries(stored), message: messageOf(finding) };
+}
+
+/** Returns the kind of a warning, or undefined if its code was stored by a later release and is unknown. */
+export function kindOf({ code }: Warning): WarningKind | undefined {
+  return (Object.keys(CATALOG) as WarningKind[]).find((kind) => Object.hasOwn(CATALOG[kind], code));
+}
+
+/** Marks a warning that applies to a variant but not to the baseline. */
+export function inVariant(warning: Warning, variant: string): Warning {
+  const figures = { ...warning.figures, variant };
+  return { ...warning, figures, message: `In the variant ${variant}: ${warning.message}` };
 }
 
 /** Returns `file:line:column path: message`, or the message alone if the warning has no location. */

@@ -4,7 +4,6 @@ import type { Model } from "../model/model.ts";
 import type { Resolved } from "../scenario/index.ts";
 import { locate, type Problem } from "../scenario/load/problems.ts";
 import { ambiguousNeeds } from "./ambiguous-needs.ts";
-import { toWarning } from "./catalog.ts";
 import { noFailoverDomain, noFailoverMemory, selfHostedManagement } from "./failover.ts";
 import { noFailureDomains, noService, repairExceedsLifetime } from "./implausible.ts";
 import { indirectReferences } from "./indirect-references.ts";
@@ -15,12 +14,17 @@ import {
   spareWithoutReservations,
   unplacedGroups,
 } from "./placement.ts";
-import type { ScenarioFinding } from "./scenario-finding.ts";
 import { replicasNotStretched } from "./stretched-storage.ts";
 import { twoMemberQuorums } from "./two-member-quorums.ts";
 import { unpairedDependencies } from "./unpaired.ts";
 import { unusedDomains } from "./unused-domains.ts";
-import { type Warning, type WarningLocation, warningLine } from "./warning.ts";
+import {
+  type ScenarioFinding,
+  toWarning,
+  type Warning,
+  type WarningLocation,
+  warningLine,
+} from "./warning.ts";
 
 /**
  * A warning about a scenario setting. It also has the fields of `Problem`, which `validate --json` prints.

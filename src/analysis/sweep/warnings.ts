@@ -1,8 +1,7 @@
 /** Builds the warnings of a sweep. */
 import type { Model } from "../../model/model.ts";
 import type { Resolved } from "../../scenario/index.ts";
-import { toWarning } from "../../warnings/catalog.ts";
-import type { Warning } from "../../warnings/warning.ts";
+import { toWarning, type Warning } from "../../warnings/warning.ts";
 import type { SweepManifest } from "./manifest.ts";
 import { SENSITIVITY_REPLICATIONS_MIN } from "./sensitivity.ts";
 

@@ -1,6 +1,5 @@
 /** Migrates the warnings of runs from before 0.3.0, whose run.json has no `diagnostics` field. */
-import { toWarning } from "../../warnings/catalog.ts";
-import type { Warning } from "../../warnings/warning.ts";
+import { toWarning, type Warning } from "../../warnings/warning.ts";
 import type { RunManifest } from "./manifest.ts";
 
 /**

@@ -4,20 +4,8 @@
  */
 import type { Requirement } from "../../model/domains.ts";
 import type { Model } from "../../model/model.ts";
-import type { Box } from "./boxes.ts";
+import type { Bar, Box } from "./boxes.ts";
 import { type BoxNesting, SITE } from "./nesting.ts";
-
-export interface Bar {
-  readonly domains: readonly number[];
-  /** The number of `domains` that must be up. */
-  readonly need: number;
-  /** Whether the hosts survive the loss of any single one of `domains`. */
-  readonly isRedundant: boolean;
-  /** Whether the bar is drawn below the hosts, as storage and the dependencies of storage are. */
-  readonly isBelow: boolean;
-  /** The hosts in the box that depend on the bar; empty for a witness or a domain only services need. */
-  readonly hosts: readonly number[];
-}
 
 type BarDependency = Omit<Bar, "hosts">;
 

@@ -3,8 +3,19 @@
 import { NONE } from "../../kernel/none.ts";
 import type { Model } from "../../model/model.ts";
 import { grouped } from "../../text/format/grouped.ts";
-import type { Bar } from "./bars.ts";
 import { type BoxNesting, chainOf, SITE } from "./nesting.ts";
+
+export interface Bar {
+  readonly domains: readonly number[];
+  /** The number of `domains` that must be up. */
+  readonly need: number;
+  /** Whether the hosts survive the loss of any single one of `domains`. */
+  readonly isRedundant: boolean;
+  /** Whether the bar is drawn below the hosts, as storage and the dependencies of storage are. */
+  readonly isBelow: boolean;
+  /** The hosts in the box that depend on the bar; empty for a witness or a domain only services need. */
+  readonly hosts: readonly number[];
+}
 
 export interface Box {
   /** The index of the box's failure domain, or -1 for the whole site or a bundle of hosts. */

@@ -3,8 +3,7 @@
 import type { VNode } from "preact";
 import { isInService } from "../../model/moment.ts";
 import { nameList } from "../../text/format/name-list.ts";
-import type { Bar } from "./bars.ts";
-import type { Box } from "./boxes.ts";
+import type { Bar, Box } from "./boxes.ts";
 import { type Guests, guestsOf, HostView } from "./host.tsx";
 import { counted } from "./names.ts";
 import { LETTERS_MAX, Part, type PictureView } from "./part.tsx";

@@ -7,7 +7,8 @@ import { exponential, isExponential, mean } from "../../kernel/distributions.ts"
 import type { KeyPath } from "../paths.ts";
 import type { CommonCauseModelSpec } from "../schema/common-causes.ts";
 import { type Compilation, NEVER, type ProcessGroup } from "./compilation.ts";
-import { ancestorsOf, checkPlaced, domainMatcher, sharedKinds } from "./domains.ts";
+import { checkPlaced, domainMatcher, sharedKinds } from "./dependencies.ts";
+import { ancestorsOf } from "./domain-graph.ts";
 import { positionsBy } from "./positions-by.ts";
 
 type SharedGroup = ProcessGroup & { readonly hits: CommonCauseModelSpec };

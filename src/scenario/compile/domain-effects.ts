@@ -3,7 +3,8 @@ import { type Dependent, dependentsOf, passesEffect } from "../../model/dependen
 import type { Effect } from "../../model/effects.ts";
 import type { EffectSpec } from "../schema/effects.ts";
 import type { Compilation } from "./compilation.ts";
-import { effectOf, withEnclosing } from "./domains.ts";
+import { effectOf } from "./dependencies.ts";
+import { withEnclosing } from "./domain-graph.ts";
 import { reach } from "./reach.ts";
 
 /** The effects that make a location unreachable from outside. */

@@ -35,3 +35,30 @@ export function groupsOf(scenario: Scenario, cluster: string): ExpandedGroup[] {
     );
   });
 }
+
+/** An instance group that can serve as the hosts of a nested cluster. */
+export interface BackingGroup {
+  readonly cluster: string;
+  readonly name: string;
+  readonly spec: InstanceGroupSpec;
+  /** The index of the group's first instance in `Model.instances`. */
+  readonly first: number;
+}
+
+/**
+ * Returns all instance groups, keyed both by `cluster/group` and by `group`. An ambiguous short name maps to
+ * undefined. Instances are numbered across all clusters in scenario order.
+ */
+export function nestGroups(scenario: Scenario): ReadonlyMap<string, BackingGroup | undefined> {
+  const known = new Map<string, BackingGroup | undefined>();
+  let next = 0;
+  for (const cluster of Object.keys(scenario.clusters)) {
+    for (const { name, spec } of groupsOf(scenario, cluster)) {
+      const group = { cluster, name: `${cluster}/${name}`, spec, first: next };
+      next += spec.count;
+      known.set(group.name, group);
+      known.set(name, known.has(name) ? undefined : group);
+    }
+  }
+  return known;
+}

@@ -8,14 +8,8 @@ import type { HostGroupSpec } from "../schema/hosts.ts";
 import type { Compilation } from "./compilation.ts";
 import { controllersOf } from "./controllers.ts";
 import { countOf, hostKey } from "./counts.ts";
-import {
-  dedupeRequirements,
-  locationRequirement,
-  needsOf,
-  needsOfPlaces,
-  placesOf,
-  withEnclosing,
-} from "./domains.ts";
+import { dedupeRequirements, locationRequirement, needsOf, needsOfPlaces, placesOf } from "./dependencies.ts";
+import { withEnclosing } from "./domain-graph.ts";
 import { type Member, membersOf } from "./members.ts";
 import { type BackingInstance, backingInstancesOf } from "./nesting.ts";
 import { addProcesses } from "./processes.ts";

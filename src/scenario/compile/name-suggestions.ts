@@ -1,6 +1,6 @@
 /**
- * Suggestions for a name that does not resolve. Each key has its own grammar (only `needs` takes an amount, only some keys
- * take a list) and accepts its own kinds of things, so a suggestion is built from what is valid at that key.
+ * Suggests replacements for a name that does not resolve. Keys differ in their grammar (only `needs` takes an
+ * amount) and in the components that they accept, so a suggestion is built from what is valid at that key.
  */
 import { listed, nearest } from "../../text/nearest.ts";
 import { parseUnit } from "../../text/units.ts";

@@ -4,8 +4,9 @@
  * `esx-3`).
  */
 import type { Part } from "../../model/services.ts";
+import type { KeyPath } from "../paths.ts";
 import type { Name, Reference } from "../schema/reference.ts";
-import type { Compilation } from "./compilation.ts";
+import type { SizeLimits } from "./limits.ts";
 import type { Candidates } from "./name-suggestions.ts";
 
 export type PartKind = Part["kind"];
@@ -39,9 +40,17 @@ const KINDS: Readonly<Record<PartKind, string>> = {
   service: "a service",
 };
 
-/** The name table of a scenario. It reports unknown and ambiguous names to the compilation. */
+/** The receiver of the errors and results of name lookups. `Compilation` documents each member. */
+interface LookupReporter {
+  readonly limits: SizeLimits;
+  report(path: KeyPath, message: string): void;
+  reportUnknown(path: KeyPath, kind: string, name: string, known: () => Candidates, written?: string): void;
+  recordResolution(path: KeyPath, names: () => readonly string[]): void;
+}
+
+/** The name table of a scenario. It reports unknown and ambiguous names. */
 export class Names {
-  readonly #compilation: Compilation;
+  readonly #reporter: LookupReporter;
   /** The matches of each name, keyed by its normalized spelling. */
   readonly #matches = new Map<string, NameMatch[]>();
   /** The name of each individual component, keyed by its kind and index. */
@@ -49,8 +58,8 @@ export class Names {
   /** The kind of each registered name, keyed by its original spelling. */
   readonly #known = new Map<string, PartKind>();
 
-  constructor(compilation: Compilation) {
-    this.#compilation = compilation;
+  constructor(reporter: LookupReporter) {
+    this.#reporter = reporter;
   }
 
   add(kind: PartKind, name: string, indices: readonly number[], cluster?: number): void {
@@ -81,7 +90,7 @@ export class Names {
     lookup: LookupOptions = {},
   ): NameMatch | undefined {
     const found = this.#find(name, kinds, kindsText, lookup);
-    if (found !== undefined) this.#compilation.recordResolution(name.path, () => this.namesOf(found));
+    if (found !== undefined) this.#reporter.recordResolution(name.path, () => this.namesOf(found));
     return found;
   }
 
@@ -106,7 +115,7 @@ export class Names {
     if (parts.length === 1) return parts[0];
     if (parts.length === 0) {
       const candidates = () => this.candidates(kinds, lookup);
-      this.#compilation.reportUnknown(path, kindsText, name, candidates, reference && textOf(reference));
+      this.#reporter.reportUnknown(path, kindsText, name, candidates, reference && textOf(reference));
       return undefined;
     }
     const full = [...this.#known.keys()].filter(
@@ -114,10 +123,7 @@ export class Names {
     );
     const which = full.length > 1 ? `write ${full.join(hasAmount ? " + " : " or ")}` : "rename one of them";
     const both = [...new Set(parts.map(({ kind }) => KINDS[kind]))].join(" and ");
-    this.#compilation.report(
-      path,
-      `${JSON.stringify(name)} is ambiguous, because it matches ${both}; ${which}`,
-    );
+    this.#reporter.report(path, `${JSON.stringify(name)} is ambiguous, because it matches ${both}; ${which}`);
     return undefined;
   }
 
@@ -217,11 +223,11 @@ export class Names {
     const lookup = { referrer, reference };
     const found = names.flatMap((name) => this.#find({ name, path }, kinds, kindsText, lookup) ?? []);
     if (found.length < names.length) return undefined;
-    for (const { indices } of found) this.#compilation.limits.take("ties", indices.length, path);
+    for (const { indices } of found) this.#reporter.limits.take("ties", indices.length, path);
     const parts = found.flatMap(({ kind, indices }) => indices.map((index) => ({ kind, index })));
     const need = this.needOf(reference, parts.length);
     const isAll = need === parts.length && referrer !== undefined && need > 1;
-    this.#compilation.recordResolution(path, () => {
+    this.#reporter.recordResolution(path, () => {
       const [first, ...others] = found.flatMap((match) => this.namesOf(match));
       return [`${need < parts.length ? `any ${need} of ` : isAll ? "all of " : ""}${first}`, ...others];
     });
@@ -238,7 +244,7 @@ export class Names {
     // next integer.
     const need = amount.isShare ? Math.ceil(amount.value * total - 1e-9) : amount.value;
     if (need > total)
-      this.#compilation.report(
+      this.#reporter.report(
         path,
         `this requires ${need} components, but the number available is only ${total}`,
       );

@@ -1,10 +1,8 @@
 /** Resolves nested clusters, whose hosts are instances of other clusters. */
 import type { Distribution } from "../../kernel/distributions.ts";
-import type { InstanceGroupSpec } from "../schema/instances.ts";
 import type { Reference } from "../schema/reference.ts";
-import type { Scenario } from "../schema/scenario.ts";
 import type { Compilation } from "./compilation.ts";
-import { groupsOf } from "./groups.ts";
+import type { BackingGroup } from "./groups.ts";
 import { reach } from "./reach.ts";
 
 /** The instance that a nested host runs on. */
@@ -16,32 +14,6 @@ export interface BackingInstance {
   readonly memory: number;
   /** The time from power-on until the instance is ready, in seconds. */
   readonly start: Distribution;
-}
-
-interface BackingGroup {
-  readonly cluster: string;
-  readonly name: string;
-  readonly spec: InstanceGroupSpec;
-  /** The index of the group's first instance in `Model.instances`. */
-  readonly first: number;
-}
-
-/**
- * Returns all instance groups, keyed both by `cluster/group` and by `group`. An ambiguous short name maps to
- * undefined. Instances are numbered across all clusters in scenario order.
- */
-export function nestGroups(scenario: Scenario): ReadonlyMap<string, BackingGroup | undefined> {
-  const known = new Map<string, BackingGroup | undefined>();
-  let next = 0;
-  for (const cluster of Object.keys(scenario.clusters)) {
-    for (const { name, spec } of groupsOf(scenario, cluster)) {
-      const group = { cluster, name: `${cluster}/${name}`, spec, first: next };
-      next += spec.count;
-      known.set(group.name, group);
-      known.set(name, known.has(name) ? undefined : group);
-    }
-  }
-  return known;
 }
 
 /**

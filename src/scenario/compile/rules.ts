@@ -4,7 +4,7 @@ import type { KeyPath } from "../paths.ts";
 import type { InstanceGroupSpec } from "../schema/instances.ts";
 import type { Name } from "../schema/reference.ts";
 import type { Compilation } from "./compilation.ts";
-import { checkPlaced, domainMatcher, sharedKinds } from "./domains.ts";
+import { checkPlaced, domainMatcher, sharedKinds } from "./dependencies.ts";
 import type { ExpandedGroup } from "./groups.ts";
 import type { NameMatch } from "./names.ts";
 

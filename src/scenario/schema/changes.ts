@@ -5,10 +5,11 @@
 import { sourced } from "../../catalog/sourced-default.ts";
 import { withFieldData } from "./field-data.ts";
 import { hours } from "./hours.ts";
+import { map, named } from "./maps.ts";
 import { duration, interval, percentage } from "./quantities.ts";
 import { name, names } from "./reference.ts";
 import { time } from "./time.ts";
-import { count, map, named, optional, required, setting, type ValueOf, word } from "./type.ts";
+import { count, optional, required, setting, type ValueOf, word } from "./type.ts";
 
 const badChange = map({
   chance: setting(percentage, "change failure rate: probability that a rollout is bad"),

@@ -25,6 +25,7 @@ import { parseUnit } from "../../text/units.ts";
 import { isMap, type KeyPath, mapValues, type RawMap } from "../paths.ts";
 import { type ConfigNode, InvalidValueError } from "./config-node.ts";
 import { kindOfName } from "./kinds.ts";
+import { keysOf, map } from "./maps.ts";
 import { POLICY_SETTINGS, POLICY_TYPES, withSource } from "./policies.ts";
 import { duration, durationOrNever, quantity } from "./quantities.ts";
 import { type Name, name } from "./reference.ts";
@@ -36,8 +37,6 @@ import {
   flag,
   flowText,
   type JsonSchema,
-  keysOf,
-  map,
   optional,
   type Setting,
   setting,

@@ -6,11 +6,26 @@
 import type { EnginePolicies, Platform, Policies } from "../../catalog/platforms/platform.ts";
 import { type DefaultTree, mergeDefaults } from "../../catalog/sourced-default.ts";
 import { mapValues } from "../paths.ts";
-import type { ClusterSpec } from "./clusters.ts";
+import type { SelectedChoice, StorageSpec } from "./choices.ts";
 import { ConfigNode, ReadContext } from "./config-node.ts";
 import { POLICY_TYPES, withSource } from "./policies.ts";
 
 export type ClusterPolicies = Omit<EnginePolicies, "store">;
+
+/** The settings of a cluster that affect its policies. */
+interface PolicySettings {
+  readonly platform: SelectedChoice;
+  readonly recovery: SelectedChoice;
+  readonly rebalancing: SelectedChoice;
+  readonly storage: StorageSpec;
+  /** The host groups by name, each with its migration bandwidth in bytes per second. */
+  readonly hosts: Readonly<Record<string, { readonly network: number }>>;
+  readonly spare: number | { readonly dedicated?: number; readonly slots?: number };
+  readonly migration?: "none";
+  /** The guest I/O timeout, in seconds. */
+  readonly diskTimeout?: number;
+  readonly proactive: string;
+}
 
 /** The bandwidth of 10 Gb/s, in bytes per second. A network below it counts as slow. */
 const SLOW_NETWORK_LIMIT = 1.25e9;
@@ -19,11 +34,7 @@ const SLOW_NETWORK_LIMIT = 1.25e9;
  * Returns the engine policies of the cluster at `node`, whose platform is `on` and whose parsed settings are
  * `keys`.
  */
-export function clusterPolicies(
-  node: ConfigNode,
-  on: Platform,
-  keys: Omit<ClusterSpec, "on" | "policies" | "isSelfManaged">,
-): ClusterPolicies {
+export function clusterPolicies(node: ConfigNode, on: Platform, keys: PolicySettings): ClusterPolicies {
   const { platform, recovery, rebalancing, storage, hosts, spare, migration, diskTimeout, proactive } = keys;
   const isSlow = Object.values(hosts).some(({ network }) => network < SLOW_NETWORK_LIMIT);
   const defaults = mergeLayers(
@@ -74,7 +85,7 @@ function mergeLayers(...layers: readonly (Policies | DefaultTree | undefined)[])
 }
 
 /** Returns the admission control policy for a cluster's `spare` setting. */
-function admissionOf(spare: ClusterSpec["spare"]): object {
+function admissionOf(spare: PolicySettings["spare"]): object {
   if (typeof spare === "number") return { policy: spare === 0 ? "none" : "percentage", hosts: spare };
   const { dedicated, slots } = spare;
   return dedicated === undefined

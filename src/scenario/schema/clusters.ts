@@ -9,17 +9,15 @@ import { type ClusterPolicies, clusterPolicies } from "./cluster-policies.ts";
 import { type ConfigNode, InvalidValueError } from "./config-node.ts";
 import { hostsOn } from "./hosts.ts";
 import { demand, EVICTIONS, instancesOn } from "./instances.ts";
+import { counted, map, named } from "./maps.ts";
 import { type Money, money } from "./money.ts";
 import { capacity, durationOrNever } from "./quantities.ts";
 import {
   count,
-  counted,
   describeValue,
   either,
   flag,
   flowText,
-  map,
-  named,
   optional,
   required,
   setting,

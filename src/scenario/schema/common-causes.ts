@@ -4,8 +4,9 @@
  */
 import { isMap, type RawMap } from "../paths.ts";
 import { InvalidValueError } from "./config-node.ts";
+import { map } from "./maps.ts";
 import { interval, parseQuantity, percentage } from "./quantities.ts";
-import { list, map, optional, required, type Type, text, type ValueOf } from "./type.ts";
+import { list, optional, required, type Type, text, type ValueOf } from "./type.ts";
 
 /** The tolerance for the sum of alpha factors, since published factors are rounded. */
 const ROUNDING = 0.001;

@@ -7,11 +7,12 @@ import { isMap, mapValues } from "../paths.ts";
 import { type ConfigNode, InvalidValueError } from "./config-node.ts";
 import { age, type FailureSpec, failuresOf } from "./failures.ts";
 import { KINDS, kindOfName, rechargeOf } from "./kinds.ts";
+import { map } from "./maps.ts";
 import { money } from "./money.ts";
 import { checkPer, places } from "./places.ts";
 import { name, references } from "./reference.ts";
 import { time } from "./time.ts";
-import { count, flag, map, number, optional, setting, type Type, type ValueOf, word } from "./type.ts";
+import { count, flag, number, optional, setting, type Type, type ValueOf, word } from "./type.ts";
 
 const kinds = Object.keys(KINDS);
 

@@ -2,8 +2,9 @@
 import type { Effect, Slowness } from "../../model/effects.ts";
 import { isMap, type RawMap } from "../paths.ts";
 import { InvalidValueError } from "./config-node.ts";
+import { map } from "./maps.ts";
 import { areShares, duration, quantity, sharesOf } from "./quantities.ts";
-import { map, optional, type Type, value, word } from "./type.ts";
+import { optional, type Type, value, word } from "./type.ts";
 
 export interface EffectSpec {
   /** The effect on hosts. The default is `down`, or for a domain the effect of its kind. */

@@ -12,6 +12,7 @@ import { type CommonCauseModelSpec, commonCauseModel } from "./common-causes.ts"
 import { type ConfigNode, InvalidValueError } from "./config-node.ts";
 import { type EffectSpec, effect } from "./effects.ts";
 import { withFieldData } from "./field-data.ts";
+import { map, named } from "./maps.ts";
 import { duration, interval, orUnknown, percentage, positiveDuration, quantity } from "./quantities.ts";
 import { parseMultiplier, scaleRate } from "./rate-multiplier.ts";
 import { type Name, name } from "./reference.ts";
@@ -20,8 +21,6 @@ import {
   count,
   either,
   list,
-  map,
-  named,
   number,
   optional,
   setting,

@@ -9,12 +9,13 @@ import {
 import { isMap } from "../paths.ts";
 import { ConfigNode, InvalidValueError, ReadContext } from "./config-node.ts";
 import { age, failuresOf } from "./failures.ts";
+import { map } from "./maps.ts";
 import { money } from "./money.ts";
 import { checkPer, places } from "./places.ts";
 import { bandwidth, capacity, positiveDuration, quantity, size } from "./quantities.ts";
 import { name, references } from "./reference.ts";
 import { time } from "./time.ts";
-import { count, map, number, optional, setting, type Type, type ValueOf } from "./type.ts";
+import { count, number, optional, setting, type Type, type ValueOf } from "./type.ts";
 
 const settings = map({
   count: optional(count(1, 1_000_000), "number of identical hosts, named esx-01, esx-02, ..."),

@@ -10,6 +10,7 @@ import { isMap } from "../paths.ts";
 import { choiceOf, storageOn } from "./choices.ts";
 import { InvalidValueError } from "./config-node.ts";
 import { failuresOf } from "./failures.ts";
+import { map } from "./maps.ts";
 import { instancePlaces } from "./places.ts";
 import { bandwidth, capacity, durationOrNever, parseQuantity, size } from "./quantities.ts";
 import { time } from "./time.ts";
@@ -17,7 +18,6 @@ import {
   count,
   either,
   flag,
-  map,
   number,
   optional,
   required,

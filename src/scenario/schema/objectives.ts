@@ -5,8 +5,9 @@
 import type { YearObjective } from "../../model/services.ts";
 import { isMap } from "../paths.ts";
 import { InvalidValueError } from "./config-node.ts";
+import { map } from "./maps.ts";
 import { quantity } from "./quantities.ts";
-import { either, list, map, optional, type Type } from "./type.ts";
+import { either, list, optional, type Type } from "./type.ts";
 
 const share = quantity("percentage", { isPositive: true, most: 1, isChosen: true });
 

@@ -12,9 +12,10 @@ import {
   sourced,
 } from "../../catalog/sourced-default.ts";
 import { mapValues } from "../paths.ts";
+import { map } from "./maps.ts";
 import { duration, durationOrNever, percentage, quantity, size } from "./quantities.ts";
 import { time } from "./time.ts";
-import { count, flag, list, map, number, type Setting, setting, type Type, word } from "./type.ts";
+import { count, flag, list, number, type Setting, setting, type Type, word } from "./type.ts";
 
 const unlimited = quantity("bandwidth", { infinite: "unlimited" });
 

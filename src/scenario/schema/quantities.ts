@@ -9,7 +9,8 @@ import {
 } from "../../text/units.ts";
 import { parseRange } from "../uncertainty/range.ts";
 import { InvalidValueError, succeeds } from "./config-node.ts";
-import { type JsonSchema, map, number, optional, type Type, value } from "./type.ts";
+import { map } from "./maps.ts";
+import { type JsonSchema, number, optional, type Type, value } from "./type.ts";
 
 interface QuantityOptions {
   /** Rejects zero if set. */

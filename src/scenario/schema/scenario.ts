@@ -6,24 +6,13 @@ import { cluster, clusterSchema } from "./clusters.ts";
 import { InvalidValueError } from "./config-node.ts";
 import { domain } from "./domains.ts";
 import { hours } from "./hours.ts";
+import { counted, map, named } from "./maps.ts";
 import { money } from "./money.ts";
 import { quantity, UNKNOWN_SCHEMA } from "./quantities.ts";
 import { script } from "./script.ts";
 import { service } from "./services.ts";
 import { TIME_SCHEMA, time } from "./time.ts";
-import {
-  counted,
-  map,
-  named,
-  number,
-  optional,
-  required,
-  setting,
-  text,
-  type ValueOf,
-  value,
-  word,
-} from "./type.ts";
+import { number, optional, required, setting, text, type ValueOf, value, word } from "./type.ts";
 
 /**
  * The maximum horizon, in seconds. Times up to this value still have a floating-point resolution finer than a

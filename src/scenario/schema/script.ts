@@ -7,13 +7,12 @@ import { parseUnit } from "../../text/units.ts";
 import { isMap } from "../paths.ts";
 import { InvalidValueError } from "./config-node.ts";
 import { effect } from "./effects.ts";
+import { map, named } from "./maps.ts";
 import { duration, positiveDuration } from "./quantities.ts";
 import { names } from "./reference.ts";
 import {
   describeValue,
   list,
-  map,
-  named,
   optional,
   required,
   type Type,

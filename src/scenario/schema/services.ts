@@ -5,23 +5,13 @@ import { nearest } from "../../text/nearest.ts";
 import { InvalidValueError } from "./config-node.ts";
 import { failuresOf } from "./failures.ts";
 import { kindInName } from "./kinds.ts";
+import { map, named } from "./maps.ts";
 import { money } from "./money.ts";
 import { objectives } from "./objectives.ts";
 import { duration } from "./quantities.ts";
 import { type Reference, references } from "./reference.ts";
 import { time } from "./time.ts";
-import {
-  count,
-  flag,
-  map,
-  named,
-  optional,
-  type Setting,
-  setting,
-  type Type,
-  type ValueOf,
-  word,
-} from "./type.ts";
+import { count, flag, optional, type Setting, setting, type Type, type ValueOf, word } from "./type.ts";
 
 type QuorumTimings = Omit<ModelQuorum, "name" | "members">;
 

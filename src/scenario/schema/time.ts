@@ -20,8 +20,9 @@ import {
 import { unitPattern } from "../../text/units.ts";
 import { isMap, type RawMap } from "../paths.ts";
 import { InvalidValueError, succeeds } from "./config-node.ts";
+import { keysOf } from "./maps.ts";
 import { areShares, orUnknown, parseInterval, parseQuantity, sharesOf } from "./quantities.ts";
-import { type JsonSchema, keysOf, shortText, type Type, value } from "./type.ts";
+import { type JsonSchema, shortText, type Type, value } from "./type.ts";
 
 const EXAMPLES = ["4h", "10m..15m", "never"];
 const FORMS = "4h, 10m..15m, {median: 1h, p95: 8h}, never";

@@ -5,11 +5,9 @@
  */
 import { parseDocument } from "yaml";
 import type { SourcedDefault } from "../../catalog/sourced-default.ts";
-import { insteadOf } from "../../compat/scenario/old-keys.ts";
 import { suggestion } from "../../text/nearest.ts";
-import { isMap, mapValues } from "../paths.ts";
-import { type ConfigNode, InvalidValueError, missingSpaceMessage, type Reader } from "./config-node.ts";
-import { firstCluster, suggestKey, suggestMap, withCorrectKeys } from "./key-suggestions.ts";
+import { isMap } from "../paths.ts";
+import { InvalidValueError, type Reader } from "./config-node.ts";
 
 export type JsonSchema = Readonly<Record<string, unknown>>;
 
@@ -75,111 +73,6 @@ export function value<T>(words: string, schema: JsonSchema, parse: (written: unk
       return parsed;
     },
   };
-}
-
-/** Returns the type of a map that allows only the keys in `settings`. */
-export function map<S extends Settings>(settings: S, besides?: Type<unknown>["besides"]): Type<Values<S>> {
-  const words = `a map with the keys ${Object.keys(settings).join(", ")}`;
-  const type: Type<Values<S>> = {
-    words,
-    schema: mapSchema(settings),
-    settings,
-    ...(besides && { besides }),
-    read: (node) => {
-      const isSingle = node.written !== undefined && !isMap(node.written);
-      const advice = isSingle && node.wantsSuggestion ? suggestMap(node, type) : undefined;
-      if (advice !== undefined) throw new InvalidValueError(advice);
-      checkMap(node, words);
-      reportUnknown(node, settings);
-      const entries = Object.entries(settings).map(([key, { type, meaning, fallback, isOptional }]) => {
-        const child = node.at(key, meaning, fallback);
-        if (child.isAbsent && isOptional) return [key, undefined];
-        if (!child.isAbsent) return [key, child.read(type)];
-        node.report(`${JSON.stringify(key)} is missing (${meaning})`, [key]);
-        return [key, undefined];
-      });
-      return Object.fromEntries(entries) as Values<S>;
-    },
-  };
-  return type;
-}
-
-/** Extends the type of a map with a `count` to accept a bare number: `rack: 5` means `rack: {count: 5}`. */
-export function counted<T>(type: Type<T>): Type<T> {
-  return {
-    ...type,
-    schema: { ...type.schema, type: ["object", "integer"] },
-    read: (node) =>
-      type.read(typeof node.written === "number" ? node.withValue({ count: node.written }) : node),
-  };
-}
-
-/** Returns the JSON Schema of a map that has exactly `number` of the given `properties` and no other keys. */
-export function keysOf(number: number, properties: Readonly<Record<string, JsonSchema>>): JsonSchema {
-  const size = { minProperties: number, maxProperties: number };
-  return { type: "object", properties, additionalProperties: false, ...size };
-}
-
-function mapSchema(settings: Settings): JsonSchema {
-  const needed = Object.entries(settings).flatMap(([key, { isRequired }]) => (isRequired ? [key] : []));
-  return {
-    type: "object",
-    properties: mapValues(settings, ({ type, meaning, fallback }) => ({
-      ...type.schema,
-      description: fallback === undefined ? meaning : `${meaning} (default: ${shortText(fallback.value)})`,
-    })),
-    additionalProperties: false,
-    ...(needed.length > 0 && { required: needed }),
-  };
-}
-
-/**
- * Returns the type of a map from names to entries of `type`. The value `none` removes a default entry, or all
- * entries.
- */
-export function named<T>(type: Type<T>, words = "a map of named entries"): Type<Readonly<Record<string, T>>> {
-  const namedType: Type<Readonly<Record<string, T>>> = {
-    words,
-    schema: { type: "object", additionalProperties: type.schema },
-    each: type,
-    read: (node) => {
-      if (node.value === "none") return {};
-      checkNames(node, namedType);
-      checkMap(node, words);
-      const names = new Set([node.written, node.defaults].flatMap((source) => Object.keys(source ?? {})));
-      const entries: [string, T][] = [];
-      for (const name of names) {
-        const entry = node.at(name);
-        const problem = nameProblem(name);
-        if (problem !== undefined) node.report(problem, [name], true);
-        else if (entry.written !== "none")
-          entries.push([name, (isBare(entry, type) ? entry.withValue({}) : entry).read(type)]);
-      }
-      return Object.fromEntries(entries);
-    },
-  };
-  return namedType;
-}
-
-/**
- * Throws an InvalidValueError if an entry's name is missing, as in `5` or `{count: 5}` instead of `{esx:
- * {count: 5}}`.
- */
-function checkNames(node: ConfigNode, type: Type<unknown>): void {
-  const { written, isTrial } = node;
-  const named = isTrial || written === undefined ? undefined : withCorrectKeys(node, type, written);
-  if (named !== undefined && !node.accepts(type, written) && node.accepts(type, named))
-    throw new InvalidValueError(`a name is missing; write ${flowText(named)}`);
-  if (isMap(written) && typeof written.count === "number")
-    throw new InvalidValueError(`a name is missing; expected ${type.words}`);
-}
-
-/**
- * Returns whether an entry is a name without a value, such as `room-a:`, which stands for an entry with all
- * defaults.
- */
-function isBare({ written, path }: ConfigNode, { settings }: Type<unknown>): boolean {
-  return written === null && settings !== undefined && missingSpaceMessage(path) === undefined;
 }
 
 /** Returns the type of a list of `type`. A single value counts as a list of one. */
@@ -263,42 +156,6 @@ export function either<A, B>(
     schema: { anyOf: [first.schema, second.schema] },
     read: (node) => (isFirst(node.value) ? first.read(node) : second.read(node)),
   };
-}
-
-function checkMap({ written }: ConfigNode, words: string): void {
-  if (written === undefined || isMap(written)) return;
-  throw new InvalidValueError(`${describeValue(written)} is not ${words}`);
-}
-
-function reportUnknown(node: ConfigNode, settings: Settings): void {
-  for (const [key, value] of Object.entries((node.written as object | undefined) ?? {})) {
-    if (Object.hasOwn(settings, key)) continue;
-    const old = oldKey(node, key, value, settings);
-    const advice = () => (node.wantsSuggestion ? `; ${suggestKey(node, key, settings)}` : "");
-    const blank = Object.hasOwn(settings, key.split(":")[0]) ? missingSpaceMessage([key]) : undefined;
-    node.report(old ?? blank ?? `unknown key${advice()}`, [key], true, old !== undefined);
-  }
-}
-
-const OLD_KEY = "this key is from version 0.1.0";
-
-/**
- * Returns an error message that gives the current form of a key from version 0.1.0, or undefined if `key` is
- * not an old key or its replacement is not allowed here.
- */
-function oldKey(node: ConfigNode, key: string, value: unknown, settings: Settings): string | undefined {
-  const advice = insteadOf(key, value, firstCluster(node));
-  if (advice === undefined) return undefined;
-  const message = `${OLD_KEY}; ${advice}`;
-  const [, word, text] = /^write `(\w+)(?:: (.*?))?`/.exec(advice) ?? [];
-  if (word === undefined) return message;
-  if (!Object.hasOwn(settings, word)) return undefined;
-  const { type } = settings[word];
-  if (!node.wantsSuggestion) return message;
-  const line = text === undefined ? undefined : parseDocument(text);
-  const isValid =
-    !line?.errors.length && node.at(word).accepts(type, line === undefined ? value : line.toJS());
-  return isValid ? message : `${OLD_KEY}; it is now \`${word}\`, which takes ${type.words}`;
 }
 
 /**

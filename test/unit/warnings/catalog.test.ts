@@ -4,14 +4,8 @@
  */
 import { readFileSync, writeFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import {
-  CATALOG,
-  kindOf,
-  toWarning,
-  type WarningCode,
-  type WarningFinding,
-} from "../../../src/warnings/catalog.ts";
-import { type Warning, warningLine } from "../../../src/warnings/warning.ts";
+import { CATALOG, type WarningCode, type WarningFinding } from "../../../src/warnings/catalog.ts";
+import { kindOf, toWarning, type Warning, warningLine } from "../../../src/warnings/warning.ts";
 
 const FILE = "docs/reference/warnings.md";
 const MEMORY = { requested_bytes: 2e9, capacity_bytes: 1e9 };

@@ -3,9 +3,8 @@ import { writeFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { wrap } from "../../../src/report/terminal/wrap.ts";
 import { compile, loadScenario } from "../../../src/scenario/index.ts";
-import { toWarning } from "../../../src/warnings/catalog.ts";
 import { singlePointWarnings } from "../../../src/warnings/single-point-warnings.ts";
-import { warningLine } from "../../../src/warnings/warning.ts";
+import { warningLine, toWarning } from "../../../src/warnings/warning.ts";
 import { quorate } from "../../end-to-end/quorate.ts";
 import { useTemporaryFolder } from "../../support/temporary-folder.ts";
 

@@ -1,8 +1,7 @@
 /** Lays out a site for SVG: locations as boxes, dependencies as bars, and hosts with instance cells. */
 
 import { conditionOf, isInService } from "../../../model/moment.ts";
-import type { Bar } from "../../../report/topology/bars.ts";
-import type { Box } from "../../../report/topology/boxes.ts";
+import type { Bar, Box } from "../../../report/topology/boxes.ts";
 import { type Guests, guestsOf } from "../../../report/topology/host.tsx";
 import { abbreviated, counted, endOf } from "../../../report/topology/names.ts";
 import { CONDITION_TEXT } from "../../../report/topology/part.tsx";

@@ -1,9 +1,8 @@
 /** Defines the playback clock that all sites on the playground page share, with its controls. */
 import { batch, computed, type ReadonlySignal, signal } from "@preact/signals";
-import type { TimeSegment } from "../../../report/narrative/incident-narrative.ts";
+import type { IncidentNarrative, TimeSegment } from "../../../report/narrative/incident-narrative.ts";
 import { countUpTo, LEAD, TimeScale } from "../../../report/timeline/time-scale.ts";
 import { DAY } from "../../../text/units.ts";
-import type { Site } from "./site.ts";
 
 /**
  * The maximum wall-clock time that a frame counts for, in seconds. Frames come much later in a hidden tab.
@@ -11,6 +10,13 @@ import type { Site } from "./site.ts";
 const FRAME_MAX = 0.1;
 /** The maximum number of events per site that playback may pass in a single frame. */
 const EVENTS_AHEAD = 200;
+
+/** The state of a site that playback depends on. Times are in seconds. */
+interface RecordedSite {
+  readonly plan: { readonly model: { readonly horizon: number } };
+  readonly recorded: ReadonlySignal<{ readonly until: number; readonly narrative: IncidentNarrative }>;
+  readonly eventCount: ReadonlySignal<number>;
+}
 
 export class Clock {
   /** The simulated time on display, in seconds. */
@@ -25,7 +31,7 @@ export class Clock {
    * The start time, in seconds, of the incident that playback follows to its end, or NaN if there is none.
    */
   readonly #watched = signal(Number.NaN);
-  readonly #sites: ReadonlySignal<readonly Site[]>;
+  readonly #sites: ReadonlySignal<readonly RecordedSite[]>;
   #frame = 0;
 
   /** The end of the timeline, in seconds. */
@@ -51,7 +57,7 @@ export class Clock {
   /** The current incident on each site, or undefined for a site on which it does not occur. */
   readonly segments = computed(() => this.#segmentsAt(this.#currentStart.value));
 
-  constructor(sites: ReadonlySignal<readonly Site[]>) {
+  constructor(sites: ReadonlySignal<readonly RecordedSite[]>) {
     this.#sites = sites;
   }
 

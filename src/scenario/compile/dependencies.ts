@@ -1,0 +1,266 @@
+import type { Requirement } from "../../model/domains.ts";
+import type { KeyPath } from "../paths.ts";
+import type { DomainSpec } from "../schema/domains.ts";
+import { effectName } from "../schema/effects.ts";
+import { KINDS } from "../schema/kinds.ts";
+import { NO_PLACE, type Places } from "../schema/places.ts";
+import type { Reference } from "../schema/reference.ts";
+import type { Compilation } from "./compilation.ts";
+import { ancestorsOf } from "./domain-graph.ts";
+import type { Member } from "./members.ts";
+import { withWords } from "./name-suggestions.ts";
+import type { NameMatch } from "./names.ts";
+
+/**
+ * For the size limit, a requirement on a single domain costs as much as this many domains in a shared
+ * requirement.
+ */
+const REQUIREMENT_COST = 10;
+
+/**
+ * Returns the effect of losing a domain: the effect that its failure modes specify, or else the default of
+ * its kind.
+ */
+export function effectOf({ kind, failures }: DomainSpec): Pick<Requirement, "effect" | "slow"> {
+  const withEffect = Object.values(failures).find(({ effect }) => effect !== undefined);
+  const { effect = KINDS[kind].effect, slow } = withEffect ?? {};
+  return { effect, ...(slow && { slow }) };
+}
+
+/**
+ * Returns the domains that a member of a group is directly in. `isCounted` is false for a single domain,
+ * which cannot be distributed over several locations. `suits` filters the names that an error message
+ * suggests.
+ */
+export function placesOf(
+  compilation: Compilation,
+  places: Places | undefined,
+  { index, of, place }: Member,
+  isCounted: boolean,
+  suits: (domain: number) => boolean = () => true,
+): number[] {
+  if (place?.name === NO_PLACE) return [];
+  const locations = place === undefined ? (places?.distributed ?? []) : [place];
+  return locations.flatMap((location) => {
+    const found = compilation.names.find(location, ["domain"], "domain", {
+      suits: ({ indices }) => (isCounted || indices.length === 1) && indices.every(suits),
+    })?.indices;
+    if (found === undefined) return [];
+    if (found.length > 1 && !isCounted) {
+      const advice = found.every(suits)
+        ? `name one (${compilation.domains[found[0]].name}), create one in each with per: ${location.name}, or make it depend on 1 of ${location.name}`
+        : "this domain cannot be in them";
+      compilation.report(
+        location.path,
+        `${JSON.stringify(location.name)} refers to ${found.length} domains; ${advice}`,
+      );
+      return [];
+    }
+    // Members are assigned in blocks: the first members go to the first domain, and so on.
+    return [found[Math.floor((index * found.length) / of)]];
+  });
+}
+
+/**
+ * Resolves the `needs` of a component into requirements. A name resolves to the component's `perHost` domains
+ * if any match, and otherwise to the matches nearest to its locations `places`, which are ordered nearest
+ * first. `suits` filters the names that an error message suggests.
+ */
+export function needsOf(
+  compilation: Compilation,
+  needs: readonly Reference[],
+  places: readonly number[],
+  perHost: readonly number[] = [],
+  suits: (domain: number) => boolean = () => true,
+): Requirement[] {
+  const { names: known, domainSpecs } = compilation;
+  return needs.flatMap((reference) => {
+    const { names, path, amount } = reference;
+    const fits = ({ indices }: NameMatch, hasAmount: boolean): boolean => {
+      const candidates = [...names.flatMap((name) => known.indicesOf(name, ["domain"])), ...indices];
+      const supplies = candidates.filter((domain) => domainSpecs[domain].kind !== "battery");
+      return (
+        indices.every(suits) &&
+        supplies.length > 0 &&
+        !(hasAmount && redundancyProblems(compilation, supplies).length > 0)
+      );
+    };
+    const lookup = { reference, suits: fits };
+    const sets = names.map((name) => known.find({ name, path }, ["domain"], "domain", lookup)?.indices);
+    if (sets.includes(undefined)) return [];
+    const near = sets.flatMap((set = []) => {
+      const perHostMatches = perHost.filter((domain) => containsDomain(set, domain));
+      return perHostMatches.length > 0 ? perHostMatches : nearestDomains(compilation, set, places, path);
+    });
+    compilation.limits.take(
+      "ties",
+      amount === undefined ? REQUIREMENT_COST * near.length : near.length,
+      path,
+    );
+    compilation.recordResolution(path, () => known.namesOf({ kind: "domain", indices: near }), true);
+    // A battery does not count as a supply. It only bridges the loss of the other domains until it is empty.
+    const supplies = near.filter((domain) => domainSpecs[domain].kind !== "battery");
+    const batteries = near.filter((domain) => domainSpecs[domain].kind === "battery");
+    if (supplies.length === 0) {
+      const backedUp = domainSpecs[near[0]].needs?.[0].names ?? ["feed"];
+      const both = [...backedUp, ...names].join(" + ");
+      const isDeclared = backedUp.every((name) => known.has(name, ["domain"]));
+      const missing = isDeclared ? "" : `; also add \`domains: {${backedUp[0]}: {kind: feed}}\``;
+      compilation.report(
+        path,
+        `a battery cannot be the only power source; combine it with the supply that it backs up: 1 of ${both}${missing}`,
+      );
+      return [];
+    }
+    if (amount === undefined) return supplies.map((domain) => requirement(compilation, 1, [domain]));
+    for (const problem of redundancyProblems(compilation, supplies)) compilation.report(path, problem);
+    const needed = requirement(compilation, known.needOf(reference, supplies.length), supplies, batteries[0]);
+    return [batteries.length === 0 ? needed : { ...needed, batteries }];
+  });
+}
+
+/**
+ * Returns the dependencies of the locations among `places`, which must be ordered from nearest to farthest.
+ */
+export function needsOfPlaces(compilation: Compilation, places: readonly number[]): Requirement[] {
+  return places.flatMap((place, i) => {
+    const { kind, needs = [] } = compilation.domainSpecs[place];
+    return KINDS[kind].isPlace ? needsOf(compilation, needs, places.slice(i)) : [];
+  });
+}
+
+/**
+ * Removes duplicate requirements on the same domains. The last duplicate wins, so a component's requirement,
+ * which may include a battery, overrides the requirement that it inherits from its location.
+ */
+export function dedupeRequirements(requirements: readonly Requirement[]): Requirement[] {
+  return [
+    ...new Map(
+      requirements.map((required) => [`${required.need} of ${required.domains}`, required]),
+    ).values(),
+  ];
+}
+
+/** Returns whether `sorted`, a list of domain indices in ascending order, contains `domain`. */
+function containsDomain(sorted: readonly number[], domain: number): boolean {
+  const [first, last] = [sorted[0], sorted[sorted.length - 1]];
+  return domain >= first && domain <= last && (last - first < sorted.length || sorted.includes(domain));
+}
+
+/**
+ * Returns the `candidates` inside the first of `places` that contains any, or all candidates if no place
+ * does. `path` is where the scenario names them.
+ */
+export function nearestDomains(
+  { domains, limits, domainsWithin }: Compilation,
+  candidates: readonly number[],
+  places: readonly number[],
+  path: KeyPath,
+): readonly number[] {
+  const known = domainsWithin?.get(candidates) ?? new Map<number, readonly number[]>();
+  domainsWithin?.set(candidates, known);
+  for (const place of places) {
+    if (!known.has(place)) {
+      limits.take("searches", candidates.length, path);
+      known.set(
+        place,
+        candidates.filter((domain) => domain === place || ancestorsOf(domains, domain).has(place)),
+      );
+    }
+    const near = known.get(place) ?? [];
+    if (near.length > 0) return near;
+  }
+  return candidates;
+}
+
+/**
+ * Returns error messages if `redundant` domains, which back each other up, differ in effect or ride-through
+ * settings.
+ */
+function redundancyProblems({ domainSpecs }: Compilation, redundant: readonly number[]): string[] {
+  const specs = [...new Set(redundant.map((domain) => domainSpecs[domain]))];
+  const effects = new Set(specs.map((spec) => effectOf(spec).effect));
+  const problems: string[] = [];
+  if (effects.size > 1)
+    problems.push(
+      `redundant domains must have the same effect, not ${[...effects].map(effectName).join(" and ")}`,
+    );
+  if (new Set(specs.map((spec) => JSON.stringify([rideThroughOf(spec), effectOf(spec).slow]))).size > 1)
+    problems.push(
+      'redundant domains must have the same "lasts", "recharge", "shutsDown" and "slow" settings',
+    );
+  return problems;
+}
+
+/**
+ * Returns the requirement that `need` of the equivalent `domains` are up. The ride-through settings come from
+ * `battery`, which by default is the first domain.
+ */
+function requirement(
+  { domainSpecs }: Compilation,
+  need: number,
+  domains: readonly number[],
+  battery = domains[0],
+): Requirement {
+  return { ...effectOf(domainSpecs[domains[0]]), need, domains, ...rideThroughOf(domainSpecs[battery]) };
+}
+
+/** Returns the requirement of a host or domain on a `domain` that it is located in. */
+export function locationRequirement(compilation: Compilation, domain: number): Requirement {
+  return { ...requirement(compilation, 1, [domain]), isIn: true };
+}
+
+/**
+ * Returns the ride-through settings of a domain: how long dependents survive its loss, how quickly that
+ * reserve recharges, and whether guests shut down gracefully before it runs out.
+ */
+function rideThroughOf(spec: DomainSpec): Pick<Requirement, "after" | "recharge" | "inOrder"> {
+  const { lasts, recharge, shutsDown } = spec;
+  return lasts === undefined ? {} : { after: lasts, recharge, ...(shutsDown && { inOrder: true }) };
+}
+
+/** Returns a predicate that tests whether a domain has the name or kind `word`. */
+export function domainMatcher({ domains, names }: Compilation, word: string): (domain: number) => boolean {
+  const found = new Set(names.indicesOf(word, ["domain"]));
+  return (domain) => domains[domain].level === word || found.has(domain);
+}
+
+/**
+ * Reports hosts or members that are not in any domain with the name or kind `domainName`. `places` holds the
+ * matching domain of each, or undefined. `kinds` returns the valid kinds to suggest.
+ */
+export function checkPlaced(
+  compilation: Compilation,
+  places: readonly (number | undefined)[],
+  domainName: string,
+  path: KeyPath,
+  noun: "hosts" | "members",
+  kinds: () => readonly string[],
+): void {
+  const unplaced = places.filter((place) => place === undefined).length;
+  if (unplaced === 0) return;
+  if (unplaced < places.length)
+    compilation.report(
+      path,
+      `${unplaced} of ${places.length} ${noun} are not in any ${domainName}; set their location with "in"`,
+    );
+  else
+    compilation.reportUnknown(path, "enclosing domain or domain kind", domainName, () =>
+      withWords([noun === "hosts" ? "host" : "all", ...kinds()]),
+    );
+}
+
+/**
+ * Returns the domain kinds that every component is in. `enclosing` lists the domains of each component. With
+ * `isSingle`, every component must be in exactly one domain of the kind.
+ */
+export function sharedKinds(
+  { domains }: Compilation,
+  enclosing: readonly Iterable<number>[],
+  isSingle = false,
+): string[] {
+  const levels = enclosing.map((indices) => [...indices].map((domain) => domains[domain].level));
+  const isIn = (kind: string, kinds: readonly string[]) =>
+    kinds.includes(kind) && !(isSingle && kinds.indexOf(kind) !== kinds.lastIndexOf(kind));
+  return [...new Set(levels[0])].filter((kind) => levels.every((kinds) => isIn(kind, kinds)));
+}

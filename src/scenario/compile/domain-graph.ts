@@ -1,0 +1,22 @@
+/** Follows the locations and dependencies of failure domains. */
+import type { Domain } from "../../model/domains.ts";
+import { reach } from "./reach.ts";
+
+/** Returns the domains `inside`, followed by all domains that they are in or need, nearest first. */
+export function withEnclosing(
+  { domains }: { readonly domains: readonly Domain[] },
+  inside: readonly number[],
+): number[] {
+  return [...reach(inside, parentsIn(domains))];
+}
+
+/** Returns all domains that `domain` is in or needs, directly or indirectly. */
+export function ancestorsOf(domains: readonly Domain[], domain: number): Set<number> {
+  const outer = parentsIn(domains);
+  return reach(outer(domain), outer);
+}
+
+/** Returns a function that lists the domains that a domain is directly in or directly needs. */
+export function parentsIn(domains: readonly Domain[]): (domain: number) => number[] {
+  return (domain) => domains[domain].requirements.flatMap((requirement) => requirement.domains);
+}
