@@ -4,12 +4,12 @@ import type { Model } from "../model/model.ts";
 import type { Part } from "../model/services.ts";
 import type { Resolved } from "../scenario/index.ts";
 import { isMap, type RawMap, valueAt } from "../scenario/paths.ts";
-import { formatCount } from "../text/format/format.ts";
+import { formatCount, pluralize } from "../text/format/format.ts";
 import { grouped } from "../text/format/grouped.ts";
 import { nameList } from "../text/format/name-list.ts";
 import { type SinglePointOfFailure, singlePointsOfFailure } from "../warnings/single-point-warnings.ts";
 import { SinglePoints } from "../warnings/single-points.ts";
-import { pluralize, sum } from "./inventory.ts";
+import { sum } from "./inventory.ts";
 import { inFlow, scalarOrList } from "./write/lines.ts";
 
 /** A scenario compiled with one version of the imported estate. */

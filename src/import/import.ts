@@ -3,9 +3,11 @@ import { Simulation } from "../engine/simulation.ts";
 import { MODEL_LIMITS } from "../scenario/compile/limits.ts";
 import { compile, parseScenario, ScenarioError } from "../scenario/index.ts";
 import { SCENARIO_MAX } from "../scenario/input-files.ts";
+import { diagnosticCodeOf } from "../scenario/load/problems.ts";
 import { MB } from "../scenario/load/read-file.ts";
+import { pluralize } from "../text/format/format.ts";
 import { UsageError } from "../usage-error.ts";
-import { type InventoryCluster, pluralize, sum } from "./inventory.ts";
+import { type InventoryCluster, sum } from "./inventory.ts";
 import { fillGaps } from "./join/gaps.ts";
 import { joinNodes } from "./join/nodes.ts";
 import { joinPlaces } from "./join/places.ts";
@@ -68,10 +70,12 @@ function clustersWithUnplacedVms({ text, clusters }: Estate): InventoryCluster[]
     return clusters.filter((_, i) => model.clusters[i].instances.some((instance) => hostOf[instance] < 0));
   } catch (error) {
     if (!(error instanceof ScenarioError)) throw error;
-    const [{ path, message }] = error.problems;
-    const hint = message.includes("are reserved")
-      ? "; check that the files list all hosts of the cluster"
-      : "";
+    const [problem] = error.problems;
+    const { path, message } = problem;
+    const hint =
+      diagnosticCodeOf(problem) === "reservations-exceed-capacity"
+        ? "; check that the files list all hosts of the cluster"
+        : "";
     throw new UsageError(
       `the imported inventory cannot be simulated: ${path && `${path}: `}${message}${hint}`,
     );

@@ -91,14 +91,17 @@ export interface Vm {
 
 export const VM_SETTINGS = ["priority", "storage", "recovery", "eviction", "migration"] as const;
 
-/** The reason why a VM is excluded from the estate, phrased to follow a count, as in "5 powered off". */
-export type ExclusionReason =
-  | "powered off"
-  | "template"
-  | "placeholder"
-  | "vCLS agent"
-  | "without a size"
-  | "without a cluster";
+/** The reasons why a VM is excluded, phrased to follow a count as in "1 template", with their plurals. */
+export const EXCLUSION_PLURALS = {
+  "powered off": "powered off",
+  template: "templates",
+  placeholder: "placeholders",
+  "vCLS agent": "vCLS agents",
+  "without a size": "without a size",
+  "without a cluster": "without a cluster",
+} as const;
+
+export type ExclusionReason = keyof typeof EXCLUSION_PLURALS;
 
 /** A placement rule: anti-affinity (`apart`), VM-VM affinity (`together`) or VM-host affinity (`on`). */
 export interface InventoryRule {
@@ -211,11 +214,6 @@ export function addNote(
   text: Note["text"],
 ): void {
   if (items.length > 0) notes.push({ kind, text, word, names: items.map(({ name }) => name) });
-}
-
-/** Formats a count with its noun, such as "1 host" or "1,200 hosts". */
-export function pluralize(count: number, word: string): string {
-  return `${count.toLocaleString("en-US")} ${word}${count === 1 ? "" : "s"}`;
 }
 
 export function sum<T>(items: readonly T[], amount: (item: T) => number | undefined): number {

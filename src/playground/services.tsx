@@ -6,16 +6,15 @@ import type { ComponentChildren } from "preact";
 import { useMemo } from "preact/hooks";
 import { isInService, type Moment } from "../model/moment.ts";
 import { marginOf, needsOf } from "../report/topology/margin.ts";
-import { counted } from "../report/topology/names.ts";
 import type { SitePlan } from "../report/topology/plan.ts";
-import { formatCount } from "../text/format/format.ts";
+import { formatCount, pluralize } from "../text/format/format.ts";
 
 export function Title({ plan: { model, site } }: { readonly plan: SitePlan }) {
   return (
     <hgroup>
       <h1>{model.title}</h1>
       <p>
-        {counted(site.allHosts.length, "host")}, {counted(model.instances.length, "instance")}
+        {pluralize(site.allHosts.length, "host")}, {pluralize(model.instances.length, "instance")}
       </p>
     </hgroup>
   );

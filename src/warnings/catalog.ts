@@ -3,7 +3,7 @@
  * and the values for the message), and `messageOf` formats the message. The table in docs/reference/warnings.md
  * is generated from this file.
  */
-import { formatCount, formatDuration, formatWholePercent } from "../text/format/format.ts";
+import { formatCount, formatDuration, formatWholePercent, pluralize } from "../text/format/format.ts";
 import { nameList } from "../text/format/name-list.ts";
 
 type WarningParts = readonly string[];
@@ -386,8 +386,7 @@ interface SampleFigures {
 const NAMES_MAX = 3;
 
 function names(parts: WarningParts): string {
-  const list = nameList(parts, NAMES_MAX);
-  return list.includes(" and ") ? list : list.replace(/, (?=[^,]*$)/, " and ");
+  return nameList(parts, NAMES_MAX, " and ");
 }
 
 function singlePoints(points: WarningParts): string {
@@ -407,7 +406,7 @@ function outOf(count: number | undefined, sample: SampleFigures): string {
 }
 
 function replications(count: number): string {
-  return `${formatCount(count)} replication${count === 1 ? "" : "s"}`;
+  return pluralize(count, "replication");
 }
 
 function plusMinus(precision: number): string {

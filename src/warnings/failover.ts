@@ -6,6 +6,7 @@ import { neededByClusterManagement } from "../engine/mechanisms/recovery/managem
 import type { Cluster } from "../model/clusters.ts";
 import type { InstanceGroup } from "../model/instances.ts";
 import type { Model } from "../model/model.ts";
+import { ruleName } from "../scenario/compile/rules.ts";
 import type { Scenario } from "../scenario/index.ts";
 import { capacityOf, hostsForInstances } from "./capacity.ts";
 import { pathsOfGroups } from "./placement.ts";
@@ -66,7 +67,7 @@ export function noFailoverDomain(scenario: Scenario, model: Model): ScenarioFind
       !startsElsewhere(instanceGroup, model.clusters[instanceGroup.cluster])
     )
       return [];
-    const path = [...paths[group], name.endsWith("-apart") ? "apart" : "spread"];
+    const path = [...paths[group], name === ruleName(instanceGroup.name, "apart") ? "apart" : "spread"];
     return [
       {
         code: "no-failover-domain",

@@ -1,10 +1,10 @@
 /** Converts an outage log to operating times between failures and repair times. */
 
 import type { Host } from "../../model/hosts.ts";
-import { formatCount } from "../../text/format/format.ts";
+import { formatCount, pluralize } from "../../text/format/format.ts";
 import { formatMoment } from "../../text/format/moment.ts";
 import { hostSpellings } from "../../text/host-names.ts";
-import { counted, type Log, type Period } from "../../text/logs/log.ts";
+import type { Log, Period } from "../../text/logs/log.ts";
 import { namesIn, type Outage, outagesByPart } from "../../text/logs/outages.ts";
 import { partFinder } from "../../text/logs/part-names.ts";
 import { someQuoted } from "../../text/logs/problems.ts";
@@ -61,13 +61,13 @@ export function readOutages(log: Log, fleet: Fleet): FitInput {
     throw new UsageError(`--population ${population} is less than the ${byPart.size} components in the log`);
   for (let i = byPart.size; i < population && from < until; i++) uptimes.censored.push(until - from);
   return {
-    summary: `${counted(count, "outage")} on ${population > failed ? `${formatCount(failed)} of ` : ""}${counted(population, "component")}, observed until ${formatMoment(until)}`,
+    summary: `${pluralize(count, "outage")} on ${population > failed ? `${formatCount(failed)} of ` : ""}${pluralize(population, "component")}, observed until ${formatMoment(until)}`,
     columns: log.columns.filter(({ role }) => role !== "cause"),
     notes: [
       ...log.notes,
       ...namesNotes(log, byPart.size, unknown),
       ...notes,
-      ...(outside > 0 ? [`Ignored ${counted(outside, "outage")} outside the observation period.`] : []),
+      ...(outside > 0 ? [`Ignored ${pluralize(outside, "outage")} outside the observation period.`] : []),
       ...(from === -Infinity ? [UNKNOWN_AGE] : []),
       ...log.assumed,
     ],
@@ -147,7 +147,7 @@ function namesNotes(log: Log, parts: number, unknown: readonly string[]): string
   const names = namesIn(log).length - unknown.length;
   return [
     ...(names > parts
-      ? [`The ${counted(names, "name")} in the log refer to ${counted(parts, "component")}.`]
+      ? [`The ${pluralize(names, "name")} in the log refer to ${pluralize(parts, "component")}.`]
       : []),
     ...(unknown.length > 0
       ? [`Ignored names that match no host in the scenario: ${someQuoted(unknown)}.`]

@@ -2,72 +2,87 @@
 import { isMap } from "./old.ts";
 import { kindOf } from "./places.ts";
 
+/** The advice for a key of release 0.1.0. */
+interface KeyAdvice {
+  readonly text: string;
+  /** The current key, if the advice is to write it in the same place. */
+  readonly key?: string;
+  /** The value to write for `key`, as YAML. By default the old value stays. */
+  readonly yaml?: string;
+}
+
+/** Returns the advice to write `key`, with the value `yaml` if it changes, followed by `remark`. */
+function write(key: string, yaml?: string, remark = ""): KeyAdvice {
+  return { text: `write \`${key}${yaml === undefined ? "" : `: ${yaml}`}\`${remark}`, key, yaml };
+}
+
 const AT_RUN = "specify it on the command line";
 
-const KEYS: Readonly<Record<string, string>> = {
+const KEYS: Readonly<Record<string, KeyAdvice | string>> = {
   name: "remove it, because a scenario is named after its file",
   replications: `${AT_RUN}: quorate run FILE --replications 400`,
   precision: `${AT_RUN}: quorate run FILE --precision 10%`,
   demandStep: "remove it, because demand always changes hourly",
-  size: "write `count`",
-  units: "write `count`",
-  ageing: "write `afr: [12%, 8%, 15%]`, with one rate per year of age",
-  slow: "write `effect: {slow: {network: 50%}}`",
-  commonCause: "write `hits: {beta: 10%}`",
+  size: write("count"),
+  units: write("count"),
+  ageing: write("afr", "[12%, 8%, 15%]", ", with one rate per year of age"),
+  slow: write("effect", "{slow: {network: 50%}}"),
+  commonCause: write("hits", "{beta: 10%}"),
   commonCauses: "specify it on the failure mode: `chance: 10%, when: feed`, or `hits: {10%: rack}`",
-  probability: "write `chance`",
+  probability: write("chance"),
   quorums: "specify the quorum on the service: `services: {kubernetes-api: {quorum: {etcd: control-plane}}}`",
   members: "name the instance group directly: `quorum: {etcd: control-plane}`",
   atLeast: "put the amount before the name: `needs: 80% of worker`",
   hostedControlPlanes:
     "define instances with `{per: tenant, count: 3}`, and add `services: {tenant: {count: 20}}`",
-  traces: "write `script: outages.csv`",
+  traces: write("script", "outages.csv"),
   groups: "remove this level, and put the host groups directly under `hosts`",
-  cores: "write `cpu`",
+  cores: write("cpu"),
   clock: "remove it, because reservations are now in cores",
-  boot: "write `start`",
-  numaNodes: "write `numa`",
-  cpuClass: "write `generation`",
-  dedicatedCpu: "write `pinned`",
-  reservation: "write `reserved`",
+  boot: write("start"),
+  numaNodes: write("numa"),
+  cpuClass: write("generation"),
+  dedicatedCpu: write("pinned"),
+  reservation: write("reserved"),
   limit: "remove it, because instances can always use all of their vCPUs",
   otherTraffic: "specify the bandwidth that remains for migration: `network: 5Gbps`",
   storageNetwork: "remove it, because rebuilds share the migration network",
   mistake:
     "specify operator errors as failure modes of the component: `{wrong-cable: {chance: 1%, when: patches, repair: 10m}}`",
   whenBack: "remove it, because pending failures are always canceled when their trigger recovers",
-  accessMode: "write `migration: none` if the instance cannot be live-migrated",
+  accessMode: write("migration", "none", " if the instance cannot be live-migrated"),
   workingSet: "remove it, because the working set is always 20% of memory",
   rules: "specify placement rules on the instances: `apart: host`, `spread: rack`, `in: compute`",
-  admission: "write `spare: 1`",
-  placement: "write `overcommit: {cpu: 4, memory: 1}`",
-  maintenance:
-    "for hosts, add `changes: {patches: {to: prod, every: 30d}}` at the top level; for other components, add `failures: {work: {lifetime: 180d, repair: 10m}}`",
+  admission: write("spare", "1"),
+  placement: write("overcommit", "{cpu: 4, memory: 1}"),
 };
 
 const IS_DEFAULT = "remove it, because this is the default";
 
-/** Keys whose replacement depends on their value. */
-const BY_VALUE: Readonly<Record<string, (value: unknown) => string>> = {
-  requires: (terms) => `write \`needs: ${needsOf(terms)}\``,
-  level: (level) => `write \`kind: ${kindOf({ level })}\`, or omit it if the name implies the kind`,
-  randomFaults: (isOn) => (isOn === true ? IS_DEFAULT : "write `only: script`"),
-  losesDisks: (isOn) => (isOn === false ? IS_DEFAULT : "write `effect: destroyed`"),
-  crew: (name) => `write \`by: ${typeof name === "string" ? name : "nobody"}\``,
+/** Keys whose replacement depends on their value or on the name of a cluster. */
+const BY_VALUE: Readonly<Record<string, (value: unknown, cluster: string) => KeyAdvice | string>> = {
+  requires: (terms) => write("needs", needsOf(terms)),
+  level: (level) => write("kind", kindOf({ level }), ", or omit it if the name implies the kind"),
+  randomFaults: (isOn) => (isOn === true ? IS_DEFAULT : write("only", "script")),
+  losesDisks: (isOn) => (isOn === false ? IS_DEFAULT : write("effect", "destroyed")),
+  crew: (name) => write("by", typeof name === "string" ? name : "nobody"),
   crews: (crews) => {
     const teams = Object.entries(isMap(crews) ? crews : { engineers: {} });
     const people = teams.map(([name, crew]) => `${name}: {count: ${(isMap(crew) && crew.size) || 1}}`);
-    return `write \`people: {${people.join(", ")}}\``;
+    return write("people", `{${people.join(", ")}}`);
   },
   diskLoss: (share) =>
-    `write \`effect: {${typeof share === "string" ? share : "10%"}: destroyed, rest: down}\``,
-  method: (name) => `write \`recovery: ${name}\``,
+    write("effect", `{${typeof share === "string" ? share : "10%"}: destroyed, rest: down}`),
+  method: (name) => write("recovery", String(name)),
+  maintenance: (_, cluster) =>
+    `for hosts, add \`changes: {patches: {to: ${cluster}, every: 30d}}\` at the top level; for other components, add \`failures: {work: {lifetime: 180d, repair: 10m}}\``,
 };
 
 /** Suggests what to write instead of a 0.1.0 `key`, or undefined for other keys. Examples use `cluster`. */
-export function insteadOf(key: string, value: unknown, cluster = "prod"): string | undefined {
-  if (Object.hasOwn(BY_VALUE, key)) return BY_VALUE[key](value);
-  return Object.hasOwn(KEYS, key) ? KEYS[key].replace("to: prod", () => `to: ${cluster}`) : undefined;
+export function insteadOf(key: string, value: unknown, cluster = "prod"): KeyAdvice | undefined {
+  if (!Object.hasOwn(BY_VALUE, key) && !Object.hasOwn(KEYS, key)) return undefined;
+  const advice = Object.hasOwn(BY_VALUE, key) ? BY_VALUE[key](value, cluster) : KEYS[key];
+  return typeof advice === "string" ? { text: advice } : advice;
 }
 
 /** Converts 0.1.0 terms such as `[{instances: worker, atLeast: 80%}]` to `80% of worker`. */

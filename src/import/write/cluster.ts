@@ -1,5 +1,6 @@
 /** Generates the YAML of one cluster in estate.yaml: its settings, host groups and instance groups. */
-import { pluralize } from "../inventory.ts";
+
+import { pluralize } from "../../text/format/format.ts";
 import { defaultsOf } from "../platform-defaults.ts";
 import type { ClusterSetting, ClusterWriteContext } from "./context.ts";
 import { demandOf } from "./demand.ts";

@@ -1,15 +1,17 @@
 /** Generates the text of estate.yaml from an inventory, along with a summary for the user. */
+
+import { pluralize } from "../../text/format/format.ts";
 import { grouped } from "../../text/format/grouped.ts";
 import { joined } from "../../text/format/joined.ts";
 import { nameList } from "../../text/format/name-list.ts";
 import { forDisplay } from "../files/table.ts";
 import {
+  EXCLUSION_PLURALS,
   GIB,
   type Inventory,
   type InventoryCluster,
   type NodeRole,
   type Note,
-  pluralize,
   sum,
 } from "../inventory.ts";
 import { type WrittenCluster, writeCluster } from "./cluster.ts";
@@ -150,11 +152,7 @@ function leftOutOf({ leftOut }: Inventory): string {
     grouped(leftOut, ({ why }) => why),
     ([why]) => why,
   );
-  return counted
-    .map(([why, { length }]) =>
-      /^(powered|without)/.test(why) ? `${length.toLocaleString("en-US")} ${why}` : pluralize(length, why),
-    )
-    .join(", ");
+  return counted.map(([why, { length }]) => pluralize(length, why, EXCLUSION_PLURALS[why])).join(", ");
 }
 
 /** Describes how host and VM sizes were averaged, and compares the resulting totals with the exports. */

@@ -1,10 +1,9 @@
 /** Groups the events of a timeline into segments, one for each failure and its consequences. */
 import type { ReplayedEvent } from "../../analysis/replay/replay.ts";
 import { INJECTED_CAUSE } from "../../model/injection-points.ts";
-import { formatDuration } from "../../text/format/format.ts";
+import { formatDuration, pluralize } from "../../text/format/format.ts";
 import { grouped } from "../../text/format/grouped.ts";
 import { nameList } from "../../text/format/name-list.ts";
-import { counted } from "../topology/names.ts";
 
 /** A period in which a service was down or a component was failed. */
 export interface DownSpan {
@@ -106,6 +105,6 @@ export function downtimeText(outages: readonly DownSpan[], until: number): strin
     .slice(0, NAMES_MAX)
     .map(({ name, down }) => `${name} down for ${formatDuration(down)}`);
   const others =
-    services.length > NAMES_MAX ? ` and ${counted(services.length - NAMES_MAX, "more service")}` : "";
+    services.length > NAMES_MAX ? ` and ${pluralize(services.length - NAMES_MAX, "more service")}` : "";
   return phrases.length === 0 ? "no outages" : `${phrases.join(", ")}${others}`;
 }

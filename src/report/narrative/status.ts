@@ -2,9 +2,9 @@
 
 import { INJECTED_CAUSE } from "../../model/injection-points.ts";
 import { CONDITIONS, type Condition, isInService, type Moment } from "../../model/moment.ts";
+import { pluralize } from "../../text/format/format.ts";
 import { grouped } from "../../text/format/grouped.ts";
 import { nameList } from "../../text/format/name-list.ts";
-import { counted } from "../topology/names.ts";
 import type { SitePlan } from "../topology/plan.ts";
 import type { DownSpan } from "./incident-narrative.ts";
 
@@ -58,7 +58,7 @@ export function statusLines({ parts, names }: SitePlan, { conditions }: Moment):
     const kinds = grouped(byCondition.get(condition) ?? [], nounOf).sort(([a], [b]) => (a < b ? -1 : 1));
     const who = kinds.map(([noun, group]) =>
       group.length > NAMES_MAX
-        ? counted(group.length, noun)
+        ? pluralize(group.length, noun)
         : nameList(
             group.map((part) => names[part]),
             NAMES_MAX,

@@ -1,6 +1,3 @@
-/** Short names and abbreviations for the labels of the topology picture. */
-import { formatCount } from "../../text/format/format.ts";
-
 /** Drops the cluster from names such as `prod/host-01`, except in clusters where that would be ambiguous. */
 export function shortNames(names: readonly string[]): string[] {
   const clustersOf = new Map<string, Set<string>>();
@@ -44,9 +41,4 @@ export function abbreviated(name: string): string {
   const words = endOf(name).match(/\p{L}+/gu) ?? [];
   const letters = words.length === 1 ? [...words[0]] : words.map(([letter]) => letter);
   return letters.slice(0, 2).join("") + (/\d+$/.exec(name)?.[0] ?? "");
-}
-
-/** Formats a count with its noun, such as "1 host" or "2,500 hosts". */
-export function counted(count: number, word: string): string {
-  return `${formatCount(count)} ${word}${count === 1 ? "" : "s"}`;
 }

@@ -2,10 +2,10 @@
 
 import type { VNode } from "preact";
 import { isInService } from "../../model/moment.ts";
+import { pluralize } from "../../text/format/format.ts";
 import { nameList } from "../../text/format/name-list.ts";
 import type { Bar, Box } from "./boxes.ts";
 import { type Guests, guestsOf, HostView } from "./host.tsx";
-import { counted } from "./names.ts";
 import { LETTERS_MAX, Part, type PictureView } from "./part.tsx";
 import { abbreviationsOf, isFoldable, type SitePlan } from "./plan.ts";
 
@@ -84,7 +84,7 @@ function Fold({ view: { moment, live }, guests, box }: BoxProps) {
   const hasInstanceDown = box.hosts.some((host) => guests[host].some(isOut));
   const classes = `fold${hasInstanceDown ? " felt" : out > 0 ? " short" : ""}`;
   const label =
-    out > 0 ? `${out} of ${box.hosts.length} hosts unavailable` : counted(box.hosts.length, "host");
+    out > 0 ? `${out} of ${box.hosts.length} hosts unavailable` : pluralize(box.hosts.length, "host");
   if (live === undefined) return <div class={classes}>{label}</div>;
   return (
     <button

@@ -3,8 +3,8 @@ import { Recorder } from "../../analysis/live/recorder.ts";
 import type { SamplePath } from "../../analysis/replay/sample-path.ts";
 import type { Model } from "../../model/model.ts";
 import type { Moment } from "../../model/moment.ts";
+import { pluralize } from "../../text/format/format.ts";
 import { type BlastRadii, blastRadiiOf, faultsFor, LOOK_AHEAD } from "./blast-radius.ts";
-import { counted } from "./names.ts";
 import { planOf, type SitePlan, visibleParts } from "./plan.ts";
 
 export interface SiteSnapshot {
@@ -29,5 +29,5 @@ export function snapshotOf(model: Model, replication: SamplePath, time: number):
 export function untestedNote({ plan, blastRadii }: SiteSnapshot): string {
   if (plan.scale !== "folded") return "";
   if (blastRadii.size === 0) return "The topology is too large to simulate the failure of each host.";
-  return `Because the topology is large, failures were simulated for only ${counted(blastRadii.size, "failure domain")}.`;
+  return `Because the topology is large, failures were simulated for only ${pluralize(blastRadii.size, "failure domain")}.`;
 }

@@ -4,7 +4,7 @@ import type { SetGroup } from "../../analysis/contingency/groups.ts";
 import type { Candidate, CandidateKind } from "../../analysis/contingency/model.ts";
 import type { ServiceContingencies, WorstCase } from "../../analysis/contingency/record.ts";
 import { CONTINGENCIES } from "../../tables/tables.ts";
-import { formatCount, formatDuration, formatWait } from "../../text/format/format.ts";
+import { formatCount, formatDuration, formatWait, pluralize } from "../../text/format/format.ts";
 import { joined } from "../../text/format/joined.ts";
 import { nameList } from "../../text/format/name-list.ts";
 import {
@@ -20,7 +20,6 @@ import {
   text,
   warn,
 } from "../document/document.ts";
-import { counted } from "../topology/names.ts";
 
 /** The most table rows for each service and kind of outage. The Arrow file has every cut set. */
 const ROWS_MAX = 12;
@@ -49,7 +48,7 @@ export function contingencyView(
       quiet(setupOf(outcome)),
       interrupted &&
         warn(
-          `The analysis was interrupted after ${formatCount(finished)} of ${counted(asked, "set")}, so the results are incomplete.`,
+          `The analysis was interrupted after ${formatCount(finished)} of ${pluralize(asked, "set")}, so the results are incomplete.`,
         ),
       ...services.map(
         ({ service, needsNoFailure }) =>
@@ -72,7 +71,7 @@ export function contingencyView(
         ),
       quiet(`Recovery times and instance placement come from one sample (seed ${seed}).`),
       quiet(
-        `Simulated ${counted(finished, "set")} in ${formatWait(timing.wall)} on ${counted(timing.workers, "thread")}.`,
+        `Simulated ${pluralize(finished, "set")} in ${formatWait(timing.wall)} on ${pluralize(timing.workers, "thread")}.`,
       ),
       quiet(`All sets that cause an outage: ${folder}/${CONTINGENCIES.file}`),
     ),
@@ -82,7 +81,7 @@ export function contingencyView(
 
 function setupOf({ kinds, candidates, size, at, apart, duration }: ContingencyOutcome): string {
   const components = kinds.map((kind) =>
-    counted(candidates.filter((candidate) => candidate.kind === kind).length, NOUNS[kind]),
+    pluralize(candidates.filter((candidate) => candidate.kind === kind).length, NOUNS[kind]),
   );
   const sequence = apart > 0 ? `, follow each other ${formatDuration(apart)} apart in every order,` : "";
   return [
@@ -116,7 +115,7 @@ function cutSetSection(
   const rowsOf = (groups: readonly CutSetGroup[]): { name: string; group?: CutSetGroup }[] => {
     const omitted = groups.slice(ROWS_MAX).reduce((sum, { sets }) => sum + sets.length, 0);
     const rows = groups.slice(0, ROWS_MAX).map((group) => ({ name: cutSetText(group, candidates), group }));
-    return omitted === 0 ? rows : [...rows, { name: `and ${counted(omitted, "more set")}` }];
+    return omitted === 0 ? rows : [...rows, { name: `and ${pluralize(omitted, "more set")}` }];
   };
   return section(
     { title: service },

@@ -3,7 +3,7 @@ import type { ReplayedIncident, ReplayedOutage, ReplayOverview } from "../../ana
 import { EVENTS_MAX, type IncidentEvents, type ReplaySelection } from "../../analysis/replay/selection.ts";
 import type { Model } from "../../model/model.ts";
 import { formatDayMinute, formatDayTime } from "../../text/format/day-time.ts";
-import { formatCount, formatDuration } from "../../text/format/format.ts";
+import { formatCount, formatDuration, pluralize } from "../../text/format/format.ts";
 import { grouped } from "../../text/format/grouped.ts";
 import { formatSpan } from "../../text/format/span.ts";
 import { YEAR } from "../../text/units.ts";
@@ -22,7 +22,6 @@ import { renderBlocks, renderTerminal } from "../document/terminal.ts";
 import { type EventLine, everyLine, foldedLines } from "../narrative/event-text.ts";
 import type { Appearance } from "../terminal/appearance.ts";
 import { wrap } from "../terminal/wrap.ts";
-import { counted } from "../topology/names.ts";
 
 /** The most rows in the table of outages, and the most names in a line of an incident's summary. */
 const ROWS_MAX = 20;
@@ -75,7 +74,7 @@ function replicationLine({ horizon }: Model, { samplePath, overview }: ReplaySel
     return `Replication ${replication}, branch ${branch.number} (seed ${seed}): ${from} to ${to}.`;
   }
   const length = horizon < YEAR ? formatDuration(horizon) : formatSpan(horizon);
-  const counts = `${counted(overview.events, "event")} and ${counted(overview.incidents.length, "incident")}`;
+  const counts = `${pluralize(overview.events, "event")} and ${pluralize(overview.incidents.length, "incident")}`;
   return `Replication ${replication} (seed ${seed}): ${counts} in ${length}.`;
 }
 
@@ -86,7 +85,7 @@ function outageTable({ outages, overview }: ReplaySelection): Blocks {
   }));
   return [
     table(
-      `${counted(outages.length, "outage")} caused by ${counted(rows.length, "incident")}`,
+      `${pluralize(outages.length, "outage")} caused by ${pluralize(rows.length, "incident")}`,
       rows.slice(0, ROWS_MAX),
       [
         ["incident", ({ incident }) => (incident === undefined ? "none" : `#${incident.incident}`)],
@@ -98,7 +97,9 @@ function outageTable({ outages, overview }: ReplaySelection): Blocks {
       { hasTitle: true },
     ),
     rows.length > ROWS_MAX &&
-      text(quiet(`The table omits ${counted(rows.length - ROWS_MAX, "later incident")}; --json lists all.`)),
+      text(
+        quiet(`The table omits ${pluralize(rows.length - ROWS_MAX, "later incident")}; --json lists all.`),
+      ),
   ];
 }
 
@@ -174,7 +175,7 @@ function impactOf(
   { hostsLost, instancesLost }: ReplayedIncident,
   outages: readonly ReplayedOutage[],
 ): string {
-  const unlessZero = (count: number, noun: string): string[] => (count === 0 ? [] : [counted(count, noun)]);
+  const unlessZero = (count: number, noun: string): string[] => (count === 0 ? [] : [pluralize(count, noun)]);
   const downtimes = grouped(outages, ({ service }) => service)
     .map(([service, group]) => ({
       service,

@@ -52,8 +52,7 @@ export function withCi(title: string, { confidence }: Pick<RunManifest, "confide
 }
 
 export function availabilityCell({ metrics }: ServiceEstimates): Cell {
-  const { estimate, interval } = formatAvailability(metrics.availability);
-  return { estimate, interval: estimate.endsWith("%") ? interval.replace(" %", "") : interval };
+  return formatAvailability(metrics.availability, "");
 }
 
 /** Formats a downtime in seconds, or its upper bound if no outage was observed. */

@@ -1,7 +1,7 @@
 /** The output of `quorate validate` for a valid scenario: its size, capacity, defaults and warnings. */
 
 import type { DefaultRate } from "../../scenario/index.ts";
-import { formatCount } from "../../text/format/format.ts";
+import { formatCount, pluralize } from "../../text/format/format.ts";
 import type { Capacity, HostLoss } from "../../warnings/capacity.ts";
 import { type Warning, warningLine } from "../../warnings/warning.ts";
 import { type Document, numeric, type TableBlock, table, text, warn } from "../document/document.ts";
@@ -27,11 +27,11 @@ export interface ValidScenario {
 export function validateView(scenario: ValidScenario): Document {
   const { file, variants, clusters, defaults, notes, diagnostics } = scenario;
   const counts = [
-    counted(scenario.domains, "failure domain"),
-    counted(scenario.hosts, "host"),
-    counted(scenario.instances, "instance"),
-    counted(scenario.services, "service"),
-    ...(variants.length > 0 ? [counted(variants.length, "variant")] : []),
+    pluralize(scenario.domains, "failure domain"),
+    pluralize(scenario.hosts, "host"),
+    pluralize(scenario.instances, "instance"),
+    pluralize(scenario.services, "service"),
+    ...(variants.length > 0 ? [pluralize(variants.length, "variant")] : []),
   ];
   const rates = defaults.map(({ cause, rate }) => `${cause} ${rate}`).join(", ");
   return {
@@ -72,7 +72,7 @@ function hostLossSentence({
   if (without === undefined) return undefined;
   const start = `N-1: if ${name} loses its largest host (${without.host}),`;
   if (without.homeless > 0)
-    return `${start} there is no capacity for ${counted(without.homeless, "instance")}.`;
+    return `${start} there is no capacity for ${pluralize(without.homeless, "instance")}.`;
   // Some platforms start instances even when their memory does not fit.
   const isOvercommitted = asked_memory_bytes > memory_bytes - without.memory_bytes;
   return `${start} ${isOvercommitted ? "memory is overcommitted" : "all instances still fit"}.`;
@@ -84,8 +84,4 @@ function gigabytes(bytes: number): string {
 
 function rounded(value: number): string {
   return Number(value.toPrecision(4)).toLocaleString("en-US");
-}
-
-function counted(count: number, noun: string): string {
-  return `${formatCount(count)} ${noun}${count === 1 ? "" : "s"}`;
 }

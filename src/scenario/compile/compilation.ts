@@ -108,11 +108,11 @@ export class Compilation {
    * Adds a diagnostic at `path`. Duplicates are dropped, because every host of a group can raise the same
    * problem.
    */
-  report(path: KeyPath, message: string, atKey = false): void {
+  report(path: KeyPath, message: string, atKey = false, code?: Diagnostic["code"]): void {
     const key = `${pathText(path)}: ${message}`;
     if (this.#reported.has(key)) return;
     this.#reported.add(key);
-    this.diagnostics.push({ path, message, atKey });
+    this.diagnostics.push({ path, message, atKey, ...(code && { code }) });
   }
 
   /**

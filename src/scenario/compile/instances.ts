@@ -266,6 +266,7 @@ function reservationsOf(
       ["clusters", name, cluster.pools === undefined ? "instances" : "pools"],
       `${format(total)} are reserved${ratio}, but the cluster has only ${format(capacity)}`,
       true,
+      "reservations-exceed-capacity",
     );
   return each;
 }

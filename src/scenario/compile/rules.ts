@@ -18,6 +18,13 @@ export interface RuleScope {
 
 const NOWHERE = -1;
 
+type RuleSetting = "apart" | "spread" | "in";
+
+/** Returns the name of the rule that `setting` creates for the instance group with the full name `group`. */
+export function ruleName(group: string, setting: RuleSetting): string {
+  return `${group}-${setting}`;
+}
+
 /** Returns the placement rules of one instance group, whose members are `instances`. */
 export function compileRules(
   compilation: Compilation,
@@ -29,10 +36,10 @@ export function compileRules(
   const { apart, spread } = spec;
   const rules: Rule[] = [];
   const add = (
-    word: string,
+    setting: RuleSetting,
     rule: Omit<Rule, "name" | "instances" | "allowed">,
     allowed: Uint8Array = new Uint8Array(0),
-  ) => rules.push({ name: `${scope.cluster}/${name}-${word}`, instances, allowed, ...rule });
+  ) => rules.push({ name: ruleName(`${scope.cluster}/${name}`, setting), instances, allowed, ...rule });
   const only = JSON.stringify(spec.in?.only?.map((place) => place.name));
   const allowed = cached(compilation, scope, `in ${only}`, () => allowedHosts(compilation, scope, spec));
   const placesOver = (over: string, at: KeyPath) =>

@@ -117,7 +117,20 @@ function byPosition(a: Problem, b: Problem): number {
  * redacted.
  */
 export function scenarioError(source: Source, diagnostics: readonly Diagnostic[]): ScenarioError {
-  return new ScenarioError(sortedUnique(diagnostics.map((diagnostic) => locate(source, diagnostic, true))));
+  const problems = diagnostics.map((diagnostic) => {
+    const problem = locate(source, diagnostic, true);
+    DIAGNOSTIC_CODES.set(problem, diagnostic.code);
+    return problem;
+  });
+  return new ScenarioError(sortedUnique(problems));
+}
+
+/** The diagnostic code of each problem. It is not a field of `Problem`, because that type is public. */
+const DIAGNOSTIC_CODES = new WeakMap<Problem, Diagnostic["code"]>();
+
+/** Returns the code of the diagnostic that `problem` was created from, if it has a code. */
+export function diagnosticCodeOf(problem: Problem): Diagnostic["code"] {
+  return DIAGNOSTIC_CODES.get(problem);
 }
 
 /**

@@ -44,7 +44,7 @@ export const change = map({
   takes: optional(time, "downtime per target, excluding a host's drain and an instance's startup"),
   blocked: optional(word("wait", "power-off"), "action if an instance blocks a drain: `wait` or `power-off`"),
   failures: optional(
-    withFieldData(named(badChange, "a map of failure modes by name"), "change"),
+    withFieldData(named(badChange, "failure modes"), "change"),
     "bad changes, which can fail every target that they reach",
   ),
 });

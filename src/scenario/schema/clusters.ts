@@ -87,15 +87,9 @@ const clusterOn = (platform: Platform) =>
       text,
       "management plane: the service required for restarts, migration and maintenance; `none` means always available",
     ),
-    hosts: required(
-      named(counted(hostsOn(platform.hosts)), "a map of host groups by name, such as {esx: 8}"),
-      "host groups",
-    ),
+    hosts: required(named(counted(hostsOn(platform.hosts)), "host groups", "{esx: 8}"), "host groups"),
     instances: optional(
-      named(
-        counted(instancesOn(platform)),
-        "a map of instance groups by name, such as {worker: {count: 8, cpu: 8, memory: 32GB}}",
-      ),
+      named(counted(instancesOn(platform)), "instance groups", "{worker: {count: 8, cpu: 8, memory: 32GB}}"),
       "instance groups: VMs, or pods in a nested cluster",
     ),
     spare: setting(

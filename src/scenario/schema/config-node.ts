@@ -37,6 +37,8 @@ export interface Diagnostic {
   readonly atKey?: boolean;
   /** True if the problem is a key that was valid in version 0.1.0. */
   readonly isOld?: boolean;
+  /** Identifies the problem for callers that add advice to it. */
+  readonly code?: "reservations-exceed-capacity";
 }
 
 export type Origin = "set by you" | "field data" | "platform default" | "default" | "assumption";

@@ -285,6 +285,5 @@ export const age = setting(
  * domain.
  */
 export function failuresOf(kind: string): Type<Readonly<Record<string, FailureSpec>>> {
-  const words = "a map of failure modes by name, such as {crash: {mtbf: 2y, repair: 10m}}";
-  return withFieldData(named(failureOf(kind), words), kind);
+  return withFieldData(named(failureOf(kind), "failure modes", "{crash: {mtbf: 2y, repair: 10m}}"), kind);
 }

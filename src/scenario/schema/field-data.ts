@@ -29,6 +29,7 @@ export function withFieldData<T>(base: Type<T>, kind: string): Type<T> {
   const schema = { ...base.schema, properties: { from } };
   return {
     words: base.words,
+    example: base.example,
     each: base.each,
     schema: { anyOf: [from, schema] },
     read: (node) => {

@@ -166,8 +166,10 @@ function asChoice(node: ConfigNode, key: string, settings: Settings): string | u
     const accepted = possible(key).find(
       (candidate, i) => at.accepts(type, candidate) && !at.accepts(type, possible("?")[i]),
     );
-    if (accepted !== undefined)
-      return `write \`${word}: ${flowText(accepted).replace(/^{(.*): {}}$/, "$1")}\``;
+    if (accepted === undefined) continue;
+    const [[choice, options]] = Object.entries(accepted);
+    const hasNoOptions = isMap(options) && Object.keys(options).length === 0;
+    return `write \`${word}: ${flowText(hasNoOptions ? choice : accepted)}\``;
   }
   return undefined;
 }
@@ -260,7 +262,7 @@ const LINE_MAX = 250;
  */
 function suggestValue(node: ConfigNode, type: Type<unknown>, written: unknown): string | undefined {
   // Do not use examples of names or locations, because they would refer to nothing in this scenario.
-  const example = /^a (name|location)\b/.test(type.words) ? undefined : exampleOf(type);
+  const example = type.isName ? undefined : exampleOf(type);
   const possible = [written, withCorrectKeys(node, type, written), example && parse(example)];
   const accepted = possible.find((candidate) => candidate !== undefined && node.accepts(type, candidate));
   const text = accepted === undefined ? undefined : flowText(accepted);
@@ -271,8 +273,8 @@ function suggestValue(node: ConfigNode, type: Type<unknown>, written: unknown): 
  * Wraps `written` in a map under the name of the only default entry, or under an example name: `5` becomes
  * `{esx: 5}`.
  */
-function underName({ defaults, path, root }: ConfigNode, { words }: Type<unknown>, written: unknown): RawMap {
-  const [, typical = "NAME"] = /such as \{([\w-]+)/.exec(words) ?? [];
+function underName({ defaults, path, root }: ConfigNode, type: Type<unknown>, written: unknown): RawMap {
+  const [typical = "NAME"] = Object.keys(parse(type.example ?? "{}"));
   // An instance group cannot have the name of a host group in the same cluster.
   const isTaken =
     path[2] === "instances" && valueAt(root, [...path.slice(0, 2), "hosts", typical]) !== undefined;
@@ -303,8 +305,8 @@ export function withCorrectKeys(node: ConfigNode, type: Type<unknown>, written: 
 }
 
 /** Returns an example value of a type as text, or undefined if it has no typical value. */
-export function exampleOf({ words, schema }: Type<unknown>): string | undefined {
-  const typical = /such as ([[{].*[\]}])/.exec(words)?.[1] ?? exampleIn(schema);
+export function exampleOf({ example, schema }: Type<unknown>): string | undefined {
+  const typical = example ?? exampleIn(schema);
   return typical === undefined ? undefined : shortText(typical);
 }
 

@@ -73,13 +73,16 @@ function mapSchema(settings: Settings): JsonSchema {
 
 /**
  * Returns the type of a map from names to entries of `type`. The value `none` removes a default entry, or all
- * entries.
+ * entries. Messages call the entries by the plural `noun` and show `example`, a whole map in YAML.
  */
-export function named<T>(type: Type<T>, words = "a map of named entries"): Type<Readonly<Record<string, T>>> {
+export function named<T>(type: Type<T>, noun?: string, example?: string): Type<Readonly<Record<string, T>>> {
+  const contents = noun === undefined ? "named entries" : `${noun} by name`;
+  const words = `a map of ${contents}${example === undefined ? "" : `, such as ${example}`}`;
   const namedType: Type<Readonly<Record<string, T>>> = {
     words,
     schema: { type: "object", additionalProperties: type.schema },
     each: type,
+    example,
     read: (node) => {
       if (node.value === "none") return {};
       checkNames(node, namedType);
@@ -144,8 +147,8 @@ const OLD_KEY = "this key is from version 0.1.0";
 function oldKey(node: ConfigNode, key: string, value: unknown, settings: Settings): string | undefined {
   const advice = insteadOf(key, value, firstCluster(node));
   if (advice === undefined) return undefined;
-  const message = `${OLD_KEY}; ${advice}`;
-  const [, word, text] = /^write `(\w+)(?:: (.*?))?`/.exec(advice) ?? [];
+  const { key: word, yaml: text } = advice;
+  const message = `${OLD_KEY}; ${advice.text}`;
   if (word === undefined) return message;
   if (!Object.hasOwn(settings, word)) return undefined;
   const { type } = settings[word];

@@ -24,6 +24,7 @@ export interface Places {
 export const places: Type<Places> = {
   words:
     "a location: a domain, a list of domains, or the members of each domain, as in {rack-1: 8, rack-2: 6} or {a07: [esx01, esx02], a08: esx03..esx09}",
+  isName: true,
   schema: { anyOf: [names.schema, { type: "object" }] },
   read: (node) => {
     if (!isMap(node.value)) return { distributed: names.read(node) };
@@ -71,6 +72,7 @@ export const instancePlaces: Type<{
   readonly begin: readonly InitialPlacement[];
 }> = {
   words: affinityAndPlacement.words,
+  isName: true,
   schema: affinityAndPlacement.schema,
   read: (node) => {
     const items = (affinityAndPlacement.read(node) ?? []).flat();

@@ -28,6 +28,7 @@ export interface Reference {
 export const name: Type<Name> = {
   ...text,
   words: "a name",
+  isName: true,
   read: (node) => {
     if (isMap(node.value)) throw new InvalidValueError("expected a name or a list of names");
     const name = text.read(node);
@@ -41,6 +42,7 @@ const WORDS = "a name, optionally with the required amount: 80% of worker, 1 of 
 export const reference: Type<Reference> = {
   ...text,
   words: WORDS,
+  isName: true,
   schema: { type: "string", examples: ["worker", "80% of worker", "1 of feed"] },
   read: (node) => {
     const advice = isMap(node.value) && node.wantsSuggestion ? insteadOfMap(node, node.value) : undefined;

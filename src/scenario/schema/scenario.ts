@@ -68,24 +68,21 @@ export const scenario = map({
     word("script", "infrastructure"),
     "`script` disables random failures; `infrastructure` disables software failures, bad changes and operator errors",
   ),
-  people: optional(
-    named(counted(people), "a map of teams by name, such as {engineers: {count: 2}}"),
-    "responder (on-call) teams",
-  ),
+  people: optional(named(counted(people), "teams", "{engineers: {count: 2}}"), "responder (on-call) teams"),
   domains: optional(
-    named(counted(domain), "a map of domains by name, such as {rack: {count: 4}}"),
+    named(counted(domain), "domains", "{rack: {count: 4}}"),
     "failure domains and shared components",
   ),
   clusters: required(
-    named(cluster, "a map of clusters by name, such as {prod: {platform: vsphere, hosts: {esx: 8}}}"),
+    named(cluster, "clusters", "{prod: {platform: vsphere, hosts: {esx: 8}}}"),
     "clusters of hosts and their instances",
   ),
   changes: optional(
-    named(change, "a map of changes by name, such as {patches: {to: prod, every: 30d}}"),
+    named(change, "changes", "{patches: {to: prod, every: 30d}}"),
     "planned maintenance and rollouts",
   ),
   services: optional(
-    named(counted(service), "a map of services by name, such as {shop: {needs: 80% of worker}}"),
+    named(counted(service), "services", "{shop: {needs: 80% of worker}}"),
     "services whose availability is reported",
   ),
   script: optional(script, "fault injection (game day): scheduled events, or an outage log to replay"),

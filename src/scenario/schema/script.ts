@@ -97,8 +97,11 @@ export type ScriptSpec = { readonly lines: readonly ScriptLine[]; readonly recor
 
 const lines = list(line);
 
+const EXAMPLE = "[{at: 30d, fail: rack-2, for: 4h}]";
+
 export const script: Type<ScriptSpec> = {
-  words: "a list of events such as [{at: 30d, fail: rack-2, for: 4h}], or the name of an outage log",
+  words: `a list of events such as ${EXAMPLE}, or the name of an outage log`,
+  example: EXAMPLE,
   schema: { anyOf: [{ type: "array", items: line.schema }, { type: "string" }, record.schema] },
   read: (node) => {
     if (typeof node.value === "string")

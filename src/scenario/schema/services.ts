@@ -141,7 +141,7 @@ export const service = map({
     "dependencies, all of which are required; each can be k-of-n: `needs: 80% of worker`",
   ),
   quorum: optional(
-    named(quorum, "a map of quorums by name, such as {etcd: control-plane}"),
+    named(quorum, "quorums", "{etcd: control-plane}"),
     "quorums, each needing a majority of its members up and reachable: `quorum: {etcd: control-plane}`",
   ),
   rebuild: optional(time, "quorum restore time after the majority is permanently lost or abandoned"),

@@ -15,6 +15,10 @@ export interface Type<T> extends Reader<T> {
   /** A description of the accepted values, such as "a duration: 30s, 15m, 4h". */
   readonly words: string;
   readonly schema: JsonSchema;
+  /** A typical value as one line of YAML, for a type whose JSON Schema does not imply an example. */
+  readonly example?: string;
+  /** True if the value names something that the scenario defines, so that no general example is valid. */
+  readonly isName?: true;
   /** The settings of a map with fixed keys. */
   readonly settings?: Settings;
   /** The type of each entry in a map of named entries. */
@@ -79,6 +83,8 @@ export function value<T>(words: string, schema: JsonSchema, parse: (written: unk
 export function list<T>(type: Type<T>): Type<readonly T[]> {
   return {
     words: `${type.words}; or a list of these`,
+    example: type.example,
+    isName: type.isName,
     schema: { anyOf: [type.schema, { type: "array", items: type.schema, minItems: 1 }] },
     read: (node) => {
       if (!Array.isArray(node.value)) return [type.read(node)];
@@ -152,6 +158,8 @@ export function either<A, B>(
 ): Type<A | B> {
   return {
     words: `${first.words}; or ${second.words}`,
+    example: first.example ?? second.example,
+    isName: first.isName,
     ...(first.settings && { settings: first.settings }),
     schema: { anyOf: [first.schema, second.schema] },
     read: (node) => (isFirst(node.value) ? first.read(node) : second.read(node)),

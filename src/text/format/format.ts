@@ -16,6 +16,11 @@ export function formatCount(value: number): string {
   return Math.round(value).toLocaleString("en-US");
 }
 
+/** Formats a count with its noun, such as "1 host" or "1,200 hosts". */
+export function pluralize(count: number, singular: string, plural = `${singular}s`): string {
+  return `${formatCount(count)} ${count === 1 ? singular : plural}`;
+}
+
 /**
  * Formats an expected count, which may be fractional. A fraction below 100 gets two significant digits:
  * `0.034`.
@@ -55,15 +60,18 @@ function twoUnits(
 
 /**
  * Formats an availability as `99.987 %` with the interval `99.985 … 99.989 %`. If no outage was observed, it
- * gives only a lower bound such as `above 99.97 %`, never 100 %.
+ * gives only a lower bound such as `above 99.97 %`, never 100 %. `unit` follows a two-sided interval.
  */
-export function formatAvailability({ estimate, lower, upper }: Estimate): Formatted {
+export function formatAvailability({ estimate, lower, upper }: Estimate, unit = " %"): Formatted {
   const decimals = decimalsFor(((upper - lower) / 2) * 100);
   if (estimate === 1)
     return { estimate: "no outage seen", interval: `above ${percentBelow(lower, decimals, "down")} %` };
   const low = percentBelow(lower, decimals, "down");
   const high = upper >= 1 ? "below 100" : percentBelow(upper, decimals, "up");
-  return { estimate: `${percentBelow(estimate, decimals, "nearest")} %`, interval: `${low} … ${high} %` };
+  return {
+    estimate: `${percentBelow(estimate, decimals, "nearest")} %`,
+    interval: `${low} … ${high}${unit}`,
+  };
 }
 
 /** Formats an exact fraction, such as an SLO, with the digits that it was specified with: `99.95 %`. */
@@ -107,10 +115,9 @@ function shareDecimals(share: number, supported: number): number {
  * its lower bound.
  */
 export function formatShareOfTotal(share: Estimate): Formatted {
-  const { estimate, interval } = formatShare(share);
-  return share.estimate >= 1
-    ? { estimate: "100 %", interval: interval.replace("above", "at least") }
-    : { estimate, interval };
+  if (!(share.estimate >= 1)) return formatShare(share);
+  const decimals = decimalsFor(((share.upper - share.lower) / 2) * 100);
+  return { estimate: "100 %", interval: `at least ${percentBelow(share.lower, decimals, "nearest")} %` };
 }
 
 /**
@@ -195,7 +202,8 @@ function moneyUnit(amount: number, currency: string): { unit: string; factor: nu
 /** Formats an elapsed or remaining wall-clock time for progress output: `4 s`, `12 min`. */
 export function formatWait(seconds: number): string {
   if (seconds < 1) return "less than 1 s";
-  return formatDuration(Math.round(seconds)).replace(/\.0 s$/, " s");
+  const whole = Math.round(seconds);
+  return whole < 10 ? `${whole} s` : formatDuration(whole);
 }
 
 function noneSeen(upper: number, text: (value: number) => string): Formatted {

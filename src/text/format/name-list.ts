@@ -8,9 +8,9 @@ interface Numbered {
 
 /**
  * Returns a list such as `prod/host-11 to host-15, host-18 and 12 others`. A range counts as one of
- * `maxItems`.
+ * `maxItems`. `lastSeparator` precedes the last item of a complete list.
  */
-export function nameList(names: readonly string[], maxItems: number): string {
+export function nameList(names: readonly string[], maxItems: number, lastSeparator = ", "): string {
   const stems = new Map<string, string[]>();
   for (const { stem, digits } of [...new Set(names)].map(split)) {
     if (stems.get(stem)?.push(digits) === undefined) stems.set(stem, [digits]);
@@ -25,8 +25,11 @@ export function nameList(names: readonly string[], maxItems: number): string {
   });
   const shown = items.length <= maxItems + 1 ? items : items.slice(0, maxItems);
   const others = items.slice(shown.length).reduce((sum, { count }) => sum + count, 0);
-  const text = shown.map((item) => item.text).join(", ");
-  return others === 0 ? text : `${text} and ${others} others`;
+  const texts = shown.map((item) => item.text);
+  if (others > 0) return `${texts.join(", ")} and ${others} others`;
+  return texts.length < 2
+    ? texts.join("")
+    : `${texts.slice(0, -1).join(", ")}${lastSeparator}${texts.at(-1)}`;
 }
 
 /**

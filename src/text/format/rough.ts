@@ -18,6 +18,10 @@ export const PLAIN: Scale = (value) => [value, ""];
 
 export const PERCENT: Scale = (share) => [100 * share, " %"];
 
+function withoutUnit(scale: Scale): Scale {
+  return (value) => [scale(value)[0], ""];
+}
+
 export function money(currency: string): Scale {
   return (amount) => {
     if (amount < 999.5) return [amount, ` ${currency}`];
@@ -49,11 +53,13 @@ export function roughly({ estimate, lower, upper }: Estimate, scale: Scale, plus
   if (!(halfWidth > 0 && Number.isFinite(halfWidth)))
     return { estimate: sign(estimate) + rough(estimate, scale), interval: "" };
   const common = commonScale({ estimate, lower, upper }, scale);
-  const text = (value: number, maxDigits: number): string =>
-    sign(value) + formatSupportedDigits(value, halfWidth, common ?? scale, maxDigits);
+  const text = (value: number, maxDigits: number, shown = common ?? scale): string =>
+    sign(value) + formatSupportedDigits(value, halfWidth, shown, maxDigits);
   const maxDigits = text(lower, 2) === text(upper, 2) ? 3 : 2;
   const [middle, low, high] = [estimate, lower, upper].map((value) => text(value, maxDigits));
-  const bounds = common ? [low, high].map((bound) => bound.split(" ")[0]) : [low, high];
+  const bounds = common
+    ? [lower, upper].map((bound) => text(bound, maxDigits, withoutUnit(common)))
+    : [low, high];
   return { estimate: middle, interval: low === high ? "" : bounds.join(" … ") };
 }
 
@@ -101,15 +107,18 @@ function formatSupportedDigits(value: number, halfWidth: number, scale: Scale, m
 export function fromTo({ lower, upper }: Estimate, scale: Scale): string {
   const [low, high] = [rough(lower, scale), rough(upper, scale)];
   if (low === high) return low;
-  return `${lower === 0 || scale(lower)[1] === scale(upper)[1] ? low.split(" ")[0] : low} to ${high}`;
+  return `${lower === 0 || scale(lower)[1] === scale(upper)[1] ? rough(lower, withoutUnit(scale)) : low} to ${high}`;
 }
+
+/** The smallest probability that is shown as a number. */
+export const CHANCE_MIN = 0.0001;
 
 /**
  * Formats a probability as `64 %` or `0.3 %`, never as 0 or 100 %. If `width`, the width of its confidence
  * interval, is large, only one digit is shown.
  */
 export function roughChance(chance: number, width = 0): string {
-  if (chance < 0.0001) return "< 0.01 %";
+  if (chance < CHANCE_MIN) return "< 0.01 %";
   if (chance > 0.99) return "> 99 %";
   const isVague = chance < 0.01 || width / 2 >= 3 * 10 ** Math.floor(Math.log10(chance));
   return `${Math.min(99, Number((100 * chance).toPrecision(isVague ? 1 : 2)))} %`;

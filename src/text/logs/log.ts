@@ -71,11 +71,6 @@ export interface LogOptions {
   readonly withServices?: boolean;
 }
 
-/** Formats a count with its noun, such as `3 rows`. */
-export function counted(count: number, singular: string, plural = `${singular}s`): string {
-  return `${count.toLocaleString("en-US")} ${count === 1 ? singular : plural}`;
-}
-
 /** Returns the shortest period that covers both `a` and `b`. */
 export function spanning(a: Period, b: Period = a): Period {
   return { from: Math.min(a.from, b.from), until: Math.max(a.until, b.until) };

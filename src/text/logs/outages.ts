@@ -2,7 +2,9 @@
  * Turns the entries of a log into the outages of each component. Overlapping tickets are merged, and a ticket
  * that was left open by mistake gets an estimated end.
  */
-import { counted, type Log, type LogEntry, type Period, spanning } from "./log.ts";
+
+import { pluralize } from "../format/format.ts";
+import { type Log, type LogEntry, type Period, spanning } from "./log.ts";
 
 export interface Outage extends LogEntry {
   /**
@@ -95,11 +97,11 @@ function notesOn(merged: number, forgotten: number): string[] {
   const notes = [];
   if (merged > 0)
     notes.push(
-      `${counted(merged, "outage")} overlapped an earlier outage of the same component and ${merged === 1 ? "was" : "were"} merged with it.`,
+      `${pluralize(merged, "outage")} overlapped an earlier outage of the same component and ${merged === 1 ? "was" : "were"} merged with it.`,
     );
   if (forgotten > 0)
     notes.push(
-      `${counted(forgotten, "ticket was", "tickets were")} still open when the same component failed again. The log's median duration is assumed instead.`,
+      `${pluralize(forgotten, "ticket was", "tickets were")} still open when the same component failed again. The log's median duration is assumed instead.`,
     );
   return notes;
 }

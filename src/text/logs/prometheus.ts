@@ -3,8 +3,10 @@
  * other metric that is 1 while a component works and 0 otherwise, as well as `kube_node_status_condition` and
  * `ALERTS`, which is present only while an alert is active.
  */
+
+import { pluralize } from "../format/format.ts";
 import { fieldsOf, itemsOf, type JsonFields, textOf } from "./json-values.ts";
-import { counted, type Log, type LogEntry, type LogOptions, type Period, spanning } from "./log.ts";
+import { type Log, type LogEntry, type LogOptions, type Period, spanning } from "./log.ts";
 import { FILE_START, type LogProblems, quoted } from "./problems.ts";
 import { TIME_MAX } from "./times.ts";
 
@@ -69,10 +71,10 @@ export function readPrometheus(
     ...(isEverUp && { watched: periodsOf(named, partOf, step) }),
     notes:
       skipped > 0
-        ? [`Skipped ${counted(skipped, "series", "series")} with no label that names a component.`]
+        ? [`Skipped ${pluralize(skipped, "series", "series")} with no label that names a component.`]
         : [],
     assumed: [
-      `Samples are ${counted(step, "second")} apart. Shorter outages are either missed or rounded up to that interval.`,
+      `Samples are ${pluralize(step, "second")} apart. Shorter outages are either missed or rounded up to that interval.`,
     ],
   };
 }

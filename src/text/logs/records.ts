@@ -2,8 +2,9 @@
  * Converts incidents in JSON to rows. It supports a status page's incidents.json and the lists that the
  * PagerDuty and ServiceNow APIs return.
  */
+
+import { pluralize } from "../format/format.ts";
 import { fieldsOf, itemsOf, type JsonFields, textOf } from "./json-values.ts";
-import { counted } from "./log.ts";
 import type { TicketRows } from "./tickets.ts";
 
 /** The number of leading records whose keys determine the column names. */
@@ -16,7 +17,7 @@ export function recordsIn(json: unknown): TicketRows | undefined {
   if (list === undefined) return undefined;
   if (!list.some((record) => "incident_updates" in record)) return rowsOf(list);
   const outages = list.flatMap(outageOfStatusPage);
-  const others = counted(list.length - outages.length, "incident");
+  const others = pluralize(list.length - outages.length, "incident");
   const notes = outages.length < list.length ? [`Skipped ${others} in which no component was down.`] : [];
   return { ...rowsOf(outages), notes };
 }

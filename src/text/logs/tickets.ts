@@ -1,6 +1,8 @@
 /** Reads a log that has one row per incident, as exported by ticket systems, PagerDuty and status pages. */
+
+import { pluralize } from "../format/format.ts";
 import { type LogColumnRole, namedColumns, usualColumns, zoneOfColumn } from "./columns.ts";
-import { counted, type Log, type LogColumn, type LogEntry, type LogOptions } from "./log.ts";
+import type { Log, LogColumn, LogEntry, LogOptions } from "./log.ts";
 import { FILE_START, type LogCell, type LogProblems } from "./problems.ts";
 import { LogTimeReader, type TimeCell } from "./time-reader.ts";
 
@@ -63,7 +65,7 @@ export function readTickets(rows: TicketRows, options: LogOptions, problems: Log
   const open = tickets.filter(({ end }) => end === undefined).length;
   if (open > 0)
     notes.push(
-      `${counted(open, "outage has no end time and is", "outages have no end time and are")} treated as ongoing.`,
+      `${pluralize(open, "outage has no end time and is", "outages have no end time and are")} treated as ongoing.`,
     );
   entries.sort((a, b) => a.start - b.start);
   return {
@@ -132,7 +134,7 @@ function ticketsIn(
     else if (end === undefined && OVER.test(status)) skip(SKIPPED.closed);
     else tickets.push({ parts, start, end, cause: filled("cause")[0]?.text ?? "" });
   }
-  const counts = [...skipped].map(([why, count]) => `${counted(count, "row")} ${why}`);
+  const counts = [...skipped].map(([why, count]) => `${pluralize(count, "row")} ${why}`);
   return { tickets, skipped: counts.length === 0 ? [] : [`Skipped ${counts.join("; ")}.`] };
 }
 

@@ -3,10 +3,11 @@
 import { conditionOf, isInService } from "../../../model/moment.ts";
 import type { Bar, Box } from "../../../report/topology/boxes.ts";
 import { type Guests, guestsOf } from "../../../report/topology/host.tsx";
-import { abbreviated, counted, endOf } from "../../../report/topology/names.ts";
+import { abbreviated, endOf } from "../../../report/topology/names.ts";
 import { CONDITION_TEXT } from "../../../report/topology/part.tsx";
 import { isFoldable } from "../../../report/topology/plan.ts";
 import type { SiteSnapshot } from "../../../report/topology/snapshot.ts";
+import { pluralize } from "../../../text/format/format.ts";
 import { nameList } from "../../../text/format/name-list.ts";
 import { aligned, column, flow, frame, row, type SvgBlock, space, text } from "./layout.ts";
 
@@ -47,7 +48,7 @@ function place(view: SvgView, box: Box, width: number): SvgBlock {
   const out = box.hosts.filter((host) => !isInService(moment, host)).length;
   const content = isFoldable(plan, box)
     ? text(
-        `${counted(box.hosts.length, "host")}${out > 0 ? `, ${out} out of service` : ""}`,
+        `${pluralize(box.hosts.length, "host")}${out > 0 ? `, ${out} out of service` : ""}`,
         out > 0 ? "alarm" : "",
       )
     : inside(view, box, width - 2 * PADDING);

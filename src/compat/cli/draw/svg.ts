@@ -1,10 +1,10 @@
 /** Builds the standalone SVG document of a site: its title, services, topology, legend and blast radii. */
 import { isInService } from "../../../model/moment.ts";
 import { wrap } from "../../../report/terminal/wrap.ts";
-import { counted } from "../../../report/topology/names.ts";
 import { abbreviationsOf } from "../../../report/topology/plan.ts";
 import type { SiteSnapshot } from "../../../report/topology/snapshot.ts";
 import { impactLines, impactRemark, stateText } from "../../../report/views/play.ts";
+import { pluralize } from "../../../text/format/format.ts";
 import { column, escaped, flow, frame, row, type SvgBlock, space, text } from "./layout.ts";
 import { letter, siteBlock } from "./site.ts";
 
@@ -37,7 +37,7 @@ const STYLE = [
 /** Returns the SVG document for `snapshot`. `captions` are sentences that say which moment is drawn. */
 export function siteSvg(snapshot: SiteSnapshot, captions: readonly string[]): string {
   const { name, title, domains, hosts, instances } = snapshot.plan.model;
-  const counts = `${counted(domains.length, "failure domain")}, ${counted(hosts.length, "host")} and ${counted(instances.length, "instance")}.`;
+  const counts = `${pluralize(domains.length, "failure domain")}, ${pluralize(hosts.length, "host")} and ${pluralize(instances.length, "instance")}.`;
   const above = [counts, ...captions, stateText(snapshot)].filter((sentence) => sentence !== "");
   const below = [...impactLines(snapshot).map((line) => line.text), impactRemark(snapshot) ?? []].flat();
   const content = [

@@ -7,9 +7,8 @@ import { useMemo } from "preact/hooks";
 import { downtimeText, headingOf } from "../../../report/narrative/incident-narrative.ts";
 import { CloseUp, timeScaleOf } from "../../../report/timeline/close-up.tsx";
 import { Overview, type OverviewRow } from "../../../report/timeline/overview.tsx";
-import { counted } from "../../../report/topology/names.ts";
 import { formatDayTime } from "../../../text/format/day-time.ts";
-import { formatExpected } from "../../../text/format/format.ts";
+import { formatExpected, pluralize } from "../../../text/format/format.ts";
 import { toOutage } from "../keys.ts";
 import { clock, session } from "../state/session.ts";
 import { nameOf } from "./choosers.tsx";
@@ -142,7 +141,7 @@ function FullTimeline() {
     <div class="whole">
       <p title={downtimes.join("\n")}>
         <b>{until < horizon ? "Simulated so far:" : "Full timeline:"}</b>{" "}
-        {counted(segments.length, "failure")}; {downtimes.join("; ")}
+        {pluralize(segments.length, "failure")}; {downtimes.join("; ")}
       </p>
       <div class="strip">
         <Overview rows={rows} horizon={horizon} until={until} />

@@ -10,9 +10,8 @@ import { downtimeText, headingOf, type TimeSegment } from "../../../report/narra
 import { repairLines, statusLines } from "../../../report/narrative/status.ts";
 import { countUpTo } from "../../../report/timeline/time-scale.ts";
 import { blastRadiusSentences, worseThan } from "../../../report/topology/blast-radius.ts";
-import { counted } from "../../../report/topology/names.ts";
 import { formatDayMinute, formatDayTime } from "../../../text/format/day-time.ts";
-import { formatDuration } from "../../../text/format/format.ts";
+import { formatDuration, pluralize } from "../../../text/format/format.ts";
 import { grouped } from "../../../text/format/grouped.ts";
 import { KEYBOARD_HELP } from "../keys.ts";
 import { clock, session } from "../state/session.ts";
@@ -147,7 +146,7 @@ function IncidentLog({ site, segment }: SiteProps & { readonly segment: TimeSegm
         {formatDayTime(start)}
       </p>
       {lines.length > LINES_MAX && (
-        <p class="quiet">{counted(lines.length - LINES_MAX, "earlier line")} omitted</p>
+        <p class="quiet">{pluralize(lines.length - LINES_MAX, "earlier line")} omitted</p>
       )}
       <ol class="lines">
         {grouped(lines.slice(-LINES_MAX), ({ time }) =>

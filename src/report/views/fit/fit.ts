@@ -5,9 +5,8 @@ import type { FitInput } from "../../../analysis/fit/observed.ts";
 import { countOf, longestOf } from "../../../statistics/fit/lifetimes.ts";
 import type { Interval } from "../../../statistics/interval.ts";
 import { survivalCurve } from "../../../statistics/survival.ts";
-import { formatCount, formatExactPercent } from "../../../text/format/format.ts";
+import { formatCount, formatExactPercent, pluralize } from "../../../text/format/format.ts";
 import { PLAIN, rough, roughly, type Scale, TIME } from "../../../text/format/rough.ts";
-import { counted } from "../../../text/logs/log.ts";
 import { quoted } from "../../../text/logs/problems.ts";
 import { parseUnit, YEAR } from "../../../text/units.ts";
 import {
@@ -65,7 +64,7 @@ export function fitView(reading: FitInput, analyses: readonly Analysis[], option
 function quantitySection(analysis: Analysis, { confidence, seed, width }: FitViewOptions): Blocks {
   const { observed, notes, fits, verdict } = analysis;
   const { title, ended, censored, words } = observed;
-  const counts = `${counted(ended.length, ...words.ended)}, ${formatCount(censored.length)} right-censored (${words.censored})`;
+  const counts = `${pluralize(ended.length, ...words.ended)}, ${formatCount(censored.length)} right-censored (${words.censored})`;
   return section(
     { title: `${title}: ${counts}` },
     text(verdictText(analysis), ...notes.map(warn)),

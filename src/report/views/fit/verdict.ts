@@ -5,14 +5,13 @@ import {
   FIT_SIGNIFICANCE,
   type TestedFit,
 } from "../../../analysis/fit/analysis.ts";
-import { formatDuration, formatExactPercent } from "../../../text/format/format.ts";
-import { counted } from "../../../text/logs/log.ts";
+import { formatDuration, formatExactPercent, pluralize } from "../../../text/format/format.ts";
 import { formatPValue } from "../p-value.ts";
 
 export function verdictText(analysis: Analysis): string {
   const { verdict, observed, meanBound } = analysis;
   const [singular, plural] = observed.words.ended;
-  const count = counted(observed.ended.length, singular, plural);
+  const count = pluralize(observed.ended.length, singular, plural);
   switch (verdict.kind) {
     case "nothing-ended":
       return meanBound === undefined

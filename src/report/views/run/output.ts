@@ -1,7 +1,7 @@
 /** The output of `quorate run` for one scenario. */
 import type { Result } from "../../../metrics/estimates/result.ts";
 import type { RunOutcome } from "../../../runner/run.ts";
-import { formatCount, formatDuration } from "../../../text/format/format.ts";
+import { formatCount, formatDuration, pluralize } from "../../../text/format/format.ts";
 import { type Document, type Line, quiet, section, text } from "../../document/document.ts";
 import { shellWord } from "../../shell-word.ts";
 import { nothingFinished } from "../nothing-finished.ts";
@@ -32,7 +32,7 @@ export function runOutput(run: FinishedRun, hints: readonly string[], options: O
   const { scenario, replications, happened } = result.run;
   if (replications.finished === 0) return nothingFinished(scenario.title, folder);
   const { finished } = replications;
-  const title = `${scenario.title} (simulation, ${formatCount(finished)} replication${finished === 1 ? "" : "s"})`;
+  const title = `${scenario.title} (simulation, ${pluralize(finished, "replication")})`;
   const warnings = shownWarnings([result], options);
   const closing = options.markdown ? [] : hints.map(quiet);
   if (!options.full) return { title, blocks: runSummary(result, ONE_SCREEN, warnings, closing) };

@@ -4,11 +4,11 @@ import type { RunManifest } from "../../../metrics/estimates/manifest.ts";
 import type { Result, ServiceResult, SetResult } from "../../../metrics/estimates/result.ts";
 import {
   type Estimate,
-  formatCount,
   formatDurationInterval,
   formatExactPercent,
   formatNumber,
   formatShareOfTotal,
+  pluralize,
 } from "../../../text/format/format.ts";
 import { joined } from "../../../text/format/joined.ts";
 import { inBrackets } from "../../../text/format/rough.ts";
@@ -66,7 +66,7 @@ export function setSentences({ name, services, metrics }: SetResult): string {
 
 /** Returns a text such as `400 replications of 1 year`. */
 export function replicationsText({ replications: { finished }, horizon_s, warm_up_s }: RunManifest): string {
-  return `${formatCount(finished)} replication${finished === 1 ? "" : "s"} of ${formatSpan(horizon_s - warm_up_s)}`;
+  return `${pluralize(finished, "replication")} of ${formatSpan(horizon_s - warm_up_s)}`;
 }
 
 function causeSentence(causes: readonly FamilyValue[]): string | undefined {

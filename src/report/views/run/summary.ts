@@ -4,7 +4,7 @@ import { type Interval, scaleInterval } from "../../../statistics/interval.ts";
 import { complementInterval } from "../../../statistics/nines.ts";
 import { formatDayMinute } from "../../../text/format/day-time.ts";
 import { type Estimate, formatAvailability, formatDuration } from "../../../text/format/format.ts";
-import { PLAIN, rough, roughChance, roughEstimate, TIME } from "../../../text/format/rough.ts";
+import { CHANCE_MIN, PLAIN, rough, roughChance, roughEstimate, TIME } from "../../../text/format/rough.ts";
 import { formatSpan } from "../../../text/format/span.ts";
 import { YEAR } from "../../../text/units.ts";
 import {
@@ -155,7 +155,7 @@ function quantileText(availability: Interval | undefined): string | undefined {
 /** Formats a probability, or its upper bound if the event was never observed. */
 function chanceText({ estimate, lower, upper }: Estimate): string {
   if (estimate > 0) return roughChance(estimate, upper - lower);
-  return upper > 0.99 ? "none seen" : `< ${roughChance(upper).replace("< ", "")}`;
+  return upper > 0.99 ? "none seen" : `< ${roughChance(Math.max(upper, CHANCE_MIN))}`;
 }
 
 function scriptTables({ run }: Result, services: readonly ServiceResult[], limits: RunLimits): Blocks {

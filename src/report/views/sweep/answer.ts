@@ -8,13 +8,14 @@ import {
   formatDurationInterval,
   formatExactPercent,
   formatMoney,
+  pluralize,
 } from "../../../text/format/format.ts";
 import { nameList } from "../../../text/format/name-list.ts";
 import { inBrackets } from "../../../text/format/rough.ts";
 import { formatSpan } from "../../../text/format/span.ts";
 import type { Tone } from "../../document/document.ts";
 import type { DesignResult, SweepData } from "../../read/sweep.ts";
-import { counted, designName } from "./names.ts";
+import { designName } from "./names.ts";
 
 export interface SweepAnswer {
   /** The first sentence is the conclusion. The others say how certain it is. */
@@ -74,7 +75,7 @@ function cheapestSentences(data: SweepData, selection: StoredSelection, design?:
   const open = points.filter(({ standing }) => standing === "undecided").length;
   const certainty = decided
     ? `${guarantee(selection)} A design within ${zone(selection)} of its error budget (the indifference zone) may be judged either way.`
-    : `${counted(open, "design")} ${open === 1 ? "is" : "are"} undecided ${atLimit(data)}. Increase --replications or --indifference.`;
+    : `${pluralize(open, "design")} ${open === 1 ? "is" : "are"} undecided ${atLimit(data)}. Increase --replications or --indifference.`;
   if (design === undefined)
     return [decided ? `No design meets ${slos}.` : `No design has been shown to meet ${slos}.`, certainty];
   const [name, cost] = [designName(data, design), costText(data, design)];
@@ -99,7 +100,7 @@ function lowestDowntimeSentences(
       ]
     : [
         `Design ${name} has the lowest downtime so far, but the selection is undecided. ${downtime}`,
-        `${counted(remaining, "design")} could still be the best ${atLimit(data)}. Increase --replications or --indifference (currently ${zone(selection)}).`,
+        `${pluralize(remaining, "design")} could still be the best ${atLimit(data)}. Increase --replications or --indifference (currently ${zone(selection)}).`,
       ];
 }
 
@@ -124,7 +125,7 @@ function effort({ points }: StoredSelection): string {
   const range = least === most ? formatCount(most) : `${formatCount(least)} to ${formatCount(most)}`;
   const saved = Math.round(100 * (1 - total / (points.length * most)));
   const saving = saved > 0 ? `, ${saved} % fewer than with ${formatCount(most)} for every design` : "";
-  return `The selection used ${counted(total, "replication")} (${range} per design)${saving}.`;
+  return `The selection used ${pluralize(total, "replication")} (${range} per design)${saving}.`;
 }
 
 function answerWithoutSelection(data: SweepData): SweepAnswer {
@@ -142,7 +143,7 @@ function answerWithoutSelection(data: SweepData): SweepAnswer {
   const count = ({ length }: DesignResult[], singular: string, plural: string): string =>
     `${formatCount(length)} ${length === 1 ? singular : plural}`;
   const tally = [
-    `Of ${counted(judged.length, "design")}${data.run.interrupted ? " simulated so far" : ""}`,
+    `Of ${pluralize(judged.length, "design")}${data.run.interrupted ? " simulated so far" : ""}`,
     `${count(met, "meets", "meet")} every SLO`,
     `${count(missed, "does", "do")} not`,
     ...(open.length > 0 ? [`${count(open, "is", "are")} undecided`] : []),

@@ -10,6 +10,7 @@ import {
   formatDurationInterval,
   formatExactPercent,
   formatMoney,
+  pluralize,
 } from "../../../text/format/format.ts";
 import { joined } from "../../../text/format/joined.ts";
 import { inBrackets } from "../../../text/format/rough.ts";
@@ -33,7 +34,7 @@ import type { DesignResult, DesignService, SweepData } from "../../read/sweep.ts
 import { withCi } from "../services.ts";
 import { CHART_VERDICTS, VERDICTS } from "../verdict.ts";
 import { costsDiffer, ranked, type SweepAnswer } from "./answer.ts";
-import { counted, parameterNames } from "./names.ts";
+import { parameterNames } from "./names.ts";
 
 /** The most services that a view lists, and the most designs or parameters that it lists for each. */
 export interface SweepLimits {
@@ -85,7 +86,7 @@ export function designSections(data: SweepData, answer: SweepAnswer, limits: Swe
   return [
     sections,
     text(
-      skipped > 0 && quiet(`Not simulated ${reason}: ${counted(skipped, "design")}.`),
+      skipped > 0 && quiet(`Not simulated ${reason}: ${pluralize(skipped, "design")}.`),
       moreServices(data, limits.services, SWEEP_FILE),
     ),
   ];
@@ -94,7 +95,7 @@ export function designSections(data: SweepData, answer: SweepAnswer, limits: Swe
 /** Points to the file that has the services beyond the first `shown`. */
 export function moreServices({ run }: SweepData, shown: number, file: string): Line | false {
   const rest = run.services.length - shown;
-  return rest > 0 && quiet(`See ${file} for ${counted(rest, "more service")}.`);
+  return rest > 0 && quiet(`See ${file} for ${pluralize(rest, "more service")}.`);
 }
 
 /** Returns a table of the first `limit` services of one design. */

@@ -1,7 +1,6 @@
 /** Short names for the parameters and designs of a sweep. */
 
 import { parsePath, pathText } from "../../../scenario/paths.ts";
-import { formatCount } from "../../../text/format/format.ts";
 import type { DesignResult, SweepData } from "../../read/sweep.ts";
 
 /** Shortens each path to its last two keys, or to as many as distinguish it from the other paths. */
@@ -26,9 +25,4 @@ export function designName(data: SweepData, { number, values }: DesignResult): s
     values[i] === undefined ? [] : `${name}=${values[i]}`,
   );
   return `${number} (${set.join(", ") || "baseline"})`;
-}
-
-/** Formats a count with its noun, such as `1 design` or `1,200 designs`. */
-export function counted(count: number, noun: string): string {
-  return `${formatCount(count)} ${noun}${count === 1 ? "" : "s"}`;
 }

@@ -1,7 +1,7 @@
 /** Tables and charts of the sensitivity of downtime to the parameters of a sweep. */
 import type { Sensitivity, SensitivityMeasure } from "../../../analysis/sweep/sensitivity.ts";
 import { SENSITIVITY } from "../../../tables/tables.ts";
-import { type Formatted, formatDurationChange } from "../../../text/format/format.ts";
+import { type Formatted, formatDurationChange, pluralize } from "../../../text/format/format.ts";
 import { inBrackets, roughly, TIME } from "../../../text/format/rough.ts";
 import { drawIntervals, drawShares } from "../../charts/index.ts";
 import {
@@ -19,7 +19,7 @@ import {
 import type { SweepData } from "../../read/sweep.ts";
 import { withCi } from "../services.ts";
 import { moreServices, type SweepLimits } from "./designs.ts";
-import { counted, parameterNames } from "./names.ts";
+import { parameterNames } from "./names.ts";
 
 /** How the parameters are ranked for one kind of sweep. */
 interface RankingMethod {
@@ -119,7 +119,7 @@ export function sensitivitySections(data: SweepData, limits: SweepLimits): Block
       effectTable(data, ranking, limits.rows),
       text(
         i === 0 && quiet(ranking.explanation),
-        rest > 0 && quiet(`See ${SENSITIVITY.file} for ${counted(rest, "smaller effect")}.`),
+        rest > 0 && quiet(`See ${SENSITIVITY.file} for ${pluralize(rest, "smaller effect")}.`),
       ),
     );
   });

@@ -1,7 +1,7 @@
 /** The result of a sweep as a document: a summary for the terminal, and the HTML report. */
 
 import { SWEEP_FILE } from "../../../storage/run-folder.ts";
-import { formatCount, formatDuration, formatExpected } from "../../../text/format/format.ts";
+import { formatCount, formatDuration, formatExpected, pluralize } from "../../../text/format/format.ts";
 import { formatSpan } from "../../../text/format/span.ts";
 import { warningLine } from "../../../warnings/warning.ts";
 import { type Blocks, type Document, quiet, section, text, warn } from "../../document/document.ts";
@@ -9,7 +9,6 @@ import type { StoredSweep, SweepData } from "../../read/sweep.ts";
 import { engineBanner } from "../warnings.ts";
 import { answerOf, rankedService, type SweepAnswer } from "./answer.ts";
 import { designSections, downtimeFigure, moreServices, type SweepLimits, serviceTable } from "./designs.ts";
-import { counted } from "./names.ts";
 import { reproduceBlocks } from "./reproduce.ts";
 import {
   largestEffect,
@@ -40,7 +39,7 @@ export function sweepSummary(data: SweepData, folder: string, replaced: boolean)
     warnings(data),
     text(
       quiet(
-        `Simulated ${counted(replications.finished, "replication")} (${formatExpected(timing.simulated_years)} years) in ${formatDuration(timing.wall_s)} on ${counted(timing.workers, "thread")}.`,
+        `Simulated ${pluralize(replications.finished, "replication")} (${formatExpected(timing.simulated_years)} years) in ${formatDuration(timing.wall_s)} on ${pluralize(timing.workers, "thread")}.`,
       ),
       quiet(`Results folder: ${folder}${replaced ? " (replaced an earlier result)" : ""}`),
     ),
@@ -75,7 +74,7 @@ export function sweepReport(data: StoredSweep): Document {
         id: "designs",
         title: "All designs",
         label: "Designs",
-        summary: `${counted(designs.length, "design")} simulated${designs.length > REPORT.rows ? `; ${REPORT.rows} are listed per service` : ""}`,
+        summary: `${pluralize(designs.length, "design")} simulated${designs.length > REPORT.rows ? `; ${REPORT.rows} are listed per service` : ""}`,
         fold: "screen",
       },
       designSections(data, answer, REPORT),
@@ -121,8 +120,8 @@ function setupText({ run }: SweepData): string {
     "one-at-a-time": "one parameter at a time",
   }[design.kind];
   const variant = scenario.variant === undefined ? "" : ` of variant ${scenario.variant}`;
-  const each = `${selection === undefined ? "" : "up to "}${counted(replications.per_point, "replication")}`;
-  return `${counted(design.points, "design")}${variant} (${method}); ${each} of ${formatSpan(run.horizon_s - run.warm_up_s)} per design; seed ${run.seed}`;
+  const each = `${selection === undefined ? "" : "up to "}${pluralize(replications.per_point, "replication")}`;
+  return `${pluralize(design.points, "design")}${variant} (${method}); ${each} of ${formatSpan(run.horizon_s - run.warm_up_s)} per design; seed ${run.seed}`;
 }
 
 function warnings({ run: { diagnostics = [] } }: SweepData): Blocks {
