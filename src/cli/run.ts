@@ -2,11 +2,11 @@
 import { join } from "node:path";
 import type { Command } from "commander";
 import { jsonText } from "../report/json/text.ts";
-import { shellWord } from "../report/shell-word.ts";
 import type { FinishedRun } from "../report/views/run/output.ts";
 import { entryExists } from "../storage/folder/entries.ts";
 import { variantFolder } from "../storage/folder/variant-folder.ts";
 import { RUN_FILE, UNFINISHED } from "../storage/run-folder.ts";
+import { shellWord } from "../text/shell-word.ts";
 import { UsageError } from "../usage-error.ts";
 import { checkSameCosts } from "./input/same-costs.ts";
 import { checkNames, type ReadScenario, readScenarios } from "./input/scenarios.ts";

@@ -175,10 +175,10 @@ function checkLimit(items: readonly unknown[], what: string): void {
 /** Adds an empty cluster to the inventory and returns it. */
 export function addCluster(
   inventory: Inventory,
-  given: Pick<InventoryCluster, "name" | "platform" | "sizesIn">,
+  identity: Pick<InventoryCluster, "name" | "platform" | "sizesIn">,
 ): InventoryCluster {
   checkLimit(inventory.clusters, "clusters");
-  const cluster = { ...given, settings: {}, hosts: [], vms: [], rules: [], relaxations: 0 };
+  const cluster = { ...identity, settings: {}, hosts: [], vms: [], rules: [], relaxations: 0 };
   inventory.clusters.push(cluster);
   return cluster;
 }

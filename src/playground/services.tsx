@@ -5,9 +5,9 @@
 import type { ComponentChildren } from "preact";
 import { useMemo } from "preact/hooks";
 import { isInService, type Moment } from "../model/moment.ts";
-import { marginOf, needsOf } from "../report/topology/margin.ts";
 import type { SitePlan } from "../report/topology/plan.ts";
 import { formatCount, pluralize } from "../text/format/format.ts";
+import { marginOf, needsOf } from "./margin.ts";
 
 export function Title({ plan: { model, site } }: { readonly plan: SitePlan }) {
   return (

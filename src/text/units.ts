@@ -171,7 +171,7 @@ export function parseUnit(text: string, dimension: Dimension, usualUnit?: string
   const [, first, rest] = /^([a-z]+)\s*(\d.*)$/.exec(unit) ?? [];
   if (dimension === "duration" && rest !== undefined) return parseCompoundDuration(`${number}${first}`, rest);
   const factor = units.get(unit);
-  if (factor === undefined) return wrongUnit(text, number, unit, dimension);
+  if (factor === undefined) return unitProblem(text, number, unit, dimension);
   const value = Number(number) * factor;
   if (!Number.isFinite(value)) return { problem: `${quote(text)} is too large` };
   return { value: dimension === "percentage" ? Number(number) / 100 : value };
@@ -201,7 +201,7 @@ export function bareNumber(value: number, dimension: Dimension, usualUnit?: stri
   return { problem: `${value} has no unit; did you mean ${instead}? (${name}: ${example})`, instead };
 }
 
-function wrongUnit(text: string, number: string, unit: string, dimension: Dimension): UnitProblem {
+function unitProblem(text: string, number: string, unit: string, dimension: Dimension): UnitProblem {
   const { name, example, units } = DIMENSIONS[dimension];
   // Kubernetes writes 16GiB as 16Gi. Gb/s means bits, so it must not be corrected to GB/s by ignoring case.
   const spelled = unit.replace(/(?<=^[kMGT])b\/s$/, "bit/s");

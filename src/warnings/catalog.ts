@@ -1,6 +1,6 @@
 /**
  * Defines the wording of every warning. A check returns a `WarningFinding` (a code, the affected components
- * and the values for the message), and `messageOf` formats the message. The table in docs/reference/warnings.md
+ * and the values for the message), and `messageOf` formats it. The table in docs/reference/warnings.md
  * is generated from this file.
  */
 import { formatCount, formatDuration, formatWholePercent, pluralize } from "../text/format/format.ts";
@@ -182,7 +182,7 @@ const SCENARIO = {
   },
   note: {
     description: "A log or 0.1.0 setting needs attention.",
-    message: textAsGiven,
+    message: verbatim,
   },
 } satisfies WarningDefinitions;
 
@@ -298,7 +298,7 @@ const SWEEP = {
 const STORED = {
   "stored-text": {
     description: "An earlier release stored this warning as text only.",
-    message: textAsGiven,
+    message: verbatim,
   },
 } satisfies WarningDefinitions;
 
@@ -417,6 +417,6 @@ function gigabytes(bytes: number): string {
   return `${Number((bytes / 1e9).toPrecision(4))} GB`;
 }
 
-function textAsGiven(_: WarningParts, { text }: { text: string }): string {
+function verbatim(_: WarningParts, { text }: { text: string }): string {
   return text;
 }

@@ -16,8 +16,8 @@ import type { ScenarioFinding } from "./warning.ts";
  */
 export function controlPlaneHosts({ clusters }: Scenario, model: Model): ScenarioFinding[] {
   return model.clusters.flatMap((cluster): ScenarioFinding[] => {
-    const given = clusters[cluster.name];
-    if (!given.isSelfManaged || controllerGroups(given).length > 0) return [];
+    const spec = clusters[cluster.name];
+    if (!spec.isSelfManaged || controllerGroups(spec).length > 0) return [];
     const open = new Set(hostsForInstances(model, cluster));
     const quorumHosts = new Set(managementQuorumHosts(model, cluster));
     const taken = cluster.hosts.filter((host) => !open.has(host) && quorumHosts.has(host));
@@ -26,7 +26,7 @@ export function controlPlaneHosts({ clusters }: Scenario, model: Model): Scenari
       {
         code: "control-plane-hosts",
         parts: taken.map((host) => model.hosts[host].name),
-        figures: { platform: given.on.name },
+        figures: { platform: spec.on.name },
         path: ["clusters", cluster.name, "hosts"],
       },
     ];

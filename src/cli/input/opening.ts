@@ -9,13 +9,13 @@ import { readResult } from "../../metrics/estimates/read.ts";
 import { readManifest } from "../../metrics/estimates/read-manifest.ts";
 import type { Model } from "../../model/model.ts";
 import type { InitialView } from "../../playground/contents.ts";
-import { returnPeriodText } from "../../report/return-period.ts";
 import { LEAD } from "../../report/timeline/time-scale.ts";
 import type { StoredRun } from "../../runner/stored-run.ts";
 import { compile, scenarioNameOf } from "../../scenario/index.ts";
 import { parseVariant } from "../../scenario/load/single-variant.ts";
 import { SCENARIO_FILE } from "../../storage/run-folder.ts";
 import { formatCount, formatDuration } from "../../text/format/format.ts";
+import { returnPeriodText } from "../../text/format/return-period.ts";
 import { UsageError } from "../../usage-error.ts";
 
 export interface OpeningOptions {

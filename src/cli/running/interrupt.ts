@@ -3,10 +3,10 @@
  * Ctrl-C quits immediately.
  */
 import { join } from "node:path";
-import { shellWord } from "../../report/shell-word.ts";
 import { CLEAR_LINE, canRepaint } from "../../report/terminal/appearance.ts";
 import { entryExists } from "../../storage/folder/entries.ts";
 import { REQUEST_FILE, UNFINISHED } from "../../storage/run-folder.ts";
+import { shellWord } from "../../text/shell-word.ts";
 
 /** The exit code for each signal, which by shell convention is 128 plus the signal's number. */
 const EXIT_CODES = { SIGHUP: 129, SIGINT: 130, SIGTERM: 143 };

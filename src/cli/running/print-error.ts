@@ -1,5 +1,5 @@
-import { wrap } from "../../report/terminal/wrap.ts";
 import { bytesOf, visible } from "../../text/visible.ts";
+import { wrap } from "../../text/wrap.ts";
 
 /**
  * The maximum size of an error message in bytes, however much of an input file it quotes. With the line

@@ -2,8 +2,8 @@
  * Implements `--part 3/16`: simulates one shard of a run into a folder, without reporting any results yet.
  */
 
-import { shellWord } from "../../report/shell-word.ts";
 import type { Shard } from "../../runner/checkpoints/job.ts";
+import { shellWord } from "../../text/shell-word.ts";
 import { UsageError } from "../../usage-error.ts";
 import type { ReadScenario } from "../input/scenarios.ts";
 import { type RunArguments, runOptionsOf } from "../options/run.ts";

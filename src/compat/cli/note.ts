@@ -1,9 +1,9 @@
 /** The notice that a command prints for each scenario file in the 0.1.0 language that it reads. */
 import { resolve } from "node:path";
-import { shellWord } from "../../report/shell-word.ts";
 import { onScenarioText } from "../../scenario/input-files.ts";
 import { parseRaw } from "../../scenario/load/load.ts";
 import { ScenarioError } from "../../scenario/load/problems.ts";
+import { shellWord } from "../../text/shell-word.ts";
 import { isLegacy } from "../scenario/detect.ts";
 
 /** Prints a notice on standard error once for each 0.1.0 file, until the returned function is called. */

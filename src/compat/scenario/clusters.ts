@@ -36,7 +36,7 @@ export function clusterOf(cluster: Old, context: TranslationContext): Old {
     storage: array ?? disks.ofCluster,
     evc,
     pools: isMap(pools)
-      ? Object.fromEntries(entriesOf(pools).map(([pool, given]) => [pool, poolOf(given, clock)]))
+      ? Object.fromEntries(entriesOf(pools).map(([pool, spec]) => [pool, poolOf(spec, clock)]))
       : undefined,
     recovery: recoveryOf(cluster),
     rebalancing: rebalancingOf(String(platform), mapOf(rebalancing)),
@@ -61,7 +61,7 @@ function hostsOf(
   // A failure that only a bad patch triggers moves from the hosts to the change.
   const bad = String(mapOf(mapOf(maintenance).badPatch).failure);
   const groups = hostGroupsOf(mapOf(written));
-  const dependencies = groups.map(([, given]) => places.of(given.in));
+  const dependencies = groups.map(([, spec]) => places.of(spec.in));
   // If all hosts use the same array, it becomes the cluster's storage, unless the disks are elsewhere.
   const [first] = dependencies;
   const isElsewhere = storage !== undefined || ON_HOSTS.includes(String(platform)) || instances === undefined;
@@ -69,7 +69,7 @@ function hostsOf(
     !isElsewhere &&
     first.arrays.length === 1 &&
     dependencies.every(({ arrays }) => String(arrays) === String(first.arrays));
-  const hosts = groups.map(([name, given], i): [string, Old] => {
+  const hosts = groups.map(([name, spec], i): [string, Old] => {
     const {
       count,
       cores,
@@ -84,7 +84,7 @@ function hostsOf(
       numaNodes: numa,
       hugePages,
       cpuClass: generation,
-    } = given;
+    } = spec;
     const needs = [...dependencies[i].needs, ...(isShared ? [] : dependencies[i].arrays)];
     const { cores: kept, memory: held } = mapOf(reserved);
     const of = (value: unknown) => (value === "instance" && instances !== undefined ? undefined : value);
@@ -101,11 +101,11 @@ function hostsOf(
         needs: oneOrList(needs),
         start: of(timeOf(boot)),
         joins,
-        age: dependOnAge(given.failures) ? age : undefined,
+        age: dependOnAge(spec.failures) ? age : undefined,
         numa,
         hugePages,
         generation,
-        failures: failuresOf(without(given.failures, bad), { ...context, kind: "host" }),
+        failures: failuresOf(without(spec.failures, bad), { ...context, kind: "host" }),
       }),
     ];
   });
@@ -131,9 +131,9 @@ function without(failures: unknown, name: string): unknown {
 }
 
 /** Translates a reservation, converting a CPU amount such as `24GHz` to cores of `clock` hertz. */
-function resourcesOf(given: unknown, clock: number): Old | undefined {
-  if (!isMap(given)) return undefined;
-  const { cpu, memory } = given;
+function resourcesOf(spec: unknown, clock: number): Old | undefined {
+  if (!isMap(spec)) return undefined;
+  const { cpu, memory } = spec;
   const hertz = hertzOf(cpu);
   return compact({ cpu: hertz === undefined ? cpu : rounded(hertz / clock), memory });
 }
@@ -152,7 +152,7 @@ function instancesOf(
   { places }: TranslationContext,
 ): Record<string, Record<string, unknown>> {
   const result = Object.fromEntries(
-    entriesOf(instances).map(([name, given]) => [name, groupOf(given, platform, clock, disks)]),
+    entriesOf(instances).map(([name, spec]) => [name, groupOf(spec, platform, clock, disks)]),
   );
   for (const [, rule] of entriesOf(rules)) {
     const { separate, spread, pin, to, strength = "must", maxSkew } = rule;
@@ -173,7 +173,7 @@ function instancesOf(
   return result;
 }
 
-function groupOf(given: Old, platform: unknown, clock: number, disks: Disks): Record<string, unknown> {
+function groupOf(spec: Old, platform: unknown, clock: number, disks: Disks): Record<string, unknown> {
   const {
     count,
     cpu,
@@ -190,7 +190,7 @@ function groupOf(given: Old, platform: unknown, clock: number, disks: Disks): Re
     cpuClass: generation,
     dirtyRate,
     demand,
-  } = given;
+  } = spec;
   return compact({
     count,
     cpu,
@@ -200,7 +200,7 @@ function groupOf(given: Old, platform: unknown, clock: number, disks: Disks): Re
     priority: priority === "disabled" ? undefined : priority,
     recovery: priority === "disabled" ? "none" : undefined,
     start: timeOf(start),
-    storage: disks.ofGroup(given),
+    storage: disks.ofGroup(spec),
     disk,
     eviction,
     migration: accessMode === "ReadWriteOnce" ? "none" : undefined,

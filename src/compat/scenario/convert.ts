@@ -37,14 +37,14 @@ interface Converted {
  */
 export function convert(text: string, written: Old, language: Language): string {
   if (!isLegacy(written)) return text;
-  const convertOne = (variant?: string, base?: Old) =>
+  const convertSingle = (variant?: string, base?: Old) =>
     converted(language.open(text, variant), language, base);
-  const base = convertOne();
+  const base = convertSingle();
   const scenario = simplify(base.scenario, language.meaningOf);
   const lost = [...(written.name === language.ownName ? [] : ["name"]), ...base.lost.keys()];
   const invalid = base.isValid ? [] : ["the scenario"];
   const variants = Object.keys(mapOf(written.variants)).map((name) => {
-    const variant = convertOne(name, base.scenario);
+    const variant = convertSingle(name, base.scenario);
     for (const [path, value] of variant.lost)
       if (!base.lost.has(path) || !isSame(value, base.lost.get(path)))
         lost.push(`${path} in variants.${name}`);

@@ -44,9 +44,9 @@ export function effectiveValues(
     for (const [key, row] of explained) put([...path, key], row);
   };
   const policies = new Set<string>();
-  for (const [name, given] of Object.entries(legacy.settings.clusters)) {
+  for (const [name, spec] of Object.entries(legacy.settings.clusters)) {
     const path = ["clusters", name];
-    const set = policyValuesOf(given);
+    const set = policyValuesOf(spec);
     for (const { policy, key, value } of set) {
       const written = valueAt(expanded, [...path, policy, key]);
       const { meaning } = (POLICY_SETTINGS[policy] as Settings)[key];
@@ -61,14 +61,14 @@ export function effectiveValues(
     }
     for (const option of optionsFor(scenario.clusters[name], set))
       rows.delete(pathText([...path, ...option]));
-    for (const [group, { storage }] of Object.entries(given.instances ?? {}))
+    for (const [group, { storage }] of Object.entries(spec.instances ?? {}))
       if (storage !== undefined)
         put([...path, "instances", group, "storage"], { value: storage, origin: "set by you" });
-    for (const [store, storeSettings] of Object.entries(storesOf(given.platform, given.storage))) {
+    for (const [store, storeSettings] of Object.entries(storesOf(spec.platform, spec.storage))) {
       if (storeSettings.domain !== undefined) continue;
-      const defaults = storeDefaults(given.platform, store, storeSettings);
+      const defaults = storeDefaults(spec.platform, store, storeSettings);
       putDefaults([...path, "storage", store], defaults);
-      const value = maintenanceOf(defaults.values.maintenance, given.maintenance?.keepsVolumes);
+      const value = maintenanceOf(defaults.values.maintenance, spec.maintenance?.keepsVolumes);
       if (value !== defaults.values.maintenance)
         put([...path, "storage", store, "maintenance"], {
           value,

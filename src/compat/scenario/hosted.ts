@@ -40,19 +40,19 @@ export function expandHosted(old: Old): Expansion {
     added.set(pathText(path), { from, depth: path.length, isRepeated });
   }
 
-  for (const [name, given] of entriesOf(hostedControlPlanes)) {
+  for (const [name, spec] of entriesOf(hostedControlPlanes)) {
     const from = ["hostedControlPlanes", name];
-    const cluster = String(given.cluster);
+    const cluster = String(spec.cluster);
     const clusters = Object.keys(mapOf(old.clusters));
     if (!clusters.includes(cluster)) {
       const message = `there is no cluster "${cluster}"; ${suggestion(cluster, clusters)}`;
       errors.push({ path: [...from, "cluster"], message });
       continue;
     }
-    const { members = 3, ...member } = mapOf(given.etcd);
-    const roles = { etcd: { count: members, ...member }, api: { count: 3, ...mapOf(given.api) } };
-    const spread = mapOf(given.spread);
-    const names = Array.from({ length: Number(given.count) }, (_, i) => `${name}-${i + 1}`);
+    const { members = 3, ...member } = mapOf(spec.etcd);
+    const roles = { etcd: { count: members, ...member }, api: { count: 3, ...mapOf(spec.api) } };
+    const spread = mapOf(spec.spread);
+    const names = Array.from({ length: Number(spec.count) }, (_, i) => `${name}-${i + 1}`);
     for (const [i, tenant] of names.entries()) {
       for (const [role, instances] of Object.entries(roles)) {
         const group = `${tenant}-${role}`;
@@ -62,13 +62,13 @@ export function expandHosted(old: Old): Expansion {
       }
       add(["quorums", tenant], { members: { instances: `${cluster}/${tenant}-etcd` } }, from, i > 0);
       const requires = [{ quorum: tenant }, { instances: `${cluster}/${tenant}-api`, atLeast: 1 }];
-      const { objective, precision } = given;
+      const { objective, precision } = spec;
       add(["services", tenant], compact({ requires, objective, precision }), from, i > 0);
       tenants.set(tenant, name);
     }
     const pin = names.flatMap((tenant) => [`${tenant}-etcd`, `${tenant}-api`]);
-    if (given.to !== undefined)
-      add(["clusters", cluster, "rules", `${name}-hosts`], { pin, to: given.to }, from);
+    if (spec.to !== undefined)
+      add(["clusters", cluster, "rules", `${name}-hosts`], { pin, to: spec.to }, from);
     if (names.length === 1) continue;
     const atLeast = Math.floor(names.length / 2) + 1;
     add(["services", `${name}-all`], { requires: [{ services: names }] }, from);

@@ -18,17 +18,17 @@ export interface Defaults<T> {
   readonly explained: ReadonlyMap<string, ExplainedValue>;
 }
 
-/** Returns the defaults of a replicated datastore. `need` depends on the replicas that `given` asks for. */
+/** Returns the defaults of a replicated datastore. `need` depends on the replicas that `spec` asks for. */
 export function storeDefaults(
   platform: string,
   name: string,
-  given: OldStore,
+  spec: OldStore,
 ): Defaults<EnginePolicies["store"]> {
   const { kind, hasWitnesses } = storeKindOf(platform, name);
   const { replicas, hasPlainStores } = PLATFORMS[platform];
   const written = compact({
-    copies: given.replicas ?? replicas,
-    witness: hasWitnesses ? given.witnesses : undefined,
+    copies: spec.replicas ?? replicas,
+    witness: hasWitnesses ? spec.witnesses : undefined,
   });
   const reading = new ReadContext();
   const stores = CURRENT.find((entry) => entry.name === platform)?.storage ?? {};

@@ -25,8 +25,8 @@ type Aspect = readonly [path: KeyPath, of: (model: Model) => unknown];
 export function lossesOf(old: OldScenario, original: Model, converted: Model): KeyPath[] {
   const aspects = [
     ...domainAspects(old, original),
-    ...Object.entries(old.clusters).flatMap(([name, given], i) =>
-      clusterAspects(old, name, given, i, original),
+    ...Object.entries(old.clusters).flatMap(([name, spec], i) =>
+      clusterAspects(old, name, spec, i, original),
     ),
     ...causeAspects(old, original),
     ...serviceAspects(old, original),
@@ -99,7 +99,7 @@ function domainAspects({ domains = {} }: OldScenario, original: Model): Aspect[]
     ...original.commonCauses.flatMap(({ trigger }) => (trigger?.owner === "domain" ? trigger.subjects : [])),
     ...original.stores.flatMap((store) => (store.kind === "external" ? [store.domain] : [])),
   ]);
-  return Object.entries(domains).flatMap(([name, given]): Aspect[] => {
+  return Object.entries(domains).flatMap(([name, spec]): Aspect[] => {
     const indexes = members.get(name) ?? [];
     const path = ["domains", name];
     return [
@@ -112,7 +112,7 @@ function domainAspects({ domains = {} }: OldScenario, original: Model): Aspect[]
             .map((domain) => needsOf(model, model.domains[domain].requirements)),
       ],
       [[...path, "age"], (model) => agesOf(model, "domain", indexes[0])],
-      ...failureAspects(path, original.domains[indexes[0]].name, given.failures),
+      ...failureAspects(path, original.domains[indexes[0]].name, spec.failures),
     ];
   });
 }
@@ -120,19 +120,19 @@ function domainAspects({ domains = {} }: OldScenario, original: Model): Aspect[]
 function clusterAspects(
   old: OldScenario,
   name: string,
-  given: OldCluster,
+  spec: OldCluster,
   index: number,
   original: Model,
 ): Aspect[] {
   const path = ["clusters", name];
-  const { maintenance = {}, admission = {} } = given;
+  const { maintenance = {}, admission = {} } = spec;
   const changeOf = (model: Model) =>
     model.changes.findIndex(({ stages }) => model.hosts[stages[0].subjects[0]].cluster === index);
   // Rollouts have their own keys for `work` and `whenBlocked`, but scripts and proactive HA use the policy.
   const isOnlyInRollouts =
     original.clusters[index].proactive.mode === "off" &&
     !old.script?.some(({ maintain }) => maintain !== undefined);
-  const policies = policyValuesOf(given).map(
+  const policies = policyValuesOf(spec).map(
     ({ policy, key }): Aspect => [
       [...path, policy, key],
       (model) => {
@@ -179,9 +179,9 @@ function clusterAspects(
                 ]),
             ),
     ],
-    ...hostAspects(name, given, original),
-    ...instanceAspects(name, given, original),
-    ...storeAspects(name, given, original),
+    ...hostAspects(name, spec, original),
+    ...instanceAspects(name, spec, original),
+    ...storeAspects(name, spec, original),
   ];
 }
 
@@ -256,7 +256,7 @@ function storeAspects(
   { platform, storage, maintenance }: OldCluster,
   original: Model,
 ): Aspect[] {
-  return Object.entries(storesOf(platform, storage)).flatMap(([name, given]): Aspect[] => {
+  return Object.entries(storesOf(platform, storage)).flatMap(([name, spec]): Aspect[] => {
     const path = ["clusters", cluster, "storage", name];
     const index = original.stores.findIndex((store) => store.name === `${cluster}/${name}`);
     const user = original.groups.findIndex(({ store }) => store === index);
@@ -271,7 +271,7 @@ function storeAspects(
         return [
           isKeepsVolumes
             ? ["clusters", cluster, "maintenance", "keepsVolumes"]
-            : key in given
+            : key in spec
               ? [...path, key]
               : path,
           ({ stores, groups }) => valueAt(stores[groups[user].store], [field]),
@@ -334,14 +334,14 @@ function sharedFailureAt({ processes, hosts, clusters, domains }: Model, cause: 
 }
 
 function serviceAspects({ quorums = {}, services = {}, cost }: OldScenario, original: Model): Aspect[] {
-  const quorumAspects = Object.entries(quorums).flatMap(([name, given], i): Aspect[] => {
+  const quorumAspects = Object.entries(quorums).flatMap(([name, spec], i): Aspect[] => {
     const { name: _, members, ...times } = original.quorums[i];
     const same = ({ quorums: candidates }: Model) => {
       const matches = candidates.filter((quorum) => textOf(quorum.members) === textOf(members));
       return matches.find((quorum) => quorum.name === name) ?? matches[0];
     };
     return Object.keys(times).map((key) => [
-      ["quorums", name, ...(key in given ? [key] : [])],
+      ["quorums", name, ...(key in spec ? [key] : [])],
       (model) => valueAt(same(model), [key]),
     ]);
   });

@@ -63,7 +63,7 @@ export function openLegacy(data: Old, source: Source, { textOf, forConversion }:
   let settings = grammar(written, [], checked);
   stopAt(checked.errors);
   const expansion = expandHosted(written);
-  stopAt([...expansion.errors, ...wrongMethods(settings)]);
+  stopAt([...expansion.errors, ...invalidMethods(settings)]);
   if (expansion.tenants.size > 0) {
     checked = new Checked();
     settings = grammar(expansion.expanded, [], checked);
@@ -88,7 +88,7 @@ export function openLegacy(data: Old, source: Source, { textOf, forConversion }:
   };
 }
 
-function wrongMethods({ clusters }: OldScenario): Diagnostic[] {
+function invalidMethods({ clusters }: OldScenario): Diagnostic[] {
   return Object.entries(clusters).flatMap(([name, { platform, recovery: { method } = {} }]) => {
     const { methods } = PLATFORMS[platform];
     if (method === undefined || methods.includes(method)) return [];

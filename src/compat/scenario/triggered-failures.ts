@@ -51,7 +51,7 @@ function hostsOf(scenario: Old, cluster: unknown, group?: unknown): Old[] {
 }
 
 function domainOf(scenario: Old, domain: unknown): Old[] {
-  return entriesOf(scenario.domains).flatMap(([name, given]) => (name === domain ? [given] : []));
+  return entriesOf(scenario.domains).flatMap(([name, spec]) => (name === domain ? [spec] : []));
 }
 
 function nameOf({ domain, cluster, group }: Old): string {

@@ -16,7 +16,7 @@ export class EstateNames {
   readonly isAnonymous: boolean;
   readonly #outer: EstateNames | undefined;
   readonly #taken = new Set<string>();
-  readonly #given = new Map<unknown, string>();
+  readonly #assigned = new Map<unknown, string>();
   readonly #counts = new Map<string, number>();
 
   constructor(isAnonymous: boolean, outer?: EstateNames) {
@@ -41,13 +41,13 @@ export class EstateNames {
       ? [this.sanitize(kind, "")]
       : spellings.map((spelling) => this.sanitize(kind, spelling));
     const name = this.reserve(words.find((word) => !this.#has(word)) ?? words[words.length - 1]);
-    this.#given.set(item, name);
+    this.#assigned.set(item, name);
     return name;
   }
 
   /** Returns the name that `assign` gave to `item`. */
   of(item: unknown): string {
-    const name = this.#given.get(item);
+    const name = this.#assigned.get(item);
     if (name === undefined) throw new Error("a thing without a name is referred to");
     return name;
   }

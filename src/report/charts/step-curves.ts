@@ -21,6 +21,11 @@ export interface StepCurves {
   readonly mark?: { readonly at: number; readonly label: string };
 }
 
+/** Draws the share of outages that last longer than each duration. `axis` is the title of the y axis. */
+export function drawSurvival(chart: ChartText & Pick<StepCurves, "curves" | "axis">): string | undefined {
+  return drawStepCurves(chart, { curves: chart.curves, axis: "duration", shares: chart.axis });
+}
+
 /** Returns undefined if no curve has a positive time, because a logarithmic axis cannot show 0. */
 export function drawStepCurves(text: ChartText, chart: StepCurves): string | undefined {
   const curves = chart.curves.filter(({ points }) => points.length > 0);

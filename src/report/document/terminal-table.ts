@@ -4,8 +4,8 @@
  * second table, and break words. No digit is ever cut off.
  */
 import { inBrackets } from "../../text/format/rough.ts";
+import { wrap } from "../../text/wrap.ts";
 import type { Appearance, Colors } from "../terminal/appearance.ts";
-import { wrap } from "../terminal/wrap.ts";
 import { type Cell, type ColumnHead, spansOf, type TableBlock, type Tone, unbroken } from "./document.ts";
 
 /** The gap between columns, the width of a full bar and the narrowest wrapped cell, in characters. */

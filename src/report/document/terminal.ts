@@ -1,6 +1,7 @@
 /** Renders a document as text that fits the width of a terminal. */
+
+import { wrap } from "../../text/wrap.ts";
 import type { Appearance } from "../terminal/appearance.ts";
-import { wrap } from "../terminal/wrap.ts";
 import { type Block, type Blocks, type Document, flatten, type Line, unbroken } from "./document.ts";
 import { painter, tableLines } from "./terminal-table.ts";
 

@@ -10,6 +10,7 @@ import { durationText, LIFETIME_MAX } from "../../analysis/fit/fragment.ts";
 import { WITHIN_RANGE } from "../../scenario/uncertainty/range.ts";
 import { formatCount, formatDuration, formatExactPercent } from "../../text/format/format.ts";
 import { formatMoment } from "../../text/format/moment.ts";
+import { formatPValue } from "../../text/format/p-value.ts";
 import { fromTo, PLAIN, rough, roughChance, TIME } from "../../text/format/rough.ts";
 import { quoted } from "../../text/logs/problems.ts";
 import type { Measure } from "../../text/logs/statistics.ts";
@@ -22,7 +23,6 @@ import {
   text,
   warn,
 } from "../document/document.ts";
-import { formatPValue } from "./p-value.ts";
 
 /** The most table rows and alarm sentences that fit on one screen, and the lines that an alarm takes. */
 const ONE_SCREEN = { rows: 11, alarms: 2 };

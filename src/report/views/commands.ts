@@ -1,8 +1,8 @@
 /** The shell commands that reproduce a report. They are meant to be run in the folder of the report. */
 import { join, relative } from "node:path";
 import { SCENARIO_FILE } from "../../storage/run-folder.ts";
+import { shellWord } from "../../text/shell-word.ts";
 import type { RunData, ShellCommand } from "../read/run-data.ts";
-import { shellWord } from "../shell-word.ts";
 
 const OUT = "--out ../again";
 

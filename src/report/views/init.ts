@@ -1,6 +1,7 @@
 /** The output of `quorate init`. */
+
+import { shellWord } from "../../text/shell-word.ts";
 import { type Blocks, code, table, text } from "../document/document.ts";
-import { shellWord } from "../shell-word.ts";
 
 /** Reports a new scenario `file`. `notes` describe what was written; `commands` are the ones to try next. */
 export function createdView(file: string, notes: readonly string[], commands: readonly string[]): Blocks {

@@ -7,6 +7,7 @@ import { formatCount, formatDuration, pluralize } from "../../text/format/format
 import { grouped } from "../../text/format/grouped.ts";
 import { formatSpan } from "../../text/format/span.ts";
 import { YEAR } from "../../text/units.ts";
+import { wrap } from "../../text/wrap.ts";
 import {
   type Blocks,
   type Cell,
@@ -21,7 +22,6 @@ import {
 import { renderBlocks, renderTerminal } from "../document/terminal.ts";
 import { type EventLine, everyLine, foldedLines } from "../narrative/event-text.ts";
 import type { Appearance } from "../terminal/appearance.ts";
-import { wrap } from "../terminal/wrap.ts";
 
 /** The most rows in the table of outages, and the most names in a line of an incident's summary. */
 const ROWS_MAX = 20;

@@ -177,10 +177,10 @@ export function errorAt(
   return new ScenarioError([{ file: source.fileName, ...position, path: "", message }]);
 }
 
-/** Returns a ScenarioError that points at and quotes the YAML node `wrong`. */
-export function errorIn(source: Source, wrong: Node, message: string): ScenarioError {
-  const [problem] = errorAt(source, startOf(wrong) ?? 0, message).problems;
-  const quote = wrong === source.document.contents ? undefined : quoteOf(source, { wrong });
+/** Returns a ScenarioError that points at and quotes the YAML node `invalid`. */
+export function errorIn(source: Source, invalid: Node, message: string): ScenarioError {
+  const [problem] = errorAt(source, startOf(invalid) ?? 0, message).problems;
+  const quote = invalid === source.document.contents ? undefined : quoteOf(source, { invalid });
   return new ScenarioError([{ ...problem, ...(quote && { quote }) }]);
 }
 
@@ -204,16 +204,16 @@ export function locate(
   const spot = spotOf(written, path, atKey);
   const quote = written.isIncluded ? undefined : quoteOf(written, spot);
   const isHidden = isError && written.isIncluded;
-  const isKeyWrong = atKey || message.includes(`"${path.at(-1)}"`);
+  const isKeyInvalid = atKey || message.includes(`"${path.at(-1)}"`);
   const { variant } = source;
   const isElsewhere = variant !== undefined && path[0] !== "variants";
   return {
     file: written.fileName,
-    ...positionOf(written, startOf(spot.wrong ?? written.document.contents) ?? 0),
-    path: pathText(isHidden && isKeyWrong ? path.slice(0, -1) : path),
+    ...positionOf(written, startOf(spot.invalid ?? written.document.contents) ?? 0),
+    path: pathText(isHidden && isKeyInvalid ? path.slice(0, -1) : path),
     message: shortened(
       isHidden
-        ? redact(message, written.document, [isKeyWrong && (spot.key ?? spot.wrong), spot.value])
+        ? redact(message, written.document, [isKeyInvalid && (spot.key ?? spot.invalid), spot.value])
         : message,
       STORED_MESSAGE_MAX,
     ),
@@ -224,12 +224,12 @@ export function locate(
 }
 
 /**
- * The YAML nodes that a problem refers to. `wrong` is the node to point at, or undefined for the whole file.
+ * The YAML nodes that a problem refers to. `invalid` is the node to point at, or undefined for the whole file.
  * `key` is its key if that node is a map value. `value` is the value concerned, or the map that should
  * contain it.
  */
 interface Spot {
-  readonly wrong?: unknown;
+  readonly invalid?: unknown;
   readonly key?: unknown;
   readonly value?: unknown;
 }
@@ -242,7 +242,7 @@ function spotOf({ document }: Source, path: KeyPath, atKey: boolean): Spot {
   let key: unknown;
   for (const step of path) {
     const pair = child(isAlias(node) ? node.resolve(document) : node, step);
-    if (pair.key === undefined) return { wrong: key, value: node };
+    if (pair.key === undefined) return { invalid: key, value: node };
     [key, node] = [pair.key, pair.value];
   }
   // Point at the key if the value is a block list or map, which starts on a later line, or if it is missing
@@ -250,7 +250,7 @@ function spotOf({ document }: Source, path: KeyPath, atKey: boolean): Spot {
   const isBlock = (isYamlMap(node) || isSeq(node)) && node.flow !== true;
   const isEmpty = startOf(node) === undefined || (isScalar(node) && node.value === null);
   const isKey = atKey || isBlock || isEmpty || key === undefined || key === node;
-  return isKey ? { wrong: key, value: node } : { wrong: node, key, value: node };
+  return isKey ? { invalid: key, value: node } : { invalid: node, key, value: node };
 }
 
 /**
@@ -260,13 +260,13 @@ const QUOTED_KEY_MAX = 20;
 const QUOTED_VALUE_MAX = 50;
 
 function quoteOf({ text }: Source, spot: Spot): Quote | undefined {
-  const [key, wrong] = [spot.key, spot.wrong].map((node) => {
+  const [key, invalid] = [spot.key, spot.invalid].map((node) => {
     const written = isNode(node) && node.range ? text.slice(node.range[0], node.range[1]) : "\n";
     // A node that spans several lines is not quoted, because it can contain comments.
     return written.includes("\n") ? undefined : written;
   });
-  if (!wrong) return undefined;
-  return { ...(key && { key: shortened(key, QUOTED_KEY_MAX) }), wrong: shortened(wrong, QUOTED_VALUE_MAX) };
+  if (!invalid) return undefined;
+  return { ...(key && { key: shortened(key, QUOTED_KEY_MAX) }), wrong: shortened(invalid, QUOTED_VALUE_MAX) };
 }
 
 /** Returns the key and value nodes at `step` in a map. For a list item, both are the item itself. */

@@ -118,7 +118,7 @@ function badCurrencyMessage(unit: string): string {
 function badPeriodMessage(time: string): string {
   const known = Object.keys(TIMES).map((name) => `/${name}`);
   const corrections = { m: "/month or /min", yr: "/y", a: "/y", mo: "/month", y: "/y", h: "/h" };
-  const hint = Object.entries(corrections).find(([wrong]) => wrong === time.toLowerCase())?.[1];
+  const hint = Object.entries(corrections).find(([misspelling]) => misspelling === time.toLowerCase())?.[1];
   return `${JSON.stringify(time)} is not a valid period; ${hint === undefined ? `expected one of: ${known.join(", ")}` : `did you mean ${hint}?`}`;
 }
 

@@ -18,7 +18,7 @@ export function formatCount(value: number): string {
 
 /** Formats a count with its noun, such as "1 host" or "1,200 hosts". */
 export function pluralize(count: number, singular: string, plural = `${singular}s`): string {
-  return `${formatCount(count)} ${count === 1 ? singular : plural}`;
+  return `${count.toLocaleString("en-US")} ${count === 1 ? singular : plural}`;
 }
 
 /**

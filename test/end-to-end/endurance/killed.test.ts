@@ -6,7 +6,7 @@ import { type ChildProcess, spawn } from "node:child_process";
 import { existsSync, readFileSync, rmSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
 import { expect } from "vitest";
-import { shellWord } from "../../../src/report/shell-word.ts";
+import { shellWord } from "../../../src/text/shell-word.ts";
 import { cases, provedTest } from "../../support/cases.ts";
 import { reportMeasurement } from "../../support/measurements.ts";
 import { useTemporaryFolder } from "../../support/temporary-folder.ts";

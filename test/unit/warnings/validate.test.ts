@@ -1,7 +1,7 @@
 /** The warnings of `quorate validate`, as text and as JSON. */
 import { writeFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { wrap } from "../../../src/report/terminal/wrap.ts";
+import { wrap } from "../../../src/text/wrap.ts";
 import { compile, loadScenario } from "../../../src/scenario/index.ts";
 import { singlePointWarnings } from "../../../src/warnings/single-point-warnings.ts";
 import { warningLine, toWarning } from "../../../src/warnings/warning.ts";

@@ -1,10 +1,10 @@
 /** Builds the standalone SVG document of a site: its title, services, topology, legend and blast radii. */
 import { isInService } from "../../../model/moment.ts";
-import { wrap } from "../../../report/terminal/wrap.ts";
 import { abbreviationsOf } from "../../../report/topology/plan.ts";
 import type { SiteSnapshot } from "../../../report/topology/snapshot.ts";
 import { impactLines, impactRemark, stateText } from "../../../report/views/play.ts";
 import { pluralize } from "../../../text/format/format.ts";
+import { wrap } from "../../../text/wrap.ts";
 import { column, escaped, flow, frame, row, type SvgBlock, space, text } from "./layout.ts";
 import { letter, siteBlock } from "./site.ts";
 

@@ -14,10 +14,10 @@ type OldCause = NonNullable<OldScenario["commonCauses"]>[string];
 
 export function applyCommonCauses(context: ApplyContext): void {
   const { compilation } = context;
-  for (const [name, given] of Object.entries(context.old.commonCauses ?? {})) {
-    const { when, hits, probability = 1, spread } = given;
+  for (const [name, spec] of Object.entries(context.old.commonCauses ?? {})) {
+    const { when, hits, probability = 1, spread } = spec;
     const path = ["commonCauses", name];
-    const interval = intervalOf(given);
+    const interval = intervalOf(spec);
     compilation.checkLifetime(asOld(path), mean(interval));
     const { owner, subjects } = subjectsOf(context, hits, [...path, "hits"]);
     const processes = processesNamed(context, owner, subjects, hits.failure, [...path, "hits", "failure"]);
@@ -79,7 +79,7 @@ function changeOf(context: ApplyContext, changes: readonly Change[], { index }: 
 export function badChangesOf(context: ApplyContext, changes: readonly Change[]): BadChange[] {
   const { compilation } = context;
   return context.clusters.flatMap((cluster): BadChange[] => {
-    const { badPatch } = cluster.given.maintenance ?? {};
+    const { badPatch } = cluster.spec.maintenance ?? {};
     if (badPatch === undefined) return [];
     const { probability, failure, after, share = 1, noticed } = badPatch;
     const path = [...cluster.path, "maintenance", "badPatch", "failure"];
@@ -112,7 +112,7 @@ export function badChangesOf(context: ApplyContext, changes: readonly Change[]):
 export function operatorErrorsOf(context: ApplyContext, changes: readonly Change[]): OperatorError[] {
   const { compilation } = context;
   return context.clusters.flatMap((cluster): OperatorError[] => {
-    const { mistake } = cluster.given.maintenance ?? {};
+    const { mistake } = cluster.spec.maintenance ?? {};
     if (mistake === undefined) return [];
     const { probability, failure, of } = mistake;
     const path = [...cluster.path, "maintenance", "mistake"];

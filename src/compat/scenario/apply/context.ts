@@ -12,7 +12,7 @@ export type Sets = ReadonlyMap<string, readonly number[]>;
 export interface ClusterEntry {
   readonly name: string;
   readonly index: number;
-  readonly given: OldCluster;
+  readonly spec: OldCluster;
   readonly path: KeyPath;
 }
 
@@ -31,10 +31,10 @@ export class ApplyContext {
   constructor(compilation: Compilation, old: OldScenario) {
     this.compilation = compilation;
     this.old = old;
-    this.clusters = Object.entries(old.clusters).map(([name, given], index) => ({
+    this.clusters = Object.entries(old.clusters).map(([name, spec], index) => ({
       name,
       index,
-      given,
+      spec,
       path: ["clusters", name],
     }));
     const { domains, hosts, instances, groups, clusters } = compilation;

@@ -18,24 +18,23 @@ type Position = { readonly index: number; readonly of: number } | undefined;
 /** Sets the effects, levels and requirements of all domains, and the requirements of all hosts. */
 export function applyDomains(context: ApplyContext): void {
   const { domains } = context.compilation;
-  const declared = Object.entries(context.old.domains ?? {}).flatMap(([name, given]) =>
-    (context.domains.get(name) ?? []).map((domain, index) => ({ name, given, domain, index })),
+  const declared = Object.entries(context.old.domains ?? {}).flatMap(([name, spec]) =>
+    (context.domains.get(name) ?? []).map((domain, index) => ({ name, spec, domain, index })),
   );
   const losses = declared.map(
-    ({ given }) =>
-      compact({ effect: effectOfDomain(given), after: given.after, slow: given.slow }) as DomainLoss,
+    ({ spec }) => compact({ effect: effectOfDomain(spec), after: spec.after, slow: spec.slow }) as DomainLoss,
   );
-  for (const { name, given, domain, index } of declared) {
+  for (const { name, spec, domain, index } of declared) {
     const path = ["domains", name, "in"];
-    const position = given.count === undefined ? undefined : { index, of: given.count };
-    const requirements = requirementsOf(context, losses, given.in, position, path);
+    const position = spec.count === undefined ? undefined : { index, of: spec.count };
+    const requirements = requirementsOf(context, losses, spec.in, position, path);
     for (const { effect, domains: outer } of requirements)
       if (effect !== "down")
         context.report(
           path,
           `a domain cannot be in "${domains[outer[0]].name}", whose failure has the effect ${effect}; list it in the hosts' "in" instead`,
         );
-    domains[domain] = { ...domains[domain], level: given.level, effect: losses[domain].effect, requirements };
+    domains[domain] = { ...domains[domain], level: spec.level, effect: losses[domain].effect, requirements };
   }
   const outerOf = (domain: number) =>
     domains[domain].requirements.flatMap((requirement) => requirement.domains);
@@ -58,15 +57,15 @@ function placeHosts(context: ApplyContext, losses: readonly DomainLoss[]): void 
       hosts[host] = { ...hosts[host], requirements };
     });
   };
-  for (const { name, index, given, path } of context.clusters) {
+  for (const { name, index, spec, path } of context.clusters) {
     const sharing = new Set(clusters[index].hosts);
-    for (const [group, settings] of Object.entries(given.hosts.groups ?? {})) {
+    for (const [group, settings] of Object.entries(spec.hosts.groups ?? {})) {
       if (settings.in === undefined) continue;
       const members = context.hosts.get(`${name}/${group}`) ?? [];
       place(members, settings.in, [...path, "hosts", "groups", group, "in"]);
       for (const host of members) sharing.delete(host);
     }
-    place([...sharing], given.hosts.in, [...path, "hosts", "in"]);
+    place([...sharing], spec.hosts.in, [...path, "hosts", "in"]);
   }
 }
 

@@ -11,12 +11,12 @@ type FailureSettings = Pick<OldCluster["hosts"], "failures" | "age">;
 export function applyFailures(context: ApplyContext): void {
   for (const [name, domain] of Object.entries(context.old.domains ?? {}))
     amend(context, ["domains", name], domain);
-  for (const { path, given } of context.clusters) {
-    for (const [group, hosts] of hostGroupsOf(given.hosts)) amend(context, [...path, "hosts", group], hosts);
-    for (const failure of Object.keys(given.hosts.failures ?? {}))
+  for (const { path, spec } of context.clusters) {
+    for (const [group, hosts] of hostGroupsOf(spec.hosts)) amend(context, [...path, "hosts", group], hosts);
+    for (const failure of Object.keys(spec.hosts.failures ?? {}))
       join(
         context,
-        inheritingGroups(given).map((group) => pathText([...path, "hosts", group, "failures", failure])),
+        inheritingGroups(spec).map((group) => pathText([...path, "hosts", group, "failures", failure])),
       );
   }
 }
@@ -57,9 +57,9 @@ function join({ compilation: { processGroups } }: ApplyContext, [first, ...other
 
 /** Renames the common cause of merged host groups after their cluster instead of after the first group. */
 export function renameJoinedCauses({ clusters, compilation: { commonCauses } }: ApplyContext): void {
-  for (const { name, given } of clusters) {
-    const [group] = inheritingGroups(given);
-    for (const failure of group === undefined ? [] : Object.keys(given.hosts.failures ?? {})) {
+  for (const { name, spec } of clusters) {
+    const [group] = inheritingGroups(spec);
+    for (const failure of group === undefined ? [] : Object.keys(spec.hosts.failures ?? {})) {
       const prefix = `${name}/${group} ${failure} `;
       commonCauses.forEach((cause, i) => {
         if (cause.name.startsWith(prefix))

@@ -24,13 +24,13 @@ const CLOCK = 2.5e9;
 const SHARES = { low: 500, normal: 1000, high: 2000 } as const;
 
 /** Returns the settings of a 0.1.0 cluster that match an engine policy field of the same name. */
-export function policyValuesOf(given: OldCluster): { policy: Policy; key: string; value: unknown }[] {
+export function policyValuesOf(spec: OldCluster): { policy: Policy; key: string; value: unknown }[] {
   const rebalancing = {
-    ...strategyDefaults(given.platform, given.rebalancing?.strategy),
-    ...given.rebalancing,
+    ...strategyDefaults(spec.platform, spec.rebalancing?.strategy),
+    ...spec.rebalancing,
   };
   return POLICIES.flatMap((policy) =>
-    Object.entries({ ...given, rebalancing }[policy] ?? {})
+    Object.entries({ ...spec, rebalancing }[policy] ?? {})
       .filter(([key]) => Object.hasOwn(POLICY_SETTINGS[policy], key))
       .map(([key, value]) => ({ policy, key, value })),
   );
@@ -49,14 +49,12 @@ export function applyPolicies(context: ApplyContext): void {
   });
 }
 
-function withPolicies(context: ApplyContext, compiled: Cluster, { given, path }: ClusterEntry): Cluster {
+function withPolicies(context: ApplyContext, compiled: Cluster, { spec, path }: ClusterEntry): Cluster {
   let cluster = compiled;
-  for (const { policy, key, value } of policyValuesOf(given))
+  for (const { policy, key, value } of policyValuesOf(spec))
     cluster = { ...cluster, [policy]: { ...cluster[policy], [key]: value } };
-  const { slotCpu } = given.admission ?? {};
-  const slot = slotCpu
-    ? coresOf(slotCpu, given)
-    : compiled.admission.slotCpu * (CLOCK / clockOf(given.hosts));
+  const { slotCpu } = spec.admission ?? {};
+  const slot = slotCpu ? coresOf(slotCpu, spec) : compiled.admission.slotCpu * (CLOCK / clockOf(spec.hosts));
   const { enabled, whenNotConverging, timeoutPerByte } = cluster.migration;
   if (enabled && whenNotConverging === "go-on" && timeoutPerByte === Infinity)
     context.report(
@@ -66,8 +64,8 @@ function withPolicies(context: ApplyContext, compiled: Cluster, { given, path }:
   return { ...cluster, admission: { ...cluster.admission, slotCpu: slot } };
 }
 
-function withSettings(group: InstanceGroup, { name, given }: ClusterEntry): InstanceGroup {
-  const { shares, workingSet, demand } = given.instances?.[group.name.slice(name.length + 1)] ?? {};
+function withSettings(group: InstanceGroup, { name, spec }: ClusterEntry): InstanceGroup {
+  const { shares, workingSet, demand } = spec.instances?.[group.name.slice(name.length + 1)] ?? {};
   const { cpu, memory } = group;
   return {
     ...group,

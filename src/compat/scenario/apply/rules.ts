@@ -10,7 +10,7 @@ const NOWHERE = -1;
 export function applyRules(context: ApplyContext): void {
   const rules = context.clusters.flatMap((cluster) => {
     const members = within(cluster.name, context.instances);
-    return Object.entries(cluster.given.rules ?? {})
+    return Object.entries(cluster.spec.rules ?? {})
       .filter(([, rule]) => rule.together === undefined)
       .map(([name, rule]) => ruleOf(context, cluster, members, name, rule));
   });

@@ -14,29 +14,29 @@ export function applyStores(context: ApplyContext): void {
   replaceAll(
     stores,
     context.clusters.flatMap((cluster) =>
-      Object.entries(storesOf(cluster.given.platform, cluster.given.storage)).map(([name, given]) =>
-        storeOf(context, cluster, name, given),
+      Object.entries(storesOf(cluster.spec.platform, cluster.spec.storage)).map(([name, spec]) =>
+        storeOf(context, cluster, name, spec),
       ),
     ),
   );
   groups.forEach((group, i) => {
-    const { name, given, path } = context.clusters[group.cluster];
+    const { name, spec, path } = context.clusters[group.cluster];
     const key = group.name.slice(name.length + 1);
-    const { storage = PLATFORMS[given.platform].storage } = given.instances?.[key] ?? {};
+    const { storage = PLATFORMS[spec.platform].storage } = spec.instances?.[key] ?? {};
     if (WITHOUT_STORE.includes(storage)) return;
     const store = stores.findIndex((other) => other.name === `${name}/${storage}`);
-    const known = [...WITHOUT_STORE, ...Object.keys(given.storage ?? {})];
+    const known = [...WITHOUT_STORE, ...Object.keys(spec.storage ?? {})];
     if (store < 0) context.reportUnknown([...path, "instances", key, "storage"], "storage", storage, known);
     else
       groups[i] = { ...group, storage: "store", store, hangsWithHost: stores[store].kind === "replicated" };
   });
 }
 
-function storeOf(context: ApplyContext, cluster: ClusterEntry, name: string, given: OldStore): Datastore {
+function storeOf(context: ApplyContext, cluster: ClusterEntry, name: string, spec: OldStore): Datastore {
   const path = [...cluster.path, "storage", name];
   const common = { name: `${cluster.name}/${name}`, cluster: cluster.index };
-  const { platform, maintenance } = cluster.given;
-  const { domain, over = "host", ...settings } = given;
+  const { platform, maintenance } = cluster.spec;
+  const { domain, over = "host", ...settings } = spec;
   if (WITHOUT_STORE.includes(name)) context.report(path, `"${name}" is reserved; rename the datastore`, true);
   if (domain !== undefined) {
     const found = context.find(context.domains, domain, "domain", [...path, "domain"]);
@@ -47,9 +47,9 @@ function storeOf(context: ApplyContext, cluster: ClusterEntry, name: string, giv
       );
     return { ...common, kind: "external", domain: found[0] ?? 0 };
   }
-  if ((given.replicas ?? PLATFORMS[platform].replicas) === undefined)
+  if ((spec.replicas ?? PLATFORMS[platform].replicas) === undefined)
     context.report(path, "one of domain, replicas is required");
-  const policy = { ...storeDefaults(platform, name, given).values, ...settings };
+  const policy = { ...storeDefaults(platform, name, spec).values, ...settings };
   const places = placesOf(context, cluster, over, [...path, "over"]);
   const most = Math.min(policy.replicas + policy.witnesses, places.places || Infinity);
   if (policy.need > most)

@@ -9,21 +9,16 @@ import type { Recording } from "../tables.ts";
 import type { ApplyContext } from "./context.ts";
 
 export function tracesOf(context: ApplyContext, recordings: ReadonlyMap<string, Recording>): Trace[] {
-  return Object.entries(context.old.traces ?? {}).flatMap(([name, given]) => {
+  return Object.entries(context.old.traces ?? {}).flatMap(([name, spec]) => {
     const recording = recordings.get(name);
-    return recording === undefined ? [] : [traceOf(context, name, given, recording)];
+    return recording === undefined ? [] : [traceOf(context, name, spec, recording)];
   });
 }
 
-function traceOf(
-  context: ApplyContext,
-  name: string,
-  given: OldTrace,
-  { length, outages }: Recording,
-): Trace {
+function traceOf(context: ApplyContext, name: string, spec: OldTrace, { length, outages }: Recording): Trace {
   const { compilation } = context;
   const path = ["traces", name];
-  const block = given.mode === "bootstrap" ? (given.block ?? 7 * DAY) : Infinity;
+  const block = spec.mode === "bootstrap" ? (spec.block ?? 7 * DAY) : Infinity;
   const covers = `the log covers ${rounded(Math.round((10 * length) / DAY) / 10)} days`;
   if (block === Infinity && length < compilation.scenario.horizon)
     context.report(
@@ -38,7 +33,7 @@ function traceOf(
   const byComponent = new Map<string, number>();
   for (const { component, line } of outages) {
     if (byComponent.has(component)) continue;
-    const part = partOf(context, given, component, line, path);
+    const part = partOf(context, spec, component, line, path);
     byComponent.set(component, -1);
     if (part === undefined) continue;
     // Two names in the trace may map to the same component, and then share one process.

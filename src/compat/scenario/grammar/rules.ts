@@ -77,9 +77,9 @@ export function map<F extends FieldRules, R extends keyof F & string = never>(
     for (const key of required)
       if (written[key] === undefined) checked.report([...path, key], `"${key}" is missing`);
     for (const alternatives of [...oneOf, ...exclusive]) {
-      const given = alternatives.filter((key) => written[key] !== undefined);
-      if (given.length > 1) checked.report(path, `only one of ${given.join(" and ")} can be set`);
-      else if (given.length === 0 && oneOf.includes(alternatives))
+      const present = alternatives.filter((key) => written[key] !== undefined);
+      if (present.length > 1) checked.report(path, `only one of ${present.join(" and ")} can be set`);
+      else if (present.length === 0 && oneOf.includes(alternatives))
         checked.report(path, `one of ${alternatives.join(", ")} is required`);
     }
     return values as FieldValues<F, R>;

@@ -47,7 +47,7 @@ export function EventLog({ site }: SiteProps) {
       </div>
       <div tabIndex={0}>
         {segment !== undefined && <IncidentLog key={segment} segment={segment} site={site} />}
-        <EarlierIncidents site={site} atHand={segment} />
+        <EarlierIncidents site={site} current={segment} />
         <p class="quiet keys">{KEYBOARD_HELP}</p>
       </div>
     </section>
@@ -171,11 +171,11 @@ function IncidentLog({ site, segment }: SiteProps & { readonly segment: TimeSegm
   );
 }
 
-function EarlierIncidents({ site, atHand }: SiteProps & { readonly atHand: TimeSegment | undefined }) {
+function EarlierIncidents({ site, current }: SiteProps & { readonly current: TimeSegment | undefined }) {
   const [segments, begun] = useSegments(site);
   const earlier = segments
     .slice(Math.max(0, begun - EARLIER_MAX), begun)
-    .filter((other) => other !== atHand)
+    .filter((other) => other !== current)
     .reverse();
   if (earlier.length === 0) return null;
   return (

@@ -4,9 +4,9 @@
 import { useComputed, useSignal } from "@preact/signals";
 import { useRef } from "preact/hooks";
 import { type InjectedFault, secondsOf } from "../../../analysis/live/injected-faults.ts";
-import { shellWord } from "../../../report/shell-word.ts";
 import { formatDayMinute } from "../../../text/format/day-time.ts";
 import { formatDuration } from "../../../text/format/format.ts";
+import { shellWord } from "../../../text/shell-word.ts";
 import { clock, session } from "../state/session.ts";
 import type { Site } from "../state/site.ts";
 import { Dialog, useAsyncResult } from "./dialog.tsx";

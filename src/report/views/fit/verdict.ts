@@ -6,7 +6,7 @@ import {
   type TestedFit,
 } from "../../../analysis/fit/analysis.ts";
 import { formatDuration, formatExactPercent, pluralize } from "../../../text/format/format.ts";
-import { formatPValue } from "../p-value.ts";
+import { formatPValue } from "../../../text/format/p-value.ts";
 
 export function verdictText(analysis: Analysis): string {
   const { verdict, observed, meanBound } = analysis;

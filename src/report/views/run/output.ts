@@ -2,8 +2,8 @@
 import type { Result } from "../../../metrics/estimates/result.ts";
 import type { RunOutcome } from "../../../runner/run.ts";
 import { formatCount, formatDuration, pluralize } from "../../../text/format/format.ts";
+import { shellWord } from "../../../text/shell-word.ts";
 import { type Document, type Line, quiet, section, text } from "../../document/document.ts";
-import { shellWord } from "../../shell-word.ts";
 import { nothingFinished } from "../nothing-finished.ts";
 import { leadingServices } from "../services.ts";
 import { firstWarnings, warningLines } from "../warnings.ts";

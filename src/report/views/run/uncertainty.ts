@@ -21,8 +21,8 @@ export function measureFirstLines({ run }: Result, services: readonly ServiceRes
 export function uncertaintySection(result: Result, most: number, prefix = ""): Section | undefined {
   const groups = leadingServices(result, most).map(({ name, each }) => ({
     title: name,
-    rows: each.downtime_per_year_given.map((given, i) => ({
-      ...given,
+    rows: each.downtime_per_year_given.map((conditional, i) => ({
+      ...conditional,
       share: each.doubt_share[i].value.estimate,
     })),
   }));

@@ -8,6 +8,7 @@ import { engineNotice } from "../../../storage/provenance.ts";
 import { formatDayMinute } from "../../../text/format/day-time.ts";
 import { formatCount, formatDuration } from "../../../text/format/format.ts";
 import { grouped } from "../../../text/format/grouped.ts";
+import { returnPeriodText } from "../../../text/format/return-period.ts";
 import { formatSpan } from "../../../text/format/span.ts";
 import {
   type Blocks,
@@ -22,7 +23,6 @@ import {
 } from "../../document/document.ts";
 import { type DownSpan, IncidentNarrative } from "../../narrative/incident-narrative.ts";
 import type { NarrativeLine, RunPage } from "../../read/run-data.ts";
-import { returnPeriodText } from "../../return-period.ts";
 import { CloseUp, timeScaleOf } from "../../timeline/close-up.tsx";
 import { Overview } from "../../timeline/overview.tsx";
 

@@ -5,9 +5,9 @@ import type { Request } from "../../../runner/checkpoints/request.ts";
 import { provenanceOf } from "../../../storage/provenance.ts";
 import { FILES_FILE, SCENARIO_FILE } from "../../../storage/run-folder.ts";
 import { joined } from "../../../text/format/joined.ts";
+import { shellWord } from "../../../text/shell-word.ts";
 import { type Blocks, code, list, section, table, text } from "../../document/document.ts";
 import type { StoredSweep } from "../../read/sweep.ts";
-import { shellWord } from "../../shell-word.ts";
 
 export function reproduceBlocks({ run, request, scenario }: StoredSweep): Blocks {
   const { quorate, engine } = provenanceOf(run);

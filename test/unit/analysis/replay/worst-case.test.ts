@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { worstSamplePath } from "../../../../src/analysis/replay/worst-case.ts";
 import { worstOutage } from "../../../../src/analysis/replay/worst-outage.ts";
-import { returnPeriodText } from "../../../../src/report/return-period.ts";
+import { returnPeriodText } from "../../../../src/text/format/return-period.ts";
 import { writeReport } from "../../../../src/report/write.ts";
 import { readStoredRun } from "../../../../src/runner/stored-run.ts";
 import { compile, parseScenario } from "../../../../src/scenario/index.ts";

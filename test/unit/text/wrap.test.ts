@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { wrap } from "../../../../src/report/terminal/wrap.ts";
+import { wrap } from "../../../src/text/wrap.ts";
 
 test("breaks at spaces", () => {
   expect(wrap("one two three", 7)).toEqual(["one two", "three"]);

@@ -1,7 +1,8 @@
 /** The return period of an outage that importance sampling found. */
-import { formatCount, formatDuration } from "../text/format/format.ts";
-import { formatSpan } from "../text/format/span.ts";
-import { YEAR } from "../text/units.ts";
+
+import { YEAR } from "../units.ts";
+import { formatCount, formatDuration } from "./format.ts";
+import { formatSpan } from "./span.ts";
 
 /** Describes how often an outage of at least `duration` seconds occurs: once every `period` seconds. */
 export function returnPeriodText(service: string, duration: number, period: number): string {

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { returnPeriodText } from "../../../src/report/return-period.ts";
+import { returnPeriodText } from "../../../../src/text/format/return-period.ts";
 
 const YEAR = 365 * 86_400;
 

@@ -1,4 +1,4 @@
-/** The text as a shell takes it for one word: quoted where it has to be. */
+/** Quotes `text`, if necessary, so that a POSIX shell reads it as a single word. */
 export function shellWord(text: string): string {
   return /^[\w./:@%+,-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`;
 }

@@ -1,7 +1,7 @@
 /** Computes what a service depends on, and how many more failures it can tolerate. */
-import { isInService, type Moment } from "../../model/moment.ts";
-import type { Part } from "../../model/services.ts";
-import type { SitePlan } from "./plan.ts";
+import { isInService, type Moment } from "../model/moment.ts";
+import type { Part } from "../model/services.ts";
+import type { SitePlan } from "../report/topology/plan.ts";
 
 /** A k-of-n condition: at least `need` of `parts` must be up. `what` is their collective name. */
 interface KOfN {

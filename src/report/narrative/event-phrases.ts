@@ -1,0 +1,181 @@
+/** Defines the wording of each kind of timeline event. */
+import type { LostBy, TimelineEvent, UnavailableBy } from "../../engine/observers/timeline.ts";
+import type { Effect } from "../../model/effects.ts";
+
+/** The tone of a line: `bad` affects users, `warning` affects infrastructure, and `good` is a recovery. */
+export type EventTone = "bad" | "warning" | "good" | "plain";
+
+/** The wording of one kind of event, and the rules for merging such events into a line. */
+export interface EventPhrase {
+  /** The sort order among simultaneous events, with causes before effects. */
+  readonly layer: number;
+  readonly tone?: EventTone;
+  /** Whether the event is routine: it can merge into a series and does not interrupt other series. */
+  readonly isQuiet?: boolean;
+  /** The longest gap between two events of a series, in seconds. The default is five minutes. */
+  readonly gap?: number;
+  /** The plural noun for the affected components, such as "hosts". */
+  readonly noun: string;
+  /** The predicate in the singular and in the plural. */
+  readonly singular: string;
+  readonly plural: string;
+}
+
+const DOMAIN = 0;
+const EFFECT = 1;
+/** Migrations sort before host events, because a host is drained before it enters maintenance. */
+const MIGRATION = 2;
+const HOST = 3;
+const VOLUME = 4;
+const INSTANCE = 5;
+const QUORUM = 6;
+export const SERVICE = 7;
+
+/** Returns a constructor for the phrases about one kind of component. */
+function phrasesAbout(
+  common: Omit<EventPhrase, "singular" | "plural">,
+): (singular: string, plural: string, overrides?: Partial<EventPhrase>) => EventPhrase {
+  return (singular, plural, overrides) => ({ ...common, singular, plural, ...overrides });
+}
+
+const components = phrasesAbout({ layer: DOMAIN, noun: "components" });
+const domains = phrasesAbout({ layer: DOMAIN, noun: "failure domains" });
+const effects = phrasesAbout({ layer: EFFECT, noun: "hosts" });
+const migrations = phrasesAbout({ layer: MIGRATION, noun: "instances", isQuiet: true });
+const hosts = phrasesAbout({ layer: HOST, noun: "hosts" });
+const volumes = phrasesAbout({ layer: VOLUME, noun: "instances" });
+const instances = phrasesAbout({ layer: INSTANCE, noun: "instances" });
+const restarts = phrasesAbout({ layer: INSTANCE, noun: "instances", isQuiet: true });
+const quorums = phrasesAbout({ layer: QUORUM, noun: "quorum groups", tone: "warning" });
+const services = phrasesAbout({ layer: SERVICE, noun: "services" });
+
+const GOOD = { tone: "good" } as const;
+const WARNING = { tone: "warning" } as const;
+const BAD = { tone: "bad" } as const;
+const PLAIN = { tone: "plain" } as const;
+const QUIET = { isQuiet: true } as const;
+
+/** The key of a phrase: an event type, refined by its detail where that changes the wording. */
+export type PhraseKey =
+  | Exclude<
+      TimelineEvent,
+      | "incident opened"
+      | "effect began"
+      | "effect ended"
+      | "instance lost"
+      | "instance unavailable"
+      | "migration ended"
+    >
+  | `effect began ${Effect}`
+  | `effect ended ${Effect}`
+  | "host back from maintenance"
+  | `instance lost ${LostBy}`
+  | `instance unavailable ${UnavailableBy}`
+  | "instance running first"
+  | "migration completed"
+  | "migration failed"
+  | "quorum without majority";
+
+export const PHRASES: Readonly<Record<PhraseKey, EventPhrase>> = {
+  "process failed": components("fails", "fail"),
+  "process repaired": components("is repaired", "are repaired", QUIET),
+  "fault noticed": components("is detected as failed", "are detected as failed"),
+  "repair began": components("is being repaired", "are being repaired"),
+  "domain down": domains("goes down", "go down"),
+  "domain starting": domains("regains power and starts", "regain power and start", QUIET),
+  "domain up": domains("comes back up", "come back up", GOOD),
+  "effect began down": effects("loses power", "lose power"),
+  "effect ended down": effects("regains power", "regain power"),
+  "effect began cut-off": effects("loses all network connectivity", "lose all network connectivity"),
+  "effect ended cut-off": effects("regains network connectivity", "regain network connectivity", GOOD),
+  "effect began isolate": effects("loses the management network", "lose the management network"),
+  "effect ended isolate": effects("regains the management network", "regain the management network", GOOD),
+  "effect began partition": effects(
+    "is cut off by a network partition",
+    "are cut off by a network partition",
+  ),
+  "effect ended partition": effects("rejoins the network", "rejoin the network", GOOD),
+  "effect began stall": effects("loses access to storage", "lose access to storage"),
+  "effect ended stall": effects("regains access to storage", "regain access to storage", GOOD),
+  "effect began slow": effects("slows down", "slow down"),
+  "effect ended slow": effects("returns to normal speed", "return to normal speed"),
+  "effect began unmanage": effects("loses its management agent", "lose their management agents"),
+  "effect ended unmanage": effects("regains its management agent", "regain their management agents"),
+  "host lost": hosts("goes down", "go down"),
+  "host booting": hosts("boots", "boot", QUIET),
+  "host stays down": hosts("stays down because of another failure", "stay down because of another failure"),
+  "host back": hosts("returns to service", "return to service", { ...QUIET, ...GOOD }),
+  "host back from maintenance": hosts("returns from maintenance", "return from maintenance", QUIET),
+  "host fenced": hosts("is reset by fencing", "are reset by fencing"),
+  "host declared dead": hosts("is declared dead", "are declared dead", QUIET),
+  "host given up": hosts(
+    "has been unreachable for too long, so its instances must stop",
+    "have been unreachable for too long, so their instances must stop",
+  ),
+  "maintenance began": hosts("starts draining for maintenance", "start draining for maintenance"),
+  "host taken out": hosts("is drained and enters maintenance", "are drained and enter maintenance"),
+  "instance lost with its host": instances("goes down", "go down"),
+  "instance lost stopped": instances("is stopped", "are stopped"),
+  "instance lost hung": instances("fails with a disk I/O timeout", "fail with a disk I/O timeout"),
+  "instance lost crashed": instances(
+    "is found unresponsive and needs a reset",
+    "are found unresponsive and need a reset",
+  ),
+  "instance lost stuck": instances("hangs during startup", "hang during startup"),
+  "instance lost no room": instances(
+    "cannot start because no host has free capacity",
+    "cannot start because no host has free capacity",
+  ),
+  "instance unavailable network": instances("becomes unreachable", "become unreachable"),
+  "instance unavailable storage": instances(
+    "stalls because its storage is unavailable",
+    "stall because their storage is unavailable",
+  ),
+  "instance unavailable volume": instances(
+    "stalls because its volume is unavailable",
+    "stall because their volumes are unavailable",
+  ),
+  "instance unavailable pause": instances("pauses for live migration", "pause for live migration"),
+  "instance unavailable fault": instances("stops working", "stop working"),
+  "instance available": restarts("becomes available again", "become available again", GOOD),
+  "instance waiting": restarts("is queued for restart", "are queued for restart"),
+  "instance stranded": restarts("cannot be placed on any host", "cannot be placed on any host", WARNING),
+  "instance starting": restarts("starts", "start"),
+  "instance running": restarts("comes back up", "come back up", GOOD),
+  "instance running first": restarts("comes up", "come up"),
+  "power-on failed": restarts("fails to power on", "fail to power on", WARNING),
+  "operator called": restarts("needs an operator", "need an operator", WARNING),
+  "migration started": migrations("starts migrating", "start migrating"),
+  "migration completed": migrations("finishes migrating", "finish migrating"),
+  "migration failed": migrations("fails to migrate", "fail to migrate", WARNING),
+  "quorum down": quorums("loses its leader", "lose their leaders"),
+  "quorum without majority": quorums("loses quorum", "lose quorum"),
+  "quorum up": quorums("has a leader again", "have leaders again", GOOD),
+  "majority lost": quorums("loses quorum", "lose quorum"),
+  "leader elected": quorums("elects a leader", "elect leaders", PLAIN),
+  "voter disk lost": quorums("loses the disk of a member", "lose the disk of a member"),
+  "voter replaced": quorums("replaces a member", "replace a member", PLAIN),
+  "quorum given up": quorums(
+    "is being rebuilt from its remaining members",
+    "are being rebuilt from their remaining members",
+  ),
+  "quorum data lost": quorums(
+    "loses its data and must be restored from backup",
+    "lose their data and must be restored from backup",
+    BAD,
+  ),
+  "quorum data restored": quorums(
+    "is restored with its remaining members",
+    "are restored with their remaining members",
+    GOOD,
+  ),
+  "volume down": volumes("loses access to its volume", "lose access to their volumes"),
+  "volume lost": volumes("permanently loses its volume", "permanently lose their volumes", BAD),
+  "piece rebuilt": volumes("rebuilds a volume replica", "are rebuilt", {
+    ...QUIET,
+    noun: "volume replicas",
+    gap: 6 * 3600,
+  }),
+  "service down": services("goes down", "go down", BAD),
+  "service up": services("comes back up", "come back up", GOOD),
+};
