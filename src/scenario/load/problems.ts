@@ -224,8 +224,8 @@ export function locate(
 }
 
 /**
- * The YAML nodes that a problem refers to. `invalid` is the node to point at, or undefined for the whole file.
- * `key` is its key if that node is a map value. `value` is the value concerned, or the map that should
+ * The YAML nodes that a problem refers to. `invalid` is the node to point at, or undefined for the whole
+ * file. `key` is its key if that node is a map value. `value` is the value concerned, or the map that should
  * contain it.
  */
 interface Spot {
