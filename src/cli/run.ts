@@ -2,7 +2,7 @@
 import { join } from "node:path";
 import type { Command } from "commander";
 import { jsonText } from "../report/json/text.ts";
-import type { ReportedRun } from "../report/views/run/output.ts";
+import type { PrintableRun } from "../report/views/run/output.ts";
 import { entryExists } from "../storage/folder/entries.ts";
 import { variantFolder } from "../storage/folder/variant-folder.ts";
 import { RUN_FILE, UNFINISHED } from "../storage/run-folder.ts";
@@ -90,9 +90,9 @@ async function runAll(
   options: RunArguments,
   signal: AbortSignal,
   show: ShowProgress,
-): Promise<ReportedRun[]> {
+): Promise<PrintableRun[]> {
   const { executeRun } = await import("../runner/run.ts");
-  const runs: ReportedRun[] = [];
+  const runs: PrintableRun[] = [];
   for (const [i, plannedRun] of planned.entries()) {
     if (i > 0 && signal.aborted) break;
     const { scenario, model, folder } = plannedRun;
@@ -140,7 +140,7 @@ async function plan(
 
 function formatRuns(
   planned: readonly ScenarioWithFolder[],
-  runs: readonly ReportedRun[],
+  runs: readonly PrintableRun[],
   options: RunArguments,
 ): Promise<string> {
   return planned.length === 1
@@ -150,7 +150,7 @@ function formatRuns(
 
 async function formatSingleRun(
   planned: ScenarioWithFolder,
-  run: ReportedRun,
+  run: PrintableRun,
   options: RunArguments,
 ): Promise<string> {
   const { result, folder } = run;
@@ -169,7 +169,7 @@ async function formatSingleRun(
 
 async function formatSideBySide(
   planned: readonly ScenarioWithFolder[],
-  runs: readonly ReportedRun[],
+  runs: readonly PrintableRun[],
   options: RunArguments,
 ): Promise<string> {
   const notRun = planned.slice(runs.length).map(({ model }) => model.name);

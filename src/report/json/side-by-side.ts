@@ -1,12 +1,12 @@
 /** The output of `quorate run --json` for several scenarios: each run, and the cost per nine gained. */
 import { type CostPerNine, costsPerNine } from "../../analysis/compare/cost-per-nine.ts";
 import { JSON_VERSION } from "../../metrics/estimates/manifest.ts";
-import type { ReportedRun } from "../views/run/output.ts";
+import type { PrintableRun } from "../views/run/output.ts";
 import { runJson } from "./run.ts";
 
 /** Builds the JSON of several runs. `notRun` names the scenarios that an interruption skipped. */
 export function severalJson(
-  runs: readonly ReportedRun[],
+  runs: readonly PrintableRun[],
   notRun: readonly string[],
 ): Record<string, unknown> {
   const costs = costsPerNine(runs.map(({ result }) => result));

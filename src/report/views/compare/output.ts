@@ -1,6 +1,6 @@
 /** The output of `quorate compare`, and of `quorate run` with several scenarios. */
 import { type Document, list, quiet, section, text, warn } from "../../document/document.ts";
-import { type OutputOptions, type ReportedRun, shownWarnings } from "../run/output.ts";
+import { type OutputOptions, type PrintableRun, shownWarnings } from "../run/output.ts";
 import { replicationsText } from "../run/sentences.ts";
 import { differencesSection } from "./differences.ts";
 import { sideBySideSection } from "./side-by-side.ts";
@@ -8,7 +8,7 @@ import { areScripts, type Compared, comparisonSummary } from "./summary.ts";
 
 export interface FinishedRuns {
   readonly title: string;
-  readonly finished: readonly ReportedRun[];
+  readonly finished: readonly PrintableRun[];
   /** The paired differences; empty unless the runs were compared. */
   readonly differences: Compared["differences"];
   /** The names of the scenarios that an interruption kept from starting. */

@@ -15,7 +15,7 @@ import { NO_LIMITS, ONE_SCREEN, runSummary } from "./summary.ts";
 import { uncertaintySection } from "./uncertainty.ts";
 
 /** A finished run, with the path of its results folder as the user gave it. */
-export interface ReportedRun extends RunOutcome {
+export interface PrintableRun extends RunOutcome {
   readonly folder: string;
 }
 
@@ -27,7 +27,7 @@ export interface OutputOptions {
 }
 
 /** Builds the output for one run. `hints` are closing lines that Markdown output omits. */
-export function runOutput(run: ReportedRun, hints: readonly string[], options: OutputOptions): Document {
+export function runOutput(run: PrintableRun, hints: readonly string[], options: OutputOptions): Document {
   const { result, folder } = run;
   const { scenario, replications, happened } = result.run;
   if (replications.finished === 0) return nothingFinished(scenario.title, folder);
@@ -62,12 +62,12 @@ export function shownWarnings(runs: readonly Result[], { full, markdown }: Outpu
 }
 
 /** Suggests replaying the worst outage of the most important service that went down. */
-export function replayHint({ result, folder }: ReportedRun): string[] {
+export function replayHint({ result, folder }: PrintableRun): string[] {
   const service = leadingServices(result).find(({ metrics }) => metrics.outages_per_year.estimate > 0);
   return service ? [`Next: quorate replay ${shellWord(folder)} --worst ${shellWord(service.name)}`] : [];
 }
 
-function performance({ result: { run }, folder, replaced }: ReportedRun): string[] {
+function performance({ result: { run }, folder, replaced }: PrintableRun): string[] {
   const { workers, wall_s, events_per_s, simulated_years: years } = run.timing;
   const rows = Object.entries(run.tables).map(
     ([file, count]) => `${file.replace(/\.arrow$/, "")} ${formatCount(count)}`,
