@@ -1,4 +1,4 @@
-import { provedTest } from "cases.ts";
+import { provedTest } from "./cases.ts";
 import { afterEach, describe, expect, test, vi } from "vitest";
 import { hasProgram, hasPython, hasTool } from "./tools.ts";
 
