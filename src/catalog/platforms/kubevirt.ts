@@ -58,8 +58,8 @@ export const GRACE_PERIOD = option(
 );
 
 /** Returns an option for how long a node must be NotReady before it is declared dead. */
-export const notReadyFor = (fallback: SourcedDefault, meaning: string) =>
-  option(fallback, meaning, (seconds: number, tuned) => ({
+export const notReadyFor = (otherwise: SourcedDefault, meaning: string) =>
+  option(otherwise, meaning, (seconds: number, tuned) => ({
     recovery: { deadAfter: notReady(tuned[GRACE], seconds) },
   }));
 

@@ -61,7 +61,7 @@ export const openshift: Platform = {
     ...kubevirt.options,
     "node-monitor-grace-period": {
       ...GRACE_PERIOD,
-      fallback: sourced("40s", "OpenShift 4.20, worker latency profile Default"),
+      otherwise: sourced("40s", "OpenShift 4.20, worker latency profile Default"),
     },
   },
 };

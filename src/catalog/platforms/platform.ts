@@ -43,7 +43,7 @@ export interface Option {
    * The product's default. Its value also determines the option's type, such as a duration, number or
    * boolean.
    */
-  readonly fallback: SourcedDefault;
+  readonly otherwise: SourcedDefault;
   /** The allowed values, if the option is an enumeration. */
   readonly words?: readonly string[];
   /**
@@ -127,10 +127,10 @@ export interface Platform {
 
 /** Returns an option of a platform or of one of its choices. */
 export function option<T extends number | string | boolean>(
-  fallback: SourcedDefault,
+  otherwise: SourcedDefault,
   meaning: string,
   sets: (value: T, tuned: Readonly<Record<string, number>>) => PartialPolicies<DefaultValue>,
   words?: readonly string[],
 ): Option {
-  return { meaning, fallback, sets, ...(words && { words }) };
+  return { meaning, otherwise, sets, ...(words && { words }) };
 }

@@ -87,8 +87,8 @@ function parameterList(policies: Policies): Blocks {
 }
 
 function optionEntries(options: Options): string[] {
-  return Object.entries(options).map(([name, { meaning, fallback, words }]) =>
-    entry(name, fallback, words === undefined ? meaning : `${meaning}. Values: ${words.join(", ")}`),
+  return Object.entries(options).map(([name, { meaning, otherwise, words }]) =>
+    entry(name, otherwise, words === undefined ? meaning : `${meaning}. Values: ${words.join(", ")}`),
   );
 }
 

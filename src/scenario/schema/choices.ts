@@ -167,8 +167,8 @@ function schemaOf(types: Readonly<Record<string, Type<unknown>>>): JsonSchema {
 
 /** Converts product options into schema settings, whose defaults are those that the product ships with. */
 export function settingsOf(options: Options = {}): Record<string, Setting<unknown>> {
-  return mapValues(options, ({ meaning, fallback, words }) =>
-    setting(words === undefined ? typeOf(fallback.value) : word(...words), meaning, fallback),
+  return mapValues(options, ({ meaning, otherwise, words }) =>
+    setting(words === undefined ? typeOf(otherwise.value) : word(...words), meaning, otherwise),
   );
 }
 
@@ -184,10 +184,10 @@ function typeOf(example: DefaultValue): Type<unknown> {
  * name if the user set it.
  */
 function policiesOf(options: Options, values: RawMap, written: RawMap, tuned: RawMap): DefaultTree {
-  return Object.entries(options).reduce((merged: DefaultTree, [name, { fallback, sets }]) => {
+  return Object.entries(options).reduce((merged: DefaultTree, [name, { otherwise, sets }]) => {
     // An invalid value has already been reported.
     if (values[name] === undefined) return merged;
-    const from = written[name] === undefined ? fallback : { source: `${name}, set by you` };
+    const from = written[name] === undefined ? otherwise : { source: `${name}, set by you` };
     return mergeDefaults(
       merged,
       withSource(sets(values[name] as never, tuned as Record<string, number>), from),

@@ -29,8 +29,8 @@ export function map<S extends Settings>(settings: S, besides?: Type<unknown>["be
       if (advice !== undefined) throw new InvalidValueError(advice);
       checkMap(node, words);
       reportUnknown(node, settings);
-      const entries = Object.entries(settings).map(([key, { type, meaning, fallback, isOptional }]) => {
-        const child = node.at(key, meaning, fallback);
+      const entries = Object.entries(settings).map(([key, { type, meaning, otherwise, isOptional }]) => {
+        const child = node.at(key, meaning, otherwise);
         if (child.isAbsent && isOptional) return [key, undefined];
         if (!child.isAbsent) return [key, child.read(type)];
         node.report(`${JSON.stringify(key)} is missing (${meaning})`, [key]);
@@ -62,9 +62,9 @@ function mapSchema(settings: Settings): JsonSchema {
   const needed = Object.entries(settings).flatMap(([key, { isRequired }]) => (isRequired ? [key] : []));
   return {
     type: "object",
-    properties: mapValues(settings, ({ type, meaning, fallback }) => ({
+    properties: mapValues(settings, ({ type, meaning, otherwise }) => ({
       ...type.schema,
-      description: fallback === undefined ? meaning : `${meaning} (default: ${shortText(fallback.value)})`,
+      description: otherwise === undefined ? meaning : `${meaning} (default: ${shortText(otherwise.value)})`,
     })),
     additionalProperties: false,
     ...(needed.length > 0 && { required: needed }),

@@ -34,7 +34,7 @@ export interface Setting<T> {
   /** The description of the key, for the manual, editors and `quorate explain`. */
   readonly meaning: string;
   /** The default that applies unless the user, the platform or the kind of component supplies a value. */
-  readonly fallback?: SourcedDefault;
+  readonly otherwise?: SourcedDefault;
   readonly isOptional?: true;
   /** True if the key has no default, so the user must set it. */
   readonly isRequired?: true;
@@ -55,11 +55,11 @@ export function required<T>(type: Type<T>, meaning: string): Setting<T> {
 }
 
 /**
- * Returns the setting for a key with a default, which is `fallback` or comes from the platform or kind of
+ * Returns the setting for a key with a default, which is `otherwise` or comes from the platform or kind of
  * component.
  */
-export function setting<T>(type: Type<T>, meaning: string, fallback?: SourcedDefault): Setting<T> {
-  return { type, meaning, ...(fallback && { fallback }) };
+export function setting<T>(type: Type<T>, meaning: string, otherwise?: SourcedDefault): Setting<T> {
+  return { type, meaning, ...(otherwise && { otherwise }) };
 }
 
 export function optional<T>(type: Type<T>, meaning: string): Setting<T | undefined> {

@@ -96,7 +96,7 @@ function methodIn(probed: ProbeCase): LegacyDefault[] {
 /** Returns the default of a policy setting, which is its neutral value if the platform does not set it. */
 function policyIn(probed: ProbeCase, section: string, key: string): LegacyDefault[] {
   const settings: Readonly<Record<string, Settings>> = POLICY_SETTINGS;
-  const neutral = settings[section]?.[key]?.fallback;
+  const neutral = settings[section]?.[key]?.otherwise;
   if (neutral === undefined) return [];
   const stated = defaultIn(probed, `policies.${section}.${key}`, Array.isArray(neutral.value));
   return stated.length > 0
