@@ -3,6 +3,7 @@ import { join } from "node:path";
 import { withWholeOutageCounts } from "../compat/storage/old-columns.ts";
 import { RunAccumulator, summarizeModel } from "../metrics/accumulators/run-accumulator.ts";
 import { shareOfTime } from "../metrics/definitions/estimators.ts";
+import { unavailabilitiesWithSamplingError } from "../metrics/definitions/service/unavailability.ts";
 import { estimate } from "../metrics/estimates/estimate.ts";
 import { inputRows } from "../metrics/estimates/inputs.ts";
 import { metricRows } from "../metrics/estimates/metric-rows.ts";
@@ -19,6 +20,7 @@ import { finishFolder } from "./finish-folder.ts";
 import { runManifest } from "./manifest.ts";
 import type { SamplingSetup } from "./method.ts";
 import type { RunnerOptions } from "./options.ts";
+import { replan } from "./pilot.ts";
 import { replicate } from "./pool/replicate.ts";
 import { type Plan, precisionWarnings } from "./precision.ts";
 import { RunTables, type TableLayout } from "./run-tables.ts";
@@ -46,7 +48,7 @@ export interface PlannedRun extends CompiledScenario {
   readonly options: RunnerOptions;
 }
 
-/** A run in progress. Its creator must call `finish` or `abort`. */
+/** A run in progress. Its creator must call `write` or `abort`. */
 export class ActiveRun {
   readonly accumulator: RunAccumulator;
   plan: Plan | undefined;
@@ -66,17 +68,17 @@ export class ActiveRun {
       metadata: tableMetadata(scenario, model, options),
       stored: hasWholeCounts ? withWholeOutageCounts : (table) => table,
     };
-    if (options.folder !== undefined)
-      this.#tables = new RunTables(options.folder, model, options.migrations, this.#layout);
   }
 
   /**
    * Simulates until the run has `replications` replications or is interrupted, appending their rows to the
-   * tables.
+   * tables, which the first call opens. Then plans the next stage, or returns false if interrupted.
    */
-  async advanceTo(replications: number): Promise<void> {
+  async advanceTo(replications: number): Promise<boolean> {
     const { accumulator } = this;
-    const { sampling, options } = this.#run;
+    const { model, sampling, options } = this.#run;
+    if (options.folder !== undefined)
+      this.#tables ??= new RunTables(options.folder, model, options.migrations, this.#layout);
     const started = performance.now();
     const elapsed = () => this.#seconds + (performance.now() - started) / 1000;
     const current = () => currentAvailability(accumulator, options.confidence);
@@ -98,10 +100,18 @@ export class ActiveRun {
       options,
     );
     this.#seconds = elapsed();
+    if (options.signal?.aborted) return false;
+    this.plan &&= replan(this.plan, unavailabilitiesWithSamplingError(accumulator, options.confidence));
+    return true;
   }
 
-  /** Computes the estimates, and completes the results folder if at least one replication has finished. */
-  async finish(): Promise<FinishedRun> {
+  /** Computes the estimates from the replications that have finished. */
+  estimate(): Estimates {
+    return estimate(this.accumulator, this.#run.options.confidence);
+  }
+
+  /** Builds the result for `estimates`, and writes it if the run has a folder and a finished replication. */
+  async write(estimates: Estimates): Promise<FinishedRun> {
     const { accumulator, plan } = this;
     const { scenario, model, sampling, pilot, options } = this.#run;
     const asked = plan?.replications ?? 0;
@@ -110,7 +120,6 @@ export class ActiveRun {
     if (finished === 0) this.abort();
     const tables = await this.#tables?.close(finished);
     this.#tables = undefined;
-    const estimates = estimate(accumulator, options.confidence);
     const written = folder === undefined ? {} : await writeEstimates(estimates, model, folder, this.#layout);
     const run = runManifest(scenario, model, options, estimates, {
       accumulator,
@@ -141,6 +150,26 @@ export class ActiveRun {
   abort(): void {
     this.#tables?.abort();
     this.#tables = undefined;
+  }
+}
+
+/**
+ * Simulates `runs` in stages. Each stage brings all runs, in turn, to the size of the largest plan. Stages
+ * continue while any run misses its precision or has fewer than `minimum` replications. Returns the runs that
+ * started, which are all of them unless the first stage was interrupted.
+ */
+export async function simulateInStages(
+  runs: readonly ActiveRun[],
+  minimum = 0,
+): Promise<readonly ActiveRun[]> {
+  const largestPlan = (): number => Math.max(0, ...runs.map(({ plan }) => plan?.replications ?? 0));
+  // A resumed run goes through the same stages as a new one, so that it stops at the same size if possible.
+  for (let wanted = largestPlan(), isFirstStage = true; ; isFirstStage = false) {
+    for (const [i, run] of runs.entries())
+      if (!(await run.advanceTo(wanted))) return isFirstStage ? runs.slice(0, i + 1) : runs;
+    const next = largestPlan() > wanted ? largestPlan() : minimum;
+    if (next <= wanted) return runs;
+    wanted = next;
   }
 }
 

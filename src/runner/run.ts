@@ -1,12 +1,11 @@
-import { unavailabilitiesWithSamplingError } from "../metrics/definitions/service/unavailability.ts";
+/** Runs one scenario, from locking its results folder to publishing the result. */
 import type { Result } from "../metrics/estimates/result.ts";
 import type { Model } from "../model/model.ts";
-import { ActiveRun, type FinishedRun, type PlannedRun } from "./active-run.ts";
+import { simulateInStages } from "./active-run.ts";
 import type { RunnerOptions } from "./options.ts";
-import { replan } from "./pilot.ts";
 import { initialPlan } from "./plan.ts";
-import { withRuns } from "./run-job.ts";
 import type { RunScenario } from "./scenario.ts";
+import { RunSession } from "./session.ts";
 
 /** The result of a run, and whether it replaced an earlier one. */
 export interface RunOutcome {
@@ -26,62 +25,30 @@ export async function executeRun(
   options: RunnerOptions,
 ): Promise<RunOutcome> {
   const start = performance.now();
-  return withRuns("run", [{ scenario, model }], options, async ({ job, samplings: [chosen], pool }) => {
-    const plan = chosen && (await initialPlan(chosen, model, options));
+  const session = await RunSession.open("run", [{ scenario, model }], options);
+  const { job } = session;
+  try {
+    await session.reuseSavedWork();
+    const pool = session.startWorkers();
+
+    // After an interruption, `tuned` or `plan` is undefined and the run ends without replications.
+    const [tuned] = await session.tuneSampling(pool);
+    const plan = tuned && (await initialPlan(tuned, model, options));
     const pilot = (performance.now() - start) / 1000;
-    const sampling = chosen ?? { runner: pool.runner() };
+
+    const sampling = tuned ?? { runner: pool.runner() };
     const staged = { ...options, folder: job?.stage() };
-    const [{ result }] = await runPlanned(
-      [{ scenario, model, sampling: sampling, plan, pilot, options: staged }],
-      job?.earlierReplications,
-    );
+    const run = session.addRun({ scenario, model, sampling, plan, pilot, options: staged });
+    await simulateInStages([run], job?.earlierReplications);
+
+    const estimates = run.estimate();
+    const { result } = await run.write(estimates);
     if (result.run.replications.finished > 0) job?.publish();
     return { result, replaced: job?.replaces ?? false };
-  });
-}
-
-/**
- * Executes the planned runs in stages. Each stage brings all runs, in turn, to the size of the largest plan.
- * Stages continue while any run misses its precision or has fewer than `minimum` replications. After an
- * interruption, runs that had not started are omitted, except the first.
- */
-export async function runPlanned(planned: readonly PlannedRun[], minimum = 0): Promise<FinishedRun[]> {
-  const runs: ActiveRun[] = [];
-  const largestPlan = (candidates: readonly Pick<PlannedRun, "plan">[]) =>
-    Math.max(0, ...candidates.map(({ plan }) => plan?.replications ?? 0));
-  try {
-    // A resumed run goes through the same stages as a new one, so that it stops at the same size if possible.
-    for (let wanted = largestPlan(planned); await runStage(planned, runs, wanted); ) {
-      const next = largestPlan(runs) > wanted ? largestPlan(runs) : minimum;
-      if (next <= wanted) break;
-      wanted = next;
-    }
-    const finished: FinishedRun[] = [];
-    for (const run of runs) finished.push(await run.finish());
-    return finished;
+  } catch (error) {
+    session.fail(error);
+    throw error;
   } finally {
-    for (const run of runs) run.abort();
+    await session.close();
   }
-}
-
-/**
- * Extends every run to `replications`, starting it if necessary, and updates its plan. Returns false if
- * interrupted.
- */
-async function runStage(
-  planned: readonly PlannedRun[],
-  runs: ActiveRun[],
-  replications: number,
-): Promise<boolean> {
-  for (const [i, plannedRun] of planned.entries()) {
-    runs[i] ??= new ActiveRun(plannedRun);
-    const run = runs[i];
-    await run.advanceTo(replications);
-    if (plannedRun.options.signal?.aborted) return false;
-    run.plan &&= replan(
-      run.plan,
-      unavailabilitiesWithSamplingError(run.accumulator, plannedRun.options.confidence),
-    );
-  }
-  return true;
 }

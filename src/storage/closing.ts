@@ -1,14 +1,21 @@
+interface Closable {
+  close(): void;
+}
+
 /**
  * Runs `work` and then closes `resource`, even if `work` fails. If both throw, the error of `work` is
  * reported.
  */
-export async function closing<T>(resource: { close(): void }, work: () => Promise<T>): Promise<T> {
-  const done = await work().catch((error) => {
-    try {
-      resource.close();
-    } catch {}
-    throw error;
-  });
+export async function closing<T>(resource: Closable, work: () => Promise<T>): Promise<T> {
+  const done = await work().catch((error) => closeAndThrow(resource, error));
   resource.close();
   return done;
+}
+
+/** Closes `resource` after a failure and throws `error`, which takes precedence over an error from closing. */
+export function closeAndThrow(resource: Closable, error: unknown): never {
+  try {
+    resource.close();
+  } catch {}
+  throw error;
 }

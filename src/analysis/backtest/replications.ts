@@ -2,8 +2,8 @@
 import type { BacktestSetup, SimulatedLog } from "../../../workers/backtest-task.ts";
 import { WEEK } from "../../model/hours.ts";
 import type { Model } from "../../model/model.ts";
-import { startThreads } from "../../runner/pool/pool.ts";
 import type { Progress } from "../../runner/pool/progress.ts";
+import { startThreads } from "../../runner/pool/worker-pool.ts";
 import { HALVES, parameterSampleOf } from "../../statistics/uncertainty/parameter-samples.ts";
 import { grouped } from "../../text/format/grouped.ts";
 import type { Zone } from "../../text/logs/zones.ts";

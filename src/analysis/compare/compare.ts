@@ -6,13 +6,17 @@ import { join } from "node:path";
 import { manifestHead } from "../../metrics/estimates/manifest.ts";
 import type { Result } from "../../metrics/estimates/result.ts";
 import { uncertaintyOf } from "../../model/uncertain-parameters.ts";
-import type { CompiledScenario, FinishedRun, PlannedRun } from "../../runner/active-run.ts";
+import {
+  type CompiledScenario,
+  type FinishedRun,
+  type PlannedRun,
+  simulateInStages,
+} from "../../runner/active-run.ts";
 import type { SamplingSetup } from "../../runner/method.ts";
 import type { MultiRunOptions, RunnerOptions } from "../../runner/options.ts";
 import { initialPlan } from "../../runner/plan.ts";
 import { DEFAULT_PRECISION_GOAL, type Plan } from "../../runner/precision.ts";
-import { runPlanned } from "../../runner/run.ts";
-import { withRuns } from "../../runner/run-job.ts";
+import { RunSession } from "../../runner/session.ts";
 import type { ParameterUncertainty } from "../../statistics/uncertainty/parameter-uncertainty.ts";
 import { completeFolder } from "../../storage/folder/checksums.ts";
 import { removeIfEmpty } from "../../storage/folder/entries.ts";
@@ -42,12 +46,18 @@ export async function compareExperiment(
   options: MultiRunOptions,
 ): Promise<CompareOutcome> {
   const start = performance.now();
-  return withRuns("compare", variants, options, async ({ job, samplings }) => {
+  const session = await RunSession.open("compare", variants, options);
+  const { job } = session;
+  try {
+    await session.reuseSavedWork();
+    const pool = session.startWorkers();
+    const samplings = await session.tuneSampling(pool);
     const folder = job?.stage();
-    const finished = await runPlanned(
-      await planForAll(samplings, variants, start, { ...options, folder }),
-      job?.earlierReplications,
-    );
+    const planned = await planForAll(samplings, variants, start, { ...options, folder });
+    const runs = planned.map((plannedRun) => session.addRun(plannedRun));
+    const started = await simulateInStages(runs, job?.earlierReplications);
+    const finished: FinishedRun[] = [];
+    for (const run of started) finished.push(await run.write(run.estimate()));
     const uncertainty = uncertaintyOf(options.seed, ...variants.map(({ model }) => model));
     const outcome: CompareOutcome = {
       runs: finished.map(({ result }) => result),
@@ -62,7 +72,12 @@ export async function compareExperiment(
       job?.publish();
     }
     return outcome;
-  });
+  } catch (error) {
+    session.fail(error);
+    throw error;
+  } finally {
+    await session.close();
+  }
 }
 
 /** Returns whether any variant finished a replication. If none did, nothing is written. */

@@ -8,7 +8,6 @@ import { manifestHead } from "../../metrics/estimates/manifest.ts";
 import type { Model } from "../../model/model.ts";
 import { BatchSize } from "../../runner/pool/batch-size.ts";
 import { inOrder } from "../../runner/pool/in-order.ts";
-import { ContingencyError, ContingencyPool } from "../../runner/pool/pool.ts";
 import type { Progress } from "../../runner/pool/progress.ts";
 import type { RunScenario } from "../../runner/scenario.ts";
 import { closing } from "../../storage/closing.ts";
@@ -18,6 +17,7 @@ import { writeScenario } from "../../storage/run-folder.ts";
 import { writeRows } from "../../storage/write-rows.ts";
 import { CONTINGENCIES } from "../../tables/tables.ts";
 import { type Candidate, type CandidateKind, type ContingencyTimes, contingencyModel } from "./model.ts";
+import { ContingencyError, ContingencyPool } from "./pool.ts";
 import { type Contingency, ContingencyRecord, type ServiceContingencies } from "./record.ts";
 import { countSets, setsOf } from "./sets.ts";
 
@@ -92,13 +92,10 @@ async function tryAll(
 ): Promise<ContingencyOutcome> {
   const made = contingencyModel(model, options.kinds, options, options.size);
   const { seed, apart, duration } = options;
-  const pool = new ContingencyPool({ model: made.model, seed, apart, duration }, options.workers);
-  const stop = () => void pool.close();
-  options.signal?.addEventListener("abort", stop, { once: true });
+  const pool = new ContingencyPool({ model: made.model, seed, apart, duration }, options);
   try {
     return await tryWith(pool, scenario, model, made.candidates, options);
   } finally {
-    options.signal?.removeEventListener("abort", stop);
     await pool.close();
   }
 }

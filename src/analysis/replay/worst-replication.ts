@@ -3,9 +3,9 @@
 import { rowsOf } from "../../metrics/accumulators/columns.ts";
 import { type RowsOfRun, storedRows } from "../../metrics/accumulators/stored-rows.ts";
 import type { Model } from "../../model/model.ts";
-import { withPool } from "../../runner/pool/pool.ts";
 import type { Progress } from "../../runner/pool/progress.ts";
 import { replicate } from "../../runner/pool/replicate.ts";
+import { ReplicationPool } from "../../runner/pool/replication-pool.ts";
 import type { ColumnsOf } from "../../tables/table.ts";
 import { REPLICATIONS } from "../../tables/tables.ts";
 
@@ -42,14 +42,17 @@ export async function worstOfModel(
 ): Promise<WorstReplication> {
   const search = new Search(model.services.findIndex(({ name }) => name === service));
   const started = performance.now();
-  await withPool({ models: [model], migrations: false }, { workers }, (pool) =>
-    replicate(pool.runner(), { seed, first: 0, count }, ({ batches }) => {
+  const pool = new ReplicationPool({ models: [model], migrations: false }, { workers });
+  try {
+    await replicate(pool.runner(), { seed, first: 0, count }, ({ batches }) => {
       const { columns, rows } = rowsOf(batches, REPLICATIONS);
       search.add(columns, rows);
       const elapsed = (performance.now() - started) / 1000;
       onProgress({ phase: "run", done: search.worst.of, of: count, elapsed });
-    }),
-  );
+    });
+  } finally {
+    await pool.close();
+  }
   return search.worst;
 }
 

@@ -6,7 +6,7 @@ import type { Model } from "../../model/model.ts";
 import type { Job } from "../../runner/checkpoints/job.ts";
 import { chooseSampling } from "../../runner/method.ts";
 import { withBranches } from "../../runner/pool/branches.ts";
-import { withPool } from "../../runner/pool/pool.ts";
+import { ReplicationPool } from "../../runner/pool/replication-pool.ts";
 import { OUTAGES, REPLICATIONS } from "../../tables/tables.ts";
 import type { SweepOptions } from "./outcome.ts";
 
@@ -32,11 +32,14 @@ export async function learnBranchPlans(
   const models = Array.from({ length: pilots }, (_, i) =>
     modelOf(Math.round((i * (points - 1)) / Math.max(1, pilots - 1))),
   );
-  return withPool({ models, migrations: false }, { workers, signal }, async (pool) => {
+  const pool = new ReplicationPool({ models, migrations: false }, { workers, signal });
+  try {
     const runners = models.map((_, i) => pool.runner(i));
     const simulated = await chooseSampling(runners, models, { method, seed, signal, onProgress });
     return (simulated ?? []).flatMap(({ runner }) => runner.plan ?? []);
-  });
+  } finally {
+    await pool.close();
+  }
 }
 
 /** A function that adapts a model's replication runner for the design point with the number `point`. */

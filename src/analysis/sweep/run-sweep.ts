@@ -4,8 +4,8 @@ import { summarizeModel } from "../../metrics/accumulators/run-accumulator.ts";
 import { Job, type Shard, shardRange } from "../../runner/checkpoints/job.ts";
 import { type Request, requestHead } from "../../runner/checkpoints/request.ts";
 import { DEFAULT_REPLICATION_COUNT } from "../../runner/default-replications.ts";
-import { withPool } from "../../runner/pool/pool.ts";
 import { replicate } from "../../runner/pool/replicate.ts";
+import { ReplicationPool } from "../../runner/pool/replication-pool.ts";
 import { completeFolder } from "../../storage/folder/checksums.ts";
 import { writeScenario } from "../../storage/run-folder.ts";
 import { writeRows } from "../../storage/write-rows.ts";
@@ -39,23 +39,72 @@ type RequestedOptions = Omit<SweepOptions, "replications"> & { readonly replicat
  * workers. Rejects with a ResultsError if the folder cannot be used, and with a ReplicationError if a
  * replication fails.
  */
-export function runSweep(sweep: Sweep, requested: RequestedOptions): Promise<SweepOutcome> {
+export async function runSweep(sweep: Sweep, requested: RequestedOptions): Promise<SweepOutcome> {
   const start = performance.now();
-  return withSweep(sweep, requested, (job, runnerOf, options) =>
-    sweepIn(job, sweep, runnerOf, options, start),
-  );
+  const job = await Job.open(requestOf(sweep, requested), requested);
+  try {
+    const { runnerOf, options } = await tuneSampling(job, sweep, requested);
+    const services = watchedNames(sweep.candidates);
+    const watched = sweep.candidates.map((candidate) => watchedServices(candidate, services));
+    const { results, choice } =
+      options.select === undefined
+        ? { results: await simulateAll(watched, sweep, runnerOf, options), choice: undefined }
+        : await simulateToSelect(watched, services, sweep, runnerOf, options);
+    const points = results.map(
+      (result, number): SimulatedPoint => ({
+        ...result,
+        number,
+        values: sweep.design.points[number].map((value, i) => value ?? sweep.baselineValues[i]),
+        candidate: sweep.candidates[number],
+      }),
+    );
+    const sensitivities = choice === undefined ? sensitivitiesOf(points, services, sweep, options) : [];
+    const isWritten = isAnySimulated({ points });
+    const folder = job.stage();
+    const tables = isWritten ? await writeTables(sweep, points, sensitivities, { ...options, folder }) : {};
+    const replications = points.reduce((sum, point) => sum + point.replications, 0);
+    const outcome: SweepOutcome = {
+      sweep,
+      options,
+      points,
+      services,
+      sensitivities,
+      choice,
+      interrupted: options.signal?.aborted ?? false,
+      replaced: job.replaces,
+      tables,
+      timing: {
+        workers: options.workers,
+        wall: (performance.now() - start) / 1000,
+        events: points.reduce((sum, { events }) => sum + events, 0),
+        simulatedYears: (replications * sweep.horizon) / YEAR,
+      },
+    };
+    if (!isWritten) return outcome;
+    writeScenario(folder, sweep.scenario);
+    completeFolder(folder, sweepManifest(outcome));
+    job.publish();
+    return outcome;
+  } catch (error) {
+    job.fail(error);
+    throw error;
+  } finally {
+    job.close();
+  }
 }
 
 /**
  * Simulates one shard of a sweep and saves it as checkpoints, skipping replications that are already saved.
  * Returns whether the shard is complete.
  */
-export function sweepShard(
+export async function sweepShard(
   sweep: Sweep,
   requested: RequestedOptions & { readonly part: Shard },
 ): Promise<boolean> {
   const points = sweep.candidates.length;
-  return withSweep(sweep, requested, async (_, runnerOf, options) => {
+  const job = await Job.open(requestOf(sweep, requested), requested);
+  try {
+    const { runnerOf, options } = await tuneSampling(job, sweep, requested);
     const { count } = shardRange(requested.part, points * options.replications);
     await simulateShard(requested.part, points, sweep.modelOf, {
       ...options,
@@ -63,20 +112,17 @@ export function sweepShard(
       onProgress: progressReporter(count, options),
     });
     return !options.signal?.aborted;
-  });
+  } catch (error) {
+    job.fail(error);
+    throw error;
+  } finally {
+    job.close();
+  }
 }
 
-/**
- * Opens the sweep's job in the results folder, determines the sampling plan and the number of replications,
- * and then calls `work`.
- */
-function withSweep<T>(
-  sweep: Sweep,
-  requested: RequestedOptions,
-  work: (job: Job, runnerOf: PointRunner, options: SweepOptions) => Promise<T>,
-): Promise<T> {
+function requestOf(sweep: Sweep, requested: RequestedOptions): Request {
   const { version, seed, method = "forced", confidence, replications, select } = requested;
-  const request: Request = {
+  return {
     ...requestHead(version, "sweep", [sweep.scenario]),
     sweep: { set: sweep.set, plan: sweep.design.plan, select },
     seed,
@@ -85,66 +131,26 @@ function withSweep<T>(
     confidence,
     replications,
   };
-  return Job.do(request, requested, async (job) => {
-    const learned = await learnBranchPlans(sweep.candidates.length, sweep.modelOf, requested);
-    const defaultCount =
-      select !== undefined
-        ? SELECTED_MAX
-        : learned.length > 0
-          ? REPLICATIONS_WITH_BRANCHES
-          : DEFAULT_REPLICATION_COUNT;
-    return work(job, pointRunner(learned, job), { ...requested, replications: replications ?? defaultCount });
-  });
 }
 
-async function sweepIn(
+/** Chooses the sampling method with pilot runs, and then the default number of replications that suits it. */
+async function tuneSampling(
   job: Job,
   sweep: Sweep,
-  runnerOf: PointRunner,
-  options: SweepOptions,
-  start: number,
-): Promise<SweepOutcome> {
-  const services = watchedNames(sweep.candidates);
-  const watched = sweep.candidates.map((candidate) => watchedServices(candidate, services));
-  const { results, choice } =
-    options.select === undefined
-      ? { results: await simulateAll(watched, sweep, runnerOf, options), choice: undefined }
-      : await simulateToSelect(watched, services, sweep, runnerOf, options);
-  const points = results.map(
-    (result, number): SimulatedPoint => ({
-      ...result,
-      number,
-      values: sweep.design.points[number].map((value, i) => value ?? sweep.baselineValues[i]),
-      candidate: sweep.candidates[number],
-    }),
-  );
-  const sensitivities = choice === undefined ? sensitivitiesOf(points, services, sweep, options) : [];
-  const isWritten = isAnySimulated({ points });
-  const folder = job.stage();
-  const tables = isWritten ? await writeTables(sweep, points, sensitivities, { ...options, folder }) : {};
-  const replications = points.reduce((sum, point) => sum + point.replications, 0);
-  const outcome: SweepOutcome = {
-    sweep,
-    options,
-    points,
-    services,
-    sensitivities,
-    choice,
-    interrupted: options.signal?.aborted ?? false,
-    replaced: job.replaces,
-    tables,
-    timing: {
-      workers: options.workers,
-      wall: (performance.now() - start) / 1000,
-      events: points.reduce((sum, { events }) => sum + events, 0),
-      simulatedYears: (replications * sweep.horizon) / YEAR,
-    },
+  requested: RequestedOptions,
+): Promise<{ runnerOf: PointRunner; options: SweepOptions }> {
+  const { select, replications } = requested;
+  const learned = await learnBranchPlans(sweep.candidates.length, sweep.modelOf, requested);
+  const defaultCount =
+    select !== undefined
+      ? SELECTED_MAX
+      : learned.length > 0
+        ? REPLICATIONS_WITH_BRANCHES
+        : DEFAULT_REPLICATION_COUNT;
+  return {
+    runnerOf: pointRunner(learned, job),
+    options: { ...requested, replications: replications ?? defaultCount },
   };
-  if (!isWritten) return outcome;
-  writeScenario(folder, sweep.scenario);
-  completeFolder(folder, sweepManifest(outcome));
-  job.publish();
-  return outcome;
 }
 
 /** Simulates the same number of replications at every design point. */
@@ -185,7 +191,8 @@ async function simulateToSelect(
   const models = watched.map((_, point) => sweep.modelOf(point));
   const records = models.map((model, point) => new PointRecord(watched[point], summarizeModel(model)));
   let done = 0;
-  await withPool({ models, migrations: false }, { workers, signal }, async (pool) => {
+  const pool = new ReplicationPool({ models, migrations: false }, { workers, signal });
+  try {
     for (let wanted = selector.wanted(); wanted.length > 0 && !signal?.aborted; wanted = selector.wanted()) {
       const of = done + wanted.reduce((sum, { count }) => sum + count, 0);
       await forEachConcurrently(wanted, ({ design, count }) =>
@@ -201,7 +208,9 @@ async function simulateToSelect(
         ),
       );
     }
-  });
+  } finally {
+    await pool.close();
+  }
   return { results: records.map((record) => record.result(confidence)), choice: selector.choice() };
 }
 

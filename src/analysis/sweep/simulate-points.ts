@@ -7,8 +7,8 @@ import { summarizeModel } from "../../metrics/accumulators/run-accumulator.ts";
 import type { Model } from "../../model/model.ts";
 import { type Shard, shardRange } from "../../runner/checkpoints/job.ts";
 import { inOrder } from "../../runner/pool/in-order.ts";
-import { withPool } from "../../runner/pool/pool.ts";
 import { type ReplicationRange, replicate } from "../../runner/pool/replicate.ts";
+import { ReplicationPool } from "../../runner/pool/replication-pool.ts";
 import type { PointRunner } from "./branches.ts";
 import type { WatchedService } from "./candidates.ts";
 import { EMPTY_POINT_RESULT, PointRecord, type PointResult } from "./point-record.ts";
@@ -108,11 +108,14 @@ async function withEachPoint(
   for (let first = 0; first < points.length && !options.signal?.aborted; first += POINTS_PER_POOL) {
     const batch = points.slice(first, first + POINTS_PER_POOL);
     const models = batch.map((point) => modelOf(point));
-    await withPool({ models, migrations: false }, options, (pool) =>
-      forEachConcurrently(batch.keys(), (i) =>
+    const pool = new ReplicationPool({ models, migrations: false }, options);
+    try {
+      await forEachConcurrently(batch.keys(), (i) =>
         work(batch[i], models[i], options.runnerOf(pool.runner(i), models[i], batch[i])),
-      ),
-    );
+      );
+    } finally {
+      await pool.close();
+    }
   }
 }
 

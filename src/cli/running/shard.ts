@@ -50,7 +50,7 @@ export async function executeRunShard(
     throw new UsageError(
       "--part requires --replications; specify the total for all shards. To reach a target precision, run quorate resume --precision afterward",
     );
-  const { runShard } = await import("../../runner/run-job.ts");
+  const { runShard } = await import("../../runner/run-shard.ts");
   return executeShard(part, options, (folder, signal, show) =>
     runShard(designs.length === 1 ? "run" : "compare", designs, {
       ...runOptions,

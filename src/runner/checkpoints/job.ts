@@ -5,7 +5,7 @@
 
 import { readdirSync } from "node:fs";
 import type { ReplicationRunner } from "../../../workers/task.ts";
-import { closing } from "../../storage/closing.ts";
+import { closeAndThrow } from "../../storage/closing.ts";
 import { CHECKPOINT_NAME } from "../../storage/folder/checkpoint-file.ts";
 import { Output } from "../../storage/folder/output.ts";
 import { codeOf, onDisk, ResultsError } from "../../storage/results-error.ts";
@@ -45,7 +45,10 @@ export interface JobOptions {
   readonly resumes?: boolean;
 }
 
-/** A command's locked use of a results folder, with the checkpoints in that folder. */
+/**
+ * A command's locked use of a results folder, with the checkpoints in that folder. The caller of `open` must
+ * pass any error to `fail`, and call `close` in a `finally` block.
+ */
 export class Job {
   readonly checkpoints: CheckpointStore;
   /**
@@ -60,6 +63,8 @@ export class Job {
   readonly #output: Output;
   readonly #request: Request;
   readonly #options: JobOptions;
+  /** The error that `close` reports. Undefined while nothing has failed. */
+  #failure: { readonly error: unknown } | undefined;
 
   private constructor(output: Output, request: Request, options: JobOptions) {
     const key = keyOf(request);
@@ -79,27 +84,15 @@ export class Job {
     writeJson(output.unfinished, REQUEST_FILE, withChecksum(request));
   }
 
-  /**
-   * Locks the results folder, calls `work`, and saves pending checkpoints even if it fails. Rejects with a
-   * ResultsError if the folder cannot be used, and with any error of `work`.
-   */
-  static async do<T>(request: Request, options: JobOptions, work: (job: Job) => Promise<T>): Promise<T> {
+  /** Locks the results folder and indexes its checkpoints. Rejects with a ResultsError if it is unusable. */
+  static async open(request: Request, options: JobOptions): Promise<Job> {
     const purpose = { makes: options.part ? "part" : "result", key: keyOf(request) } as const;
     const output = await Output.open(options.folder, purpose, options.variants);
-    return closing(output, async () => {
-      const job = new Job(output, request, options);
-      const done = await closing({ close: () => job.checkpoints.flush() }, () => work(job)).catch((error) => {
-        if (!(error instanceof ResultsError) || codeOf(error.cause) === "" || job.checkpoints.isEmpty)
-          throw error;
-        throw new ResultsError(
-          `${error.message}\nCompleted replications are saved. Fix the problem, then run quorate resume.`,
-          { cause: error },
-        );
-      });
-      // A job that is interrupted before its first checkpoint leaves the folder unchanged.
-      if (job.checkpoints.isEmpty && !options.part && !options.resumes) output.removeUnfinished(() => true);
-      return done;
-    });
+    try {
+      return new Job(output, request, options);
+    } catch (error) {
+      return closeAndThrow(output, error);
+    }
   }
 
   /** Whether the folder already contained a result when the job started. */
@@ -136,6 +129,42 @@ export class Job {
     // The request is removed last, so that checkpoints never exist without it.
     this.#output.removeUnfinished((name) => name !== REQUEST_FILE);
     this.#output.removeUnfinished(() => true);
+  }
+
+  /** Records `error` as the reason why the job failed, so that an error in `close` cannot hide it. */
+  fail(error: unknown): void {
+    this.#failure = { error };
+  }
+
+  /**
+   * Saves the pending checkpoints and unlocks the folder. Throws the error that was passed to `fail`, or else
+   * the first error of closing.
+   */
+  close(): void {
+    const { part, resumes } = this.#options;
+    try {
+      this.checkpoints.flush();
+    } catch (error) {
+      this.#failure ??= { error };
+    }
+    try {
+      if (this.#failure !== undefined) throw this.#withResumeHint(this.#failure.error);
+      // A job that is interrupted before its first checkpoint leaves the folder unchanged.
+      if (this.checkpoints.isEmpty && !part && !resumes) this.#output.removeUnfinished(() => true);
+    } catch (error) {
+      closeAndThrow(this.#output, error);
+    }
+    this.#output.close();
+  }
+
+  /** Adds advice to resume if `error` comes from the file system and there are checkpoints to resume from. */
+  #withResumeHint(error: unknown): unknown {
+    if (!(error instanceof ResultsError) || codeOf(error.cause) === "" || this.checkpoints.isEmpty)
+      return error;
+    return new ResultsError(
+      `${error.message}\nCompleted replications are saved. Fix the problem, then run quorate resume.`,
+      { cause: error },
+    );
   }
 }
 

@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { Simulation } from "../../../src/engine/simulation.ts";
 import type { PlannedRun } from "../../../src/runner/active-run.ts";
 import { precisionReached } from "../../../src/runner/precision.ts";
-import { runPlanned } from "../../../src/runner/run.ts";
+import { runPlanned } from "./run-planned.ts";
 import { runScenario } from "../../../src/runner/scenario.ts";
 import { compile, parseScenario } from "../../../src/scenario/index.ts";
 import { provedTest } from "../../support/cases.ts";

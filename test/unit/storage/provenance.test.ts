@@ -6,7 +6,7 @@ import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { parseHTML } from "linkedom";
 import { expect, test } from "vitest";
 import { executeRun } from "../../../src/runner/run.ts";
-import { runShard } from "../../../src/runner/run-job.ts";
+import { runShard } from "../../../src/runner/run-shard.ts";
 import { runScenario } from "../../../src/runner/scenario.ts";
 import { compile, parseScenario, scenarioHash } from "../../../src/scenario/index.ts";
 import { completeFolder } from "../../../src/storage/folder/checksums.ts";

@@ -1,0 +1,44 @@
+import type { CompiledScenario } from "./active-run.ts";
+import { type Shard, shardRange } from "./checkpoints/job.ts";
+import type { MultiRunOptions } from "./options.ts";
+import { replicate } from "./pool/replicate.ts";
+import { RunSession } from "./session.ts";
+
+/**
+ * Simulates one shard of each design's replications into checkpoints, skipping those that are already saved.
+ * Returns whether the shard is complete.
+ */
+export async function runShard(
+  command: "run" | "compare",
+  designs: readonly CompiledScenario[],
+  options: MultiRunOptions & { readonly part: Shard; readonly replications: number; readonly folder: string },
+): Promise<boolean> {
+  const { seed, part, replications, signal, onProgress } = options;
+  const range = { seed, ...shardRange(part, replications) };
+  const session = await RunSession.open(command, designs, options);
+  try {
+    await session.reuseSavedWork();
+    const pool = session.startWorkers();
+    const samplings = await session.tuneSampling(pool);
+    for (const [i, { runner }] of samplings.entries()) {
+      const began = performance.now();
+      const reportProgress = ({ to }: { to: number }) =>
+        onProgress?.(
+          {
+            phase: "run",
+            done: to - range.first,
+            of: range.count,
+            elapsed: (performance.now() - began) / 1000,
+          },
+          i,
+        );
+      await replicate(runner, range, reportProgress, options);
+    }
+    return !signal?.aborted;
+  } catch (error) {
+    session.fail(error);
+    throw error;
+  } finally {
+    await session.close();
+  }
+}

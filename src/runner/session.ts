@@ -1,0 +1,144 @@
+/** Holds the results folder, worker threads and open tables of a run, or of the runs of a comparison. */
+import { checksumsIn, variantsAmong, verifiedVariantFolder } from "../storage/folder/checksums.ts";
+import { variantFolder } from "../storage/folder/variant-folder.ts";
+import { ActiveRun, type CompiledScenario, type PlannedRun } from "./active-run.ts";
+import { Job, type Shard } from "./checkpoints/job.ts";
+import { type Request, requestHead } from "./checkpoints/request.ts";
+import { chooseSampling, type SamplingSetup } from "./method.ts";
+import type { MultiRunOptions, RunnerOptions } from "./options.ts";
+import { ReplicationPool } from "./pool/replication-pool.ts";
+import { checkpointStoredRun } from "./reuse-result.ts";
+import { designOf } from "./run-tables.ts";
+import { readStoredRun } from "./stored-run.ts";
+
+type SessionOptions = MultiRunOptions & { readonly part?: Shard };
+
+/**
+ * The resources for simulating one or more designs. The caller of `open` must pass any error to `fail`, and
+ * call `close` in a `finally` block.
+ */
+export class RunSession {
+  /** The job that manages the results folder. Undefined if nothing is written. */
+  readonly job: Job | undefined;
+  readonly #designs: readonly CompiledScenario[];
+  /** The names of the variants' subfolders. Empty for a single run. */
+  readonly #variants: readonly string[];
+  readonly #options: SessionOptions;
+  readonly #runs: ActiveRun[] = [];
+  #pool: ReplicationPool | undefined;
+
+  private constructor(
+    job: Job | undefined,
+    designs: readonly CompiledScenario[],
+    variants: readonly string[],
+    options: SessionOptions,
+  ) {
+    this.job = job;
+    this.#designs = designs;
+    this.#variants = variants;
+    this.#options = options;
+  }
+
+  /** Opens and locks `options.folder`, if it is set. Rejects with a ResultsError if it cannot be used. */
+  static async open(
+    command: "run" | "compare",
+    designs: readonly CompiledScenario[],
+    options: SessionOptions,
+  ): Promise<RunSession> {
+    const { folder } = options;
+    if (folder === undefined) return new RunSession(undefined, designs, [], options);
+    const variants = command === "run" ? [] : designs.map(({ model }) => variantFolder(model.name));
+    const job = await Job.open(requestOf(command, designs, options), { ...options, folder, variants });
+    return new RunSession(job, designs, variants, options);
+  }
+
+  /** Converts the result that is being resumed into checkpoints, so that it is not simulated again. */
+  async reuseSavedWork(): Promise<void> {
+    const { folder } = this.#options;
+    if (folder === undefined || !this.job?.reusesResult) return;
+    for (const [designIndex, runFolder] of earlierRuns(folder, this.#variants))
+      await checkpointStoredRun(this.job.checkpoints, readStoredRun(runFolder), designIndex, this.#options);
+  }
+
+  /** Starts the worker threads, which stop when the session is closed or interrupted. */
+  startWorkers(): ReplicationPool {
+    const models = this.#designs.map(({ model }) => model);
+    this.#pool = new ReplicationPool({ models, migrations: this.#options.migrations }, this.#options);
+    return this.#pool;
+  }
+
+  /**
+   * Chooses the sampling method with pilot replications on `pool`. Returns the setup of each design, whose
+   * runner uses the job's checkpoints, or an empty list if the pilot was interrupted.
+   */
+  async tuneSampling(pool: ReplicationPool): Promise<SamplingSetup[]> {
+    const { migrations } = this.#options;
+    const models = this.#designs.map(({ model }) => model);
+    const runners = models.map((_, i) => pool.runner(i));
+    const samplings = (await chooseSampling(runners, models, this.#options)) ?? [];
+    return samplings.map((sampling, i) => ({
+      ...sampling,
+      runner:
+        this.job?.withCheckpoints(sampling.runner, designOf(models[i], i, migrations)) ?? sampling.runner,
+    }));
+  }
+
+  /** Returns a run for `planned`. Its tables are discarded if the session closes before they are written. */
+  addRun(planned: PlannedRun): ActiveRun {
+    const run = new ActiveRun(planned);
+    this.#runs.push(run);
+    return run;
+  }
+
+  /** Records `error` as the reason why the session failed. See `Job.fail`. */
+  fail(error: unknown): void {
+    this.job?.fail(error);
+  }
+
+  /**
+   * Discards unfinished tables, stops the workers, saves the pending checkpoints and unlocks the folder, in
+   * that order. An error in the first two steps replaces the one passed to `fail`, and a later error does not.
+   */
+  async close(): Promise<void> {
+    try {
+      try {
+        for (const run of this.#runs) run.abort();
+      } finally {
+        await this.#pool?.close();
+      }
+    } catch (error) {
+      this.fail(error);
+      throw error;
+    } finally {
+      this.job?.close();
+    }
+  }
+}
+
+/**
+ * Returns the design index and folder of each stored run in `folder`. An interrupted comparison lacks some
+ * runs.
+ */
+function earlierRuns(folder: string, variants: readonly string[]): [number, string][] {
+  if (variants.length === 0) return [[0, folder]];
+  const stored = variantsAmong(checksumsIn(folder).keys());
+  return variants.flatMap((name, i) =>
+    stored.includes(name) ? [[i, verifiedVariantFolder(folder, name)]] : [],
+  );
+}
+
+function requestOf(
+  command: Request["command"],
+  designs: readonly CompiledScenario[],
+  {
+    version,
+    seed,
+    method = "forced",
+    migrations,
+    confidence,
+    replications,
+  }: Omit<RunnerOptions, "onProgress">,
+): Request {
+  const scenarios = designs.map(({ scenario }) => scenario);
+  return { ...requestHead(version, command, scenarios), seed, method, migrations, confidence, replications };
+}
