@@ -1,7 +1,7 @@
 /** The functions of the public API that load and modify scenarios. */
 import { DEFAULT_REPLICATIONS } from "../compat/api/index.ts";
 import type { Model } from "../model/model.ts";
-import { type RunScenario, runScenario } from "../runner/scenario.ts";
+import { type RunScenario, runScenario } from "../runner/stored/scenario.ts";
 import { compile, parseScenario as parse, type Resolved } from "../scenario/index.ts";
 import { scenarioText } from "../scenario/input-files.ts";
 

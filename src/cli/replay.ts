@@ -1,12 +1,12 @@
 /** `quorate replay`: simulates one replication again and prints its timeline. */
 import { availableParallelism } from "node:os";
 import type { Command } from "commander";
-import type { ReplayOverview } from "../analysis/replay/replay.ts";
-import type { SamplePath } from "../analysis/replay/sample-path.ts";
+import type { ReplayOverview } from "../runner/replay/replay.ts";
+import type { SamplePath } from "../runner/replay/sample-path.ts";
 import type { ReplaySource } from "../analysis/replay/source.ts";
 import { jsonText } from "../report/json/text.ts";
 import { appearanceOf } from "../report/terminal/appearance.ts";
-import type { StoredRun } from "../runner/stored-run.ts";
+import type { StoredRun } from "../runner/stored/stored-run.ts";
 import { formatCount, formatDuration } from "../text/format/format.ts";
 import { returnPeriodText } from "../text/format/return-period.ts";
 import { UsageError } from "../usage-error.ts";
@@ -155,7 +155,7 @@ async function requestedReplication(
       "--branch requires a run that used importance sampling; specify the results folder of such a run, or omit --branch",
     );
   }
-  const { samplePathOf } = await import("../analysis/replay/sample-path.ts");
+  const { samplePathOf } = await import("../runner/replay/sample-path.ts");
   const history = samplePathOf(run, replication, branch);
   if (history !== undefined) return history;
   const { engineNotice } = await import("../storage/provenance.ts");
@@ -176,7 +176,7 @@ async function worstReplication(
   service: string,
   { quiet }: ReplayArguments,
 ): Promise<ReplayTarget> {
-  const { worstOfModel, worstOfTable } = await import("../analysis/replay/worst-replication.ts");
+  const { worstOfModel, worstOfTable } = await import("../runner/replay/worst-replication.ts");
   const { replication, downtime, of } =
     run === undefined
       ? await withProgress(quiet, (show) =>
@@ -193,11 +193,11 @@ async function worstReplication(
  * expected about once in 1,000 years.
  */
 async function worstBranch(run: StoredRun, service: string): Promise<ReplayTarget> {
-  const { worstOutage } = await import("../analysis/replay/worst-outage.ts");
+  const { worstOutage } = await import("../runner/replay/worst-outage.ts");
   const worst = await worstOutage(run, service);
   if (worst === undefined) throw neverDown(service, run.finished);
   const { replication, branch, start, duration, apart } = worst;
-  const { samplePathOf } = await import("../analysis/replay/sample-path.ts");
+  const { samplePathOf } = await import("../runner/replay/sample-path.ts");
   const history = samplePathOf(run, replication, branch);
   if (history === undefined) return { history: { seed: run.seed, replication }, why: [], isSubstitute: true };
   const why = [returnPeriodText(service, duration, apart)];
@@ -221,7 +221,7 @@ async function simulate(
   history: SamplePath,
   arrow: string | undefined,
 ): Promise<ReplayOverview> {
-  const { overviewOf } = await import("../analysis/replay/replay.ts");
+  const { overviewOf } = await import("../runner/replay/replay.ts");
   if (arrow === undefined) return overviewOf(model, history);
   const { writeTimeline } = await import("../analysis/replay/timeline-file.ts");
   const metadata = { scenario: scenario.name, scenario_hash: scenario.sha256, version: version() };

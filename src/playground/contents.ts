@@ -1,5 +1,5 @@
 /** Defines the data that `quorate play` embeds in the playground page as JSON. */
-import type { SamplePath } from "../analysis/replay/sample-path.ts";
+import type { SamplePath } from "../runner/replay/sample-path.ts";
 import type { WrittenScenario } from "../model/uncertain-parameters.ts";
 
 /** A scenario that the page can open, with the sample path and time at which playback starts. */

@@ -24,7 +24,7 @@ import { replan } from "./pilot.ts";
 import { replicate } from "./pool/replicate.ts";
 import { type Plan, precisionWarnings } from "./precision.ts";
 import { RunTables, type TableLayout } from "./run-tables.ts";
-import type { RunScenario } from "./scenario.ts";
+import type { RunScenario } from "./stored/scenario.ts";
 
 /** A scenario that is ready to run. */
 export interface CompiledScenario {

@@ -13,7 +13,7 @@ import { singlePointWarnings } from "../warnings/single-point-warnings.ts";
 import { toWarning, type Warning } from "../warnings/warning.ts";
 import type { RunnerOptions } from "./options.ts";
 import { decidingService, type Plan, type PrecisionGoal, precisionReached } from "./precision.ts";
-import { type RunScenario, scenarioOf } from "./scenario.ts";
+import { type RunScenario, scenarioOf } from "./stored/scenario.ts";
 
 /** The outcome of a run apart from its estimates. */
 interface RunDetails extends Pick<RunManifest, "replications" | "tables" | "timing"> {

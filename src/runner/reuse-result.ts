@@ -10,7 +10,7 @@ import type { ColumnBatch } from "../tables/table.ts";
 import { ACTIVITY, CHAINS, OUTAGES, PARTS } from "../tables/tables.ts";
 import type { CheckpointStore } from "./checkpoints/checkpoint-store.ts";
 import { designOf } from "./run-tables.ts";
-import type { StoredRun } from "./stored-run.ts";
+import type { StoredRun } from "./stored/stored-run.ts";
 
 /**
  * Copies the replications of a stored run into `checkpoints`. `designIndex` is the run's position among the

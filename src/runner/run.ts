@@ -4,7 +4,7 @@ import type { Model } from "../model/model.ts";
 import { simulateInStages } from "./active-run.ts";
 import type { RunnerOptions } from "./options.ts";
 import { initialPlan } from "./plan.ts";
-import type { RunScenario } from "./scenario.ts";
+import type { RunScenario } from "./stored/scenario.ts";
 import { RunSession } from "./session.ts";
 
 /** The result of a run, and whether it replaced an earlier one. */

@@ -9,7 +9,7 @@ import type { MultiRunOptions, RunnerOptions } from "./options.ts";
 import { ReplicationPool } from "./pool/replication-pool.ts";
 import { checkpointStoredRun } from "./reuse-result.ts";
 import { designOf } from "./run-tables.ts";
-import { readStoredRun } from "./stored-run.ts";
+import { readStoredRun } from "./stored/stored-run.ts";
 
 type SessionOptions = MultiRunOptions & { readonly part?: Shard };
 

@@ -9,7 +9,7 @@ import type { Model } from "../../model/model.ts";
 import { BatchSize } from "../../runner/pool/batch-size.ts";
 import { inOrder } from "../../runner/pool/in-order.ts";
 import type { Progress } from "../../runner/pool/progress.ts";
-import type { RunScenario } from "../../runner/scenario.ts";
+import type { RunScenario } from "../../runner/stored/scenario.ts";
 import { closing } from "../../storage/closing.ts";
 import { completeFolder } from "../../storage/folder/checksums.ts";
 import { Output } from "../../storage/folder/output.ts";

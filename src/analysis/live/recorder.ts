@@ -11,8 +11,8 @@ import type { Model } from "../../model/model.ts";
 import type { Moment, MomentChanges } from "../../model/moment.ts";
 import { sampledModel } from "../../scenario/uncertainty/sampled-model.ts";
 import { TIMELINE } from "../../tables/tables.ts";
-import { eventOf, type ReplayedEvent } from "../replay/replay.ts";
-import { begin, type SamplePath } from "../replay/sample-path.ts";
+import { eventOf, type ReplayedEvent } from "../../runner/replay/replay.ts";
+import { begin, type SamplePath } from "../../runner/replay/sample-path.ts";
 import {
   type InjectedFault,
   type Intervention,

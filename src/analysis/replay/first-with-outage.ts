@@ -1,6 +1,6 @@
 /** Finds a replication with an outage to display, since most simulated years of a reliable site have none. */
 import type { Model } from "../../model/model.ts";
-import { begin } from "./sample-path.ts";
+import { begin } from "../../runner/replay/sample-path.ts";
 
 /**
  * The limits of the search, which keep it to a second or two. Sites with more hosts are not searched, because

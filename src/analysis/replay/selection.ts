@@ -6,15 +6,15 @@ import { formatDayTime } from "../../text/format/day-time.ts";
 import { grouped } from "../../text/format/grouped.ts";
 import { nearest, suggestion } from "../../text/nearest.ts";
 import { UsageError } from "../../usage-error.ts";
-import { eventFilter, partsNamed, withoutCluster } from "./filter.ts";
+import { eventFilter, partsNamed, withoutCluster } from "../../runner/replay/filter.ts";
 import {
   eventsOf,
   type ReplayedEvent,
   type ReplayedIncident,
   type ReplayedOutage,
   type ReplayOverview,
-} from "./replay.ts";
-import { endOf, type SamplePath } from "./sample-path.ts";
+} from "../../runner/replay/replay.ts";
+import { endOf, type SamplePath } from "../../runner/replay/sample-path.ts";
 
 /** The filters specified on the command line of `quorate replay`. Times are in seconds. */
 export interface Query {

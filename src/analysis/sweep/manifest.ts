@@ -4,7 +4,7 @@
  */
 import { z } from "zod";
 import { manifestHead, RUN, SCENARIO } from "../../metrics/estimates/manifest.ts";
-import { scenarioOf } from "../../runner/scenario.ts";
+import { scenarioOf } from "../../runner/stored/scenario.ts";
 import { parsePath } from "../../scenario/paths.ts";
 import { PROVENANCE } from "../../storage/provenance.ts";
 import type { SweepOutcome } from "./outcome.ts";

@@ -2,7 +2,7 @@
 import type { Model } from "../../model/model.ts";
 import type { Method } from "../../runner/method.ts";
 import type { Progress } from "../../runner/pool/progress.ts";
-import type { RunScenario } from "../../runner/scenario.ts";
+import type { RunScenario } from "../../runner/stored/scenario.ts";
 import type { Warning } from "../../warnings/warning.ts";
 import type { SweepCandidate } from "./candidates.ts";
 import type { DesignMatrix } from "./design.ts";
@@ -10,9 +10,6 @@ import type { Parameter, Value } from "./parameter.ts";
 import type { SweepChoice } from "./selector.ts";
 import type { Sensitivity } from "./sensitivity.ts";
 import type { SimulatedPoint } from "./tables.ts";
-
-/** The maximum number of design points in a sweep. */
-export const POINTS_MAX = 10_000;
 
 /** A planned sweep in which the scenario of every design point has been validated. */
 export interface Sweep {

@@ -1,12 +1,13 @@
 /** Plans a sweep, building and validating every design point before the first replication runs. */
 
-import { runScenario } from "../../runner/scenario.ts";
+import { POINTS_MAX } from "../../runner/checkpoints/limits.ts";
+import { runScenario } from "../../runner/stored/scenario.ts";
 import { compile, type Resolved } from "../../scenario/index.ts";
 import { formatCount } from "../../text/format/format.ts";
 import { UsageError } from "../../usage-error.ts";
 import { watchedNames } from "./candidates.ts";
 import { createDesign, rowsOfPlan, type SweepPlan } from "./design.ts";
-import { POINTS_MAX, type Sweep } from "./outcome.ts";
+import type { Sweep } from "./outcome.ts";
 import { isRange, type Parameter } from "./parameter.ts";
 import {
   baselineValuesOf,

@@ -2,7 +2,7 @@
 import type { Model } from "../../model/model.ts";
 import type { Resolved } from "../../scenario/index.ts";
 import { toWarning, type Warning } from "../../warnings/warning.ts";
-import type { SweepManifest } from "./manifest.ts";
+import type { DesignMatrix } from "./design.ts";
 import { SENSITIVITY_REPLICATIONS_MIN } from "./sensitivity.ts";
 
 /** Returns warnings for the features of a scenario that a sweep does not evaluate. */
@@ -18,12 +18,20 @@ export function scenarioWarnings({ ranges }: Resolved, { services }: Model): War
   return warnings;
 }
 
+/** The fields of a sweep's run.json from which its warnings are derived. */
+interface SweepSummary {
+  readonly design: { readonly kind: DesignMatrix["plan"]["kind"]; readonly points: number };
+  readonly replications: { readonly per_point: number };
+  readonly selection?: object;
+  readonly interrupted: boolean;
+}
+
 /**
  * Combines the scenario's warnings with those about an interrupted or undersized sweep. The latter are
  * derived from fields that every release stored, so older results folders get them too.
  */
 export function sweepWarnings(
-  { design, replications, selection, interrupted }: SweepManifest,
+  { design, replications, selection, interrupted }: SweepSummary,
   designs: readonly { readonly replications: number }[],
   ofScenario: readonly Warning[],
 ): Warning[] {

@@ -7,7 +7,7 @@ import { compareExperiment } from "../../analysis/compare/compare.ts";
 import { changesBetween, type ImportSnapshot, newSinglePoints } from "../../import/changes.ts";
 import type { ImportComparison } from "../../report/views/import.ts";
 import type { Method } from "../../runner/method.ts";
-import { runScenario } from "../../runner/scenario.ts";
+import { runScenario } from "../../runner/stored/scenario.ts";
 import { rough, TIME } from "../../text/format/rough.ts";
 import { version } from "../../version.ts";
 import { onInterrupt } from "../running/interrupt.ts";

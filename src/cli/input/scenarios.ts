@@ -4,7 +4,7 @@
  */
 
 import type { Model } from "../../model/model.ts";
-import type { RunScenario } from "../../runner/scenario.ts";
+import type { RunScenario } from "../../runner/stored/scenario.ts";
 import type { Resolved } from "../../scenario/index.ts";
 import { fileName } from "../../storage/file-name.ts";
 import { UsageError } from "../../usage-error.ts";
@@ -67,7 +67,7 @@ export async function compileForRun(
   originalFile?: string,
 ): Promise<ReadScenario> {
   const { compile } = await import("../../scenario/index.ts");
-  const { runScenario } = await import("../../runner/scenario.ts");
+  const { runScenario } = await import("../../runner/stored/scenario.ts");
   const model = compile(resolved);
   const label = resolved.variant === undefined ? file : `${file} (${resolved.variant})`;
   const scenario = runScenario(resolved, model, originalFile);

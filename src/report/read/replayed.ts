@@ -1,7 +1,7 @@
 /** Builds the parts of a run's report that need a simulation: the site picture and the worst timeline. */
-import { featuredService, worstSamplePath } from "../../analysis/replay/worst-case.ts";
-import { readWorstTimeline, timelineOf, type WorstTimeline } from "../../analysis/replay/worst-timeline.ts";
-import { readStoredRun, type StoredRun } from "../../runner/stored-run.ts";
+import { featuredService, worstSamplePath } from "../../runner/replay/worst-case.ts";
+import { readWorstTimeline, timelineOf, type WorstTimeline } from "../../runner/replay/worst-timeline.ts";
+import { readStoredRun, type StoredRun } from "../../runner/stored/stored-run.ts";
 import { ScenarioError } from "../../scenario/index.ts";
 import { engineNotice } from "../../storage/provenance.ts";
 import { foldedLines } from "../narrative/event-text.ts";

@@ -7,7 +7,7 @@ import { sweepRows, writtenName } from "../../analysis/sweep/tables.ts";
 import { sweepWarnings } from "../../analysis/sweep/warnings.ts";
 import type { SloVerdict } from "../../metrics/definitions/service/objective.ts";
 import { earlierResultIn, type Request } from "../../runner/checkpoints/request.ts";
-import { readStoredScenario, type StoredScenario } from "../../runner/stored-run.ts";
+import { readStoredScenario, type StoredScenario } from "../../runner/stored/stored-run.ts";
 import { readJson, verifiedPath } from "../../storage/folder/checksums.ts";
 import { PROVENANCE, readableProvenance } from "../../storage/provenance.ts";
 import { readRows } from "../../storage/read-rows.ts";

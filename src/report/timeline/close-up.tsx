@@ -1,5 +1,5 @@
 /** Draws one incident on a nonlinear time axis, so that both a 35 s and a 3 h period are visible. */
-import type { ReplayedEvent } from "../../analysis/replay/replay.ts";
+import type { ReplayedEvent } from "../../runner/replay/replay.ts";
 import { formatDuration } from "../../text/format/format.ts";
 import { grouped } from "../../text/format/grouped.ts";
 import { nameList } from "../../text/format/name-list.ts";

@@ -1,5 +1,5 @@
 /** The output of `quorate replay`: a table of outages, then the timeline of each selected incident. */
-import type { ReplayedIncident, ReplayedOutage, ReplayOverview } from "../../analysis/replay/replay.ts";
+import type { ReplayedIncident, ReplayedOutage, ReplayOverview } from "../../runner/replay/replay.ts";
 import { EVENTS_MAX, type IncidentEvents, type ReplaySelection } from "../../analysis/replay/selection.ts";
 import type { Model } from "../../model/model.ts";
 import { formatDayMinute, formatDayTime } from "../../text/format/day-time.ts";

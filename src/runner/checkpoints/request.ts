@@ -1,7 +1,7 @@
 /** Defines request.json, which stores everything needed to repeat or resume a command. */
 import { join } from "node:path";
 import { z } from "zod";
-import { POINTS_MAX } from "../../analysis/sweep/outcome.ts";
+import { POINTS_MAX } from "./limits.ts";
 import { SCENARIO } from "../../metrics/estimates/manifest.ts";
 import { readJson, sha256, verifiedPath } from "../../storage/folder/checksums.ts";
 import { entryExists, isFolder } from "../../storage/folder/entries.ts";
@@ -15,7 +15,7 @@ import {
 } from "../../storage/provenance.ts";
 import { ResultsError } from "../../storage/results-error.ts";
 import { REQUEST_FILE, RUN_FILE, UNFINISHED } from "../../storage/run-folder.ts";
-import type { RunScenario } from "../scenario.ts";
+import type { RunScenario } from "../stored/scenario.ts";
 
 /** A valid number of replications. Replication numbers from 1,000,000,000 on are reserved for pilots. */
 const COUNT = z.int().min(1).max(999_999_999);

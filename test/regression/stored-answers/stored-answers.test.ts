@@ -7,7 +7,7 @@ import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname } from "node:path";
 import { describe, expect, it } from "vitest";
 import { executeRun } from "../../../src/runner/run.ts";
-import { runScenario } from "../../../src/runner/scenario.ts";
+import { runScenario } from "../../../src/runner/stored/scenario.ts";
 import { compile, parseScenario, parseVariants, type Resolved } from "../../../src/scenario/index.ts";
 import { ENGINE_VERSION } from "../../../src/storage/provenance.ts";
 import { useTemporaryFolder } from "../../support/temporary-folder.ts";

@@ -2,7 +2,7 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import type { Browser } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import type { ReplayedEvent } from "../../../src/analysis/replay/replay.ts";
+import type { ReplayedEvent } from "../../../src/runner/replay/replay.ts";
 import { loadScenario, run } from "../../../src/index.ts";
 import { IncidentNarrative } from "../../../src/report/narrative/incident-narrative.ts";
 import { formatAvailability, formatDuration } from "../../../src/text/format/format.ts";

@@ -4,7 +4,7 @@ import { Simulation } from "../../../src/engine/simulation.ts";
 import type { FinishedRun } from "../../../src/runner/active-run.ts";
 import { tuneBranches, withBranches } from "../../../src/runner/pool/branches.ts";
 import { runPlanned } from "../runner/run-planned.ts";
-import { runScenario } from "../../../src/runner/scenario.ts";
+import { runScenario } from "../../../src/runner/stored/scenario.ts";
 import { compile, parseScenario } from "../../../src/scenario/index.ts";
 import { LocalRunner } from "../../support/simulator.ts";
 

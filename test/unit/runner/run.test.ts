@@ -4,7 +4,7 @@ import { Simulation } from "../../../src/engine/simulation.ts";
 import type { PlannedRun } from "../../../src/runner/active-run.ts";
 import { precisionReached } from "../../../src/runner/precision.ts";
 import { runPlanned } from "./run-planned.ts";
-import { runScenario } from "../../../src/runner/scenario.ts";
+import { runScenario } from "../../../src/runner/stored/scenario.ts";
 import { compile, parseScenario } from "../../../src/scenario/index.ts";
 import { provedTest } from "../../support/cases.ts";
 import { LocalRunner } from "../../support/simulator.ts";

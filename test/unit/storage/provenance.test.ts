@@ -7,7 +7,7 @@ import { parseHTML } from "linkedom";
 import { expect, test } from "vitest";
 import { executeRun } from "../../../src/runner/run.ts";
 import { runShard } from "../../../src/runner/run-shard.ts";
-import { runScenario } from "../../../src/runner/scenario.ts";
+import { runScenario } from "../../../src/runner/stored/scenario.ts";
 import { compile, parseScenario, scenarioHash } from "../../../src/scenario/index.ts";
 import { completeFolder } from "../../../src/storage/folder/checksums.ts";
 import { ENGINE_VERSION, STORED_FORMAT } from "../../../src/storage/provenance.ts";

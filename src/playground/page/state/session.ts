@@ -11,7 +11,7 @@ import {
   type UserAction,
   withFault,
 } from "../../../analysis/live/injected-faults.ts";
-import type { SamplePath } from "../../../analysis/replay/sample-path.ts";
+import type { SamplePath } from "../../../runner/replay/sample-path.ts";
 import type { InitialView } from "../../contents.ts";
 import type { PlaygroundDesign } from "../../simulator.ts";
 import { Clock } from "./clock.ts";

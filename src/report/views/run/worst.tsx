@@ -1,9 +1,9 @@
 /** The worst timeline of a run: when services were down, and the events of the longest outage. */
 import type { VNode } from "preact";
 import { renderToString } from "preact-render-to-string";
-import type { ReplayedOutage } from "../../../analysis/replay/replay.ts";
-import { featuredService } from "../../../analysis/replay/worst-case.ts";
-import type { WorstTimeline } from "../../../analysis/replay/worst-timeline.ts";
+import type { ReplayedOutage } from "../../../runner/replay/replay.ts";
+import { featuredService } from "../../../runner/replay/worst-case.ts";
+import type { WorstTimeline } from "../../../runner/replay/worst-timeline.ts";
 import { engineNotice } from "../../../storage/provenance.ts";
 import { formatDayMinute } from "../../../text/format/day-time.ts";
 import { formatCount, formatDuration } from "../../../text/format/format.ts";

@@ -1,7 +1,7 @@
 /** The result folders that earlier releases wrote open in this build without losing any data. */
 import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { beforeEach, describe, expect, test } from "vitest";
-import { readResult } from "../../../../src/metrics/estimates/read.ts";
+import { readResult } from "../../../../src/runner/stored/read-result.ts";
 import { readManifest } from "../../../../src/metrics/estimates/read-manifest.ts";
 import { readRows } from "../../../../src/storage/read-rows.ts";
 import { OUTAGES, TABLES } from "../../../../src/tables/tables.ts";

@@ -14,7 +14,7 @@ import {
 } from "../../../../src/analysis/live/injected-faults.ts";
 import { Recorder } from "../../../../src/analysis/live/recorder.ts";
 import { StateLog } from "../../../../src/analysis/live/state-log.ts";
-import { overviewOf } from "../../../../src/analysis/replay/replay.ts";
+import { overviewOf } from "../../../../src/runner/replay/replay.ts";
 import { Simulation } from "../../../../src/engine/simulation.ts";
 import type { Model } from "../../../../src/model/model.ts";
 import { IncidentNarrative } from "../../../../src/report/narrative/incident-narrative.ts";

@@ -4,8 +4,8 @@
  */
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
-import { eventFilter, partsNamed } from "../../../../src/analysis/replay/filter.ts";
-import { eventsOf, overviewOf, type ReplayedEvent } from "../../../../src/analysis/replay/replay.ts";
+import { eventFilter, partsNamed } from "../../../../src/runner/replay/filter.ts";
+import { eventsOf, overviewOf, type ReplayedEvent } from "../../../../src/runner/replay/replay.ts";
 import { Simulation } from "../../../../src/engine/simulation.ts";
 import type { Model } from "../../../../src/model/model.ts";
 import { compile, parseScenario } from "../../../../src/scenario/index.ts";

@@ -1,6 +1,6 @@
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { worstOutage } from "../../../../src/analysis/replay/worst-outage.ts";
+import { worstOutage } from "../../../../src/runner/replay/worst-outage.ts";
 import { dictionaries } from "../../../../src/metrics/accumulators/row-validation.ts";
 import { compile, parseScenario } from "../../../../src/scenario/index.ts";
 import { completeFolder } from "../../../../src/storage/folder/checksums.ts";

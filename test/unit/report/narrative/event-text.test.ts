@@ -3,7 +3,7 @@
  * is reported twice.
  */
 import { describe, expect, it } from "vitest";
-import type { ReplayedEvent } from "../../../../src/analysis/replay/replay.ts";
+import type { ReplayedEvent } from "../../../../src/runner/replay/replay.ts";
 import { INJECTED_CAUSE } from "../../../../src/model/injection-points.ts";
 import { everyLine, foldedLines } from "../../../../src/report/narrative/event-text.ts";
 

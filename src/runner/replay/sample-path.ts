@@ -10,7 +10,7 @@ import { stratumCount } from "../../engine/rare-events/strata.ts";
 import { Simulation, type SimulationOptions } from "../../engine/simulation.ts";
 import type { Model } from "../../model/model.ts";
 import { sourceNames } from "../../model/source-numbers.ts";
-import type { StoredRun } from "../../runner/stored-run.ts";
+import type { StoredRun } from "../stored/stored-run.ts";
 import { sampledModel } from "../../scenario/uncertainty/sampled-model.ts";
 
 export interface SamplePath {

@@ -4,15 +4,15 @@
  */
 import { join } from "node:path";
 import { z } from "zod";
-import type { BranchPlan } from "../engine/rare-events/branch-plan.ts";
-import type { Model } from "../model/model.ts";
-import { compile, type FileTexts, parseScenario, type Resolved, scenarioHash } from "../scenario/index.ts";
-import { checksumsIn, readJson, verifiedPath } from "../storage/folder/checksums.ts";
-import { textOfFile } from "../storage/folder/entries.ts";
-import { runSubfolders } from "../storage/folder/runs.ts";
-import { PROVENANCE, type Provenance, readableProvenance } from "../storage/provenance.ts";
-import { ResultsError } from "../storage/results-error.ts";
-import { BRANCHES_FILE, FILES_FILE, RUN_FILE, SCENARIO_FILE } from "../storage/run-folder.ts";
+import type { BranchPlan } from "../../engine/rare-events/branch-plan.ts";
+import type { Model } from "../../model/model.ts";
+import { compile, type FileTexts, parseScenario, type Resolved, scenarioHash } from "../../scenario/index.ts";
+import { checksumsIn, readJson, verifiedPath } from "../../storage/folder/checksums.ts";
+import { textOfFile } from "../../storage/folder/entries.ts";
+import { runSubfolders } from "../../storage/folder/runs.ts";
+import { PROVENANCE, type Provenance, readableProvenance } from "../../storage/provenance.ts";
+import { ResultsError } from "../../storage/results-error.ts";
+import { BRANCHES_FILE, FILES_FILE, RUN_FILE, SCENARIO_FILE } from "../../storage/run-folder.ts";
 
 /** The fields of run.json that are needed to reproduce a run. */
 const RUN = PROVENANCE.extend({

@@ -5,7 +5,7 @@
 import type { RowsOfRun } from "../../metrics/accumulators/stored-rows.ts";
 import type { Estimates } from "../../metrics/estimates/result.ts";
 import type { Model } from "../../model/model.ts";
-import type { StoredRun } from "../../runner/stored-run.ts";
+import type { StoredRun } from "../stored/stored-run.ts";
 import { eventFilter } from "./filter.ts";
 import {
   eventsOf,

@@ -1,6 +1,6 @@
 /** Describes the scenario of a run as it is stored with the results. */
 import { basename } from "node:path";
-import type { Model } from "../model/model.ts";
+import type { Model } from "../../model/model.ts";
 import {
   type DefaultRate,
   defaultRates,
@@ -8,9 +8,9 @@ import {
   type FileTexts,
   type Resolved,
   scenarioHash,
-} from "../scenario/index.ts";
-import type { Warning } from "../warnings/warning.ts";
-import { plainWarning, warningsOn } from "../warnings/warnings.ts";
+} from "../../scenario/index.ts";
+import type { Warning } from "../../warnings/warning.ts";
+import { plainWarning, warningsOn } from "../../warnings/warnings.ts";
 
 /** The source text, overrides and resolved values of the scenario that a run simulates. */
 export interface RunScenario {

@@ -1,26 +1,26 @@
 /** Reads the result of a run from its results folder. */
 import { join } from "node:path";
-import { readStoredScenario, type StoredScenario } from "../../runner/stored-run.ts";
+import { readStoredScenario, type StoredScenario } from "./stored-run.ts";
 import { verifiedPath } from "../../storage/folder/checksums.ts";
 import { readRows } from "../../storage/read-rows.ts";
 import { damaged } from "../../storage/results-error.ts";
 import type { Table } from "../../tables/table.ts";
 import { CUT_SETS, IMPORTANCE, METRICS, RISKS } from "../../tables/tables.ts";
-import { DOWNTIME_COST, ITEM_TOTALS } from "../definitions/cost.ts";
-import { familiesBy, valuesBy } from "../definitions/metric.ts";
-import { PLATFORM_METRICS } from "../definitions/platform.ts";
-import { RULE_METRICS } from "../definitions/rule.ts";
-import { SERVICE_FAMILIES, SERVICE_METRICS } from "../definitions/service/index.ts";
-import { objectiveOf } from "../definitions/service/objective.ts";
-import { DOWNTIME_SHARES } from "../definitions/service/shares.ts";
-import { thresholdsOf } from "../definitions/service/thresholds.ts";
-import { SET_METRICS } from "../definitions/service-set.ts";
-import { inferredInputs } from "./inferred-inputs.ts";
-import type { RunManifest } from "./manifest.ts";
-import { MetricLookup } from "./metric-rows.ts";
-import { type ResolvedInputs, readResolvedInputs } from "./resolved-inputs.ts";
-import type { Result, ServiceResult } from "./result.ts";
-import { setsOf } from "./sets.ts";
+import { DOWNTIME_COST, ITEM_TOTALS } from "../../metrics/definitions/cost.ts";
+import { familiesBy, valuesBy } from "../../metrics/definitions/metric.ts";
+import { PLATFORM_METRICS } from "../../metrics/definitions/platform.ts";
+import { RULE_METRICS } from "../../metrics/definitions/rule.ts";
+import { SERVICE_FAMILIES, SERVICE_METRICS } from "../../metrics/definitions/service/index.ts";
+import { objectiveOf } from "../../metrics/definitions/service/objective.ts";
+import { DOWNTIME_SHARES } from "../../metrics/definitions/service/shares.ts";
+import { thresholdsOf } from "../../metrics/definitions/service/thresholds.ts";
+import { SET_METRICS } from "../../metrics/definitions/service-set.ts";
+import { inferredInputs } from "../../metrics/estimates/inferred-inputs.ts";
+import type { RunManifest } from "../../metrics/estimates/manifest.ts";
+import { MetricLookup } from "../../metrics/estimates/metric-rows.ts";
+import { type ResolvedInputs, readResolvedInputs } from "../../metrics/estimates/resolved-inputs.ts";
+import type { Result, ServiceResult } from "../../metrics/estimates/result.ts";
+import { setsOf } from "../../metrics/estimates/sets.ts";
 
 /** A stored result, with the inputs from which it was computed. */
 export interface StoredResult {

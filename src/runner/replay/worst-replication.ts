@@ -3,9 +3,9 @@
 import { rowsOf } from "../../metrics/accumulators/columns.ts";
 import { type RowsOfRun, storedRows } from "../../metrics/accumulators/stored-rows.ts";
 import type { Model } from "../../model/model.ts";
-import type { Progress } from "../../runner/pool/progress.ts";
-import { replicate } from "../../runner/pool/replicate.ts";
-import { ReplicationPool } from "../../runner/pool/replication-pool.ts";
+import type { Progress } from "../pool/progress.ts";
+import { replicate } from "../pool/replicate.ts";
+import { ReplicationPool } from "../pool/replication-pool.ts";
 import type { ColumnsOf } from "../../tables/table.ts";
 import { REPLICATIONS } from "../../tables/tables.ts";
 
