@@ -1,4 +1,5 @@
 /** Assembles the command-line program from its commands, and maps their errors to messages and exit codes. */
+import { InputError } from "../input-error.ts";
 import { Command, CommanderError } from "commander";
 import { withLegacyCommands } from "../compat/cli/index.ts";
 import { version } from "../version.ts";
@@ -33,9 +34,6 @@ const COMMANDS = [
 const INTERNAL_ERROR = 1;
 export const INVALID_INPUT = 2;
 
-/** The names of the error classes that indicate invalid input. Only their message is printed. */
-const INPUT_ERRORS = ["UsageError", "ScenarioError", "ResultsError", "Runaway"];
-
 const HELP = `
 Exit codes: 0 success, 1 internal error, 2 invalid input or unwritable output,
 99 SLO not met or check failed, 130 interrupted. See docs/reference/cli.md.
@@ -61,7 +59,7 @@ async function createProgram(): Promise<Command> {
 /** Prints `error` and returns the exit code for it. */
 function reportError(error: unknown): number {
   if (error instanceof CommanderError) return error.exitCode === 0 ? 0 : INVALID_INPUT;
-  if (error instanceof Error && INPUT_ERRORS.includes(error.name)) {
+  if (error instanceof InputError) {
     printError(error);
     return INVALID_INPUT;
   }

@@ -2,6 +2,7 @@
  * Detects runaway replications, in which simulated time stops advancing or there are too many events to
  * finish.
  */
+import { InputError } from "../input-error.ts";
 
 /**
  * The number of events between two progress checks, to which `PER_TIMER` is added for each timer. The total
@@ -17,7 +18,7 @@ const CHECKS_MAX = 40;
 const MIN_ADVANCE = 60;
 
 /** The error for a scenario that needs too many events to simulate. It indicates bad input, not a bug. */
-export class Runaway extends Error {
+export class Runaway extends InputError {
   override readonly name = "Runaway";
 }
 

@@ -1,5 +1,7 @@
+import { InputError } from "../input-error.ts";
+
 /** A results folder or file cannot be read or written. The message gives the path and the reason. */
-export class ResultsError extends Error {
+export class ResultsError extends InputError {
   override readonly name = "ResultsError";
 }
 

@@ -3,6 +3,7 @@
  * position (file:line:column and path), the problem, a suggestion and the invalid value with a caret. Nothing
  * else from the file is shown, because it could hold secrets.
  */
+import { InputError } from "../../input-error.ts";
 import {
   type Document,
   isAlias,
@@ -59,7 +60,7 @@ export interface Source {
 }
 
 /** The scenario is invalid. The message describes up to ten problems, and `problems` lists all of them. */
-export class ScenarioError extends Error {
+export class ScenarioError extends InputError {
   readonly problems: readonly Problem[];
   /** The system's error code, such as ENOENT, if the file itself cannot be read. */
   declare readonly code?: string;
