@@ -13,12 +13,31 @@ import { timePerEvent } from "../estimators.ts";
 import { exact } from "../metric.ts";
 import type { ServiceMetrics, ServiceSource } from "./source.ts";
 
-const LONGEST = "longest seen";
-const LONGEST_CENSORED = "longest seen, cut off by the horizon";
 /** The longest return period that is printed as a number, in years. */
 const RETURN_PERIOD_MAX = 1e6;
 
+/** The facts about the longest outage that metrics.arrow stores only in its `method` text. */
+interface LongestOutageNote {
+  readonly isCensored: boolean;
+  /** How often an outage of this length occurs, in words. Undefined without importance sampling. */
+  readonly frequency: string | undefined;
+}
+
+// Stored results of every release are parsed with these texts, so they must not change.
+const LONGEST = "longest seen";
+const LONGEST_CENSORED = "longest seen, cut off by the horizon";
 const RETURN_PERIOD_PREFIX = "; one as long comes ";
+
+/** Encodes a note as the `method` text of the longest outage. */
+function formatLongestMethod({ isCensored, frequency }: LongestOutageNote): string {
+  const seen = isCensored ? LONGEST_CENSORED : LONGEST;
+  return frequency === undefined ? seen : `${seen}${RETURN_PERIOD_PREFIX}${frequency}`;
+}
+
+/** Decodes a `method` text that `formatLongestMethod` wrote. */
+function parseLongestMethod(method: string): LongestOutageNote {
+  return { isCensored: method.startsWith(LONGEST_CENSORED), frequency: method.split(RETURN_PERIOD_PREFIX)[1] };
+}
 
 export const DURATIONS = {
   outage_duration_mean: {
@@ -55,14 +74,13 @@ export const DURATIONS = {
     detail: "alone",
     description:
       "Longest simulated outage. No interval. `method` states whether it is censored and, with importance sampling, its return period.",
-    format: ({ estimate, method }) => ({
-      estimate: `${method.startsWith(LONGEST_CENSORED) ? "> " : ""}${formatDuration(estimate)}`,
-      interval: method.split(RETURN_PERIOD_PREFIX)[1] ?? "",
-    }),
+    format: ({ estimate, method }) => {
+      const { isCensored, frequency = "" } = parseLongestMethod(method);
+      return { estimate: `${isCensored ? "> " : ""}${formatDuration(estimate)}`, interval: frequency };
+    },
     estimate: ({ accumulator }) => {
       const { longest, longestCensored, longestWeight, replications, observed } = accumulator;
       if (accumulator.outages.length === 0) return undefined;
-      const seen = longestCensored ? LONGEST_CENSORED : LONGEST;
       const years = Number(((replications * observed) / longestWeight / YEAR).toPrecision(1));
       const frequency =
         years > RETURN_PERIOD_MAX
@@ -71,7 +89,7 @@ export const DURATIONS = {
       return exact(
         longest,
         replications,
-        accumulator.hasBranches ? `${seen}${RETURN_PERIOD_PREFIX}${frequency}` : seen,
+        formatLongestMethod({ isCensored: longestCensored, frequency: accumulator.hasBranches ? frequency : undefined }),
       );
     },
   },
