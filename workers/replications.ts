@@ -7,7 +7,9 @@ import { createTaskHandler } from "./simulators.ts";
 import type { WorkerSetup } from "./task.ts";
 
 const setup: WorkerSetup = workerData;
-const sampling = setup.models.some(({ unknowns }) => unknowns) ? await import("./parameter-samples.ts") : undefined;
+const sampling = setup.models.some(({ unknowns }) => unknowns)
+  ? await import("./parameter-samples.ts")
+  : undefined;
 
 /**
  * The task handler of this thread. Its rows are copied, not transferred: once a thread has detached a buffer,

@@ -1,7 +1,7 @@
 import { BranchingSimulation } from "../src/engine/rare-events/branching-simulation.ts";
 import { Simulation } from "../src/engine/simulation.ts";
-import { type ModelTask, runTask, type TaskResult, type WorkerSetup } from "./task.ts";
 import type { ParameterSampleSimulator } from "./parameter-samples.ts";
+import { type ModelTask, runTask, type TaskResult, type WorkerSetup } from "./task.ts";
 
 /**
  * Returns the task handler of one thread, in Node or in a browser. Each simulation is created on first use

@@ -12,8 +12,8 @@ import {
   writeFileSync,
 } from "node:fs";
 import { join } from "node:path";
-import { sha256 } from "../../src/storage/folder/checksums.ts";
 import { CHECKSUMS_FILE } from "../../src/storage/run-folder.ts";
+import { sha256 } from "../../src/storage/sha256.ts";
 import type { Random } from "../random.ts";
 import { damaged } from "./bytes.ts";
 import { change } from "./tree.ts";

@@ -1,7 +1,10 @@
 /**
  * `quorate play`: writes an interactive simulation of a scenario as an HTML page and opens it in a browser.
  */
+
+import { spawn } from "node:child_process";
 import { join } from "node:path";
+import { pathToFileURL } from "node:url";
 import type { Command } from "commander";
 import { appearanceOf } from "../report/terminal/appearance.ts";
 import { fileName } from "../storage/file-name.ts";
@@ -9,7 +12,6 @@ import { version } from "../version.ts";
 import type { OpeningOptions } from "./input/opening.ts";
 import { parseDayTime, parseIndex, parseSeed } from "./options/values.ts";
 import { VARIANT_OPTION } from "./options/variant.ts";
-import { openInBrowser } from "./running/browser.ts";
 import { makeDefaultFolder } from "./running/default-folder.ts";
 import { writeNamedFile } from "./running/write-file.ts";
 
@@ -62,4 +64,20 @@ async function play(paths: string[], options: OpeningOptions & { readonly out?: 
 function inResults(name: string): string {
   makeDefaultFolder(FOLDER);
   return join(FOLDER, name);
+}
+
+const OPENERS: Partial<Record<NodeJS.Platform, string>> = { darwin: "open", win32: "explorer" };
+
+/**
+ * Opens `file` in $BROWSER or the desktop's default program, without waiting. Prints a notice if that fails.
+ */
+function openInBrowser(file: string): void {
+  const opener = process.env.BROWSER || (OPENERS[process.platform] ?? "xdg-open");
+  spawn(opener, [pathToFileURL(file).href], { detached: true, stdio: "ignore" })
+    .on("error", () =>
+      process.stderr.write(
+        `Could not start a browser with ${opener}. Open the HTML file manually, or set BROWSER.\n`,
+      ),
+    )
+    .unref();
 }

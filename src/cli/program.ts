@@ -1,7 +1,8 @@
 /** Assembles the command-line program from its commands, and maps their errors to messages and exit codes. */
-import { InputError } from "../input-error.ts";
+
 import { Command, CommanderError } from "commander";
 import { withLegacyCommands } from "../compat/cli/index.ts";
+import { InputError } from "../input-error.ts";
 import { version } from "../version.ts";
 import { addExamples } from "./examples.ts";
 import { guardOutput } from "./running/guard-output.ts";

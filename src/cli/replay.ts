@@ -1,11 +1,11 @@
 /** `quorate replay`: simulates one replication again and prints its timeline. */
 import { availableParallelism } from "node:os";
 import type { Command } from "commander";
-import type { ReplayOverview } from "../runner/replay/replay.ts";
-import type { SamplePath } from "../runner/replay/sample-path.ts";
 import type { ReplaySource } from "../analysis/replay/source.ts";
 import { jsonText } from "../report/json/text.ts";
 import { appearanceOf } from "../report/terminal/appearance.ts";
+import type { ReplayOverview } from "../runner/replay/replay.ts";
+import type { SamplePath } from "../runner/replay/sample-path.ts";
 import type { StoredRun } from "../runner/stored/stored-run.ts";
 import { formatCount, formatDuration } from "../text/format/format.ts";
 import { returnPeriodText } from "../text/format/return-period.ts";
@@ -76,10 +76,10 @@ async function replay(path: string, options: ReplayArguments): Promise<void> {
   const { JSON_LIMITS, TEXT_LIMITS, select } = await import("../analysis/replay/selection.ts");
   const { fidelityWarning, matchesStoredOutages } = await import("../analysis/replay/fidelity.ts");
   const source = replaySource(path, options.seed, options.variant);
-  const { history, isSubstitute, ...found } = await findTarget(source, options);
-  const overview = await simulate(source, history, options.arrow);
+  const { samplePath, isSubstitute, ...found } = await findTarget(source, options);
+  const overview = await simulate(source, samplePath, options.arrow);
   const { run } = source;
-  const matches = run && !isSubstitute && (await matchesStoredOutages(run, history, overview.outages));
+  const matches = run && !isSubstitute && (await matchesStoredOutages(run, samplePath, overview.outages));
   const warning = run && fidelityWarning(run, matches);
   // If the replay differs from the stored run, the explanation and time window from its tables do not apply.
   const { why = [], within = undefined } = matches === false ? {} : found;
@@ -92,7 +92,7 @@ async function replay(path: string, options: ReplayArguments): Promise<void> {
     all: options.all ?? false,
   };
   const limits = options.json ? JSON_LIMITS : TEXT_LIMITS;
-  const selection = select(source.model, history, overview, query, limits);
+  const selection = select(source.model, samplePath, overview, query, limits);
   const notes = [
     ...why,
     ...(matches === false ? ["The outages that the run stored are in its outages.arrow."] : []),
@@ -123,7 +123,7 @@ function checkOptions({ replication, branch, worst, from, to }: ReplayArguments)
 
 /** The replication or branch to replay, and the reason why it was selected. */
 interface ReplayTarget {
-  readonly history: SamplePath;
+  readonly samplePath: SamplePath;
   readonly why: readonly string[];
   /** The time window to show, in seconds. By default, the whole replication is shown. */
   readonly within?: { readonly from: number; readonly to: number };
@@ -136,7 +136,7 @@ interface ReplayTarget {
 async function findTarget(source: ReplaySource, options: ReplayArguments): Promise<ReplayTarget> {
   const { worst, replication = 0, branch } = options;
   if (worst === undefined)
-    return { history: await requestedReplication(source, replication, branch), why: [] };
+    return { samplePath: await requestedReplication(source, replication, branch), why: [] };
   const { checkService } = await import("../analysis/replay/selection.ts");
   checkService(source.model, worst);
   return source.run?.plan === undefined
@@ -156,8 +156,8 @@ async function requestedReplication(
     );
   }
   const { samplePathOf } = await import("../runner/replay/sample-path.ts");
-  const history = samplePathOf(run, replication, branch);
-  if (history !== undefined) return history;
+  const samplePath = samplePathOf(run, replication, branch);
+  if (samplePath !== undefined) return samplePath;
   const { engineNotice } = await import("../storage/provenance.ts");
   const notice = engineNotice(run.provenance);
   throw new UsageError(
@@ -185,7 +185,7 @@ async function worstReplication(
       : await worstOfTable(run, service);
   if (replication === undefined) throw neverDown(service, of);
   const why = `Of ${formatCount(of)} replications (seed ${seed}), this one has the most downtime for ${service}: ${formatDuration(downtime)}.`;
-  return { history: { seed, replication }, why: [why] };
+  return { samplePath: { seed, replication }, why: [why] };
 }
 
 /**
@@ -198,13 +198,14 @@ async function worstBranch(run: StoredRun, service: string): Promise<ReplayTarge
   if (worst === undefined) throw neverDown(service, run.finished);
   const { replication, branch, start, duration, apart } = worst;
   const { samplePathOf } = await import("../runner/replay/sample-path.ts");
-  const history = samplePathOf(run, replication, branch);
-  if (history === undefined) return { history: { seed: run.seed, replication }, why: [], isSubstitute: true };
+  const samplePath = samplePathOf(run, replication, branch);
+  if (samplePath === undefined)
+    return { samplePath: { seed: run.seed, replication }, why: [], isSubstitute: true };
   const why = [returnPeriodText(service, duration, apart)];
   // Without a branch, show only this outage: branches may represent the replication's other outages.
   return branch === undefined
-    ? { history, why, within: { from: start, to: start + duration } }
-    : { history, why };
+    ? { samplePath, why, within: { from: start, to: start + duration } }
+    : { samplePath, why };
 }
 
 function neverDown(service: string, replications: number): UsageError {
@@ -218,12 +219,12 @@ function neverDown(service: string, replications: number): UsageError {
  */
 async function simulate(
   { model, scenario }: ReplaySource,
-  history: SamplePath,
+  samplePath: SamplePath,
   arrow: string | undefined,
 ): Promise<ReplayOverview> {
   const { overviewOf } = await import("../runner/replay/replay.ts");
-  if (arrow === undefined) return overviewOf(model, history);
+  if (arrow === undefined) return overviewOf(model, samplePath);
   const { writeTimeline } = await import("../analysis/replay/timeline-file.ts");
   const metadata = { scenario: scenario.name, scenario_hash: scenario.sha256, version: version() };
-  return writeTimeline(arrow, model, history, metadata);
+  return writeTimeline(arrow, model, samplePath, metadata);
 }

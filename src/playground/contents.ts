@@ -1,6 +1,7 @@
 /** Defines the data that `quorate play` embeds in the playground page as JSON. */
-import type { SamplePath } from "../runner/replay/sample-path.ts";
+
 import type { WrittenScenario } from "../model/uncertain-parameters.ts";
+import type { SamplePath } from "../runner/replay/sample-path.ts";
 
 /** A scenario that the page can open, with the sample path and time at which playback starts. */
 export interface InitialView {

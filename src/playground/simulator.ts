@@ -2,6 +2,8 @@
  * Defines the interface between the playground page and its web workers. Each worker has one scenario, and
  * either records a replication of it or estimates its availability.
  */
+
+import { ParameterSampleSimulator } from "../../workers/parameter-samples.ts";
 import { createTaskHandler } from "../../workers/simulators.ts";
 import {
   type ReplicationBatch,
@@ -9,17 +11,16 @@ import {
   type ReplicationRunner,
   type ReplicationTask,
 } from "../../workers/task.ts";
-import { ParameterSampleSimulator } from "../../workers/parameter-samples.ts";
 import { editableSettingsOf } from "../analysis/live/editable-settings.ts";
 import { exportYaml } from "../analysis/live/export-yaml.ts";
 import type { InjectedFault } from "../analysis/live/injected-faults.ts";
 import { type LiveEstimate, refineEstimate } from "../analysis/live/live-estimate.ts";
 import { onPlatform } from "../analysis/live/other-platform.ts";
 import { Recorder } from "../analysis/live/recorder.ts";
-import type { SamplePath } from "../runner/replay/sample-path.ts";
 import { PLATFORM_NAMES } from "../catalog/platforms/index.ts";
 import type { Model } from "../model/model.ts";
 import type { WrittenScenario } from "../model/uncertain-parameters.ts";
+import type { SamplePath } from "../runner/replay/sample-path.ts";
 import { compile } from "../scenario/compile/compile.ts";
 import { type Resolved, readScenario } from "../scenario/load/load.ts";
 

@@ -1,4 +1,5 @@
 /** Carries one run from its first replication to its finished results folder. */
+
 import { join } from "node:path";
 import { withWholeOutageCounts } from "../compat/storage/old-columns.ts";
 import { RunAccumulator, summarizeModel } from "../metrics/accumulators/run-accumulator.ts";
@@ -21,6 +22,7 @@ import { runManifest } from "./manifest.ts";
 import type { SamplingSetup } from "./method.ts";
 import type { RunnerOptions } from "./options.ts";
 import { replan } from "./pilot.ts";
+import { secondsSince } from "./pool/progress.ts";
 import { replicate } from "./pool/replicate.ts";
 import { type Plan, precisionWarnings } from "./precision.ts";
 import { RunTables, type TableLayout } from "./run-tables.ts";
@@ -80,7 +82,7 @@ export class ActiveRun {
     if (options.folder !== undefined)
       this.#tables ??= new RunTables(options.folder, model, options.migrations, this.#layout);
     const started = performance.now();
-    const elapsed = () => this.#seconds + (performance.now() - started) / 1000;
+    const elapsed = () => this.#seconds + secondsSince(started);
     const current = () => currentAvailability(accumulator, options.confidence);
     this.plan &&= { ...this.plan, replications };
     await replicate(

@@ -1,7 +1,5 @@
 /** Writes the files of a results folder that follow its tables. */
 
-import { featuredService, worstSamplePath } from "./replay/worst-case.ts";
-import { timelineOf, writeWorstTimeline } from "./replay/worst-timeline.ts";
 import { addReplicationsToMetadata } from "../compat/storage/old-metadata.ts";
 import type { BranchPlan } from "../engine/rare-events/branch-plan.ts";
 import { writeResolvedInputs } from "../metrics/estimates/resolved-inputs.ts";
@@ -9,6 +7,8 @@ import type { Result } from "../metrics/estimates/result.ts";
 import type { Model } from "../model/model.ts";
 import { completeFolder } from "../storage/folder/checksums.ts";
 import { BRANCHES_FILE, writeJson, writeScenario } from "../storage/run-folder.ts";
+import { featuredService, worstSamplePath } from "./replay/worst-case.ts";
+import { timelineOf, writeWorstTimeline } from "./replay/worst-timeline.ts";
 import type { RunScenario } from "./stored/scenario.ts";
 
 /**

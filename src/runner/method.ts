@@ -7,7 +7,7 @@ import type { ServiceAccumulator } from "../metrics/accumulators/service-accumul
 import type { Model } from "../model/model.ts";
 import { momentsOf, variance } from "../statistics/moments.ts";
 import { type BranchTuning, tuneBranches, withBranches } from "./pool/branches.ts";
-import type { Progress } from "./pool/progress.ts";
+import { type Progress, secondsSince } from "./pool/progress.ts";
 
 /**
  * The sampling method: "forced" is importance sampling by forced failures, and "plain" is plain Monte Carlo.
@@ -66,8 +66,7 @@ export async function chooseSampling(
     const tuning = await tuneBranches(runners[i], model, seed, {
       signal,
       ...(i > 0 && { known: { plan: shared(i), branchFraction: tunings[0].branchFraction } }),
-      onProgress: (done, of) =>
-        onProgress?.({ phase: "learn", done, of, elapsed: (performance.now() - started) / 1000 }, i),
+      onProgress: (done, of) => onProgress?.({ phase: "learn", done, of, elapsed: secondsSince(started) }, i),
     });
     if (tuning === undefined) return undefined;
     tunings.push(tuning);

@@ -1,13 +1,19 @@
 /** Determines the initial number of replications of a run. */
+
 import { legacyGoal } from "../compat/api/run-defaults.ts";
 import { summarizeModel } from "../metrics/accumulators/run-accumulator.ts";
 import type { Model } from "../model/model.ts";
 import { HALVES } from "../statistics/uncertainty/parameter-samples.ts";
-import { DEFAULT_REPLICATION_COUNT } from "./default-replications.ts";
 import type { SamplingSetup } from "./method.ts";
 import type { RunnerOptions } from "./options.ts";
 import { planReplications, REPLICATIONS_MIN } from "./pilot.ts";
-import { DEFAULT_PRECISION_GOAL, type Plan, type PrecisionGoal } from "./precision.ts";
+import { secondsSince } from "./pool/progress.ts";
+import {
+  DEFAULT_PRECISION_GOAL,
+  DEFAULT_REPLICATION_COUNT,
+  type Plan,
+  type PrecisionGoal,
+} from "./precision.ts";
 
 type PlanOptions = Omit<RunnerOptions, "workers" | "folder" | "migrations" | "version">;
 
@@ -29,8 +35,7 @@ export async function initialPlan(
     pilot: sampling.pilot,
     batchSize,
     signal,
-    onProgress: (done, of) =>
-      onProgress?.({ phase: "pilot", done, of, elapsed: (performance.now() - started) / 1000 }),
+    onProgress: (done, of) => onProgress?.({ phase: "pilot", done, of, elapsed: secondsSince(started) }),
   });
 }
 

@@ -27,6 +27,11 @@ export interface PrecisionGoal {
 }
 
 /**
+ * The number of replications for a quick estimate, used if no count or precision decides the size of a run.
+ */
+export const DEFAULT_REPLICATION_COUNT = 200;
+
+/**
  * The goal of a run that specifies neither replications nor a precision. Such a run usually takes about ten
  * seconds on two cores, and at most half a minute.
  */

@@ -1,6 +1,7 @@
 import type { CompiledScenario } from "./active-run.ts";
 import { type Shard, shardRange } from "./checkpoints/job.ts";
 import type { MultiRunOptions } from "./options.ts";
+import { secondsSince } from "./pool/progress.ts";
 import { replicate } from "./pool/replicate.ts";
 import { RunSession } from "./session.ts";
 
@@ -28,7 +29,7 @@ export async function runShard(
             phase: "run",
             done: to - range.first,
             of: range.count,
-            elapsed: (performance.now() - began) / 1000,
+            elapsed: secondsSince(began),
           },
           i,
         );

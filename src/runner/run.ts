@@ -1,11 +1,13 @@
 /** Runs one scenario, from locking its results folder to publishing the result. */
+
 import type { Result } from "../metrics/estimates/result.ts";
 import type { Model } from "../model/model.ts";
 import { simulateInStages } from "./active-run.ts";
 import type { RunnerOptions } from "./options.ts";
 import { initialPlan } from "./plan.ts";
-import type { RunScenario } from "./stored/scenario.ts";
+import { secondsSince } from "./pool/progress.ts";
 import { RunSession } from "./session.ts";
+import type { RunScenario } from "./stored/scenario.ts";
 
 /** The result of a run, and whether it replaced an earlier one. */
 export interface RunOutcome {
@@ -34,7 +36,7 @@ export async function executeRun(
     // After an interruption, `tuned` or `plan` is undefined and the run ends without replications.
     const [tuned] = await session.tuneSampling(pool);
     const plan = tuned && (await initialPlan(tuned, model, options));
-    const pilot = (performance.now() - start) / 1000;
+    const pilot = secondsSince(start);
 
     const sampling = tuned ?? { runner: pool.runner() };
     const staged = { ...options, folder: job?.stage() };

@@ -2,7 +2,7 @@
 import type { BacktestSetup, SimulatedLog } from "../../../workers/backtest-task.ts";
 import { WEEK } from "../../model/hours.ts";
 import type { Model } from "../../model/model.ts";
-import type { Progress } from "../../runner/pool/progress.ts";
+import { type Progress, secondsSince } from "../../runner/pool/progress.ts";
 import { startThreads } from "../../runner/pool/worker-pool.ts";
 import { HALVES, parameterSampleOf } from "../../statistics/uncertainty/parameter-samples.ts";
 import { grouped } from "../../text/format/grouped.ts";
@@ -59,7 +59,7 @@ export async function simulateBacktest(
     const tasks = grouped(replications, parameterSampleOf).map(async ([, ofSample]) => {
       for (const [i, result] of (await pool.run(ofSample)).entries()) results[ofSample[i]] = result;
       done += ofSample.length;
-      options.onProgress?.({ phase: "run", done, of: count, elapsed: (performance.now() - begin) / 1000 });
+      options.onProgress?.({ phase: "run", done, of: count, elapsed: secondsSince(begin) });
     });
     await Promise.all(tasks);
   };

@@ -2,6 +2,7 @@
  * Implements `quorate compare`: runs each variant with common random numbers, stores it in a separate folder,
  * and computes the paired differences.
  */
+
 import { join } from "node:path";
 import { manifestHead } from "../../metrics/estimates/manifest.ts";
 import type { Result } from "../../metrics/estimates/result.ts";
@@ -15,6 +16,7 @@ import {
 import type { SamplingSetup } from "../../runner/method.ts";
 import type { MultiRunOptions, RunnerOptions } from "../../runner/options.ts";
 import { initialPlan } from "../../runner/plan.ts";
+import { secondsSince } from "../../runner/pool/progress.ts";
 import { DEFAULT_PRECISION_GOAL, type Plan } from "../../runner/precision.ts";
 import { RunSession } from "../../runner/session.ts";
 import type { ParameterUncertainty } from "../../statistics/uncertainty/parameter-uncertainty.ts";
@@ -108,7 +110,7 @@ async function planForAll(
     if (plan === undefined) return [];
     plans.push(plan);
   }
-  const seconds = (performance.now() - start) / 1000;
+  const seconds = secondsSince(start);
   return simulations.map((sampling, i) => ({
     ...variants[i],
     sampling,

@@ -8,7 +8,7 @@ import { manifestHead } from "../../metrics/estimates/manifest.ts";
 import type { Model } from "../../model/model.ts";
 import { BatchSize } from "../../runner/pool/batch-size.ts";
 import { inOrder } from "../../runner/pool/in-order.ts";
-import type { Progress } from "../../runner/pool/progress.ts";
+import { type Progress, secondsSince } from "../../runner/pool/progress.ts";
 import type { RunScenario } from "../../runner/stored/scenario.ts";
 import { closing } from "../../storage/closing.ts";
 import { completeFolder } from "../../storage/folder/checksums.ts";
@@ -245,8 +245,4 @@ function manifest(outcome: ContingencyOutcome): Record<string, unknown> {
     tables: { [CONTINGENCIES.file]: outcome.rows },
     timing: { workers: timing.workers, wall_s: timing.wall, events: timing.events },
   };
-}
-
-function secondsSince(start: number): number {
-  return (performance.now() - start) / 1000;
 }

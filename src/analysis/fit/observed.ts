@@ -16,7 +16,7 @@ export interface ObservedTimes {
    */
   readonly unit: string;
   /** The labels for complete and censored observations, such as "failures" and "still running". */
-  readonly words: { readonly ended: readonly [one: string, several: string]; readonly censored: string };
+  readonly words: { readonly ended: readonly [singular: string, plural: string]; readonly censored: string };
 }
 
 /** The data read from a file for fitting, with notes for the user on how it was interpreted. */

@@ -9,10 +9,10 @@ import { rowsOf } from "../../metrics/accumulators/columns.ts";
 import { withInjectionPoints } from "../../model/injection-points.ts";
 import type { Model } from "../../model/model.ts";
 import type { Moment, MomentChanges } from "../../model/moment.ts";
-import { sampledModel } from "../../scenario/uncertainty/sampled-model.ts";
-import { TIMELINE } from "../../tables/tables.ts";
 import { eventOf, type ReplayedEvent } from "../../runner/replay/replay.ts";
 import { begin, type SamplePath } from "../../runner/replay/sample-path.ts";
+import { sampledModel } from "../../scenario/uncertainty/sampled-model.ts";
+import { TIMELINE } from "../../tables/tables.ts";
 import {
   type InjectedFault,
   type Intervention,

@@ -3,12 +3,12 @@ import { join } from "node:path";
 import { NONE } from "../../kernel/none.ts";
 import { rowsOf } from "../../metrics/accumulators/columns.ts";
 import { storedRows } from "../../metrics/accumulators/stored-rows.ts";
+import type { ReplayedOutage } from "../../runner/replay/replay.ts";
+import type { SamplePath } from "../../runner/replay/sample-path.ts";
 import type { StoredRun } from "../../runner/stored/stored-run.ts";
 import { entryExists } from "../../storage/folder/entries.ts";
 import { engineNotice } from "../../storage/provenance.ts";
 import { OUTAGES } from "../../tables/tables.ts";
-import type { ReplayedOutage } from "../../runner/replay/replay.ts";
-import type { SamplePath } from "../../runner/replay/sample-path.ts";
 
 /**
  * Returns whether the `outages` of a replayed sample path match its rows in outages.arrow. Returns undefined

@@ -2,10 +2,6 @@
 import { timelineDictionaries } from "../../engine/observers/timeline-names.ts";
 import { NONE } from "../../kernel/none.ts";
 import type { Model } from "../../model/model.ts";
-import { formatDayTime } from "../../text/format/day-time.ts";
-import { grouped } from "../../text/format/grouped.ts";
-import { nearest, suggestion } from "../../text/nearest.ts";
-import { UsageError } from "../../usage-error.ts";
 import { eventFilter, partsNamed, withoutCluster } from "../../runner/replay/filter.ts";
 import {
   eventsOf,
@@ -15,6 +11,10 @@ import {
   type ReplayOverview,
 } from "../../runner/replay/replay.ts";
 import { endOf, type SamplePath } from "../../runner/replay/sample-path.ts";
+import { formatDayTime } from "../../text/format/day-time.ts";
+import { grouped } from "../../text/format/grouped.ts";
+import { nearest, suggestion } from "../../text/nearest.ts";
+import { UsageError } from "../../usage-error.ts";
 
 /** The filters specified on the command line of `quorate replay`. Times are in seconds. */
 export interface Query {

@@ -4,7 +4,7 @@
 import { existsSync, statSync } from "node:fs";
 import { join } from "node:path";
 import type { Model } from "../../model/model.ts";
-import { DEFAULT_REPLICATION_COUNT } from "../../runner/default-replications.ts";
+import { DEFAULT_REPLICATION_COUNT } from "../../runner/precision.ts";
 import { type RunScenario, runScenario } from "../../runner/stored/scenario.ts";
 import { readStoredRun, type StoredRun } from "../../runner/stored/stored-run.ts";
 import { compile } from "../../scenario/index.ts";

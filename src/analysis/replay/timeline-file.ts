@@ -2,11 +2,11 @@
 
 import { timelineDictionaries } from "../../engine/observers/timeline-names.ts";
 import type { Model } from "../../model/model.ts";
+import { overviewOf, type ReplayOverview } from "../../runner/replay/replay.ts";
+import type { SamplePath } from "../../runner/replay/sample-path.ts";
 import { ResultsError } from "../../storage/results-error.ts";
 import { TableWriter } from "../../storage/table-writer.ts";
 import { TIMELINE } from "../../tables/tables.ts";
-import { overviewOf, type ReplayOverview } from "../../runner/replay/replay.ts";
-import type { SamplePath } from "../../runner/replay/sample-path.ts";
 
 /**
  * Simulates a sample path, writes its timeline to `path` and returns its summary. If the file cannot be

@@ -1,11 +1,13 @@
 /** Implements `quorate sweep`: simulates many design points of one scenario with common random numbers. */
+
 import { join } from "node:path";
 import { summarizeModel } from "../../metrics/accumulators/run-accumulator.ts";
 import { Job, type Shard, shardRange } from "../../runner/checkpoints/job.ts";
 import { type Request, requestHead } from "../../runner/checkpoints/request.ts";
-import { DEFAULT_REPLICATION_COUNT } from "../../runner/default-replications.ts";
+import { secondsSince } from "../../runner/pool/progress.ts";
 import { replicate } from "../../runner/pool/replicate.ts";
 import { ReplicationPool } from "../../runner/pool/replication-pool.ts";
+import { DEFAULT_REPLICATION_COUNT } from "../../runner/precision.ts";
 import { completeFolder } from "../../storage/folder/checksums.ts";
 import { writeScenario } from "../../storage/run-folder.ts";
 import { writeRows } from "../../storage/write-rows.ts";
@@ -75,7 +77,7 @@ export async function runSweep(sweep: Sweep, requested: RequestedOptions): Promi
       tables,
       timing: {
         workers: options.workers,
-        wall: (performance.now() - start) / 1000,
+        wall: secondsSince(start),
         events: points.reduce((sum, { events }) => sum + events, 0),
         simulatedYears: (replications * sweep.horizon) / YEAR,
       },
@@ -253,8 +255,4 @@ async function writeTables(
   const written = await writeRows(join(folder, table.file), table, sweepRows(parameters, points), metadata);
   await writeRows(join(folder, SENSITIVITY.file), SENSITIVITY, sensitivities, metadata);
   return { [table.file]: written.rows, [SENSITIVITY.file]: sensitivities.length };
-}
-
-function secondsSince(start: number): number {
-  return (performance.now() - start) / 1000;
 }

@@ -2,14 +2,14 @@
 import { basename } from "node:path";
 import { fidelityWarning, matchesStoredOutages } from "../../analysis/replay/fidelity.ts";
 import { firstWithOutage } from "../../analysis/replay/first-with-outage.ts";
-import { overviewOf } from "../../runner/replay/replay.ts";
 import { replaySource } from "../../analysis/replay/source.ts";
-import { featuredService, type WorstSamplePath, worstSamplePath } from "../../runner/replay/worst-case.ts";
-import { readResult } from "../../runner/stored/read-result.ts";
 import { readManifest } from "../../metrics/estimates/read-manifest.ts";
 import type { Model } from "../../model/model.ts";
 import type { InitialView } from "../../playground/contents.ts";
 import { LEAD } from "../../report/timeline/time-scale.ts";
+import { overviewOf } from "../../runner/replay/replay.ts";
+import { featuredService, type WorstSamplePath, worstSamplePath } from "../../runner/replay/worst-case.ts";
+import { readResult } from "../../runner/stored/read-result.ts";
 import type { StoredRun } from "../../runner/stored/stored-run.ts";
 import { compile, scenarioNameOf } from "../../scenario/index.ts";
 import { parseVariant } from "../../scenario/load/single-variant.ts";
@@ -75,9 +75,9 @@ async function selectFromRun(
   const service = replication === undefined ? await watchedIn(run.folder) : undefined;
   const worst = service === undefined ? undefined : await worstSamplePath(run, service);
   if (service !== undefined && worst === undefined) return { warning: fidelityWarning(run, false) };
-  const history = worst ?? { seed: run.seed, replication: replication ?? 0 };
-  const { outages } = worst?.overview ?? overviewOf(run.model, history);
-  return { worst, warning: fidelityWarning(run, await matchesStoredOutages(run, history, outages)) };
+  const samplePath = worst ?? { seed: run.seed, replication: replication ?? 0 };
+  const { outages } = worst?.overview ?? overviewOf(run.model, samplePath);
+  return { worst, warning: fidelityWarning(run, await matchesStoredOutages(run, samplePath, outages)) };
 }
 
 async function watchedIn(folder: string): Promise<string | undefined> {

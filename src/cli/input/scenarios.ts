@@ -3,12 +3,14 @@
  * starts.
  */
 
+import { basename, dirname, join } from "node:path";
 import type { Model } from "../../model/model.ts";
 import type { RunScenario } from "../../runner/stored/scenario.ts";
 import type { Resolved } from "../../scenario/index.ts";
 import { fileName } from "../../storage/file-name.ts";
+import { textOfFile } from "../../storage/folder/entries.ts";
+import { RUN_FILE, SCENARIO_FILE } from "../../storage/run-folder.ts";
 import { UsageError } from "../../usage-error.ts";
-import { nameInRun } from "./run-copy.ts";
 
 /** A scenario that has been read, validated and compiled. */
 export interface ReadScenario {
@@ -85,5 +87,16 @@ export function checkNames(scenarios: readonly ReadScenario[]): void {
         ? `${other.label} and ${label} are both named ${JSON.stringify(model.name)}; rename one of them`
         : `${other.label} and ${label} would both be written to the folder ${fileName(model.name)}; rename one of them`,
     );
+  }
+}
+
+/** Returns the scenario override `{name}` if `file` is the copy in a results folder, and otherwise `{}`. */
+function nameInRun(file: string): { readonly name?: string } {
+  if (basename(file) !== SCENARIO_FILE) return {};
+  try {
+    const { name } = JSON.parse(textOfFile(join(dirname(file), RUN_FILE))).scenario;
+    return typeof name === "string" ? { name } : {};
+  } catch {
+    return {};
   }
 }

@@ -5,10 +5,13 @@ import { withLegacyDefaults } from "../../compat/cli/index.ts";
 import type { Result } from "../../metrics/estimates/result.ts";
 import type { Model } from "../../model/model.ts";
 import type { Shard } from "../../runner/checkpoints/job.ts";
-import { DEFAULT_REPLICATION_COUNT } from "../../runner/default-replications.ts";
 import type { Method } from "../../runner/method.ts";
 import type { RunnerOptions } from "../../runner/options.ts";
-import { DEFAULT_PRECISION_GOAL, type PrecisionGoal } from "../../runner/precision.ts";
+import {
+  DEFAULT_PRECISION_GOAL,
+  DEFAULT_REPLICATION_COUNT,
+  type PrecisionGoal,
+} from "../../runner/precision.ts";
 import { UsageError } from "../../usage-error.ts";
 import { version } from "../../version.ts";
 import {

@@ -1,7 +1,7 @@
 /** Parsers for the values of command-line options. Each throws a one-line message that commander prints. */
 import { InvalidArgumentError } from "commander";
-import { POINTS_MAX } from "../../runner/checkpoints/limits.ts";
 import type { Shard } from "../../runner/checkpoints/job.ts";
+import { POINTS_MAX } from "../../runner/checkpoints/limits.ts";
 import { parseUnit } from "../../text/units.ts";
 
 const REPLICATIONS_MAX = 999_999_999;

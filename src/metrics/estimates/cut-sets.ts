@@ -28,10 +28,3 @@ export function cutSetsFor(service: number, accumulator: RunAccumulator): CutSet
     downtime_share: downtime / down,
   }));
 }
-
-/** Formats the causes of a cut set with a count for repeated ones, such as "2 x host crash + rack power". */
-export function countedKinds({ kinds }: CutSet): string {
-  const counts = new Map<string, number>();
-  for (const kind of kinds.split(AND)) counts.set(kind, (counts.get(kind) ?? 0) + 1);
-  return [...counts].map(([kind, count]) => (count === 1 ? kind : `${count} x ${kind}`)).join(AND);
-}

@@ -10,9 +10,9 @@ import type { INPUTS } from "../../tables/tables.ts";
 export function inputRows({ name: variant, unknowns }: Model, seed: string): RowOf<typeof INPUTS>[] {
   if (unknowns === undefined) return [];
   return readScenario(unknowns.written).ranges.flatMap(({ input, path, unit, at }) =>
-    Array.from(quantileLevelsOf(seed, input), (level, world) => ({
+    Array.from(quantileLevelsOf(seed, input), (level, sample) => ({
       variant,
-      world,
+      world: sample,
       input: pathText(path),
       value: at(level),
       unit: unit.trim(),

@@ -1,13 +1,14 @@
 /** Reads and validates run.json, migrating older formats. */
 import { z } from "zod";
 import { manifestFromFormat1 } from "../../compat/storage/format-1-manifest.ts";
-import { readJson, verifiedPath } from "../../storage/folder/checksums.ts";
+import { verifiedPath } from "../../storage/folder/checksums.ts";
 import { runSubfolders } from "../../storage/folder/runs.ts";
 import { PROVENANCE, readableProvenance } from "../../storage/provenance.ts";
+import { readJson } from "../../storage/read-json.ts";
 import { ResultsError } from "../../storage/results-error.ts";
 import { RUN_FILE } from "../../storage/run-folder.ts";
+import { toWarning, type Warning } from "../../warnings/warning.ts";
 import { COMPARISON, type ComparisonManifest, JSON_VERSION, RUN, type RunManifest } from "./manifest.ts";
-import { diagnosticsFromStrings } from "./stored-warnings.ts";
 
 /** The fields of run.json that are read first, because they determine the schema of the rest. */
 const KIND = PROVENANCE.extend({ version: z.number(), command: z.string().max(20) });
@@ -60,4 +61,25 @@ export function readManifest(folder: string): Manifest {
         `${folder} holds the results of quorate ${command}; specify the folder of a run or comparison`,
       );
   }
+}
+
+/**
+ * Matches the start of a stored statistical warning: a service name, or the name of a service set with a
+ * count.
+ */
+const SUBJECT = /^(.+?)(?: \(\d+ of \d+\))?: /;
+
+/**
+ * Converts the warning strings of a run from before 0.3.0 into structured warnings, with the same order and
+ * selection as in a new run.
+ */
+function diagnosticsFromStrings(run: Omit<RunManifest, "diagnostics">): Warning[] {
+  const stored = (text: string, parts: readonly string[] = []): Warning =>
+    toWarning({ code: "stored-text", parts, figures: { text } });
+  const statistical = run.happened === undefined ? run.warnings : [];
+  return [
+    ...(run.interrupted ? [toWarning({ code: "interrupted", parts: [], figures: run.replications })] : []),
+    ...statistical.map((text) => stored(text, SUBJECT.exec(text)?.slice(1))),
+    ...run.shared_fates.map((text) => stored(text)),
+  ];
 }

@@ -6,7 +6,8 @@ import { z } from "zod";
 import type { Model } from "../../model/model.ts";
 import type { Service } from "../../model/services.ts";
 import type { ExplainedValue } from "../../scenario/index.ts";
-import { readJson, verifiedPath } from "../../storage/folder/checksums.ts";
+import { verifiedPath } from "../../storage/folder/checksums.ts";
+import { readJson } from "../../storage/read-json.ts";
 import { RESOLVED_FILE, writeJson } from "../../storage/run-folder.ts";
 
 export interface ResolvedInputs {

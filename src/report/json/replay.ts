@@ -1,9 +1,9 @@
 /** The output of `quorate replay --json`: the selected outages, incidents and events of a replication. */
 
-import type { ReplayedEvent, ReplayedIncident, ReplayedOutage } from "../../runner/replay/replay.ts";
 import type { ReplaySelection } from "../../analysis/replay/selection.ts";
 import type { ReplaySource } from "../../analysis/replay/source.ts";
 import { withComponent } from "../../compat/storage/old-columns.ts";
+import type { ReplayedEvent, ReplayedIncident, ReplayedOutage } from "../../runner/replay/replay.ts";
 import { ENGINE_VERSION } from "../../storage/provenance.ts";
 
 /** The version of the JSON format. Fields may be added without changing it. */

@@ -4,10 +4,10 @@
  * line if they are simultaneous or form an uninterrupted series, such as a wave of restarts.
  */
 
-import type { ReplayedEvent } from "../../runner/replay/replay.ts";
 import type { LostBy, TimelineEvent, UnavailableBy } from "../../engine/observers/timeline-names.ts";
 import type { Effect } from "../../model/effects.ts";
 import { INJECTED_CAUSE } from "../../model/injection-points.ts";
+import type { ReplayedEvent } from "../../runner/replay/replay.ts";
 import { formatCount, formatDuration } from "../../text/format/format.ts";
 import { grouped } from "../../text/format/grouped.ts";
 import { nameList } from "../../text/format/name-list.ts";

@@ -1,6 +1,7 @@
 /** Groups the events of a timeline into segments, one for each failure and its consequences. */
-import type { ReplayedEvent } from "../../runner/replay/replay.ts";
+
 import { INJECTED_CAUSE } from "../../model/injection-points.ts";
+import type { ReplayedEvent } from "../../runner/replay/replay.ts";
 import { formatDuration, pluralize } from "../../text/format/format.ts";
 import { grouped } from "../../text/format/grouped.ts";
 import { nameList } from "../../text/format/name-list.ts";

@@ -1,7 +1,8 @@
 /** The data behind a run's HTML report: its result, and what is read or simulated for the charts. */
+
+import type { ServiceResult } from "../../metrics/estimates/result.ts";
 import type { WorstTimeline } from "../../runner/replay/worst-timeline.ts";
 import type { StoredResult } from "../../runner/stored/read-result.ts";
-import type { ServiceResult } from "../../metrics/estimates/result.ts";
 import type { StepPoint } from "../charts/index.ts";
 import type { SiteSnapshot } from "../topology/snapshot.ts";
 

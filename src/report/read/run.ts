@@ -6,8 +6,8 @@ import { ServiceAccumulators } from "../../metrics/accumulators/service-accumula
 import { storedRows } from "../../metrics/accumulators/stored-rows.ts";
 import { yearsOf } from "../../metrics/definitions/service/periods.ts";
 import type { RunManifest } from "../../metrics/estimates/manifest.ts";
-import { readResult, type StoredResult } from "../../runner/stored/read-result.ts";
 import { uncertaintyOf } from "../../model/uncertain-parameters.ts";
+import { readResult, type StoredResult } from "../../runner/stored/read-result.ts";
 import { survivalCurve } from "../../statistics/survival.ts";
 import { distinct, weightedShares } from "../../statistics/weighted-quantile.ts";
 import { OUTAGES, REPLICATIONS } from "../../tables/tables.ts";

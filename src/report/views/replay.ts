@@ -1,7 +1,8 @@
 /** The output of `quorate replay`: a table of outages, then the timeline of each selected incident. */
-import type { ReplayedIncident, ReplayedOutage, ReplayOverview } from "../../runner/replay/replay.ts";
+
 import { EVENTS_MAX, type IncidentEvents, type ReplaySelection } from "../../analysis/replay/selection.ts";
 import type { Model } from "../../model/model.ts";
+import type { ReplayedIncident, ReplayedOutage, ReplayOverview } from "../../runner/replay/replay.ts";
 import { formatDayMinute, formatDayTime } from "../../text/format/day-time.ts";
 import { formatCount, formatDuration, pluralize } from "../../text/format/format.ts";
 import { grouped } from "../../text/format/grouped.ts";

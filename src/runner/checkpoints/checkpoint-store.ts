@@ -17,8 +17,8 @@ import {
   type StoredBlock,
   writeCheckpoint,
 } from "../../storage/folder/checkpoint-file.ts";
-import { sha256 } from "../../storage/folder/checksums.ts";
 import { onDisk } from "../../storage/results-error.ts";
+import { sha256 } from "../../storage/sha256.ts";
 import { type ColumnBatch, joinedBatches, sizeOf, type Table } from "../../tables/table.ts";
 import { grouped } from "../../text/format/grouped.ts";
 

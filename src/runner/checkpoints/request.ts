@@ -1,9 +1,8 @@
 /** Defines request.json, which stores everything needed to repeat or resume a command. */
 import { join } from "node:path";
 import { z } from "zod";
-import { POINTS_MAX } from "./limits.ts";
 import { SCENARIO } from "../../metrics/estimates/manifest.ts";
-import { readJson, sha256, verifiedPath } from "../../storage/folder/checksums.ts";
+import { verifiedPath } from "../../storage/folder/checksums.ts";
 import { entryExists, isFolder } from "../../storage/folder/entries.ts";
 import {
   currentProvenance,
@@ -13,9 +12,12 @@ import {
   readableProvenance,
   STORED_FORMAT,
 } from "../../storage/provenance.ts";
+import { readJson } from "../../storage/read-json.ts";
 import { ResultsError } from "../../storage/results-error.ts";
 import { REQUEST_FILE, RUN_FILE, UNFINISHED } from "../../storage/run-folder.ts";
+import { sha256 } from "../../storage/sha256.ts";
 import type { RunScenario } from "../stored/scenario.ts";
+import { POINTS_MAX } from "./limits.ts";
 
 /** A valid number of replications. Replication numbers from 1,000,000,000 on are reserved for pilots. */
 const COUNT = z.int().min(1).max(999_999_999);

@@ -20,3 +20,8 @@ export interface Progress {
    */
   readonly current?: () => { readonly service: string; readonly availability: Interval } | undefined;
 }
+
+/** Returns the seconds that have passed since `start`, a value of `performance.now()` in milliseconds. */
+export function secondsSince(start: number): number {
+  return (performance.now() - start) / 1000;
+}

@@ -10,8 +10,8 @@ import { stratumCount } from "../../engine/rare-events/strata.ts";
 import { Simulation, type SimulationOptions } from "../../engine/simulation.ts";
 import type { Model } from "../../model/model.ts";
 import { sourceNames } from "../../model/source-numbers.ts";
-import type { StoredRun } from "../stored/stored-run.ts";
 import { sampledModel } from "../../scenario/uncertainty/sampled-model.ts";
+import type { StoredRun } from "../stored/stored-run.ts";
 
 export interface SamplePath {
   readonly seed: string;
@@ -38,17 +38,17 @@ export function samplePathOf(
   number?: number,
 ): SamplePath | undefined {
   if (number === undefined) return { seed, replication };
-  const world = sampledModel(model, seed, replication);
+  const sampled = sampledModel(model, seed, replication);
   if (plan === undefined) return undefined;
-  const simulation = new BranchingSimulation(world);
-  const sampledPlan = planForParameterSample(plan, model, world);
+  const simulation = new BranchingSimulation(sampled);
+  const sampledPlan = planForParameterSample(plan, model, sampled);
   // A different engine version may have divided the failures into different classes, which invalidates the
   // plan.
   const classes = simulation.classes.length;
   if (sampledPlan.frequencies.length !== stratumCount(classes) * classes) return undefined;
   const branch = simulation.findBranchPath(number, seed, replication, sampledPlan);
   if (branch === undefined) return undefined;
-  const names = sourceNames(world);
+  const names = sourceNames(sampled);
   return {
     seed,
     replication,
@@ -74,7 +74,7 @@ export function begin(
   if (branch !== undefined) {
     const names = sourceNames(model);
     const branchPoints = branch.branchPoints
-      .map((departure, i) => ({ ...departure, source: names.indexOf(branch.sources[i]) }))
+      .map((branchPoint, i) => ({ ...branchPoint, source: names.indexOf(branch.sources[i]) }))
       .filter(({ source }) => source >= 0);
     return beginBranchReplay(model, seed, replication, { ...branch, branchPoints }, options);
   }

@@ -3,11 +3,11 @@
 import { rowsOf } from "../../metrics/accumulators/columns.ts";
 import { type RowsOfRun, storedRows } from "../../metrics/accumulators/stored-rows.ts";
 import type { Model } from "../../model/model.ts";
-import type { Progress } from "../pool/progress.ts";
-import { replicate } from "../pool/replicate.ts";
-import { ReplicationPool } from "../pool/replication-pool.ts";
 import type { ColumnsOf } from "../../tables/table.ts";
 import { REPLICATIONS } from "../../tables/tables.ts";
+import { type Progress, secondsSince } from "../pool/progress.ts";
+import { replicate } from "../pool/replicate.ts";
+import { ReplicationPool } from "../pool/replication-pool.ts";
 
 export interface WorstReplication {
   /** The number of the replication, or undefined if the service was never down. */
@@ -47,7 +47,7 @@ export async function worstOfModel(
     await replicate(pool.runner(), { seed, first: 0, count }, ({ batches }) => {
       const { columns, rows } = rowsOf(batches, REPLICATIONS);
       search.add(columns, rows);
-      const elapsed = (performance.now() - started) / 1000;
+      const elapsed = secondsSince(started);
       onProgress({ phase: "run", done: search.worst.of, of: count, elapsed });
     });
   } finally {

@@ -13,7 +13,8 @@ import {
 import { EFFECTS } from "../../model/effects.ts";
 import type { Model } from "../../model/model.ts";
 import { writeAtomically } from "../../storage/atomic-file.ts";
-import { checksumsIn, readJson, verifiedPath } from "../../storage/folder/checksums.ts";
+import { checksumsIn, verifiedPath } from "../../storage/folder/checksums.ts";
+import { readJson } from "../../storage/read-json.ts";
 import { WORST_FILE } from "../../storage/run-folder.ts";
 import type { ReplayedEvent, ReplayedIncident, ReplayedOutage } from "./replay.ts";
 import { endOf } from "./sample-path.ts";

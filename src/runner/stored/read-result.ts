@@ -1,11 +1,5 @@
 /** Reads the result of a run from its results folder. */
 import { join } from "node:path";
-import { readStoredScenario, type StoredScenario } from "./stored-run.ts";
-import { verifiedPath } from "../../storage/folder/checksums.ts";
-import { readRows } from "../../storage/read-rows.ts";
-import { damaged } from "../../storage/results-error.ts";
-import type { Table } from "../../tables/table.ts";
-import { CUT_SETS, IMPORTANCE, METRICS, RISKS } from "../../tables/tables.ts";
 import { DOWNTIME_COST, ITEM_TOTALS } from "../../metrics/definitions/cost.ts";
 import { familiesBy, valuesBy } from "../../metrics/definitions/metric.ts";
 import { PLATFORM_METRICS } from "../../metrics/definitions/platform.ts";
@@ -21,6 +15,12 @@ import { MetricLookup } from "../../metrics/estimates/metric-rows.ts";
 import { type ResolvedInputs, readResolvedInputs } from "../../metrics/estimates/resolved-inputs.ts";
 import type { Result, ServiceResult } from "../../metrics/estimates/result.ts";
 import { setsOf } from "../../metrics/estimates/sets.ts";
+import { verifiedPath } from "../../storage/folder/checksums.ts";
+import { readRows } from "../../storage/read-rows.ts";
+import { damaged } from "../../storage/results-error.ts";
+import type { Table } from "../../tables/table.ts";
+import { CUT_SETS, IMPORTANCE, METRICS, RISKS } from "../../tables/tables.ts";
+import { readStoredScenario, type StoredScenario } from "./stored-run.ts";
 
 /** A stored result, with the inputs from which it was computed. */
 export interface StoredResult {

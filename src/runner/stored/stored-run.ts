@@ -7,10 +7,11 @@ import { z } from "zod";
 import type { BranchPlan } from "../../engine/rare-events/branch-plan.ts";
 import type { Model } from "../../model/model.ts";
 import { compile, type FileTexts, parseScenario, type Resolved, scenarioHash } from "../../scenario/index.ts";
-import { checksumsIn, readJson, verifiedPath } from "../../storage/folder/checksums.ts";
+import { checksumsIn, verifiedPath } from "../../storage/folder/checksums.ts";
 import { textOfFile } from "../../storage/folder/entries.ts";
 import { runSubfolders } from "../../storage/folder/runs.ts";
 import { PROVENANCE, type Provenance, readableProvenance } from "../../storage/provenance.ts";
+import { readJson } from "../../storage/read-json.ts";
 import { ResultsError } from "../../storage/results-error.ts";
 import { BRANCHES_FILE, FILES_FILE, RUN_FILE, SCENARIO_FILE } from "../../storage/run-folder.ts";
 

@@ -3,7 +3,7 @@
  * position (file:line:column and path), the problem, a suggestion and the invalid value with a caret. Nothing
  * else from the file is shown, because it could hold secrets.
  */
-import { InputError } from "../../input-error.ts";
+
 import {
   type Document,
   isAlias,
@@ -16,6 +16,7 @@ import {
   type Pair,
   type YAMLMap,
 } from "yaml";
+import { InputError } from "../../input-error.ts";
 import { bytesOf, shortened } from "../../text/visible.ts";
 import { type KeyPath, pathText } from "../paths.ts";
 import type { Diagnostic } from "../schema/config-node.ts";

@@ -1,14 +1,9 @@
 import { join } from "node:path";
 import { z } from "zod";
-import {
-  checksumsIn,
-  readJson,
-  variantsAmong,
-  verifiedPath,
-  verifiedVariantFolder,
-} from "../folder/checksums.ts";
+import { checksumsIn, variantsAmong, verifiedPath, verifiedVariantFolder } from "../folder/checksums.ts";
 import { runSubfolders } from "../folder/runs.ts";
 import { PROVENANCE, readableProvenance } from "../provenance.ts";
+import { readJson } from "../read-json.ts";
 import { ResultsError } from "../results-error.ts";
 import { RUN_FILE } from "../run-folder.ts";
 import type { RunSize } from "../table-migrations.ts";

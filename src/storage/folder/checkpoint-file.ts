@@ -10,7 +10,7 @@ import { type ColumnArray, type ColumnBatch, createColumnArray, type Table } fro
 import { TABLES } from "../../tables/tables.ts";
 import { writeAtomically } from "../atomic-file.ts";
 import { onDisk, ResultsError } from "../results-error.ts";
-import { sha256 } from "./checksums.ts";
+import { sha256 } from "../sha256.ts";
 import { sizeOfFile } from "./entries.ts";
 
 export const CHECKPOINT_NAME = /^([0-9a-f]+)-([0-9a-f]{32})\.part$/;

@@ -2,14 +2,14 @@
  * Writes and verifies SHA256SUMS, which lists the files of a result with their checksums. A comparison's list
  * includes the SHA256SUMS of each variant.
  */
-import { createHash } from "node:crypto";
+
 import { closeSync, openSync, readdirSync, readSync } from "node:fs";
 import { dirname, join } from "node:path";
-import type { z } from "zod";
 import { filesOfFormat1 } from "../../compat/storage/format-1-folder.ts";
 import { writeAtomically } from "../atomic-file.ts";
 import { damaged, onDisk, ResultsError } from "../results-error.ts";
 import { CHECKSUMS_FILE, RUN_FILE, RUN_FILES, writeJson } from "../run-folder.ts";
+import { sha256 } from "../sha256.ts";
 import { entryExists, isFolder, sizeOfFile, textOfFile } from "./entries.ts";
 
 /**
@@ -102,28 +102,6 @@ export function watchForReplacement(folder: string): () => void {
         `the results in ${folder} were replaced while they were being read; run the command again`,
       );
   };
-}
-
-/**
- * Reads a JSON file that quorate wrote. Throws a ResultsError, without quoting the contents, if it does not
- * match `schema`.
- */
-export function readJson<T>(path: string, schema: z.ZodType<T>): T {
-  const text = textOfFile(path);
-  try {
-    return schema.parse(JSON.parse(text));
-  } catch (error) {
-    const [issue] = (error as Partial<z.ZodError>).issues ?? [];
-    const subject = issue?.path.length ? `the field ${issue.path.join(".").slice(0, 80)}` : "its content";
-    throw damaged(path, `${subject} is invalid`, error);
-  }
-}
-
-/** Returns the hexadecimal SHA-256 hash of the concatenated `contents`. */
-export function sha256(contents: Iterable<Uint8Array | string>): string {
-  const hash = createHash("sha256");
-  for (const content of contents) hash.update(content);
-  return hash.digest("hex");
 }
 
 function checksumOf(path: string): string {

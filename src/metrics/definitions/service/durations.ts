@@ -36,7 +36,10 @@ function formatLongestMethod({ isCensored, frequency }: LongestOutageNote): stri
 
 /** Decodes a `method` text that `formatLongestMethod` wrote. */
 function parseLongestMethod(method: string): LongestOutageNote {
-  return { isCensored: method.startsWith(LONGEST_CENSORED), frequency: method.split(RETURN_PERIOD_PREFIX)[1] };
+  return {
+    isCensored: method.startsWith(LONGEST_CENSORED),
+    frequency: method.split(RETURN_PERIOD_PREFIX)[1],
+  };
 }
 
 export const DURATIONS = {
@@ -89,7 +92,10 @@ export const DURATIONS = {
       return exact(
         longest,
         replications,
-        formatLongestMethod({ isCensored: longestCensored, frequency: accumulator.hasBranches ? frequency : undefined }),
+        formatLongestMethod({
+          isCensored: longestCensored,
+          frequency: accumulator.hasBranches ? frequency : undefined,
+        }),
       );
     },
   },
