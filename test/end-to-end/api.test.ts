@@ -98,7 +98,7 @@ describe("the run and compare functions", () => {
     expect(conclusions[0].best).toBe("one");
   });
 
-  provedTest(
+  it(
     "leave an earlier run unchanged if they are aborted before any replication finishes",
     async () => {
       const scenario = parseScenario(twoOfThree(), "small.yaml");

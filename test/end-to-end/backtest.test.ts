@@ -59,7 +59,7 @@ provedTest(
   },
 );
 
-provedTest(
+test(
   "with many subjects, one screen shows those with an alarm and suggests only a lower bound for an MTBF without failures",
   async () => {
     const services = Array.from({ length: 6 }, (_, i) => `  one-${i + 1}: {needs: esx-0${i + 1}}\n`).join("");

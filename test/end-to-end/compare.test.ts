@@ -46,7 +46,7 @@ describe("quorate compare", () => {
     );
   });
 
-  provedTest("writes differences that match the tables of the variants", async () => {
+  it("writes differences that match the tables of the variants", async () => {
     await compare(file(), "--out", "out");
     const rowsOf = async (variant: string) => {
       const { columns, names } = await readTable(inFolder("out", variant, REPLICATIONS.file), REPLICATIONS);
@@ -86,7 +86,7 @@ describe("quorate compare", () => {
     expect(service.downtime_s).toBe(columns.downtime_s[row]);
   });
 
-  provedTest("writes the same bytes with one thread as with two", async () => {
+  it("writes the same bytes with one thread as with two", async () => {
     const path = file();
     await compare(path, "--out", "one", "--workers", "1");
     await compare(path, "--out", "two", "--workers", "2");
@@ -107,7 +107,7 @@ describe("quorate compare", () => {
     expect(runs.map(({ scenario }: { scenario: { name: string } }) => scenario.name)).toEqual(["small", "b"]);
   });
 
-  provedTest("exits with 99 only when every variant misses its objective", async () => {
+  it("exits with 99 only when every variant misses its objective", async () => {
     const text = VARIANTS.replace("99.9%", "99.9999%");
     expect((await compare(file(text), "--out", "out")).code).toBe(99);
   });

@@ -27,7 +27,7 @@ const RACKS = JSON.stringify({
   services: { "key value": { quorum: { etcd: "prod" } }, any: { needs: "1 of prod" } },
 });
 
-provedTest("prints the number of sets by outcome and the minimal cut sets of each service", async () => {
+test("prints the number of sets by outcome and the minimal cut sets of each service", async () => {
   writeFileSync(inFolder("small.yaml"), RACKS);
   const { code, stdout, stderr } = await quorate(
     ["contingency", "small.yaml", "-q", "-w", "1", "-o", "out"],

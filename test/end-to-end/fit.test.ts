@@ -56,7 +56,7 @@ provedTest(
   },
 );
 
-provedTest(
+test(
   "the text output has sentences, tables, plots and a fragment, fits the terminal, and is colored only on request",
   async () => {
     const { code, stdout } = await quorate(["fit", EXAMPLE, ...WINDOW, "--simulations", "19"], inFolder());

@@ -56,7 +56,7 @@ provedTest.each([[["-n", "20"]], [["-n", "8000", "--method", "plain"]]])(
   },
 );
 
-provedTest("one missed objective among several fails the run and is named", async () => {
+test("one missed objective among several fails the run and is named", async () => {
   const { code, stdout } = await gate("[99.9%, {longest: 1h, years: 95%}]", "--method", "plain");
   expect(code).toBe(99);
   expect(stdout.replace(/\s+/g, " ")).toMatch(
@@ -64,7 +64,7 @@ provedTest("one missed objective among several fails the run and is named", asyn
   );
 });
 
-provedTest("an undecided objective passes, unless --fail-on undecided is given", async () => {
+test("an undecided objective passes, unless --fail-on undecided is given", async () => {
   const few = ["-n", "25", "--method", "plain"];
   expect((await gate("99.9878%", ...few)).code).toBe(0);
   expect((await gate("99.9878%", ...few, "--fail-on", "undecided")).code).toBe(99);

@@ -2,7 +2,6 @@
 import { spawnSync } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { provedTest } from "../support/cases.ts";
 import { commandsIn } from "./help-examples.ts";
 import { PROGRAM, quorate, REPOSITORY } from "./quorate.ts";
 
@@ -32,7 +31,7 @@ const HOOK =
   "import { writeSync } from 'node:fs'; export function load(url, context, next) { writeSync(2, url + '\\n'); return next(url, context); }";
 const REGISTER = `import { register } from "node:module"; register(${JSON.stringify(`data:text/javascript,${encodeURIComponent(HOOK)}`)});`;
 
-provedTest(
+test(
   "--help loads neither Arrow nor the simulator, so that it and Tab completion start quickly",
   () => {
     const args = ["--import", `data:text/javascript,${encodeURIComponent(REGISTER)}`, PROGRAM, "--help"];

@@ -79,7 +79,7 @@ provedTest(
   },
 );
 
-provedTest.each([
+test.each([
   ["1m", 99],
   ["5h", 0],
 ])(

@@ -29,7 +29,7 @@ async function page(...args: string[]) {
   return { stdout, text, document, opening: openings[0] };
 }
 
-provedTest(
+test(
   "the page contains the scenario but not its path, and shows the site without JavaScript",
   async () => {
     const { stdout, text, document, opening } = await page(inFolder("site.yaml"));

@@ -79,7 +79,7 @@ describe("replaying a run", () => {
     },
   );
 
-  provedTest(
+  test(
     "needs only the scenario and seed, works for any replication number, and matches replaying the scenario file",
     async () => {
       const folder = await run();
@@ -311,7 +311,7 @@ describe("timeline.arrow", () => {
   });
 });
 
-provedTest("docs/guides/investigate.md shows the actual output of replay", async () => {
+test("docs/guides/investigate.md shows the actual output of replay", async () => {
   const path = `${REPOSITORY}/docs/guides/investigate.md`;
   const text = readFileSync(path, "utf8");
   const [, command] = /\n {4}quorate (replay .*)\n/.exec(text) ?? [];

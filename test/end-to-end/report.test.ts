@@ -64,7 +64,7 @@ describe("quorate report", () => {
     }
   });
 
-  provedTest("shows the conclusion of a comparison, followed by a full report for each variant", async () => {
+  test("shows the conclusion of a comparison, followed by a full report for each variant", async () => {
     const text = `${twoOfThree()}variants:\n  four:\n    clusters.site.hosts.host.count: 4\n`;
     writeScenario(inFolder("small.yaml"), text);
     await quorate(["compare", "small.yaml", "-n", "30", "--method", "plain", "-o", "compared", "-q"], folder);

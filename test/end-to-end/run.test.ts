@@ -207,7 +207,7 @@ describe("an interrupted run", () => {
 });
 
 describe("quorate run", () => {
-  provedTest("prints with --json only one object, which agrees with the metrics table", async () => {
+  test("prints with --json only one object, which agrees with the metrics table", async () => {
     const file = writeScenario(inFolder("small.yaml"));
     const { stdout } = await quorate(
       ["run", file, "--json", "--seed", "json", "-n", "20", "--method", "plain"],
@@ -421,7 +421,7 @@ describe("running several scenarios", () => {
     expect(rows[0].upper).toBeGreaterThan(rows[0].estimate);
   });
 
-  provedTest("gives a downtime cost that matches the closed form for two of three hosts", async () => {
+  test("gives a downtime cost that matches the closed form for two of three hosts", async () => {
     const file = write("priced", "300h", HARVESTER);
     const { stdout } = await quorate(
       ["run", file, "--json", "-n", "200", "--method", "plain", "--no-report"],

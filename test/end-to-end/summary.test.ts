@@ -59,7 +59,7 @@ provedTest(
   },
 );
 
-provedTest("services with an SLO come first, starting with one that misses it", async () => {
+test("services with an SLO come first, starting with one that misses it", async () => {
   const services =
     "services:\n  free: {needs: db}\n  lax: {needs: db, objective: 90%}\n  strict: {needs: db, objective: 99.99%}\n";
   const text = await printed(
@@ -176,7 +176,7 @@ provedTest(
   },
 );
 
-provedTest("names are escaped in Markdown", async () => {
+test("names are escaped in Markdown", async () => {
   const text = await printed("run", SITE.replace("books:", '"<b>@all [x](y)":'), ...FEW, "--markdown");
   expect(text).toContain("| \\<b\\>@\u200ball \\[x\\](y) |");
 });

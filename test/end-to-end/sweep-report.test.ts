@@ -65,7 +65,7 @@ function expectStoredEstimates(folder: string): void {
   expect(tableIn(pageIn(folder), "#designs-content")).toMatchObject(expected);
 }
 
-provedTest(
+test(
   "a grid's report names the cheapest design first and shows the estimates of sweep.arrow",
   async () => {
     const { stdout } = await sweep(`--set ${COUNT}=3,2,1 -n 30`);
@@ -178,7 +178,7 @@ provedTest("the report is rebuilt, replaced and skipped like that of a run", asy
   });
 });
 
-provedTest("markup in names is escaped", async () => {
+test("markup in names is escaped", async () => {
   const markup = "<img><script>&amp;";
   const scenario = SCENARIO.replace("One host", `"${markup}"`).replace("web:", `"${markup}":`);
   const { code, stderr } = await sweep(`--set ${COUNT}=1,2 -n 10 --seed ${markup}`, scenario);

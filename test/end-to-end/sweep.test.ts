@@ -206,7 +206,7 @@ describe("a selection", () => {
     `${FAILURE}.mttr+clusters.site.cost=5h+4 kEUR/y,40h+0.5 kEUR/y`,
   ];
 
-  provedTest(
+  test(
     "picks the cheapest design that meets the objective, and spends replications only where they affect the choice",
     async () => {
       // With the fast and the slow repair, one host is down 1.2 % and 9.1 % of the time, and two hosts 0.02 %

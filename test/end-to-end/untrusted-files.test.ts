@@ -163,7 +163,7 @@ describe("a file on the command line", () => {
 describe("an output file", () => {
   const INIT = ["init", "--platform", "kind", "--force"];
 
-  provedTest("is never written through a link", async () => {
+  test("is never written through a link", async () => {
     const folder = createReceivedFolder();
     symlinkSync("../private.csv", join(folder, "kind.yaml"));
     symlinkSync("../new", join(folder, "page.html"));
@@ -199,7 +199,7 @@ describe("the terminal", () => {
   const CODES = "\u001b[2J\u001b]0;x\u0007\u001b[35m\r\u001b[2K\u009b\u202e";
   const CONTROL_CHARACTERS = /[^\P{Cc}\n]|[\u202a-\u202e\u2066-\u2069]/u;
 
-  provedTest(
+  test(
     "receives control codes from files only in escaped form, but still receives quorate's colors",
     async () => {
       writeFileSync(inFolder(`${CODES}.yaml`), twoOfThree().replace("any:", "a\u202eny:"));

@@ -153,7 +153,7 @@ provedTest("a report is not written if the result is replaced while it is being 
   expect(existsSync(inFolder("out", "report.html"))).toBe(false);
 });
 
-provedTest("the shards of one run are never joined to another run or discarded for it", async () => {
+test("the shards of one run are never joined to another run or discarded for it", async () => {
   await plain("run", "-n", "4", "-o", "out", "--part", "1/2");
   for (const other of [["run", "--seed", "2"], ["run", "--seed", "2", "--part", "2/2"], ["compare"]]) {
     const { code, stderr } = await plain(...other, "-n", "4", "-o", "out");
@@ -182,7 +182,7 @@ describe("a damaged file is rejected by name", () => {
     expect([code, stderr]).toEqual([2, expect.stringContaining(`${file} is damaged`)]);
   };
 
-  provedTest.each([
+  test.each([
     ["replications.arrow", ["report", "export", "resume"]],
     ["outages.arrow", ["report", "export", "resume"]],
     ["metrics.arrow", ["report", "export"]],
@@ -198,7 +198,7 @@ describe("a damaged file is rejected by name", () => {
       );
   });
 
-  provedTest.each([0, 0.002, 0.5, 0.999])(
+  test.each([0, 0.002, 0.5, 0.999])(
     "if a bit is flipped at the fraction %s of a checkpoint, and resume succeeds without that checkpoint",
     async (place) => {
       await plain("run", "-n", "8", "-o", "out", "--part", "1/2");
@@ -238,7 +238,7 @@ describe("a damaged file is rejected by name", () => {
     },
   );
 
-  provedTest("if it is a symbolic link, and nothing is written through a link", async () => {
+  test("if it is a symbolic link, and nothing is written through a link", async () => {
     await plain("run", "-n", "4", "-o", "out");
     writeFileSync(inFolder("secret"), "secret");
     for (const name of ["report.html", "report.html.tmp"])

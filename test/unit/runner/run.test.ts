@@ -6,7 +6,6 @@ import { precisionReached } from "../../../src/runner/precision.ts";
 import { runPlanned } from "./run-planned.ts";
 import { runScenario } from "../../../src/runner/stored/scenario.ts";
 import { compile, parseScenario } from "../../../src/scenario/index.ts";
-import { provedTest } from "../../support/cases.ts";
 import { LocalRunner } from "../../support/simulator.ts";
 
 /**
@@ -38,7 +37,7 @@ function planned(outages: number, maximum: number): PlannedRun {
   };
 }
 
-provedTest(
+test(
   "a run that misses its precision is extended, and so are the runs that it is compared with",
   async () => {
     const [easy, hard] = await runPlanned([planned(100, 5000), planned(2, 5000)]);

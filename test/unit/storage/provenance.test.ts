@@ -101,7 +101,7 @@ provedTest(
   },
 );
 
-provedTest("the report shows the stored inputs and timeline after the engine has changed", async () => {
+test("the report shows the stored inputs and timeline after the engine has changed", async () => {
   await runSmall();
   const sections = () => {
     const { document } = parseHTML(textOf("run/report.html"));

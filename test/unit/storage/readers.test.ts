@@ -79,7 +79,7 @@ const asStored = (columns: Record<string, CellValue[]>) =>
 const ALL_TABLES: readonly Table[] = [...TABLES, TIMELINE];
 
 describe.each(ALL_TABLES)("$file", (table) => {
-  provedTest.runIf(hasPolars)("is read back unchanged by Polars and by readTable", async () => {
+  test.runIf(hasPolars)("is read back unchanged by Polars and by readTable", async () => {
     const columns = randomColumns(table);
     const path = await write(table, columns);
     expect(readWithPolars(path).values).toEqual(asStored(columns));

@@ -3,7 +3,8 @@
  * event; for example, a nested host is up only while its instance runs. The outer cluster must also behave
  * exactly as it does without the inner clusters.
  */
-import { describe, expect, it } from "vitest";
+import { describe, expect } from "vitest";
+import { provedTest } from "../../support/cases.ts";
 import { simulate } from "../../support/simulate.ts";
 
 const PLATFORMS = ["vsphere", "openshift", "harvester", "proxmox", "openstack", "nutanix"] as const;
@@ -68,7 +69,7 @@ services:
 describe.each(PLATFORMS)("in an outer cluster on %s", (outer) => {
   const alone = simulate(site(outer), REPLICATIONS, { checked: true });
 
-  it.each(["vsphere", "openshift", "proxmox"])(
+  provedTest.each(["vsphere", "openshift", "proxmox"])(
     "a nested %s cluster keeps all invariants and does not change the outer cluster's outages",
     (inner) => {
       const both = simulate(site(outer, inner), REPLICATIONS, { checked: true });

@@ -2,7 +2,8 @@
  * Checks that the estimate stays unbiased although a long branch spawns further branches less and less often.
  * Almost nothing else is random in this scenario, so the comparison is tight.
  */
-import { test } from "vitest";
+import {  } from "vitest";
+import { provedTest } from "../../support/cases.ts";
 import { BranchingSimulation } from "../../../src/engine/rare-events/branching-simulation.ts";
 import { stratumAfter, stratumCount, UNDISTURBED } from "../../../src/engine/rare-events/strata.ts";
 import { modelFor, SEED } from "../../support/simulate.ts";
@@ -21,7 +22,7 @@ services: {line: {needs: 1 of shop}}
   {},
 );
 
-test.each([5, 13, 40, 200])(
+provedTest.each([5, 13, 40, 200])(
   "the unavailability is exact when %i second failures are planned during a repair",
   (planned) => {
     const simulation = new BranchingSimulation(model);
