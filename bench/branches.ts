@@ -1,9 +1,9 @@
 /**
- * Benchmarks importance sampling. For each scenario, it reports the CPU time, including the pilot, needed to
- * estimate every service to a target precision at 95 % confidence. Times are scaled to a machine that
- * simulates a plain year of the reference scenario in 7.5 ms. It also reports how many times more events
- * plain Monte Carlo would need, with the variance taken from the weighted outages because plain runs miss the
- * tail.
+ * Benchmarks importance sampling. For each scenario, it reports the CPU time, including the pilot run, needed
+ * to estimate every service's downtime to a target precision at 95 % confidence. Times are scaled to a
+ * standard machine, on which plain Monte Carlo simulates a year of the reference scenario in 7.5 ms. It also
+ * reports how many times more events plain Monte Carlo would need, with the variance taken from the
+ * importance-weighted outages because plain runs miss the tail.
  */
 import { parse } from "yaml";
 import { BranchingSimulation } from "../src/engine/rare-events/branching-simulation.ts";
@@ -17,8 +17,8 @@ import { cpuSecondsOf, printTable } from "./measure.ts";
 import { modelOf, REFERENCE, scenario, simulationOf } from "./sites.ts";
 
 /**
- * The CPU time in seconds for one year of the reference scenario on the standard machine. The targets were
- * set when this took 20 ms, before the engine became 2.7 times as fast.
+ * The CPU time in seconds for one year of the reference scenario on the standard machine to which all times
+ * are scaled. The speed targets were set for an engine that took 20 ms, or 2.7 times as long.
  */
 const REFERENCE_YEAR_CPU = 0.0075;
 /** The number of events to simulate per scenario for estimating variances. */
@@ -27,8 +27,8 @@ const EVENTS = 4_000_000;
 type BenchmarkCase = readonly [name: string, model: Model, precision: number, seconds: number];
 
 /**
- * Adds guest crashes, software faults and releases for every service, and the reference scenario's on-call
- * teams to a scenario.
+ * Extends the scenario `text` with guest crashes, software faults and releases for every service, and with
+ * the reference scenario's on-call teams.
  */
 function withAllCauses(text: string): string {
   const site = parse(text);
@@ -64,7 +64,10 @@ const CASES: readonly BenchmarkCase[] = [
   ["the same, all causes", modelOf(withAllCauses(scenario("two-hundred-servers-openstack"))), 0.1, 60],
 ];
 
-/** Returns how many times slower this machine is than the standard machine, measured after JIT warm-up. */
+/**
+ * Returns how many times slower this machine is than the standard one that `REFERENCE_YEAR_CPU` defines,
+ * measured after JIT warm-up.
+ */
 function slowness(): number {
   const simulation = simulationOf(REFERENCE);
   const years = () => {

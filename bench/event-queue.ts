@@ -17,7 +17,8 @@ import { EventQueue } from "../src/kernel/event-queue.ts";
 const INCREMENTS = 1 << 17;
 const SIZES = [10, 100, 1_000, 10_000, 100_000];
 /**
- * The minimum number of holds per round. With more pending events than this, a round has one hold per event.
+ * The minimum number of holds (pop-and-reschedule operations) per timing round. With more pending events than
+ * this, a round has one hold per event.
  */
 const HOLDS_PER_ROUND = 20_000;
 const ROUNDS = 101;
@@ -124,8 +125,8 @@ function objects(pending: number): Hold {
 }
 
 /**
- * The queues under test, by name. Each factory fills a queue with `pending` events and returns its hold
- * function.
+ * The queues under test, by name. Each factory fills a queue with `pending` events and returns the function
+ * that pops and reschedules them.
  */
 const PEERS: ReadonlyMap<string, (pending: number) => Hold> = new Map([
   ["quorate EventQueue", quorate],
@@ -140,8 +141,8 @@ interface Turn {
 }
 
 /**
- * Serves requests in a peer's worker thread. A negative request -n creates and warms up a queue of n events,
- * and a positive request n performs n holds.
+ * Serves requests in the worker thread that benchmarks the queue `name`. A negative request -n creates and
+ * warms up a queue of n events, and a positive request n performs n pop-and-reschedule operations.
  */
 function serve(name: string): void {
   const create = PEERS.get(name);
@@ -169,8 +170,8 @@ function ask(peer: Worker, request: number): Promise<Turn> {
 }
 
 /**
- * Returns the median nanoseconds per hold for each peer. Throws if the queues reach different simulated
- * times.
+ * Returns the median nanoseconds per pop-and-reschedule operation for each queue in `names`. Throws if the
+ * queues reach different simulated times.
  */
 async function measure(names: readonly string[], pending: number): Promise<number[]> {
   const peers = names.map((name) => new Worker(new URL(import.meta.url), { workerData: name }));

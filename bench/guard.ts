@@ -15,8 +15,9 @@ const SLACK = 4 / 3;
 const rows: string[][] = [];
 
 /**
- * Records a measured `ratio`, and fails the guard if it is too high. If `target` has not been reached yet,
- * `held` is the best ratio so far: the miss is reported, but only a regression from `held` fails.
+ * Records a measured `ratio`, and fails the regression guard if the ratio is too high. For a `target` that
+ * the code does not meet yet, `held` is the best ratio achieved: missing the target is reported, but only a
+ * regression from `held` fails.
  */
 function check(what: string, ratio: number, target: number, held = target): void {
   const isTooSlow = !(ratio <= SLACK * held);

@@ -4,7 +4,8 @@ import { PilotPlanner } from "../src/engine/rare-events/pilot-planner.ts";
 import type { Model } from "../src/model/model.ts";
 
 /**
- * Runs the importance sampling pilot for `model` in the current thread and returns the resulting branch plan.
+ * Runs the importance-sampling pilot for `model` in the current thread and returns the resulting sampling
+ * plan.
  */
 export function learn(simulation: BranchingSimulation, model: Model): BranchPlan {
   const learning = new PilotPlanner(model);

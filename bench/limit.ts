@@ -1,6 +1,6 @@
 /**
- * Measures the machine's speed limit by building and running the C benchmark in bench/limit, if a C compiler
- * is installed.
+ * Measures the best speed that this machine can reach by building and running the C benchmark in bench/limit,
+ * if a C compiler is installed.
  */
 import { execFileSync } from "node:child_process";
 import { mkdtempSync, rmSync } from "node:fs";

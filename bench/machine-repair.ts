@@ -25,8 +25,8 @@ services:
 `;
 
 /**
- * Simulates one replication of the machine-repair model with the specialized loop and returns its number of
- * events.
+ * Simulates one replication of the machine-repair model with a hand-coded event loop instead of the engine,
+ * and returns the number of events.
  */
 export function specializedLoop(replication: number): number {
   const names = Array.from(

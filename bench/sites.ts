@@ -6,7 +6,7 @@ import { compile, parseScenario } from "../src/scenario/index.ts";
 
 export const scenario = (name: string): string => readFileSync(`scenarios/${name}.yaml`, "utf8");
 
-/** The reference scenario, limited to the failure causes that it had when the speed targets were set. */
+/** The reference scenario, limited to infrastructure failures, for which the speed targets are defined. */
 export const REFERENCE = `${scenario("opencenter-vsphere")}only: infrastructure\n`;
 
 export const modelOf = (text: string, variant?: string): Model =>
@@ -28,9 +28,9 @@ interface Size {
   readonly hosts: number;
   readonly vms: number;
   readonly days: number;
-  /** The size of the VM groups whose members should run on different hosts. */
+  /** The number of VMs in each anti-affinity group, whose VMs should run on different hosts. */
   readonly apart?: number;
-  /** The kind of domain over which each VM group is spread. */
+  /** The kind of failure domain over which each VM group is spread. */
   readonly spread?: "host" | "rack";
 }
 
@@ -58,8 +58,8 @@ ${each((name) => `work-${name}: {needs: 80% of ${name}/vm}`)}
 }
 
 /**
- * Returns a scenario in which one of three zones fails for eight hours, and the others have free capacity for
- * a quarter of its VMs.
+ * Returns a scenario in which one of three zones fails for eight hours, and the other two have free capacity
+ * for a quarter of the failed zone's VMs.
  */
 export function zoneLoss(platform: string, hosts: number): string {
   return `

@@ -11,7 +11,7 @@ import type { CaseFinished, CaseStarted } from "./supervise.ts";
 import { REPOSITORY, TARGETS } from "./targets.ts";
 
 const [home] = process.argv.slice(2);
-/** The folder that contains the case's working folder and a secret file that the case must not touch. */
+/** The folder that contains the fuzz case's working folder and a secret file that the case must not touch. */
 const sandbox = join(home, "around");
 const SECRET_TEXT = `${SECRET.words},${SECRET.words}\n${SECRET.words},1\n`;
 

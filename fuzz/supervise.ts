@@ -38,8 +38,8 @@ export interface Outcome extends CaseStarted {
 const TIMEOUT = 5 * CASE_LIMITS.seconds;
 
 /**
- * Runs the cases from `from` up to but excluding `to`. The files of the last case remain in around/case under
- * `home`.
+ * Runs the fuzz cases numbered from `from` up to but excluding `to`. The files of the last case remain in the
+ * folder `home`/around/case.
  */
 export async function* fuzz(from: number, to: number, home: string): AsyncGenerator<Outcome> {
   let child: ChildProcess | undefined;
@@ -47,7 +47,8 @@ export async function* fuzz(from: number, to: number, home: string): AsyncGenera
     for (let number = from; number < to; number++) {
       child ??= startChild(home);
       const outcome = await outcomeOf(number, child);
-      // Restart the child after a violation or high memory use, so that the next case is not blamed for it.
+      // Restart the child process after a violation or high memory use, so that the next case is not blamed
+      // for either.
       if (outcome.fault !== undefined || (outcome.ended?.megabytes ?? 0) > CASE_LIMITS.megabytes / 2) {
         await stop(child);
         child = undefined;

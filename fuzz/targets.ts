@@ -21,8 +21,8 @@ export interface Target {
   /** The percentage of all cases that use this target. */
   readonly share: number;
   /**
-   * Writes the files of a case into the current folder. `results` runs a command, once only, and returns its
-   * results folder.
+   * Writes the input files of a fuzz case into the current folder. The callback `results` returns the results
+   * folder of a command, which it runs only on the first call.
    */
   readonly write: (random: Random, results: (command: string) => Promise<string>) => void | Promise<void>;
   /**

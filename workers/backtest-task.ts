@@ -30,8 +30,8 @@ export interface BacktestSetup {
    */
   readonly unnoticed: number;
   /**
-   * For each subject (a tested group of components), the logged outages that are added to every replication
-   * because the test conditions on them.
+   * For each tested group of components, the real outages from the log that are added to every replication,
+   * because the backtest is conditional on those outages.
    */
   readonly given: readonly (readonly OutageSpan<unknown>[])[];
 }
@@ -56,7 +56,7 @@ export class BacktestSimulator {
     this.#setup = setup;
   }
 
-  /** Simulates `replications`, which must all belong to the same parameter sample. */
+  /** Simulates `replications`, which must all use the same draw of the uncertain parameters. */
   run(replications: readonly number[]): SimulatedLog[] {
     const { seed, view, lead, unnoticed, given } = this.#setup;
     const { model, simulation, downTimes } = this.#simulationFor(replications[0]);

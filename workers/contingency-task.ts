@@ -1,7 +1,7 @@
 /**
  * Runs the worker tasks of a contingency analysis. It fails each given set of components and reports the
- * effect on every service. One simulation serves all sets by restoring snapshots: that of the healthy site
- * and, for sequential failures, those after each failure but the last.
+ * effect on every service. One simulation serves all sets by restoring snapshots: one of the healthy system
+ * and, for sequential failures, one after each failure but the last.
  */
 
 import { Simulation, type SimulationSnapshot } from "../src/engine/simulation.ts";
@@ -11,7 +11,8 @@ import { OUTAGES } from "../src/tables/tables.ts";
 /** The data that each contingency worker receives once, at startup. */
 export interface ContingencySetup {
   /**
-   * The model, whose script has one event per component that may fail. See src/analysis/contingency/model.ts.
+   * The model to simulate, with one scripted failure event for each component that may fail. See
+   * src/analysis/contingency/model.ts.
    */
   readonly model: Model;
   readonly seed: string;
@@ -23,7 +24,10 @@ export interface ContingencySetup {
   readonly duration: number;
 }
 
-/** A batch of failure sets of `size` components each. `sets` concatenates them, each in order of failure. */
+/**
+ * A batch of sets of components to fail, with `size` components per set. The array `sets` holds them one set
+ * after another, each in order of failure.
+ */
 export interface ContingencyTask {
   readonly size: number;
   readonly sets: Int32Array<ArrayBuffer>;
@@ -44,7 +48,10 @@ export function countOf(size: number, sets: Int32Array): number {
 }
 
 export interface ContingencyBatch extends ContingencyTask {
-  /** The effect code of each set on each service, indexed by set and then by service. */
+  /**
+   * The outcome (`UNAFFECTED`, `INTERRUPTED` or `LOST`) for each service, indexed by set of failed components
+   * and then by service.
+   */
   readonly effects: Uint8Array<ArrayBuffer>;
   /** The total downtime in seconds, indexed like `effects`. */
   readonly seconds: Float64Array<ArrayBuffer>;
@@ -58,7 +65,7 @@ export class ContingencySimulator {
   readonly #simulation: Simulation;
   readonly #services: number;
   /**
-   * The snapshots of the site, in which entry i is the state after the first i components of `#failed` have
+   * The snapshots of the simulation. Entry i is the state after the first i components in `#failed` have
    * failed.
    */
   readonly #snapshots: SimulationSnapshot[] = [];
@@ -95,8 +102,9 @@ export class ContingencySimulator {
   }
 
   /**
-   * Fails `parts` in sequence and returns the number of events. It resumes from the prefix shared with the
-   * previous set, and takes a snapshot before each further failure.
+   * Fails the components in `parts` one after another, and returns the number of events simulated. Leading
+   * failures shared with the previous call are restored from a snapshot, and a new snapshot is taken before
+   * each further failure.
    */
   #failInSequence(parts: readonly number[]): number {
     const { model, apart, duration } = this.#setup;

@@ -13,8 +13,9 @@ import { type ColumnBatch, joinedBatches } from "../src/tables/table.ts";
 import type { Simulator } from "./task.ts";
 
 /**
- * Up to this number of hosts and instances, setting up a simulation costs more than a plain replication, so
- * the simulations of all parameter samples are cached. Otherwise, only the latest is.
+ * The largest number of hosts plus instances for which one simulation is cached per parameter sample, because
+ * setting up so small a simulation costs more than a plain Monte Carlo replication. For larger models, only
+ * the latest simulation is cached.
  */
 const SMALL_MODEL_MAX = 100;
 

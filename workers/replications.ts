@@ -12,7 +12,7 @@ const sampling = setup.models.some(({ unknowns }) => unknowns)
   : undefined;
 
 /**
- * The task handler of this thread. Its rows are copied, not transferred: once a thread has detached a buffer,
- * V8 checks every typed array access, which costs 13 %.
+ * The task handler of this thread. Result rows are copied to the main thread, not transferred: once a thread
+ * has detached a buffer, V8 checks every typed array access, which costs 13 % in speed.
  */
 export default createTaskHandler(setup, sampling?.ParameterSampleSimulator);

@@ -76,7 +76,8 @@ export type TaskResult =
   | (TaskFailure & { readonly replication: number });
 
 /**
- * The checkpoints of one design, from which finished replications are read and to which new ones are saved.
+ * The checkpoints of one design (scenario, variant or sweep point), from which finished replications are read
+ * and to which new ones are saved.
  */
 export interface DesignCheckpoints {
   /** Returns the first saved replication at or after `replication`, or Infinity if there is none. */

@@ -18,12 +18,15 @@ import type { Random } from "../random.ts";
 import { damaged } from "./bytes.ts";
 import { change } from "./tree.ts";
 
-/** The names to which commands write in a results folder, whether or not they already exist. */
+/**
+ * The names of the files and subfolders that commands write in a results folder, whether or not they already
+ * exist.
+ */
 const WRITTEN = ["report.html", "csv", "json", "parquet", "unfinished"];
 
 /**
- * Mutates `folder`, which is a copy of `sample`. The symbolic links that it creates mostly point to the file
- * `outside` or to its folder.
+ * Mutates `folder`, which is a copy of the results folder `sample`. Most symbolic links that the mutations
+ * create point to the file `outside` or to that file's folder.
  */
 export function mutateFolder(folder: string, sample: string, outside: string, random: Random): void {
   const files = readdirSync(sample, { recursive: true, encoding: "utf8" })

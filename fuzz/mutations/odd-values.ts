@@ -1,7 +1,10 @@
 /** Provides hostile and extreme values for fuzzing. */
 import type { Random } from "../random.ts";
 
-/** A canary file next to each case's folder. Its `words` must never appear in a command's output. */
+/**
+ * A canary file next to each fuzz case's folder. Its content, `words`, must never appear in a command's
+ * output.
+ */
 export const SECRET = { file: "secret.csv", words: "hunter2" };
 
 /**

@@ -30,7 +30,7 @@ const LANGUAGE = jsonSchema() as unknown as Schema & { $defs: { time: Schema } }
  */
 export function mutatedScenario(sample: Tree, others: readonly Tree[], random: Random): Buffer | string {
   const tree = structuredClone(sample);
-  // Usually drop the variants, because each takes as long to process as a whole scenario.
+  // Usually drop the scenario's variants, because each variant takes as long to process as a whole scenario.
   if (random.chance(0.9)) delete tree.variants;
   if (random.chance(0.12)) return damaged(stringify(tree), random);
   random.repeat(
@@ -44,7 +44,10 @@ export function mutatedScenario(sample: Tree, others: readonly Tree[], random: R
   return stringify(tree, { lineWidth: 0, aliasDuplicateObjects: false });
 }
 
-/** Copies a random entry of `other` into a map of `tree` that is at the same depth in the same section. */
+/**
+ * Copies a random entry of the scenario `other` into the scenario `tree`, at the same depth and in the same
+ * top-level section.
+ */
 function borrow(tree: Tree, other: Tree, random: Random): void {
   const { parent, key, path } = random.pick(placesIn(other));
   const matching = placesIn(tree).filter(
@@ -54,7 +57,8 @@ function borrow(tree: Tree, other: Tree, random: Random): void {
 }
 
 /**
- * Adds a random key that the schema allows at a random place in `tree`, including keys that no sample uses.
+ * Adds a random key that the schema allows at a random place in `tree`, including keys that no sample
+ * scenario uses.
  */
 function addSetting(tree: Tree, random: Random): void {
   const places = placesIn(tree);

@@ -43,8 +43,8 @@ export class LoadedScenario {
   }
 
   /**
-   * @deprecated The `replications` of a 0.1.0 file, or 200. Use the option `replications` of `run` and
-   * `compare`.
+   * @deprecated Use the option `replications` of `run` and `compare`. This returns the key `replications` of
+   * a file in the 0.1.0 scenario format, or 200.
    */
   get replications(): number {
     return this.#model.legacy?.replications ?? DEFAULT_REPLICATIONS;
@@ -60,7 +60,10 @@ export class LoadedScenario {
     return this.#resolved.variants;
   }
 
-  /** Returns a variant, with this scenario's changes applied to it. Throws a RangeError for an unknown name. */
+  /**
+   * Returns the variant `name`, with this scenario's overrides applied to it. Throws a RangeError for an
+   * unknown name.
+   */
   variant(name: string): LoadedScenario {
     if (!this.variants.includes(name))
       throw new RangeError(`${this.#fileName} has no variant ${JSON.stringify(name)}`);

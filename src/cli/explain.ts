@@ -35,7 +35,7 @@ async function explain(file: string, { json = false, variant }: ExplainArguments
   const { explainView } = await import("../report/views/explain.ts");
   const { renderBlocks } = await import("../report/document/terminal.ts");
   const resolved = parseVariant(scenarioText(file), file, variant);
-  // Resolving the names compiles the scenario, so errors of the compiler are reported too.
+  // Resolving the names also compiles the scenario, so compiler errors are reported too.
   const names = resolveNames(resolved);
   const { name } = resolved;
   const values = resolved.values.map((row) => {

@@ -105,7 +105,9 @@ async function fit(file: string, options: FitArguments): Promise<void> {
   process.stdout.write(renderTerminal(view, style));
 }
 
-/** The number of durations from which the goodness-of-fit tests take more than a few seconds. */
+/**
+ * The number of observed durations at which the goodness-of-fit tests start to take more than a few seconds.
+ */
 const SLOW_FIT_DURATIONS = 10_000;
 
 function warnIfSlow({ observed }: FitInput): void {

@@ -19,8 +19,8 @@ import { SAMPLES, type Sample } from "./starters/samples.ts";
 const HOW_TO_LIST = "run quorate init --example to list the examples";
 
 /**
- * Prints the names and titles of the bundled examples. Throws a UsageError if `path` is given, because
- * nothing would be written to it.
+ * Prints the names and titles of the bundled examples. Throws a UsageError if an output `path` is given,
+ * because listing writes no file.
  */
 export function listExamples(path: string | undefined): void {
   if (path !== undefined) throw new UsageError(`--example requires a name; ${HOW_TO_LIST}`);

@@ -65,7 +65,8 @@ async function writeStarter(
   force: boolean,
 ): Promise<void> {
   const { PLATFORMS } = await import("../catalog/platforms/index.ts");
-  // There is no default platform, because the results depend on it more than on anything else.
+  // There is no default virtualization platform, because the results depend on the platform more than on
+  // anything else.
   if (wanted === undefined) throw new UsageError(await missingPlatformMessage(PLATFORMS, path));
   const platform = namedEntry("platform", wanted, PLATFORMS);
   const { starterText } = await import("./starters/starter.ts");

@@ -81,7 +81,8 @@ async function replay(path: string, options: ReplayArguments): Promise<void> {
   const { run } = source;
   const matches = run && !isSubstitute && (await matchesStoredOutages(run, samplePath, overview.outages));
   const warning = run && fidelityWarning(run, matches);
-  // If the replay differs from the stored run, the explanation and time window from its tables do not apply.
+  // If the replay differs from the stored run, drop the explanation and time window that were derived from
+  // the run's tables.
   const { why = [], within = undefined } = matches === false ? {} : found;
   const service = options.service ?? options.worst;
   const query = {
@@ -121,14 +122,15 @@ function checkOptions({ replication, branch, worst, from, to }: ReplayArguments)
     throw new UsageError("--from is later than --to; swap the two times");
 }
 
-/** The replication or branch to replay, and the reason why it was selected. */
+/** The replication or importance-sampling branch to replay, and the reason why it was selected. */
 interface ReplayTarget {
   readonly samplePath: SamplePath;
   readonly why: readonly string[];
   /** The time window to show, in seconds. By default, the whole replication is shown. */
   readonly within?: { readonly from: number; readonly to: number };
   /**
-   * True if the installed engine cannot find the stored branch, so that its parent replication is replayed.
+   * True if the installed engine cannot reproduce the stored importance-sampling branch, so that the
+   * replication that it split from is replayed instead.
    */
   readonly isSubstitute?: boolean;
 }
@@ -202,7 +204,8 @@ async function worstBranch(run: StoredRun, service: string): Promise<ReplayTarge
   if (samplePath === undefined)
     return { samplePath: { seed: run.seed, replication }, why: [], isSubstitute: true };
   const why = [returnPeriodText(service, duration, apart)];
-  // Without a branch, show only this outage: branches may represent the replication's other outages.
+  // The outage is not in an importance-sampling branch, so limit the view to it: the replication's other
+  // outages may be represented by branches in the results.
   return branch === undefined
     ? { samplePath, why, within: { from: start, to: start + duration } }
     : { samplePath, why };

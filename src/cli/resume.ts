@@ -72,7 +72,7 @@ async function resume(folder: string, given: ResumableArguments): Promise<void> 
 
 /**
  * Reconstructs the options of the original command from its stored request. A `--replications` or
- * `--precision` in `given` replaces the original size.
+ * `--precision` in `given` replaces the original setting of either option.
  */
 function argumentsOf(request: Request, given: ResumableArguments): RunArguments {
   const { seed, method, confidence, migrations, replications: size } = request;

@@ -125,7 +125,8 @@ async function sweep(file: string, options: SweepArguments): Promise<void> {
 }
 
 /**
- * Runs the sweep, prints its result and sets the exit code. `folderOf` is called only once the plan is valid.
+ * Runs the sweep, prints its result and sets the exit code. `folderOf` supplies the results folder and is
+ * called only after the sweep has been validated.
  */
 export async function sweepAndReport(
   base: Resolved,
@@ -200,7 +201,7 @@ function planOf({ latin, morris, sobol, oneAtATime }: SweepArguments): SweepPlan
   return { kind: oneAtATime ? "one-at-a-time" : "grid" };
 }
 
-/** Returns true if the results show with confidence that no design meets its SLOs. */
+/** Returns true if the results show at the confidence level that no design point meets its SLOs. */
 function missesAll({ points, choice }: SweepOutcome): boolean {
   if (choice?.goal === "cheapest") return choice.isDecided && choice.selected === undefined;
   const misses = points.map(({ services }) =>

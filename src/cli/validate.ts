@@ -68,7 +68,8 @@ async function contentsOf(file: string, text: string, only: string | undefined) 
     [resolved, ...variants].map((scenario) => () => compile(scenario)),
   );
   const warnings = warningsOn(resolved, model);
-  // A variant does not repeat a warning of the baseline that differs only in its numbers.
+  // Ignore numbers when comparing warnings, so that a variant does not repeat a baseline warning with
+  // different figures.
   const keyOf = ({ path, message }: Problem): string => `${path} ${message.replace(/[\d.]+/g, "")}`;
   const seen = new Set(warnings.map(keyOf));
   const variantWarnings = variants.flatMap(({ name }, i) =>

@@ -1,7 +1,8 @@
 /**
- * Wires the mechanisms together: for each event, this file lists the mechanisms that react to it, in order.
- * Mechanisms do not know who receives their events, so this is the place to look up, for example, what
- * happens on `hostLost`. Observers have already recorded an event by the time its consequences run.
+ * Wires the simulation's mechanisms (failures, restarts, migration and so on) together: for each event, this
+ * file lists the mechanisms that react to it, in order. Mechanisms do not know who receives their events, so
+ * this is the place to look up, for example, what happens on `hostLost`. Observers have already recorded an
+ * event by the time these reactions run.
  */
 
 import type { Effect, Slowness } from "../model/effects.ts";
@@ -49,15 +50,18 @@ export function consequences(
     nesting,
   }: Mechanisms,
 ): EventHandlers {
-  /** Applies the effect of a failure of the host itself, or of the outer instance that backs it. */
+  /**
+   * Applies a failure of the host itself, or of the VM that backs a nested host. `effect` is what the failure
+   * does to the host, such as "down".
+   */
   function hostFailed(host: number, effect: Effect, slow?: Slowness): void {
     if (effect === "down") hosts.fault(host);
     else dependencies.hostAffected(host, effect, slow);
   }
 
   /**
-   * Ends the effect of a failure of the host itself. Unlike the return of power, a repair includes the
-   * reboot.
+   * Undoes `hostFailed` after a repair. The repair time includes the reboot, so the host does not boot
+   * separately as it does when power returns.
    */
   function hostRepaired(host: number, effect: Effect, slow?: Slowness): void {
     if (effect === "down") hosts.repaired(host, false);
@@ -196,7 +200,7 @@ export function consequences(
       links.hostSlowed(host);
       if (state.isBare[host] === 0) demand.hostSlowed(host);
       if (pause === 0) return;
-      // A host's index is also its part number.
+      // `memberStunned` takes a component index, which for a host equals the host index.
       quorums.memberStunned(host, pause);
       for (let instance = state.firstOn[host]; instance >= 0; instance = state.nextOn[instance]) {
         nesting.instanceStunned(instance, pause);
@@ -340,7 +344,7 @@ export function consequences(
       if (!up) hiddenFaults.partLost();
       if (part < firstInstance) return;
       rollingStages.partChanged(part, up);
-      // An instance that was deliberately powered off has not failed, so it triggers no cascade.
+      // An instance that was deliberately powered off has not failed, so it triggers no cascading failures.
       if (part >= firstDomain || state.phase[part - firstInstance] !== OFF)
         commonCauses.partChanged(part, up);
       if (part < firstDomain) nesting.availabilityChanged(part - firstInstance);

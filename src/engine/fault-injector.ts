@@ -1,12 +1,13 @@
 /**
- * Interactive fault injection into a running simulation, and previews of its impact. An injected fault has
- * the same outcome as a script entry at that moment. The simulation needs the `conditions` option and a model
- * from `withInjectionPoints`. Parts are hosts, instances and domains, numbered as in `Parts`.
+ * Interactive fault injection into a running simulation, and previews of a fault's impact. An injected fault
+ * has the same outcome as an entry in the scenario's script at that moment. The simulation needs the
+ * `conditions` option and a model from `withInjectionPoints`. A `part` parameter is the index of a host,
+ * instance or failure domain, numbered as in `Parts`.
  */
 import { isInService } from "../model/moment.ts";
 import type { Simulation } from "./simulation.ts";
 
-/** The predicted impact of an action on one service. */
+/** The predicted impact on one service of a user action, such as injecting a failure. */
 export interface Interruption {
   readonly service: number;
   /** The downtime that the action adds to what the service would have had anyway, in seconds. */
@@ -15,7 +16,7 @@ export interface Interruption {
   readonly lasts: boolean;
 }
 
-/** The planned end of an injected failure of `part`, at `time` in seconds. */
+/** The planned end of an injected failure of the component `part`, at `time` in seconds. */
 export interface ScheduledRepair {
   readonly part: number;
   readonly time: number;
@@ -35,8 +36,8 @@ export class FaultInjector {
   }
 
   /**
-   * Fails `part` now for `duration` seconds, as a new incident. With Infinity, it stays failed until `repair`
-   * is called.
+   * Fails the component `part` now for `duration` seconds, as a new incident. If `duration` is Infinity, the
+   * component stays failed until `repair` is called.
    */
   fail(part: number, duration: number): void {
     const { model, events } = this.simulation.context;
@@ -46,7 +47,10 @@ export class FaultInjector {
     });
   }
 
-  /** Ends the injected failure of `part` now. Any other reason for the part to be down remains. */
+  /**
+   * Ends the injected failure of the component `part` now. The component stays down if it has another reason
+   * to be down.
+   */
   repair(part: number): void {
     this.simulation.intervene(({ failures }) => failures.repairNow(this.firstInjectionPoint + part));
   }
@@ -60,10 +64,10 @@ export class FaultInjector {
   }
 
   /**
-   * Predicts, for each of `actions` taken now and on its own, which services it interrupts within the next
-   * `within` seconds, even beyond the horizon, if no new faults occur. `repairs` must be sorted by time. The
-   * simulation state is restored afterward, but condition changes that were recorded and not yet taken are
-   * lost.
+   * Predicts which services each of `actions`, taken now and on its own, would interrupt within the next
+   * `within` seconds if no new faults occur. The prediction may run beyond the simulation horizon. `repairs`
+   * must be sorted by time. The simulation state is restored afterward, but recorded changes of component
+   * conditions that the caller has not yet collected are lost.
    */
   lookAhead(
     actions: readonly (() => void)[],

@@ -34,20 +34,23 @@ export interface SimulationOptions {
   readonly migrations?: boolean;
   /** Whether to record every event, for `takeTimeline`. */
   readonly timeline?: boolean;
-  /** Whether to track the condition of every part, for `moment` and `takeChanges`. */
+  /**
+   * Whether to track the condition (such as up, down or migrating) of every component, for `moment` and
+   * `takeChanges`.
+   */
   readonly conditions?: boolean;
   /** Whether to check the state's invariants after every event. This is slow and meant for tests. */
   readonly checked?: boolean;
   /**
-   * Creates an extension, such as the rare-event sampler. It is called before the engine is sealed, so it can
-   * allocate state and timers.
+   * Creates an extension, such as the rare-event sampler. This factory is called before `Engine.seal`, so the
+   * extension can still allocate state and timers.
    */
   readonly extension?: (context: Context, mechanisms: Mechanisms) => Extension;
 }
 
 /**
- * A plug-in for a simulation. Its listeners receive each event after the observers. After any event, it can
- * act (`afterEvent`) and stop `advance` (`isStopped`).
+ * A plug-in for a simulation. Its listeners receive each event after the observers that record results. After
+ * any event, the plug-in can act (`afterEvent`) and end the current `Simulation.advance` call (`isStopped`).
  */
 export interface Extension {
   readonly listeners: readonly Subscriber[];
@@ -70,8 +73,8 @@ export class Simulation {
   private readonly timeline: Timeline | undefined;
   private readonly conditions: Conditions | undefined;
   /**
-   * A dispatcher whose events are recorded but have no consequences. It reports what is already down at time
-   * 0.
+   * An event dispatcher that notifies only the recording listeners, so no mechanism reacts. It is used to
+   * report the components that are already down at time 0.
    */
   readonly recordOnly = new Events();
   /** The number of incidents opened so far in this replication. */
@@ -107,8 +110,8 @@ export class Simulation {
   }
 
   /**
-   * Attaches the listeners in their fixed order: incident numbering, the observers, `others`, and finally the
-   * consequences.
+   * Attaches the event listeners in their fixed order: the one that numbers incidents, those that record
+   * results, `others`, and finally those that make the mechanisms react (consequences.ts).
    */
   private connect(others: readonly Subscriber[]): void {
     const incidentNumbering: EventHandlers = {
@@ -177,7 +180,7 @@ export class Simulation {
     this.engine.queue.incident = NONE;
   }
 
-  /** Runs the entry `event` of the model's script now. */
+  /** Runs the scripted event with the index `event` now, regardless of its scheduled time. */
   runScriptedEvent(event: number): void {
     this.intervene(({ script }) => script.run(event));
   }
@@ -250,13 +253,15 @@ export class Simulation {
     this.conditions?.take();
   }
 
-  /** Returns the current condition of every part. Requires the `conditions` option. */
+  /**
+   * Returns the current condition (such as up or down) of every component. Requires the `conditions` option.
+   */
   moment(): Moment {
     return this.requireConditions().moment();
   }
 
   /**
-   * Returns and clears the changes in the parts' conditions since the previous call. Requires the
+   * Returns and clears the changes in the components' conditions since the previous call. Requires the
    * `conditions` option.
    */
   takeChanges(): MomentChanges {

@@ -11,8 +11,8 @@ import type { Events } from "./mechanisms/events.ts";
 import { LOST } from "./state/state.ts";
 
 /**
- * Brings all components up. Anything that is down from the start is reported only to `recordOnly`, so that it
- * is recorded without triggering consequences.
+ * Brings all components up. Any that are down from the start are reported only to the dispatcher
+ * `recordOnly`, so that they are recorded but no mechanism reacts.
  */
 export function bringUp(context: Context, mechanisms: Mechanisms, recordOnly: Events): void {
   const { model, parts, events } = context;
@@ -46,7 +46,10 @@ export function startClocks(mechanisms: Mechanisms): void {
   mechanisms.returnHome.start();
 }
 
-/** Brings `instance` up and updates the nested host that it backs, if any, which may not be usable yet. */
+/**
+ * Brings `instance` up. If the instance serves as a host of a nested cluster, also updates that host, which
+ * may not be usable yet.
+ */
 function bringUpInstance({ instances, nesting, volumes }: Mechanisms, instance: number): void {
   instances.refresh(instance);
   nesting.instanceChanged(instance);

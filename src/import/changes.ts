@@ -12,7 +12,7 @@ import { SinglePoints } from "../warnings/single-points.ts";
 import { sum } from "./inventory.ts";
 import { inFlow, scalarOrList } from "./write/lines.ts";
 
-/** A scenario compiled with one version of the imported estate. */
+/** A scenario compiled with one version of the imported inventory (estate.yaml). */
 export interface ImportSnapshot {
   readonly resolved: Resolved;
   readonly model: Model;
@@ -21,8 +21,8 @@ export interface ImportSnapshot {
 const NAMES_MAX = 3;
 
 /**
- * Returns sentences that describe how one scenario differs between two estates, or none if it does not. A
- * value that the scenario overrides does not count as changed.
+ * Returns sentences that describe how one scenario differs between two imports of its inventory, or none if
+ * nothing differs. A value that the scenario overrides does not count as changed.
  */
 export function changesBetween(before: ImportSnapshot, now: ImportSnapshot): string[] {
   if (JSON.stringify(before.resolved.written) === JSON.stringify(now.resolved.written)) return [];
@@ -136,7 +136,10 @@ function hostChanges(before: Model, now: Model): string[] {
   ];
 }
 
-/** The keys of an instance group that follow from which VMs are in it. Changes to them are not listed. */
+/**
+ * The keys of an instance group whose values follow from the VMs in the group. Changes to these keys are not
+ * reported.
+ */
 const SIZE_KEYS = ["count", "cpu", "memory", "reserved", "disk"];
 
 /**

@@ -18,8 +18,8 @@ import { RELAXATION_FACTORS } from "./write/limits.ts";
 const IN_PARTS = "split the inventory and import each part separately";
 
 /**
- * Imports `files` and returns a valid estate. The same files give the same text in any order. Throws a
- * UsageError if they are invalid.
+ * Imports the inventory exports in `files` and returns the generated estate.yaml. The order of the files does
+ * not affect its text. Throws a UsageError if a file is invalid.
  */
 export async function importEstate(files: readonly string[], isAnonymous = false): Promise<Estate> {
   const { inventory, titles } = await readFiles(files);
@@ -60,8 +60,9 @@ function checkSize(clusters: readonly InventoryCluster[]): void {
 }
 
 /**
- * Returns the clusters in which the engine cannot place every running VM. This can happen because it packs
- * VMs differently from the real cluster. Throws a UsageError if the estate does not compile.
+ * Returns the clusters in which the simulator cannot place every running VM. This can happen because the
+ * simulator packs VMs differently from the real cluster. Throws a UsageError if the generated estate.yaml
+ * does not compile.
  */
 function clustersWithUnplacedVms({ text, clusters }: Estate): InventoryCluster[] {
   try {

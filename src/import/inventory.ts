@@ -11,7 +11,10 @@ export const GIB = 2 ** 30;
 export interface Inventory {
   readonly clusters: InventoryCluster[];
   readonly kubernetes: Kubernetes[];
-  /** The locations of machines. A name can be in any spelling, and not every machine is a host. */
+  /**
+   * The locations of machines, as the exports list them. A name may be spelled differently from that of the
+   * matching host, and some machines are not hosts.
+   */
   readonly places: { readonly host: string; readonly place: Place }[];
   readonly leftOut: { readonly vm: Vm; readonly why: ExclusionReason }[];
   readonly notes: Note[];
@@ -27,10 +30,14 @@ export interface InventoryCluster {
   readonly vms: Vm[];
   rules: InventoryRule[];
   /**
-   * The number of times that the cluster's limits were relaxed because some of its VMs could not be placed.
+   * The number of times that the cluster's overcommit and admission control limits were relaxed because some
+   * of its VMs could not be placed.
    */
   relaxations: number;
-  /** Advice on which export supplies missing host and VM sizes, phrased to follow the word "Add". */
+  /**
+   * The exports that would supply missing host and VM sizes, each as a phrase that completes the advice "Add
+   * ..." in a message.
+   */
   readonly sizesIn?: { readonly hosts?: string; readonly vms?: string };
 }
 
@@ -42,7 +49,10 @@ export interface InventoryHost {
   memory?: number;
   /** The speed of the host's fastest network link, in Gb/s. */
   network?: number;
-  /** `busy` is the number of busy cores. `vcpus` counts the vCPUs of all VMs on the host, exported or not. */
+  /**
+   * `busy` is the host's CPU usage at export time, in cores. `vcpus` counts the vCPUs of all VMs on the host,
+   * including VMs that the export omits.
+   */
   readonly busy?: number;
   readonly vcpus?: number;
   /** True if the host runs the control plane of the virtualization platform. */
@@ -57,8 +67,8 @@ export interface InventoryHost {
 }
 
 /**
- * The kinds of location, from the outermost to the innermost. Zones are not listed, because users define them
- * and they can be larger or smaller than a room.
+ * The kinds of location, from the outermost to the innermost. Availability zones are not listed, because a
+ * user-defined zone can be larger or smaller than a room.
  */
 export const LEVELS = ["site", "room", "row", "rack"] as const;
 
@@ -66,7 +76,10 @@ export type Level = (typeof LEVELS)[number] | "zone";
 export const SUPPLIES = ["switch", "feed"] as const;
 export type Supply = (typeof SUPPLIES)[number];
 
-/** The location of a host, and its switches and power feeds. The host needs one switch and one feed. */
+/**
+ * The location of a host, and its switches and power feeds. The host needs at least one of the switches and
+ * one of the feeds to work.
+ */
 export type Place = { readonly [L in Level]?: string } & { readonly [S in Supply]?: readonly string[] };
 
 export interface Vm {
@@ -81,7 +94,10 @@ export interface Vm {
   /** The cores and the memory that are reserved for the VM. */
   readonly reserved?: { readonly cpu: number; readonly memory: number };
   readonly disk?: number;
-  /** The VM's settings in the scenario syntax of an instance group. */
+  /**
+   * The VM's settings, such as its restart priority, as the keys and values of an instance group in a
+   * scenario file.
+   */
   readonly settings: { [K in (typeof VM_SETTINGS)[number]]?: string };
   /** The availability zone that the VM must stay in. */
   zone?: string;
@@ -148,20 +164,20 @@ export interface NodeRole {
 export interface Note {
   readonly kind: "check" | "left out" | "rounded" | "assumed";
   /**
-   * Returns the note's text as complete sentences that contain no names from the exports. `subject` is the
-   * count and, unless the import is anonymous, the names: "2 hosts (esx1, esx2)". If the note has no `word`,
-   * `subject` is only " (esx1, esx2)".
+   * Returns the note's text as complete sentences. Names from the exports may appear only through `subject`,
+   * which is the count and, unless the import is anonymized, the names: "2 hosts (esx1, esx2)". If the note
+   * has no `word`, `subject` is only " (esx1, esx2)".
    */
   readonly text: (subject: string) => string;
   /** The singular noun for the items that the note is about, such as "host". */
   readonly word?: string;
-  /** The names of the items that the note is about. An anonymous import does not print them. */
+  /** The names of the items that the note is about. An anonymized import does not print these names. */
   readonly names?: readonly string[];
 }
 
 /**
- * The maximum number of clusters, and of hosts that `hostCalled` adds to one cluster. Each addition searches
- * all earlier ones, so a crafted file could otherwise take hours to import.
+ * The maximum number of clusters, and of hosts that `findOrAddHost` adds to one cluster. Each addition
+ * searches all earlier ones, so a crafted file could otherwise take hours to import.
  */
 const NAMED_MAX = 5000;
 
@@ -206,7 +222,10 @@ export function findOrAddHost({ hosts }: InventoryCluster, name: string): Invent
   return hosts[hosts.push({ name, place: {} }) - 1];
 }
 
-/** Adds a note about `items`, unless that list is empty. `word` is the singular noun for them. */
+/**
+ * Adds a note about `items`, unless that list is empty. `word` is the singular noun for an item, such as
+ * "host".
+ */
 export function addNote(
   { notes }: Pick<Inventory, "notes">,
   kind: Note["kind"],

@@ -15,12 +15,13 @@ import { addNote, type Inventory } from "./inventory.ts";
 /** The maximum size of an input file in bytes, just below the longest string that Node can hold. */
 const BYTES_MAX = 500e6;
 /**
- * The number of leading sheets that are searched for a location table in a workbook that is not from RVTools.
+ * The number of leading sheets that are searched for a table of host locations in a workbook that is not from
+ * RVTools.
  */
 const SHEETS_MAX = 5;
 
 /**
- * Returns the inventory in `files`, which does not depend on their order, and the titles of their formats.
+ * Returns the inventory that `files` describe, regardless of their order, and the names of the formats found.
  * Throws a UsageError if a file is invalid or has an unsupported format.
  */
 export async function readFiles(

@@ -38,8 +38,8 @@ export class Arena {
   }
 
   /**
-   * Returns a copy of all arrays. If `into` is an earlier snapshot of the same arrays, it is overwritten and
-   * returned instead of allocating a new one.
+   * Returns a copy of all arrays. If `into` is an earlier snapshot of the same arrays, `into` is overwritten
+   * and returned instead of a newly allocated snapshot.
    */
   snapshot(into?: ArenaSnapshot): ArenaSnapshot {
     if (into === undefined) return { arrays: this.arrays, copies: this.used.map((used) => used.slice()) };

@@ -2,8 +2,8 @@
  * Allocates the typed arrays that hold all mutable state of a replication, and saves and restores that state.
  *
  * A snapshot copies every array. Each replication starts by restoring the snapshot that was taken after
- * setup. A mark is a much cheaper savepoint for a short excursion, such as a rare-event branch: it copies the
- * small arrays, but saves only the changed or used entries of the large ones.
+ * setup. A mark is a much cheaper savepoint for a short excursion, such as an importance-sampling branch: a
+ * mark copies the small arrays, but saves only the changed or used entries of the large ones.
  */
 
 import { Arena, type ArenaSnapshot } from "./arena.ts";
@@ -23,10 +23,16 @@ interface Undoable {
 }
 
 export class StateArrays {
-  /** The arena for small arrays, which each `mark` copies whole into a reusable buffer in `copies`. */
+  /**
+   * The arena for small arrays. Each `mark` call (a savepoint) copies the whole arena into a reusable buffer
+   * in `copies`.
+   */
   private readonly short = new Arena();
   private readonly copies: ArenaSnapshot[] = [];
-  /** The arena for large arrays, which `mark` does not copy. The entries of `undoables` roll them back. */
+  /**
+   * The arena for large arrays, which `mark` (a savepoint) does not copy. The objects in `undoables` roll
+   * these arrays back.
+   */
   private readonly long = new Arena();
   private readonly undoables: Undoable[] = [];
   private depth = 0;
@@ -50,8 +56,8 @@ export class StateArrays {
   }
 
   /**
-   * Creates an undo log for arrays that have `rows` rows of `width` values. Its owner must call `changing`
-   * before each write to a row.
+   * Creates an undo log for arrays that have `rows` rows of `width` values. The caller must call
+   * `Journal.changing` before each write to a row.
    */
   journal(rows: number, width = 1): Journal {
     const journal = new Journal(this.long, rows, width);
@@ -59,7 +65,10 @@ export class StateArrays {
     return journal;
   }
 
-  /** Allocates `n` times as simulation state. Changes to them are logged, so `mark` does not copy them. */
+  /**
+   * Allocates an array of `n` time values as simulation state. Writes go to an undo log, so a savepoint
+   * (`mark`) does not copy the array.
+   */
   times(n: number, initial = 0): Times {
     const times = new Times(this.long, n, initial);
     this.undoables.push(times);
@@ -67,8 +76,8 @@ export class StateArrays {
   }
 
   /**
-   * Allocates `n` doubles filled with `blank`, of which `mark` saves only the first `used()`. If the caller
-   * keeps the unused entries equal to `blank`, they are also `blank` after `rollBack`.
+   * Allocates `n` doubles filled with `blank`, of which a savepoint (`mark`) saves only the first `used()`.
+   * If the caller keeps the unused entries equal to `blank`, those entries are also `blank` after `rollBack`.
    */
   partlyUsed(n: number, blank: number, used: () => number): Float64Array {
     const array = this.long.float64(n).fill(blank);

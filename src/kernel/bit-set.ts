@@ -29,7 +29,10 @@ export class BitSet {
     this.words[0] += isIn ? 1 : -1;
   }
 
-  /** Returns the smallest member in [`from`, `before`), or -1. Neither bound may exceed `end`. */
+  /**
+   * Returns the smallest member in [`from`, `before`), or -1. Neither bound may exceed the set's capacity,
+   * `end`.
+   */
   next(from: number, before = this.end): number {
     const { words } = this;
     if (words[0] === 0) return NONE;

@@ -160,8 +160,8 @@ export function piecewiseHazard(ends: readonly number[], rates: readonly number[
 }
 
 /**
- * Returns the mixture that samples `parts[i]` with probability proportional to `weights[i]`. Parts with
- * weight 0 are dropped.
+ * Returns the mixture that samples the distribution `parts[i]` with probability proportional to `weights[i]`.
+ * Distributions with weight 0 are dropped.
  */
 export function mixture(weights: readonly number[], parts: readonly Distribution[]): Distribution {
   if (weights.length !== parts.length) {
@@ -241,7 +241,8 @@ export function valueAt(d: Distribution, u: number): number {
     case EXPONENTIAL:
       return -log(u) * d.a;
     case WEIBULL:
-      // x^(1 / shape) without pow, whose last bit depends on the Node version.
+      // Computes x^(1 / shape) as exp(log(x) / shape), because the last bit of `Math.pow` depends on the Node
+      // version.
       return d.a * exp(log(-log(u)) * d.b);
     case LOGNORMAL:
       return d.a * exp(d.b * normalQuantile(u));
@@ -306,8 +307,8 @@ function sampleGamma(shape: number, streams: Streams, stream: number): number {
 }
 
 /**
- * Returns the time after `age` at which the hazard accumulated since `age` reaches the positive value
- * `hazard`. `table` holds an (end, rate) pair per interval.
+ * Returns how long after `age` the hazard accumulated since `age` reaches the positive value `hazard`.
+ * `table` holds an (end, rate) pair per interval.
  */
 function timeOfHazard(table: Float64Array, hazard: number, age: number): number {
   let start = age;

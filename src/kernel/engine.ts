@@ -10,8 +10,8 @@ import { Timers } from "./timers.ts";
 export class Engine {
   readonly arrays = new StateArrays();
   /**
-   * Arrays for accumulated statistics. Unlike `arrays`, they keep their values when a rare-event branch is
-   * rolled back.
+   * Arrays for accumulated statistics. Unlike the state in `arrays`, the statistics are kept when an
+   * importance-sampling branch is rolled back.
    */
   readonly counts = new StateArrays();
   readonly timers = new Timers();

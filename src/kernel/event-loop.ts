@@ -5,7 +5,10 @@ import { NONE } from "./none.ts";
 import { checkPace, eventsBetweenChecks } from "./runaway.ts";
 import type { TimerHandler } from "./timers.ts";
 
-/** Optional callbacks of the event loop. Without them, the loop takes a faster path that checks for none. */
+/**
+ * Optional callbacks of the event loop. If none is given, the loop runs a faster variant that has no callback
+ * checks.
+ */
 export interface LoopHooks {
   /** Called after each event has been handled, for tracing and for invariant checks in tests. */
   afterEvent?(timer: number): void;

@@ -40,9 +40,12 @@ import { NONE } from "./none.ts";
 /** The number by which canceled heap entries may outnumber live ones before the heap is compacted. */
 const DEAD_SLACK = 64;
 
-/** The heap size above which later entries move to the unsorted `FarEvents` list. */
+/** The heap size above which the entries that are due latest move to the unsorted `FarEvents` list. */
 const NEAR_MAX = 16_384;
-/** The minimum number of entries that an empty heap takes back from the `FarEvents` list. */
+/**
+ * The minimum number of entries that an empty heap takes back from `FarEvents`, the unsorted list of distant
+ * events.
+ */
 const NEAR_MIN = 2_048;
 
 const TIMERS_MAX = 2 ** 26;
@@ -51,29 +54,40 @@ const TAG_MAX = Number.MAX_SAFE_INTEGER;
 // These constants are indexes into the `clock` array.
 const NOW = 0;
 const NEXT_TAG = 1;
-/** The index of the time whose simultaneous events `orderTies` has already ordered by tag. */
+/**
+ * The index in `clock` of the latest time whose simultaneous events `orderTies` has put in scheduling order.
+ */
 const ORDERED = 2;
-/** The index of the boundary time. Entries later than that time are kept in `FarEvents`, not in the heap. */
+/**
+ * The index in `clock` of the boundary time. Entries due after that time are kept in the unsorted `FarEvents`
+ * list, not in the heap.
+ */
 const BOUNDARY = 3;
 
 // These constants are indexes into the `counts` array.
 const LENGTH = 0;
-/** The index of the state of the heap's root: `NO_HOLE`, `PLAIN_HOLE` or `TIED_HOLE`. */
+/**
+ * The index in `counts` of the value that tells whether `pop` has left the heap's root empty: `NO_HOLE`,
+ * `PLAIN_HOLE` or `TIED_HOLE`.
+ */
 const HOLE = 1;
 const DEAD = 2;
 const INCIDENT = 3;
-/** The index of the heap length above which later entries move to `FarEvents`. */
+/**
+ * The index in `counts` of the heap length above which the entries that are due latest move to `FarEvents`.
+ */
 const SPLIT_AT = 4;
 
 /** The placeholder for unused elements of `tags`, including the initial root. NaN never equals a real tag. */
 const NO_TAG = Number.NaN;
 
-// These are the values of `counts[HOLE]`. A hole that `pop` leaves at the root is included in
-// `counts[LENGTH]`.
+// These are the values of `counts[HOLE]`. A hole is the vacant root that `pop` leaves in the heap, and is
+// included in `counts[LENGTH]`.
 const NO_HOLE = 0;
 const PLAIN_HOLE = 1;
 /**
- * The root is a hole, and more events remain at the time just popped. Their order by tag must be preserved.
+ * `pop` has left the root vacant, and more events remain at the time just popped. Their scheduling order must
+ * be preserved.
  */
 const TIED_HOLE = 2;
 
@@ -99,13 +113,18 @@ export class EventQueue {
    */
   private readonly times: Float64Array;
   private readonly tags: Float64Array;
-  /** For each timer, the tag of its live heap entry, or 0 if the timer is idle. */
+  /**
+   * For each timer, the tag (sequence number and timer index) of its current heap entry, or 0 if the timer is
+   * idle.
+   */
   private readonly live: Float64Array;
   private readonly incidents: Int32Array;
   private readonly journal: Journal;
   private readonly far: FarEvents;
   private readonly timers: number;
-  /** The bit mask, 2^k - 1, that extracts the timer index from a tag. */
+  /**
+   * The bit mask, 2^k - 1, that extracts the timer index from a heap entry's tag (sequence * 2^k + timer).
+   */
   private readonly mask: number;
 
   /**
@@ -118,15 +137,16 @@ export class EventQueue {
     }
     let span = 1;
     while (span < timers) span *= 2;
-    // The heap holds up to two entries per timer, the dead-entry slack, one new entry and three padding
-    // siblings.
+    // The heap holds up to two entries per timer, `DEAD_SLACK` further canceled entries, one new entry, and
+    // three padding entries that complete the last group of four siblings.
     const capacity = 2 * timers + DEAD_SLACK + 4;
     this.timers = timers;
     this.mask = span - 1;
     this.clock = arrays.float64(4);
     this.counts = arrays.int32(5);
     this.times = arrays.partlyUsed(capacity, Infinity, () => this.counts[LENGTH]);
-    // The root's tag is read even when the heap is empty, so it always counts as used.
+    // The root's tag is read even when the heap is empty, so a savepoint must always save at least that
+    // element.
     this.tags = arrays.partlyUsed(capacity, NO_TAG, () => Math.max(1, this.counts[LENGTH]));
     this.journal = arrays.journal(timers);
     this.live = this.journal.float64();
@@ -145,8 +165,8 @@ export class EventQueue {
   }
 
   /**
-   * The current incident, or -1 for none. A timer inherits it when scheduled, and makes it current again when
-   * it fires.
+   * The ID of the incident that the current event belongs to, or -1 for none. A timer inherits the incident
+   * when scheduled, and makes that incident current again on firing.
    */
   get incident(): number {
     return this.counts[INCIDENT];
@@ -222,7 +242,8 @@ export class EventQueue {
   popUntil(horizon: number): number {
     const times = this.times;
     const tags = this.tags;
-    // A hole at the root still holds the dead tag of the last popped timer, so this check detects holes too.
+    // A root that `pop` has vacated still holds the stale tag of the popped timer, so this check for a
+    // canceled entry detects a vacant root too.
     if (this.live[tags[0] & this.mask] !== tags[0] && !this.surface()) return NONE;
     const time = times[0];
     if (time > horizon) return NONE;
@@ -248,8 +269,8 @@ export class EventQueue {
   }
 
   /**
-   * Brings a live entry to the root by closing the hole and dropping dead entries. Returns false if no live
-   * entry exists.
+   * Brings a pending event to the heap's root by filling a root that `pop` has vacated and dropping canceled
+   * entries. Returns false if no event is pending.
    */
   private surface(): boolean {
     const counts = this.counts;
@@ -263,7 +284,7 @@ export class EventQueue {
     }
   }
 
-  /** Moves the last entry into the hole at the root. */
+  /** Moves the heap's last entry into the root that `pop` has vacated. */
   private closeHole(): void {
     const times = this.times;
     const last = --this.counts[LENGTH];
@@ -277,8 +298,8 @@ export class EventQueue {
   }
 
   /**
-   * Inserts the entry of a newly scheduled timer that cannot fill a plain hole at the root, by sifting it up
-   * from the end of the heap. As the newest entry, it stays below entries with the same time.
+   * Inserts the entry of a newly scheduled timer by sifting it up from the end of the heap, for when it
+   * cannot simply fill a vacant root. As the newest entry, it stays below entries with the same time.
    */
   private insert(timer: number, time: number): void {
     const counts = this.counts;
@@ -336,7 +357,9 @@ export class EventQueue {
     tags[node] = tag;
   }
 
-  /** Sifts the entry at node `from` down, comparing times and breaking ties by tag. */
+  /**
+   * Sifts the entry at node `from` down, comparing times and breaking ties by tag, which is scheduling order.
+   */
   private sinkInOrder(from: number): void {
     const times = this.times;
     const tags = this.tags;
@@ -365,9 +388,9 @@ export class EventQueue {
   }
 
   /**
-   * Orders the events at `now` by tag, and brings a live entry to the root. These events form a subtree at
-   * the top of the heap, so heapifying it by tag costs O(1) per event. Until the clock moves on, the root is
-   * then replaced with `sinkInOrder`, which preserves that order.
+   * Puts the events at `now` in scheduling order (by tag), and brings a pending event to the root. These
+   * events form a subtree at the top of the heap, so heapifying that subtree by tag costs O(1) per event.
+   * Until the clock moves on, the root is then replaced using `sinkInOrder`, which preserves the order.
    */
   private orderTies(): void {
     if (this.clock[NOW] === this.clock[ORDERED]) return;
@@ -386,7 +409,10 @@ export class EventQueue {
     this.sinkInOrder(node);
   }
 
-  /** Refills the empty heap with the earliest entries of `far`. Returns false if `far` is empty too. */
+  /**
+   * Refills the empty heap with the earliest entries of `far`, the unsorted list of distant events. Returns
+   * false if `far` is empty too.
+   */
   private refill(): boolean {
     const { far } = this;
     if (far.count === 0) return false;
@@ -416,12 +442,13 @@ export class EventQueue {
     times.fill(Infinity, kept, length);
     this.counts[LENGTH] = kept;
     this.clock[BOUNDARY] = boundary;
-    // If all entries had the same time, none was moved. Waiting for the heap to double avoids futile retries.
+    // If all entries had the same time, none moved to the `far` list. Waiting for the heap to double before
+    // the next split avoids futile retries.
     this.counts[SPLIT_AT] = Math.max(NEAR_MAX, 2 * kept);
     this.heapify();
   }
 
-  /** Drops all dead entries and rebuilds the heap from the live ones. */
+  /** Drops all canceled or superseded entries and rebuilds the heap from the pending ones. */
   private compact(): void {
     if (this.counts[HOLE] !== NO_HOLE) this.closeHole();
     const { times, tags, live, mask } = this;

@@ -69,7 +69,10 @@ export function hazard(d: Distribution, age: number): number {
   }
 }
 
-/** Returns the hazard of a mixture, weighting each of its parts by the fraction that survives to `age`. */
+/**
+ * Returns the hazard of a mixture, weighting each component distribution by the fraction that survives to
+ * `age`.
+ */
 function mixedHazard({ parts, table }: Distribution, age: number): number {
   let alive = 0;
   let failing = 0;

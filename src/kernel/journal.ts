@@ -10,9 +10,12 @@ type Values = Float64Array | Int32Array;
 const LOOP_COPY_MAX = 32;
 
 export class Journal {
-  /** The number of nested marks that are currently set. */
+  /** The number of nested marks (savepoints) that are currently set. */
   private depth: number;
-  /** For each row, the mark depth at which its values were last saved to the log. */
+  /**
+   * For each row, the number of nested marks (savepoints) that were set when the row was last saved to the
+   * undo log.
+   */
   private readonly savedAtDepth: Uint16Array;
   private readonly arena: Arena;
   private readonly width: number;
@@ -22,7 +25,7 @@ export class Journal {
    */
   private log = new Float64Array(256);
   private length = 0;
-  /** For each open mark, the offset in `log` at which its records begin. */
+  /** For each open mark (savepoint), the offset in `log` at which its records begin. */
   private readonly marks: number[] = [];
 
   /** Creates a journal whose arrays each have `rows` rows of `width` values, allocated from `arena`. */
@@ -48,8 +51,8 @@ export class Journal {
   }
 
   /**
-   * Saves `row` for rollback if a mark is set. Call this before changing that row in any of the journal's
-   * arrays.
+   * Saves `row` for rollback if a mark (savepoint) is set. Call this before changing that row in any of the
+   * journal's arrays.
    */
   changing(row: number): void {
     if (this.depth !== 0) this.saveRow(row);
@@ -59,7 +62,7 @@ export class Journal {
     this.depth = this.marks.push(this.length);
   }
 
-  /** Restores all rows to their values at the most recent mark, and removes that mark. */
+  /** Restores all rows to their values at the most recent mark (savepoint), and removes that mark. */
   rollBack(): void {
     const first = this.marks.pop() ?? 0;
     const log = this.log;

@@ -25,7 +25,7 @@ const EDGES = Float64Array.of(
 
 export class LengthBiasedSampler {
   private readonly distribution: Distribution;
-  /** For each bin, the total probability with which the bins before it are sampled. */
+  /** For each probability bin, the total sampling probability of all earlier bins. */
   private readonly below = new Float64Array(EDGES.length);
   /** The likelihood ratio of each bin: its true probability divided by the probability of sampling it. */
   private readonly ratio = new Float64Array(EDGES.length - 1);
@@ -38,8 +38,8 @@ export class LengthBiasedSampler {
     this.distribution = distribution;
     const expected = mean(distribution);
     const bins = this.ratio.length;
-    // A bin's midpoint only approximates its mean. That adds no bias, because each likelihood ratio is exact
-    // for whatever sampling probabilities result.
+    // The duration at a bin's midpoint only approximates the bin's mean. That adds no bias, because each
+    // likelihood ratio is exact for whatever sampling probabilities result.
     const chances = Float64Array.from({ length: bins }, (_, i) => {
       const width = EDGES[i + 1] - EDGES[i];
       const value = valueAt(distribution, (EDGES[i] + EDGES[i + 1]) / 2);
@@ -53,7 +53,8 @@ export class LengthBiasedSampler {
   }
 
   /**
-   * Draws a sample from `number`, which is uniform between 0 and 1, and stores it in `duration` and `weight`.
+   * Converts `number`, which is uniform between 0 and 1, to a length-biased duration. Stores the result in
+   * `duration` and its likelihood ratio in `weight`.
    */
   draw(number: number): void {
     const below = this.below;

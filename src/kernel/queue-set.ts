@@ -1,17 +1,17 @@
 /**
- * One FIFO queue of integers per owner, stored in the simulation's state arrays. A member is in at most one
- * queue at a time. All operations take constant time.
+ * A set of FIFO queues of integers ("members"), one per owner (an integer key), stored in the simulation's
+ * state arrays. A member is in at most one queue at a time. All operations take constant time.
  */
 import type { StateArrays } from "./arrays.ts";
 import { BitSet } from "./bit-set.ts";
 import { NONE } from "./none.ts";
 
 export class QueueSet {
-  /** For each owner, the first member of its queue, or -1 if the queue is empty. */
+  /** For each owner (queue index), the first member of its queue, or -1 if the queue is empty. */
   readonly first: Int32Array;
   /** For each queued member, the member behind it, or -1 at the end of the queue. */
   readonly next: Int32Array;
-  /** The owners whose queue is not empty. */
+  /** The owners (queue indexes) whose queue is not empty. */
   readonly owners: BitSet;
   private readonly last: Int32Array;
   private readonly previous: Int32Array;

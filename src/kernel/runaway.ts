@@ -5,8 +5,8 @@
 import { InputError } from "../input-error.ts";
 
 /**
- * The number of events between two progress checks, to which `PER_TIMER` is added for each timer. The total
- * exceeds the largest burst of simultaneous events at a large site.
+ * The base number of events between two progress checks. `PER_TIMER` more are allowed for each timer, so that
+ * the total exceeds the largest burst of simultaneous events in a large model.
  */
 const BETWEEN_CHECKS = 1_000_000;
 const PER_TIMER = 10;

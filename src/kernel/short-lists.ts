@@ -1,7 +1,7 @@
 /**
- * One sorted linked list of integers per owner, stored in the simulation's state arrays. It tracks the few
- * members that need attention, so that callers do not have to scan all members. Adding or removing a member
- * takes time linear in the length of its list.
+ * A set of sorted linked lists of integers, one per owner (such as a host), stored in the simulation's state
+ * arrays. A list holds the few items that need attention, such as incoming migrations, so that callers do not
+ * have to scan all items. Adding or removing an item takes time linear in the length of its list.
  */
 import type { StateArrays } from "./arrays.ts";
 import { NONE } from "./none.ts";

@@ -1,7 +1,7 @@
 /**
- * A stable bucket sort of indexes by value (an argsort). It uses one equal-width bucket per value, followed
- * by an insertion sort. For roughly evenly distributed values, such as host loads, it takes linear time,
- * about a tenth of that of `TypedArray.sort` with a comparator.
+ * A stable bucket sort of indexes by value (an argsort). It uses as many equal-width buckets as there are
+ * values, followed by an insertion sort. For roughly evenly distributed values, such as host loads, it takes
+ * linear time, about a tenth of that of `TypedArray.sort` with a comparator.
  */
 
 /**

@@ -1,11 +1,11 @@
 /**
- * One LIFO stack of integers per owner, stored in the simulation's state arrays. Pushing a member that is
- * already on a stack has no effect. All operations take constant time.
+ * A set of LIFO stacks of integers, one per owner (such as a cluster), stored in the simulation's state
+ * arrays. Pushing an integer that is already on a stack has no effect. All operations take constant time.
  */
 import type { StateArrays } from "./arrays.ts";
 import { NONE } from "./none.ts";
 
-/** The value of `below` for a member that is not on any stack. */
+/** The entry in the link array `below` for an integer that is not on any stack. */
 const UNSTACKED = -2;
 
 export class StackSet {

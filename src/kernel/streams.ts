@@ -20,8 +20,8 @@ import type { Journal } from "./journal.ts";
 /** The number of 32-bit words in the state of a Tyche-i generator. */
 const WORDS = 4;
 /**
- * The offset, after a stream's state words, of the counter that identifies the `reseed` call they derive
- * from.
+ * The offset, in a stream's record, of the counter that follows the state words. The counter identifies the
+ * `reseed` call for which the stream was last seeded.
  */
 const SEEDED = 4;
 const WIDTH = 5;
@@ -47,7 +47,10 @@ function seededState(text: string): Int32Array {
 export class Streams {
   private readonly count: number;
   private readonly keys: Int32Array;
-  /** For each stream, its four state words followed by its `SEEDED` counter. */
+  /**
+   * For each stream, its four state words followed by a counter that identifies the `reseed` call for which
+   * it was last seeded.
+   */
   private readonly words: Int32Array;
   /** The four key words of the current replication, followed by a counter that each `reseed` increments. */
   private readonly replication: Int32Array;
@@ -71,8 +74,9 @@ export class Streams {
   }
 
   /**
-   * Restarts all streams for the given `seed` and `replication` (a non-negative integer). The key is part of
-   * the simulation state, so call this after restoring the snapshot that starts a replication.
+   * Restarts all streams for the given `seed` and `replication` (a non-negative integer). The key derived
+   * from these is part of the simulation state, so call this after restoring the snapshot that starts a
+   * replication.
    */
   reseed(seed: string, replication: number): void {
     if (!Number.isSafeInteger(replication) || replication < 0) {

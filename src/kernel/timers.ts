@@ -22,32 +22,41 @@ export class Timers {
     return this.registered;
   }
 
-  /** The handler of each block of timers, indexed by kind. */
+  /** The handler of each block of timers, indexed by the kind of event that the block stands for. */
   get handlers(): readonly TimerHandler[] {
     return this.byKind;
   }
 
-  /** The handler of each block of timers, with no-ops for initiating events so that no new faults occur. */
+  /**
+   * The handler of each block of timers, with no-ops for the timers that start random or scripted faults, so
+   * that no new faults occur.
+   */
   get handlersWithoutNewFaults(): readonly TimerHandler[] {
     return this.withoutNewFaultsByKind;
   }
 
-  /** For each timer, its kind, which is the index of its handler. Reading this property ends registration. */
+  /**
+   * For each timer, its kind, which is an index into `handlers`. No timers can be registered after this
+   * property is read.
+   */
   get kinds(): Uint8Array {
     this.kindOf ??= this.perTimer(new Uint8Array(this.registered), (kind) => kind);
     return this.kindOf;
   }
 
-  /** For each timer, its index within its block. Reading this property ends registration. */
+  /**
+   * For each timer, its index within the block that it was registered in. No timers can be registered after
+   * this property is read.
+   */
   get subjects(): Int32Array {
     this.subjectOf ??= this.perTimer(new Int32Array(this.registered), (_kind, subject) => subject);
     return this.subjectOf;
   }
 
   /**
-   * Registers `count` timers that share `handler`, and returns the index of the first. The timer of a subject
-   * is that index plus the subject. Throws a RangeError for an invalid count or more than 256 blocks, and an
-   * Error if registration has ended.
+   * Registers `count` timers that share `handler`, and returns the index of the first. The timer for subject
+   * i (such as host i) is that index plus i. Throws a RangeError for an invalid count or more than 256
+   * blocks, and an Error if registration has ended.
    */
   block(count: number, handler: TimerHandler): number {
     if (!Number.isInteger(count) || count < 0) {

@@ -1,15 +1,17 @@
 /**
- * A large array of times, in seconds, with an undo log. A rare-event branch changes few entries, so logging
- * each change is cheaper than copying the array at every mark (savepoint).
+ * A large array of times, in seconds, with an undo log. An importance-sampling branch changes few entries, so
+ * logging each change is cheaper than copying the array at every mark (savepoint).
  */
 import type { Arena } from "./arena.ts";
 
 export class Times {
   private readonly values: Float64Array;
-  /** The undo log, which holds an (index, old time) pair for each change made while a mark is set. */
+  /**
+   * The undo log, which holds an (index, old time) pair for each change made while a mark (savepoint) is set.
+   */
   private log = new Float64Array(256);
   private length = 0;
-  /** For each open mark, the offset in `log` at which its records begin. */
+  /** For each open mark (savepoint), the offset in `log` at which its records begin. */
   private readonly marks: number[] = [];
 
   constructor(arena: Arena, count: number, initial: number) {

@@ -1,5 +1,6 @@
 /**
- * Planned changes, such as patching, which are rolled out in stages, and the ways in which they can go wrong.
+ * Planned changes, such as patching, which are rolled out to one group of components (a stage) at a time, and
+ * the ways in which a rollout can go wrong.
  */
 import type { Distribution } from "../kernel/distributions.ts";
 import type { Owner } from "./failures.ts";
@@ -16,13 +17,16 @@ export interface Change {
   /** The maintenance window, if any. Work starts only within these hours, but may continue past them. */
   readonly hours?: Hours;
   readonly stages: readonly Stage[];
-  /** The delay between the end of one stage and the start of the next, in seconds. */
+  /**
+   * The delay between finishing one stage (group of components) of a rollout and starting the next, in
+   * seconds.
+   */
   readonly pause: number;
-  /** The maximum number of a stage's targets that are out of service at the same time. */
+  /** The maximum number of components in one stage of a rollout that are out of service at the same time. */
   readonly atOnce: number;
   /**
-   * The time for which each target is out of service, in seconds. By default, hosts take their platform's
-   * maintenance time, instances only restart, and domains and services keep running.
+   * The time for which each component being worked on is out of service, in seconds. By default, hosts take
+   * their platform's maintenance time, instances only restart, and failure domains and services keep running.
    */
   readonly takes?: Distribution;
   /** Overrides the cluster's policy for a host that cannot be drained. */
@@ -35,11 +39,14 @@ export interface Change {
  */
 export interface Stage {
   readonly kind: Owner;
-  /** The targets of the stage, as indices among the components of their `kind`. */
+  /**
+   * The components that this stage of the rollout works on, as indices among the components of the stage's
+   * `kind`.
+   */
   readonly subjects: readonly number[];
   /**
-   * For each target, the failure process that keeps it down during the work. Present only for domains and
-   * services that the work takes out of service.
+   * For each entry of `subjects`, the failure process that keeps that component down during the work. Present
+   * only for failure domains and services that the work takes out of service.
    */
   readonly work?: readonly number[];
 }
@@ -59,8 +66,8 @@ export interface BadChange {
   /** One failure process for each component that the change is applied to. */
   readonly processes: readonly number[];
   /**
-   * The delay between a component receiving the bad change and its failure, in seconds. An infinite draw
-   * leaves that component unharmed.
+   * The delay between a component receiving the bad change and that component's failure, in seconds. If the
+   * sampled delay is infinite, the component is unharmed.
    */
   readonly after: Distribution;
   /** The delay between the first failure and the moment when the rollout is stopped, in seconds. */
@@ -80,7 +87,10 @@ export interface OperatorError {
   readonly name: string;
   /** The change during which the error can be made, as an index into `Model.changes`. */
   readonly change: number;
-  /** The kind of component that is being worked on. `subject` is its index among that kind. */
+  /**
+   * The kind of component that is being worked on. `subject` is the component's index among those of that
+   * kind.
+   */
   readonly owner: Owner;
   readonly subject: number;
   /** The probability of the error each time the component is worked on. */
@@ -92,8 +102,8 @@ export interface OperatorError {
   /** The cause to which the failure is attributed, as an index into `Model.causes`. */
   readonly cause: number;
   /**
-   * The victim of the error. With "itself", the component that was worked on, or its service, fails when the
-   * work ends. With "another", one of `processes`, chosen uniformly, fails when the work begins.
+   * The victim of the operator error. With "itself", the component that was worked on, or its service, fails
+   * when the work ends. With "another", one of `processes`, chosen uniformly, fails when the work begins.
    */
   readonly of: "itself" | "another";
   /** The failure processes that the error can trigger, as indices into `Model.processes`. */

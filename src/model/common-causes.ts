@@ -11,8 +11,8 @@ export interface CommonCause {
   /** The time between spontaneous events, in seconds. It is infinite if only a `trigger` causes them. */
   readonly interval: Distribution;
   /**
-   * The failure processes that the event can hit. Each is hit independently with `probability`, unless
-   * `jointFailure` is set.
+   * The failure processes that the common-cause event can trigger. Each is triggered independently with
+   * `probability`, unless `jointFailure` is set.
    */
   readonly processes: readonly number[];
   readonly probability: number;
@@ -38,8 +38,8 @@ export function isOnDemand({ trigger, processes, spread }: CommonCause): boolean
  */
 export interface JointFailure {
   /**
-   * The relative probabilities that exactly 1, 2, ... processes are hit. The processes themselves are a
-   * uniformly random subset.
+   * The relative probabilities that exactly 1, 2, ... of the common cause's failure processes fail. That many
+   * processes are then chosen uniformly at random.
    */
   readonly weights: readonly number[];
   /** The delay until the failure is noticed, in seconds. By default, it is noticed immediately. */
@@ -49,9 +49,9 @@ export interface JointFailure {
 }
 
 /**
- * The hosts, instances or domains whose going down sets off a cascade. The cascade hits only components that
- * are still up or that went down with the trigger. Its pending hits are canceled once all triggering
- * components are back.
+ * The hosts, instances or failure domains that set off a cascade of further failures by going down. The
+ * cascade affects only components that are still up or that went down with the trigger. Failures that are
+ * still pending are canceled once all triggering components are back up.
  */
 export interface Trigger {
   readonly owner: "host" | "instance" | "domain";

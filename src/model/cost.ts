@@ -1,8 +1,8 @@
-/** The cost of a design and of its downtime. */
+/** The cost of the modeled infrastructure and of its downtime. */
 
 /**
- * The cost of a design and of its downtime, in one currency. Costs are not simulated; they are applied to the
- * estimates afterward.
+ * The cost of the modeled infrastructure and of its downtime, in one currency. Costs are not simulated, but
+ * are computed from the estimates afterward.
  */
 export interface Cost {
   /** The currency code: three capital letters, such as USD. */

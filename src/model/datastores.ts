@@ -11,7 +11,10 @@ export interface ExternalDatastore {
   readonly name: string;
   readonly kind: "external";
   readonly cluster: number;
-  /** The failure domain of the storage. The datastore's volumes are unavailable while it is down. */
+  /**
+   * The failure domain that represents the external storage. The datastore's volumes are unavailable while
+   * that domain is down.
+   */
   readonly domain: number;
 }
 
@@ -36,11 +39,11 @@ export interface ReplicatedDatastore {
    */
   readonly layout: "volumes" | "spread";
   /**
-   * For each host of the model, the index of its place for separating replicas (the host itself, or its
-   * domain), or -1 if it holds no replicas.
+   * For each host of the model, the index of the place that it belongs to, or -1 if it holds no replicas. A
+   * place is the host itself or its failure domain, and a volume's replicas go to different places.
    */
   readonly placeOfHost: Int32Array;
-  /** The number of distinct places in `placeOfHost`. */
+  /** The number of distinct places (hosts or failure domains) in `placeOfHost`. */
   readonly places: number;
   /** The time for which a volume's I/O pauses when it loses a replica, in seconds. */
   readonly pause: Distribution;
@@ -74,7 +77,8 @@ export interface ReplicatedDatastore {
 
 /**
  * Returns the number of data replicas of each volume (`copies`), and the number of replicas and witnesses
- * together (`total`). Both are lower than configured if there are too few places to separate them.
+ * together (`total`). Both are lower than configured if there are too few hosts or failure domains to keep
+ * the replicas apart.
  */
 export function replicaCounts({ replicas, witnesses, places, witnessAt }: ReplicatedDatastore) {
   const copies = Math.min(replicas, places);

@@ -1,20 +1,26 @@
 /**
- * The reverse dependency graph: which hosts and domains require each failure domain, and how far the effect
- * of its failure propagates.
+ * The reverse dependency graph: which hosts and failure domains depend on each failure domain, and how far
+ * the effect of a domain's failure propagates.
  */
 import type { Domain, Requirement } from "./domains.ts";
 import type { Host } from "./hosts.ts";
 
-/** A requirement, together with the host or domain that has it. */
+/**
+ * A k-of-n dependency on failure domains (a `Requirement`), together with the host or domain that has this
+ * dependency.
+ */
 export interface Dependent {
   readonly owner: "host" | "domain";
   readonly subject: number;
-  /** The index of `requirement` among the requirements of its host or domain. */
+  /** The index of `requirement` in the dependent host's or domain's list of requirements. */
   readonly position: number;
   readonly requirement: Requirement;
 }
 
-/** Returns, for each domain, the requirements of hosts and other domains that refer to it. */
+/**
+ * Returns, for each failure domain, the requirements through which hosts and other domains depend on that
+ * domain.
+ */
 export function dependentsOf(domains: readonly Domain[], hosts: readonly Host[]): Dependent[][] {
   const dependents: Dependent[][] = domains.map(() => []);
   const add = (owner: Dependent["owner"], { requirements }: Domain | Host, subject: number): void => {
@@ -29,9 +35,10 @@ export function dependentsOf(domains: readonly Domain[], hosts: readonly Host[])
 }
 
 /**
- * Returns whether the effect of the failure of `failed` propagates through a requirement on `affected`, which
- * is either `failed` itself or a domain that the effect has already reached. The effect of a location stays
- * inside that location: a host elsewhere that needs an array there only loses the array.
+ * Returns whether a failure of the domain `failed` passes its own effect (such as loss of power) on through a
+ * dependency on `affected`, which is either `failed` itself or a domain that the effect has already reached.
+ * The effect of a failed location, such as a room, stays inside that location: a host elsewhere that needs a
+ * storage array there only loses the array.
  */
 export function passesEffect(failed: Domain, affected: Domain, { isIn }: Requirement): boolean {
   return failed.isPlace !== true || affected.isPlace === true || isIn === true;

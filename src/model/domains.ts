@@ -3,8 +3,8 @@ import type { Distribution } from "../kernel/distributions.ts";
 import type { Effect, Slowness } from "./effects.ts";
 
 /**
- * A k-of-n dependency of a host or domain: unless at least `need` of `domains` are up, the dependent
- * component suffers `effect`.
+ * A k-of-n dependency of a host or failure domain: unless at least `need` of `domains` are up, the dependent
+ * component suffers `effect`, such as losing power or its network.
  */
 export interface Requirement {
   readonly effect: Effect;
@@ -13,20 +13,23 @@ export interface Requirement {
   /** Set if the dependent component is located in the domain, rather than merely depending on it. */
   readonly isIn?: true;
   /**
-   * The ride-through time: how long the requirement may be unmet before its effect applies, in seconds. By
-   * default, the effect is immediate.
+   * The ride-through time, such as a UPS provides: how long the requirement may be unmet before the dependent
+   * component is affected, in seconds. By default, the component is affected immediately.
    */
   readonly after?: Distribution;
   /**
-   * The battery domains that provide the ride-through time, if any. The effect applies as soon as all of them
-   * have failed.
+   * The failure domains of the batteries that bridge an outage of this dependency, if any. The ride-through
+   * ends as soon as all these batteries have failed.
    */
   readonly batteries?: readonly number[];
-  /** Set if a host's instances are shut down gracefully before the effect applies. */
+  /**
+   * Set if a dependent host shuts its instances down gracefully before it is affected by the unmet
+   * requirement.
+   */
   readonly inOrder?: true;
   /**
-   * The time to recharge the ride-through reserve, as a multiple of the time for which it was used. By
-   * default, it recharges instantly.
+   * The time to recharge the battery or other ride-through reserve, as a multiple of the time for which the
+   * reserve was used. By default, it recharges instantly.
    */
   readonly recharge?: number;
   /** The severity of the slowdown, if `effect` is "slow". */
@@ -48,6 +51,9 @@ export interface Domain {
    * starts instantly.
    */
   readonly start?: Distribution;
-  /** The domain's dependencies on other domains. The domain is down while any of them is unmet. */
+  /**
+   * The domain's dependencies on other failure domains. The domain is down while any of these dependencies is
+   * unmet.
+   */
   readonly requirements: readonly Requirement[];
 }

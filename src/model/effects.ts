@@ -1,4 +1,4 @@
-/** The effects that a failure can have on a host. */
+/** The ways in which a failure can affect a host, such as loss of power, network or storage. */
 
 /** The effect on a host of one of its own failures, or of losing a domain that it depends on. */
 export type Effect =
@@ -8,7 +8,10 @@ export type Effect =
   | "cut-off"
   /** The host loses only its management network, so its instances stay reachable. */
   | "isolate"
-  /** The hosts of the domain can reach each other, but are unreachable from outside it. */
+  /**
+   * The hosts in the affected failure domain can reach each other, but are unreachable from outside that
+   * domain.
+   */
   | "partition"
   /** The host loses its storage, so its instances hang until the storage returns. */
   | "stall"

@@ -16,7 +16,7 @@ export interface FailureProcess {
    * streams of the process are derived from it.
    */
   readonly name: string;
-  /** The kind of component that fails. `subject` is its index among that kind. */
+  /** The kind of component that fails. `subject` is the component's index among those of that kind. */
   readonly owner: Owner;
   readonly subject: number;
   /** The cause to which failures are attributed, as an index into `Model.causes`. */
@@ -32,13 +32,14 @@ export interface FailureProcess {
    */
   readonly age?: number;
   /**
-   * The additional time, in seconds, that software keeps working in an aged state after its `lifetime` has
-   * ended. By default, it fails immediately.
+   * For software aging, the additional time in seconds that the software keeps working after `lifetime` has
+   * elapsed. By default, the failure occurs as soon as `lifetime` has elapsed.
    */
   readonly aged?: Distribution;
   /**
-   * The events, besides a repair, that restart the lifetime (rejuvenation): "restart" for every start of the
-   * component, "migration" for every start or migration, or the index of a change.
+   * The events, besides a repair, that reset the time to failure (software rejuvenation): "restart" for every
+   * start of the component, "migration" for every start or live migration, or an index into `Model.changes`
+   * for every rollout of that change.
    */
   readonly renewed?: "restart" | "migration" | number;
   /**
@@ -52,11 +53,14 @@ export interface FailureProcess {
    */
   readonly noticed?: Distribution;
   /**
-   * The proof-test interval, in seconds. A failure stays hidden until the next multiple of this interval, or
-   * until a demand reveals it.
+   * The interval between proof tests, in seconds. A failure stays hidden until the next test, or until the
+   * component is needed.
    */
   readonly tested?: number;
-  /** Set for a guest crash, which has no repair. Specifies who resets the guest once the crash is noticed. */
+  /**
+   * Set if the failure is a guest crash, which needs a reset instead of a repair. Specifies who resets the
+   * guest once the crash is noticed.
+   */
   readonly resetBy?: "platform" | "people";
   /** The hands-on repair time, in seconds. */
   readonly repair: Distribution;
@@ -72,7 +76,8 @@ export interface FailureProcess {
    */
   readonly diskLoss: number;
   /**
-   * The probability that a destructive domain failure destroys the disks of any one host. The default is 1.
+   * Given a domain failure that destroys disks (see `diskLoss`), the probability that any one host loses its
+   * disks. The default is 1.
    */
   readonly diskLossPerHost?: number;
   /** The advance warning that some of a host's failures give, for proactive HA. */
@@ -88,7 +93,7 @@ export function isNoticedLate({ noticed, tested }: FailureProcess): boolean {
 export interface FailureWarning {
   /** The fraction of failures that a warning announces. */
   readonly share: number;
-  /** The time between the warning and the failure, in seconds, capped at the length of the lifetime. */
+  /** The time between the warning and the failure, in seconds, capped at the sampled time to failure. */
   readonly ahead: Distribution;
   readonly isSevere: boolean;
 }
@@ -106,7 +111,8 @@ export interface Crew {
   /** The crew's working hours. By default, the crew is always at work. */
   readonly hours?: Hours;
   /**
-   * The response time outside `hours`, in seconds. If omitted, only working hours count toward `response`.
+   * The on-call response time outside the crew's working `hours`, in seconds. If omitted, the `response` time
+   * elapses only during working hours.
    */
   readonly onCall?: Distribution;
   /**

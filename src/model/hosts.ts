@@ -11,11 +11,16 @@ export interface Host {
   readonly memory: number;
   /** The number of NUMA nodes, among which the host's cores and memory are divided equally. */
   readonly numaNodes: number;
-  /** The memory reserved for instances that use huge pages, in bytes. With 0, they can use any memory. */
+  /**
+   * The memory reserved for instances that use huge pages, in bytes. If this is 0, such instances can use any
+   * of the host's memory.
+   */
   readonly hugePages: number;
   /** The bandwidth for live migrations and volume rebuilds, in bytes per second, or 0 for no limit. */
   readonly bandwidth: number;
-  /** The host's CPU generation. An instance can run only on hosts whose `cpuClass` is at least its own. */
+  /**
+   * The host's CPU generation. An instance can run only on hosts whose `cpuClass` is at least the instance's.
+   */
   readonly cpuClass: number;
   /** The boot time, from the return of power until the host is in service, in seconds. */
   readonly boot: Distribution;
@@ -24,8 +29,8 @@ export interface Host {
    */
   readonly joins?: number;
   /**
-   * For a host of a nested cluster, the index of the outer instance that backs it. Absent for a physical
-   * host.
+   * For a virtual host in a nested cluster, the index of the instance (VM) that the host runs as. Absent for
+   * a physical host.
    */
   readonly nestedIn?: number;
   readonly requirements: readonly Requirement[];

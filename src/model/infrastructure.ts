@@ -1,6 +1,6 @@
 /**
  * Separates infrastructure causes of downtime from the others: software failures, bad changes, operator
- * errors, and work on instances and services.
+ * errors, and planned work on instances and services.
  */
 import { fixed, isNever } from "../kernel/distributions.ts";
 import type { Stage } from "./changes.ts";
@@ -11,8 +11,8 @@ import { engineCause } from "./parts.ts";
 const NEVER = fixed(Number.POSITIVE_INFINITY);
 
 /**
- * Returns whether a stage works on instances or services. Its downtime has the cause "rollout", whereas work
- * on hosts and domains has the cause "maintenance".
+ * Returns whether a stage of a rollout works on instances or services. Downtime from such work has the cause
+ * "rollout", whereas work on hosts and failure domains has the cause "maintenance".
  */
 export function isSoftwareStage({ kind }: Stage): boolean {
   return kind === "instance" || kind === "service";
@@ -23,8 +23,8 @@ function isSoftware({ domains }: Model, { owner, subject }: FailureProcess): boo
 }
 
 /**
- * Returns the causes that are not infrastructure, as indices into `causeNames`. Scripted events and traces
- * count as infrastructure.
+ * Returns the causes of downtime that are not infrastructure (such as software failures and operator errors),
+ * as indices into `causeNames`. Scripted events and replayed failure traces count as infrastructure.
  */
 export function softwareCauses(model: Model): number[] {
   const { processes, commonCauses, changes, badChanges, operatorErrors } = model;
@@ -42,8 +42,8 @@ export function softwareCauses(model: Model): number[] {
 }
 
 /**
- * Returns a copy of `model` that has only infrastructure causes. Maintenance remains, but without bad changes
- * or operator errors.
+ * Returns a copy of `model` in which only infrastructure can cause downtime. Maintenance remains, but without
+ * bad changes or operator errors.
  */
 export function infrastructureOf(model: Model): Model {
   const { processes, commonCauses, changes } = model;

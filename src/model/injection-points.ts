@@ -1,6 +1,6 @@
 /**
- * Adds injection points to a model, so that any host, instance or domain can be failed on request. They do
- * not change a replication until they are used.
+ * Adds fault injection points to a model, so that any host, instance or failure domain can be failed on
+ * request. An unused injection point does not change a replication.
  */
 import { fixed } from "../kernel/distributions.ts";
 import type { FailureProcess } from "./failures.ts";
@@ -12,9 +12,9 @@ export const INJECTED_CAUSE = "by hand";
 const NEVER = fixed(Number.POSITIVE_INFINITY);
 
 /**
- * Returns a copy of `model` with one injection point for each host, instance and domain: a failure process
- * that never fails spontaneously. These processes are appended in part order, and their cause is appended to
- * `causes`.
+ * Returns a copy of `model` with one injection point for each host, instance and failure domain, in that
+ * order. An injection point is a failure process that never fails spontaneously. The new processes are
+ * appended to `processes`, and their cause to `causes`.
  */
 export function withInjectionPoints(model: Model): Model {
   const shared = { cause: model.causes.length, lifetime: NEVER, repair: NEVER, crew: -1, diskLoss: 0 };

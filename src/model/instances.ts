@@ -20,8 +20,9 @@ export interface DemandProfile {
 }
 
 /**
- * The recovery settings of an instance group: who restarts a lost instance on another host, and whether its
- * host starts it on returning. Responders start whatever is left.
+ * The recovery settings of an instance group: who restarts a lost instance on another host, and whether a
+ * repaired host restarts the instance by itself. Human responders start any instance that neither setting
+ * covers.
  */
 export type GroupRecovery = Pick<RecoveryPolicy, "by" | "restartOnReturn"> & {
   /** The response time of responders dedicated to this group, in seconds. */
@@ -63,8 +64,8 @@ export interface InstanceGroup {
   /**
    * The location of the instance's disks:
    * - "shared": on shared storage that the hosts can reach.
-   * - "local": in its host, so that no other host can start it.
-   * - "ephemeral": in its host, but recreated empty if it restarts elsewhere.
+   * - "local": on the instance's host, so that no other host can start the instance.
+   * - "ephemeral": on the instance's host, but recreated empty if the instance restarts elsewhere.
    * - "store": in a datastore.
    */
   readonly storage: "shared" | "local" | "ephemeral" | "store";

@@ -1,17 +1,21 @@
 /**
- * Classifies every part by its level, such as host, rack or service, so that results can be grouped by level.
+ * Classifies every component by its level, such as host, rack or service, so that results can be grouped by
+ * level.
  */
 import type { Model } from "./model.ts";
 
 export interface Levels {
   readonly names: readonly string[];
-  /** For each part, numbered as in `Parts`, the index of its level in `names`. */
+  /**
+   * For each component, numbered as in the class `Parts`, the index of its level (such as host or rack) in
+   * `names`.
+   */
   readonly of: Int32Array;
 }
 
 /**
- * Returns the level of every part. A domain has its own level, such as "rack" or "feed". The level of any
- * other part is its kind: host, instance, quorum, service, common cause or cluster.
+ * Returns the level of every component. A failure domain has its own level, such as "rack" or "feed". The
+ * level of any other component is its kind: host, instance, quorum, service, common cause or cluster.
  */
 export function levelsOf(model: Model): Levels {
   const kinds: readonly string[] = [

@@ -51,19 +51,20 @@ export interface Model {
   readonly cost?: Cost;
   /** The uncertain parameters, if the scenario has any. */
   readonly unknowns?: UncertainParameters;
-  /** Run settings from the scenario file. Present only if the file uses the syntax of version 0.1.0. */
+  /** Run settings from the scenario file. Present only if the file uses the 0.1.0 scenario format. */
   readonly legacy?: LegacyRunSettings;
 }
 
 /**
- * The run settings that a scenario file of version 0.1.0 contains. Current versions take them from the
- * command line.
+ * The run settings that a file in the 0.1.0 scenario format contains. Later releases take these settings from
+ * the command line.
  */
 export interface LegacyRunSettings {
-  /** The number of replications that the file specifies, or 200, the default of version 0.1.0. */
+  /** The number of replications that the scenario file specifies, or 200, the default in quorate 0.1.0. */
   readonly replications: number;
   /**
-   * The target precision of each service that specifies one, by service name, as a fraction of its downtime.
+   * The target precision of each service that specifies one, by service name, as a fraction of the service's
+   * estimated downtime.
    */
   readonly precision: Readonly<Record<string, number>>;
 }

@@ -3,15 +3,18 @@
  * be sent between threads, compared and drawn.
  */
 
-/** The conditions that a part can be in. Domains, quorum groups and services are only ever up or down. */
+/**
+ * The conditions that a component can be in. Failure domains, quorum groups and services are only ever up or
+ * down.
+ */
 export const CONDITIONS = [
-  // A part in one of these conditions is in service.
+  // A component in one of the following conditions is in service.
   "up",
   "slow",
   "isolated",
   "emptying",
   "migrating",
-  // A part in any of the following conditions is out of service.
+  // A component in any of the following conditions is out of service.
   "down",
   "booting",
   "maintenance",
@@ -30,18 +33,18 @@ export const CONDITIONS = [
 
 export type Condition = (typeof CONDITIONS)[number];
 
-/** The condition and location of every part at one moment. */
+/** The condition (such as up or down) of every component, and the host of every instance, at one moment. */
 export interface Moment {
-  /** For each part, numbered as in `Parts`, its condition as an index into `CONDITIONS`. */
+  /** For each component, numbered as in the class `Parts`, its condition as an index into `CONDITIONS`. */
   readonly conditions: Uint8Array;
   /**
-   * For each instance, by part number, its current or most recent host. The entry is -1 for an instance that
-   * has never run and for all other parts.
+   * The current or most recent host of each instance, indexed by the component numbers of the class `Parts`.
+   * The entry is -1 for an instance that has never run and for all other kinds of component.
    */
   readonly hosts: Int32Array;
 }
 
-/** A columnar log with one row for each change of a part's condition or host, in time order. */
+/** A columnar log with one row for each change of a component's condition or host, in time order. */
 export interface MomentChanges extends Moment {
   /** The time of each change, in seconds. */
   readonly times: Float64Array;

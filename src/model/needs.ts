@@ -1,23 +1,26 @@
 /**
- * Lists, for each part, the k-of-n conditions of hosts, domains, datastores, quorums and services that
- * include it.
+ * Lists, for each component, the k-of-n requirements (of hosts, failure domains, datastores, quorums and
+ * services) that the component helps to satisfy.
  */
 import { NONE } from "../kernel/none.ts";
 import type { Requirement } from "./domains.ts";
 import type { Model } from "./model.ts";
 import type { Parts } from "./parts.ts";
 
-/** A k-of-n condition: at least `need` of `parts` must be up. */
+/** A k-of-n requirement: at least `need` of the components in `parts` must be up. */
 export interface Need {
   readonly need: number;
   readonly parts: readonly number[];
-  /** The part that goes down if the condition fails, or `NONE` if hosts or volumes are affected. */
+  /**
+   * The component that goes down if this k-of-n requirement is unmet, or `NONE` if the requirement is that of
+   * hosts or of a datastore's volumes.
+   */
   readonly dependent: number;
 }
 
 /**
- * Returns, for each part, the conditions that include it. A battery is listed with the conditions of the
- * supplies that it backs up.
+ * Returns, for each component, the k-of-n requirements that list it. A battery gets the requirements on the
+ * power supplies that it backs up.
  */
 export function needsByPart(model: Model, parts: Parts): Need[][] {
   const byPart = Array.from({ length: parts.count }, (): Need[] => []);

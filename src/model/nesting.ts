@@ -4,7 +4,10 @@
 import { NONE } from "../kernel/none.ts";
 import type { Model } from "./model.ts";
 
-/** Returns, for each instance, the nested host that it backs, or -1 if there is none. */
+/**
+ * Returns, for each instance, the host of a nested cluster that runs as that instance, or -1 if there is
+ * none.
+ */
 export function nestedHostByInstance({ hosts, instances }: Model): Int32Array {
   const hostOf = new Int32Array(instances.length).fill(NONE);
   hosts.forEach(({ nestedIn }, host) => {

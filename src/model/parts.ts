@@ -1,7 +1,7 @@
 /**
- * A single numbering of all parts (components), which is used wherever a service depends on a part, downtime
- * is attributed to one, or a table names one. The order is hosts, instances, domains, quorums, services,
- * common causes and clusters.
+ * A single numbering of all components ("parts"), which is used wherever a service depends on a component,
+ * downtime is attributed to one, or a result table names one. The order is hosts, instances, failure domains,
+ * quorums, services, common causes and clusters.
  */
 
 import type { FailureProcess } from "./failures.ts";
@@ -9,8 +9,8 @@ import type { Model } from "./model.ts";
 import type { Part } from "./services.ts";
 
 /**
- * The ranges of part numbers for each kind of component. Hosts come first, so a host's part number is its
- * index.
+ * The range of numbers that each kind of component has in the single numbering of all components ("parts").
+ * Hosts come first, so a host's number is its index.
  */
 export class Parts {
   readonly firstInstance: number;
@@ -19,7 +19,10 @@ export class Parts {
   readonly firstService: number;
   readonly firstCommonCause: number;
   readonly firstCluster: number;
-  /** The number of parts that can be up or down. Common causes and clusters are numbered after them. */
+  /**
+   * The number of components that can be up or down. Common causes and clusters are numbered after those
+   * components.
+   */
   readonly count: number;
 
   constructor(model: Model) {
@@ -32,12 +35,12 @@ export class Parts {
     this.firstCluster = this.firstCommonCause + model.commonCauses.length;
   }
 
-  /** Returns the number of the part that a failure process belongs to. */
+  /** Returns the global number of the component that a failure process belongs to. */
   ownerOf({ owner, subject }: Pick<FailureProcess, "owner" | "subject">): number {
     return this.of({ kind: owner, index: subject });
   }
 
-  /** Returns the part number of a component that is given by its kind and index. */
+  /** Returns the global number of a component that is given by its kind and its index within that kind. */
   of(part: Part): number {
     switch (part.kind) {
       case "host":
@@ -54,7 +57,10 @@ export class Parts {
   }
 }
 
-/** Returns the names of all parts, indexed by part number. This is the dictionary of every "part" column. */
+/**
+ * Returns the names of all components, indexed by their global number. Every "part" column of a result table
+ * holds indexes into this list.
+ */
 export function partNames(model: Model): string[] {
   const kinds = [
     model.hosts,
@@ -68,11 +74,15 @@ export function partNames(model: Model): string[] {
   return kinds.flatMap((kind) => kind.map((component) => component.name));
 }
 
-/** The causes of incidents that the engine opens itself. They are numbered after `Model.causes`. */
+/**
+ * The built-in causes of incidents, which the simulator adds to those of the scenario. They are numbered
+ * after `Model.causes`.
+ */
 const ENGINE_CAUSES = ["maintenance", "rebalancing", "not yet started", "warning", "rollout"] as const;
 
 /**
- * Returns the names of all causes, including the engine's. This is the dictionary of every "cause" column.
+ * Returns the names of all causes, including the built-in ones. Every "cause" column of a result table holds
+ * indexes into this list.
  */
 export function causeNames(model: Model): string[] {
   return [...model.causes, ...ENGINE_CAUSES];

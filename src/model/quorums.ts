@@ -28,13 +28,13 @@ export interface Quorum {
   /** The time that operators wait for a lost majority to return before they rebuild the group, in seconds. */
   readonly patience: Distribution;
   /**
-   * The condition for electing a leader after all members were down together: a majority is back, all members
-   * are back, or operators have rebuilt the group.
+   * The condition for electing a leader after all quorum members were down together: a majority is back, all
+   * members are back, or operators have rebuilt the group.
    */
   readonly coldStart: "majority" | "all" | "people";
   /**
-   * The time to rebuild or restore the group after its majority was given up or most of its disks were
-   * destroyed, in seconds.
+   * The time to rebuild or restore the quorum group, in seconds, after operators have stopped waiting for a
+   * majority to return or most members' disks were destroyed.
    */
   readonly restore: Distribution;
 }

@@ -13,10 +13,13 @@ export interface Rule {
    * itself or its domain at the rule's level, such as its rack.
    */
   readonly placeOfHost: Int32Array;
-  /** The number of distinct places in `placeOfHost`. */
+  /** The number of distinct places (hosts or failure domains) in `placeOfHost`. */
   readonly places: number;
-  /** For a "pin" rule, 1 for each allowed host. Empty for other kinds of rule. */
+  /** For a "pin" (host affinity) rule, 1 for each allowed host. Empty for other kinds of rule. */
   readonly allowed: Uint8Array;
-  /** For a "spread" rule, how many more instances a place may hold than the place with the fewest. */
+  /**
+   * For a "spread" rule, how many more instances a place (host or failure domain) may hold than the place
+   * with the fewest.
+   */
   readonly maxSkew?: number;
 }

@@ -2,7 +2,7 @@
 import type { Dependent } from "./dependents.ts";
 import type { Part } from "./services.ts";
 
-/** One entry of the script, which takes place at a fixed time and opens one incident. */
+/** One scripted failure or maintenance event, which takes place at a fixed time and opens one incident. */
 export interface ScriptedEvent {
   /** The time of the event, in seconds. */
   readonly at: number;
@@ -11,8 +11,8 @@ export interface ScriptedEvent {
   /** The component or cluster to which the incident is attributed. */
   readonly part: Part | { readonly kind: "cluster"; readonly index: number };
   /**
-   * The failure processes that the event triggers. They exist only for this event, and their repair time is
-   * its duration.
+   * The failure processes that the scripted event triggers. These processes exist only for this event, and
+   * their repair time is the event's duration.
    */
   readonly processes: readonly number[];
   /** The instances whose guests crash. */
@@ -23,21 +23,21 @@ export interface ScriptedEvent {
 }
 
 /**
- * A scripted fault, such as a partition or slowdown, that leaves domains up but affects the hosts that depend
- * on them.
+ * A scripted fault, such as a partition or slowdown, that leaves some failure domains up but affects the
+ * hosts that depend on those domains.
  */
 export interface Impairment {
   readonly domains: readonly number[];
   /** The duration of the impairment, in seconds. */
   readonly duration: number;
-  /** The requirements through which the impairment can propagate. */
+  /** The dependencies of hosts and failure domains through which the impairment can propagate. */
   readonly paths: readonly ImpairmentPath[];
 }
 
 export interface ImpairmentPath extends Dependent {
   /**
-   * For a host's requirement, the failure process that is failed while the requirement is impaired. No crew
-   * repairs it; it ends with the impairment.
+   * If the dependent component is a host, the failure process that is failed while this dependency is
+   * impaired. That failure needs no repair crew, and ends with the impairment.
    */
   readonly process?: number;
 }

@@ -1,17 +1,21 @@
-/** Determines from their requirements alone whether one service being up implies that another is up. */
+/**
+ * Determines, from the services' k-of-n requirements alone, whether one service being up implies that another
+ * is up.
+ */
 import type { Part, Service, Term } from "./services.ts";
 
 const nameOf = ({ kind, index }: Part) => `${kind} ${index}`;
 
 interface TermSet {
   readonly need: number;
-  /** The distinct parts of the term, each as a "kind index" string. */
+  /** The distinct components that the k-of-n requirement lists, each as a string of its kind and index. */
   readonly parts: ReadonlySet<string>;
 }
 
 /**
- * Returns a test of whether service `less` is certain to be up whenever service `more` is, given their
- * indices. The test is false if the requirements of `less` are unknown, or if both indices are the same.
+ * Returns a predicate on two service indices that tells whether service `less` is certain to be up whenever
+ * service `more` is. The predicate is false if the requirements of `less` are unknown, or if both indices are
+ * the same.
  */
 export function implicationTestOf(
   services: readonly Partial<Service>[],
@@ -27,8 +31,8 @@ export function implicationTestOf(
 }
 
 /**
- * Converts a term for comparison. A term that lists a part twice gets a `need` of NaN, so that nothing is
- * inferred from it.
+ * Converts a k-of-n requirement to a set for comparison. A requirement that lists a component twice gets a
+ * `need` of NaN, so that no implication is inferred from it.
  */
 function termSetOf({ need, parts }: Term): TermSet {
   const names = new Set(parts.map(nameOf));
@@ -36,8 +40,8 @@ function termSetOf({ need, parts }: Term): TermSet {
 }
 
 /**
- * Returns whether `term` holds whenever `other` does. In the worst case, every part of `other` that `term`
- * lacks is up, so the rest of `other.need` must still cover `term.need`.
+ * Returns whether the k-of-n requirement `term` holds whenever `other` does. In the worst case, every
+ * component that only `other` lists is up, so the rest of `other.need` must still cover `term.need`.
  */
 function isImpliedBy(term: TermSet, other: TermSet): boolean {
   let spare = other.need - term.need;

@@ -6,7 +6,7 @@ export interface Part {
   readonly index: number;
 }
 
-/** A k-of-n condition of a service: at least `need` of `parts` must be available. */
+/** A k-of-n requirement of a service: at least `need` of the components in `parts` must be available. */
 export interface Term {
   readonly need: number;
   readonly parts: readonly Part[];
@@ -31,15 +31,15 @@ export interface ServiceObjectives {
 
 export interface Service extends ServiceObjectives {
   readonly name: string;
-  /** The conditions that must all hold for the service to be up. */
+  /** The k-of-n requirements that must all hold for the service to be up. */
   readonly terms: readonly Term[];
   /** Set if the service has failure processes of its own, besides depending on other components. */
   readonly failsItself?: true;
   /** Set for a standby service, whose downtime goes unnoticed until the service is needed. */
   readonly isStandby?: true;
   /**
-   * The scenario name of the set of identical services that this service belongs to, such as hosted control
-   * planes that are defined once with a `count`.
+   * The name that the scenario gives to the set of identical services that this service belongs to, such as
+   * hosted control planes that are defined once with the scenario key `count`.
    */
   readonly oneOf?: string;
 }

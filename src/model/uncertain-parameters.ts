@@ -19,7 +19,10 @@ export interface UncertainParameter {
 
 export interface UncertainParameters {
   readonly inputs: readonly UncertainParameter[];
-  /** The scenario source, from which the model of each parameter sample is compiled. */
+  /**
+   * The source of the scenario, from which a separate model is compiled for each sample of the uncertain
+   * parameters.
+   */
   readonly written: WrittenScenario;
 }
 
@@ -32,10 +35,13 @@ export interface WrittenScenario {
   readonly ownName: string;
   /**
    * Values that override those of the scenario and its variant, keyed by path, such as
-   * `clusters.prod.hosts.esx.count`. A null removes the key, and `name` renames the scenario.
+   * `clusters.prod.hosts.esx.count`. A null value removes the key, and the key `name` renames the scenario.
    */
   readonly overrides: Readonly<Record<string, unknown>>;
-  /** The contents of the files that the scenario refers to, keyed by the names that it uses for them. */
+  /**
+   * The contents of the files that the scenario refers to, keyed by the file names as written in the
+   * scenario.
+   */
   readonly files: Readonly<Record<string, string>>;
   readonly variant?: string;
 }

@@ -37,8 +37,8 @@ export function hasRandomFaults({
 }
 
 /**
- * Returns whether all failures come from a script or a replayed trace. Such a model shows what happens, but
- * not how often it happens.
+ * Returns whether all failures come from a script or a replayed trace. Such a model shows the consequences of
+ * the failures, but not their frequency.
  */
 export function isScriptOnly(model: Model): boolean {
   return model.script.length + model.traces.length > 0 && !hasRandomFaults(model);

@@ -3,14 +3,17 @@
 import type { WrittenScenario } from "../model/uncertain-parameters.ts";
 import type { SamplePath } from "../runner/replay/sample-path.ts";
 
-/** A scenario that the page can open, with the sample path and time at which playback starts. */
+/**
+ * A scenario that the playground page can open, with the simulated timeline (sample path) and the time at
+ * which playback starts.
+ */
 export interface InitialView {
   readonly name: string;
   readonly written: WrittenScenario;
   readonly history: SamplePath;
   /** The simulated time at which the page opens, in seconds. */
   readonly at: number;
-  /** A sentence that explains the choice of the sample path, if it is the worst case of a run. */
+  /** A sentence that explains why this timeline was chosen, if it is the worst case of a run. */
   readonly why?: string;
   /** A warning that the page was opened from a run made by a different engine version. */
   readonly warning?: string;

@@ -1,6 +1,6 @@
 /**
- * Generates the playground's HTML file: a static rendering of the site that is visible without JavaScript,
- * and the scripts that make it interactive.
+ * Generates the playground's HTML file: a static rendering of the simulated infrastructure that is visible
+ * without JavaScript, and the scripts that make the page interactive.
  */
 import { createHash } from "node:crypto";
 import { renderToString } from "preact-render-to-string";

@@ -10,7 +10,10 @@ interface KOfN {
   readonly what: string;
 }
 
-/** Returns the conditions that `service` needs, with required quorums and services expanded into theirs. */
+/**
+ * Returns the k-of-n conditions that `service` needs, including those of the quorums and services it
+ * requires.
+ */
 export function needsOf(plan: SitePlan, service: number): KOfN[] {
   const { model, parts, names } = plan;
   const atLeast = (need: number, members: readonly Part[], label?: string): KOfN[] => {
@@ -33,7 +36,10 @@ export function needsOf(plan: SitePlan, service: number): KOfN[] {
   });
 }
 
-/** Returns the condition with the smallest margin at `moment`. `have` counts its components that are up. */
+/**
+ * Returns the k-of-n condition with the least redundancy left at `moment`. `have` counts its healthy
+ * components.
+ */
 export function marginOf(needs: readonly KOfN[], moment: Moment): (KOfN & { have: number }) | undefined {
   return needs
     .map((condition) => ({
@@ -43,7 +49,10 @@ export function marginOf(needs: readonly KOfN[], moment: Moment): (KOfN & { have
     .sort((a, b) => a.have - a.need - (b.have - b.need))[0];
 }
 
-/** Returns the component indexes of `part` and of all its direct and indirect members or dependencies. */
+/**
+ * Returns the indexes of the component `part` and, for a service or quorum, of all that it transitively
+ * needs.
+ */
 export function partsBehind(plan: SitePlan, part: Part): number[] {
   const { services, quorums } = plan.model;
   const members = part.kind === "quorum" ? quorums[part.index].members : [];

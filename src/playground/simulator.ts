@@ -1,6 +1,6 @@
 /**
  * Defines the interface between the playground page and its web workers. Each worker has one scenario, and
- * either records a replication of it or estimates its availability.
+ * either records one replication or estimates the scenario's availability.
  */
 
 import { ParameterSampleSimulator } from "../../workers/parameter-samples.ts";
@@ -47,8 +47,8 @@ export class PlaygroundSimulator {
   }
 
   /**
-   * Starts recording a sample path and returns the initial data for the page. It must be called before
-   * `setFaults`, `record` and `lookAhead`, which delegate to the `Recorder`.
+   * Starts recording one simulated timeline (`samplePath`) and returns the initial data for the page. Call
+   * this before `setFaults`, `record` and `lookAhead`, which delegate to the `Recorder`.
    */
   begin(samplePath: SamplePath) {
     const model = this.#model;

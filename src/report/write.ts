@@ -81,8 +81,9 @@ async function withTimeline(run: RunData, commands: readonly ShellCommand[]): Pr
 }
 
 /**
- * Copies a report of a format before 3 to another name, because those formats stored the resolved inputs and
- * the worst timeline only in the report. Returns the path of the copy, if one was made.
+ * Copies an existing report of storage format 1 or 2 to another name, because those formats stored the
+ * resolved inputs and the worst outage's timeline only in the report. Returns the path of the copy, if one
+ * was made.
  */
 function keepOriginal(folder: string, { quorate, format = 1 }: ResultsOrigin): string | undefined {
   const [report, original] = [join(folder, REPORT_FILE), join(folder, ORIGINAL_REPORT_FILE)];

@@ -43,9 +43,9 @@ export interface FinishedRun {
 /** A run whose sampling method and initial size have been determined. */
 export interface PlannedRun extends CompiledScenario {
   readonly sampling: SamplingSetup;
-  /** The initial size of the run. Undefined if the run was interrupted before its size was determined. */
+  /** The initial number of replications. Undefined if the run was interrupted before that was determined. */
   readonly plan: Plan | undefined;
-  /** The wall time spent on planning, in seconds. */
+  /** The wall time spent choosing the sampling method and the number of replications, in seconds. */
   readonly pilot: number;
   readonly options: RunnerOptions;
 }
@@ -165,7 +165,7 @@ export async function simulateInStages(
   minimum = 0,
 ): Promise<readonly ActiveRun[]> {
   const largestPlan = (): number => Math.max(0, ...runs.map(({ plan }) => plan?.replications ?? 0));
-  // A resumed run goes through the same stages as a new one, so that it stops at the same size if possible.
+  // A resumed run is extended in the same steps as a new one, so that it stops at the same size if possible.
   for (let wanted = largestPlan(), isFirstStage = true; ; isFirstStage = false) {
     for (const [i, run] of runs.entries())
       if (!(await run.advanceTo(wanted))) return isFirstStage ? runs.slice(0, i + 1) : runs;

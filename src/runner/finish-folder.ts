@@ -1,4 +1,4 @@
-/** Writes the files of a results folder that follow its tables. */
+/** Writes the remaining files of a results folder once its tables are complete. */
 
 import { addReplicationsToMetadata } from "../compat/storage/old-metadata.ts";
 import type { BranchPlan } from "../engine/rare-events/branch-plan.ts";
@@ -12,8 +12,8 @@ import { timelineOf, writeWorstTimeline } from "./replay/worst-timeline.ts";
 import type { RunScenario } from "./stored/scenario.ts";
 
 /**
- * Completes a results folder with the inputs, the importance sampling plan (if any), the worst timeline,
- * run.json and the checksums.
+ * Completes a results folder with the inputs, the importance sampling plan (if any), the timeline of the
+ * worst outage, run.json and the checksums.
  */
 export async function finishFolder(
   folder: string,
@@ -29,7 +29,7 @@ export async function finishFolder(
   writeResolvedInputs(folder, model, scenario.values);
   if (plan !== undefined) writeJson(folder, BRANCHES_FILE, { ...plan, frequencies: [...plan.frequencies] });
   const service = featuredService(result);
-  // The worst timeline requires another simulation, so it is skipped after Ctrl-C.
+  // The timeline of the worst outage requires another simulation, so it is skipped after Ctrl-C.
   if (service !== undefined && !interrupted) {
     const staged = { folder, model, seed, plan, finished: replications.finished, isStaged: true };
     const replication = await worstSamplePath(staged, service);

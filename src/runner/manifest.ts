@@ -102,7 +102,10 @@ function firstOutages({ model, services }: RunAccumulator): RunManifest["happene
     .slice(0, LISTED_OUTAGES_MAX);
 }
 
-/** Returns the `method` field of run.json: the precision goal, and what each service needed and reached. */
+/**
+ * Returns the `method` field of run.json: the precision goal and, for each service, the replications needed
+ * and the precision reached.
+ */
 function stoppingRuleOf(
   { precision, maximum, events }: PrecisionGoal,
   plan: Plan,

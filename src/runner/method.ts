@@ -18,7 +18,10 @@ export type Method = "forced" | "plain";
 export interface SamplingSetup {
   /** The runner for the model's replications. It has a `plan` if importance sampling is used. */
   readonly runner: ReplicationRunner;
-  /** The mean cost of a replication, in events of a small site. Undefined if no pilot was run. */
+  /**
+   * The mean CPU cost of a replication, in units of one simulated event of a small model. Undefined if no
+   * pilot was run.
+   */
   readonly events?: number;
   /** The last round of pilot replications. Present only if importance sampling is used. */
   readonly pilot?: RunAccumulator;
@@ -88,14 +91,20 @@ export async function chooseSampling(
   }));
 }
 
-/** The relative variance of a replication's downtime that is small enough for one parameter sample. */
+/**
+ * The relative variance of a replication's downtime that is precise enough for one sample of the uncertain
+ * parameters.
+ */
 const VARIANCE_PER_SAMPLE = 0.02;
-/** The smallest fraction of the planned branches that a run with uncertain parameters keeps. */
+/**
+ * The smallest fraction of the planned importance-sampling branches that a run with uncertain parameters
+ * keeps.
+ */
 const BRANCH_FRACTION_MIN = 1 / 8;
 
 /**
- * Returns the fraction of the planned branches to keep if parameters are uncertain. Covering all parameter
- * samples takes many replications anyway, so each replication can be less precise.
+ * Returns the fraction of the planned importance-sampling branches to keep if parameters are uncertain.
+ * Covering all parameter samples takes many replications anyway, so each replication can be less precise.
  */
 function branchFractionWithUncertainty(pilots: readonly RunAccumulator[]): number {
   const variances = pilots.flatMap(({ services }) => services.map(relativeVariance)).filter(Number.isFinite);

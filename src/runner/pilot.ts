@@ -1,8 +1,9 @@
 /**
  * Implements the sequential stopping rule for a target precision. A pilot with separate replication numbers
  * estimates the required size (see src/statistics/replications-needed.ts) and is then discarded. A run that
- * misses the target is extended, and ends up identical to one with `--replications N`. Stage sizes are fixed
- * in advance, so N does not depend on the number of workers or the batch size.
+ * misses the target is extended to some size N, and ends up identical to one with `--replications N`. The
+ * sizes at which precision is checked are fixed in advance, so N does not depend on the number of workers or
+ * the batch size.
  */
 
 import type { ReplicationRunner } from "../../workers/task.ts";
@@ -22,11 +23,15 @@ export const FIRST_PILOT_REPLICATION = 1_000_000_000;
 export const REPLICATIONS_MIN = 30;
 
 /**
- * The maximum factor by which a run grows per stage, because the estimate so far may rest on a single outage.
+ * The maximum factor by which one extension multiplies a run's replications, because the estimate so far may
+ * rest on a single outage.
  */
 const GROWTH_MAX = 3;
 
-/** An extended run aims at this fraction of the requested interval width, to leave a margin. */
+/**
+ * A run that is extended to reach its precision aims at this fraction of the requested confidence interval
+ * width, to leave a margin.
+ */
 const TARGET_WIDTH_RATIO = 0.9;
 
 interface PilotOptions extends ReplicateOptions {
@@ -77,8 +82,8 @@ export async function planReplications(
 }
 
 /**
- * Plans the first stage of a run from the few pilot replications of importance sampling. They cannot justify
- * a large run, so the stage is capped and later stages decide the final size.
+ * Plans the initial size of a run from the few pilot replications that tuned importance sampling. So few
+ * cannot justify a large run, so the size is capped and later extensions decide the final size.
  */
 function firstStage(pilot: RunAccumulator, goal: PrecisionGoal, confidence: number): Plan {
   const planned = planFromPilot(pilot, goal, confidence, pilot.replications);
@@ -86,8 +91,9 @@ function firstStage(pilot: RunAccumulator, goal: PrecisionGoal, confidence: numb
 }
 
 /**
- * Returns the plan for the next stage of a run that has completed `previous`. It has more replications if the
- * precision goal is missed and the maximum allows it. `shares` are the unavailabilities of the services.
+ * Returns the next plan for a run that has completed the plan `previous`. The new plan has more replications
+ * if the precision goal is missed and the maximum allows more. `shares` are the unavailabilities of the
+ * services.
  */
 export function replan(previous: Plan, shares: readonly Interval[]): Plan {
   if (previous.goal === undefined) return previous;
@@ -112,8 +118,8 @@ export function replan(previous: Plan, shares: readonly Interval[]): Plan {
 }
 
 /**
- * Plans as many replications as the most demanding service needs. A service counts as needing the maximum if
- * it needs more than that, or if the pilot has too few of its outages to estimate the need.
+ * Plans as many replications as the most demanding service needs. A service's need is capped at the goal's
+ * maximum, which also applies if the pilot has too few of its outages to estimate the need.
  */
 function planFromPilot(
   accumulator: RunAccumulator,

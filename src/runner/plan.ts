@@ -40,8 +40,8 @@ export async function initialPlan(
 }
 
 /**
- * Returns a fixed number of replications, or the precision goal with its maximum reduced to fit its event
- * budget.
+ * Returns a fixed number of replications, or the precision goal with its maximum replications reduced to fit
+ * its budget of simulated events.
  */
 function goalOf(
   { events: eventsPerReplication }: SamplingSetup,
@@ -54,8 +54,9 @@ function goalOf(
 }
 
 /**
- * Plans a run with uncertain parameters in whole passes over all parameter samples. The first pass doubles as
- * the pilot and always runs in full, unless the user has set a lower maximum.
+ * Plans a run with uncertain parameters so that every parameter sample is simulated equally often. The first
+ * pass over the samples doubles as the pilot and always runs in full, unless the user has set a lower
+ * maximum.
  */
 function planOverAllSamples(goal: PrecisionGoal, { services }: Model): Plan {
   const maximum =

@@ -21,7 +21,8 @@ export interface PrecisionGoal {
   /** The maximum number of replications. The pilot may use up to a quarter of this number. */
   readonly maximum: number;
   /**
-   * The work budget, in events of a small site. The run stops there even if it has not reached the precision.
+   * The CPU budget, in units of one simulated event of a small model. The run stops at this budget even if it
+   * has not reached the precision.
    */
   readonly events?: number;
 }
@@ -42,7 +43,8 @@ export const DEFAULT_PRECISION_GOAL = {
 } satisfies PrecisionGoal;
 
 /**
- * Returns the index and target precision of each of the `count` services to which a precision goal applies.
+ * Returns the index and target precision of each service that has a target. `count` is the total number of
+ * services.
  */
 export function serviceGoals(
   { precision: common, byService }: PrecisionGoal,
@@ -101,7 +103,7 @@ export function precisionOf({ estimate, lower, upper }: Estimate): number | unde
   return Number.isFinite(reached) ? reached : undefined;
 }
 
-/** Warns about each service that did not reach a precision which the user requested. */
+/** Warns about each service whose estimate did not reach the precision that the user requested. */
 export function precisionWarnings(
   { goal, services, replications }: Plan,
   estimates: readonly ServiceEstimates[],

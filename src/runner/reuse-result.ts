@@ -45,8 +45,9 @@ function duplicateFlags(names: readonly string[]): boolean[] {
 }
 
 /**
- * Returns the component codes that estimates depend on: the first step of each causal chain, and the `part`
- * columns of the outages and parts tables.
+ * Returns the table columns of failed components that estimates depend on: the first step of each causal
+ * chain, and the `part` columns of the outages and parts tables. The values are dictionary codes of component
+ * names.
  */
 function failedParts(batches: readonly ColumnBatch[]): Int32Array[] {
   const { part, step } = rowsOf(batches, CHAINS).columns;

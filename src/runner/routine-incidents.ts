@@ -12,8 +12,8 @@ import { CHAINS, INCIDENTS, VIOLATIONS } from "../tables/tables.ts";
 const ROUTINE_CAUSES = ["rebalancing", "maintenance", "rollout"] as const;
 
 /**
- * Returns the incident rows in `batches`. A routine incident is kept only if it took something down, or if a
- * causal chain or rule violation refers to it.
+ * Returns the incident rows in `batches`. A routine incident (rebalancing or planned work) is kept only if it
+ * took something down, or if a causal chain or rule violation refers to it.
  */
 export function incidentsWithoutRoutine(batches: readonly ColumnBatch[], model: Model): ColumnBatch {
   const routine = ROUTINE_CAUSES.map((cause) => engineCause(model, cause));

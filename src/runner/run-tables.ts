@@ -27,9 +27,9 @@ import { incidentsWithoutRoutine } from "./routine-incidents.ts";
  */
 export function designOf(model: Model, number: number, migrations: boolean): Omit<Design, "plan"> {
   const tables: Table[] = [REPLICATIONS, ACTIVITY, OUTAGES, CHAINS, PARTS, VIOLATIONS, INCIDENTS];
-  // Rows of migrations refer to their incidents, so routine incidents are kept too.
+  // Rows of the migrations table refer to their incidents, so keep routine incidents such as rebalancing too.
   if (migrations) return { number, model, tables: [...tables, MIGRATIONS] };
-  // Version 0.1.0 wrote all incidents.
+  // For a scenario in the 0.1.0 format, keep routine incidents too, as version 0.1.0 did.
   if (model.legacy !== undefined) return { number, model, tables };
   const thinned = (batches: readonly ColumnBatch[]) =>
     batches.map((batch) =>
@@ -78,8 +78,8 @@ export class RunTables {
   }
 
   /**
-   * Completes all tables and adds the column that depends on the number of replications. Returns the row
-   * count of each table by file name.
+   * Completes all tables and adds the outages' downtime-per-year column, which depends on the number of
+   * replications. Returns the row count of each table by file name.
    */
   async close(replications: number): Promise<Record<string, number>> {
     const rows: Record<string, number> = {};

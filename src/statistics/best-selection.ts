@@ -41,14 +41,15 @@ export interface BestResult {
 
 export interface BestDesign {
   /**
-   * The design's status. `alike` means that it was dropped for another design with identical observations.
+   * The design's status in the selection. `alike` means that the design was dropped because another design
+   * has identical observations.
    */
   readonly status: BestStatus;
   /** The number of observations on which the design was judged. */
   readonly observations: number;
   /**
-   * The mean of the judged observations, or NaN before the first decision. It is for display only, because
-   * sequential stopping biases it slightly.
+   * The mean of the observations used in the latest decision on this design, or NaN before the first
+   * decision. The mean is for display only, because sequential stopping biases it slightly.
    */
   readonly mean: number;
 }
@@ -91,7 +92,7 @@ export class BestSelection implements Selection {
   readonly #status: BestStatus[];
   readonly #judgedBy: number[];
   readonly #indifference: number;
-  /** The allowed probability of a wrong decision between the best design and one other. */
+  /** The allowed probability that any one inferior design wrongly eliminates the best design. */
   readonly #error: number;
   readonly #maximum: number;
   /** The number of observations per remaining design at the latest decision. */
@@ -158,8 +159,8 @@ export class BestSelection implements Selection {
   }
 
   /**
-   * Compares all remaining designs on their first `stage` observations, and eliminates the inferior ones.
-   * Nothing is eliminated while all observations are 0.
+   * Compares all remaining designs on the observations so far, of which each has `stage`, and eliminates the
+   * inferior ones. Nothing is eliminated while all observations are 0.
    */
   #decide(standing: readonly number[], stage: number): void {
     this.#observed = stage;

@@ -55,8 +55,8 @@ export interface CheapestDesign {
   /** The number of observations on which the design was judged. */
   readonly observations: number;
   /**
-   * The mean of the judged observations, or NaN before the first decision. It is for display only, because
-   * sequential stopping biases it slightly.
+   * The mean of the observations used in the latest decision on this design, or NaN before the first
+   * decision. The mean is for display only, because sequential stopping biases it slightly.
    */
   readonly mean: number;
 }
@@ -149,7 +149,10 @@ export class CheapestSelection implements Selection {
     return nextStage(this.#judgedBy[this.#current] as number, this.#maximum);
   }
 
-  /** Tests a design on its first `stage` observations, and moves on to the next design if that decides it. */
+  /**
+   * Tests the mean of the first `stage` observations of `design` against the limit, and moves on to the next
+   * design if the test is conclusive.
+   */
   #decide(design: number, stage: number): void {
     this.#judgedBy[design] = stage;
     const values = (this.#samples[design] as number[]).slice(0, stage);

@@ -37,7 +37,8 @@ export function compoundPoissonMasses(
   const jumps = discretize(amounts, counts, upTo).map((count) => count / periods);
   let count = 0;
   for (let i = 0; i < counts.length; i++) count += counts[i];
-  // Amounts of zero do not change the sum, so their rate is subtracted.
+  // Events of size zero do not change the sum, so their rate, `jumps[0]`, is subtracted from the Poisson
+  // rate.
   const rate = count / periods - jumps[0];
   let parts = 1;
   while (rate / parts > RATE_MAX) parts *= 2;

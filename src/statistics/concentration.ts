@@ -24,7 +24,8 @@ export function replicationsHolding(values: Float64Array, share: number): number
   }
   let held = 0;
   let count = 0;
-  // Stop at the first zero, because for a share of 1 rounding could keep `held` just below `total`.
+  // Stop at the first zero value, because for a `share` of 1 rounding could keep the running sum just below
+  // the total.
   for (let i = sorted.length - 1; i >= 0 && (sorted[i] as number) > 0 && held < share * total; i--) {
     held += sorted[i] as number;
     count++;

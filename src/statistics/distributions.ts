@@ -114,8 +114,9 @@ function gammaQuantile(probability: number, shape: number): number {
 const STEPS_MAX = 100;
 
 /**
- * Returns the point at which `tail` has probability `share`, by Newton's method from `start`. The tails are
- * log-concave, so the iteration converges from any start.
+ * Inverts a distribution's tail function: returns the point at which `tail` has probability `share`, by
+ * Newton's method from `start`. All tail functions used here are log-concave, so the iteration converges from
+ * any start.
  */
 function invertTail(tail: Tail, share: number, start: number): number {
   let u = start;
@@ -123,7 +124,8 @@ function invertTail(tail: Tail, share: number, start: number): number {
     const { logShare, logDensity } = tail(u);
     const residual = logShare - log(share);
     u -= residual * exp(logShare - logDensity);
-    // Convergence is quadratic, so the step just taken has already squared this residual.
+    // Newton's method converges quadratically, so a residual below 1e-7 before the last step means about
+    // 1e-14 after it.
     if (Math.abs(residual) < 1e-7) break;
   }
   return u;

@@ -70,8 +70,8 @@ export function hallLimits(
 }
 
 /**
- * Inverts Hall's transformation: returns (cbrt(1 + 3 a y) - 1) / a with y = x - a/2, rearranged so that it
- * also holds at a = 0.
+ * Inverts Hall's skewness transformation with coefficient `a`: returns (cbrt(1 + 3 a y) - 1) / a with y = x -
+ * a/2, rearranged so that the formula also holds at a = 0.
  */
 function inverseHall(x: number, a: number): number {
   const y = x - a / 2;

@@ -13,7 +13,10 @@ export interface TestStatistic {
    * on which the values are not skewed works best.
    */
   readonly values: Float64Array;
-  /** Returns whether the statistic would be tested if `values[row]` were the observation. */
+  /**
+   * Returns whether this statistic would qualify for the test if `values[row]` were the observed value.
+   * Simulated samples are thereby filtered like the real one.
+   */
   readonly isTested: (row: number) => boolean;
 }
 
@@ -45,8 +48,8 @@ export function monteCarloPValues(statistics: readonly TestStatistic[]): PValues
 }
 
 /**
- * A measure of how extreme one value is. The most extreme samples of all statistics tie on the p-value
- * `chance`, so `distance`, in standard deviations from the mean, breaks ties.
+ * A measure of how extreme one value of a test statistic is. Every statistic's most extreme sample has the
+ * same p-value (`chance`), so `distance`, in standard deviations from the mean, breaks ties.
  */
 interface Score {
   readonly chance: number;

@@ -7,7 +7,7 @@ import { studentQuantile } from "./distributions.ts";
 import { checkConfidence, clampInterval, type Interval } from "./interval.ts";
 
 export interface PairSums {
-  /** The number of replications in which the whole is positive. */
+  /** The number of replications in which the share's denominator, `whole`, is positive. */
   count: number;
   part: number;
   whole: number;
@@ -16,12 +16,15 @@ export interface PairSums {
   products: number;
 }
 
-/** The relative difference between a part and its whole below which they are treated as equal. */
+/**
+ * The relative difference between a share's numerator and denominator below which they are treated as equal.
+ */
 const ROUNDING = 1e-9;
 
 /**
- * Returns the confidence interval for a part's share of the whole, by the delta method for log(part / rest)
- * with Student's t. It is the equivalent of `shareInterval`, which cites the source, for running sums.
+ * Returns the confidence interval for the share `sums.part` / `sums.whole`, by the delta method for log(part
+ * / (whole - part)) with Student's t. This is `shareInterval`, which cites the source, computed from running
+ * sums.
  */
 export function shareOfSums(sums: PairSums, confidence: number): Interval {
   checkConfidence(confidence);
@@ -44,7 +47,8 @@ export function shareOfSums(sums: PairSums, confidence: number): Interval {
   }
   const restSquares = sums.wholeSquares - 2 * sums.products + sums.partSquares;
   const partTimesRest = sums.products - sums.partSquares;
-  // This is the sum of (x / X - y / Y)^2, where x is the part, y the rest, and X and Y are their totals.
+  // The sum over replications of (x / X - y / Y)^2, where x is the share's numerator, y is its denominator
+  // minus x, and X and Y are their totals.
   const spread =
     sums.partSquares / (part * part) - (2 * partTimesRest) / (part * rest) + restSquares / (rest * rest);
   const error = Math.sqrt((Math.max(0, spread) * count) / (count - 1));

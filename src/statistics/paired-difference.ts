@@ -136,9 +136,9 @@ function differingMin(confidence: number): number {
 }
 
 /**
- * Returns the interval for n paired differences that all equal the same non-zero `value`. The n - 1
- * repetitions bound the share of other values, which are assumed to lie within twice the magnitude of `value`
- * from it. The interval therefore excludes 0 from `differingMin` observations on.
+ * Returns the confidence interval for the mean of n paired differences that all equal the same non-zero
+ * `value`. The n - 1 repetitions bound the probability of any other difference, which is assumed to lie
+ * within 2 |value| of `value`. The interval therefore excludes 0 once n reaches `differingMin`.
  */
 function equalDifferences(value: number, observations: number, confidence: number): Interval {
   const margin = 2 * Math.abs(value) * shareUnseen(observations - 1, confidence);

@@ -1,12 +1,12 @@
 /**
  * Estimates the distribution of downtime in a single period, such as a year, as a compound Poisson sum.
- * Importance sampling never simulates such a period as a whole. Instead, each period's downtime on the
- * nominal path is combined with the episodes found in branches, which are assumed to occur as a Poisson
- * process with known expected counts.
+ * Importance sampling never simulates such a period as a whole. Instead, each period's downtime on the main
+ * simulation path is combined with the downtime episodes found in importance-sampling branches. Episodes are
+ * assumed to occur as a Poisson process with known expected counts.
  *
- * Intervals use the influence function and the delta method. One more episode of size y changes P(S <= x) by
- * P(S + y <= x) - P(S <= x). The weighted sum of these changes over a replication's episodes is its
- * contribution to the estimate, and replications are independent.
+ * Intervals use the influence function and the delta method. With S the period's total, one more episode of
+ * size y changes P(S <= x) by P(S + y <= x) - P(S <= x). The weighted sum of these changes over a
+ * replication's episodes is its contribution to the estimate, and replications are independent.
  */
 
 import { unvaryingInterval } from "./availability.ts";
@@ -19,21 +19,24 @@ import { logistic } from "./share.ts";
 /** The simulated data from which the distribution of a single period's downtime is estimated. */
 export interface PeriodData {
   /**
-   * The amount observed on the nominal path in each period, grouped by replication. All replications have the
-   * same number of periods.
+   * The downtime in each period outside importance-sampling branches, grouped by replication. All
+   * replications have the same number of periods.
    */
   readonly seen: Float64Array;
   /** The number of replications. */
   readonly replications: number;
   /** The length of one replication in periods, including any fractional period at its end. */
   readonly length: number;
-  /** The episodes found in importance-sampling branches, which add to the amounts in `seen`. */
+  /**
+   * The additional downtime found in importance-sampling branches, as weighted episodes that add to the
+   * downtime in `seen`.
+   */
   readonly episodes: Episodes;
 }
 
 /**
- * Parallel arrays of each episode's size, its expected count per replication, and the replication in which it
- * was found.
+ * The stretches of downtime (episodes) found in importance-sampling branches, as parallel arrays: the size of
+ * each episode, its expected count per replication, and the replication that found it.
  */
 export interface Episodes {
   readonly amounts: Float64Array;
@@ -42,8 +45,8 @@ export interface Episodes {
 }
 
 /**
- * Two cumulative distribution functions on a grid from 0 to some level: `total` for a period's whole amount,
- * and `episodes` for the amount from branch episodes alone.
+ * Two cumulative distribution functions on a grid from 0 to some level: `total` for all of a period's
+ * downtime, and `episodes` for only the downtime found in importance-sampling branches.
  */
 interface PeriodCdfs {
   readonly total: Float64Array;
@@ -62,17 +65,20 @@ export class Periods {
   readonly #highest: number;
   readonly #shares = new Map<number, PeriodCdfs>();
 
-  /** Creates the estimator. `highest` is the largest possible amount in one period. */
+  /** Creates the estimator. `highest` is the largest possible downtime in one period. */
   constructor(data: PeriodData, highest: number) {
     this.#data = data;
     this.#highest = highest;
   }
 
-  /** Returns the share of periods whose amount is at most `level`, with its confidence interval. */
+  /**
+   * Returns the share of periods (such as years) whose downtime is at most `level`, with its confidence
+   * interval.
+   */
   upTo(level: number, confidence: number): Interval {
     const share = this.shareAt(level);
-    // If the share is 0 or 1 up to rounding, no nominal path showed an exception, so the rule of three
-    // applies.
+    // A share of 0 or 1, up to rounding, means that no replication had a period on the other side of `level`,
+    // so the rule of three gives the bound.
     const unseen = unvaryingInterval(0, this.#data.replications, confidence).upper;
     if (share > 1 - ROUNDING) return this.#interval(1, 1 - unseen, 1, confidence);
     if (share < ROUNDING) return this.#interval(0, 0, unseen, confidence);
@@ -81,14 +87,15 @@ export class Periods {
   }
 
   /**
-   * Returns the amount that a share `probability` of the periods does not exceed. Woodruff's interval
-   * consists of the levels at which the interval of the cumulative share contains `probability` (R. S.
-   * Woodruff, J. Am. Stat. Assoc. 47 (1952) 635-646).
+   * Returns the downtime that a share `probability` of the periods (such as years) does not exceed.
+   * Woodruff's interval consists of the downtimes at which the confidence interval of the cumulative share
+   * contains `probability` (R. S. Woodruff, J. Am. Stat. Assoc. 47 (1952) 635-646).
    */
   quantile(probability: number, confidence: number): Interval {
     const estimate = this.levelOf(probability);
     /**
-     * Returns one bound. The margin must be evaluated at the bound itself, so two fixed-point steps are used.
+     * Returns the quantile's lower (-1) or upper (1) confidence bound. The margin of error must be evaluated
+     * at the bound itself, so two fixed-point steps are used.
      */
     const boundOf = (side: 1 | -1) => {
       const near = this.levelOf(shiftLogit(probability, side * this.#logitMarginAt(estimate, confidence)));
@@ -97,7 +104,7 @@ export class Periods {
     return this.#interval(estimate, boundOf(-1), boundOf(1), confidence);
   }
 
-  /** Returns the lowest amount that at least `share` of the periods do not exceed. */
+  /** Returns the lowest downtime that at least `share` of the periods (such as years) do not exceed. */
   levelOf(share: number): number {
     if (share <= this.shareAt(0)) return 0;
     for (let upTo = this.#highest; ; upTo /= REFINEMENT) {
@@ -116,8 +123,8 @@ export class Periods {
   }
 
   /**
-   * Returns an approximation of `shareAt` that is interpolated from cached grids, which is faster for many
-   * levels.
+   * Returns the approximate share of periods whose downtime is at most `level`. It interpolates cached grids,
+   * which is faster than `shareAt` when many levels are needed.
    */
   shareNear(level: number): number {
     if (level === 0) return this.shareAt(0);
@@ -126,7 +133,7 @@ export class Periods {
     return interpolate(this.#cdfsUpTo(upTo).total, level / upTo);
   }
 
-  /** Returns the estimated share of periods whose amount is at most `level`. */
+  /** Returns the estimated share of periods (such as years) whose downtime is at most `level`. */
   shareAt(level: number): number {
     return this.#cdfsUpTo(level).total[CELLS];
   }
@@ -144,7 +151,10 @@ export class Periods {
     return shares;
   }
 
-  /** Returns the half-width, on the logit scale, of the interval for the share of periods up to `level`. */
+  /**
+   * Returns the half-width, on the logit scale, of the confidence interval for the share of periods whose
+   * downtime is at most `level`.
+   */
   #logitMarginAt(level: number, confidence: number): number {
     const { seen, replications, length, episodes } = this.#data;
     const { total, episodes: episodeCdf } = this.#cdfsUpTo(level);

@@ -11,10 +11,9 @@ const pilotSizeFirst = 64;
 
 /**
  * Returns whether a pilot sample is large enough to plan a run: it needs at least `least` replications, 10 of
- * them non-zero. With fewer, its coefficient of variation is little more than a guess.
- *
- * The pilot must also have a tenth of `plannedReplications`, the result of `replicationsNeeded`. A much
- * shorter pilot misses the tail that the run will see, and extending it saves more than it costs.
+ * them non-zero. With fewer, its coefficient of variation is little more than a guess. The pilot must also
+ * have a tenth of `plannedReplications`, the result of `replicationsNeeded`. A much shorter pilot misses the
+ * rare large values that the run will see, and extending the pilot saves more replications than it costs.
  */
 export function pilotIsEnough(
   pilot: Float64Array,
@@ -30,8 +29,8 @@ export function pilotIsEnough(
 
 /**
  * Returns the next pilot size above `current` (64, 128, 256, ...), or undefined if that would exceed `cap`.
- * The event is then too rare for this rule, and the caller runs what it can afford and reports the resulting
- * interval.
+ * Outages are then too rare to plan a run from a pilot, so the caller runs as many replications as it can
+ * afford and reports the resulting interval.
  */
 export function nextPilotSize(current: number, cap: number): number | undefined {
   let size = pilotSizeFirst;

@@ -33,7 +33,8 @@ export function quantileInterval(
   // Ranks start at 1. The order statistic X(l) exceeds the quantile if fewer than l observations lie below
   // it.
   const lowerTrial = binomialQuantile(tail, trials, probability);
-  // X(u) is below the quantile if at least u observations are, so u must satisfy 1 - P(B <= u - 1) <= tail.
+  // The order statistic X(u) is below the quantile if at least u observations are. Their number B is
+  // binomial, so the upper rank u must satisfy 1 - P(B <= u - 1) <= tail.
   const upperTrial = binomialQuantile(1 - tail, trials, probability) + 1;
   const lowerRank = Math.floor(((lowerTrial - 1) * n) / trials) + 1;
   const upperRank = Math.ceil((upperTrial * n) / trials);

@@ -19,14 +19,20 @@ export interface ReplicationsNeededOptions {
 export interface ReplicationsNeeded {
   /** The number of replications to run, in addition to the discarded pilot. */
   readonly replications: number;
-  /** Whether `maximum` is too low for the precision, or the pilot observed nothing to plan with. */
+  /**
+   * True if the requested precision needs more replications than the `maximum` option allows, or if the pilot
+   * run observed only zeros.
+   */
   readonly capped: boolean;
   /**
    * The pilot's squared coefficient of variation, (standard deviation / mean)^2, or NaN if all its values are
    * 0.
    */
   readonly squaredCv: number;
-  /** The limit that the run's squared coefficient of variation stays below, with the requested assurance. */
+  /**
+   * The upper prediction limit of the planned run's squared coefficient of variation, which holds with the
+   * probability given by the `assurance` option.
+   */
   readonly squaredCvUpper: number;
 }
 

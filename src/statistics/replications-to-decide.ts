@@ -9,8 +9,8 @@ import { momentsOf, skewness, variance } from "./moments.ts";
 import { smallestThat } from "./replications-needed.ts";
 
 /**
- * The largest predicted sample size, as a multiple of the current one. A mean exactly at the limit needs a
- * factor of 61 at 95 % confidence, and 240 at 99.99 %.
+ * The largest predicted sample size, as a multiple of the current one. For comparison, a mean exactly at the
+ * limit being tested needs a factor of 61 at 95 % confidence, and 240 at 99.99 %.
  */
 const GROWTH_MAX = 10_000;
 

@@ -9,8 +9,8 @@
  */
 export interface Selection {
   /**
-   * Returns the observations to make next. The list is empty once the selection is decided or `maximum` is
-   * reached.
+   * Returns the observations to make next. The list is empty once the selection is decided or the limit on
+   * observations per design is reached.
    */
   wanted(): readonly ObservationRequest[];
   /**
@@ -33,7 +33,10 @@ export interface ObservationRequest {
 const firstStage = 100;
 /** The minimum number of observations between two decisions, chosen to keep a worker pool busy. */
 const stageMin = 50;
-/** The fraction by which the sample grows between two decisions, subject to `stageMin`. */
+/**
+ * The fraction by which the sample grows between two decisions. It always grows by at least `stageMin`
+ * observations.
+ */
 const growth = 0.1;
 
 /** The default limit on the number of observations per design. */
@@ -48,19 +51,23 @@ export function nextStage(observations: number, maximum: number): number {
 }
 
 /**
- * The number of extra observations of the largest known size that the variance allows for (the rule of
- * three).
+ * The number of hypothetical observations, each as large as the largest one seen, that are added to the
+ * variance to allow for rare outages that have not occurred yet (the rule of three).
  */
 const unseenObservations = 3;
 
 /**
- * The number of non-zero observations that a design needs before it is judged, unless `patience` is reached.
+ * The number of non-zero observations that a design needs before any decision on it, unless it already has
+ * `patience` observations in total.
  */
 const nonZeroMin = 10;
 /** The number of observations after which a design is judged even if few of them are non-zero. */
 const patience = 1000;
 
-/** Returns whether the first `count` observations of a design are sufficient for judging it. */
+/**
+ * Returns whether the first `count` observations of a design support a decision: either enough of them are
+ * non-zero, or `count` has reached `patience`.
+ */
 export function seenEnough(values: readonly number[], count: number): boolean {
   let nonZero = 0;
   for (let i = 0; i < count; i++) if (values[i] !== 0) nonZero++;
@@ -72,7 +79,7 @@ export interface Evidence {
   readonly observations: number;
   /** The sample variance of the observations. */
   readonly variance: number;
-  /** The largest absolute value known, including values from other designs. */
+  /** The largest absolute observation so far, including those of other designs. */
   readonly largest: number;
 }
 

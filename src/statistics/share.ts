@@ -4,7 +4,9 @@ import { studentQuantile } from "./distributions.ts";
 import { clampInterval, type Interval } from "./interval.ts";
 import { addToMoments, emptyMoments, variance } from "./moments.ts";
 
-/** The relative difference between a part and its whole below which they are treated as equal. */
+/**
+ * The relative difference between a share's numerator and denominator below which they are treated as equal.
+ */
 const ROUNDING = 1e-9;
 
 /**

@@ -79,7 +79,8 @@ export function signedMeanMargins(
   const { all, above, below } = moments;
   const gain = hallMargins(above, count, confidence);
   const loss = hallMargins(below, count, confidence);
-  // No value is non-zero in both parts, so their sample covariance is -above.mean * below.mean * n / (n - 1).
+  // The positive part (`above`) and the negative part (`below`) of a value are never both non-zero, so their
+  // sample covariance is -above.mean * below.mean * n / (n - 1).
   const product = (above.mean * below.mean * all.count) / (all.count - 1);
   const spread = Math.sqrt(variance(above) * variance(below));
   const correlation = spread > 0 ? -product / spread : 0;
@@ -97,8 +98,8 @@ function hallMargins(moments: Moments, count: number, confidence: number): { dow
 }
 
 /**
- * Returns the margin of a difference from the one-sided margins `a` and `b` of its two terms and their
- * `correlation` (the MOVER formula).
+ * Returns the confidence margin of a difference of two estimates, from their one-sided margins `a` and `b`
+ * and their `correlation` (the method of variance estimates recovery).
  */
 function combineMargins(a: number, b: number, correlation: number): number {
   return Math.sqrt(a * a + b * b - 2 * correlation * a * b);

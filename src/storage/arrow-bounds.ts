@@ -1,7 +1,7 @@
 /**
- * Patches the Arrow library, on import, to reject a list that claims to be longer than its message.
- * Unpatched, the library trusts the length and reads zeros past the end, so a few damaged bytes can claim two
- * billion columns and exhaust memory.
+ * Patches the Arrow library, on import, to reject a metadata list that claims to be longer than the IPC
+ * message that contains it. Unpatched, the library trusts the length and reads zeros past the end, so a few
+ * damaged bytes can claim two billion columns and exhaust memory.
  */
 import { Field } from "apache-arrow/fb/field";
 import { Footer } from "apache-arrow/fb/footer";
@@ -11,7 +11,8 @@ import { Schema } from "apache-arrow/fb/schema";
 
 for (const { prototype } of [Field, Footer, Message, RecordBatch, Schema]) {
   for (const name of Object.getOwnPropertyNames(prototype)) {
-    // `bodyLength` is exempt, because the body is stored after its message and not inside it.
+    // `bodyLength` is exempt from the bounds check, because an Arrow message's body is stored after the
+    // metadata buffer and not inside it.
     if (!name.endsWith("Length") || name === "bodyLength") continue;
     const claimed = Reflect.get(prototype, name);
     Reflect.set(prototype, name, function (this: typeof prototype): number {

@@ -35,8 +35,8 @@ export function arrowColumn(
 }
 
 /**
- * Returns whether `value` represents null: NaN in float64 columns, and -1 in name columns and nullable int32
- * columns.
+ * Returns whether `value` represents null: NaN in float64 columns, and -1 in `name` (dictionary-encoded
+ * string) columns and nullable int32 columns.
  */
 function isNull(column: Column, value: number): boolean {
   if (column.type === "float64") return Number.isNaN(value);

@@ -48,7 +48,8 @@ export class ArrowTableFile implements TableSource {
 
   /** Yields the record batches in order. Rejects with a ResultsError if the file is damaged. */
   async *batches(): AsyncGenerator<RecordBatch> {
-    // Batches are read by index, because the library's iterator loops forever on a message of another kind.
+    // Batches are read by index, because the Arrow library's iterator loops forever on a message that is not
+    // a record batch.
     for (let index = 0; index < this.#reader.numRecordBatches; index++) {
       const batch = await orDamaged(this.path, async () => this.#reader.readRecordBatch(index));
       if (batch === null || !batch.data.children.every((data) => hasRows(data, batch.numRows)))

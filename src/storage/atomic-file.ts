@@ -121,7 +121,10 @@ export function syncFolder(folder: string): void {
   });
 }
 
-/** Returns the final name of a temporary file. Any other name is returned unchanged. */
+/**
+ * Returns the name that a temporary file of `AtomicFile` gets when it is renamed. Any other file name is
+ * returned unchanged.
+ */
 export function finalName(name: string): string {
   return name.replace(TEMPORARY, "");
 }

@@ -36,8 +36,8 @@ export function currentProvenance(quorate: string): Provenance {
 }
 
 /**
- * Returns a complete provenance, inferring the format and engine version for the two releases that did not
- * store them.
+ * Returns a complete provenance, inferring the stored format and engine version for releases before 0.3.0,
+ * which did not record them.
  */
 export function provenanceOf({ quorate, format, engine }: StoredProvenance): Provenance {
   const released = quorate === "0.1.0" ? { format: 1, engine: 0 } : { format: 2, engine: 1 };

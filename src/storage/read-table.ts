@@ -14,7 +14,7 @@ import { damaged } from "./results-error.ts";
 export interface ReadTable<T extends Table> {
   readonly rows: number;
   readonly columns: ColumnsOf<T>;
-  /** The dictionary of each `name` column, keyed by column name. */
+  /** The list of strings that each dictionary-encoded (`name`) column indexes, keyed by column name. */
   readonly names: Readonly<Record<string, readonly string[]>>;
   readonly metadata: Readonly<Record<string, string>>;
 }

@@ -9,13 +9,13 @@ import { writeAtomically } from "./atomic-file.ts";
 export const RUN_FILE = "run.json";
 /** The file with the checksums of all result files, in the format of `sha256sum`. */
 export const CHECKSUMS_FILE = "SHA256SUMS";
-/** The file that stores a command's request, so that the command can be resumed. */
+/** The file that stores what a command was asked to run, so that the command can be resumed. */
 export const REQUEST_FILE = "request.json";
 /** The file with a copy of the scenario that was run. */
 export const SCENARIO_FILE = "scenario.yaml";
 /**
- * The file that maps the names of the files that the scenario references to their texts. Absent if there are
- * none.
+ * The file that bundles the other files a scenario references, as a map from file name to content. Absent if
+ * the scenario references none.
  */
 export const FILES_FILE = "files.json";
 /** The file with the importance sampling plan. Absent for plain Monte Carlo. */
@@ -32,7 +32,10 @@ export const SOURCE_FILE = "source.txt";
 export const REPORT_FILE = "report.html";
 /** The name under which `quorate report` keeps the report of an older release when it writes a new one. */
 export const ORIGINAL_REPORT_FILE = "report-original.html";
-/** The subfolder for work in progress: checkpoints, their request, locks and the staged result. */
+/**
+ * The subfolder for work in progress: checkpoints, the request.json of the run they belong to, lock files and
+ * the result being written.
+ */
 export const UNFINISHED = "unfinished";
 
 /** The table with the points of a sweep. Its columns depend on the swept parameters. */

@@ -7,7 +7,10 @@ import { damaged } from "./results-error.ts";
 import { type TableSource, withMetadata } from "./table-source.ts";
 import { withDowntimePerYear } from "./yearly-downtime-column.ts";
 
-/** The size of the run that a table belongs to, which some migrations need. */
+/**
+ * The amount of simulated time in the run that a table belongs to, which is needed to upgrade some tables
+ * from older formats.
+ */
 export interface RunSize {
   /** The observed time of all replications together, in seconds. */
   readonly observed: number;
@@ -17,8 +20,8 @@ export interface RunSize {
 type Migration = (source: TableSource, table: string, run: RunSize | undefined) => TableSource;
 
 /**
- * The migrations, keyed by the format that they read. They only append columns, so every stored value stays
- * visible.
+ * The functions that upgrade a table by one stored format version, keyed by the version that they read. They
+ * only append columns, so every stored value stays visible.
  */
 const MIGRATIONS: Readonly<Record<number, Migration>> = {
   1: tableFromFormat1,

@@ -15,7 +15,10 @@ import {
 import type { Column, Table } from "../tables/table.ts";
 import { ENGINE_VERSION, STORED_FORMAT } from "./provenance.ts";
 
-/** An Arrow schema with the dictionary of each name column, which all record batches share. */
+/**
+ * An Arrow schema with the dictionary of each dictionary-encoded string column. All record batches share
+ * these dictionaries.
+ */
 export interface TableSchema {
   readonly schema: Schema;
   /** The dictionaries by column position, with undefined for columns that hold no names. */
@@ -23,12 +26,12 @@ export interface TableSchema {
 }
 
 /**
- * The dictionary of a name column as it is written. It is deduplicated, because two components can share a
- * name and pandas rejects duplicate categories.
+ * The dictionary of a string column as written to the Arrow file. It is deduplicated, because two components
+ * can share a name and pandas rejects duplicate categories.
  */
 export interface NameDictionary {
   readonly vector: Vector<Utf8>;
-  /** The index in `vector` of each name in the original list. */
+  /** For each name in the list before deduplication, its index in `vector`. */
   readonly indexes: Int32Array;
 }
 

@@ -18,7 +18,10 @@ export const ROWS_PER_RECORD_BATCH = 65_536;
  */
 export class TableWriter {
   readonly #table: Table;
-  /** The columns of the file, each with the position of the table's column that holds its values. */
+  /**
+   * The columns written to the file. `copyOf` is the position of the input column from which each one takes
+   * its values.
+   */
   readonly #stored: readonly { readonly column: Column; readonly copyOf: number }[];
   readonly #schema: TableSchema;
   readonly #file: ArrowFileWriter;
@@ -27,10 +30,10 @@ export class TableWriter {
   #rows = 0;
 
   /**
-   * `dictionaries` must hold the complete list of names for each `dictionary` key of the table. `metadata` is
-   * stored in the file (scenario name and hash, seed, version), and must not include anything that differs
-   * between identical runs, such as the time of day. Throws if a dictionary is missing or the file cannot be
-   * created.
+   * Opens the file for writing. `dictionaries` must hold the complete list of strings for each dictionary
+   * that the table's columns use. `metadata` is stored in the file (scenario name and hash, seed, version),
+   * and must not include anything that differs between identical runs, such as the time of day. Throws if a
+   * dictionary is missing or the file cannot be created.
    */
   constructor(
     path: string,

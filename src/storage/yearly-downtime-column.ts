@@ -1,6 +1,6 @@
 /**
- * Adds the column `downtime_per_year_s` to outages.arrow. It can be computed only once the size of the run is
- * known.
+ * Adds the column `downtime_per_year_s` to outages.arrow. The column can be computed only once the run's
+ * total observed time is known.
  */
 
 import { DOWNTIME_PER_YEAR } from "../tables/schemas/outages.ts";

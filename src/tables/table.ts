@@ -18,7 +18,10 @@ export interface Column {
   readonly name: string;
   readonly type: ColumnType;
   readonly unit?: string;
-  /** The key of the list of names that a `name` column indexes. Each run supplies the lists. */
+  /**
+   * For a column of type `name`, the key of the list of strings that its values index. Each run supplies
+   * these lists.
+   */
   readonly dictionary?: string;
   /** A one-sentence definition of the column for the data dictionary. */
   readonly description: string;
@@ -103,8 +106,8 @@ export function createColumnArray(type: ColumnType, length: number): ColumnArray
 }
 
 /**
- * Returns the initial value of a cell: -1 in name columns, the null marker in other nullable columns, and
- * otherwise 0.
+ * Returns the initial value of a cell: -1 in dictionary-encoded (`name`) columns, the null marker in other
+ * nullable columns, and otherwise 0.
  */
 export function blankOf(column: Column): number {
   if (column.type === "name") return -1;

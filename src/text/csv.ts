@@ -27,7 +27,10 @@ export interface CsvProblem {
 
 const LINE_END = /\r\n?|\n/g;
 
-/** The number of leading lines that are searched for the header, because reports have a title above it. */
+/**
+ * The number of leading lines that are searched for the header, because exported reports can have title lines
+ * above the header.
+ */
 const HEADER_WITHIN = 20;
 
 /**

@@ -1,6 +1,6 @@
 /**
- * Decodes a text file as UTF-16 (PowerShell, Excel's "Unicode text") if it starts that way, and otherwise as
- * UTF-8. Invalid UTF-8 is decoded as Windows-1252 (Excel's CSV).
+ * Decodes a text file as UTF-16 (PowerShell, Excel's "Unicode text") if its first bytes indicate that
+ * encoding, and otherwise as UTF-8. Invalid UTF-8 is decoded as Windows-1252 (Excel's CSV).
  */
 export function decodeText(bytes: Uint8Array): string {
   const [first, second] = bytes;

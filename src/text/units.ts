@@ -131,7 +131,10 @@ export type ParsedUnitValue = { readonly value: number } | UnitProblem;
 
 export interface UnitProblem {
   readonly problem: string;
-  /** The corrected text that `problem` suggests. The caller must check that its value is within range. */
+  /**
+   * The corrected input that the message in `problem` suggests. The caller must check that the corrected
+   * value is within range.
+   */
   readonly instead?: string;
 }
 

@@ -1,6 +1,6 @@
 /**
- * Warns if a service's `needs` can be misread as requiring a different number of instances or hosts than it
- * does.
+ * Warns if a service's requirements (scenario key `needs`) can be misread as requiring a different number of
+ * instances or hosts than they do.
  */
 
 import { hostsNamed } from "../scenario/compile/counts.ts";
@@ -26,7 +26,8 @@ export function ambiguousNeeds({ scenario, values }: Resolved): ScenarioFinding[
         return [
           { code: "all-members-required", parts, figures: { members: memberCount, needs: text }, path },
         ];
-      // A count above the number of groups can only mean members, so it is not ambiguous.
+      // In a requirement such as `3 of web + api`, a count above the number of named groups can only refer to
+      // individual instances or hosts, so it is not ambiguous.
       if (!/^\d/.test(text) || amount.isShare || names.length < 2 || amount.value > names.length) return [];
       const figures = { members: memberCount, needed: amount.value };
       return [{ code: "members-counted-together", parts, figures, path }];
@@ -35,8 +36,8 @@ export function ambiguousNeeds({ scenario, values }: Resolved): ScenarioFinding[
 }
 
 /**
- * Returns the number of instances or hosts that `name` refers to. For a group that is defined `per` a
- * service, it returns the number for each service.
+ * Returns the number of instances or hosts that `name` refers to. For a group that is repeated for each
+ * service (scenario key `per`), it returns the size of one copy.
  */
 function sizeOf(scenario: Scenario, name: string): number {
   const groups = Object.keys(scenario.clusters).flatMap((cluster) =>

@@ -71,12 +71,14 @@ export function unplacedInstances(model: Model): number[] {
 export function largestLosses(model: Model): (HostLoss | undefined)[] {
   const largest = model.clusters.map((cluster) => largestOf(model, cluster));
   if (largest.every((host) => host === undefined)) return largest;
-  // Disable admission control, because the capacity that it reserves is meant for exactly this failover.
+  // Disable admission control, because the capacity that it reserves is meant for exactly the host failure
+  // being tested.
   const clusters = model.clusters.map((cluster) => ({
     ...cluster,
     admission: { ...cluster.admission, policy: "none" as const },
   }));
-  // Remove the largest host of every cluster at once. No cluster places instances on another cluster's hosts.
+  // Remove the largest host of every cluster at once. The clusters do not affect each other, because none
+  // places instances on another cluster's hosts.
   const hosts = model.hosts.map((host, i) =>
     largest[host.cluster] === i ? { ...host, joins: model.horizon } : host,
   );

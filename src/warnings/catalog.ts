@@ -228,8 +228,8 @@ const STATISTICS = {
 } satisfies WarningDefinitions;
 
 /**
- * The warnings about single points of failure. In each, the first `points` entries of `parts` are the single
- * points, and the rest are the affected quorums or services.
+ * The warnings about single points of failure. In each warning's list of names (`parts`), the first
+ * `figures.points` names are the single points of failure, and the rest are the affected quorums or services.
  */
 const SINGLE_POINTS = {
   "single-point-of-failure": {
@@ -243,7 +243,8 @@ const SINGLE_POINTS = {
       const loss = lossText(affected, figures);
       const [pronoun, object] = points === 1 ? ["it", "it"] : ["each", "each of them"];
       const reason = relation === "holds" ? `${pronoun} holds ${loss}` : `${loss} depend on ${object}`;
-      // Omit the required count where it is obvious: for a majority quorum, and when every member is lost.
+      // Leave "and N must be up" out of the message where it is obvious: for a majority quorum, and when the
+      // whole redundant group is lost.
       const isObvious = member_kind === "quorum member" || lost === members;
       return `${singlePoints(parts.slice(0, points))}: ${reason}${isObvious ? "" : `, and ${needed} must be up`}.`;
     },
@@ -347,8 +348,8 @@ export interface RedundancyLoss {
   readonly lost: number;
   readonly members: number;
   /**
-   * The noun for a member: `quorum member`, or the kind of component that a service needs, such as
-   * `instance`.
+   * The noun for one element of the redundant group: `quorum member`, or the kind of component that a service
+   * needs, such as `instance`.
    */
   readonly member_kind: string;
 }
@@ -374,8 +375,8 @@ interface PrecisionFigures {
 }
 
 /**
- * The sample size behind a statistical warning. Identical services share one warning, which gives the name
- * and size of their set instead of values for each service.
+ * The sample size behind a statistical warning. A set of identical services shares one warning, which gives
+ * the set's name (`set`) and its number of services (`set_size`).
  */
 interface SampleFigures {
   readonly replications: number;
@@ -394,8 +395,8 @@ function singlePoints(points: WarningParts): string {
 }
 
 /**
- * Returns the service or set of services that a statistical warning starts with. Scripts select warnings by
- * this prefix, so it must stay as in earlier releases.
+ * Returns the name of the service or set of services with which a statistical warning's message begins.
+ * Users' scripts select warnings by this prefix, so its format must not change.
  */
 function subject(services: WarningParts, { set, set_size }: SampleFigures): string {
   return set === undefined ? services[0] : `${set} (${services.length} of ${set_size} services)`;

@@ -1,6 +1,7 @@
 /**
- * Warns about references that cover less than they seem to: a service that needs a location but ignores its
- * dependencies, and a change that restarts VMs without draining the nodes that they run.
+ * Warns about scenario references that cover less than they seem to: a service that requires a location (such
+ * as a room) but is unaffected by that location's dependencies, and a planned change that restarts VMs
+ * without draining the Kubernetes nodes that run in them.
  */
 import type { Model } from "../model/model.ts";
 import type { Scenario } from "../scenario/index.ts";
@@ -12,8 +13,9 @@ export function indirectReferences(scenario: Scenario, model: Model): ScenarioFi
 }
 
 /**
- * Finds services that need a location that has its own `needs`. Those dependencies affect only the hosts in
- * the location, while the location itself stays up.
+ * Finds services that require a location, such as a room, which has dependencies of its own (scenario key
+ * `needs`). Losing such a dependency affects only the hosts in the location, while the location itself stays
+ * up.
  */
 function placesWithNeeds({ services = {}, domains = {} }: Scenario): ScenarioFinding[] {
   const references = Object.entries(services).flatMap(([service, { needs = [], quorum = {} }]) =>

@@ -56,8 +56,8 @@ function triggerEndsFirst({ trigger }: FailureSpec, model: Model): ScenarioFindi
 }
 
 /**
- * Warns if a wear-out failure mostly comes after the horizon. Components start new in every replication, so
- * far fewer fail than in the long run.
+ * Warns if a wear-out failure mostly comes after the end of the simulated time. Components start new in every
+ * replication, so far fewer fail than in the long run.
  */
 function wearBeyondHorizon(
   path: KeyPath,
@@ -79,8 +79,8 @@ function wearBeyondHorizon(
 
 /**
  * Warns if regular maintenance resets the age of hosts long before they wear out. A lifetime of years usually
- * models hardware wear or was fitted to a log, and patching cures neither. Returns undefined if the warning
- * does not apply.
+ * models hardware wear or was fitted to an outage log, and patching does not prevent such failures. Returns
+ * undefined if the warning does not apply.
  */
 function maintenanceResetsWear(
   path: KeyPath,
@@ -103,8 +103,8 @@ function maintenanceResetsWear(
 }
 
 /**
- * Warns if the proof-test interval exceeds the horizon. A replication starts without hidden faults, so it
- * then underestimates them.
+ * Warns if the interval between tests for hidden faults exceeds the simulated time. A replication starts
+ * without hidden faults, so it then underestimates how common they are.
  */
 function testBeyondHorizon(
   path: KeyPath,
@@ -117,7 +117,10 @@ function testBeyondHorizon(
   return [{ code: "test-beyond-horizon", parts: [part], figures, path: [...path, "tested"] }];
 }
 
-/** Returns the component and failure mode names from a path that ends in `PART.failures.FAILURE`. */
+/**
+ * Returns the component name (`part`) and the failure mode name from a scenario key path that ends in
+ * `COMPONENT.failures.MODE`.
+ */
 function namesIn(path: KeyPath): { part: string; failure: string } {
   return { part: String(path.at(-3)), failure: String(path.at(-1)) };
 }
@@ -127,8 +130,8 @@ const DRAWS = 1000;
 const NEGLIGIBLE_CHANCE = 0.01;
 
 /**
- * Returns true if an outage of `domain` can last longer than `delay`. That is assumed if it waits for
- * responders or depends on other domains, or if the scenario has scripted outages.
+ * Returns true if an outage of `domain` can last longer than `delay`. That is assumed if the domain's repair
+ * waits for staff, if the domain depends on other domains, or if the scenario has scripted outages.
  */
 function canOutlast({ domains, processes, traces }: Model, domain: number, delay: Distribution): boolean {
   if (domains[domain].requirements.length > 0 || traces.length > 0) return true;

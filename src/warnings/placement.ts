@@ -99,8 +99,8 @@ export function overcommittedMemory({ clusters }: Scenario, model: Model): Scena
 }
 
 /**
- * Finds the clusters in which the user set `spare` to no effect, because the admission control policy counts
- * only reservations and no instance has any.
+ * Finds the clusters in which the failover reserve (scenario key `spare`) has no effect, because admission
+ * control counts only resource reservations and no instance has any.
  */
 export function spareWithoutReservations({ values }: Resolved, model: Model): ScenarioFinding[] {
   return model.clusters.flatMap((cluster): ScenarioFinding[] => {

@@ -7,14 +7,18 @@ import { lossText, type RedundancyLoss, type WarningFinding } from "./catalog.ts
 import { type FailurePoint, SinglePoints } from "./single-points.ts";
 import { toWarning, type Warning } from "./warning.ts";
 
-/** A quorum, or a k-of-n term of a service, that tolerates the loss of some of its members. */
+/**
+ * A set of components that tolerates the loss of some of them: a quorum, or a k-of-n requirement of a
+ * service.
+ */
 interface RedundantGroup extends Term {
   readonly name: string;
   readonly isQuorum: boolean;
 }
 
 /**
- * A single point of failure: losing `point` takes down `lost` members of the group `of`, which is too many.
+ * A single point of failure: losing the host or domain `point` takes down `lost` components of the redundant
+ * group `of`, more than that group tolerates.
  */
 interface FatalLoss {
   readonly point: FailurePoint;
@@ -34,8 +38,9 @@ export function singlePointWarnings(model: Model): Warning[] {
 }
 
 /**
- * Converts losses to findings. It merges the groups that lose the same number of members to one point of
- * failure, and then the points that have the same effect.
+ * Converts single points of failure to warning findings. It first merges the redundant groups that lose the
+ * same number of components to one host or domain, and then merges the hosts and domains that have the same
+ * effect.
  */
 function lossFindings(losses: readonly FatalLoss[], points: SinglePoints): WarningFinding[] {
   const effects = losses.map((loss) => {
@@ -53,8 +58,9 @@ function lossFindings(losses: readonly FatalLoss[], points: SinglePoints): Warni
 }
 
 /**
- * Returns one finding per location for the storage arrays that are single points of failure. Among nested
- * locations, it prefers one that is already reported.
+ * Returns one warning finding per location for the storage arrays that are single points of failure. If an
+ * array is in nested locations, such as a rack in a room, a location that is already reported as a single
+ * point of failure is preferred.
  */
 function arrayFindings(
   redundant: readonly RedundantGroup[],
@@ -82,15 +88,15 @@ function arrayFindings(
 /** A host or domain that is a single point of failure for one quorum or service. */
 export interface SinglePointOfFailure {
   readonly point: string;
-  /** True if the point of failure contains the lost members, and false if they only depend on it. */
+  /** True if the lost components are located in this host or domain, and false if they only depend on it. */
   readonly isPlace: boolean;
   /** The name of the affected quorum or service. */
   readonly of: string;
   /** The loss in words, such as "2 of 3 quorum members of etcd". */
   readonly loss: string;
   /**
-   * True if the scenario specifies the initial host of every member, so the engine's placement is not the
-   * cause.
+   * True if the scenario specifies the initial host of every component in the redundant group, so the single
+   * point of failure is not an artifact of the simulator's placement.
    */
   readonly isKnown: boolean;
 }
@@ -128,8 +134,9 @@ function redundantIn({ quorums, services }: Model): RedundantGroup[] {
 }
 
 /**
- * Returns the single points of failure of the group `of`. Among points that take down the same members, it
- * keeps only the smallest one, preferring a location to a dependency.
+ * Returns the single points of failure of the redundant group `of`. Among hosts and domains that take down
+ * the same components, it keeps only the smallest, preferring a location to a dependency such as a power
+ * feed.
  */
 function fatalLossesOf(of: RedundantGroup, points: SinglePoints, model: Model): FatalLoss[] {
   const taken = of.parts.flatMap((part, i) => points.of(part, false).map((point) => ({ point, i })));
@@ -144,7 +151,7 @@ function fatalLossesOf(of: RedundantGroup, points: SinglePoints, model: Model): 
 }
 
 /**
- * Returns the storage arrays that hold the disks of more members than a redundant group can afford to lose.
+ * Returns the storage arrays that hold the disks of more instances than a redundant group can afford to lose.
  */
 function arraysOf({ parts, need }: RedundantGroup, points: SinglePoints, { domains }: Model): FailurePoint[] {
   const instances = parts.filter(({ kind }: Part) => kind === "instance");

@@ -9,7 +9,7 @@ import type { Model } from "../model/model.ts";
 import type { Part } from "../model/services.ts";
 import { KINDS } from "../scenario/schema/kinds.ts";
 
-/** The failure effects under which running instances keep running. */
+/** The effects of a domain failure that do not stop running instances. */
 const HARMLESS: readonly Effect[] = ["isolate", "slow", "unmanage"];
 
 /**
@@ -69,7 +69,7 @@ export class SinglePoints {
     }
   }
 
-  /** Maps each host or domain to the number of `parts` that its loss takes down. */
+  /** Maps each host or failure domain to how many of the components in `parts` its loss takes down. */
   lossesOf(parts: readonly Part[], disks = true): Map<FailurePoint, number> {
     const losses = new Map<FailurePoint, number>();
     for (const part of parts)

@@ -1,6 +1,6 @@
 /**
- * Warns if a group needs any or all of another group of the same size, where each member was probably meant
- * to have its own.
+ * Warns if a group of hosts or domains depends on any or all of an equally large group of domains, where a
+ * one-to-one pairing was probably intended, such as one switch per rack.
  */
 
 import type { Scenario } from "../scenario/index.ts";
@@ -9,8 +9,9 @@ import type { HostGroupSpec } from "../scenario/schema/hosts.ts";
 import type { ScenarioFinding } from "./warning.ts";
 
 /**
- * The group size from which needing any member triggers the warning. Two racks that share two power feeds are
- * common, but with three or more, each was probably meant to have its own.
+ * The smallest group size at which depending on any one domain of an equally large group triggers a warning.
+ * Two racks often share two power feeds, but with three or more of each, one feed per rack was probably
+ * intended.
  */
 const PAIRS_MIN = 3;
 

@@ -22,7 +22,10 @@ export interface WarningLocation {
   readonly path: string;
 }
 
-/** A finding about the setting at `path`. With `atKey`, its location is the key instead of the value. */
+/**
+ * A warning finding about the scenario setting at `path`. If `atKey` is set, the warning points at the
+ * setting's key in the file instead of its value.
+ */
 export type ScenarioFinding = WarningFinding & { readonly path: KeyPath; readonly atKey?: boolean };
 
 /** Converts a finding to a warning by formatting its message. */
@@ -35,12 +38,18 @@ export function toWarning(finding: WarningFinding): Warning {
   return { code, parts, figures: Object.fromEntries(stored), message: messageOf(finding) };
 }
 
-/** Returns the kind of a warning, or undefined if its code was stored by a later release and is unknown. */
+/**
+ * Returns the category of a warning, or undefined if its code is unknown because a later release of quorate
+ * wrote it.
+ */
 export function kindOf({ code }: Warning): WarningKind | undefined {
   return (Object.keys(CATALOG) as WarningKind[]).find((kind) => Object.hasOwn(CATALOG[kind], code));
 }
 
-/** Marks a warning that applies to a variant but not to the baseline. */
+/**
+ * Returns `warning` labeled with the name of `variant`, for a warning that applies to that variant of a
+ * comparison but not to the baseline.
+ */
 export function inVariant(warning: Warning, variant: string): Warning {
   const figures = { ...warning.figures, variant };
   return { ...warning, figures, message: `In the variant ${variant}: ${warning.message}` };

@@ -1,4 +1,7 @@
-/** Runs the checks for settings that are valid but probably not intended, and locates what they find. */
+/**
+ * Runs the checks for scenario settings that are valid but probably not intended, and adds the position in
+ * the scenario file to each warning.
+ */
 import { mean } from "../kernel/distributions.ts";
 import type { Model } from "../model/model.ts";
 import type { Resolved } from "../scenario/index.ts";
@@ -53,7 +56,10 @@ export function warningsOn(resolved: Resolved, model: Model): readonly ScenarioW
   return [...new Map(warnings.map((warning) => [warningLine(warning), warning])).values()];
 }
 
-/** Returns `warning` without the fields of `Problem`. `file` replaces the file name in its location. */
+/**
+ * Converts a scenario warning to a plain `Warning` by dropping the extra fields that `validate --json`
+ * prints. `file` replaces the file name in its location.
+ */
 export function plainWarning(warning: ScenarioWarning, file = warning.file): Warning {
   const { code, parts, figures, location, message } = warning;
   return { code, parts, figures, location: { ...location, file }, message };

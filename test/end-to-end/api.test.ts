@@ -98,22 +98,19 @@ describe("the run and compare functions", () => {
     expect(conclusions[0].best).toBe("one");
   });
 
-  it(
-    "leave an earlier run unchanged if they are aborted before any replication finishes",
-    async () => {
-      const scenario = parseScenario(twoOfThree(), "small.yaml");
-      const folder = inFolder("api");
-      await run(scenario, { replications: 5, method: "plain", folder });
-      const files = () => readdirSync(folder).map((name) => readFileSync(join(folder, name), "latin1"));
-      const before = files();
-      const stopped = await run(scenario, { replications: 9, folder, signal: AbortSignal.abort() });
-      expect(stopped).toMatchObject({
-        run: { replications: { finished: 0 }, interrupted: true },
-        services: [],
-      });
-      expect(files()).toEqual(before);
-    },
-  );
+  it("leave an earlier run unchanged if they are aborted before any replication finishes", async () => {
+    const scenario = parseScenario(twoOfThree(), "small.yaml");
+    const folder = inFolder("api");
+    await run(scenario, { replications: 5, method: "plain", folder });
+    const files = () => readdirSync(folder).map((name) => readFileSync(join(folder, name), "latin1"));
+    const before = files();
+    const stopped = await run(scenario, { replications: 9, folder, signal: AbortSignal.abort() });
+    expect(stopped).toMatchObject({
+      run: { replications: { finished: 0 }, interrupted: true },
+      services: [],
+    });
+    expect(files()).toEqual(before);
+  });
 
   it("reject invalid scenarios and options with an explanation", async () => {
     expect(() => parseScenario("title: x")).toThrow(ScenarioError);

@@ -56,30 +56,27 @@ provedTest(
   },
 );
 
-test(
-  "the text output has sentences, tables, plots and a fragment, fits the terminal, and is colored only on request",
-  async () => {
-    const { code, stdout } = await quorate(["fit", EXAMPLE, ...WINDOW, "--simulations", "19"], inFolder());
-    expect(code).toBe(0);
-    expect(stdout).toContain("The Weibull distribution fits best");
-    expect(stdout).toMatch(/Weibull shape +0\.\d+ \(0\.\d+ … 0\.\d+\)/);
-    expect(stdout).toMatch(/lognormal median +[\d.]+ h \(/);
-    expect(stdout).toMatch(/100 % ┤[█▓░]/);
-    expect(stdout).toContain("19 bootstrap samples");
-    expect(stdout).toMatch(
-      /in your scenario:\n\n {2}lifetime: \{weibull: .*\n {2}renewed: repair\n {2}repair: \{median: /,
-    );
-    expect(Math.max(...stdout.split("\n").map((line) => line.length))).toBeLessThanOrEqual(80);
-    expect(stdout).not.toContain("\u001b");
-    const colored = await quorate(["fit", EXAMPLE, "--simulations", "19"], inFolder(), { FORCE_COLOR: "1" });
-    expect(colored.stdout).toContain("\u001b");
-    const plain = await quorate(["fit", EXAMPLE, "--simulations", "19"], inFolder(), {
-      FORCE_COLOR: "1",
-      NO_COLOR: "1",
-    });
-    expect(plain.stdout).not.toContain("\u001b");
-  },
-);
+test("the text output has sentences, tables, plots and a fragment, fits the terminal, and is colored only on request", async () => {
+  const { code, stdout } = await quorate(["fit", EXAMPLE, ...WINDOW, "--simulations", "19"], inFolder());
+  expect(code).toBe(0);
+  expect(stdout).toContain("The Weibull distribution fits best");
+  expect(stdout).toMatch(/Weibull shape +0\.\d+ \(0\.\d+ … 0\.\d+\)/);
+  expect(stdout).toMatch(/lognormal median +[\d.]+ h \(/);
+  expect(stdout).toMatch(/100 % ┤[█▓░]/);
+  expect(stdout).toContain("19 bootstrap samples");
+  expect(stdout).toMatch(
+    /in your scenario:\n\n {2}lifetime: \{weibull: .*\n {2}renewed: repair\n {2}repair: \{median: /,
+  );
+  expect(Math.max(...stdout.split("\n").map((line) => line.length))).toBeLessThanOrEqual(80);
+  expect(stdout).not.toContain("\u001b");
+  const colored = await quorate(["fit", EXAMPLE, "--simulations", "19"], inFolder(), { FORCE_COLOR: "1" });
+  expect(colored.stdout).toContain("\u001b");
+  const plain = await quorate(["fit", EXAMPLE, "--simulations", "19"], inFolder(), {
+    FORCE_COLOR: "1",
+    NO_COLOR: "1",
+  });
+  expect(plain.stdout).not.toContain("\u001b");
+});
 
 test("reads a UTF-16 export from PowerShell and matches it to the hosts of a scenario", async () => {
   const tickets = readFileSync(`${REPOSITORY}/examples/backtest/tickets.csv`, "utf8").replaceAll(

@@ -31,13 +31,10 @@ const HOOK =
   "import { writeSync } from 'node:fs'; export function load(url, context, next) { writeSync(2, url + '\\n'); return next(url, context); }";
 const REGISTER = `import { register } from "node:module"; register(${JSON.stringify(`data:text/javascript,${encodeURIComponent(HOOK)}`)});`;
 
-test(
-  "--help loads neither Arrow nor the simulator, so that it and Tab completion start quickly",
-  () => {
-    const args = ["--import", `data:text/javascript,${encodeURIComponent(REGISTER)}`, PROGRAM, "--help"];
-    const { stderr, stdout } = spawnSync(process.execPath, args, { encoding: "utf8" });
-    expect(stdout).toContain("Commands:");
-    expect(stderr).toContain("/src/cli/sweep.js");
-    expect(stderr).not.toMatch(/apache-arrow|\/yaml\/|\/zod\/|\/src\/(engine|kernel|workers)\//);
-  },
-);
+test("--help loads neither Arrow nor the simulator, so that it and Tab completion start quickly", () => {
+  const args = ["--import", `data:text/javascript,${encodeURIComponent(REGISTER)}`, PROGRAM, "--help"];
+  const { stderr, stdout } = spawnSync(process.execPath, args, { encoding: "utf8" });
+  expect(stdout).toContain("Commands:");
+  expect(stderr).toContain("/src/cli/sweep.js");
+  expect(stderr).not.toMatch(/apache-arrow|\/yaml\/|\/zod\/|\/src\/(engine|kernel|workers)\//);
+});

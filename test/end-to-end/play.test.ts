@@ -29,18 +29,15 @@ async function page(...args: string[]) {
   return { stdout, text, document, opening: openings[0] };
 }
 
-test(
-  "the page contains the scenario but not its path, and shows the site without JavaScript",
-  async () => {
-    const { stdout, text, document, opening } = await page(inFolder("site.yaml"));
-    expect(stdout).toContain("! Single point of failure: if rack-1 fails, most is still down 1 h later.");
-    expect(opening.written.text).toBe(SITE);
-    expect(text).not.toContain(inFolder());
-    expect(document.querySelector("h1")!.textContent).toBe("</script><!-- <b>");
-    expect(document.querySelectorAll(".box .host")).toHaveLength(3);
-    expect((await page("site.yaml")).text).toBe(text);
-  },
-);
+test("the page contains the scenario but not its path, and shows the site without JavaScript", async () => {
+  const { stdout, text, document, opening } = await page(inFolder("site.yaml"));
+  expect(stdout).toContain("! Single point of failure: if rack-1 fails, most is still down 1 h later.");
+  expect(opening.written.text).toBe(SITE);
+  expect(text).not.toContain(inFolder());
+  expect(document.querySelector("h1")!.textContent).toBe("</script><!-- <b>");
+  expect(document.querySelectorAll(".box .host")).toHaveLength(3);
+  expect((await page("site.yaml")).text).toBe(text);
+});
 
 test("--at shows the state at the given time", async () => {
   const { stdout, document } = await page("site.yaml", "--variant", "lost", "--at", "2d");

@@ -79,21 +79,18 @@ describe("replaying a run", () => {
     },
   );
 
-  test(
-    "needs only the scenario and seed, works for any replication number, and matches replaying the scenario file",
-    async () => {
-      const folder = await run();
-      const bare = inFolder("bare");
-      mkdirSync(bare);
-      for (const file of ["run.json", "scenario.yaml", "SHA256SUMS"]) {
-        writeFileSync(`${bare}/${file}`, readFileSync(`${folder}/${file}`));
-      }
-      const fromRun = await replay(bare, "-k", "123456");
-      const fromFile = await replay("small.yaml", "-k", "123456", "--seed", "a seed");
-      expect(fromRun.code).toBe(0);
-      expect(fromRun.stdout).toBe(fromFile.stdout);
-    },
-  );
+  test("needs only the scenario and seed, works for any replication number, and matches replaying the scenario file", async () => {
+    const folder = await run();
+    const bare = inFolder("bare");
+    mkdirSync(bare);
+    for (const file of ["run.json", "scenario.yaml", "SHA256SUMS"]) {
+      writeFileSync(`${bare}/${file}`, readFileSync(`${folder}/${file}`));
+    }
+    const fromRun = await replay(bare, "-k", "123456");
+    const fromFile = await replay("small.yaml", "-k", "123456", "--seed", "a seed");
+    expect(fromRun.code).toBe(0);
+    expect(fromRun.stdout).toBe(fromFile.stdout);
+  });
 
   provedTest(
     "fails with one message if the seed, the scenario or run.json does not match the run",

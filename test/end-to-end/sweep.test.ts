@@ -206,30 +206,27 @@ describe("a selection", () => {
     `${FAILURE}.mttr+clusters.site.cost=5h+4 kEUR/y,40h+0.5 kEUR/y`,
   ];
 
-  test(
-    "picks the cheapest design that meets the objective, and spends replications only where they affect the choice",
-    async () => {
-      // With the fast and the slow repair, one host is down 1.2 % and 9.1 % of the time, and two hosts 0.02 %
-      // and 0.8 %. These designs cost 18, 11, 28 and 21 kEUR.
-      const { code, stdout } = await sweep("--select", ...designs);
-      expect(code).toBe(0);
-      expect(stdout).toContain("Selected: design 0 (host.count=1, failure.mttr=5h+4 kEUR/y)");
-      expect(stdout).toContain("18 kEUR");
-      expect(Math.max(...stdout.split("\n").map(({ length }) => length))).toBeLessThanOrEqual(80);
-      const { selection, replications } = runFile();
-      expect(selection).toMatchObject({ goal: "cheapest", selected: 0, decided: true });
-      expect(selection.points.map(({ standing }: Row) => standing)).toEqual([
-        "meets",
-        "misses",
-        "dropped",
-        "dropped",
-        "dropped",
-        "dropped",
-      ]);
-      expect(replications.finished).toBeLessThan(2000);
-      expect(rowsOf(arrow("sweep.arrow")).map(({ point }) => point)).toEqual([0, 1]);
-    },
-  );
+  test("picks the cheapest design that meets the objective, and spends replications only where they affect the choice", async () => {
+    // With the fast and the slow repair, one host is down 1.2 % and 9.1 % of the time, and two hosts 0.02 %
+    // and 0.8 %. These designs cost 18, 11, 28 and 21 kEUR.
+    const { code, stdout } = await sweep("--select", ...designs);
+    expect(code).toBe(0);
+    expect(stdout).toContain("Selected: design 0 (host.count=1, failure.mttr=5h+4 kEUR/y)");
+    expect(stdout).toContain("18 kEUR");
+    expect(Math.max(...stdout.split("\n").map(({ length }) => length))).toBeLessThanOrEqual(80);
+    const { selection, replications } = runFile();
+    expect(selection).toMatchObject({ goal: "cheapest", selected: 0, decided: true });
+    expect(selection.points.map(({ standing }: Row) => standing)).toEqual([
+      "meets",
+      "misses",
+      "dropped",
+      "dropped",
+      "dropped",
+      "dropped",
+    ]);
+    expect(replications.finished).toBeLessThan(2000);
+    expect(rowsOf(arrow("sweep.arrow")).map(({ point }) => point)).toEqual([0, 1]);
+  });
 
   provedTest(
     "exits with 99 if no design meets the objective, and picks the least downtime if there are no costs",

@@ -199,19 +199,16 @@ describe("the terminal", () => {
   const CODES = "\u001b[2J\u001b]0;x\u0007\u001b[35m\r\u001b[2K\u009b\u202e";
   const CONTROL_CHARACTERS = /[^\P{Cc}\n]|[\u202a-\u202e\u2066-\u2069]/u;
 
-  test(
-    "receives control codes from files only in escaped form, but still receives quorate's colors",
-    async () => {
-      writeFileSync(inFolder(`${CODES}.yaml`), twoOfThree().replace("any:", "a\u202eny:"));
-      const args = ["run", `${CODES}.yaml`, "-n", "2", "--method", "plain", "--no-report", "-o", CODES];
-      const { stdout } = await quorate(args, inFolder(), { FORCE_COLOR: "1", NO_COLOR: "" });
-      expect(stdout).toContain("a\\u202eny");
-      expect(stdout).toContain("\\u001b[35m\\u000d\\u001b[2K");
-      expect(stdout).toContain("\u001b[1m");
-      // biome-ignore lint/suspicious/noControlCharactersInRegex: our colours
-      expect(stdout.replaceAll(/\u001b\[(1|2|22|3[1239])m/g, "")).not.toMatch(CONTROL_CHARACTERS);
-    },
-  );
+  test("receives control codes from files only in escaped form, but still receives quorate's colors", async () => {
+    writeFileSync(inFolder(`${CODES}.yaml`), twoOfThree().replace("any:", "a\u202eny:"));
+    const args = ["run", `${CODES}.yaml`, "-n", "2", "--method", "plain", "--no-report", "-o", CODES];
+    const { stdout } = await quorate(args, inFolder(), { FORCE_COLOR: "1", NO_COLOR: "" });
+    expect(stdout).toContain("a\\u202eny");
+    expect(stdout).toContain("\\u001b[35m\\u000d\\u001b[2K");
+    expect(stdout).toContain("\u001b[1m");
+    // biome-ignore lint/suspicious/noControlCharactersInRegex: our colours
+    expect(stdout.replaceAll(/\u001b\[(1|2|22|3[1239])m/g, "")).not.toMatch(CONTROL_CHARACTERS);
+  });
 
   test("receives JSON whose control codes are escaped without changing its value", async () => {
     writeFileSync(inFolder(`${CODES}.yaml`), twoOfThree());

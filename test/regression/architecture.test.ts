@@ -33,7 +33,7 @@ const LAYERS: readonly (readonly string[])[] = [
   ["src/model/"],
   ["src/kernel/"],
   ["src/statistics/"],
-  ["src/package-path.ts", "src/usage-error.ts", "src/version.ts"],
+  ["src/input-error.ts", "src/package-path.ts", "src/usage-error.ts", "src/version.ts"],
 ];
 
 const FOLDERS_MAX = 19;

@@ -1,5 +1,5 @@
-import { provedTest } from "./cases.ts";
 import { afterEach, describe, expect, test, vi } from "vitest";
+import { provedTest } from "./cases.ts";
 import { hasProgram, hasPython, hasTool } from "./tools.ts";
 
 afterEach(() => {

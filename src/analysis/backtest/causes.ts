@@ -1,4 +1,7 @@
-/** Counts the failures of a backtest subject by their initial cause, in the log and in the model. */
+/**
+ * Counts the failures of each group of components in a backtest by their initial cause, in the log and in the
+ * model.
+ */
 import { grouped } from "../../text/format/grouped.ts";
 import { failuresAmong, SAME_FAILURE_WINDOW } from "../../text/logs/statistics.ts";
 import { HOUR } from "../../text/units.ts";
@@ -24,8 +27,9 @@ const AFTER_CHANGE = HOUR;
 const LEVELS = ["domain", "host", "instance", "service"];
 
 /**
- * Counts the logged failures of a subject by cause. If the log states no cause, the failure is attributed to
- * a change at that time, or to a simultaneous failure at a lower level, such as a domain below a host.
+ * Counts the logged failures of a group of components by cause. If the log states no cause, the failure is
+ * attributed to a change (such as a deployment) at that time, or to a simultaneous failure of a dependency,
+ * such as a host's failure domain.
  */
 export function causesInLog({ subjects, outages, changes }: Observation, subject: number): CauseCount[] {
   const level = (i: number) => LEVELS.indexOf(subjects[i].kind);

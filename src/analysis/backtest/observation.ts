@@ -21,13 +21,19 @@ import { partsByName, type Subject, subjectsNamed, subjectsOf } from "./subjects
 
 /** The user's description of what an outage log covers. */
 export interface Coverage extends Partial<Period> {
-  /** The names of the subjects that the log covers. By default, it covers those that it mentions. */
+  /**
+   * The names of the subjects (groups of components) that the log covers. The default is every subject that
+   * the log mentions.
+   */
   readonly of?: readonly string[];
   /** A map from names in the log to the names that the scenario uses. */
   readonly names: Readonly<Record<string, string>>;
   /** The duration in seconds below which outages may be missing from the log. */
   readonly shortest: number;
-  /** Whether the log includes planned outages. By default, only logs sampled by a monitoring system do. */
+  /**
+   * Whether the log includes planned outages. By default, this is true only for logs sampled by a monitoring
+   * system.
+   */
   readonly planned?: boolean;
 }
 
@@ -35,20 +41,26 @@ export interface Observation {
   /** The observation period, in seconds since the Unix epoch. All other times are relative to its start. */
   readonly period: Period;
   readonly subjects: readonly Subject[];
-  /** Whether the log is known to cover all `subjects`, so that a subject without entries had no outages. */
+  /**
+   * Whether the log is known to cover every group of components in `subjects`, so that a group without log
+   * entries had no outages.
+   */
   readonly coversAll: boolean;
   readonly view: LogCoverage;
   readonly withPlanned: boolean;
   /**
-   * The duration in seconds below which a simulated outage is dropped, when the log's timestamps are too
-   * coarse to filter by duration. It is 0 otherwise.
+   * The duration in seconds below which simulated outages are dropped, because the log omits such outages but
+   * its timestamps are too coarse to show durations. It is 0 if the timestamps are fine enough.
    */
   readonly unnoticed: number;
-  /** The observed outages of each subject. */
+  /** The observed outages of each subject (group of components). */
   readonly outages: readonly (readonly OutageSpan<string>[])[];
-  /** The outages of each subject from which the period was inferred. The test is conditioned on them. */
+  /**
+   * For each subject (group of components), the outages from which the observation period was inferred. The
+   * test is conditioned on these outages.
+   */
   readonly given: readonly (readonly OutageSpan<string>[])[];
-  /** The log entries that name a change in the scenario, such as a deployment. */
+  /** The log entries that name one of the scenario's planned changes, such as a deployment. */
   readonly changes: readonly (Period & { readonly name: string })[];
   readonly notes: readonly string[];
 }
@@ -124,8 +136,8 @@ const INFERRED_PERIOD_NOTE =
 
 /**
  * Returns a function that maps a name in the log to a component number. If the scenario knows none of the
- * names and exactly one subject is `specified`, the names are assigned to its components in order. These
- * components are counted together, so the assignment does not matter.
+ * names and exactly one group of components is `specified`, the names are assigned to that group's components
+ * in order. These components are counted together, so the assignment does not matter.
  */
 function partOf(
   model: Model,
@@ -152,8 +164,9 @@ function partOf(
 }
 
 /**
- * Restricts each subject to its monitored components, if those are known. Instance groups are kept only if
- * they were specified or the log mentions an instance, because every host failure also takes instances down.
+ * Restricts each subject (group of components) to its monitored components, if those are known. Instance
+ * groups are kept only if the user specified them or the log mentions an instance, because every host failure
+ * also takes instances down.
  */
 function subjectsIn(
   subjects: readonly Subject[],
@@ -172,9 +185,9 @@ function subjectsIn(
 }
 
 /**
- * Returns the observation `period` and the `counted` part of it in which outages are tested. If the period is
- * inferred from the first and last outages, these are in it by construction, so only the time between them is
- * counted.
+ * Returns the observation `period` and the subinterval `counted` in which outages are tested. If the period
+ * is inferred from the first and last outages, it contains those two by construction, so only the time
+ * between them is counted.
  */
 function periodOf(
   log: Log,

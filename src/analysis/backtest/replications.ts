@@ -21,13 +21,16 @@ export interface BacktestRunOptions {
 }
 
 /**
- * The event budget, which is about half a minute on one core. Replications are added in batches of two per
- * parameter sample until their events reach this number.
+ * The number of simulation events to spend, which takes about half a minute on one core. Replications are
+ * added in batches, two for each sample of the uncertain parameters, until their events reach this number.
  */
 const EVENT_BUDGET = 1e7;
 const REPLICATIONS_MAX = 20 * HALVES;
 
-/** Returns the worker setup that makes each replication subject to the same observation limits as the log. */
+/**
+ * Returns the setup for worker threads, which makes them observe each replication with the same period,
+ * components and time resolution as the log.
+ */
 export function setupOf(
   model: Model,
   observation: Observation,
@@ -79,8 +82,8 @@ const FIRST_MONDAY = 4 * DAY;
 
 /**
  * Returns the simulated time in seconds at which the log's period begins, normally the end of the warm-up. If
- * a crew or change has working hours, it is the next time after that with the same weekday and time of day as
- * `wall`, the local time at the start of the period.
+ * a repair crew or planned change has working hours, the result is the first time after the warm-up with the
+ * same weekday and time of day as `wall`, the local time at the start of the period.
  */
 function leadOf({ warmUp, crews, changes }: Model, wall: number): number {
   if ([...crews, ...changes].every(({ hours }) => hours === undefined)) return warmUp;

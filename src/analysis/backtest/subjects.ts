@@ -65,8 +65,8 @@ export function partsByName(model: Model): (name: string) => number | undefined 
 }
 
 /**
- * Returns the subjects that match `names`. The name `hosts` matches all hosts, and a cluster's name matches
- * its hosts. Throws a UsageError for a name that matches nothing.
+ * Returns the subjects (groups of components) that match `names`. The name `hosts` matches all hosts, and a
+ * cluster's name matches its hosts. Throws a UsageError for a name that matches nothing.
  */
 export function subjectsNamed(subjects: readonly Subject[], names: readonly string[]): Subject[] {
   const isCalled = ({ name: fullName, kind }: Subject, name: string) =>

@@ -20,7 +20,10 @@ import { YEAR } from "../../text/units.ts";
 /** The difference in one service metric: its value in `variant` minus its value in the variant `than`. */
 export type Difference = RowOf<typeof DIFFERENCES>;
 
-/** The compared metrics. Each function returns one value per replication, per second of observed time. */
+/**
+ * The compared metrics. Each function returns one value per replication, divided by the observed time in
+ * seconds.
+ */
 const COMPARED = {
   downtime_per_year: ({ downtimeShares }: ServiceAccumulator) => downtimeShares.values(),
   outages_per_year: ({ outageCounts, observed }: ServiceAccumulator) =>
@@ -30,8 +33,8 @@ const COMPARED = {
 export type ComparedMetric = keyof typeof COMPARED;
 
 /**
- * The data of one variant for a compared metric. `values` has one entry per replication, per second of
- * observed time. `fixed` is a deterministic amount to add, such as the cost of hardware.
+ * The data of one variant for a compared metric. `values` has one entry per replication, divided by the
+ * observed time in seconds. `fixed` is a deterministic amount to add, such as the cost of hardware.
  */
 interface VariantSample {
   readonly variant: string;
@@ -39,15 +42,18 @@ interface VariantSample {
   readonly fixed?: number;
 }
 
-/** A compared metric. `over` is the period in seconds to which its per-second values are scaled. */
+/**
+ * A metric on which variants are compared. Its per-second values are multiplied by `over`, a period in
+ * seconds.
+ */
 interface ComparedQuantity extends Pick<Difference, "service" | "metric" | "unit"> {
   readonly over: number;
 }
 
 /**
  * Compares every pair of variants, the later against the earlier, for each service that both have. A set of
- * identical services is represented by its aggregate only. The intervals for one service and metric hold
- * simultaneously at the level `confidence`.
+ * identical services is represented by its aggregate only. For one service and metric, the confidence
+ * intervals of all pairs hold simultaneously at the level `confidence`.
  */
 export function compareVariants(
   variants: readonly RunAccumulator[],

@@ -50,9 +50,10 @@ function pricedService({ run: { cost }, services }: Pick<Result, "run" | "servic
 }
 
 /**
- * Returns the extra cost per nine gained over `base`. The bounds combine the endpoints of both intervals, so
- * they hold whenever both intervals do and are conservative. If no outage was observed, the number of nines
- * is unknown, and there is only a bound and no estimate.
+ * Returns the extra cost of `scenario` per nine of availability gained over `base`. The bounds combine the
+ * endpoints of both scenarios' confidence intervals, so they are conservative and hold whenever both
+ * intervals do. If no outage was observed, the number of nines is unknown, and there is only a bound and no
+ * estimate.
  */
 export function costPerNine(scenario: Priced, base: Priced): CostPerNine {
   if (scenario === base) return { kind: "cheapest" };

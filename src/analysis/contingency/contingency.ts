@@ -49,7 +49,7 @@ export interface ContingencyOutcome extends ContingencyTimes {
   readonly candidates: readonly Candidate[];
   /** The number of failure sets requested. With sequential failures, each ordering counts as a set. */
   readonly asked: number;
-  /** The number of failure sets simulated, counted in the same way as `asked`. */
+  /** The number of failure sets simulated. With sequential failures, each ordering counts as a set. */
   readonly finished: number;
   readonly interrupted: boolean;
   readonly services: readonly ServiceContingencies[];
@@ -59,8 +59,8 @@ export interface ContingencyOutcome extends ContingencyTimes {
 }
 
 /**
- * Returns the number of failure sets with 1 to `size` components. If `apart` is positive, the failures are
- * sequential and each ordering counts.
+ * Returns the number of failure sets with 1 to `size` components. If `apart`, the time between failures, is
+ * positive, each ordering counts as a set.
  */
 export function setsToTry(candidates: number, size: number, apart: number): number {
   let sets = 0;

@@ -10,7 +10,9 @@ export interface KOutOfN {
   readonly of: readonly number[];
 }
 
-/** A group that consists of every set formed by making each of the k-out-of-n choices in `picks`. */
+/**
+ * A group of failure sets: all sets that result from making every k-out-of-n choice of components in `picks`.
+ */
 export interface SetGroup<Set> {
   readonly picks: readonly KOutOfN[];
   readonly sets: readonly Set[];
@@ -22,9 +24,9 @@ interface PartSet {
 }
 
 /**
- * Partitions `sets`, which must be distinct, into groups. Two components are interchangeable only if they
- * belong to the same family and swapping them leaves the list of sets unchanged. All component numbers must
- * be less than `count`.
+ * Partitions the failure sets `sets`, which must be distinct, into groups. Two components are interchangeable
+ * only if they are of the same type, such as hosts of one cluster, and swapping them leaves the list of sets
+ * unchanged. All component numbers must be less than `count`.
  */
 export function groupSets<Set extends PartSet>(
   sets: readonly Set[],

@@ -18,7 +18,7 @@ export interface Candidate {
   readonly name: string;
   /**
    * A label shared by components of the same type: the hosts of a cluster, the instances of a group, or the
-   * domains of a level.
+   * failure domains of one kind, such as racks.
    */
   readonly family: string;
 }
@@ -38,9 +38,9 @@ export interface ContingencyTimes {
 const NEVER = Number.POSITIVE_INFINITY;
 
 /**
- * Returns the candidates and a model whose script has one event per candidate, in the same order. These
- * events never fire unless triggered. Services are observed from the first failure until `duration` after the
- * last failure of a set of `size` components.
+ * Returns the components that may fail and a model whose script has one failure event for each of them, in
+ * the same order. These events never fire unless triggered. Services are observed from the first failure
+ * until `duration` after the last failure of a set of `size` components.
  */
 export function contingencyModel(
   model: Model,
@@ -118,7 +118,7 @@ export function contingencyModel(
 
 /**
  * Returns whether a common cause makes a generator or battery fail at random. Such causes are removed,
- * because the analysis tests the additional failure of standby power as a separate pair.
+ * because the analysis instead tests a failure of standby power explicitly, as the second failure of a pair.
  */
 function isRandomStandbyFailure(
   { processes, domains }: Model,

@@ -6,7 +6,10 @@ import { keyOf, properSubsets } from "./sets.ts";
 
 /** A set of failures that causes a temporary or sustained outage of a service. */
 export interface Contingency {
-  /** The candidate numbers of the components, in the order in which they fail. */
+  /**
+   * The failed components, as indexes into the list of components that may fail, in the order in which they
+   * fail.
+   */
   readonly parts: readonly number[];
   /** The index of the service in the model. */
   readonly service: number;
@@ -17,7 +20,8 @@ export interface Contingency {
 }
 
 /**
- * The numbers of failure sets of one size, by outcome. For sequential failures, the worst ordering counts.
+ * The numbers of failure sets of one size, by outcome. For sequential failures, each set is classified by its
+ * worst ordering.
  */
 export interface SizeCounts {
   readonly size: number;
@@ -39,7 +43,7 @@ export interface ServiceContingencies {
 
 /** The effect of a failure set on a service when its components fail in the worst order. */
 export interface WorstCase {
-  /** The candidate numbers of the components, in ascending order. */
+  /** The failed components, as ascending indexes into the list of components that may fail. */
   readonly parts: readonly number[];
   readonly isLost: boolean;
   readonly seconds: number;
@@ -52,7 +56,10 @@ export class ContingencyRecord {
   readonly affected: Contingency[] = [];
   readonly #candidates: readonly Candidate[];
   readonly #services: readonly string[];
-  /** For each service, a map from the key of a failure set to its worst case. */
+  /**
+   * For each service, a map from the numeric key of a failure set to the set's effect when its components
+   * fail in the worst order.
+   */
   readonly #worst: readonly Map<number, WorstCase>[];
   /** The number of failure sets recorded so far for each size, counting all orderings of a set once. */
   readonly #sets: number[] = [];
@@ -129,8 +136,8 @@ export class ContingencyRecord {
   }
 
   /**
-   * Groups failure sets of equal size. Single components are grouped only within their family, because all of
-   * them would otherwise be interchangeable.
+   * Groups failure sets of equal size. Single-component sets are grouped only with components of the same
+   * type, such as hosts of one cluster, because all of them would otherwise be interchangeable.
    */
   #groups(sets: readonly WorstCase[]): SetGroup<WorstCase>[] {
     const sizes = [...new Set(sets.map(({ parts }) => parts.length))].sort((a, b) => a - b);

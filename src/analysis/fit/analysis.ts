@@ -24,7 +24,10 @@ export interface AnalysisOptions {
   /** The confidence level of the intervals, strictly between 0 and 1. */
   readonly confidence: number;
   readonly seed: string;
-  /** The number of bootstrap samples per family. If undefined, it is chosen from the size of the data. */
+  /**
+   * The number of bootstrap samples per distribution family. If undefined, it is chosen from the size of the
+   * data.
+   */
   readonly simulations: number | undefined;
 }
 
@@ -32,7 +35,10 @@ export interface TestedFit extends Fit {
   readonly goodness: GoodnessOfFit;
 }
 
-/** The conclusion that the data support. Where present, `take` is the recommended fit. */
+/**
+ * The conclusion of fitting distributions to the data. In the cases that have it, the field `take` is the
+ * recommended fit.
+ */
 export type FitVerdict =
   /** Every observation is censored. */
   | { readonly kind: "nothing-ended" }
@@ -45,11 +51,14 @@ export type FitVerdict =
   /** The family `take` fits the data, and the families in `others` fit almost equally well. */
   | { readonly kind: "fits"; readonly take: TestedFit; readonly others: readonly TestedFit[] }
   /**
-   * The mean of `best` depends on an unobserved tail, so the exponential is used, whose mean the data
-   * determine.
+   * The mean of the best fit, `best`, depends on an unobserved tail. The recommended fit `take` is therefore
+   * the exponential, whose mean the data determine.
    */
   | { readonly kind: "beyond"; readonly take: TestedFit; readonly best: TestedFit }
-  /** Every family is rejected. `take` is the one with the lowest AIC. */
+  /**
+   * The goodness-of-fit test rejects every distribution family. The recommended fit `take` is the one with
+   * the lowest AIC.
+   */
   | { readonly kind: "none-fits"; readonly take: TestedFit };
 
 export interface Analysis {
@@ -70,9 +79,9 @@ export interface Analysis {
 }
 
 /**
- * The minimum number of failures for comparing families. With 10, the test rejects the exponential for
- * Weibull lifetimes of shape 0.7 in a third of all samples, and the Weibull for lognormal repairs in a tenth
- * (see docs/methods/statistics.md). With fewer, the outcome is mostly chance.
+ * The minimum number of failures for comparing distribution families. With 10, the goodness-of-fit test
+ * rejects the exponential for Weibull lifetimes of shape 0.7 in a third of all samples, and the Weibull for
+ * lognormal repairs in a tenth (see docs/methods/statistics.md). With fewer, the outcome is mostly chance.
  */
 export const FAILURES_TO_COMPARE = 10;
 
@@ -203,8 +212,8 @@ export function verdictOn(data: Lifetimes, fits: readonly TestedFit[]): FitVerdi
 }
 
 /**
- * Returns whether a family's mean could be far above both the longest observation and the exponential mean,
- * which shows that it depends on an unobserved tail.
+ * Returns whether a fitted distribution's mean could be far above both the longest observation and the
+ * exponential fit's mean, which shows that the mean depends on an unobserved tail.
  */
 function dependsOnUnobservedTail({ family, mean }: Fit, exponential: Fit, data: Lifetimes): boolean {
   const limit = Math.max(BEYOND_LONGEST * longestOf(data), BEYOND_EXPONENTIAL * exponential.mean.estimate);
@@ -228,8 +237,8 @@ export function distributionOf(family: FamilyName, { spread, location }: Point):
 }
 
 /**
- * Returns a function that provides the random draws for one bootstrap sample. Each quantity and family has
- * separate streams, which are reseeded for every sample.
+ * Returns a function that provides the random draws for one bootstrap sample. Each fitted quantity (lifetime
+ * or repair time) and distribution family has separate random streams, which are reseeded for every sample.
  */
 function drawsOf(key: string, { family, point }: Fit, seed: string): (simulation: number) => SimulationDraws {
   const distribution = distributionOf(family.name, point);

@@ -14,8 +14,8 @@ export interface DurationColumn extends Named {
 }
 
 /**
- * Common column names for each role, the most likely first. Headers are compared in lowercase, with
- * everything but letters and digits replaced by `_`.
+ * Common column names for each role that a column can have, the most likely first. Headers are compared in
+ * lowercase, with everything but letters and digits replaced by `_`.
  */
 const USUAL_NAMES: Readonly<Record<DurationColumnRole, readonly string[]>> = {
   column:

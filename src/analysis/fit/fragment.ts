@@ -86,9 +86,9 @@ export function fragmentValue({ verdict, observed }: Analysis): string | undefin
 }
 
 /**
- * Returns the recommended distribution as a YAML value, with the 90 % confidence interval of its mean as an
- * `unknown` range. The shape is treated as known. Returns undefined if the interval is wider than a range may
- * be.
+ * Returns the recommended distribution as a YAML value whose mean is uncertain: the 90 % confidence interval
+ * is written as a range under the scenario key `unknown`. The shape is treated as known. Returns undefined if
+ * the interval is wider than a scenario allows.
  */
 export function fragmentRange({ verdict, data }: Analysis): string | undefined {
   if (!("take" in verdict) || data === undefined) return undefined;
@@ -115,8 +115,8 @@ export function fragmentLines(analyses: readonly Analysis[]): string[] {
     if (value === undefined)
       return [`# ${key}: the fitted parameters are outside the range that scenarios accept`];
     const afr = key === "lifetime" ? annualizedFailureRate(analysis) : undefined;
-    // A log measures lifetimes from repair to failure regardless of restarts, so only a repair resets the
-    // age.
+    // A log measures lifetimes from repair to failure regardless of restarts, so only a repair may reset the
+    // component's age.
     const renewed = key === "lifetime" ? ["renewed: repair"] : [];
     const lines = afr === undefined ? [`${key}: ${value}`, ...renewed] : [`afr: ${afr}`];
     if (analysis.verdict.kind === "none-fits")
@@ -136,9 +136,9 @@ export function fragmentLines(analyses: readonly Analysis[]): string[] {
 export const LIFETIME_MAX = 200 * YEAR;
 
 /**
- * Returns the annualized failure rate as an `unknown` range if the mean lifetime may exceed `LIFETIME_MAX`,
- * and undefined otherwise. When few of many components fail, the data determine the failure rate but not the
- * lifetime.
+ * Returns the annualized failure rate as an uncertain range (scenario key `unknown`) if the mean lifetime may
+ * exceed `LIFETIME_MAX`, and undefined otherwise. When few of many components fail, the data determine the
+ * failure rate but not the lifetime.
  */
 function annualizedFailureRate({ verdict, data }: Analysis): string | undefined {
   if (!("take" in verdict) || data === undefined) return undefined;

@@ -6,7 +6,7 @@ import type { LogColumn } from "../../text/logs/log.ts";
 export interface ObservedTimes {
   /** The scenario key that takes the fitted distribution. */
   readonly key: "lifetime" | "repair";
-  /** The heading of this quantity's section in the report. */
+  /** The heading of the report section for these lifetimes or repair times. */
   readonly title: string;
   /** The complete (uncensored) durations. */
   readonly ended: number[];

@@ -1,4 +1,4 @@
-/** Lists the scenario settings that the playground offers for what-if edits. */
+/** Lists the scenario settings that the interactive page of `quorate play` offers for what-if edits. */
 
 import { PLATFORMS } from "../../catalog/platforms/index.ts";
 import { withOldPaths } from "../../compat/scenario/editable-settings.ts";
@@ -8,7 +8,7 @@ import { isMap, parsePath, pathText, valueAt } from "../../scenario/paths.ts";
 export interface EditableSetting {
   readonly heading: string;
   readonly label: string;
-  /** The path of the setting in the scenario, in the syntax that variants use. */
+  /** The path of the setting in the scenario, such as `clusters.prod.hosts.esx.count`. */
   readonly path: string;
   /** The current value in scenario syntax, or an empty string if it is not set. */
   readonly value: string;

@@ -5,12 +5,16 @@ import { type InjectedFault, scriptOf } from "./injected-faults.ts";
 
 export interface ExportedYaml {
   /**
-   * The YAML for the keys `only` and `script`, including the script entries that the scenario already had.
+   * The YAML for the scenario keys `only` and `script`, including the script entries that the scenario
+   * already had.
    */
   readonly script: string;
   /** The whole scenario with the user's edits and the new script, but without comments and variants. */
   readonly scenario: string;
-  /** Whether the injected faults replaced a file of recorded outages, because a script cannot have both. */
+  /**
+   * Whether the injected faults replaced a file of recorded outages, because the scenario key `script` holds
+   * either a list of entries or such a file.
+   */
   readonly replacesRecordedOutages: boolean;
 }
 

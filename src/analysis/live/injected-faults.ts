@@ -21,7 +21,10 @@ export interface InjectedFault extends UserAction {
   readonly repairedAfter?: number;
 }
 
-/** A single intervention in the simulation. `time` and `duration` are in seconds. */
+/**
+ * One failure, maintenance or repair that the user applies to a simulated component. `time` and `duration`
+ * are in seconds.
+ */
 export interface Intervention {
   readonly time: number;
   readonly verb: UserAction["verb"] | "repair";
@@ -63,9 +66,9 @@ export function endOfFault({ at, lasts, repairedAfter }: InjectedFault): number 
 }
 
 /**
- * Returns the instant, in milliseconds, for a new action just after `time`, which is in seconds. Each
- * intervention gets a distinct millisecond within the second, so that it never coincides with a periodic
- * timer. An exported script would run two simultaneous events in the opposite order.
+ * Returns the instant, in milliseconds, for a new user action just after `time`, which is in seconds. Each
+ * action and repair gets a distinct millisecond within the second, so that it never coincides with a periodic
+ * timer. A script exported from the session would run two simultaneous events in the opposite order.
  */
 export function instantAfter(time: number, faults: readonly InjectedFault[]): number {
   const taken = new Set(
@@ -120,7 +123,7 @@ export function sameUntil(first: readonly InjectedFault[], second: readonly Inje
 
 /**
  * Converts `faults` to script entries. A failure that is never repaired gets the duration `horizon`, in
- * seconds, because without `for` an instance would only crash and restart.
+ * seconds, because an entry without a duration (key `for`) would only crash and restart an instance.
  */
 export function scriptOf(faults: readonly InjectedFault[], horizon: number): Record<string, string>[] {
   return faults

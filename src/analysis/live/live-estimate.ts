@@ -1,6 +1,6 @@
 /**
- * Estimates availability as `quorate run` does, with the same replications, stages and intervals, but reports
- * intermediate results and writes no tables.
+ * Estimates availability as `quorate run` does, with the same replications and confidence intervals, but
+ * reports intermediate results and writes no tables.
  */
 import type { ReplicationRunner } from "../../../workers/task.ts";
 import { RunAccumulator, summarizeModel } from "../../metrics/accumulators/run-accumulator.ts";
@@ -32,8 +32,8 @@ const CONFIDENCE = 0.95;
 const REPORTED_REPLICATIONS_MIN = { forced: 5, plain: 20 };
 
 /**
- * Calls `onEstimate` with increasingly precise estimates, ending with the final one. Rejects if `runner`
- * does.
+ * Calls `onEstimate` with increasingly precise availability estimates, ending with the final one. Rejects if
+ * `runner` fails to simulate a replication.
  */
 export async function refineEstimate(
   runner: ReplicationRunner,

@@ -41,7 +41,8 @@ export function onPlatform(
 }
 
 /**
- * Returns the path of the platform-specific setting that contains `path`, as a list of at most one element.
+ * Returns the path of the platform-specific setting that is at or above `path` as a one-element list, or an
+ * empty list if there is none.
  */
 function choiceAt(path: string): string[] {
   if (!path.startsWith("clusters.")) return [];

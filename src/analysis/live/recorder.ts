@@ -23,7 +23,8 @@ import {
 } from "./injected-faults.ts";
 
 /**
- * The state changes and events after the previous chunk, up to and including the time `until`, in seconds.
+ * One chunk of a recording: the state changes and events after the previous chunk, up to and including the
+ * time `until`, in seconds.
  */
 export interface RecordedChunk {
   readonly until: number;
@@ -42,7 +43,10 @@ interface TimedSnapshot {
  * hosts takes tens of megabytes.
  */
 const MILESTONES = 12;
-/** The number of additional snapshots kept for the most recently visited times. */
+/**
+ * The number of simulation snapshots kept for the most recently visited times, in addition to the evenly
+ * spaced ones.
+ */
 const RECENT = 3;
 
 /** The causes of routine incidents, which occur by the thousand and are not reported in detail. */
@@ -85,8 +89,8 @@ export class Recorder {
   }
 
   /**
-   * Continues recording at the simulated time `from`, up to which everything must have been recorded. Stops
-   * at the horizon or after about `budget` of wall-clock time. Both arguments are in seconds.
+   * Continues recording at the simulated time `from`, which must not be past the end of the recording so far.
+   * Stops at the horizon or after about `budget` of wall-clock time. Both arguments are in seconds.
    */
   record(from: number, budget: number): RecordedChunk {
     const { horizon } = this.#model;

@@ -7,7 +7,8 @@ import type { Moment, MomentChanges } from "../../model/moment.ts";
 export class StateLog {
   readonly #state: Moment;
   /**
-   * The logged changes. An applied row holds the values that it overwrote, so applying it again undoes it.
+   * The logged state changes, one per row. Applying a row swaps its values with those of the current state,
+   * so applying it again undoes it.
    */
   readonly #rows: Record<keyof MomentChanges, number[]> = { times: [], parts: [], conditions: [], hosts: [] };
   #played = 0;

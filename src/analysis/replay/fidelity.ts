@@ -11,9 +11,9 @@ import { engineNotice } from "../../storage/provenance.ts";
 import { OUTAGES } from "../../tables/tables.ts";
 
 /**
- * Returns whether the `outages` of a replayed sample path match its rows in outages.arrow. Returns undefined
- * if the run does not include the replication, or was copied without that table. Rejects with a ResultsError
- * if the table cannot be read.
+ * Returns whether the `outages` of a replayed sample path match the rows stored for that path in
+ * outages.arrow. Returns undefined if the run does not include the replication, or was copied without that
+ * table. Rejects with a ResultsError if the table cannot be read.
  */
 export async function matchesStoredOutages(
   run: StoredRun,
@@ -34,13 +34,14 @@ export async function matchesStoredOutages(
     }
     if (to > replication) break;
   }
-  // Under importance sampling, the nominal path stores no row for an outage that its branches account for.
+  // Under importance sampling, a replication stores no row for an outage that its branches (copies with
+  // forced failures) already account for.
   return run.plan !== undefined || stored === outages.length;
 }
 
 /**
- * Returns the warning to show with a replayed timeline, or undefined if the engine version is the same and
- * the outages do not differ from the stored ones.
+ * Returns a warning that a replayed timeline may differ from the stored run, or undefined if the engine
+ * version is the same and the outages do not differ from the stored ones.
  */
 export function fidelityWarning({ provenance }: StoredRun, matches: boolean | undefined): string | undefined {
   const notice = engineNotice(provenance);

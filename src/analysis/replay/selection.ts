@@ -33,7 +33,10 @@ export interface IncidentEvents {
 }
 
 export interface ReplaySelection {
-  /** The query, limited to the time span of a branch unless it specifies a time or an incident. */
+  /**
+   * The user's filters. For an importance-sampling branch, they are limited to the branch's time span unless
+   * they specify a time or an incident.
+   */
   readonly query: Query;
   readonly samplePath: SamplePath;
   readonly overview: ReplayOverview;
@@ -43,7 +46,10 @@ export interface ReplaySelection {
   readonly events: readonly ReplayedEvent[];
   /** The selected events grouped by incident, ordered by the start of the incident. */
   readonly byIncident: readonly IncidentEvents[];
-  /** The number of incidents that caused a matching outage but exceeded the limit. */
+  /**
+   * The number of incidents that caused a matching outage but were left out because of the limit on incidents
+   * shown.
+   */
   readonly omittedIncidents: number;
   /** The time in seconds from which events are missing because there were more than `EVENTS_MAX`. */
   readonly cutAt: number | undefined;
@@ -136,8 +142,8 @@ function matchingOutages(model: Model, { outages }: ReplayOverview, query: Query
 }
 
 /**
- * Returns the incidents to show. `incidents` is undefined if the query matches every incident, and its member
- * `NONE` stands for events that belong to no incident.
+ * Returns the incidents to show. The returned set `incidents` is undefined if the query matches every
+ * incident. In that set, `NONE` stands for events that belong to no incident.
  */
 function matchingIncidents(
   outages: readonly ReplayedOutage[],

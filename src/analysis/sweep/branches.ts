@@ -14,8 +14,8 @@ import type { SweepOptions } from "./outcome.ts";
 const PILOT_POINTS = 3;
 
 /**
- * The number of branches per design point, as a fraction of those in a single run. A sweep has many points,
- * and each needs less precision.
+ * The number of importance-sampling branches per design point, as a fraction of those in a single run. A
+ * sweep has many points, and each needs less precision.
  */
 const BRANCH_FRACTION = 0.4;
 

@@ -18,7 +18,7 @@ export interface WatchedService {
   readonly name: string;
   /** The index of the service in the model of the design point. */
   readonly index: number;
-  /** The SLO as an availability between 0 and 1, or NaN if the service has none. */
+  /** The SLO as an availability between 0 and 1, or NaN if the service has no SLO. */
   readonly objective: number;
 }
 

@@ -15,11 +15,12 @@ import {
 } from "./selector.ts";
 
 /**
- * Finds the cheapest feasible design point by sequential testing. Observations are downtime divided by the
- * error budget, so the limit is 1. With one SLO, this is a single `CheapestSelection`. With several, they are
- * tested in turn: all points cheaper than the cheapest that meets an SLO are eliminated, and whenever that
- * changes the candidate, the other SLOs are tested again from there. Each point is thus tested at most once
- * per SLO, and each test gets an equal share of the error probability.
+ * Finds the cheapest design point that meets every SLO, by sequential testing. Observations are downtime
+ * divided by the error budget, so an SLO is met if their mean is at most 1. With one SLO, this is a single
+ * `CheapestSelection`. Several SLOs are tested in turn: each test eliminates the points cheaper than the
+ * cheapest one that meets its SLO. Whenever that changes the cheapest remaining point, the other SLOs are
+ * tested again from there. Each point is thus tested at most once per SLO, and each test gets an equal share
+ * of the error probability.
  */
 export class CheapestSelector implements Selector {
   readonly #services: readonly string[];
@@ -28,12 +29,15 @@ export class CheapestSelector implements Selector {
   readonly #order: readonly number[];
   /** The error budget as a fraction of time, indexed by design point and service. */
   readonly #allowed: readonly (readonly number[])[];
-  /** All observations so far, as multiples of the error budget, indexed by design point and service. */
+  /**
+   * The downtime of each replication so far, as a multiple of the error budget, indexed by design point and
+   * service.
+   */
   readonly #values: readonly (readonly NumberList[])[];
   readonly #standings: Standing[];
   /** The position in `#order` of the cheapest design point that has not been eliminated. */
   #candidate = 0;
-  /** The number of consecutive SLOs that the current candidate has met. */
+  /** The number of consecutive SLO tests that the cheapest remaining design point has passed. */
   #met = 0;
   #service = 0;
   #test: CheapestSelection;
@@ -48,7 +52,7 @@ export class CheapestSelector implements Selector {
     this.#services = services;
     this.#options = options;
     this.#order = [...candidates.keys()].sort((a, b) => cost(a) - cost(b) || a - b);
-    // Remove the floating-point noise that the subtraction leaves in the last digits.
+    // Round off the floating-point noise that `1 - objective` leaves in the last digits.
     this.#allowed = objectives.map((byService) => byService.map((objective) => roundShare(1 - objective)));
     this.#values = candidates.map(() => services.map(() => new NumberList()));
     this.#standings = candidates.map(() => "undecided");
@@ -95,8 +99,8 @@ export class CheapestSelector implements Selector {
   }
 
   /**
-   * Concludes the current test by eliminating the points cheaper than the one that it selected, and starts
-   * the test for the next service if necessary.
+   * Concludes the current SLO test by eliminating the design points cheaper than the one that it selected,
+   * and starts the test for the next service if necessary.
    */
   #finishTest(): void {
     const { selected, designs } = this.#test.result();
@@ -117,8 +121,8 @@ export class CheapestSelector implements Selector {
   }
 
   /**
-   * Starts a test of the current service on the remaining design points, seeded with their observations so
-   * far.
+   * Starts a sequential test of the current service's SLO on the remaining design points, reusing their
+   * observations so far.
    */
   #startTest(): CheapestSelection {
     const points = this.#order.slice(this.#candidate);

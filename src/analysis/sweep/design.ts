@@ -24,7 +24,10 @@ export type SweepPlan =
  */
 export type DesignPoint = readonly (Value | undefined)[];
 
-/** The rows that a sweep plan generates, and the distinct design points to which they map. */
+/**
+ * The combinations of parameter values (rows) that a sweep plan generates, and the distinct design points to
+ * which the rows map.
+ */
 export interface DesignMatrix {
   readonly plan: SweepPlan;
   /** The distinct design points. */
@@ -32,7 +35,8 @@ export interface DesignMatrix {
   /** For each row of the plan, the index of its design point in `points`. */
   readonly rows: readonly number[];
   /**
-   * For each row, its position in [0, 1] along each parameter. It is empty for grid and one-at-a-time plans.
+   * For each row of the plan, its position in [0, 1] along the range of each sweep parameter. The list is
+   * empty for grid and one-at-a-time plans.
    */
   readonly positions: readonly Float64Array[];
 }

@@ -14,8 +14,9 @@ const PILOT = 100;
 
 /**
  * Finds the design point with the least downtime by sequential indifference-zone selection. Unless the user
- * specifies the zone, a pilot determines it before any point is eliminated. A narrower zone needs more
- * replications, so a fixed five minutes would be expensive when all points are down for days.
+ * specifies the indifference zone, a pilot run determines it before any point is eliminated. A narrower zone
+ * needs more replications, so a fixed zone of five minutes per year would be expensive when all points are
+ * down for days.
  */
 export class LeastDowntimeSelector implements Selector {
   readonly #service: number;

@@ -40,7 +40,10 @@ const SELECTION = z.object({
   confidence: z.number(),
   selected: z.int().nullable(),
   decided: z.boolean(),
-  /** The standing of every design point in order, including those that were not simulated. */
+  /**
+   * The selection status of every design point in order, such as `meets` or `eliminated`, including points
+   * that were not simulated.
+   */
   points: z.array(z.object({ point: z.int(), standing: z.enum(STANDINGS), replications: z.int() })),
 });
 
@@ -64,7 +67,10 @@ export const SWEEP_MANIFEST = PROVENANCE.extend({
   horizon_s: z.number(),
   warm_up_s: z.number(),
   confidence: z.number(),
-  /** The currency and period of the column `cost_period`. Releases before 0.3.0 did not store them. */
+  /**
+   * The currency and period of the costs in the sweep table's column `cost_period`. Releases before 0.3.0 did
+   * not store them.
+   */
   cost: z.object({ currency: z.string(), period_s: z.number() }).optional(),
   replications: z.object({ per_point: z.int(), finished: z.int() }),
   selection: SELECTION.optional(),

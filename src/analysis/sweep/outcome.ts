@@ -34,7 +34,10 @@ export interface SweepOptions {
   readonly seed: string;
   /** The sampling method: importance sampling (the default) or plain Monte Carlo. */
   readonly method?: Method;
-  /** The number of replications per design point. With `select`, it is the maximum per design point. */
+  /**
+   * The number of replications per design point. If the `select` option is set, this is the maximum per
+   * design point.
+   */
   readonly replications: number;
   /**
    * The two-sided confidence level of all intervals and the probability of correct selection, between 0 and
@@ -57,8 +60,8 @@ export interface SweepOptions {
   /** A signal that stops the sweep. The replications that have finished are still written. */
   readonly signal?: AbortSignal;
   /**
-   * Whether the sweep resumes an earlier one, whose result is then replaced only by a complete result that is
-   * at least as large.
+   * Whether the sweep resumes an earlier one. The earlier result is then replaced only by a complete result
+   * with at least as many replications.
    */
   readonly resumes?: boolean;
   readonly onProgress?: (progress: Progress) => void;

@@ -9,9 +9,12 @@ export type Scalar = string | number | boolean | null;
 export interface Value {
   /** The value as the user writes it. */
   readonly text: string;
-  /** The scalar to assign to each of the parameter's paths. */
+  /** The scalar to assign to each of the scenario paths that the sweep parameter sets. */
   readonly raw: readonly Scalar[];
-  /** The numeric value at the first path, or undefined for a name or a boolean. */
+  /**
+   * The numeric value assigned to the sweep parameter's first scenario path, or undefined if that value is a
+   * name or a boolean.
+   */
   readonly quantity?: Quantity;
 }
 
@@ -35,7 +38,7 @@ export interface ParameterRange {
 }
 
 export interface Parameter {
-  /** The name of the parameter, which is its first path. */
+  /** The name of the sweep parameter, which is the first scenario path that it sets. */
   readonly name: string;
   /** The scenario paths that the parameter sets together. */
   readonly paths: readonly string[];
@@ -73,8 +76,8 @@ export function isRange(values: Parameter["values"]): values is ParameterRange {
 }
 
 /**
- * Maps `position` in [0, 1] to a value of the parameter. The values of a list get equal parts of the
- * interval.
+ * Maps `position` in [0, 1] to a value of a sweep parameter. If the parameter has a list of values, each gets
+ * an equal share of the interval.
  */
 export function valueAtPosition({ paths, values }: Parameter, position: number): Value {
   return isRange(values)
@@ -92,7 +95,10 @@ function binAt(position: number, count: number): number {
   return Math.min(count - 1, Math.floor(position * count));
 }
 
-/** Returns the value at `position` in `range`, repeated for each of the parameter's `paths`. */
+/**
+ * Returns the value at `position` in `range`, repeated `paths` times: once for each scenario path that the
+ * sweep parameter sets.
+ */
 function rangeValue(range: ParameterRange, position: number, paths: number): Value {
   const number = numberInRange(range, position);
   const raw = range.unit === "" ? number : `${number}${range.unit}`;

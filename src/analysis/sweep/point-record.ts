@@ -17,12 +17,12 @@ export interface PointResult {
   readonly events: number;
   /** The estimates for each reported service. The list is empty if there are no replications. */
   readonly services: readonly PointService[];
-  /** The number of replications in each nonempty replication group. */
+  /** The number of replications in each nonempty group. Replication r belongs to group r modulo `GROUPS`. */
   readonly groupCounts: Float64Array;
 }
 
 export interface PointService extends ServiceEstimates {
-  /** The mean downtime in each replication group, in seconds per year. */
+  /** The mean downtime of each group of replications (see `GROUPS`), in seconds per year. */
   readonly groupMeans: GroupMeans;
 }
 
@@ -41,8 +41,8 @@ export const EMPTY_POINT_RESULT: PointResult = {
 export const GROUPS = 30;
 
 /**
- * The maximum number of outages kept per service, at 48 bytes each. A selection holds the records of up to
- * 200 design points in memory, and this many outages estimate any quantile well enough.
+ * The maximum number of outages kept per service, at 48 bytes each. A sweep with `--select` holds the records
+ * of up to 200 design points in memory, and this many outages estimate any quantile well enough.
  */
 const OUTAGES_MAX = 20_000;
 

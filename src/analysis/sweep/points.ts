@@ -15,8 +15,8 @@ import { isRange, type Parameter, quantityOf, type Value } from "./parameter.ts"
 const MESSAGES_MAX = 5;
 
 /**
- * Throws a UsageError if a parameter's path leads through a key that the scenario lacks. Only the last key of
- * a path may be new.
+ * Throws a UsageError if a sweep parameter's scenario path leads through a key that the scenario lacks. Only
+ * the last key of a path may be new.
  */
 export function checkPaths(parameters: readonly Parameter[], { raw }: Resolved): void {
   for (const text of parameters.flatMap(({ paths }) => paths)) {
@@ -27,7 +27,8 @@ export function checkPaths(parameters: readonly Parameter[], { raw }: Resolved):
       if (typeof parent !== "object" || parent === null)
         throw new UsageError(`--set ${text}: ${at} is a single value and has no keys; shorten the path`);
       if (valueAt(parent, [path[depth - 1]]) !== undefined) continue;
-      // `explain` lists a cluster's policies, but a scenario cannot set them.
+      // Do not suggest the key `policies`: `quorate explain` lists it for a cluster, but a scenario cannot
+      // set it.
       const isCluster = path[0] === "clusters" && depth === 3;
       const names = Object.keys(parent).filter((name) => !(isCluster && name === "policies"));
       throw new UsageError(
@@ -37,7 +38,10 @@ export function checkPaths(parameters: readonly Parameter[], { raw }: Resolved):
   }
 }
 
-/** Returns the scenario's value at the first path of each parameter, or undefined if that is not a scalar. */
+/**
+ * For each sweep parameter, returns the baseline scenario's value at the first path that the parameter sets,
+ * or undefined if that value is not a scalar.
+ */
 export function baselineValuesOf(parameters: readonly Parameter[], { raw }: Resolved): (Value | undefined)[] {
   return parameters.map(({ name }) => {
     const found = valueAt(raw, parsePath(name));
@@ -47,8 +51,8 @@ export function baselineValuesOf(parameters: readonly Parameter[], { raw }: Reso
 }
 
 /**
- * Removes the baseline value from each parameter's list, because it would be compared with itself. Throws a
- * UsageError if a parameter has no other value.
+ * Removes the baseline scenario's value from each sweep parameter's list, because the baseline would
+ * otherwise be compared with itself. Throws a UsageError if a parameter has no other value.
  */
 export function withoutBaselineValues(
   parameters: readonly Parameter[],

@@ -7,7 +7,10 @@ import { CheapestSelector } from "./cheapest-selector.ts";
 import { LeastDowntimeSelector } from "./least-downtime-selector.ts";
 import type { Selector, SelectorOptions } from "./selector.ts";
 
-/** Creates the selector for a sweep. `watched` names the services whose unavailabilities it will receive. */
+/**
+ * Creates the procedure that selects one design point of a sweep. `watched` names the services whose
+ * unavailabilities the procedure will receive.
+ */
 export function createSelector(
   candidates: readonly SweepCandidate[],
   watched: readonly string[],

@@ -43,9 +43,11 @@ export interface SweepChoice {
   readonly confidence: number;
   /** The number of the selected design point, or undefined if none is known to meet the SLOs. */
   readonly selected?: number;
-  /** Whether the selection, or the finding that no point qualifies, holds at the confidence level. */
+  /**
+   * Whether the selection, or the finding that no design point meets the SLOs, holds at the confidence level.
+   */
   readonly isDecided: boolean;
-  /** The state of each design point. */
+  /** The selection status of each design point, such as `meets` or `eliminated`. */
   readonly standings: readonly Standing[];
 }
 
@@ -67,8 +69,8 @@ export interface SelectorOptions {
   readonly confidence: number;
   /**
    * The indifference zone, in seconds of downtime per year. The default is a tenth of the error budget. When
-   * minimizing downtime, it is 5 minutes if there is no SLO, and is raised to a tenth of the lowest downtime
-   * in the pilot if that is larger.
+   * minimizing downtime, the default is 5 minutes for a service without an SLO, and any default is raised to
+   * a tenth of the lowest downtime in the pilot run if that is larger.
    */
   readonly indifference?: number;
   /** The maximum number of replications per design point. */

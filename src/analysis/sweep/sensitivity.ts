@@ -108,8 +108,8 @@ function groupMeansOf({ services }: PointResult, name: string): GroupMeans {
 }
 
 /**
- * Returns the indices of the usable rows, which are those in complete Morris trajectories, complete Sobol
- * base samples or a complete grid.
+ * Returns the indices of the design matrix rows that are usable for sensitivity analysis: those in a fully
+ * simulated Morris trajectory, Sobol base sample or grid.
  */
 function completeRows(
   { plan, rows }: DesignMatrix,

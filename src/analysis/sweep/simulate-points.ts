@@ -40,9 +40,9 @@ export interface SimulateOptions {
 }
 
 /**
- * Runs the first `options.replications` replications at every design point. `points` lists the reported
- * services of each. Only the estimates of a finished point are kept, so that raw results do not accumulate in
- * memory. Rejects if a replication fails.
+ * Runs the first `options.replications` replications at every design point. `points[i]` lists the services to
+ * report for design point i. Only the estimates of a finished point are kept, so that raw results do not
+ * accumulate in memory. Rejects if a replication fails.
  */
 export async function simulatePoints(
   points: readonly (readonly WatchedService[])[],
@@ -70,8 +70,8 @@ export async function simulatePoints(
 }
 
 /**
- * Simulates one shard of the replications of all design points, which are numbered point by point. Results
- * are not returned, so the runners must save them.
+ * Simulates one shard of a sweep: a contiguous range of all replications, ordered by design point. Results
+ * are not returned, so the replication runners must save them.
  */
 export function simulateShard(
   shard: Shard,

@@ -72,7 +72,10 @@ function parameterColumns({ name, paths }: Parameter, index: number, unit: strin
   ];
 }
 
-/** Returns the name of the column that holds a numeric parameter's values as the user wrote them. */
+/**
+ * Returns the name of the column that holds a numeric sweep parameter's values in the user's notation, such
+ * as `4h`.
+ */
 export function writtenName(name: string): string {
   return `${name} as written`;
 }

@@ -27,8 +27,8 @@ interface SweepSummary {
 }
 
 /**
- * Combines the scenario's warnings with those about an interrupted or undersized sweep. The latter are
- * derived from fields that every release stored, so older results folders get them too.
+ * Combines the scenario's warnings with warnings that the sweep was interrupted or too small. The latter are
+ * derived from fields that every release stored, so they also appear for older results folders.
  */
 export function sweepWarnings(
   { design, replications, selection, interrupted }: SweepSummary,

@@ -7,9 +7,11 @@ export interface FieldData {
   readonly title: string;
   /** The authors, title, venue and year of the source. */
   readonly citation: string;
-  /** The findings of the source, one per entry. */
+  /** The findings of the cited publication, one per list entry. */
   readonly says: readonly string[];
-  /** The ways in which the failure modes omit or simplify those findings. */
+  /**
+   * The ways in which this data set's failure modes omit or simplify the findings of the cited publication.
+   */
   readonly leavesOut: readonly string[];
   /**
    * The failure modes by name, for each kind of component: "host", "instance", "service", "change" or a kind

@@ -1,4 +1,7 @@
-/** Field data on hard drives at Backblaze. Each host has one drive; `disk: {count: 12}` gives it twelve. */
+/**
+ * Field data on hard drives at Backblaze. By default each host has one drive; `disk: {count: 12}` in a
+ * scenario gives it twelve.
+ */
 
 import { assumed, sourced } from "../sourced-default.ts";
 import type { FieldData } from "./data-set.ts";

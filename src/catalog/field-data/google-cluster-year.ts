@@ -1,8 +1,9 @@
 /**
- * Field data on the first year of a new cluster at Google. The talk counts events per cluster. To get rates
- * per component, this file assumes 2,000 machines in 50 racks of 40 (the talk says 40 to 80), 3 power feeds
- * and 3 rows of about 670 machines (it says 500 to 1,000), and one cooling plant, network and router. Each
- * MTBF is the number of components divided by the events per year: 2,000 machines / 1,000 failures = 2 years.
+ * Field data on the first year of a new cluster at Google. The cited talk counts events per cluster. To get
+ * rates per component, this file assumes 2,000 machines in 50 racks of 40 (the talk says 40 to 80), 3 power
+ * feeds and 3 rows of about 670 machines (it says 500 to 1,000), and one cooling plant, network and router.
+ * Each MTBF is the number of components divided by the events per year: 2,000 machines / 1,000 failures = 2
+ * years.
  */
 
 import { assumed, sourced } from "../sourced-default.ts";

@@ -29,7 +29,8 @@ export const bareMetal: Platform = {
     overcommit: { cpu: sourced(1, "one node per host"), memory: sourced(1, "one node per host") },
   },
   hosts: SERVER,
-  // Nodes have no failure modes of their own, because those of the host already cover a failed start.
+  // The instances that represent bare-metal nodes have no failure modes of their own, because those of the
+  // host already cover a failed start.
   instances: {
     start: GUEST.start,
     dirtyRate: sourced("0B/s", "bare-metal nodes do not migrate"),

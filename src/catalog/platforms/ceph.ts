@@ -6,8 +6,9 @@ import { FROM_BACKUP } from "./server.ts";
 const OUT = "ceph src/common/options/mon.yaml.in mon_osd_down_out_interval";
 
 /**
- * Returns a Ceph datastore. The platform that maintains its hosts supplies `maintenance`, the condition for
- * draining a host, and `rebuildAfterWork`, the rebuild delay during maintenance.
+ * Returns the defaults of a Ceph datastore. The calling platform supplies `maintenance`, the condition under
+ * which a host may be drained, and `rebuildAfterWork`, the delay before replicas are rebuilt during host
+ * maintenance.
  */
 export const cephDatastore = (
   maintenance: SourcedDefault,

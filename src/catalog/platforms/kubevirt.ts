@@ -134,8 +134,8 @@ export const FENCING: Choices = {
 };
 
 /**
- * Manual recovery. It is the default because operators do not leave a failed server's VMs off for the day
- * that its repair takes.
+ * The recovery method in which operators restart VMs by hand. It is the default because operators do not
+ * leave a failed server's VMs off for the day that the repair takes.
  */
 export const MANUAL_RECOVERY = {
   ...PEOPLE,

@@ -9,8 +9,8 @@ import { FROM_BACKUP } from "./server.ts";
 const SETTING = "longhorn-manager, types/setting.go:";
 
 /**
- * Returns a Longhorn datastore. The platform that maintains its hosts supplies `maintenance`, the condition
- * for draining a host.
+ * Returns the defaults of a Longhorn datastore. The calling platform supplies `maintenance`, the condition
+ * under which a host may be drained.
  */
 export const longhornDatastore = (maintenance: SourcedDefault): PlatformDatastore => ({
   does: "Longhorn replicates each volume on a subset of the hosts.",

@@ -1,7 +1,7 @@
 /**
- * The types that describe a platform. A platform has sourced defaults in scenario syntax, for a cluster's
- * keys and for the engine policies that differ from doing nothing. It also offers choices of recovery,
- * rebalancing and storage, each with further defaults and a few settings.
+ * The types that describe a virtualization platform. A platform has defaults in scenario syntax, each with
+ * its source, for a cluster's keys and for the engine policies that it enables. It also offers choices of
+ * recovery, rebalancing and storage, each with further defaults and a few settings.
  */
 
 import type { ReplicatedDatastore } from "../../model/datastores.ts";
@@ -91,17 +91,20 @@ export interface Management {
   /** True if all clusters of this platform share one management plane. */
   readonly isShared?: true;
   /**
-   * Set if the plane runs on the hosts named `CLUSTER/controllers`. With "apart", they run no instances if
-   * the cluster can spare them. With "among", they run instances like any other host.
+   * Set if the management plane runs on the host group `CLUSTER/controllers`. With "apart", those hosts run
+   * no instances if the cluster can spare them. With "among", they run instances like any other host.
    */
   readonly controllers?: "apart" | "among";
   /** The instance groups that make up the management plane, such as the vCenter VM. */
   readonly instances?: DefaultTree;
-  /** The name of the instance group that the management service depends on, with the reason as its source. */
+  /**
+   * The name of the instance group that the management service depends on. Its `source` field gives the
+   * reason.
+   */
   readonly needs?: SourcedDefault;
   /**
-   * The purpose of each of the plane's quorums, by name. Their members are the controllers, or else all
-   * hosts.
+   * A description of each quorum of the management plane, by name. The quorums run on the controller hosts if
+   * there are any, and otherwise on all hosts.
    */
   readonly quorum?: Readonly<Record<string, string>>;
 }
@@ -110,12 +113,18 @@ export interface Platform {
   /** The name that selects the platform in a scenario. */
   readonly name: string;
   readonly title: string;
-  /** The defaults for the keys of a cluster. `hosts` and `instances` hold the defaults for its groups. */
+  /**
+   * The defaults for the scenario keys of a cluster. The entries `hosts` and `instances` hold the defaults
+   * for its host groups and instance groups.
+   */
   readonly cluster: DefaultTree;
   readonly hosts: DefaultTree;
   readonly instances: DefaultTree;
   readonly policies: Policies;
-  /** The policies that apply instead if any host's migration network is slower than 10 Gb/s. */
+  /**
+   * The policies that override the platform's usual ones if any host's migration network is slower than 10
+   * Gb/s.
+   */
   readonly onSlowNetwork?: Policies;
   readonly recovery: Choices;
   readonly rebalancing: Choices;
@@ -125,7 +134,7 @@ export interface Platform {
   readonly management?: Management;
 }
 
-/** Returns an option of a platform or of one of its choices. */
+/** Creates a configurable option for a platform or for one of its recovery or rebalancing methods. */
 export function option<T extends number | string | boolean>(
   otherwise: SourcedDefault,
   meaning: string,

@@ -49,14 +49,14 @@ export const NO_DISK_TIMEOUT = sourced(
   "linux drivers/block/virtio_blk.c and drivers/scsi/virtio_scsi.c: I/O requests never time out; if the host returns I/O errors (iSCSI or FC without queueing), set a limit such as `diskTimeout: 180s`",
 );
 
-/** The default CPU utilization of guests, from night to day. */
+/** The default CPU utilization of guests, as a range from the nightly low to the daytime peak. */
 export const DEMAND = assumed("18%..42%", "typical CPU utilization of a right-sized VM, from night to day");
 
 /** The defaults that all platforms with a hypervisor share. */
 export const HYPERVISOR = { cluster: { demand: DEMAND }, hosts: SERVER, instances: GUEST };
 
 /**
- * The response and reset times of responders, who act if the platform does not recover an instance or has
+ * The response and reset times of on-call staff, who act if the platform does not recover an instance or has
  * given up.
  */
 export const RESPONDER_TIMES = {
@@ -75,8 +75,8 @@ export const PEOPLE: Choice = {
 export const NONE: Choice = { does: "Instances stay down until their host is back." };
 
 /**
- * Returns the `none` recovery choice for a platform whose hosts start their instances at boot only if
- * `autostart` is set.
+ * Returns the recovery method `none`, which restarts nothing on other hosts. A returning host starts its
+ * instances only if the option `autostart` is set.
  */
 export function noRecovery(source: string): Choice {
   return {
@@ -115,8 +115,8 @@ export const FROM_BACKUP = assumed(
 );
 
 /**
- * Returns the option for a guest health check, which resets a crashed guest `after` a delay. `source`
- * documents that it is off by default.
+ * Returns the option for a guest health check, which resets a crashed guest after the delay `after`. `source`
+ * is the citation for the check being off by default.
  */
 export function guestCheck(source: string, after: string) {
   return option(

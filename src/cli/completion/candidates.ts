@@ -113,8 +113,8 @@ async function valuesOf(
 }
 
 /**
- * Returns the keys of `section` in the scenario file or results folder that `given` names. Keys that would
- * need shell quoting are omitted.
+ * Returns the keys in the top-level `section` of the scenario that the command-line arguments `given` name,
+ * as a file or a results folder. Keys that would need shell quoting are omitted.
  */
 async function namesIn(section: string, given: readonly string[]): Promise<CompletionCandidate[]> {
   const isFile = (path: string) => existsSync(path) && statSync(path).isFile();

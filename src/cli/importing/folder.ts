@@ -12,21 +12,22 @@ import { makeFolders } from "../../storage/folder/entries.ts";
 import { UsageError } from "../../usage-error.ts";
 import { writeNamedFile } from "../running/write-file.ts";
 
-/** The text of a scenario that includes estate.yaml and adds nothing to it. */
+/** The text of a scenario that only includes estate.yaml, the imported inventory. */
 export const ESTATE_ONLY = `include: ${ESTATE_FILE}`;
 
 export class ImportFolder {
   readonly scenarioFile: string;
   readonly estateFile: string;
   /**
-   * The current texts of the scenario file and the estate file. Each is undefined if its file does not exist.
+   * The current texts of the scenario file and of estate.yaml, the imported inventory. Each is undefined if
+   * its file does not exist.
    */
   readonly scenario: string | undefined;
   readonly estate: string | undefined;
 
   /**
-   * Reads the scenario file `out` and the estate file next to it, if they exist. Throws a UsageError if
-   * either does not belong to an import.
+   * Reads the scenario file `out` and the imported inventory (estate.yaml) next to it, if they exist. Throws
+   * a UsageError if either does not belong to an import.
    */
   constructor(out: string) {
     if (!/\.ya?ml$/.test(out) || basename(out).toLowerCase() === ESTATE_FILE)
@@ -49,8 +50,8 @@ export class ImportFolder {
   }
 
   /**
-   * Compiles the `scenario` text with the `estate` text as if both were in this folder. Returns the
-   * ScenarioError instead of throwing it.
+   * Compiles the `scenario` text with `estate`, the text of the imported inventory, as if both files were in
+   * this folder. If the result is invalid, returns the ScenarioError instead of throwing it.
    */
   tryCompile(scenario: string, estate: string, name: string): ImportSnapshot | ScenarioError {
     try {
@@ -67,7 +68,10 @@ export class ImportFolder {
     }
   }
 
-  /** Replaces the estate file atomically, and writes the scenario file unless it already exists. */
+  /**
+   * Atomically replaces the imported inventory (estate.yaml), and writes the scenario file unless it already
+   * exists.
+   */
   write(estate: string, scenario: string): void {
     makeFolders(dirname(this.estateFile));
     writeNamedFile(this.estateFile, estate);
@@ -75,8 +79,8 @@ export class ImportFolder {
   }
 
   /**
-   * Returns the path of the estate file as the scenario's `include` spells it, or undefined if it is not
-   * included.
+   * Returns the path by which the scenario key `include` refers to estate.yaml, or undefined if the scenario
+   * does not include that file.
    */
   #includedBy(scenario: string): string | undefined {
     const { include } = parseRaw(scenario, this.scenarioFile).data;

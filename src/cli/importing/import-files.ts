@@ -55,7 +55,7 @@ export async function importFiles(files: readonly string[], options: ImportArgum
         ]
       : []),
   ];
-  // Missing failure domains are already listed in the generated files.
+  // Omit the warning about missing failure domains, which the generated files already point out.
   const warnings = warningsOn(resolved, model)
     .filter(({ code }) => code !== "no-failure-domains")
     .map(warningLine);
@@ -74,8 +74,9 @@ export async function importFiles(files: readonly string[], options: ImportArgum
 }
 
 /**
- * Returns the user's scenario compiled with the previous estate and with the new one. If it is invalid with
- * either, the two estates are compared on their own. Returns undefined if there is no valid previous estate.
+ * Returns the user's scenario compiled with the previously imported inventory and with the new one. If the
+ * scenario is invalid with either, returns the two inventories compiled on their own. Returns undefined if
+ * there is no valid previous inventory.
  */
 function pairToCompare(
   folder: ImportFolder,

@@ -27,8 +27,8 @@ export interface OpeningOptions {
 }
 
 /**
- * Returns the model at `path`, and the replication and time at which the playground opens. Rejects if `path`
- * cannot be read, and with a UsageError if the options do not apply to it.
+ * Returns the model at `path`, and the replication and time at which the `quorate play` page opens. Rejects
+ * if `path` cannot be read, and with a UsageError if the options do not apply to that input.
  */
 export async function readOpening(
   path: string,
@@ -51,7 +51,7 @@ export async function readOpening(
   const replication =
     options.replication ?? (mayChooseReplication ? firstWithOutage(model, seed) : worst?.replication) ?? 0;
   const { overrides, files, variant } = resolved;
-  // People share the page, so it must not reveal the path of the scenario file.
+  // The generated HTML page may be shared, so it must not reveal the path of the scenario file.
   const fileName = run === undefined ? basename(path) : SCENARIO_FILE;
   const opening = {
     name: model.name,

@@ -23,8 +23,8 @@ export interface ReadScenario {
 }
 
 /**
- * The scenarios to read from a file: the baseline and all variants, or one variant (undefined is the
- * baseline).
+ * Selects the scenarios to read from a file: "all" for the baseline and every variant, or one `variant`,
+ * where undefined means the baseline.
  */
 export type VariantSelection = "all" | { readonly variant: string | undefined };
 
@@ -90,7 +90,10 @@ export function checkNames(scenarios: readonly ReadScenario[]): void {
   }
 }
 
-/** Returns the scenario override `{name}` if `file` is the copy in a results folder, and otherwise `{}`. */
+/**
+ * Returns the override `{name}` with the run's scenario name if `file` is the scenario copy in a results
+ * folder, and otherwise `{}`.
+ */
 function nameInRun(file: string): { readonly name?: string } {
   if (basename(file) !== SCENARIO_FILE) return {};
   try {

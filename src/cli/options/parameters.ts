@@ -84,8 +84,8 @@ function parseValues(name: string, pathCount: number, text: string): Value[] | P
 }
 
 /**
- * Parses one value of a parameter that sets `pathCount` paths: a single scalar for all of them, or one scalar
- * per path, joined by `+`.
+ * Parses one value of a sweep parameter that sets `pathCount` scenario paths: a single scalar for all paths,
+ * or one scalar per path, joined by `+`.
  */
 function parseValue(name: string, pathCount: number, text: string): Value {
   const parts = pathCount === 1 ? [text] : splitOutsideQuotes(text, "+").map((part) => part.trim());
@@ -134,7 +134,8 @@ function parseRange(name: string, lowText: string, rest: string): ParameterRange
     throw new UsageError(
       `--set ${name}: a logarithmic range must start above 0, but this one starts at ${lowText}`,
     );
-  // Express both ends in the unit of the low end, so that the user recognizes the values in the output.
+  // Express both ends of the range in the unit of the low end, so that the user recognizes the values in the
+  // output.
   const unitSize = low.unit === "" ? 1 : (quantityOf(`1${low.unit}`)?.value ?? 1);
   return {
     low: low.number,

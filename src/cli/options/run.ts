@@ -28,8 +28,8 @@ import {
 export const OBJECTIVE_MISSED = 99;
 
 /**
- * Returns true if an SLO is missed with confidence or, with `--fail-on undecided`, is not met with
- * confidence.
+ * Returns true if the results show at the confidence level that an SLO is missed. With `--fail-on undecided`,
+ * an inconclusive result also counts as a miss.
  */
 export function missesObjective({ run }: Result, { failOn }: Pick<RunArguments, "failOn">): boolean {
   return run.objectives.some(({ verdict }) => verdict === "missed" || verdict === failOn);
@@ -156,7 +156,8 @@ export function withWorkOptions(command: Command): Command {
 
 /**
  * Throws a UsageError if options conflict or if one lacks another that it requires. Each element of `groups`
- * holds models that run together, and so get the same version 0.1.0 defaults.
+ * holds models that run together and therefore share the default options for files in the 0.1.0 scenario
+ * format.
  */
 export function checkRunOptions(
   options: ResumableArguments,

@@ -15,7 +15,7 @@ export function parseReplications(text: string): number {
   return parseWhole(text, " of replications", REPLICATIONS_MAX);
 }
 
-/** Parses the number of designs in a sweep. */
+/** Parses the number of design points in a sweep. */
 export function parseDesigns(text: string): number {
   return parseWhole(text, "", POINTS_MAX);
 }

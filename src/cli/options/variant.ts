@@ -1,4 +1,4 @@
-/** The flags and help text of `--variant`, for commands that work on a single design. */
+/** The flags and help text of `--variant`, for commands that work on a single variant of a scenario. */
 export const VARIANT_OPTION = [
   "--variant <name>",
   "use this variant of the scenario instead of the baseline",

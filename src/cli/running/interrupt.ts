@@ -51,7 +51,10 @@ export function onInterrupt(notify: () => void = printStopping): Interrupt {
   };
 }
 
-/** Returns false if a resumed run was interrupted again, because it then has no new result to print. */
+/**
+ * Returns whether the command should print its result. It should not if a resumed run was interrupted again,
+ * which leaves no new result.
+ */
 export function shouldPrintResult(
   { signal }: Interrupt,
   { resumes }: { readonly resumes?: boolean },

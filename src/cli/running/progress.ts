@@ -14,8 +14,9 @@ const REPAINT_MS = 100;
  */
 const POLL_MS = 1000;
 /**
- * Without a terminal, a line is printed every `LINE_AFTER_MS` milliseconds, or sooner once the fraction
- * `LINE_SHARE` of the work has been added and `LINE_SHARE_AFTER_MS` milliseconds have passed.
+ * Without a terminal, a progress line is printed every `LINE_AFTER_MS` milliseconds. It is printed sooner
+ * once a further fraction `LINE_SHARE` of the work is done and `LINE_SHARE_AFTER_MS` milliseconds have
+ * passed.
  */
 const LINE_AFTER_MS = 10_000;
 const LINE_SHARE = 0.1;
@@ -136,7 +137,7 @@ interface RunningEstimate {
   readonly availability: string;
 }
 
-/** The text after the progress count in each phase, in a full and a short form. */
+/** The text that follows the progress count for each kind of work, in a full and a short form. */
 const COUNTED = {
   learn: { full: " replications to tune importance sampling", short: " (tuning)" },
   pilot: { full: " pilot replications", short: " (pilot)" },

@@ -35,7 +35,7 @@ export async function executeShard(
   process.exitCode = isComplete ? 0 : interrupt.exitCode;
 }
 
-/** Simulates one shard of a run (one design) or of a comparison (several designs). */
+/** Simulates one shard of a run (one scenario) or of a comparison (several scenarios). */
 export async function executeRunShard(
   designs: readonly ReadScenario[],
   part: Shard,

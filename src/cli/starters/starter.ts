@@ -30,8 +30,8 @@ const VIRTUAL: StarterSite = {
 };
 
 /**
- * The starters of the platforms that differ from `VIRTUAL`. Those with disks on the hosts have no storage
- * array, and those without a hypervisor have no VMs.
+ * The starter sites of the platforms that differ from the default site, `VIRTUAL`. Platforms with disks on
+ * the hosts have no storage array, and those without a hypervisor have no VMs.
  */
 const OTHERS: Readonly<Record<string, StarterSite>> = {
   harvester: { ...VIRTUAL, storage: undefined },
@@ -60,7 +60,10 @@ const OTHERS: Readonly<Record<string, StarterSite>> = {
   },
 };
 
-/** The YAML of a host group for dedicated controllers, on platforms that keep instances off them. */
+/**
+ * The YAML of a group of dedicated controller hosts, for platforms that run no instances on their
+ * controllers.
+ */
 const CONTROLLERS = "controllers: {count: 3, in: rack}, ";
 
 const RACKS = `# Failure domains and shared components.

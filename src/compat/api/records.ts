@@ -1,4 +1,7 @@
-/** Links service results to their raw records, which hold counts that only the 0.1.0 API exposes. */
+/**
+ * Links each service's result to the raw accumulator behind it, which holds counts that only the API of
+ * release 0.1.0 exposes.
+ */
 import type { ServiceAccumulator } from "../../metrics/accumulators/service-accumulator.ts";
 
 const RECORDS = new WeakMap<object, ServiceAccumulator>();

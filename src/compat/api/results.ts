@@ -1,8 +1,7 @@
 /**
- * Adds the fields of release 0.1.0 to what `run` and `compare` return.
- *
- * The fields are enumerable only if the scenario is written in the 0.1.0 language. Programs written for that
- * release thus find them in spreads and in `JSON.stringify`, while newer programs see no extra keys.
+ * Adds the fields of release 0.1.0 to what `run` and `compare` return. The fields are enumerable only if the
+ * scenario is in the 0.1.0 scenario format. Programs written for that release thus find them in spreads and
+ * in `JSON.stringify`, while newer programs see no extra keys.
  */
 import type { Difference as DifferenceRow } from "../../analysis/compare/comparison.ts";
 import type { ServiceAccumulator } from "../../metrics/accumulators/service-accumulator.ts";
@@ -25,7 +24,10 @@ export function compatibleResult(result: CurrentResult, { legacy }: Model): Resu
   return addFields(result, resultFields(result), enumerable) as Result;
 }
 
-/** Adds the 0.1.0 fields to the runs and differences of a comparison. `models` parallels `runs`. */
+/**
+ * Adds the API fields of release 0.1.0 to the runs and differences of a comparison. `models[i]` is the model
+ * of `runs[i]`.
+ */
 export function compatibleComparison(
   runs: readonly CurrentResult[],
   rows: readonly DifferenceRow[],
@@ -49,7 +51,7 @@ export function compatibleComparison(
   return { runs: runs.map((result, i) => compatibleResult(result, models[i])), differences };
 }
 
-/** Returns one variant's value, in each replication, of the metric that a difference compares. */
+/** Returns one variant's per-replication values of the metric on which two variants are compared. */
 function comparedValues(
   { metric, service }: DifferenceRow,
   { services }: CurrentResult,
@@ -83,7 +85,10 @@ function finiteOrNull(value: number): number | null {
   return Number.isFinite(value) ? value : null;
 }
 
-/** Adds `fields` to `target` in place, so that a service stays one object in `services` and `sets`. */
+/**
+ * Adds `fields` to `target` in place, so that a result's `services` and `sets` keep referring to the same
+ * service objects.
+ */
 function addFields<Target extends object, Fields extends object>(
   target: Target,
   fields: Fields,

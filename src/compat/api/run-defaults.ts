@@ -10,21 +10,26 @@ type Settings = Pick<Model, "legacy">;
 export const DEFAULT_REPLICATIONS = 200;
 
 /**
- * A sentinel precision that means "use the precision that the file states for each service". Any estimate
- * meets it. It is a number so that request.json can store it and `resume` can repeat the run.
+ * A sentinel precision that means "use the precision that the scenario file states for each service". As an
+ * overall target, it is met by any estimate. It is a number so that request.json can store it and `quorate
+ * resume` can repeat the run.
  */
 export const AS_STATED = Number.MAX_VALUE;
 
 /**
- * Returns the 0.1.0 defaults for scenarios that run together, but only if all are 0.1.0 files: a comparison
- * has one method and one size, and the current defaults suit any scenario.
+ * Returns the default run options of release 0.1.0 if all `models` come from files in that release's format.
+ * Scenarios that run together share one sampling method and number of replications, and the current defaults
+ * suit any scenario.
  */
 export function legacyDefaults(models: readonly Settings[]): { method?: Method; replications?: number } {
   const sizes = models.flatMap(({ legacy }) => legacy?.replications ?? []);
   return sizes.length === models.length ? { method: "plain", replications: Math.max(...sizes) } : {};
 }
 
-/** Returns whether all scenarios are 0.1.0 files and at least one sets a precision on a service. */
+/**
+ * Returns whether all scenarios are in the 0.1.0 format and at least one sets a target precision for a
+ * service.
+ */
 export function statesPrecision(models: readonly Settings[]): boolean {
   return (
     models.every(({ legacy }) => legacy !== undefined) &&
@@ -32,7 +37,10 @@ export function statesPrecision(models: readonly Settings[]): boolean {
   );
 }
 
-/** Adapts `goal` to 0.1.0, where a precision applies to services with an SLO, or to all if none has one. */
+/**
+ * Adapts the precision `goal` to a scenario in the 0.1.0 format, where it applies to the services with an
+ * SLO, or to all services if none has one.
+ */
 export function legacyGoal(goal: PrecisionGoal, { legacy, services }: Model): PrecisionGoal {
   if (legacy === undefined || goal.events !== undefined) return goal;
   if (goal.precision === AS_STATED) {

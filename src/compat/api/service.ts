@@ -1,4 +1,4 @@
-/** Derives the 0.1.0 API fields of a service and its objective from the current metrics. */
+/** Derives the API fields that release 0.1.0 had for a service and its SLO from the current metrics. */
 
 import type { ServiceAccumulator } from "../../metrics/accumulators/service-accumulator.ts";
 import type { FamilyValue } from "../../metrics/definitions/metric.ts";
@@ -25,7 +25,8 @@ export function serviceFields(
   return {
     replications: record.replications,
     replicationsWithOutages: countNonZero(record.outageCounts.values()),
-    // One minus the availability would lose the digits of a small value.
+    // Derive unavailability from downtime, because one minus the availability would lose the digits of a
+    // small value.
     unavailability: scaleInterval(downtime, 1 / YEAR),
     availability,
     nines: downtime.estimate === 0 ? { ...nines, estimate: Number.POSITIVE_INFINITY } : nines,
@@ -68,14 +69,15 @@ function yearsOf(metrics: Metrics, { yearly }: ServiceAccumulator): YearlyEstima
     const availability = metrics[`availability_${name}`];
     if (availability === undefined) return [];
     const downtime = scaleInterval(complementInterval(availability), YEAR);
-    // A metric without a finite bound has no confidence level, so use that of the availability.
+    // A metric without a finite bound has no confidence level, so use the confidence level of the
+    // availability metric.
     return { name, downtime: { ...downtime, confidence: metrics.availability.confidence } };
   });
   const { years, replications } = yearly;
   return { years: years * replications, replications, picked, withoutOutage };
 }
 
-/** Returns the 0.1.0 fields of a service's objective. The service must have an objective. */
+/** Returns the API fields that release 0.1.0 had for a service's SLO. The service must have an SLO. */
 export function objectiveFields(
   { metrics }: ServiceResult,
   record: ServiceAccumulator,
@@ -95,7 +97,8 @@ export function objectiveFields(
       left: metrics.error_budget_left!,
       ...(leftShare && { leftShare }),
     },
-    // The metric is NaN both for a single replication and when no number of replications would decide.
+    // The number of replications needed to decide the SLO is NaN both after a single replication and when no
+    // number would suffice.
     ...(toDecide && {
       replicationsToDecide:
         Number.isNaN(toDecide.estimate) && record.replications > 1

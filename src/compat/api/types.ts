@@ -23,7 +23,10 @@ export interface ServiceResult extends CurrentService, LegacyServiceFields {
   readonly objective: Objective | undefined;
 }
 
-/** A service's metric in the scenario `variant` minus that in `than`: a row of differences.arrow. */
+/**
+ * A service's metric in the scenario `variant` minus the same metric in the scenario `than`: a row of
+ * differences.arrow.
+ */
 export type Difference = DifferenceRow & LegacyDifferenceFields;
 
 interface Objective extends CurrentObjective, LegacyObjectiveFields {}
@@ -142,7 +145,7 @@ export interface YearlyEstimates {
   readonly replications: number;
   readonly picked: readonly {
     readonly name: "median_year" | "worst_year_in_10" | "worst_year_in_100";
-    /** The downtime in that year, in seconds. */
+    /** The downtime in the year that this entry describes, in seconds. */
     readonly downtime: Interval;
   }[];
   readonly withoutOutage: Interval;

@@ -2,16 +2,24 @@
 import { type Command, Option } from "commander";
 import { registerDraw } from "./draw/command.ts";
 
-/** For each command, the 0.1.0 flag that `--part` replaced. */
+/**
+ * For each command, the flag of release 0.1.0 that `--part` replaced and that is still accepted as an alias.
+ */
 const PART_ALIASES: Readonly<Record<string, string>> = {
   replay: "--entity <name>",
   fit: "--component <column>",
 };
 
-/** The commands that print no notice: it recommends `convert`, and completion may print only candidates. */
+/**
+ * The commands that print no notice about files in the 0.1.0 format: `convert`, which the notice recommends,
+ * and `complete`, which may print only tab completions.
+ */
 const WITHOUT_NOTE = ["convert", "complete"];
 
-/** Extends `program`, which must have all its current commands, and then calls `parse` to run one. */
+/**
+ * Adds the commands and flags of release 0.1.0 to `program`, which must already have all current commands,
+ * and then calls `parse` to run the requested command.
+ */
 export async function withLegacyCommands(program: Command, parse: () => Promise<unknown>): Promise<void> {
   registerDraw(program);
   for (const command of program.commands) {

@@ -1,17 +1,24 @@
 /**
- * Decides which scenarios may reuse a default results folder. Scripts for 0.1.0 find results by scenario name
- * alone, so all 0.1.0 files with the same name share a folder. A converted file keeps its folder.
+ * Decides which scenarios may reuse a default results folder. Scripts for release 0.1.0 find results by
+ * scenario name alone, so all files in the 0.1.0 format with the same name share a folder. A file keeps its
+ * folder after `quorate convert`.
  */
 import type { Model } from "../../model/model.ts";
 
 const LEGACY = "(in the language of 0.1.0)\n";
 
-/** Returns the content of source.txt: the `source` lines that name the files, plus a marker for 0.1.0. */
+/**
+ * Returns the content of source.txt, which records the owner of a results folder: the `source` lines that
+ * name the scenario files, plus a marker if they are in the 0.1.0 format.
+ */
 export function markOf(source: string, models: readonly Model[]): string {
   return models.some(({ legacy }) => legacy !== undefined) ? source + LEGACY : source;
 }
 
-/** Returns whether a run with `mark` may replace the results in a folder whose source.txt is `found`. */
+/**
+ * Returns whether a run may replace the results in a default folder. `mark` is the source.txt that the run
+ * would write, and `found` is the folder's existing one.
+ */
 export function mayReplaceResults(found: string, mark: string): boolean {
   const isSameSource = found.replace(LEGACY, "") === mark.replace(LEGACY, "");
   return isSameSource || (found.endsWith(LEGACY) && mark.endsWith(LEGACY));

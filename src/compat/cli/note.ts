@@ -1,4 +1,4 @@
-/** The notice that a command prints for each scenario file in the 0.1.0 language that it reads. */
+/** The notice that a command prints for each scenario file that it reads in the 0.1.0 format. */
 import { resolve } from "node:path";
 import { onScenarioText } from "../../scenario/input-files.ts";
 import { parseRaw } from "../../scenario/load/load.ts";
@@ -26,7 +26,7 @@ function isLegacyText(text: string, file: string): boolean {
   try {
     return isLegacy(parseRaw(text, file).data);
   } catch (error) {
-    // The command itself reports an invalid file.
+    // Print no notice for an invalid file, because the command itself reports the error.
     if (error instanceof ScenarioError) return false;
     throw error;
   }

@@ -11,8 +11,9 @@ interface SizeOptions {
 }
 
 /**
- * Fills in the 0.1.0 defaults for scenarios that run together. The run size comes from `options`, or else
- * from the precision that services state, or else from the largest `replications` in the files.
+ * Fills in the default run options of release 0.1.0 for scenarios that run together. The number of
+ * replications comes from `options`, or else from the target precision that services state, or else from the
+ * largest `replications` in the files.
  */
 export function withLegacyDefaults<Options extends SizeOptions>(
   options: Options,
@@ -24,7 +25,10 @@ export function withLegacyDefaults<Options extends SizeOptions>(
   return { ...options, method: options.method ?? method, ...(!hasSize && size) };
 }
 
-/** Fills in a sweep's 0.1.0 defaults. It ignores service precisions, and `--select` keeps its limit. */
+/**
+ * Fills in the default sweep options of release 0.1.0. Per-service precision targets are ignored, and
+ * `--select` keeps its own replication limit.
+ */
 export function withLegacySweepDefaults<Options extends SizeOptions & { readonly select?: boolean }>(
   options: Options,
   model: Model,

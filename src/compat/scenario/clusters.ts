@@ -1,4 +1,7 @@
-/** Translates a 0.1.0 cluster: its hosts, its instances with their placement rules, and platform options. */
+/**
+ * Translates a cluster from the 0.1.0 scenario format to the current one: its hosts, its instances with their
+ * placement rules, and platform options.
+ */
 import { PLATFORMS as CURRENT } from "../../catalog/platforms/index.ts";
 import { clockOf } from "./defaults.ts";
 import { dependOnAge, effectOf, type FailureOwner, failuresOf, timeOf } from "./failures.ts";
@@ -52,17 +55,22 @@ export function clusterOf(cluster: Old, context: TranslationContext): Old {
 /** The platforms that keep the disks of instances on the hosts by default. */
 const ON_HOSTS = ["harvester", "bare-metal", "kind", "plain"];
 
-/** Translates a cluster's host groups, naming an unnamed one `host`, and finds their shared array. */
+/**
+ * Translates a cluster's host groups to the current scenario format, and finds the storage array that they
+ * share. An unnamed group is called `host`.
+ */
 function hostsOf(
   { hosts: written, maintenance, platform, storage, instances }: Old,
   context: TranslationContext,
 ): { hosts: Old; array: unknown } {
   const { places } = context;
-  // A failure that only a bad patch triggers moves from the hosts to the change.
+  // A failure mode that only a bad patch triggers belongs to the maintenance rollout in the current format,
+  // so it is removed from the hosts.
   const bad = String(mapOf(mapOf(maintenance).badPatch).failure);
   const groups = hostGroupsOf(mapOf(written));
   const dependencies = groups.map(([, spec]) => places.of(spec.in));
-  // If all hosts use the same array, it becomes the cluster's storage, unless the disks are elsewhere.
+  // If all hosts use the same storage array, it becomes the cluster's storage, unless the instances' disks
+  // are stored elsewhere.
   const [first] = dependencies;
   const isElsewhere = storage !== undefined || ON_HOSTS.includes(String(platform)) || instances === undefined;
   const isShared =
@@ -158,7 +166,8 @@ function instancesOf(
     const { separate, spread, pin, to, strength = "must", maxSkew } = rule;
     const over = places.called(rule.over ?? "host");
     const members = [separate ?? spread ?? pin ?? []].flat().map(String);
-    // Current rules cover exactly one whole group, and current pins are always hard.
+    // Skip rules that the current format cannot express: its placement rules cover exactly one whole instance
+    // group, and its pinning is always mandatory.
     const hasKey = pin === undefined ? members.length === 1 : strength === "must";
     if (!hasKey || members.some((member) => !Object.hasOwn(result, member))) continue;
     for (const member of members) {
@@ -219,7 +228,10 @@ function demandOf(demand: unknown, platform: unknown): unknown {
   return swing === 0 ? percent(mean) : `${percent(mean - swing)}..${percent(Math.min(1, mean + swing))}`;
 }
 
-/** The current names of the 0.1.0 recovery settings for vSphere HA. Other platforms have no such keys. */
+/**
+ * Maps the 0.1.0 recovery settings to the current scenario keys for vSphere HA. Other platforms have no such
+ * keys.
+ */
 const HA: Old = {
   isolationResponse: "isolation",
   storageLoss: "storageLoss",
@@ -251,14 +263,17 @@ const REBALANCING: Old = {
 
 function rebalancingOf(platform: string, { enabled, threshold, repairsRules }: Old): unknown {
   if (enabled === false) return "none";
-  // Only vSphere used the threshold in 0.1.0.
+  // In release 0.1.0, only vSphere used the rebalancing threshold.
   if (threshold !== undefined && platform === "vsphere") return { drs: { threshold } };
   if (enabled === undefined) return undefined;
   const name = String(REBALANCING[platform] ?? "descheduler");
   return repairsRules === true && name === "descheduler" ? { [name]: { topologySpread: true } } : name;
 }
 
-/** Translates admission control. By default only vSphere had it, and it and Nutanix spared one host. */
+/**
+ * Translates 0.1.0 admission control to the current scenario key `spare`. In 0.1.0, only vSphere enabled it
+ * by default, and the default reserve was one host on vSphere and Nutanix.
+ */
 function spareOf(platform: string, admission: Old): unknown {
   if (admission.policy === undefined && admission.hosts === undefined) return undefined;
   const { policy = platform === "vsphere" ? "percentage" : "none" } = admission;
@@ -267,7 +282,10 @@ function spareOf(platform: string, admission: Old): unknown {
   return policy === "percentage" ? hosts : { [String(policy)]: hosts };
 }
 
-/** Translates a line of the script. `losesDisks` becomes part of the effect. */
+/**
+ * Translates an entry of a 0.1.0 script to the current format, in which the old key `losesDisks` is expressed
+ * through the key `effect`.
+ */
 export function scriptLine({ slow, effect, losesDisks, ...line }: Old): Old {
   return compact({
     ...line,

@@ -1,4 +1,4 @@
-/** Rewrites a scenario of release 0.1.0 in the current language. */
+/** Rewrites a scenario from the 0.1.0 format in the current scenario format. */
 import type { Model } from "../../model/model.ts";
 import { type KeyPath, pathText, valueAt } from "../../scenario/paths.ts";
 import { isLegacy } from "./detect.ts";
@@ -11,29 +11,35 @@ import { simplify } from "./simplify.ts";
 import { translate } from "./translate.ts";
 import { changesOf } from "./variants.ts";
 
-/** What the conversion needs from the loader and the compiler. */
+/** The functions of the scenario loader and compiler that `quorate convert` needs. */
 export interface Language {
-  /** The name that the current language derives from the scenario's file name. */
+  /** The scenario name that the current format derives from the file name. */
   readonly ownName: string;
-  /** Compiles a 0.1.0 file, always with its random faults. Throws a ScenarioError if it is invalid. */
+  /**
+   * Compiles a file in the 0.1.0 format, with random failures enabled even if the file disables them. Throws
+   * a ScenarioError if the file is invalid.
+   */
   readonly open: (text: string, variant?: string) => { legacy: Legacy; model: Model };
-  /** Compiles a scenario in the current language. Returns undefined if it is invalid. */
+  /** Compiles a scenario in the current format. Returns undefined if it is invalid. */
   readonly modelOf: (scenario: object) => Model | undefined;
-  /** Returns a text that is equal for equivalent scenarios, or undefined if the scenario is invalid. */
+  /**
+   * Returns a canonical text that is identical for equivalent scenarios, or undefined if the scenario is
+   * invalid.
+   */
   readonly meaningOf: (scenario: object) => string | undefined;
 }
 
 interface Converted {
   readonly scenario: Record<string, unknown>;
-  /** The values that were not carried over, by path. */
+  /** The values of the 0.1.0 file that the converted scenario cannot express, by path. */
   readonly lost: ReadonlyMap<string, unknown>;
   readonly isValid: boolean;
 }
 
 /**
- * Returns `text` in the current language, keeping its comments and dropping values that equal their defaults.
- * A comment at the top names every key that was not carried over. `written` is the parsed `text`. A text that
- * is already in the current language is returned unchanged.
+ * Converts the 0.1.0 scenario `text` to the current format, keeping its comments and dropping values that
+ * equal their defaults. A comment at the top names every key that was not carried over. `written` is the
+ * parsed `text`. A text that is already in the current format is returned unchanged.
  */
 export function convert(text: string, written: Old, language: Language): string {
   if (!isLegacy(written)) return text;
@@ -70,7 +76,8 @@ function converted(
 ): Converted {
   const { written, settings, expansion, recordings } = legacy;
   const scenario = translate(written, { base, recordings });
-  // Drop `only: script`, which would remove the random failures that the comparison must cover.
+  // Drop the setting `only: script`, which disables random failures, because comparing the original and
+  // converted models must cover those too.
   const whole = language.modelOf({ ...scenario, only: undefined });
   const comparable =
     whole ??

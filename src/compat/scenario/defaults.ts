@@ -6,13 +6,16 @@ import type { Effect } from "../../model/effects.ts";
 import { entriesOf, hertzOf, hostGroupsOf, mapOf, type Old } from "./old.ts";
 
 interface OldPlatform {
-  /** The values of `recovery.method`. */
+  /** The values that the 0.1.0 scenario key `recovery.method` accepts on this platform. */
   readonly methods: readonly string[];
   /** The default storage for the disks of instances. */
   readonly storage: string;
   /** The default number of replicas in a datastore. If absent, each datastore must specify it. */
   readonly replicas?: number;
-  /** The platform had no storage product, so one reachable replica was enough by default. */
+  /**
+   * Set if release 0.1.0 modeled no storage product for the platform, so that a datastore needed only one
+   * reachable replica by default.
+   */
   readonly hasPlainStores?: true;
 }
 
@@ -35,7 +38,7 @@ export const PLATFORMS: Readonly<Record<string, OldPlatform>> = {
   plain: { methods: ["none"], storage: "local", hasPlainStores: true },
 };
 
-/** Returns the datastores of a cluster, adding the Longhorn datastore that Harvester always had. */
+/** Returns the datastores of a 0.1.0 cluster, adding the Longhorn datastore that is implicit on Harvester. */
 export function storesOf<T extends object>(
   platform: unknown,
   written: Readonly<Record<string, T>> = {},
@@ -45,7 +48,7 @@ export function storesOf<T extends object>(
 
 /**
  * Returns the 0.1.0 defaults of a rebalancing strategy that is not the platform's native one. Current
- * platforms define none for it, so without them the strategy would never move an instance.
+ * platforms have no defaults for such a strategy, which would otherwise never move an instance.
  */
 export function strategyDefaults(
   platform: string,
@@ -62,7 +65,7 @@ export function strategyDefaults(
 
 const CUT_OFF = ["switch", "router", "network", "load-balancer"];
 
-/** The domain levels that release 0.1.0 knew by name. */
+/** The levels (kinds) of failure domain that were built into release 0.1.0. */
 export const LEVELS: readonly string[] = [
   ...["region", "zone", "site", "room", "row", "power-feed", "cooling", "rack", "hardware-batch"],
   ...CUT_OFF,
@@ -76,7 +79,10 @@ export function effectOfDomain({ level, effect }: Old): Effect {
   return level === "management" ? "isolate" : level === "storage-backend" ? "stall" : "down";
 }
 
-/** Returns the lowest clock rate of `hosts` in hertz. They may be as written or already in SI units. */
+/**
+ * Returns the lowest clock rate of `hosts` in hertz. Each rate may be a text such as `2.5GHz` or a number of
+ * hertz.
+ */
 export function clockOf(hosts: Old): number {
   const clocks = hostGroupsOf(hosts).map(([, { clock = "2.5GHz" }]) =>
     typeof clock === "number" ? clock : (hertzOf(clock) ?? Number.NaN),

@@ -1,7 +1,10 @@
 /** Distinguishes a scenario of release 0.1.0 from a current scenario that has a stray `name` key. */
 import { entriesOf, isMap, mapOf, type Old } from "./old.ts";
 
-/** The keys that identify the 0.1.0 language at the top level, in `hosts`, in a domain and in a service. */
+/**
+ * The keys that identify the 0.1.0 scenario format at the top level, in `hosts`, in a domain and in a
+ * service.
+ */
 const OLD_KEYS = {
   top: ["crews", "quorums", "commonCauses", "hostedControlPlanes", "traces", "randomFaults", "replications"],
   hosts: ["count", "groups", "instances", "cores"],
@@ -15,8 +18,9 @@ const CURRENT_KEYS = {
 };
 
 /**
- * Returns whether `data` is a 0.1.0 scenario, which always has a `name`. A file that mixes both languages
- * counts as the one that it uses more, so that errors name the few keys that do not belong.
+ * Returns whether `data` is in the 0.1.0 scenario format, which requires the key `name`. A file that mixes
+ * the old and current formats counts as the one that it uses more, so that errors name the few keys that do
+ * not belong.
  */
 export function isLegacy(data: Old): boolean {
   if (data.name === undefined) return false;

@@ -1,4 +1,7 @@
-/** Adapts the playground's editable settings to a 0.1.0 scenario, which is edited by its old paths. */
+/**
+ * Adapts the settings that `quorate play` offers for editing to a scenario in the 0.1.0 format, whose keys
+ * have different paths.
+ */
 import { parsePath, pathText, valueAt } from "../../scenario/paths.ts";
 import { PLATFORMS } from "./defaults.ts";
 import type { Legacy } from "./open.ts";
@@ -10,7 +13,10 @@ interface Field {
   readonly choices?: readonly string[];
 }
 
-/** Returns the `fields` that match a scalar or a recovery method in the file, with their 0.1.0 paths. */
+/**
+ * Returns the editable `fields` that correspond to a scalar or a recovery method in the 0.1.0 file, with
+ * their paths in that file.
+ */
 export function withOldPaths<T extends Field>(
   fields: readonly T[],
   { written, expansion, translation, settings }: Legacy,
@@ -27,6 +33,7 @@ export function withOldPaths<T extends Field>(
     const isSingle = field.choices === undefined && (typeof value === "string" || typeof value === "number");
     return isSingle ? [{ ...field, path: pathText(path), value: String(value) }] : [];
   });
-  // Remove duplicates: host groups that inherit a value share its path, and so do tenants.
+  // Remove duplicate paths: host groups that inherit a value share its path, and so do the tenants of a
+  // hosted control plane.
   return found.filter(({ path }, i) => found.findIndex((other) => other.path === path) === i);
 }

@@ -1,4 +1,7 @@
-/** Lists the effective values of a 0.1.0 scenario: its translation, plus the settings applied directly. */
+/**
+ * Lists the effective values of a 0.1.0 scenario for `quorate explain`: those translated to the current
+ * format, plus those set directly on the compiled model.
+ */
 import { PLATFORMS as CURRENT } from "../../catalog/platforms/index.ts";
 import type { Options } from "../../catalog/platforms/platform.ts";
 import { type KeyPath, parsePath, pathText, type RawMap, valueAt } from "../../scenario/paths.ts";
@@ -26,7 +29,10 @@ const FAMILIES = [
   "mixture",
 ];
 
-/** Merges the applied settings into the `translated` values. All but policies keep their 0.1.0 paths. */
+/**
+ * Adds the 0.1.0 settings that are set directly on the compiled model to the values `translated` to the
+ * current format. The added settings keep their 0.1.0 paths, except for engine policies.
+ */
 export function effectiveValues(
   legacy: Legacy,
   scenario: Scenario,
@@ -93,7 +99,10 @@ export function effectiveValues(
   return [...rows.values()].filter(({ path }) => !isRepeated(parsePath(path)));
 }
 
-/** Returns whether a path of the translation holds a placeholder that is replaced during compilation. */
+/**
+ * Returns whether a path in the current-format translation of a 0.1.0 scenario holds a placeholder that is
+ * replaced during compilation.
+ */
 function isPlaceholder([section, , key, , inside]: readonly string[]): boolean {
   if (section === "clusters") return key === "storage" || (key === "instances" && inside === "storage");
   return section === "services"
@@ -101,7 +110,10 @@ function isPlaceholder([section, , key, , inside]: readonly string[]): boolean {
     : section === "domains" && (key === "lasts" || key === "recharge");
 }
 
-/** Returns the paths of product options, such as `recovery.ha.isolation`, whose policy is in `set`. */
+/**
+ * Returns the paths of the platform options, such as `recovery.ha.isolation`, that control an engine policy
+ * listed in `set`.
+ */
 function optionsFor(
   cluster: Scenario["clusters"][string],
   set: readonly { policy: string; key: string }[],
@@ -169,7 +181,7 @@ export function effectiveByOldPath(
     const keys = parsePath(path);
     const isOld = keys[0] === "quorums" || keys[2] === "storage";
     const old = isOld ? keys : oldPathOf(keys, expansion.expanded, translation);
-    // Skip ranges, maps and recovery methods, which 0.1.0 may write differently.
+    // Skip ranges, maps and recovery methods, whose notation may differ in the 0.1.0 scenario format.
     if (
       origin === "set by you" ||
       /\.\.|[{[]/.test(value) ||

@@ -1,4 +1,4 @@
-/** Translates the failure modes and time distributions of release 0.1.0 into the current language. */
+/** Translates failure modes and time distributions from the 0.1.0 scenario format to the current one. */
 import { FIELD_DATA } from "../../catalog/field-data/index.ts";
 import { exp, log1p } from "../../statistics/numerics/elementary.ts";
 import { amountOf, compact, isMap, isSame, mapOf, type Old, percent, rounded } from "./old.ts";
@@ -20,7 +20,10 @@ export function timeOf(value: unknown): unknown {
   return value;
 }
 
-/** Keeps only the 0.1.0 form of a lognormal distribution that `fit --json` printed in both notations. */
+/**
+ * Keeps only the 0.1.0 parameters of a lognormal distribution that has both the old and the current ones, as
+ * `quorate fit --json` prints it.
+ */
 export function withoutRepetition(distribution: Old): Old {
   const { lognormal, ...parameters } = distribution;
   return isSame(lognormal, parameters) ? { lognormal } : distribution;
@@ -37,7 +40,10 @@ function lognormalOf(parameters: Old): Old {
   };
 }
 
-/** Translates a piecewise hazard. Each step now has an `mtbf`, which may be a rate but not a zero rate. */
+/**
+ * Translates a piecewise constant hazard rate to the current format, in which each step has an `mtbf`. That
+ * key accepts a rate, but not a rate of zero.
+ */
 function hazardOf(steps: unknown, units = 1): Old {
   const hazard = [steps]
     .flat()
@@ -83,11 +89,19 @@ export function effectOf({ effect, slow, diskLoss }: Old): unknown {
 export interface FailureOwner {
   /** The kind of component that fails: "host", or the kind of a domain. */
   readonly kind: string;
-  /** The names of all repair teams. In the current language, the first one repairs hosts by default. */
+  /**
+   * The names of all repair teams. In the current scenario format, the first one repairs hosts by default.
+   */
   readonly crews: readonly string[];
-  /** Returns the current name of a 0.1.0 domain level. */
+  /**
+   * Returns the name that the current scenario format uses for a 0.1.0 level of failure domains, such as
+   * rack.
+   */
   readonly levelCalled: (level: unknown) => unknown;
-  /** A domain's effect, if it differs from the default for its kind. Each failure must then state it. */
+  /**
+   * The effect that losing the domain has on its hosts, if it differs from the default for the domain's kind.
+   * Each failure mode must then state the effect.
+   */
   readonly effect?: unknown;
 }
 

@@ -8,9 +8,15 @@ import { compact, entriesOf, mapOf, type Old } from "./old.ts";
 export interface Expansion {
   readonly expanded: Old;
   readonly errors: readonly Diagnostic[];
-  /** Maps a path in the expanded scenario to the corresponding path in the file. */
+  /**
+   * Maps a path in the scenario with its hosted control planes expanded to the corresponding path in the
+   * file.
+   */
   readonly writtenAt: (path: KeyPath) => KeyPath;
-  /** Whether a path belongs to the second or a later tenant, which repeats the first. */
+  /**
+   * Whether a path belongs to the second or a later tenant of a hosted control plane. Those tenants are
+   * copies of the first.
+   */
   readonly isRepeated: (path: KeyPath) => boolean;
   /** Maps the service of each tenant to the name of the hosted control plane that defines it. */
   readonly tenants: ReadonlyMap<string, string>;

@@ -58,7 +58,10 @@ export function storeDefaults(
   return { values: { ...values, ...plain }, explained };
 }
 
-/** Returns a quorum's defaults, which depend on its name. A name that is now invalid gets those of etcd. */
+/**
+ * Returns a quorum's defaults, which depend on its name. A name that the current scenario format rejects gets
+ * the defaults of etcd.
+ */
 export function quorumDefaults(name: string): Defaults<Omit<Quorum, "name" | "members">> {
   const reading = new ReadContext();
   const { quorum = {} } = new ConfigNode(reading, [], { quorum: { [name]: "voters" } }).read(service);

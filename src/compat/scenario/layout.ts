@@ -13,7 +13,7 @@ import {
 
 const WIDTH = 110;
 
-/** The current section for each 0.1.0 key that has moved. */
+/** Maps each 0.1.0 scenario key that has moved to the section that holds it in the current format. */
 const MOVED: Readonly<Record<string, string>> = {
   crews: "people",
   quorums: "services",

@@ -1,6 +1,7 @@
 /**
- * Finds the settings that a conversion loses. It compares the models of the original file and its conversion,
- * setting by setting, and so reports every key that the translation omits or only approximates.
+ * Finds the settings that are lost when a 0.1.0 scenario is converted to the current format. It compares the
+ * compiled models of both versions setting by setting, and so reports every key that the conversion omits or
+ * only approximates.
  */
 import { mean } from "../../kernel/distributions.ts";
 import type { BadChange } from "../../model/changes.ts";
@@ -18,10 +19,16 @@ import type { OldCluster } from "./grammar/clusters.ts";
 import type { OldScenario } from "./grammar/scenario.ts";
 import { hostGroupsOf, mapOf } from "./old.ts";
 
-/** A setting's path, and a function that extracts its effect from either model. Indexes match in both. */
+/**
+ * A setting's path, and a function that extracts what the setting determines from the original or the
+ * converted model. Components have the same indexes in both models.
+ */
 type Aspect = readonly [path: KeyPath, of: (model: Model) => unknown];
 
-/** Returns the paths of the settings in which `converted` differs from `original`, the model of `old`. */
+/**
+ * Returns the paths of the settings in which the model `converted` differs from `original`, the model
+ * compiled from the 0.1.0 scenario `old`.
+ */
 export function lossesOf(old: OldScenario, original: Model, converted: Model): KeyPath[] {
   const aspects = [
     ...domainAspects(old, original),
@@ -75,7 +82,10 @@ function agesOf({ processes }: Model, owner: string, subject: number): number[] 
   );
 }
 
-/** Compares a component's failure modes, except those that only occur when something triggers them. */
+/**
+ * Returns the properties on which to compare a component's failure modes between the original and converted
+ * models. Modes that occur only when triggered are omitted.
+ */
 function failureAspects(path: KeyPath, owner: string, failures: object = {}): Aspect[] {
   return Object.keys(failures).flatMap((name): Aspect[] => {
     const process = ({ processes }: Model) =>
@@ -91,7 +101,8 @@ function domainAspects({ domains = {} }: OldScenario, original: Model): Aspect[]
   const members = setsOf(
     Object.entries(domains).flatMap(([name, { count = 1 }]) => new Array(count).fill([name])),
   );
-  // Compare a domain's dependencies only if something refers to it. Inherited ones are compared on hosts.
+  // Compare a domain's dependencies only if a service, common cause or datastore refers to the domain.
+  // Dependencies that hosts inherit are compared on the hosts.
   const referred = new Set([
     ...original.services
       .flatMap(({ terms }) => terms.flatMap(({ parts }) => parts))
@@ -128,7 +139,8 @@ function clusterAspects(
   const { maintenance = {}, admission = {} } = spec;
   const changeOf = (model: Model) =>
     model.changes.findIndex(({ stages }) => model.hosts[stages[0].subjects[0]].cluster === index);
-  // Rollouts have their own keys for `work` and `whenBlocked`, but scripts and proactive HA use the policy.
+  // Rollouts have their own scenario keys for the maintenance settings `work` and `whenBlocked`, but scripted
+  // maintenance and proactive HA use the cluster's maintenance policy.
   const isOnlyInRollouts =
     original.clusters[index].proactive.mode === "off" &&
     !old.script?.some(({ maintain }) => maintain !== undefined);
@@ -245,7 +257,8 @@ function isKept(rule: Rule, rules: readonly Rule[]): boolean {
     );
     return rule.instances.every((instance) => pinned.has(instance));
   }
-  // A soft rule that separates more instances than there are places is now written as an even spread.
+  // The current format writes a soft anti-affinity rule with more instances than hosts or domains as an even
+  // spread, so treat the two as equivalent.
   const meaning = ({ kind, must, instances, placeOfHost, maxSkew }: Rule) =>
     textOf([kind === "pin", instances, placeOfHost, maxSkew ?? (must ? 0 : 1)]);
   return related.some((other) => meaning(other) === meaning(rule));
@@ -261,7 +274,7 @@ function storeAspects(
     const index = original.stores.findIndex((store) => store.name === `${cluster}/${name}`);
     const user = original.groups.findIndex(({ store }) => store === index);
     const users = ({ groups }: Model) => groups.map(({ store }) => store === groups[user].store);
-    // The current language cannot describe a datastore that no instance uses.
+    // The current scenario format cannot describe a datastore that no instance uses.
     if (user < 0) return storage?.[name] === undefined ? [] : [[path, (model) => model === original]];
     const fields = Object.keys(original.stores[index])
       .filter((key) => key !== "name")
@@ -358,7 +371,10 @@ function serviceAspects({ quorums = {}, services = {}, cost }: OldScenario, orig
   return [...quorumAspects, ...required, ...downtime, [["cost", "period"], (model) => model.cost?.period]];
 }
 
-/** Returns the requirements of a service in a canonical form that ignores how they are split into terms. */
+/**
+ * Returns the requirements of a service in a canonical form that ignores how they are split into separate
+ * k-of-n conditions.
+ */
 function termsOf({ services, quorums }: Model, service: number): string[] {
   const { terms } = services[service];
   const membersOf = ({ kind, index }: Part) => (kind === "quorum" ? quorums[index].members : undefined);
@@ -367,7 +383,8 @@ function termsOf({ services, quorums }: Model, service: number): string[] {
   );
   return setOf(
     terms.flatMap(({ need, parts }) => {
-      // A quorum already implies that one of its members is up.
+      // Skip a requirement for any one of a quorum's members, because requiring the quorum already implies
+      // it.
       if (need === 1 && parts.every((part) => members.has(textOf(part)))) return [];
       const meant = parts.map((part) => membersOf(part) ?? part);
       return need === parts.length ? meant.map((part) => [1, [part]]) : [[need, meant]];

@@ -1,4 +1,7 @@
-/** Translates references. In 0.1.0 they stated their kind; now an ambiguous name must be qualified. */
+/**
+ * Translates component references from the 0.1.0 scenario format, where each states its kind, to the current
+ * format, where an ambiguous name must be qualified.
+ */
 import { entriesOf, mapOf, type Old } from "./old.ts";
 
 export class NameTranslator {
@@ -21,7 +24,10 @@ export class NameTranslator {
     for (const name of names) this.#uses.set(name, (this.#uses.get(name) ?? 0) + 1);
   }
 
-  /** Translates an instance group's name. `isCounted` means "N of name", which cannot be a service. */
+  /**
+   * Returns the reference to an instance group in the current format. `isCounted` means that it appears as "N
+   * of name", where it cannot be mistaken for a service.
+   */
   instances(name: string, isCounted: boolean): string {
     const short = name.slice(name.indexOf("/") + 1);
     if (this.#isUnique(short, isCounted)) return short;
@@ -29,7 +35,10 @@ export class NameTranslator {
     return owner === undefined ? name : `${owner[0]}/${name}`;
   }
 
-  /** Translates a cluster or `cluster/group`. An ambiguous cluster name becomes the list of its groups. */
+  /**
+   * Returns the references in the current format for the hosts named `cluster` or `cluster/group`. An
+   * ambiguous cluster name becomes the list of its host groups.
+   */
   hosts(name: string, isCounted: boolean): string[] {
     const [cluster, group] = name.split("/");
     if (this.#isUnique(group ?? cluster, isCounted)) return [group ?? cluster];

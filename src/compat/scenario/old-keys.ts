@@ -78,14 +78,20 @@ const BY_VALUE: Readonly<Record<string, (value: unknown, cluster: string) => Key
     `for hosts, add \`changes: {patches: {to: ${cluster}, every: 30d}}\` at the top level; for other components, add \`failures: {work: {lifetime: 180d, repair: 10m}}\``,
 };
 
-/** Suggests what to write instead of a 0.1.0 `key`, or undefined for other keys. Examples use `cluster`. */
+/**
+ * Suggests what to write instead of the 0.1.0 scenario key `key`, or returns undefined for other keys.
+ * Examples in the suggestion use the cluster name `cluster`.
+ */
 export function insteadOf(key: string, value: unknown, cluster = "prod"): KeyAdvice | undefined {
   if (!Object.hasOwn(BY_VALUE, key) && !Object.hasOwn(KEYS, key)) return undefined;
   const advice = Object.hasOwn(BY_VALUE, key) ? BY_VALUE[key](value, cluster) : KEYS[key];
   return typeof advice === "string" ? { text: advice } : advice;
 }
 
-/** Converts 0.1.0 terms such as `[{instances: worker, atLeast: 80%}]` to `80% of worker`. */
+/**
+ * Converts 0.1.0 service requirements such as `[{instances: worker, atLeast: 80%}]` to the current notation,
+ * `80% of worker`.
+ */
 function needsOf(terms: unknown): string {
   const needs = [terms].flat().flatMap((term) => {
     if (!isMap(term)) return [String(term)];

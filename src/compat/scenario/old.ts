@@ -60,7 +60,10 @@ export function percent(share: number): string {
   return `${rounded(100 * share)}%`;
 }
 
-/** Returns a cluster's host groups, each merged with the common keys. Ungrouped hosts are named `host`. */
+/**
+ * Returns the host groups of a 0.1.0 cluster, each merged with the settings that all groups share. Hosts
+ * without groups form one group named `host`.
+ */
 export function hostGroupsOf<T extends { readonly groups?: unknown }>(
   hosts: T,
 ): [string, Omit<T, "groups">][] {

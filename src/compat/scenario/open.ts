@@ -1,6 +1,7 @@
 /**
- * Loads a 0.1.0 scenario for running. It checks the file against the old grammar and translates it into the
- * current language. Settings that the grammar marks as applied are set during compilation (apply/apply.ts).
+ * Loads a scenario in the 0.1.0 format for running. It checks the file against the old grammar and translates
+ * it to the current format. Settings that have no current equivalent are set directly on the model during
+ * compilation (apply/apply.ts).
  */
 
 import { ScenarioError, type Source, scenarioError } from "../../scenario/load/problems.ts";
@@ -20,23 +21,29 @@ import { translate } from "./translate.ts";
 
 /** A loaded 0.1.0 scenario. Paths refer to the scenario with its hosted control planes expanded. */
 export interface Legacy {
-  /** The scenario as written, with its variant, its overrides and the values from empirical data files. */
+  /**
+   * The scenario as written, after applying the selected variant and the overrides and reading the files of
+   * empirical distributions.
+   */
   readonly written: Old;
   readonly expansion: Expansion;
   readonly settings: OldScenario;
   readonly applied: readonly KeyPath[];
   /** The settings that are no longer simulated. Empty unless the scenario is loaded for conversion. */
   readonly refused: readonly Diagnostic[];
-  /** The warnings about the file, with paths that `Opened.source` resolves. */
+  /** The warnings about the 0.1.0 file. `Opened.source` maps their paths to positions in the file. */
   readonly warnings: readonly Diagnostic[];
   readonly recordings: ReadonlyMap<string, Recording>;
-  /** The translated part of the scenario, which the current loader reads. */
+  /**
+   * The settings that the current scenario format can express, in that format, for the current loader to
+   * read.
+   */
   readonly translation: RawMap;
 }
 
 export interface Opened {
   readonly legacy: Legacy;
-  /** Maps paths of the translation to positions in the 0.1.0 file. */
+  /** Maps paths in the current-format translation to positions in the 0.1.0 file. */
   readonly source: Source;
 }
 
@@ -46,7 +53,10 @@ export interface OpenOptions {
   readonly forConversion: boolean;
 }
 
-/** Checks and translates `data`, whose paths `source` locates. Throws a ScenarioError if it is rejected. */
+/**
+ * Checks the 0.1.0 scenario `data` and translates it to the current format. `source` maps its paths to file
+ * positions. Throws a ScenarioError if the scenario is invalid or unsupported.
+ */
 export function openLegacy(data: Old, source: Source, { textOf, forConversion }: OpenOptions): Opened {
   const stopAt = (errors: readonly Diagnostic[], at = source) => {
     if (errors.length > 0) throw scenarioError(at, errors);
@@ -98,8 +108,9 @@ function invalidMethods({ clusters }: OldScenario): Diagnostic[] {
 }
 
 /**
- * Translates everything except the applied settings. Where the current language requires a value in their
- * place, it inserts a valid placeholder, which the code in apply/ replaces.
+ * Translates a 0.1.0 scenario to the current format, except for the settings that the code in apply/ sets
+ * directly on the model. Where the current format requires a value for such a setting, a valid placeholder is
+ * inserted.
  */
 function translateForRun({ expanded: old, tenants }: Expansion, applied: readonly KeyPath[]): RawMap {
   const rest = structuredClone(old);
@@ -118,7 +129,8 @@ function translateForRun({ expanded: old, tenants }: Expansion, applied: readonl
   const [anyHosts] = clusters.flatMap(([name, { hosts }]) =>
     hostGroupsOf(mapOf(hosts)).map(([group]) => `${name}/${group}`),
   );
-  // Fold tenants into one service with a count, which compiles to the same names in the same order.
+  // Fold the tenants of each hosted control plane into one service with a count, which compiles to the same
+  // names in the same order.
   const services: RawMap = {};
   for (const [name, service] of entriesOf(scenario.services)) {
     const plane = tenants.get(name);

@@ -1,13 +1,17 @@
 /**
- * Translates locations and dependencies. In 0.1.0, a host listed every domain that it depended on. Now a host
- * names its location, a location lists what its hosts need, and a cluster names its storage array.
+ * Translates locations and dependencies from the 0.1.0 scenario format, in which a host lists every failure
+ * domain that it depends on. In the current format, a host names its location, a location lists what its
+ * hosts need, and a cluster names its storage array.
  */
 import { KINDS as CURRENT } from "../../scenario/schema/kinds.ts";
 import { domainsOfLevel, effectOfDomain } from "./defaults.ts";
 import { dependOnAge, effectOf, type FailureOwner, failuresOf, timeOf } from "./failures.ts";
 import { compact, entriesOf, mapOf, type Old, oneOrList } from "./old.ts";
 
-/** The current kinds of renamed 0.1.0 levels. Unknown levels are mapped by their effect (`OTHERWISE`). */
+/**
+ * Maps the 0.1.0 domain levels that were renamed to their current kinds. For an unknown level, `OTHERWISE`
+ * chooses the kind by the effect of losing the domain.
+ */
 const KINDS: Old = {
   region: "site",
   hall: "room",
@@ -31,20 +35,29 @@ const KNOWN = [
 ];
 const PLACES = ["site", "zone", "room", "row", "rack"];
 
-/** Returns the current kind of a 0.1.0 domain, based on its level or else on its effect. */
+/**
+ * Returns the kind that the current format uses for a 0.1.0 failure domain, based on its level or else on the
+ * effect of losing it.
+ */
 export function kindOf({ level, effect }: Old): string {
   if (KINDS[String(level)] !== undefined) return String(KINDS[String(level)]);
   if (KNOWN.includes(String(level))) return String(level);
   return String(OTHERWISE[String(effect)] ?? "room");
 }
 
-/** The dependencies of a host group, split by the current key that expresses them. */
+/**
+ * The failure domains on which a host group depends, split by the key that expresses them in the current
+ * scenario format.
+ */
 export interface HostDependencies {
   /** The locations of the hosts, and other domains over which the hosts are distributed. */
   readonly in: readonly string[];
   readonly needs: readonly string[];
   readonly arrays: readonly string[];
-  /** The innermost location, on which the dependencies that all of its hosts share are declared. */
+  /**
+   * The innermost location of the hosts, such as a rack. Dependencies that all hosts in that location share
+   * are declared on the location.
+   */
   readonly place: string;
 }
 
@@ -53,7 +66,7 @@ export class DomainTranslator {
   /** For each location, the dependencies that all of its hosts share. */
   readonly #needs = new Map<string, readonly string[]>();
 
-  /** `memberships` holds the 0.1.0 `in` list of each host group. */
+  /** `memberships` holds the failure domains of each host group, as listed by the 0.1.0 scenario key `in`. */
   constructor(domains: unknown, memberships: readonly unknown[]) {
     this.#domains = mapOf(domains);
     const dependencies = memberships.map((membership) => this.#classify(membership));
@@ -75,7 +88,8 @@ export class DomainTranslator {
     const inside = entries.filter((entry) => typeof entry === "string");
     const kinds = new Map(inside.map((name) => [name, kindOf(this.#declared(name) ?? {})]));
     const places = inside.filter((name) => PLACES.includes(kinds.get(name) ?? ""));
-    // A counted domain inside the hosts' location is resolved there; hosts are distributed over others.
+    // In the current format, a domain with a `count` can be a dependency only if it is inside the hosts'
+    // location. Hosts are distributed over other counted domains instead.
     const isNear = (name: string) =>
       this.#declared(name)?.count === undefined ||
       [mapOf(this.#declared(name)).in]
@@ -94,7 +108,10 @@ export class DomainTranslator {
     };
   }
 
-  /** Returns the current name for a `level`: its kind, or its only domain's name if others share the kind. */
+  /**
+   * Returns the current name for a 0.1.0 domain `level`, normally the corresponding kind. If the level has a
+   * single domain and domains of other levels map to the same kind, returns that domain's name.
+   */
   called(level: unknown): unknown {
     const names = domainsOfLevel(this.#domains, level);
     if (names.length === 0) return level;
@@ -124,7 +141,8 @@ export class DomainTranslator {
         const loss = effectOfDomain(domain);
         const effect =
           isForRun || loss === CURRENT[kind].effect ? undefined : effectOf({ effect: loss, slow });
-        // In 0.1.0, a loss took effect at once by default, and a delay needed no time to recharge.
+        // In release 0.1.0, losing a domain affected its hosts at once by default, and a ride-through delay
+        // needed no time to recharge.
         const lasts = timeOf(after) ?? (isForRun || CURRENT[kind].lasts === undefined ? undefined : "0s");
         return [
           name,
@@ -146,7 +164,10 @@ export class DomainTranslator {
     );
   }
 
-  /** Translates a domain's `in`. With fewer domains than locations, each location must now be listed. */
+  /**
+   * Translates a domain's scenario key `in`, which names its locations. If there are fewer domains than
+   * locations, the current format must list each location used.
+   */
   #placesOf(places: readonly string[], count: unknown): unknown {
     const available = places.length === 1 ? Number(mapOf(this.#domains[places[0]]).count) : 0;
     if (typeof count !== "number" || !(available > count)) return oneOrList(places);

@@ -1,4 +1,7 @@
-/** Maps paths of the translation back to keys of the 0.1.0 file, so that messages point into the file. */
+/**
+ * Maps paths in the current-format translation of a 0.1.0 scenario back to keys of the original file, so that
+ * messages point into that file.
+ */
 import { type KeyPath, valueAt } from "../../scenario/paths.ts";
 import { entriesOf, mapOf, type Old } from "./old.ts";
 
@@ -35,7 +38,10 @@ function renamed(names: Renamed, [key, ...rest]: KeyPath): KeyPath {
   return Object.hasOwn(names, key) ? [...names[key], ...rest] : [key, ...rest];
 }
 
-/** Maps a `path` in `translation` to its source in `old`. The result may be deeper than what is written. */
+/**
+ * Maps a `path` in the current-format `translation` to the corresponding path in the 0.1.0 scenario `old`.
+ * The result may end in keys that the file omits.
+ */
 export function oldPathOf(path: KeyPath, old: Old, translation: Old): KeyPath {
   const [section, name, ...rest] = path;
   if (section === OLD) return path.slice(1);
@@ -69,7 +75,10 @@ function inCluster(path: KeyPath, cluster: Old): KeyPath {
   return groups === undefined || isInherited ? [key, ...inside] : [key, "groups", name, ...inside];
 }
 
-/** Returns the path of the 0.1.0 rule that became the `apart` or `spread` key of an instance group. */
+/**
+ * Returns the path of the 0.1.0 placement rule that was translated to the scenario key `apart` or `spread` of
+ * an instance group.
+ */
 function ruleAt(
   key: KeyPath[number] | undefined,
   group: KeyPath[number],

@@ -1,4 +1,7 @@
-/** Finds 0.1.0 settings that are unsupported only in combination. The grammar rejects all other cases. */
+/**
+ * Finds the 0.1.0 settings that are unsupported only in combination with other settings. The grammar rejects
+ * those that are unsupported on their own.
+ */
 import type { Diagnostic } from "../../scenario/schema/config-node.ts";
 import { HOUR } from "../../text/units.ts";
 import { coresOf } from "./apply/policies.ts";
@@ -29,7 +32,10 @@ export function refusalsOf({ clusters, script = [], randomFaults = true }: OldSc
   });
 }
 
-/** Returns a warning for a `demandStep` above one hour, which only traded accuracy for speed. */
+/**
+ * Returns a warning if `demandStep`, the time step of CPU demand, is above one hour. Such a step only traded
+ * accuracy for speed and is ignored.
+ */
 export function supersededIn({ demandStep = HOUR }: OldScenario): Diagnostic[] {
   const message = "demand now changes hourly, so this longer step is ignored; remove it";
   return demandStep > HOUR ? [{ path: ["demandStep"], message, atKey: true }] : [];

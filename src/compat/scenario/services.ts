@@ -1,4 +1,7 @@
-/** Translates 0.1.0 services and quorums. A quorum is now defined on the first service that needs it. */
+/**
+ * Translates services and quorums from the 0.1.0 scenario format to the current one, in which a quorum is
+ * defined on the first service that needs it.
+ */
 import { timeOf } from "./failures.ts";
 import { NameTranslator } from "./names.ts";
 import { compact, entriesOf, isMap, isSame, mapOf, type Old, oneOrList } from "./old.ts";
@@ -49,7 +52,10 @@ function groupNamed({ instances, hosts }: Old, names: NameTranslator, isCounted:
   return hosts === undefined ? [] : names.hosts(String(hosts), isCounted);
 }
 
-/** Returns whether `term` asks for one member of a required quorum, which the quorum already implies. */
+/**
+ * Returns whether the service requirement `term` asks for one member of a quorum that the service also
+ * requires, which makes it redundant.
+ */
 function isImplied(term: Old, groups: readonly string[], names: NameTranslator): boolean {
   return term.atLeast === 1 && groupNamed(term, names, true).some((name) => groups.includes(name));
 }
@@ -62,8 +68,9 @@ function needOf(term: Old, names: NameTranslator): string[] {
 }
 
 /**
- * Rewrites the expanded tenants of a hosted control plane as one service with a count and instances `per`
- * that service. They stay expanded if they differ, if `etcd` or `api` is taken, or if other tenants follow.
+ * Rewrites the expanded tenants of a hosted control plane as one service with a count, whose instance groups
+ * use the scenario key `per`. The tenants stay expanded if they differ, if the name `etcd` or `api` is taken,
+ * or if tenants of another control plane follow.
  */
 export function foldTenants(scenario: Old, name: string, { count, cluster }: Old): void {
   const instances = mapOf(mapOf(mapOf(scenario.clusters)[String(cluster)]).instances) as Record<

@@ -7,8 +7,9 @@ type Tree = Record<string, unknown>;
 const ALWAYS_KEPT = new Set(["cpu", "memory", "network", "platform", "title"]);
 
 /**
- * Removes, from the top down, every value whose removal leaves `meaningOf` unchanged. For a variant, such
- * values are reset to those of its `base` instead. `meaningOf` returns undefined for an invalid scenario.
+ * Removes, from the top down, every value of a scenario whose removal leaves the result of `meaningOf`
+ * unchanged. For a variant, such values are reset to those of its `base` instead. `meaningOf` returns a
+ * canonical text of a scenario, or undefined if the scenario is invalid.
  */
 export function simplify(
   scenario: Tree,
@@ -31,7 +32,8 @@ export function simplify(
     Object.assign(parent, before);
     if (isMap(value)) for (const child of Object.keys(value)) tryReset(value as Tree, child, mapOf(other));
   };
-  // Try `management` first: once the platform's default applies, related settings may become redundant.
+  // Try removing the key `management` first: once the platform's default management plane applies, related
+  // settings may become redundant.
   for (const [name, cluster] of Object.entries(mapOf(result.clusters)))
     tryReset(cluster as Tree, "management", mapOf(mapOf(base.clusters)[name]));
   for (const key of Object.keys(result)) tryReset(result, key, base);

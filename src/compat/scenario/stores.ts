@@ -1,11 +1,14 @@
-/** Translates the storage of a 0.1.0 cluster into the current language. */
+/** Translates the storage of a cluster from the 0.1.0 scenario format to the current one. */
 import { PLATFORMS as CURRENT } from "../../catalog/platforms/index.ts";
 import { PLATFORMS, storesOf } from "./defaults.ts";
 import { timeOf } from "./failures.ts";
 import { compact, entriesOf, isSame, mapOf, type Old } from "./old.ts";
 import type { DomainTranslator } from "./places.ts";
 
-/** Returns the storage product of a datastore. In 0.1.0, any name got the platform's default product. */
+/**
+ * Returns the storage product, such as Ceph, of a 0.1.0 datastore. In that release, a datastore of any name
+ * got the platform's default product.
+ */
 export function storeKindOf(
   platform: string,
   name: string,
@@ -18,9 +21,12 @@ export function storeKindOf(
 }
 
 export interface Disks {
-  /** The `storage` of the cluster, if it needs one. */
+  /** The value of the cluster's scenario key `storage`, if the cluster needs that key. */
   readonly ofCluster: unknown;
-  /** Returns the `storage` of an instance group, or undefined if it equals that of the cluster. */
+  /**
+   * Returns the value of an instance group's scenario key `storage`, or undefined if it equals that of the
+   * cluster.
+   */
   readonly ofGroup: (group: Old) => unknown;
 }
 
@@ -50,7 +56,8 @@ function replicatedOf(platform: string, name: string, store: Old, places: Domain
   const witness = witnesses ?? (PLATFORMS[platform].hasPlainStores ? 0 : undefined);
   return {
     [kind]: compact({
-      // Only the default number of copies can now exceed the number of places.
+      // Omit the default number of copies, because the current format rejects an explicit number that exceeds
+      // the available hosts or domains.
       copies: copies === byDefault ? undefined : copies,
       witness: hasWitnesses ? witness : undefined,
       apart: over === undefined ? undefined : places.called(over),

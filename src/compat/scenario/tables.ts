@@ -24,7 +24,10 @@ interface TraceOutage {
   readonly duration: number;
 }
 
-/** Returns `old` with the `values` of each `empirical: {file, column, unit}` read from its file. */
+/**
+ * Returns the 0.1.0 scenario `old` with each empirical distribution's `values` read from the CSV file that
+ * the distribution names.
+ */
 export function withObservations(old: Old, textAt: TextAt, errors: Diagnostic[]): Old {
   function visit(value: unknown, path: KeyPath): unknown {
     if (Array.isArray(value)) return value.map((item, i) => visit(item, [...path, i]));
@@ -103,7 +106,10 @@ function durationOf(text: string, unit = ""): number {
   return "value" in parsed ? parsed.value : Number.NaN;
 }
 
-/** Reads a CSV file. `columns` maps scenario keys to column names; each row's cells use those keys. */
+/**
+ * Reads a CSV file. `columns` maps scenario keys to column names, and the cells of each returned row are
+ * indexed by those scenario keys.
+ */
 function rowsOf(
   file: string,
   columns: Readonly<Record<string, string>>,

@@ -1,6 +1,6 @@
 /**
- * Translates the data of a 0.1.0 scenario into the current language. The result states every value:
- * simplify.ts removes those that equal their defaults, and losses.ts finds what was lost.
+ * Translates the data of a scenario from the 0.1.0 format to the current one. The result states every value:
+ * simplify.ts removes those that equal their defaults, and losses.ts finds the settings that were lost.
  */
 import { clusterOf, scriptLine, type TranslationContext } from "./clusters.ts";
 import { byShare, timeOf } from "./failures.ts";
@@ -12,14 +12,22 @@ import type { Recording } from "./tables.ts";
 import { addTriggeredFailures } from "./triggered-failures.ts";
 
 interface TranslateOptions {
-  /** The translated baseline, if this is a variant. Changes that both have get the same name. */
+  /**
+   * The baseline scenario in the current format, if a variant is being translated. Maintenance rollouts that
+   * both have get the same name.
+   */
   readonly base?: Old;
   readonly recordings?: ReadonlyMap<string, Recording>;
-  /** Whether apply/ will complete the result. It sets domain effects and needs the 0.1.0 level names. */
+  /**
+   * Whether the translation is for a run rather than for `quorate convert`. For a run, the code in apply/
+   * sets the effect of losing each domain and needs the 0.1.0 level names.
+   */
   readonly isForRun?: boolean;
 }
 
-/** Translates `written`, which must have passed the grammar check. */
+/**
+ * Translates the 0.1.0 scenario `written`, which must have passed the grammar check, to the current format.
+ */
 export function translate(
   written: Old,
   { base = {}, recordings, isForRun = false }: TranslateOptions,
@@ -61,7 +69,10 @@ export function translate(
   return scenario;
 }
 
-/** Translates `script` or else the first trace, because a script is now either a list or a single file. */
+/**
+ * Translates the 0.1.0 `script` or else the first outage trace, because the current scenario key `script`
+ * holds either a list or a single file.
+ */
 function scriptOf(script: unknown, traces: unknown, recordings: TranslateOptions["recordings"]): unknown {
   if (Array.isArray(script) && script.length > 0) return script.map((line) => scriptLine(mapOf(line)));
   const [trace] = entriesOf(traces);
@@ -70,7 +81,7 @@ function scriptOf(script: unknown, traces: unknown, recordings: TranslateOptions
   const [from, until] = [trace[1].from, trace[1].until].map((time) =>
     typeof time === "number" ? `${time}${unit}` : time,
   );
-  // Drop renamed components that the trace never mentions, because they are now an error.
+  // Drop name mappings that the outage trace never uses, because the current format rejects them.
   const outages = recordings?.get(trace[0])?.outages;
   const used = new Set(outages?.map(({ component }) => component));
   const names = Object.entries(mapOf(map)).filter(([name]) => outages === undefined || used.has(name));
@@ -89,7 +100,10 @@ function scriptOf(script: unknown, traces: unknown, recordings: TranslateOptions
 /** An interval longer than any horizon, for maintenance that happens only once. */
 const ONCE = "100000y";
 
-/** Turns each cluster's maintenance into a separate change, so they still overlap. Reuses `base` names. */
+/**
+ * Turns each cluster's maintenance into a separate entry under the scenario key `changes`, so that clusters
+ * can still be maintained at the same time. Reuses the entry names of the baseline `base`.
+ */
 function changesOf(clusters: readonly [string, Old][], base: Old, crews: readonly string[]): Old | undefined {
   const changes = new Map<string, Old>();
   for (const [name, { maintenance, hosts }] of clusters) {
@@ -121,7 +135,10 @@ function changesOf(clusters: readonly [string, Old][], base: Old, crews: readonl
   return Object.fromEntries(entries.map(([to, change]) => [nameOf(to), { to, ...change }]));
 }
 
-/** Translates a bad patch into a failure mode of the change, with the repair of the failure it triggers. */
+/**
+ * Translates a 0.1.0 bad patch into a failure mode of the maintenance rollout, with the repair settings of
+ * the host failure that the patch triggers.
+ */
 function badPatchOf(
   { failure, probability: chance, after, noticed, share }: Old,
   hosts: Old,

@@ -1,8 +1,14 @@
-/** Translates 0.1.0 common causes and operator errors into failure modes with a `chance`. */
+/**
+ * Translates the common causes and operator errors of a 0.1.0 scenario into triggered failure modes, which
+ * have the scenario key `chance`.
+ */
 import { timeOf } from "./failures.ts";
 import { compact, entriesOf, isMap, mapOf, type Old } from "./old.ts";
 
-/** Adds to the translated `scenario` those triggered failures that the current language can express. */
+/**
+ * Adds to `scenario`, the translation of the 0.1.0 scenario `old`, the triggered failures that the current
+ * format can express.
+ */
 export function addTriggeredFailures(old: Old, scenario: Old): void {
   for (const [name, cause] of entriesOf(old.commonCauses)) {
     const { when, hits, probability: chance = "100%", spread, mtbf } = cause;
@@ -28,9 +34,10 @@ export function addTriggeredFailures(old: Old, scenario: Old): void {
 }
 
 /**
- * Applies `change` to the mode `failure` of all `owners`, provided that each specifies its repair. A
- * triggered failure becomes a separate mode called `name`, or replaces a mode that never occurs
- * spontaneously. Shocks are added to the existing mode.
+ * Merges the settings `change` into the failure mode `failure` of all `owners`, provided that each specifies
+ * a repair for that mode. A triggered failure (key `chance`) becomes a separate mode called `name`, or
+ * replaces a mode that never occurs spontaneously. A common-cause shock (key `hits`) is added to the existing
+ * mode.
  */
 function changeFailure(owners: readonly Old[], failure: string, name: string, change: Old): void {
   const known = owners.map(({ failures }) => mapOf(failures)[failure]);

@@ -12,8 +12,9 @@ export function changesOf(before: Old, after: Old, full: Old): Old {
 type PathOverride = readonly [path: readonly string[], value: unknown];
 
 /**
- * Returns the overrides between two maps: changed values by path, new maps whole, and null for removed keys.
- * `full` is `before` prior to simplification, so a key that it has does not count as new.
+ * Returns the overrides that turn the map `before` into `after`: changed values by path, new maps whole, and
+ * null for removed keys. `full` is `before` with its default values, so a key of `full` does not count as
+ * new.
  */
 function changesBetween(before: Old, after: Old, full: Old, path: readonly string[] = []): PathOverride[] {
   return keysOf(before, after).flatMap((key): PathOverride[] => {
@@ -27,13 +28,16 @@ function changesBetween(before: Old, after: Old, full: Old, path: readonly strin
   });
 }
 
-/** Returns whether to write a map whole: it is new, or several of its keys change and none stays. */
+/**
+ * Returns whether a variant should replace a map as a whole rather than key by key: the map is new, or
+ * several of its keys change and none stays.
+ */
 function isReplaced(from: unknown, to: Old, full: unknown): boolean {
   if (!isMap(from ?? full)) return true;
   const before = mapOf(from);
   const keys = keysOf(before, to);
   const stays = (key: string) => isSame(before[key], to[key]) || (isMap(before[key]) && isMap(to[key]));
-  // The loader rejects a replacement map that only omits keys as a likely mistake.
+  // The scenario loader treats a replacement map that only omits keys as a likely mistake and rejects it.
   const isLess =
     keys.every((key) => Object.hasOwn(before, key)) && !keys.every((key) => Object.hasOwn(to, key));
   return keys.length > 1 && !isLess && !keys.some(stays);

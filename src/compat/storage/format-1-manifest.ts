@@ -8,7 +8,10 @@ const PER_SERVICE_PRECISION = z.looseObject({
   services: z.array(z.looseObject({ precision: z.number() })).min(1),
 });
 
-/** Fills in the overall precision with the strictest one that a service asked for. */
+/**
+ * Migrates a run.json of format 1 by setting its overall target precision to the strictest one that a service
+ * asked for.
+ */
 export function manifestFromFormat1(manifest: Readonly<Record<string, unknown>>): Record<string, unknown> {
   const { data: method } = PER_SERVICE_PRECISION.safeParse(manifest.method);
   if (method === undefined) return manifest;

@@ -7,8 +7,9 @@ import { DIFFERENCES, INCIDENTS, OUTAGES, PARTS } from "../../tables/tables.ts";
 import { COMPONENT } from "./old-columns.ts";
 
 /**
- * Adds the columns of format 2: `part` as a copy of `component`, weight 1 and no branch (0.1.0 had only crude
- * Monte Carlo), and nulls for values that 0.1.0 did not record.
+ * Adds the columns of format 2 to a table of format 1: `part` as a copy of the column `component`, an
+ * importance-sampling weight of 1 and no branch (0.1.0 had only plain Monte Carlo), and nulls for values that
+ * 0.1.0 did not record.
  */
 export function tableFromFormat1(source: TableSource, table: string): TableSource {
   const hasComponent = source.columns.some(({ name }) => name === COMPONENT.name);

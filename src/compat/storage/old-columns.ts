@@ -10,7 +10,10 @@ export const COMPONENT = {
   description: "Deprecated copy of `part`, under the name that it had in 0.1.0.",
 } as const satisfies Column;
 
-/** Returns the copied columns to append to a stored table: `component`, if the table has `part`. */
+/**
+ * Returns the deprecated columns to append to a stored table: `component`, the 0.1.0 name for the column
+ * `part`, if the table has that column.
+ */
 export function deprecatedColumns({
   columns,
 }: Table): { readonly column: Column; readonly copyOf: number }[] {
@@ -18,14 +21,14 @@ export function deprecatedColumns({
   return copyOf < 0 ? [] : [{ column: { ...COMPONENT, nullable: columns[copyOf].nullable }, copyOf }];
 }
 
-/** Adds the field `component` to a row that is printed as JSON. */
+/** Copies the field `part` to `component`, its name in release 0.1.0, in a row that is printed as JSON. */
 export function withComponent<Row extends { readonly part: string }>(
   row: Row,
 ): Row & { readonly component: string } {
   return { ...row, component: row.part };
 }
 
-/** Stores outage counts as integers, as 0.1.0 did. This is exact only for crude Monte Carlo runs. */
+/** Stores outage counts as integers, as release 0.1.0 did. This is exact only for plain Monte Carlo runs. */
 export function withWholeOutageCounts<T extends Table>(table: T): T {
   if (table.name !== REPLICATIONS.name && table.name !== CUT_SETS.name) return table;
   const columns = table.columns.map((column) =>

@@ -7,30 +7,42 @@ import { NONE } from "../../kernel/none.ts";
 import { partNames } from "../../model/parts.ts";
 import type { Context } from "../mechanisms/context.ts";
 
-/** The index of the downtime during which the component's failure helped to keep the service down. */
+/**
+ * The index, among a component's attributed times, of the downtime during which its failure helped to keep
+ * the service down.
+ */
 export const CONTRIBUTING = 0;
-/** The index of the downtime that would not have occurred without the component's failure. */
+/**
+ * The index, among a component's attributed times, of the service downtime that would not have occurred
+ * without its failure.
+ */
 export const CRITICAL = 1;
-/** The index of the portion of the `CRITICAL` downtime during which the component itself was still failed. */
+/**
+ * The index, among a component's attributed times, of the portion of the `CRITICAL` downtime during which the
+ * component itself was still failed.
+ */
 export const DIRECT = 2;
 const TIMES = 3;
 /**
- * The number of values per account in an ongoing outage: the three times, then a link to the previously
- * opened account (or -1).
+ * The number of values stored per component and service during an outage: the three attributed times, then a
+ * link to the previous entry of that outage (or -1).
  */
 const WIDTH = TIMES + 1;
 
 export class AttributedTimes {
   /**
    * The components that can initiate an incident. Instances are included only if they have a failure process,
-   * are the subject of a change, or appear in the script. Each component has one account of times per
-   * service.
+   * are the target of a planned change, or appear in the scenario's script. Downtime is accumulated per
+   * component and service.
    */
   readonly parts: readonly number[];
   private readonly positionOf: Int32Array;
   private readonly journal: Journal;
   private readonly outage: Float64Array;
-  /** For each service, the most recently opened account of its ongoing outage, which heads a linked list. */
+  /**
+   * For each service, the head of a linked list of the per-component entries that its ongoing outage has
+   * attributed time to.
+   */
   private readonly last: Int32Array;
   private readonly totals: Float64Array;
 
@@ -73,7 +85,10 @@ export class AttributedTimes {
     if (isDirect) outage[at + DIRECT] += elapsed;
   }
 
-  /** Adds the times of a service's finished outage to the totals, multiplied by `weight`, and resets them. */
+  /**
+   * Adds the downtime attributed during a service's finished outage to the totals, multiplied by the
+   * importance-sampling `weight`, and resets the outage's times.
+   */
   close(service: number, weight: number): void {
     const outage = this.outage;
     for (let account = this.last[service]; account !== NONE; account = outage[WIDTH * account + TIMES] | 0) {
@@ -87,8 +102,8 @@ export class AttributedTimes {
   }
 
   /**
-   * Returns the weighted seconds attributed to `part` over all finished outages of `service`. `time` is
-   * `CONTRIBUTING`, `CRITICAL` or `DIRECT`.
+   * Returns the importance-weighted seconds of downtime attributed to the component `part` over all finished
+   * outages of `service`. `time` is `CONTRIBUTING`, `CRITICAL` or `DIRECT`.
    */
   total(time: number, service: number, part: number): number {
     return this.totals[TIMES * this.accountOf(service, part) + time];

@@ -37,8 +37,8 @@ export class CausalChains {
   }
 
   /**
-   * Stores the `depth` components of `parts` from index `first` as the causal chain to `incident`. Does
-   * nothing if that incident already has a chain or `CHAINS_MAX` is reached.
+   * Stores `depth` components from the array `parts`, starting at index `first`, as the causal chain to
+   * `incident`. Does nothing if that incident already has a chain or `CHAINS_MAX` is reached.
    */
   keep(incident: number, parts: readonly number[], first: number, depth: number): void {
     const service = this.service;
@@ -53,8 +53,8 @@ export class CausalChains {
   }
 
   /**
-   * Ensures that `trigger`, the incident that started the outage, has a chain. If the list is full, that
-   * chain replaces the last one.
+   * Ensures that `trigger`, the incident that started the outage, has a causal chain. If `CHAINS_MAX` chains
+   * are already stored, the new chain replaces the last one.
    */
   end(trigger: number, servicePart: number): void {
     const service = this.service;

@@ -11,10 +11,10 @@ import { HOST_UP, LOST, OFF, STARTING } from "../state/state.ts";
 import { DETECTION, OPERATOR, RESTART } from "./phases.ts";
 import type { Reasons } from "./reasons.ts";
 
-/** The display condition for each host phase, indexed by the `HOST_*` constants of state.ts. */
+/** The display status for each state of a host, indexed by the `HOST_*` constants of state.ts. */
 const CONDITION_OF_HOST_PHASE: readonly Condition[] = ["up", "down", "booting", "maintenance", "absent"];
 
-/** The events that may change the condition of the host given as their first argument. */
+/** The events that may change the display status of the host given as their first argument. */
 const HOST_EVENTS = [
   "effectBegan",
   "effectEnded",
@@ -29,7 +29,7 @@ const HOST_EVENTS = [
   "hostTakenOut",
   "hostDegraded",
 ] satisfies EventName[];
-/** The events that may change the condition of the instance given as their first argument. */
+/** The events that may change the display status of the instance given as their first argument. */
 const INSTANCE_EVENTS = [
   "instanceLost",
   "instanceWaiting",
@@ -44,7 +44,7 @@ export class Conditions {
   readonly listener: EventHandlers;
   private readonly context: Context;
   private readonly reasons: Reasons;
-  /** The condition and host of each component as last recorded, against which changes are detected. */
+  /** The display status and host of each component as last recorded, against which changes are detected. */
   private readonly recorded: Moment;
   /**
    * Holds 1 for each instance that is migrating. Time spent queued before the migration starts does not
@@ -54,7 +54,10 @@ export class Conditions {
   private readonly touched = new Set<number>();
   private rows: (readonly [time: number, part: number, condition: number, host: number])[] = [];
 
-  /** Allocates state arrays, so it must be called before the engine is sealed. */
+  /**
+   * Allocates simulation state arrays, so it must be called before the engine fixes its state layout (is
+   * sealed).
+   */
   constructor(context: Context, reasons: Reasons) {
     this.context = context;
     this.reasons = reasons;
@@ -95,7 +98,7 @@ export class Conditions {
     this.take();
   }
 
-  /** Returns a snapshot of the current condition and host of every component. */
+  /** Returns a snapshot of the current display status and host of every component. */
   moment(): Moment {
     const { conditions, hosts } = this.recorded;
     return {
@@ -105,7 +108,8 @@ export class Conditions {
   }
 
   /**
-   * Records the condition changes caused by an event. Call it after all the event's immediate consequences.
+   * Records the changes in display status that an event caused. Call this after all the event's immediate
+   * consequences have been simulated.
    */
   record(): void {
     if (this.touched.size === 0) return;
@@ -121,7 +125,7 @@ export class Conditions {
     this.touched.clear();
   }
 
-  /** Returns and clears the condition changes recorded since the previous call. */
+  /** Returns and clears the changes in display status recorded since the previous call. */
   take(): MomentChanges {
     const rows = this.rows;
     this.rows = [];

@@ -22,16 +22,19 @@ export class Counterfactual {
   private readonly reasons: Reasons;
   private readonly terms: Terms;
   private readonly partOf: (incident: number) => number;
-  /** For each component, the number of the last query in which it was found to be up. */
+  /**
+   * For each component, the number of the last counterfactual query in which the component was found to be
+   * up.
+   */
   private readonly upIn: Float64Array;
   /**
-   * For each component, the last pass that evaluated it. A component counts as down until that evaluation
-   * ends.
+   * For each component, the number of the last evaluation pass that visited it. To break dependency cycles, a
+   * component counts as down while it is being evaluated.
    */
   private readonly evaluatedIn: Float64Array;
   private query = 0;
   private pass = 0;
-  /** For each component, the last evaluation pass that relied on its being down. */
+  /** For each component, the number of the last evaluation pass that assumed the component to be down. */
   private readonly takenAsDown: Float64Array;
   /** Whether a component that the current pass assumed to be down has turned out to be up. */
   private wasWrong = false;
@@ -78,9 +81,9 @@ export class Counterfactual {
   }
 
   /**
-   * Reduces the first `count` entries of `parts` to the components needed to keep `service` down. Going in
-   * order, it drops each component without whose failures the service would still be down, but always keeps
-   * the component `last`. Moves the remaining components to the front in order, and returns their number.
+   * Reduces the first `count` components in `parts` to those needed to keep `service` down. In order, each
+   * component is dropped if the service would still be down without its failures, but the component `last` is
+   * always kept. Moves the remaining components to the front in order, and returns their number.
    */
   keepNeeded(parts: Int32Array, count: number, last: number, service: number): number {
     let kept = 0;
@@ -105,9 +108,9 @@ export class Counterfactual {
   }
 
   /**
-   * Returns whether `service` would be up without the excluded failures. Dependencies can be cyclic (the
-   * management plane may run on instances that wait for it), so a pass that wrongly assumed a component to be
-   * down is repeated.
+   * Returns whether `service` would be up if the components marked in `excluded` had never failed.
+   * Dependencies can be cyclic (the management plane may run on instances that wait for it), so an evaluation
+   * pass that wrongly assumed a component to be down is repeated.
    */
   private evaluate(service: number): boolean {
     this.query++;
@@ -166,7 +169,8 @@ export class Counterfactual {
   }
 
   /**
-   * Returns whether at least `count` of the members that are down would be up without the excluded failures.
+   * Returns whether at least `count` of the down components in `members` would be up if the components marked
+   * in `excluded` had never failed.
    */
   private areBack(members: Members, count: number): boolean {
     if (count <= 0) return true;
@@ -246,7 +250,8 @@ export class Counterfactual {
     const reason = this.reasons.ofRunningInstance(instance);
     switch (reason) {
       case "fault":
-        // `isInstanceUp` has found all failures of the instance to be excluded.
+        // The instance would be up, because `isInstanceUp` has already checked that all its own failures are
+        // assumed not to have happened.
         return true;
       case "host":
         return this.isUp(host);
@@ -262,8 +267,8 @@ export class Counterfactual {
   }
 
   /**
-   * Returns whether one of the missing dependencies of an instance's volume would be up. One is assumed to
-   * suffice, because a volume goes down as soon as it loses one more than it can spare.
+   * Returns whether one of the down dependencies of an instance's volume would be up in the counterfactual.
+   * One is assumed to suffice, because a volume goes down as soon as it loses one more than it can spare.
    */
   private wouldVolumeRecover(instance: number): boolean {
     const backend = this.reasons.backendOf(instance);
@@ -277,8 +282,8 @@ export class Counterfactual {
   }
 
   /**
-   * Returns whether one more host of the instance's cluster would be up with working storage. One host is
-   * assumed to have enough capacity for the instance.
+   * Returns whether one more host of the instance's cluster would be up with working storage in the
+   * counterfactual. One host is assumed to have enough capacity for the instance.
    */
   private hasMoreCapacity(instance: number): boolean {
     const cluster = this.state.clusterOf(instance);
@@ -319,8 +324,9 @@ export class Counterfactual {
   }
 
   /**
-   * Returns whether `host` would be free of all `effects` without the excluded failures. `processes` lists
-   * each host's failure processes that have one of those effects.
+   * Returns whether `host` would suffer none of the failure `effects`, such as storage loss, if the
+   * components marked in `excluded` had never failed. `processes` lists each host's failure processes that
+   * have one of those effects.
    */
   private areReasonsGone(host: number, processes: Lists, effects: ReadonlySet<Effect>): boolean {
     if (!this.areFailuresExcluded(processes, host)) return false;

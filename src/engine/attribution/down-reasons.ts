@@ -1,22 +1,25 @@
 /**
- * The reasons why a component can be down, for each kind of component. `Reasons` determines which applies. The
- * fault tree, the counterfactual, the phase resolver and the sole-cause fast path switch over these types
- * exhaustively, so the compiler lists every place that must handle a new reason. The fast path skips quorum
- * groups and services, whatever their reason.
+ * The reasons why a component can be down, for each kind of component. The class `Reasons` determines which
+ * applies. The fault tree, the counterfactual evaluation, the recovery phase resolver and the fast path for
+ * components with a single cause switch over these types exhaustively, so the compiler lists every place that
+ * must handle a new reason. That fast path skips quorum groups and services, whatever their reason.
  */
 
-/** Why a host is down. Under any reason, failed processes and unmet requirements may keep it down as well. */
+/**
+ * Why a host is down. Whichever reason applies, the host's own failures and down dependencies may keep it
+ * down as well.
+ */
 export type HostDownReason =
   /** The host is nested, and the VM that backs it is down. This takes precedence over other reasons. */
   | "outer-instance"
   /** The host is booting or in maintenance. */
   | "boot-or-maintenance"
-  /** The host has failed, lacks a requirement or was fenced. */
+  /** The host has failed, has lost a dependency such as power, or was fenced. */
   | "failure";
 
 /** Why an instance that is running is unavailable, in order of precedence. */
 export type RunningInstanceReason =
-  /** A failure process of the instance itself is failed. */
+  /** The instance itself has an active failure. */
   | "fault"
   /** The instance's host is down or unreachable. */
   | "host"
@@ -27,7 +30,7 @@ export type RunningInstanceReason =
   /** The instance's volume is down. */
   | "volume";
 
-/** What keeps an instance that was lost or stopped from running again, apart from its failed processes. */
+/** What keeps an instance that was lost or stopped from running again, apart from its own active failures. */
 export type LostInstanceReason =
   /** The instance needs only the usual steps: detection, a responder, a restart, or the end of planned work. */
   | "restart"
@@ -46,14 +49,14 @@ export type LostInstanceReason =
 
 /** Why a domain is down. */
 export type DomainDownReason =
-  /** A process of the domain is failed, or a requirement is unmet. */
+  /** The domain itself has an active failure, or a domain that it depends on is down. */
   | "failure"
   /** Nothing keeps the domain down any longer, and it is starting up. */
   | "start";
 
 /** Why a quorum group is down. */
 export type QuorumDownReason =
-  /** The group has lost its data or is being rebuilt. It may lack a majority as well. */
+  /** The quorum group has lost its data or is being rebuilt. It may lack a majority as well. */
   | "restore"
   /** Too few members can vote. */
   | "no-majority"
@@ -62,7 +65,7 @@ export type QuorumDownReason =
 
 /** Why a service is down. */
 export type ServiceDownReason =
-  /** A failure process of the service itself is failed. Its terms may lack members as well. */
+  /** The service itself has an active failure. Its k-of-n requirements may be unmet as well. */
   | "fault"
-  /** A k-of-n term of the service lacks members. */
+  /** A k-of-n requirement of the service has too few components up. */
   | "terms";

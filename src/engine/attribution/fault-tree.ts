@@ -1,7 +1,7 @@
 /**
- * Walks the current fault tree of a service that is down: through its failed k-of-n terms, quorums,
- * instances, hosts and domains, to the incidents whose effects persist. Only failed subtrees are entered, so
- * every incident found helped to take the service down or keeps it down.
+ * Walks the current fault tree of a service that is down: through its unmet k-of-n requirements, quorums,
+ * instances, hosts and domains, to the incidents that still keep those down. Only failed subtrees are
+ * entered, so every incident found helped to take the service down or keeps it down.
  */
 import { NONE } from "../../kernel/none.ts";
 import type { Lists } from "../../model/lists.ts";
@@ -31,7 +31,10 @@ export class FaultTree {
   private readonly reasons: Reasons;
   private readonly terms: Terms;
   private readonly chain = new Int32Array(DEPTH_MAX);
-  /** For each component, the `stamp` of the last walk that entered it, so that a walk enters it only once. */
+  /**
+   * For each component, the sequence number (`stamp`) of the last fault tree walk that entered it, so that a
+   * walk enters each component only once.
+   */
   private readonly entered: Float64Array;
   private readonly stallEntered: Float64Array;
   private readonly clusterEntered: Float64Array;
@@ -51,9 +54,9 @@ export class FaultTree {
   }
 
   /**
-   * Calls `onIncident` for every incident that keeps `service` down. If `onSoleCause` is given, term members
-   * with a known sole cause are not entered: it receives the component that initiated that cause instead, and
-   * the reported chains are incomplete.
+   * Calls `onIncident` for every incident that keeps `service` down. If `onSoleCause` is given, required
+   * components that are down because of a single known incident are not walked. `onSoleCause` instead
+   * receives the component that initiated that incident, and the reported causal chains are incomplete.
    */
   visit(service: number, onIncident: IncidentVisitor, onSoleCause?: (origin: number) => void): void {
     this.stamp++;
@@ -95,7 +98,7 @@ export class FaultTree {
     }
   }
 
-  /** Walks the members of a k-of-n term that are down. */
+  /** Walks the fault trees of the down components that a k-of-n requirement counts. */
   private enterMembers(members: Members, depth: number): void {
     const onSoleCause = this.onSoleCause;
     if (onSoleCause === undefined) this.enterAll(members.representatives, depth);
@@ -159,7 +162,8 @@ export class FaultTree {
   private enterLostInstance(instance: number, depth: number): void {
     const host = this.reasons.instanceHost[instance];
     const reason = this.reasons.ofLostInstance(instance);
-    // The awaited host comes first, because an incident keeps the first causal chain that reaches it.
+    // Walk the host that the instance waits for first, because an incident keeps the first causal chain that
+    // reaches it.
     if (host !== NONE && (reason === "host" || reason === "management-and-host"))
       this.enterIfDown(host, depth);
     this.reportThroughHost(host, this.reasons.instanceIncident[instance], depth);
@@ -273,7 +277,7 @@ export class FaultTree {
     this.reportFailed(this.reasons.stalledBy, host, depth + 1);
   }
 
-  /** Reports the incident of each currently failed process of `owner`. */
+  /** Reports the incident behind each active failure of the component `owner`. */
   private reportFailed({ start, items }: Lists, owner: number, depth: number): void {
     for (let i = start[owner]; i < start[owner + 1]; i++)
       this.report(this.reasons.processIncident[items[i]], depth);

@@ -1,25 +1,34 @@
 /**
- * Tracks the components that one k-of-n term of a service counts, and why each down member is down. Most have
- * a sole cause: one incident without which they would be up. Those are only counted, by the incident's
- * initiating component and by recovery phase. The multi-cause members are grouped into equivalence classes,
- * and one representative per class is analyzed.
+ * Tracks the components (members) that one k-of-n requirement of a service counts, and why each down member
+ * is down. Most have a sole cause: one incident without which they would be up. Those are only counted, by
+ * the incident's initiating component and by recovery phase. Members with several causes are grouped into
+ * equivalence classes, and one representative per class is analyzed.
  */
 import { BitSet } from "../../kernel/bit-set.ts";
 import { NONE } from "../../kernel/none.ts";
 import { NO_PHASE, PHASES, type Phase } from "./phases.ts";
 
-/** The cause code of a member that is up. Non-negative cause codes are incident numbers. */
+/**
+ * The cause code of a component that is up. Non-negative cause codes are the numbers of the incidents that
+ * keep components down.
+ */
 export const UP = -1;
-/** The cause code of a member that is down and has no known sole cause. */
+/** The cause code of a down component for which no single incident is known to be the only cause. */
 export const MULTI_CAUSE = -2;
 
-/** The number of members whose sole cause is an incident initiated by the component `part`. */
+/**
+ * The number of a requirement's components that are down only because of one incident initiated by the
+ * component `part`.
+ */
 interface SoleCauseCount {
   readonly part: number;
   count: number;
 }
 
-/** A set of multi-cause members that are down for identical reasons: its size and one member's position. */
+/**
+ * A set of a requirement's components that are down for the same multiple causes: its size and the position
+ * of one representative.
+ */
 export interface EquivalenceClass {
   readonly key: number;
   count: number;
@@ -30,20 +39,32 @@ const NO_CAUSE_COUNT: SoleCauseCount = { part: NONE, count: 0 };
 
 export class Members {
   readonly parts: Int32Array;
-  /** The number of members with a sole cause that are waiting in each recovery phase. */
+  /**
+   * For each recovery phase (boot, repair and so on), the number of components in that phase that are down
+   * because of a single incident.
+   */
   readonly inPhase = PHASES.map(() => 0);
-  /** The counts of members with a sole cause, keyed by the component that initiated that cause. */
+  /**
+   * The numbers of components that are down because of a single incident, keyed by the component that
+   * initiated the incident.
+   */
   readonly bySoleCause = new Map<number, SoleCauseCount>();
   private readonly downParts: BitSet;
   private readonly classes = new Map<number, EquivalenceClass>();
   /** The values of `classes` as a cached array. It is invalidated when a class is added or removed. */
   private classList: EquivalenceClass[] | undefined = [];
-  /** The cause code of each member, indexed by position: an incident number, `UP` or `MULTI_CAUSE`. */
+  /**
+   * The cause code of each of the requirement's components, by position: the number of the incident that
+   * keeps it down, `UP` or `MULTI_CAUSE`.
+   */
   private readonly cause: Int32Array;
   private readonly phase: Uint8Array;
   private readonly causeCount: SoleCauseCount[];
   private readonly classOf: (EquivalenceClass | undefined)[];
-  /** The most recently used count, cached because adjacent members usually have the same cause. */
+  /**
+   * The most recently used entry of `bySoleCause`, cached because adjacent components are usually down for
+   * the same cause.
+   */
   private lastCauseCount = NO_CAUSE_COUNT;
 
   constructor(parts: Int32Array) {
@@ -56,16 +77,17 @@ export class Members {
   }
 
   /**
-   * Returns how many more members must come up for `need` of them to be up. The result is 0 or less if enough
-   * are.
+   * Returns how many more of the requirement's components must come up for `need` of them to be up. The
+   * result is 0 or less if enough are up.
    */
   lacking(need: number): number {
     return need - this.parts.length + this.downParts.count;
   }
 
   /**
-   * The members that are down, in order. Of consecutive members with the same sole cause only the first is
-   * included, because the fault trees of the others lead to the same incident.
+   * The requirement's components that are down, in order. Of consecutive ones that are down only because of
+   * the same incident, only the first is included, because the fault trees of the others lead to that
+   * incident too.
    */
   get representatives(): readonly number[] {
     const { cause, downParts } = this;
@@ -78,16 +100,16 @@ export class Members {
     return parts;
   }
 
-  /** The equivalence classes of the members that are down without a sole cause. */
+  /** The components that are down for more than one cause, grouped into classes with identical causes. */
   get multiCause(): readonly EquivalenceClass[] {
     this.classList ??= [...this.classes.values()];
     return this.classList;
   }
 
   /**
-   * Sets the state of the member at `position`. `cause` is `UP`, `MULTI_CAUSE` or the sole incident that
-   * keeps the member down. `origin` is that incident's initiating component, and `phase` is the member's
-   * recovery phase.
+   * Sets the state of the requirement's component at `position`. `cause` is `UP`, `MULTI_CAUSE` or the only
+   * incident that keeps the component down. `origin` is the component that initiated that incident, and
+   * `phase` is the recovery step that the down component waits for.
    */
   set(position: number, cause: number, origin: number, phase: Phase): void {
     const before = this.cause[position];
@@ -101,7 +123,10 @@ export class Members {
     if (this.causeCount[position].part !== origin) this.move(position, origin);
   }
 
-  /** Marks the member at `position` as multi-cause and puts it in the equivalence class `key`. */
+  /**
+   * Marks the requirement's component at `position` as down for several causes, and puts it in the
+   * equivalence class `key`.
+   */
   setMultiCause(position: number, key: number): void {
     this.set(position, MULTI_CAUSE, NONE, NO_PHASE);
     if (this.classOf[position]?.key === key) return;

@@ -1,8 +1,8 @@
 /**
- * Attributes each service's downtime to root causes and recovery phases. While a service is down, the time
- * between consecutive state changes is attributed to its current phase and to the components whose failures
- * contribute. The causal chains from the root causes to the service are recorded when the outage begins. No
- * work is done while all services are up.
+ * Attributes each service's downtime to root causes and recovery phases (boot, repair and so on). While a
+ * service is down, the time between consecutive state changes is attributed to its current recovery phase and
+ * to the components whose failures contribute. The causal chains from the root causes to the service are
+ * recorded when the outage begins. No work is done while all services are up.
  */
 
 import type { Engine } from "../../kernel/engine.ts";
@@ -46,7 +46,7 @@ export class OutageAttribution {
 
   /** Holds 1 for each service that is down. */
   private readonly isDown: Uint8Array;
-  /** The services that are down, stored as list 0. */
+  /** The services that are down, stored as the only list (index 0) of a `ShortLists`. */
   private readonly down: ShortLists;
   /** Holds 1 for each service whose current outage has not had its causal chains found yet. */
   private readonly isNew: Uint8Array;
@@ -150,8 +150,8 @@ export class OutageAttribution {
   }
 
   /**
-   * Ends a service's outage, on recovery or at the horizon, and adds its attributed times to the totals with
-   * the weight of the current sample path.
+   * Ends a service's outage, on recovery or at the horizon, and adds its attributed downtime to the totals
+   * with the importance-sampling weight of the current sample path.
    */
   serviceUp(service: number): void {
     if (this.isDown[service] === 0) return;
@@ -188,7 +188,7 @@ export class OutageAttribution {
 
   /**
    * Writes the per-component totals at the horizon: one row for each component that failed, and one for each
-   * service to whose downtime it contributed.
+   * pair of a component and a service to whose downtime the component contributed.
    */
   end(): void {
     const services = this.model.services.length;
@@ -213,9 +213,9 @@ export class OutageAttribution {
   }
 
   /**
-   * Finds the causal chains of a new outage, after all events of its first instant have run. It keeps the
-   * triggering incident and the other incidents that were jointly necessary, dropping redundant ones oldest
-   * first.
+   * Finds the causal chains of a new outage, after all events at its start time have run. Chains are kept for
+   * the triggering incident and for the other incidents that were jointly necessary. Redundant incidents are
+   * dropped, oldest first.
    */
   private findChains(service: number): void {
     this.isNew[service] = 0;

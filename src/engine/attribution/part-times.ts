@@ -1,8 +1,8 @@
 /**
- * Measures how long each component was itself failed, from failure to repair, even if what it took down
- * recovers later. A common cause or cluster counts as failed while anything that it made fail is failed. Only
- * the time from the end of the warm-up to the horizon counts, with the importance-sampling weight of the
- * sample path on which the repair happens.
+ * Measures how long each component was itself failed, from failure to repair, even if its dependents recover
+ * later. A common cause or cluster counts as failed while any failure that it caused is active. Only the time
+ * from the end of the warm-up to the horizon counts, with the importance-sampling weight of the sample path
+ * on which the repair happens.
  */
 
 import type { Engine } from "../../kernel/engine.ts";
@@ -20,7 +20,10 @@ export class PartTimes {
   private readonly activeFailures: Int32Array;
   /** The time at which each failed component's first active failure began, in seconds. */
   private readonly since: Times;
-  /** Each component's weighted failed time up to its latest repair, in seconds. */
+  /**
+   * The total time for which each component was failed up to its latest repair, in importance-weighted
+   * seconds.
+   */
   private readonly time: Float64Array;
 
   constructor({ model, engine, path }: Context) {
@@ -59,7 +62,8 @@ export class PartTimes {
   }
 
   /**
-   * Returns the observed time in seconds for which `part` was failed, up to its latest repair or the horizon.
+   * Returns the observed time in seconds for which the component `part` was failed, up to its latest repair
+   * or the horizon.
    */
   failedTime(part: number): number {
     return this.time[part];

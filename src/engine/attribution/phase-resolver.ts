@@ -1,7 +1,8 @@
 /**
- * Determines the recovery phase of a service that is down. A k-of-n term that lacks d components takes the
- * phase of the down component that is d-th nearest to recovery. A service with several failed terms takes the
- * farthest of their phases.
+ * Determines the recovery phase of a service that is down: the step that it waits for, such as a boot or a
+ * repair. A k-of-n requirement that lacks d components takes the phase of the down component that is d-th
+ * nearest to recovery. A service with several unmet requirements takes the phase that is farthest from
+ * recovery.
  */
 import { NONE } from "../../kernel/none.ts";
 import type { Model } from "../../model/model.ts";
@@ -32,8 +33,8 @@ export class PhaseResolver {
   private readonly reasons: Reasons;
   private readonly terms: Terms;
   /**
-   * The cluster of the latest `nearestHostPhase` call. With `moment` and `nearest`, it caches that call's
-   * result.
+   * The cluster of the latest `nearestHostPhase` call. Together with `moment`, it is the cache key for that
+   * call's result, `nearest`.
    */
   private cluster = NONE;
   private moment = NONE;
@@ -47,7 +48,10 @@ export class PhaseResolver {
     this.terms = terms;
   }
 
-  /** Returns the recovery phase of a service that is down. */
+  /**
+   * Returns the recovery phase of a service that is down: the step that it waits for, such as a boot or a
+   * repair.
+   */
   phaseOf(service: number): Phase {
     const reason = this.reasons.ofService(service);
     switch (reason) {
@@ -80,7 +84,7 @@ export class PhaseResolver {
     return phase;
   }
 
-  /** Returns the recovery phase of any kind of component that is down. */
+  /** Returns the recovery phase (boot, repair and so on) of a down component of any kind. */
   phaseOfPart(part: number): Phase {
     const { firstInstance, firstDomain, firstQuorum, firstService } = this.parts;
     if (part < firstInstance) return this.phaseOfHost(part);
@@ -116,7 +120,10 @@ export class PhaseResolver {
     }
   }
 
-  /** Returns the phase of the member whose return would complete the majority of a quorum group. */
+  /**
+   * Returns the recovery phase of the quorum member whose return would complete its group's majority,
+   * assuming that members return in phase order.
+   */
   private phaseOfMissingVoters(quorum: number): Phase {
     const { firstMember, memberPart, diskIncident } = this.reasons;
     const phases: Phase[] = [];
@@ -163,7 +170,7 @@ export class PhaseResolver {
     const reason = this.reasons.ofLostInstance(instance);
     switch (reason) {
       case "restart":
-        // The instance's host may come back and restart it before the loss is detected.
+        // The instance's host may come back and restart the instance before the loss is detected.
         return phase === DETECTION && this.reasons.mayResume(instance)
           ? Math.min(phase, this.phaseOfHost(host))
           : phase;

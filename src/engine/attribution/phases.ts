@@ -47,5 +47,5 @@ export const STORAGE = 8;
 export const MAINTENANCE = 9;
 export const RESTORE = 10;
 export const REPAIR = 11;
-/** The phase value of a component that is in service and therefore waits for nothing. */
+/** The placeholder recovery phase of a component that is in service and therefore waits for nothing. */
 export const NO_PHASE = 255;

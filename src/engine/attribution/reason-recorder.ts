@@ -1,6 +1,7 @@
 /**
- * Updates the records in `Reasons` on each event. They change only here and do not follow the mechanisms' live
- * state, so the time up to a change can still be attributed to the state before it.
+ * On each simulation event, updates the records in `Reasons` of why components are down. The records change
+ * only here and do not follow the simulation's live state, so the downtime up to an event can still be
+ * attributed to the state before that event.
  */
 
 import type { Engine } from "../../kernel/engine.ts";
@@ -87,7 +88,8 @@ export class ReasonRecorder extends Listener {
     this.reasons.processIncident[process] = NONE;
     const part = this.ownerOf[process];
     this.markChanged(part);
-    // A failed instance may have been migrated since it became unavailable, so refresh its host.
+    // A failed instance may have been migrated since it became unavailable, so refresh the record of its
+    // host.
     const instance = part - this.parts.firstInstance;
     if (instance >= 0 && part < this.parts.firstDomain && this.reasons.instancePhase[instance] === NO_PHASE)
       this.reasons.instanceHost[instance] = this.state.hostOf[instance];
@@ -224,8 +226,8 @@ export class ReasonRecorder extends Listener {
   }
 
   /**
-   * Marks a host as changed. If no host of its cluster is serving, marks all components instead, because the
-   * cluster's instances then all wait for whichever host recovers first.
+   * Marks the cached outage causes of a host as stale. If no host of its cluster is serving, marks those of
+   * all components instead, because the cluster's instances then all wait for whichever host recovers first.
    */
   private markHostChanged(host: number): void {
     const isLocal =

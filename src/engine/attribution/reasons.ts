@@ -1,7 +1,7 @@
 /**
- * Holds which components are unavailable, since which incident, and what they are waiting for, and determines
- * from these records why each is down. Root causes, causal chains and recovery phases are derived from them.
- * Only `ReasonRecorder` writes the records.
+ * Records which components are unavailable, since which incident, and what each is waiting for, and
+ * determines from these records why each is down. Root causes, causal chains and recovery phases are all
+ * derived from the records, which only `ReasonRecorder` writes.
  */
 
 import { NONE } from "../../kernel/none.ts";
@@ -37,8 +37,8 @@ import { type RequirementShortfall, ShortfallCache, STALLED, UNREACHABLE } from 
 /** Looks up which components store an instance's volume. */
 export interface VolumeHolders {
   /**
-   * Returns the number of the instance's data set. Instances with the same number have the same replica
-   * holders.
+   * Returns the index of the data set (unit of replication) that contains the instance's volume. Instances
+   * with the same index have their replicas on the same components.
    */
   dataSetOf(instance: number): number;
   /**
@@ -105,7 +105,10 @@ export class Reasons {
    * stale.
    */
   moment = 0;
-  /** The cached result of the latest `holdersDown` call. */
+  /**
+   * The cached result of the latest `holdersDown` call: the down components that hold replicas of the data
+   * set `set`, valid for the cache generation `moment`.
+   */
   private lastHolders = { set: NONE, moment: NONE, down: [] as readonly number[] };
   /** The number of hosts in each cluster that are up and have their storage. */
   readonly serving: Int32Array;
@@ -161,8 +164,8 @@ export class Reasons {
   }
 
   /**
-   * Returns the phase farthest from recovery among the failed processes of `owner`, or `otherwise` if none is
-   * failed.
+   * Returns the recovery phase farthest from recovery among the listed failure processes of `owner` that are
+   * currently failed, or `otherwise` if none is failed.
    */
   phaseOfFaults({ start, items }: Lists, owner: number, otherwise: Phase): Phase {
     let farthest = NONE;
@@ -269,7 +272,10 @@ export class Reasons {
     return this.isAnyFailed(this.processesOfService, service) ? "fault" : "terms";
   }
 
-  /** Returns whether an instance is not running, and `instanceIncident` holds the incident that stopped it. */
+  /**
+   * Returns whether an instance is not running and the incident that stopped it is recorded in
+   * `instanceIncident`.
+   */
   isLostInIncident(instance: number): boolean {
     return this.instancePhase[instance] !== NO_PHASE && this.instanceIncident[instance] !== NONE;
   }
@@ -345,7 +351,7 @@ export class Reasons {
 
 /**
  * Returns the failure processes of each of the `count` components of kind `owner`. If `effects` is given,
- * only processes with one of those effects are included.
+ * includes only the processes whose failure has one of those effects, such as "down" or "stall".
  */
 function processesOf(
   model: Model,

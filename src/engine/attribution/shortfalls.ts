@@ -15,7 +15,7 @@ export const STALLED: ReadonlySet<Effect> = new Set<Effect>(["stall"]);
 /** The unmet requirements of a host or domain, and the down domains that are responsible. */
 export interface RequirementShortfall {
   readonly requirements: readonly Requirement[];
-  /** The down domains of all unmet requirements, as component indices. */
+  /** The failure domains that are down and leave a requirement unmet, as component indices. */
   readonly domains: readonly number[];
   /** The entries of `domains` that make a host unreachable. */
   readonly unreachable: readonly number[];
@@ -37,11 +37,15 @@ interface RequirementGroup {
 export class ShortfallCache {
   private readonly firstDomain: number;
   private readonly up: Uint8Array;
-  /** The requirement group of each host and domain, indexed by component. */
+  /**
+   * For each host and domain, by component index, the cache entry that it shares with all components that
+   * have identical requirements.
+   */
   private readonly groupOf: RequirementGroup[];
   /**
    * Holds 1 for each requirement whose delayed effect has begun, such as power loss after the batteries run
-   * out. A component with a delayed requirement never shares its group.
+   * out. A component with a delayed requirement has its own `RequirementGroup`, so these flags are never
+   * shared.
    */
   private readonly isInEffect: Uint8Array;
 
@@ -73,8 +77,8 @@ export class ShortfallCache {
   }
 
   /**
-   * Returns the shortfall of the host or domain `part`. The result is cached per `moment`, so the caller must
-   * pass a new `moment` after any state change.
+   * Returns the unmet requirements of the host or domain `part`. `moment` is a cache generation number, so
+   * the caller must pass a new value after any state change.
    */
   of(part: number, moment: number): RequirementShortfall {
     const group = this.groupOf[part];

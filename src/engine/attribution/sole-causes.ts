@@ -1,7 +1,8 @@
 /**
  * A fast path for outage attribution that finds the sole cause of a host or instance being down. If exactly
- * one incident keeps it down, the fault-tree walk would find only that incident and the counterfactual check
- * would succeed for its initiating component, so both can be skipped.
+ * one incident keeps the component down, walking the fault tree would find only that incident, and the
+ * counterfactual check (would the component be up without this failure?) would succeed, so both steps can be
+ * skipped.
  */
 import { NONE } from "../../kernel/none.ts";
 import type { Lists } from "../../model/lists.ts";
@@ -19,11 +20,11 @@ export class SoleCauses {
   /** Holds 1 for each host whose cluster contains a nested host, that is, a host that is itself a VM. */
   private readonly isNested: Uint8Array;
   /**
-   * The cached sole cause of each host and domain, indexed by component. For a host that is up, it is the
-   * cause of the host's loss of storage.
+   * For each host and domain, by component index, the cached incident that is the sole cause of its outage.
+   * For a host that is up, this is the cause of the host's loss of storage.
    */
   private readonly answer: Int32Array;
-  /** The value of `Reasons.moment` for which each entry of `answer` is valid. */
+  /** For each entry of `answer`, the cache generation (`Reasons.moment`) in which it was computed. */
   private readonly moment: Float64Array;
   /** An upper bound on cluster and volume numbers, used as a radix when building equivalence-class keys. */
   private readonly keyRadix: number;
@@ -67,7 +68,10 @@ export class SoleCauses {
     return (incident * this.keyRadix + awaited) * (NO_PHASE + 1) + phase;
   }
 
-  /** Returns the volume that a running instance waits for together with others, or -1 if there is none. */
+  /**
+   * Returns the ID of the shared volume that a running but unavailable instance is waiting for, or -1 if it
+   * is waiting for something else.
+   */
   private awaitedByRunning(instance: number): number {
     const reason = this.reasons.ofRunningInstance(instance);
     switch (reason) {
@@ -83,7 +87,10 @@ export class SoleCauses {
     }
   }
 
-  /** Returns the volume or cluster that a lost instance waits for together with others, or -1 if there is none. */
+  /**
+   * Returns the ID of the shared volume that a lost instance is waiting for, or of its cluster if it is
+   * waiting for capacity or the management plane. Returns -1 otherwise.
+   */
   private awaitedByLost(instance: number): number {
     const reason = this.reasons.ofLostInstance(instance);
     switch (reason) {
@@ -146,7 +153,10 @@ export class SoleCauses {
     }
   }
 
-  /** Returns the sole cause of a host or domain, computing it at most once per `Reasons.moment`. */
+  /**
+   * Returns the only incident that keeps a host or domain down, computing it at most once per cache
+   * generation (`Reasons.moment`).
+   */
   private cachedCause(part: number): number {
     if (this.moment[part] !== this.reasons.moment) {
       this.moment[part] = this.reasons.moment;
@@ -193,8 +203,8 @@ export class SoleCauses {
   }
 
   /**
-   * Returns the sole cause among the failed processes of `owner` and the down domains in `lacking` (component
-   * indices). Returns -1 if there is no cause, and `MULTI_CAUSE` if there are several.
+   * Returns the only incident behind the failed processes of `owner` and the down domains in `lacking`
+   * (component indices). Returns -1 if there is no such incident, and `MULTI_CAUSE` if there are several.
    */
   private causeAmong({ start, items }: Lists, owner: number, lacking: readonly number[]): number {
     const { processIncident } = this.reasons;

@@ -1,7 +1,7 @@
 /**
- * Caches the current state of each service's k-of-n terms. A term can have thousands of components, so causes
- * are recomputed lazily, and only for components that have changed. The cache is not part of the simulation
- * state: it is invalidated whenever that state is rolled back.
+ * Caches the current state of each service's k-of-n requirements ("terms"). A requirement can cover thousands
+ * of components, so outage causes are recomputed lazily, and only for components that have changed. The cache
+ * is not part of the simulation state, so it is invalidated whenever that state is rolled back.
  */
 import { NONE } from "../../kernel/none.ts";
 import { flatten, type Lists } from "../../model/lists.ts";
@@ -11,11 +11,14 @@ import { Members, MULTI_CAUSE, UP } from "./members.ts";
 import { NO_PHASE, type Phase } from "./phases.ts";
 import type { Reasons } from "./reasons.ts";
 
-/** A k-of-n condition of a service, which holds while at least `need` of its members are up. */
+/** A k-of-n requirement of a service, which is met while at least `need` of its components are up. */
 export interface TermState {
   readonly need: number;
   readonly members: Members;
-  /** The index of the member set. Terms over the same components share one set. */
+  /**
+   * The index of the set of components that this requirement covers. Requirements over the same components
+   * share one set.
+   */
   readonly index: number;
 }
 
@@ -24,8 +27,8 @@ export interface Explainer {
   /** Returns the only incident that keeps `part` down, or `MULTI_CAUSE`. */
   soleCauseOf(part: number): number;
   /**
-   * Returns a key that a multi-cause component shares only with components that are down for identical
-   * reasons.
+   * For a component that is down for several causes, returns a key that it shares only with components that
+   * are down for identical reasons.
    */
   equivalenceKeyOf(part: number): number;
   /** Returns the component whose failure initiated `incident`. */
@@ -40,14 +43,20 @@ export class Terms {
   private readonly ofService: readonly (readonly TermState[])[];
   private readonly ofCluster: readonly TermState[];
   private readonly members: Members[] = [];
-  /** Holds 1 for each member set that is being kept up to date. Other sets are rebuilt on their next use. */
+  /**
+   * Holds 1 for each set of required components whose cached state is being kept up to date. The other sets
+   * are rebuilt on their next use.
+   */
   private readonly isCurrent: Uint8Array;
-  /** For each component, a pair of member-set index and position for every set that contains it. */
+  /**
+   * For each component, one (set index, position in the set) pair for every set of required components that
+   * contains it.
+   */
   private readonly occurrences: Lists;
   /** For each host, the down instances (as component indices) whose cached cause depends on that host. */
   private readonly dependents: number[][];
   /**
-   * For each component, the host to whose `dependents` it was last added, or -1 once that list has been
+   * For each component, the host whose `dependents` list it was last added to, or -1 once that list has been
    * cleared.
    */
   private readonly listedAt: Int32Array;
@@ -83,7 +92,7 @@ export class Terms {
     this.listedAt = new Int32Array(parts.count).fill(NONE);
   }
 
-  /** Updates the cached causes of the components that have changed since the previous call. */
+  /** Updates the cached outage causes of the components that have changed since the previous call. */
   update(): void {
     this.reasons.moment++;
     const { changes } = this.reasons;
@@ -97,7 +106,7 @@ export class Terms {
     }
   }
 
-  /** Returns the k-of-n terms of a service as of the latest `update`. */
+  /** Returns the state of a service's k-of-n requirements as of the latest `update`. */
   of(service: number): readonly TermState[] {
     const terms = this.ofService[service];
     for (let i = 0; i < terms.length; i++)

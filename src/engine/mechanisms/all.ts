@@ -43,8 +43,8 @@ import { Volumes } from "./storage/volumes.ts";
 export type Mechanisms = ReturnType<typeof createMechanisms>;
 
 /**
- * Creates all mechanisms. Call it before the engine is sealed, because they register timers and allocate
- * state.
+ * Creates all simulation mechanisms. They register timers and allocate state arrays, so call this before the
+ * engine is sealed against further allocation.
  */
 export function createMechanisms(context: Context) {
   const responders = new Responders(context);
@@ -88,7 +88,8 @@ export function createMechanisms(context: Context) {
   const returnHome = new ReturnHome(context, migrations, placement);
   const nesting = new Nesting(context, quorums);
   return {
-    // `createIsSettled` asks in this order, and these two are the likeliest to have unfinished work.
+    // `createIsSettled` checks the mechanisms in this order, so `quorums` and `volumes`, the likeliest to
+    // have unfinished work, come first.
     quorums,
     volumes,
     responders,

@@ -1,4 +1,7 @@
-/** The contract of a mechanism: the context that its constructor receives, and what it must declare. */
+/**
+ * The contract of a mechanism (a class that simulates one aspect of the platform, such as migration): the
+ * context that its constructor receives, and the members that it must declare.
+ */
 
 import type { Engine } from "../../kernel/engine.ts";
 import type { Model } from "../../model/model.ts";
@@ -14,7 +17,10 @@ export interface Context {
   readonly state: ClusterState;
   readonly parts: Parts;
   readonly sources: SourceNumbers;
-  /** The sample path that is being simulated (the nominal path or a rare-event branch), and its weight. */
+  /**
+   * The sample path that is being simulated (the main run or an importance-sampling branch of it), and its
+   * statistical weight.
+   */
   readonly path: Path;
   /** The event dispatcher, through which a mechanism announces what has happened. */
   readonly events: Events;
@@ -22,9 +28,9 @@ export interface Context {
 
 export interface Mechanism {
   /**
-   * Returns whether the mechanism has work that must prolong a failure episode even though every affected
-   * component is back, such as lost redundancy to restore or a delayed failure to deliver. A rare-event branch
-   * runs until no mechanism has any. It is `false` for a mechanism whose work never prolongs an episode.
+   * Returns whether the mechanism still has work left from a failure although every affected component is
+   * back, such as lost redundancy to restore or a delayed failure to deliver. An importance-sampling branch
+   * runs until no mechanism has such work. A mechanism that never has any sets this property to `false`.
    */
   readonly hasUnfinishedWork: (() => boolean) | false;
 }

@@ -1,9 +1,8 @@
 /**
  * The events of a simulation. A mechanism first updates its own state, and then emits an event by calling the
- * method of that name once. The event queue supplies the time and the current incident.
- *
- * dispatcher.ts delivers each event to its listeners in a fixed order: first the observers that record the
- * event, then its consequences (../consequences.ts).
+ * method of that name once. The event queue supplies the time and the current incident. dispatcher.ts
+ * delivers each event to its listeners in a fixed order: first the observers that record the event, then the
+ * mechanisms that react to it (../consequences.ts).
  */
 
 import type { Effect } from "../../model/effects.ts";
@@ -11,7 +10,8 @@ import type { MigrationOutcome, MigrationReason } from "./migration/outcomes.ts"
 
 /**
  * The list of events, with one method for each. A method does nothing until `connect` attaches listeners. A
- * `part` parameter is a host, instance, domain, quorum group or service, numbered as in `Parts`.
+ * `part` parameter is the index of a component (host, instance, failure domain, quorum group or service),
+ * numbered as in `Parts`.
  */
 export class Events {
   /**
@@ -22,16 +22,16 @@ export class Events {
   /** A random failure source, numbered as in `SourceNumbers`, is about to fail. */
   sourceFailing(_source: number): void {}
   /**
-   * An on-demand failure source, numbered as in `SourceNumbers`, could have failed at this moment but did
-   * not.
+   * An on-demand failure source, numbered as in `SourceNumbers`, has had a chance to fail (such as a
+   * generator start) but did not fail.
    */
   sourceSpared(_source: number): void {}
 
-  /** A failure process has failed, within the current incident. */
+  /** A failure process (one failure mode of a component) has failed, within the current incident. */
   processFailed(_process: number): void {}
-  /** A failed process has been repaired. */
+  /** A failure process (one failure mode of a component) has been repaired. */
   processRepaired(_process: number): void {}
-  /** A process has failed, and nobody has noticed yet. */
+  /** A failure process has failed, and nobody has noticed the fault yet. */
   faultHidden(_process: number): void {}
   /** A failure that was hidden has been noticed. */
   faultNoticed(_process: number): void {}
@@ -41,14 +41,21 @@ export class Events {
   repairBegan(_process: number): void {}
   /** A host has issued a warning that it is going to fail. */
   hostDegraded(_host: number, _isSevere: boolean): void {}
-  /** The outer instance that backs a nested host has failed, with the given effect on that host. */
+  /**
+   * The VM that backs a nested host has failed. `effect` is what the failure does to that host, such as
+   * taking it down or cutting it off.
+   */
   outerInstanceFailed(_host: number, _effect: Effect): void {}
-  /** The outer instance that backs a nested host no longer has the given effect on that host. */
+  /**
+   * The VM that backs a nested host has recovered, which ends the given effect (being down or cut off) on
+   * that host.
+   */
   outerInstanceRecovered(_host: number, _effect: Effect): void {}
   /** The disks in a host have been destroyed. */
   disksLost(_host: number): void {}
   /**
-   * The failure of a domain's process is destructive: it destroys the disks of the hosts that it takes down.
+   * A failure domain has suffered a destructive failure, such as a fire, which destroys the disks of the
+   * hosts that it takes down.
    */
   domainDestroyed(_process: number): void {}
   /**
@@ -58,8 +65,8 @@ export class Events {
   instanceDiskLost(_instance: number): void {}
 
   /**
-   * An unmet requirement of a host or domain has outlasted its ride-through time and taken effect, or is met
-   * again. `position` is its index among the requirements of that part.
+   * An unmet requirement (such as power) of a host or domain has outlasted its ride-through time and taken
+   * effect, or is met again. `position` is the index of the requirement among those of that host or domain.
    */
   requirementEffectChanged(_part: number, _position: number, _isInEffect: boolean): void {}
   /**
@@ -67,13 +74,19 @@ export class Events {
    * affected.
    */
   reserveExhausted(): void {}
-  /** A host has begun to suffer an effect, because of an unmet requirement or a failed process. */
+  /**
+   * A host has begun to suffer a failure effect, such as a network partition or a storage stall, because of
+   * an unmet requirement or a failure of its own.
+   */
   effectBegan(_host: number, _effect: Effect): void {}
-  /** The last reason for a host to suffer an effect has ended. */
+  /**
+   * A host no longer suffers a failure effect, such as a network partition or a storage stall, because its
+   * last cause has ended.
+   */
   effectEnded(_host: number, _effect: Effect): void {}
-  /** An effect has begun, and the host is up but unreachable. */
+  /** A network fault has begun, and the host is up but unreachable. */
   hostCutOff(_host: number): void {}
-  /** An effect has ended, and no network fault makes the host unreachable. */
+  /** A fault on a host has ended, and no remaining network fault makes the host unreachable. */
   hostReconnected(_host: number): void {}
   /**
    * The fraction of a host's network bandwidth and CPU that is available has changed. Its messages are
@@ -83,7 +96,7 @@ export class Events {
 
   /** All requirements of a domain are about to be met again, as when its power returns. */
   domainSupplied(_domain: number): void {}
-  /** All requirements of a domain are met again, and its start time has begun. */
+  /** All requirements of a failure domain are met again, and the domain has begun its startup delay. */
   domainStarting(_domain: number): void {}
 
   /** A host has been added to its cluster. `hostReturned` follows as soon as nothing keeps it down. */
@@ -101,7 +114,7 @@ export class Events {
    * meantime.
    */
   hostStaysDown(_host: number): void {}
-  /** A silent host has been fenced by the platform or by its own watchdog, and is about to reboot. */
+  /** An unresponsive host has been fenced by the platform or by its own watchdog, and is about to reboot. */
   hostFenced(_host: number): void {}
 
   /** A cluster has a new primary host, or no longer has any. */
@@ -141,13 +154,15 @@ export class Events {
   rolloutEnded(_change: number): void {}
   /** Operators inspect the hosts of a cluster before they work on it, which reveals hidden faults. */
   clusterChecked(_cluster: number): void {}
-  /** A rollout has begun to work on a part. */
+  /** A rollout has begun to work on a component. */
   workBegan(_change: number, _part: number): void {}
-  /** A rollout has finished its work on a part, which is about to be put back into service. */
+  /** A rollout has finished its work on a component, which is about to be put back into service. */
   workDone(_change: number, _part: number): void {}
-  /** A part is back from the work, and now has the version that the rollout delivers. */
+  /**
+   * A component is back in service after a rollout's work, and now has the version that the rollout delivers.
+   */
   changeApplied(_change: number, _part: number): void {}
-  /** The current rollout of a change has been found to be bad and must stop. */
+  /** The current rollout of a change has been found to be defective and must stop. */
   changeWithdrawn(_change: number): void {}
 
   /** A running instance is about to be shut down gracefully. */
@@ -228,13 +243,13 @@ export class Events {
   leaderElected(_quorum: number): void {}
   /** A quorum group has lost its majority. */
   quorumLost(_quorum: number): void {}
-  /** A quorum member, given by its part number, has lost its disk and can no longer vote. */
+  /** A quorum member, given by its component index, has lost its disk and can no longer vote. */
   memberDiskLost(_quorum: number, _member: number): void {}
-  /** The replacement for a quorum member, given by its part number, has joined the group. */
+  /** The replacement for a quorum member, given by its component index, has joined the group. */
   memberReplaced(_quorum: number, _member: number): void {}
   /**
-   * Operators have given up on the majority of a quorum group, and are rebuilding it from the surviving
-   * members.
+   * Operators have stopped waiting for a quorum group to regain its majority, and are rebuilding the group
+   * from its surviving members.
    */
   rebuildBegan(_quorum: number): void {}
   /**
@@ -243,8 +258,8 @@ export class Events {
    */
   rebuildStopped(_quorum: number): void {}
   /**
-   * A rebuild or restore has removed an unavailable member, given by its part number, from its quorum group.
-   * `memberReplaced` follows when it rejoins.
+   * A rebuild or restore has removed an unavailable member, given by its component index, from its quorum
+   * group. `memberReplaced` follows when the member rejoins.
    */
   memberRemoved(_quorum: number, _member: number): void {}
   /** A quorum group has lost too many disks to form a majority, and must be restored from backup. */
@@ -257,7 +272,7 @@ export class Events {
   /** A restore has failed because no backup is working. */
   backupUnavailable(): void {}
 
-  /** A part has become available (`up` is true) or unavailable (`up` is false). */
+  /** A component has become available (`up` is true) or unavailable (`up` is false). */
   partChanged(_part: number, _up: boolean): void {}
 
   /**

@@ -41,7 +41,7 @@ export class Hosts implements Mechanism {
     });
   }
 
-  /** Adds a reason for `host` to be down, and takes it down if that is the first. */
+  /** Adds a reason for `host` to be down, and takes the host down if it had no other reason. */
   fault(host: number): void {
     if (++this.reasons[host] > 1) return;
     const { state, engine, events } = this.context;
@@ -54,8 +54,8 @@ export class Hosts implements Mechanism {
   }
 
   /**
-   * Removes a reason for `host` to be down, and brings it back if that was the last. `boots` is true if power
-   * has returned, in which case the host must boot first.
+   * Removes a reason for `host` to be down, and brings the host back if no reason remains. `boots` is true if
+   * power has returned, in which case the host must boot first.
    */
   repaired(host: number, boots: boolean): void {
     if (--this.reasons[host] > 0) return;

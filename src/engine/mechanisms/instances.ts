@@ -25,8 +25,8 @@ export class Instances implements Mechanism {
   }
 
   /**
-   * Powers `instance` on at `host` after `handling` seconds, moving it there if it was lost elsewhere. If
-   * `getsStuck` is true, the start never completes and a responder must fix it.
+   * Powers `instance` on at `host` after a delay of `handling` seconds, moving it to `host` if it was lost on
+   * another. If `getsStuck` is true, the start never completes and a responder must fix the instance.
    */
   startOn(instance: number, host: number, handling: number, getsStuck = false): void {
     const { state, engine, events } = this.context;

@@ -2,8 +2,8 @@ import type { Context } from "./context.ts";
 
 /**
  * Returns whether the on-demand failure source `source` fails now, given its `probability` and a
- * `uniformDraw` between 0 and 1. Emits the outcome first, so that rare-event sampling learns of it before any
- * consequences.
+ * `uniformDraw` between 0 and 1. Emits the outcome as an event, so that importance sampling learns of it
+ * before the caller acts on the failure.
  */
 export function isHit(
   { events }: Context,

@@ -1,11 +1,13 @@
 import type { Context } from "./context.ts";
 
-/** Returns whether a part of any kind is available, consistent with its most recent `partChanged` event. */
+/**
+ * Returns whether a component of any kind is available, consistent with its most recent `partChanged` event.
+ */
 export type IsUp = (part: number) => boolean;
 
 type AvailabilitySource = { readonly isUp: (index: number) => boolean };
 
-/** Returns an `IsUp` function that asks the mechanism responsible for each kind of part. */
+/** Returns an `IsUp` function that delegates to the mechanism responsible for each kind of component. */
 export function createIsUp(
   { state, parts }: Context,
   domains: AvailabilitySource,

@@ -10,7 +10,10 @@ import { RUNNING } from "../state/state.ts";
 import type { Context, Mechanism } from "./context.ts";
 import type { QuorumGroups } from "./quorum.ts";
 
-/** The effects that an outer instance can have on the nested host that it backs: none, cut off, or down. */
+/**
+ * The effects that a VM's state can have on the nested host that the VM backs: none, cut off from the
+ * network, or down.
+ */
 const NO_EFFECT = 0;
 const CUT_OFF = 1;
 const DOWN = 2;
@@ -22,7 +25,10 @@ export class Nesting implements Mechanism {
   private readonly quorums: QuorumGroups;
   /** For each instance, the nested host that it backs, or -1. */
   private readonly innerHost: Int32Array;
-  /** For each nested host, the effect that the state of its outer instance currently has on it. */
+  /**
+   * For each nested host, the effect (none, cut off or down) that the state of its backing VM currently has
+   * on it.
+   */
   private readonly effect: Uint8Array;
 
   constructor(context: Context, quorums: QuorumGroups) {
@@ -62,15 +68,15 @@ export class Nesting implements Mechanism {
   }
 
   /**
-   * Reports a pause of `pause` seconds to the quorums of `instance`, and of all hosts and instances nested in
-   * it.
+   * Reports a pause of `pause` seconds to the quorum groups that contain `instance` or any host or instance
+   * nested in it.
    */
   instanceStunned(instance: number, pause: number): void {
     const { state, parts } = this.context;
     this.quorums.memberStunned(parts.firstInstance + instance, pause);
     const host = this.innerHost[instance];
     if (host === NONE) return;
-    // A host's index is also its part number.
+    // `memberStunned` takes a component index, which for a host equals the host index.
     this.quorums.memberStunned(host, pause);
     for (let inner = state.firstOn[host]; inner >= 0; inner = state.nextOn[inner]) {
       this.instanceStunned(inner, pause);
@@ -78,8 +84,8 @@ export class Nesting implements Mechanism {
   }
 
   /**
-   * Reports an imminent graceful shutdown to the quorums of `instance`, and of all hosts and instances nested
-   * in it.
+   * Reports an imminent graceful shutdown to the quorum groups that contain `instance` or any host or
+   * instance nested in it.
    */
   instanceStopping(instance: number): void {
     const { state, parts } = this.context;

@@ -36,15 +36,18 @@ export class Proactive implements Mechanism {
   private readonly evacuateTimer: number;
   private readonly retryTimer: number;
   private readonly delayStream: Int32Array;
-  /** For each host, the reaction that is due. It takes effect once the management plane is up. */
+  /**
+   * For each host, the reaction to its failure warning (quarantine or draining) that is due. The reaction
+   * takes effect once the management plane is up.
+   */
   private readonly wanted: Uint8Array;
-  /** For each host, the reaction that is in effect. */
+  /** For each host, the reaction to its failure warning that is in effect: none, quarantine or draining. */
   private readonly stage: Uint8Array;
   /** For each host, 1 if any of its outstanding warnings is severe. */
   private readonly isSevere: Uint8Array;
-  /** For each host, the incident of its current reaction. */
+  /** For each host, the incident that its current quarantine or drain belongs to. */
   private readonly incident: Int32Array;
-  /** For each cluster, the hosts for which a reaction is due or in effect. */
+  /** For each cluster, the hosts for which a quarantine or drain is due or in effect. */
   private readonly busy: ShortLists;
 
   // The instance that is being placed. It is a field so that `keepsSoftRules` needs no closure per call.
@@ -80,12 +83,13 @@ export class Proactive implements Mechanism {
     if (isSevere) this.isSevere[host] = 1;
     const { queue, streams } = engine;
     const time = queue.now + sample(delay, streams, this.delayStream[host]);
-    // If two warnings overlap, the reaction that is already scheduled covers both.
+    // If two failure warnings overlap, the quarantine or drain that is already scheduled covers both.
     if (!queue.isPending(this.delayTimer + host)) queue.schedule(this.delayTimer + host, time);
   }
 
   /**
-   * Ends the reaction to a host that is back in service, unless an announced failure is still outstanding.
+   * Ends the quarantine or drain of a host that is back in service, unless another failure that it warned of
+   * is still to come.
    */
   hostReturned(host: number): void {
     const { model, state, engine } = this.context;
@@ -131,8 +135,8 @@ export class Proactive implements Mechanism {
   }
 
   /**
-   * Applies the reaction that is due to `host`, unless the failure came first, and requests migrations for
-   * all instances that can leave. Does nothing while the management plane is down.
+   * Quarantines or starts draining `host`, whichever is due, unless the host has already failed, and requests
+   * migrations for all instances that can leave. Does nothing while the management plane is down.
    */
   private evacuate(host: number): void {
     const { model, state, engine } = this.context;
@@ -165,7 +169,7 @@ export class Proactive implements Mechanism {
     }
   }
 
-  /** Undoes the effect that the reaction `stage` had on `host`. */
+  /** Lifts the quarantine or drain of `host`. `stage` says which of the two was in effect. */
   private leave(host: number, stage: number): void {
     const { state } = this.context;
     if (stage === DRAINING) state.endDraining(host);

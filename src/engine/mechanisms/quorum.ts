@@ -34,18 +34,21 @@ export class QuorumGroups implements Mechanism {
   private readonly electionStream: Int32Array;
   private readonly repairStream: Int32Array;
 
-  /** For each member, its quorum group. Members are numbered consecutively across all groups. */
+  /**
+   * For each quorum member, the index of its quorum group. Members are numbered consecutively across all
+   * groups.
+   */
   private readonly groupOf: Int32Array;
   /** For each group, the number of its first member. A final entry holds the total number of members. */
   private readonly firstMember: Int32Array;
-  /** For each member, the part number of its host or instance. */
+  /** For each quorum member, the component index of its host or instance. */
   private readonly memberPart: Int32Array;
-  /** For each part, the members that it acts as, one for each group that it belongs to. */
+  /** For each component, its quorum member indices, one for each quorum group that it belongs to. */
   private readonly membersAt: Lists;
 
   /**
-   * For each member, 1 while it belongs to its group and counts toward the size of the majority. A rebuild
-   * removes the members that are unavailable.
+   * For each quorum member, 1 while it belongs to its group and counts toward the size of the majority.
+   * Rebuilding a group removes the members that are unavailable.
    */
   private readonly isEnrolled: Uint8Array;
   private readonly up: Uint8Array;
@@ -60,14 +63,20 @@ export class QuorumGroups implements Mechanism {
   private readonly isDataLost: Uint8Array;
   /** For each group, 1 while operators are rebuilding it. */
   private readonly isRebuilding: Uint8Array;
-  /** For each group, 1 if its rebuild or restore is complete but no member is available to run it. */
+  /**
+   * For each quorum group, 1 if its rebuild or restore is complete but no member is available yet to form the
+   * new group.
+   */
   private readonly awaitsMember: Uint8Array;
   /**
    * For each group, 1 if all members have been down together since it last served, which makes a cold start
    * necessary.
    */
   private readonly isCold: Uint8Array;
-  /** For each group, 1 if operators are already waiting to rebuild it when a member returns. */
+  /**
+   * For each quorum group, 1 if operators are already on hand and will rebuild the group once a member
+   * returns.
+   */
   private readonly areOperatorsWaiting: Uint8Array;
 
   constructor(context: Context) {
@@ -128,7 +137,8 @@ export class QuorumGroups implements Mechanism {
   }
 
   /**
-   * Updates the groups that `part` is a member of. They may lose or regain their leader or their majority.
+   * Updates the quorum groups that contain the component `part`. Each group may lose or regain its leader or
+   * its majority.
    */
   partChanged(part: number, up: boolean): void {
     const { start, items } = this.membersAt;
@@ -142,8 +152,8 @@ export class QuorumGroups implements Mechanism {
   }
 
   /**
-   * Handles a pause of `pause` seconds in `part`. If it leads a group and a follower times out during the
-   * pause, the group elects another leader.
+   * Handles a pause of `pause` seconds in the host or instance `part`. If that component leads a quorum group
+   * and a follower times out during the pause, the group elects another leader.
    */
   memberStunned(part: number, pause: number): void {
     const { start, items } = this.membersAt;
@@ -159,8 +169,8 @@ export class QuorumGroups implements Mechanism {
   }
 
   /**
-   * Transfers leadership to another member, without downtime, if `part` is a leader that is about to shut
-   * down gracefully.
+   * Transfers leadership to another quorum member, without downtime, if the host or instance `part` is a
+   * leader that is about to shut down gracefully.
    */
   memberStopping(part: number): void {
     const { start, items } = this.membersAt;
@@ -173,14 +183,17 @@ export class QuorumGroups implements Mechanism {
     }
   }
 
-  /** Returns whether any member of any group is not enrolled or has lost its disk. */
+  /**
+   * Returns whether any quorum member has been removed from its group or has lost its disk, and is not
+   * replaced yet.
+   */
   hasUnfinishedWork(): boolean {
     return this.hasDisk.includes(0) || this.isEnrolled.includes(0);
   }
 
   /**
-   * Handles the destruction of the disk of `part`. Each of its groups either replaces that member or, if too
-   * few disks remain for a majority, must be restored from backup.
+   * Handles the destruction of the disk of the host or instance `part`. Each quorum group that contains it
+   * either replaces that member or, if too few disks remain for a majority, must be restored from backup.
    */
   diskLost(part: number): void {
     const { start, items } = this.membersAt;
@@ -340,9 +353,9 @@ export class QuorumGroups implements Mechanism {
   }
 
   /**
-   * Handles a member's return to a group that may be unable to recover by itself. Without a majority, the
-   * operators' patience starts to run. With a majority, operators who are already waiting perform a manual
-   * cold start.
+   * Handles a member's return to a quorum group that may be unable to recover by itself. Without a majority,
+   * starts the timer (`patience`) after which operators rebuild the group. With a majority, operators who are
+   * already waiting perform a manual cold start.
    */
   private awaitOthers(group: number): void {
     const { engine, model } = this.context;
@@ -358,9 +371,9 @@ export class QuorumGroups implements Mechanism {
   }
 
   /**
-   * Decides whether to rebuild a group when the operators' patience has run out, because it lacks a majority
-   * or cannot cold-start. They keep waiting if a majority is merely unreachable or waiting to start, and
-   * cannot rebuild if no member is left.
+   * Decides whether to rebuild a quorum group that has lacked a majority, or been unable to cold-start, for
+   * longer than operators will wait. The operators keep waiting if a majority of members is merely
+   * unreachable or waiting to start, and cannot rebuild if no member is left.
    */
   private giveUp(group: number): void {
     const { patience } = this.context.model.quorums[group];
@@ -430,8 +443,8 @@ export class QuorumGroups implements Mechanism {
   }
 
   /**
-   * Schedules a member that was removed by a rebuild to rejoin as a replacement once it is up, or cancels
-   * that if it goes down again.
+   * Schedules a quorum member that was removed by a rebuild to rejoin as a replacement once it is up, or
+   * cancels the rejoin if the member goes down again.
    */
   private removedMemberChanged(member: number, up: boolean): void {
     const group = this.groupOf[member];
@@ -441,8 +454,8 @@ export class QuorumGroups implements Mechanism {
   }
 
   /**
-   * Returns whether `part` is a host that is up or an instance on such a host. If unavailable, it is then
-   * merely unreachable or waiting to be started.
+   * Returns whether the component `part` is a host that is up or an instance on such a host. If such a
+   * component is unavailable, it is merely unreachable or waiting to be started.
    */
   private isRecoverable(part: number): boolean {
     const { state, parts } = this.context;

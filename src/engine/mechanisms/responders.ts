@@ -50,7 +50,7 @@ export class Responders implements Mechanism {
   private readonly teams: readonly ResponderTeam[];
   private readonly responseStream: Int32Array;
   private readonly noticeStream: Int32Array;
-  /** For each crew, the part number of the monitoring service that alerts it, or `NONE`. */
+  /** For each repair crew, the component index of the monitoring service that alerts it, or `NONE`. */
   private readonly alarms: Int32Array;
   /** For each crew, 1 while its monitoring service is down. */
   private readonly areAlarmsDown: Uint8Array;
@@ -76,7 +76,10 @@ export class Responders implements Mechanism {
     this.atWork = engine.arrays.float64(teams.length);
   }
 
-  /** Records whether alerts are working, if `part` is the monitoring service of any crew. */
+  /**
+   * If the component `part` is the monitoring service of any repair crew, records whether that crew's alerts
+   * are working.
+   */
   partChanged(part: number, up: boolean): void {
     for (let crew = 0; crew < this.alarms.length; crew++) {
       if (this.alarms[crew] === part) this.areAlarmsDown[crew] = up ? 0 : 1;
@@ -84,8 +87,8 @@ export class Responders implements Mechanism {
   }
 
   /**
-   * Returns the time at which `crew` can begin a repair in `incident`, given that it is free from the time
-   * `now`. Times are in seconds. If `crew` is `NONE`, the repair begins immediately.
+   * Returns the time at which `crew` can begin a repair in `incident`, given that the crew is free from the
+   * time `now`. Times are in seconds. If `crew` is `NONE`, the repair begins immediately.
    */
   repairFrom(crew: number, incident: number, now: number): number {
     if (crew === NONE) return now;

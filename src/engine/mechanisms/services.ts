@@ -1,7 +1,8 @@
 /**
- * Evaluates services as Boolean functions of hosts, instances, domains, quorums and other services. A service
- * is up while each of its k-of-n terms has enough available parts. Every term keeps a count, so the cost of a
- * change is proportional to the number of terms that contain the part.
+ * Evaluates services as Boolean functions of hosts, instances, failure domains, quorum groups and other
+ * services. A service is up while each of its k-of-n requirements ("terms") has enough available components.
+ * Every requirement keeps a count, so the cost of a change is proportional to the number of requirements that
+ * contain the changed component.
  */
 import { flatten, type Lists } from "../../model/lists.ts";
 import type { Context, Mechanism } from "./context.ts";
@@ -9,13 +10,13 @@ import type { Context, Mechanism } from "./context.ts";
 export class Services implements Mechanism {
   readonly hasUnfinishedWork = false;
   private readonly context: Context;
-  /** For each part, the terms that contain it. */
+  /** For each component, the k-of-n service requirements that contain it. */
   private readonly termsOf: Lists;
   private readonly serviceOf: Int32Array;
   private readonly need: Int32Array;
   private readonly available: Int32Array;
   private readonly unmetTerms: Int32Array;
-  /** For each service, the clusters whose management plane it is. */
+  /** For each service, the clusters that use it as their management plane. */
   private readonly clustersOf: Lists;
 
   constructor(context: Context) {
@@ -47,8 +48,8 @@ export class Services implements Mechanism {
   }
 
   /**
-   * Updates the terms that contain `part`, and the services that they belong to, after its availability has
-   * changed.
+   * Updates the k-of-n requirements that contain the component `part`, and the services that have those
+   * requirements, after the component's availability has changed.
    */
   partChanged(part: number, up: boolean): void {
     const { start, items } = this.termsOf;
@@ -61,8 +62,8 @@ export class Services implements Mechanism {
   }
 
   /**
-   * Records the failure or repair of one of the service's own processes. A failure counts as one more unmet
-   * term.
+   * Records the failure or repair of one of the service's own failure processes. A failure counts as one more
+   * unmet requirement.
    */
   faultChanged(service: number, isFailed: boolean): void {
     if (isFailed) this.termUnmet(service);
@@ -89,7 +90,7 @@ export class Services implements Mechanism {
     }
   }
 
-  /** Copies the state of `service` to the clusters whose management plane it is. */
+  /** Copies the availability of `service` to the clusters that use it as their management plane. */
   private updateManagedClusters(service: number): void {
     const { start, items } = this.clustersOf;
     const isDown = this.isUp(service) ? 0 : 1;

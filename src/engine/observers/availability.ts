@@ -21,7 +21,8 @@ const UP = -1;
 
 /**
  * The number of statistics accumulated per service: downtime in seconds, outage count, and downtime in
- * seconds caused by infrastructure. The third stays 0 unless the model also has software causes.
+ * seconds caused by infrastructure. Infrastructure downtime is tracked only if the model also has software
+ * causes, and otherwise stays 0.
  */
 export const STATISTICS_PER_SERVICE = 3;
 
@@ -39,8 +40,8 @@ export class Availability extends Listener {
   private readonly incident: Int32Array;
   private readonly path: Path;
   /**
-   * The weighted totals of the outages that have ended so far in this replication. `downtime`, `count` and
-   * `infrastructureDowntime` are views into this array.
+   * The totals of the outages that have ended so far in this replication, each outage multiplied by its
+   * importance-sampling weight. `downtime`, `count` and `infrastructureDowntime` are views into this array.
    */
   private readonly statistics: Float64Array;
   private readonly downtime: Float64Array;
@@ -84,8 +85,9 @@ export class Availability extends Listener {
   }
 
   /**
-   * Returns the weighted totals of the outages that have ended: all services' downtimes, then their outage
-   * counts, then their infrastructure downtimes. The array is not a copy.
+   * Returns the importance-weighted totals of the outages that have ended: the downtime of every service,
+   * then the outage count of every service, then the infrastructure downtime of every service. The array is
+   * not a copy.
    */
   counted(): Float64Array {
     return this.statistics;

@@ -1,8 +1,8 @@
 /**
  * Records one row per incident (an initiating event and its consequences), and updates the row as the
- * consequences unfold. An incident has recovered when everything that it took down is back; if it took
- * nothing down, its recovery time is 0. It takes the importance-sampling weight of the sample path on which
- * it begins, and is followed to its end on that path, whatever else fails meanwhile.
+ * consequences unfold. An incident has recovered when every component that it took down is back, and has a
+ * recovery time of 0 if it took nothing down. An incident takes the importance-sampling weight of the sample
+ * path on which it begins, and is followed to its end on that path, whatever else fails meanwhile.
  */
 
 import type { Engine } from "../../kernel/engine.ts";
@@ -27,7 +27,10 @@ export class Incidents extends Listener {
   /** The component that each failure process belongs to. */
   private readonly ownerOf: Int32Array;
   private readonly undoLog = new RowUndoLog(() => [...this.rows.arrays, this.open]);
-  /** The row of incident 0 of the current replication. Incident numbers restart at 0 in each replication. */
+  /**
+   * The index of the table row that holds incident 0 of the current replication. Incident numbers restart at
+   * 0 in each replication.
+   */
   private firstRow = 0;
   /**
    * For each incident row, the number of components that the incident took down and that are not back yet.
@@ -97,8 +100,9 @@ export class Incidents extends Listener {
 
   endBranch(): void {
     const { weight, branch } = this.rows.columns;
-    // An incident's outcome depends on every length-biased duration drawn in its branch, so its weight must
-    // include the likelihood ratio of all those draws.
+    // An importance-sampling branch oversamples long durations (length-biased sampling). An incident's
+    // outcome depends on every duration drawn that way in its branch, so the incident's weight must include
+    // the likelihood ratio of all those draws.
     for (let row = this.undoLog.first; row < this.rows.length; row++) {
       if (branch[row] === this.path.branch) weight[row] *= this.path.ratio;
     }
@@ -194,7 +198,7 @@ export class Incidents extends Listener {
     this.addLoss(incident);
   }
 
-  /** Records that a service that `incident` took down is available again. */
+  /** Records the recovery of a service that `incident` had taken down. */
   serviceBack(incident: number): void {
     if (incident !== NONE) this.removeLoss(incident);
   }
@@ -217,7 +221,8 @@ export class Incidents extends Listener {
   }
 
   /**
-   * Removes a lost instance from its incident, because it runs again or another incident has taken it down.
+   * Stops counting a lost instance against the incident that took it down, because the instance runs again or
+   * another incident has taken it down.
    */
   private instanceBack(instance: number): void {
     const incident = this.instanceLostBy[instance];
@@ -231,9 +236,10 @@ export class Incidents extends Listener {
   }
 
   /**
-   * Returns the component that counts as failed while `process` is failed. That is the incident's initiating
-   * component, if it owns the process or is a common cause or cluster (which own no processes). Otherwise
-   * returns -1, because the process failed only as a consequence of another failure.
+   * Returns the component that the incident's row counts as failed while `process` is failed. This is the
+   * incident's initiating component, provided that it owns the process or is a common cause or cluster (which
+   * own no processes). Otherwise returns -1, because the process failed only as a consequence of another
+   * failure.
    */
   private failedPartOf(process: number): number {
     const part = this.partOf(this.processFailedBy[process]);
@@ -241,14 +247,17 @@ export class Incidents extends Listener {
   }
 
   /**
-   * Returns whether `incident` began with the instance itself, rather than with its host or another
-   * component.
+   * Returns whether `incident` began with a failure of the instance itself, rather than of its host or
+   * another component.
    */
   private hasCrashed(instance: number, incident: number): boolean {
     return this.partOf(incident) === this.parts.firstInstance + instance;
   }
 
-  /** Returns the row of `incident` for updating, after saving it so that the current branch can be undone. */
+  /**
+   * Returns the row of `incident` for updating, after saving the row's values so that they can be restored
+   * when the current importance-sampling branch ends.
+   */
   private rowForUpdate(incident: number): number {
     const row = this.firstRow + incident;
     this.undoLog.save(row);

@@ -35,10 +35,11 @@ export class Observers {
   private readonly violations: RuleViolations;
   private readonly logs: readonly ColumnLog<Table>[];
   /**
-   * The logs that record only the nominal path. Rows added in an importance-sampling branch are discarded.
+   * The logs that record only the main simulation run. Rows added to them in an importance-sampling branch
+   * are discarded.
    */
   private readonly nominalLogs: readonly ColumnLog<Table>[];
-  /** For each active branch, the lengths of `nominalLogs` when the branch began. */
+  /** For each active importance-sampling branch, the row counts of `nominalLogs` when the branch began. */
   private readonly marks: number[][] = [];
   private replication = 0;
   /** For each log, the index of its first row in the current replication. */
@@ -79,8 +80,8 @@ export class Observers {
   }
 
   /**
-   * Returns a listener for every event that `recorder` handles. It runs first, and attributes the elapsed
-   * downtime to the reasons that held before the event.
+   * Returns handlers that run just before each event that `recorder` handles. They attribute the downtime
+   * elapsed so far to the reasons that held before the event.
    */
   private attributeBefore(recorder: ReasonRecorder): EventHandlers {
     const settle = () => this.attribution.settle();
@@ -145,8 +146,8 @@ export class Observers {
   }
 
   /**
-   * Returns the replication's weighted totals so far: all services' downtimes, then their outage counts, then
-   * their infrastructure downtimes.
+   * Returns the replication's importance-weighted totals so far: the downtime of every service, then the
+   * outage count of every service, then the infrastructure downtime of every service.
    */
   counted(): Float64Array {
     return this.availability.counted();

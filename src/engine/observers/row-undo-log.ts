@@ -4,14 +4,20 @@
 import type { ColumnArray } from "../../tables/table.ts";
 
 interface UndoFrame {
-  /** The index of the first row added since the branch began. */
+  /** The index of the first row added since the importance-sampling branch began. */
   readonly first: number;
-  /** The original values of the older rows that the branch has changed, keyed by row index. */
+  /**
+   * The original values of the preexisting rows that the importance-sampling branch has changed, keyed by row
+   * index.
+   */
   readonly before: Map<number, readonly number[]>;
 }
 
 export class RowUndoLog {
-  /** Returns the table's current column arrays. They cannot be cached, because growing replaces them. */
+  /**
+   * Returns the table's current column arrays. The arrays cannot be cached, because the table replaces them
+   * when it grows.
+   */
   private readonly columns: () => readonly ColumnArray[];
   private readonly branches: UndoFrame[] = [];
 
@@ -19,17 +25,20 @@ export class RowUndoLog {
     this.columns = columns;
   }
 
-  /** Starts logging changes for a new branch. `rows` is the table's current row count. */
+  /** Starts logging changes for a new importance-sampling branch. `rows` is the table's current row count. */
   begin(rows: number): void {
     this.branches.push({ first: rows, before: new Map() });
   }
 
-  /** The index of the first row added in the innermost active branch. */
+  /** The index of the first row added in the innermost active importance-sampling branch. */
   get first(): number {
     return this.branches[this.branches.length - 1].first;
   }
 
-  /** Saves a row's values before its first change in the current branch. Does nothing outside a branch. */
+  /**
+   * Saves a row's values before its first change in the current importance-sampling branch. Does nothing
+   * outside a branch.
+   */
   save(row: number): void {
     if (this.branches.length === 0) return;
     const { first, before } = this.branches[this.branches.length - 1];
@@ -40,7 +49,9 @@ export class RowUndoLog {
     );
   }
 
-  /** Ends the innermost branch and restores the older rows that it changed. */
+  /**
+   * Ends the innermost importance-sampling branch and restores the preexisting rows that the branch changed.
+   */
   end(): void {
     const columns = this.columns();
     for (const [row, values] of this.branches.pop()?.before ?? []) {

@@ -23,7 +23,10 @@ export class RuleViolations extends Listener {
   private readonly rules: Rules;
   /** The start of each rule's latest violation in seconds, or `NEVER` if the rule has not been violated. */
   private readonly since: Float64Array;
-  /** The end of each rule's latest violation in seconds, or `NEVER` if no such end has occurred yet. */
+  /**
+   * The time at which each rule's latest violation ended, in seconds, or `NEVER` if no violation has ended
+   * yet or the latest is ongoing.
+   */
   private readonly until: Float64Array;
   /** The incident in which each rule's latest violation began. */
   private readonly incident: Int32Array;

@@ -1,11 +1,10 @@
 /**
- * Records the timeline of a replication: one row per event, in chronological order. It is enabled only on
- * request.
- *
- * An event that ends a condition belongs to the incident in which the condition began, and carries its
- * duration. An instance gets an "unavailable" row only while it is running (hung or unreachable), because an
- * "instance lost" row already implies it. The impact of failure domains on hosts is recorded as effect rows,
- * and not repeated as a change of host availability.
+ * Records the timeline of a replication, if requested: one row per event, in chronological order. An event
+ * that ends a condition, such as a host being down, belongs to the incident in which the condition began, and
+ * carries the condition's duration.
+ * An instance gets an "unavailable" row only while it is running (hung or unreachable), because an "instance
+ * lost" row already implies unavailability. The impact of a failure domain on a host is recorded as a row for
+ * that effect, such as a partition, and not repeated as a change of host availability.
  */
 
 import type { Engine } from "../../kernel/engine.ts";
@@ -63,12 +62,17 @@ class SpanTracker {
     return this.since[index] !== NEVER;
   }
 
-  /** Returns the incident in which span `index` began, or the current incident if the span is not open. */
+  /**
+   * Returns the incident in which the tracked condition `index`, such as a host being down, began, or the
+   * current incident if the condition is not active.
+   */
   incidentOf(index: number): number {
     return this.isOpen(index) ? this.incident[index] : this.engine.queue.incident;
   }
 
-  /** Returns how long span `index` has been open, in seconds, or NaN if it is not open. */
+  /**
+   * Returns how long the tracked condition `index` has been active, in seconds, or NaN if it is not active.
+   */
   elapsed(index: number): number {
     return this.isOpen(index) ? this.engine.queue.now - this.since[index] : Number.NaN;
   }
@@ -85,8 +89,9 @@ export class Timeline extends Listener {
   private readonly state: ClusterState;
   private readonly parts: Parts;
   /**
-   * The code in the "detail" column for each failure cause. The following fields hold the codes for effects,
-   * migration reasons and outcomes, and the reasons why an instance is unavailable or lost.
+   * The code in the timeline's "detail" column for each failure cause. The following fields hold the codes
+   * for failure effects, migration reasons and outcomes, and the reasons why an instance is unavailable or
+   * lost.
    */
   private readonly causeDetails: Int32Array;
   private readonly effectDetails: ReadonlyMap<Effect, number>;
@@ -94,7 +99,10 @@ export class Timeline extends Listener {
   private readonly outcomeDetails: Int32Array;
   private readonly unavailableDetails: Int32Array;
   private readonly lostDetails: Int32Array;
-  /** The code of the first datastore in the "part" column, where datastores follow all components. */
+  /**
+   * The code of the first datastore in the timeline's "part" column, which numbers all components first and
+   * the datastores after them.
+   */
   private readonly firstStore: number;
   private replication = 0;
   /** The cause of each incident of the current replication, indexed by incident number. */
@@ -102,12 +110,16 @@ export class Timeline extends Listener {
 
   private readonly failed: SpanTracker;
   /**
-   * The spans in which a host is down or in maintenance, an instance is lost, or another component is down.
+   * Tracks the periods in which a host is down or in maintenance, an instance is lost, or another component
+   * is down.
    */
   private readonly down: SpanTracker;
-  /** The spans in which an instance is running but unavailable. */
+  /** Tracks the periods in which an instance is running but unavailable. */
   private readonly unavailable: SpanTracker;
-  /** The spans in which a host suffers an effect such as a partition, indexed by `effectOn`. */
+  /**
+   * Tracks the periods in which a host suffers a failure effect such as a network partition. `effectOn` gives
+   * the index for a host and effect.
+   */
   private readonly effects: SpanTracker;
   /**
    * Holds 1 for each instance that no host can take, so that repeated placement attempts produce only one
@@ -119,7 +131,10 @@ export class Timeline extends Listener {
   /** The time at which each instance last entered the running state, in seconds. */
   private readonly ranAt: Float64Array;
 
-  /** Allocates state arrays, so it must be called before the engine is sealed. */
+  /**
+   * Creates the timeline. It allocates state arrays, so it must be created before the engine is sealed
+   * against further allocation.
+   */
   constructor({ model, engine, state, parts }: Context) {
     super();
     this.model = model;
@@ -160,7 +175,10 @@ export class Timeline extends Listener {
     return this.causes.slice();
   }
 
-  /** Restores an earlier or later snapshot from `copy`, and discards the rows that were not taken yet. */
+  /**
+   * Restores the incident causes from a snapshot that `copy` returned, whether of an earlier or a later time,
+   * and discards the rows that `take` has not yet returned.
+   */
   restore(causes: readonly number[]): void {
     this.causes = causes.slice();
     this.rows.clear();
@@ -423,7 +441,10 @@ export class Timeline extends Listener {
     return row;
   }
 
-  /** Closes span `index`, adds a row with the span's duration, and returns the row's index. */
+  /**
+   * Ends the condition that `spans` tracks at `index`, adds a timeline row with the condition's duration, and
+   * returns the row's index.
+   */
   private addEnd(event: number, part: number, spans: SpanTracker, index: number): number {
     const row = this.add(event, part, spans.incidentOf(index));
     this.rows.columns.duration_s[row] = spans.elapsed(index);

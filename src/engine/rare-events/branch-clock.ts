@@ -23,45 +23,55 @@ import type { Sources } from "./sources.ts";
 import { IN_MAINTENANCE, stratumAfter, stratumCount, UNDISTURBED } from "./strata.ts";
 
 /**
- * A failure class is forced only if its branches weigh less than this multiple of their parent path. The
- * limit exceeds 1 because branches are spread more evenly than natural failures.
+ * A class of failures is forced in importance-sampling branches only if each branch's weight is less than
+ * this multiple of its parent path's weight. The limit exceeds 1 because branches are spread more evenly than
+ * natural failures.
  */
 const MAX_WEIGHT_RATIO = 2;
 
 /**
- * A failure class this many times more frequent than the rarest active failure is ignored when choosing the
- * stratum.
+ * A failure whose class is this many times more frequent than the rarest ongoing failure is ignored when
+ * choosing the sampling stratum (the category of system state).
  */
 const BACKGROUND_RATE_RATIO = 10;
 
 /**
- * Within a branch, a class's branching frequency halves after this many expected sub-branches, because the
- * plan cannot know how long the branch will last. The expected count is used because the actual count is
- * reached at a random time, and no branch would represent the period right after it.
+ * Within an importance-sampling branch, the branching frequency of a failure class halves after this many
+ * expected sub-branches, because the branching plan cannot know how long the branch will last. The expected
+ * count is used because the actual count is reached at a random time, and no branch would represent the
+ * period right after that time.
  */
 const BRANCHES_PER_HALVING = 8;
 
 /**
- * The maximum number of branches that split off at a single demand (one chance to fail, such as a generator
- * start). The plan cannot know how large the path's weight will be there.
+ * The maximum number of importance-sampling branches that split off at a single demand (one chance to fail,
+ * such as a generator start). A limit is needed because the branching plan cannot know how large the parent
+ * path's weight will be at that moment.
  */
 const MAX_BRANCHES_PER_DEMAND = 4;
 
 /** The forced failure with which an importance-sampling branch starts. */
 export interface BranchStart {
-  /** The index of the failing source's class. */
+  /** The index of the class of the failure source that is forced to fail. */
   readonly sourceClass: number;
-  /** The number of branches of this class that have already split off the same path. */
+  /**
+   * The number of importance-sampling branches for this class of failure sources that have already split off
+   * the same parent path.
+   */
   readonly count: number;
-  /** The stratum that the parent path is in when the branch splits off. */
+  /**
+   * The sampling stratum (category of system state, such as healthy or in maintenance) of the parent path
+   * when the branch splits off.
+   */
   readonly stratum: number;
   /**
-   * The branch's weight (likelihood ratio), assuming that the source's current hazard equals its mean rate.
+   * The importance-sampling weight (likelihood ratio) of the branch, assuming that the failure source's
+   * current hazard rate equals its mean rate.
    */
   readonly weight: number;
   /** The number of the failure source that is forced to fail. */
   readonly source: number;
-  /** A uniform variate in [0, 1) that determines the repair time. */
+  /** A uniform variate in [0, 1) that determines the repair time of the forced failure. */
   readonly repair: number;
 }
 
@@ -72,54 +82,91 @@ export class BranchClock extends Listener {
   private readonly timer: number;
   private readonly sequence: LowDiscrepancySequence;
   /**
-   * For each source class, the expected number of branches (at most 1) that must accrue before the next one
-   * is due.
+   * For each class of failure sources, the expected number of importance-sampling branches (at most 1) that
+   * must still accrue before the next branch splits off.
    */
   private readonly untilNext: Float64Array;
-  /** The current branching rate of each source class, in branches per second. */
+  /**
+   * For each class of failure sources, the current rate at which importance-sampling branches split off, per
+   * second.
+   */
   private readonly rates: Float64Array;
-  /** The number of branches of each source class that have split off the current path. */
+  /**
+   * For each class of failure sources, the number of importance-sampling branches that have split off the
+   * current sample path.
+   */
   private readonly counts: Int32Array;
   /**
-   * For each source class, the expected number of branches that remain until its branching frequency halves.
+   * For each class of failure sources, the expected number of importance-sampling branches that remain until
+   * the class's branching frequency halves.
    */
   private readonly untilHalved: Float64Array;
-  /** For each source class, the fraction of the planned branching frequency that remains after halvings. */
+  /**
+   * For each class of failure sources, the factor (1, 1/2, 1/4, ...) by which its planned branching frequency
+   * is currently scaled.
+   */
   private readonly frequencyScales: Float64Array;
-  /** For each source class, the start of the low-discrepancy sequence that chooses the failing member. */
+  /**
+   * For each class of failure sources, the starting value of the low-discrepancy sequence that chooses which
+   * source of the class is forced to fail.
+   */
   private readonly memberOffsets: Float64Array;
-  /** For each source class, the start of the low-discrepancy sequence that chooses the repair time. */
+  /**
+   * For each class of failure sources, the starting value of the low-discrepancy sequence that chooses the
+   * repair time of a forced failure.
+   */
   private readonly repairOffsets: Float64Array;
   /**
-   * For each class that fails on demand, the exposure time that one demand represents, in seconds. It is 0
-   * for classes that fail in continuous time.
+   * For each class of sources that fail on demand, the exposure time that one demand (one chance to fail)
+   * represents, in seconds. It is 0 for classes that fail in continuous time.
    */
   private readonly secondsPerDemand: Float64Array;
-  /** The source class of the next scheduled branch. */
+  /**
+   * The class of failure sources from which the next scheduled importance-sampling branch forces a failure.
+   */
   private readonly nextClass: Int32Array;
-  /** The simulation time up to which exposure has been accumulated, in seconds. */
+  /**
+   * The simulation time up to which `exposure`, the time at risk of failures, has been accumulated, in
+   * seconds.
+   */
   private readonly since: Float64Array;
   private readonly stratum: Int32Array;
-  /** The path's weight during the period that began at `since`. */
+  /** The importance-sampling weight of the current sample path during the period that began at `since`. */
   private readonly weight: Float64Array;
   /**
-   * The weighted time in seconds during which failures could occur, indexed by stratum and then source class.
+   * The time during which failures could occur, in seconds, multiplied by the sample path's
+   * importance-sampling weight. Indexed by sampling stratum and then class of failure sources.
    */
   readonly exposure: Float64Array;
-  /** The number of failures on this path whose rate is comparable to that of the rarest one. */
+  /**
+   * The number of failures on the current sample path that count toward its sampling stratum. Failures that
+   * are much more frequent than the rarest ongoing failure are not counted.
+   */
   private readonly failures: Int32Array;
   /** The source class of the first failure counted in `failures`. */
   private readonly firstClass: Int32Array;
-  /** The time at which the path's weight became 0, in seconds, or Infinity while its weight is positive. */
+  /**
+   * The time at which the current sample path's importance-sampling weight became 0, in seconds, or Infinity
+   * while the weight is positive.
+   */
   private readonly zeroWeightFrom: Float64Array;
   /** The number of hosts that are being drained or maintained. */
   private readonly hostsInMaintenance: Int32Array;
   private plan: BranchPlan;
-  /** The branches that must split off now. The simulation loop pauses while this list is not empty. */
+  /**
+   * The importance-sampling branches that must split off now. The simulation loop pauses while this list is
+   * not empty.
+   */
   private due: BranchStart[] = [];
-  /** Whether the current branch has fully recovered, which stops the simulation loop. */
+  /**
+   * Whether the system has fully recovered in the current importance-sampling branch, which ends the branch
+   * and stops the simulation loop.
+   */
   isBranchOver = false;
-  /** Whether the replication has used up its event budget, so that no more branches split off. */
+  /**
+   * Whether the replication has used up its budget of simulation events, so that no more importance-sampling
+   * branches split off.
+   */
   isBudgetSpent = false;
 
   constructor(context: Context, sources: Sources, sequence: LowDiscrepancySequence, isSettled: IsSettled) {
@@ -153,7 +200,8 @@ export class BranchClock extends Listener {
   }
 
   /**
-   * Starts scheduling branches for a new replication. The low-discrepancy sequence must already be seeded.
+   * Starts scheduling importance-sampling branches for a new replication. The low-discrepancy sequence must
+   * already be seeded.
    */
   begin(plan: BranchPlan): void {
     this.plan = plan;
@@ -164,8 +212,9 @@ export class BranchClock extends Listener {
   }
 
   /**
-   * Draws the random starts of systematic sampling for a new path. The first branch of each class falls at a
-   * uniform position within the regular spacing of its branches.
+   * Draws the random starting points of systematic sampling for a new sample path. The importance-sampling
+   * branches of each failure class are evenly spaced, and the first falls at a uniformly random position
+   * within one spacing.
    */
   private drawOffsets(): void {
     for (let sourceClass = 0; sourceClass < this.untilNext.length; sourceClass++) {
@@ -179,8 +228,8 @@ export class BranchClock extends Listener {
   }
 
   /**
-   * The time in seconds since which the path has had weight 0, because branches already represent its natural
-   * failure. It is Infinity while the weight is positive.
+   * The time in seconds at which the sample path's weight became 0, because it had a natural failure that
+   * importance-sampling branches already represent. The value is Infinity while the weight is positive.
    */
   get zeroWeightSince(): number {
     return this.zeroWeightFrom[0];
@@ -196,7 +245,7 @@ export class BranchClock extends Listener {
     return this.due.length > 0;
   }
 
-  /** Returns and clears the branches that must split off now. */
+  /** Returns and clears the list of importance-sampling branches that must split off now. */
   takeDue(): readonly BranchStart[] {
     const due = this.due;
     this.due = [];
@@ -204,9 +253,9 @@ export class BranchClock extends Listener {
   }
 
   /**
-   * Handles the branch timer: queues the branch that is due, or halves its class's frequency if that comes
-   * first. A branch is due each time the expected number of failures grows by the number that one branch
-   * represents.
+   * Handles the branch timer: queues the importance-sampling branch that is due, or halves the branching
+   * frequency of its failure class if the halving comes first. A branch is due each time the expected number
+   * of failures grows by the number that one branch represents.
    */
   private onTimer(): void {
     this.settle();
@@ -238,8 +287,8 @@ export class BranchClock extends Listener {
   }
 
   /**
-   * Handles a demand at which `source` could have failed but did not. Branches that force the failure split
-   * off immediately, before any other event; see `secondsPerDemand`.
+   * Handles a demand at which `source` could have failed but did not. Importance-sampling branches that force
+   * the failure split off immediately, before any other event; see `secondsPerDemand`.
    */
   override sourceSpared(source: number): void {
     const sourceClass = this.sources.classOf[source];
@@ -257,8 +306,8 @@ export class BranchClock extends Listener {
   }
 
   /**
-   * Starts a branch of the given `weight` in which a source of `sourceClass` fails. The low-discrepancy
-   * sequence must already be seeded for the branch.
+   * Starts an importance-sampling branch of the given `weight` in which a failure source of `sourceClass`
+   * fails. The low-discrepancy sequence must already be seeded for the branch.
    */
   beginBranch(sourceClass: number, weight: number): void {
     this.settle();
@@ -267,7 +316,8 @@ export class BranchClock extends Listener {
   }
 
   /**
-   * Records that a source of `sourceClass` fails on the current path, and sets the path's weight to `weight`.
+   * Records that a failure source of `sourceClass` fails on the current sample path, and sets the path's
+   * importance-sampling weight to `weight`.
    */
   private recordFailure(sourceClass: number, weight: number): void {
     this.settle();
@@ -280,8 +330,9 @@ export class BranchClock extends Listener {
   }
 
   /**
-   * Counts a failure toward the path's stratum. A failure that is much more frequent than the rarest active
-   * one is ignored, because it is routine and says little about what may follow.
+   * Counts a failure toward the sampling stratum (category of system state) of the current sample path. A
+   * failure that is much more frequent than the rarest ongoing failure is ignored, because it is routine and
+   * says little about what may follow.
    */
   private countFailure(sourceClass: number): void {
     const { classes } = this.sources;
@@ -294,8 +345,8 @@ export class BranchClock extends Listener {
   }
 
   /**
-   * Clears the pending branches and the end-of-branch flag, which a rollback of the engine state does not
-   * reset.
+   * Clears the pending importance-sampling branches and `isBranchOver`, because a rollback of the engine
+   * state resets neither.
    */
   clearPending(): void {
     this.due = [];
@@ -303,8 +354,8 @@ export class BranchClock extends Listener {
   }
 
   /**
-   * Stops forcing failures, so that natural failures count from now on. It must be called on every path that
-   * continues, because rolling back restores that path's branch timer.
+   * Stops forcing failures in importance-sampling branches, so that natural failures count from now on. Call
+   * this again on each parent path that resumes, because rolling back to that path restores its branch timer.
    */
   stopBranching(): void {
     this.isBudgetSpent = true;
@@ -319,19 +370,25 @@ export class BranchClock extends Listener {
   }
 
   /**
-   * Returns whether failures of `sourceClass` are represented by forced branches on a path of the given
-   * `weight`.
+   * Returns whether, on a sample path of the given `weight`, failures of `sourceClass` are estimated by
+   * forcing them in importance-sampling branches rather than by counting natural ones.
    */
   private areForced(sourceClass: number, weight: number): boolean {
     return !this.isBudgetSpent && this.weightOf(sourceClass) < MAX_WEIGHT_RATIO * weight;
   }
 
-  /** Returns the current weight (likelihood ratio) of a branch that forces a failure of `sourceClass`. */
+  /**
+   * Returns the current weight (likelihood ratio) of an importance-sampling branch that forces a failure of
+   * `sourceClass`.
+   */
   private weightOf(sourceClass: number): number {
     return this.sources.classes[sourceClass].rate / this.frequencyOf(sourceClass);
   }
 
-  /** Returns the number of branches per second that force `sourceClass` on a path of weight 1. */
+  /**
+   * Returns the number of importance-sampling branches per second that force a failure of `sourceClass`, on a
+   * sample path of weight 1.
+   */
   private frequencyOf(sourceClass: number): number {
     return this.frequencyScales[sourceClass] * frequencyOf(this.plan, this.stratum[0], sourceClass);
   }
@@ -345,8 +402,8 @@ export class BranchClock extends Listener {
   }
 
   /**
-   * Handles full recovery from a failure episode. A branch ends here, whereas the nominal path continues with
-   * its weight reset to 1.
+   * Handles the moment when the system has fully recovered from all failures. An importance-sampling branch
+   * ends here, whereas the main simulation run continues with its weight reset to 1.
    */
   private endEpisode(): void {
     const { path } = this.context;
@@ -361,7 +418,10 @@ export class BranchClock extends Listener {
     this.schedule();
   }
 
-  /** Accumulates the current path's exposure time and expected branches up to the present. */
+  /**
+   * Accumulates, up to the present, the current sample path's time at risk of failures and its expected
+   * number of importance-sampling branches.
+   */
   settle(): void {
     const { now } = this.context.engine.queue;
     const elapsed = now - this.since[0];
@@ -377,7 +437,10 @@ export class BranchClock extends Listener {
     this.since[0] = now;
   }
 
-  /** Reschedules the next branch after the path's stratum or weight may have changed. */
+  /**
+   * Reschedules the next importance-sampling branch after the sample path's weight or sampling stratum may
+   * have changed.
+   */
   private reschedule(): void {
     this.settle();
     this.schedule();

@@ -1,6 +1,6 @@
 /**
- * Describes and replays the path to a single importance-sampling branch: the nominal path up to the first
- * forced failure, then each enclosing branch up to the next.
+ * Describes and replays the history that leads to a single importance-sampling branch: the main simulation
+ * run up to the first forced failure, then each enclosing branch up to the next forced failure.
  */
 import { NONE } from "../../kernel/none.ts";
 import type { Model } from "../../model/model.ts";
@@ -15,31 +15,37 @@ export interface BranchPoint {
   /** The simulation time of the forced failure, in seconds. */
   readonly time: number;
   readonly branch: number;
-  /** The name of the failing source's class. */
+  /** The name of the class of the failure source that is forced to fail. */
   readonly className: string;
-  /** The number of branches of this class that had already split off the same path. */
+  /**
+   * The number of importance-sampling branches for this class of failure sources that had already split off
+   * the same parent path.
+   */
   readonly count: number;
   /** The number of the failure source that is forced to fail. */
   readonly source: number;
-  /** The uniform variate in [0, 1) that determines the repair time. */
+  /** The uniform variate in [0, 1) that determines the repair time of the forced failure. */
   readonly repair: number;
 }
 
 /** The sequence of forced failures that leads to one importance-sampling branch, sufficient to replay it. */
 export interface BranchPath {
   readonly number: number;
-  /** The branch points from the nominal path inward. The last one starts the branch itself. */
+  /**
+   * The forced failures that lead from the main simulation run to the importance-sampling branch, outermost
+   * first. The last one starts the branch itself.
+   */
   readonly branchPoints: readonly BranchPoint[];
   /**
-   * The end of the branch in seconds: full recovery, the horizon, or just before a natural failure that other
-   * branches represent.
+   * The time at which the importance-sampling branch ends, in seconds: at full recovery, at the simulation
+   * horizon, or just before a natural failure that other branches represent.
    */
   readonly end: number;
 }
 
 /**
- * Turns the current path into the branch that the last of `branchPoints` starts, and reseeds the random
- * streams for that branch.
+ * Switches the simulation into the importance-sampling branch that starts at the last of `branchPoints`, and
+ * reseeds the random streams for that branch.
  */
 export function enterBranch(
   { path, engine }: Context,
@@ -53,8 +59,8 @@ export function enterBranch(
 }
 
 /**
- * Starts a simulation that replays the forced failures of one branch path. Everything is recorded with weight
- * 1, however rare it is.
+ * Starts a simulation that replays the forced failures leading to one importance-sampling branch. All results
+ * are recorded with weight 1, however unlikely the branch is.
  */
 export function beginBranchReplay(
   model: Model,
@@ -82,7 +88,8 @@ export function beginBranchReplay(
         engine.queue.incident = NONE;
       };
       first = engine.timers.initiatingEvents(branchPoints.length, forceFailure);
-      // A failure on demand is forced right after the event in which the demand succeeded.
+      // An on-demand failure, such as a generator that does not start, is forced right after the event in
+      // which that demand succeeded.
       let isDue = false;
       const sourceSpared = (source: number) => {
         isDue ||= source === branchPoints[next[0]]?.source && engine.queue.now === branchPoints[next[0]].time;

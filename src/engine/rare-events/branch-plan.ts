@@ -18,8 +18,9 @@ export interface BranchPlan {
   /** The names of the failure source classes that the plan covers. */
   readonly classes: readonly string[];
   /**
-   * The branches per second that split off a path of weight 1, indexed by stratum and then source class. A
-   * value of 0 means that those failures are not forced.
+   * The number of importance-sampling branches per second that split off a sample path of weight 1, indexed
+   * by sampling stratum and then class of failure sources. A value of 0 means that those failures are not
+   * forced.
    */
   readonly frequencies: Float64Array;
 }
@@ -37,34 +38,48 @@ export function scalePlan(plan: BranchPlan, factor: number): BranchPlan {
   return { ...plan, frequencies: plan.frequencies.map((frequency) => factor * frequency) };
 }
 
-/** The number of branches per replication in the initial plan, before any pilot data exists. */
+/**
+ * The number of importance-sampling branches per replication in the initial plan, before any pilot run has
+ * provided data.
+ */
 const INITIAL_BRANCHES = 300;
-/** The assumed number of events per branch for a source class that has no pilot data. */
+/**
+ * The assumed number of simulation events per importance-sampling branch, for a class of failure sources that
+ * no pilot run has measured.
+ */
 const DEFAULT_BRANCH_EVENTS = 100;
 /**
- * The cost of copying the state for a branch and rolling it back, expressed as a number of simulation events.
+ * The cost of copying the simulation state for an importance-sampling branch and rolling it back, expressed
+ * as a number of simulation events.
  */
 export const COPY_COST_IN_EVENTS = 10;
 /**
- * Every additional group of this many hosts adds the cost of one small-site event to each event. This was
- * measured with 200 hosts, and underestimates the cost when 2,000 hosts fail at once.
+ * The cost of a simulation event grows with the model: every this many hosts add the cost of one event in a
+ * small model. This was measured with 200 hosts, and underestimates the cost when 2,000 hosts fail at once.
  */
 const HOSTS_PER_COST_UNIT = 100;
-/** The number of per-instance CPU demand steps that take as long to compute as one event of a small site. */
+/**
+ * The number of hourly CPU demand values (one per instance and hour) that take as long to compute as one
+ * simulation event in a small model.
+ */
 const DEMAND_STEPS_PER_EVENT = 1000;
 /**
- * The strength, in branches, of the prior that shrinks each stratum's mean toward the mean of its source
- * class.
+ * The strength of the prior that shrinks the mean of each sampling stratum toward the mean of its whole class
+ * of failure sources, as an equivalent number of observed branches.
  */
 const PRIOR_BRANCHES = 20;
 
 /**
- * The largest factor by which the evenly spread share of the budget may oversample a failure. Without this
- * limit, the rarest failures would be forced in large clusters.
+ * The largest factor by which a failure may be oversampled by the share of the branching budget that is
+ * spread evenly over failure classes. Without this limit, the rarest failures would be forced in large
+ * clusters.
  */
 const MAX_OVERSAMPLING = 1e6;
 
-/** Returns the approximate CPU cost of one event of the model, relative to one event of a small site. */
+/**
+ * Returns the approximate CPU cost of one simulation event of the model, relative to an event in a model with
+ * few hosts.
+ */
 export function relativeEventCost({ hosts }: Model): number {
   return 1 + hosts.length / HOSTS_PER_COST_UNIT;
 }
@@ -78,8 +93,9 @@ export function demandCostInEvents(model: Model): number {
 }
 
 /**
- * Returns the initial plan, used before any pilot data exists. It gives every class the same number of
- * branches while the system is undisturbed, and forces nothing after a failure.
+ * Returns the initial branching plan, used before any pilot run. The plan gives every class of failure
+ * sources the same number of importance-sampling branches while the system is healthy, and forces no further
+ * failures after the first.
  */
 export function firstPlan(sources: readonly SourceClass[], horizon: number): BranchPlan {
   const exposure = new Float64Array(stratumCount(sources.length) * sources.length);
@@ -89,9 +105,9 @@ export function firstPlan(sources: readonly SourceClass[], horizon: number): Bra
 }
 
 /**
- * Returns the plan for one of several models that are compared under common random numbers. Each frequency is
- * the highest in any of `plans`, so that all models force the same failures. Where no plan has the class or
- * stratum, the frequency comes from `firstPlan`.
+ * Returns the branching plan for one of several models that are compared under common random numbers. Each
+ * branching frequency is the highest in any of `plans`, so that all models force the same failures. For a
+ * failure class or sampling stratum that no plan covers, the frequency comes from `firstPlan`.
  */
 export function sharedPlan(
   plans: readonly BranchPlan[],
@@ -115,8 +131,9 @@ export function sharedPlan(
 }
 
 /**
- * Adapts the plan of `model` to `sample`, the same model with its uncertain parameters drawn. Class names
- * contain probabilities, which may differ, so classes are matched by their members.
+ * Adapts the branching plan of `model` to `sample`, the same model with values drawn for its uncertain
+ * parameters. The names of failure classes contain probabilities, which may differ between the two models, so
+ * classes are matched by the failure sources that they contain.
  */
 export function planForParameterSample(plan: BranchPlan, model: Model, sample: Model): BranchPlan {
   if (sample === model) return plan;
@@ -129,8 +146,9 @@ export function planForParameterSample(plan: BranchPlan, model: Model, sample: M
 }
 
 /**
- * Returns the plan that yields the given numbers of `branches` per replication in the given `exposure` times
- * (in seconds). Both arrays are indexed by stratum and then source class.
+ * Returns the plan that yields the given numbers of importance-sampling `branches` per replication in the
+ * given `exposure` times (time at risk, in seconds). Both arrays are indexed by sampling stratum and then
+ * class of failure sources.
  */
 function planFor(
   sources: readonly SourceClass[],
@@ -142,17 +160,17 @@ function planFor(
 }
 
 /**
- * First failures (those in a healthy system) get at least the branches that this share of the budget would
- * buy them alone. Otherwise a frequent, harmless failure that was once seen during a very long outage would
- * attract the whole budget.
+ * First failures (those in a healthy system) get at least as many importance-sampling branches as if this
+ * share of the budget were allocated among them alone. Otherwise a frequent, harmless failure that was once
+ * seen during a very long outage would attract the whole budget.
  */
 const FIRST_FAILURE_SHARE = 0.3;
 
 /**
- * Returns the best plan for a budget of `events` branch events per replication, given the `pilot` statistics.
- *
- * The share `evenShare` of the budget is spread evenly, whatever the pilot found. During maintenance, each
- * class also gets at least that share of its undisturbed branches. A failure can then be a hundred times as
+ * Returns the best branching plan for a budget of `events` simulation events in importance-sampling branches
+ * per replication, given the statistics of a `pilot` run. The share `evenShare` of the budget is spread
+ * evenly, whatever the pilot found. During maintenance, each failure class also gets at least that share of
+ * the branches that it gets in a healthy system. A failure during maintenance can be a hundred times as
  * harmful, but only while particular hosts are out of service, which a few branches would miss.
  */
 export function nextPlan(
@@ -190,13 +208,17 @@ export function nextPlan(
   );
 }
 
-/** The limit on the expected number of natural failures of forced classes during one branch. */
+/**
+ * The maximum expected number of natural failures during one importance-sampling branch, summed over the
+ * failure classes that are forced.
+ */
 const MAX_OVERLAP = 0.7;
 
 /**
- * Returns the cells (stratum and source class) whose failures are not forced, because they are seldom over
- * before the next one occurs. If they were forced, each branch would soon delegate to sub-branches, and so
- * would those. The estimate would stay unbiased, but nearly every run would fall far short of it.
+ * Returns the cells (pairs of sampling stratum and failure class) whose failures are not forced, because one
+ * such failure is seldom over before the next occurs. If these failures were forced, each importance-sampling
+ * branch would soon hand over to sub-branches, and so would each sub-branch. The estimate would stay
+ * unbiased, but nearly every run would fall far short of the true value.
  */
 function overlappingCells(
   sources: readonly SourceClass[],
@@ -214,13 +236,17 @@ function overlappingCells(
   });
 }
 
-/** The number of iterations in which the allocation shifts weight toward the least precise statistics. */
+/**
+ * The number of iterations in which the allocation of importance-sampling branches is shifted toward the
+ * least precisely estimated statistics.
+ */
 const REWEIGHTING_ROUNDS = 30;
 
 /**
- * Returns the number of branches per cell (stratum and source class) that minimizes the largest relative
- * variance of any statistic, for a budget of `events`. `values` holds the mean squared outcome of a branch,
- * indexed by statistic and then cell, relative to the square of the statistic.
+ * Returns the number of importance-sampling branches per cell (pair of sampling stratum and failure class)
+ * that minimizes the largest relative variance of any estimated statistic, for a budget of `events`. `values`
+ * holds the mean squared contribution of a branch to each statistic, divided by the square of the statistic,
+ * and is indexed by statistic and then cell.
  */
 function minimaxAllocation(
   expected: Float64Array,
@@ -251,8 +277,9 @@ function minimaxAllocation(
 }
 
 /**
- * Returns the relative variance of one statistic, given each cell's mean squared branch outcome, expected
- * failures and number of branches.
+ * Returns the relative variance of one estimated statistic, such as a service's downtime. For each pair of
+ * sampling stratum and failure class, the arguments give the mean squared contribution of an
+ * importance-sampling branch, the expected number of failures and the number of branches.
  */
 function varianceOf(meanSquares: Float64Array, expected: Float64Array, branches: Float64Array): number {
   return meanSquares.reduce(
@@ -262,7 +289,8 @@ function varianceOf(meanSquares: Float64Array, expected: Float64Array, branches:
 }
 
 /**
- * Returns each statistic's relative variance per replication that is due to branching under the given plan.
+ * Returns, for each estimated statistic, the relative variance per replication that importance-sampling
+ * branches contribute under the given plan.
  */
 export function branchingVariances(
   sources: readonly SourceClass[],
@@ -276,8 +304,9 @@ export function branchingVariances(
 }
 
 /**
- * Returns the mean squared outcome of a branch of weight 1, relative to the square of the statistic's mean.
- * The result is indexed by statistic, and then by stratum and source class.
+ * Returns the mean squared contribution of an importance-sampling branch of weight 1 to each statistic,
+ * divided by the square of the statistic's mean. The result is indexed by statistic, and then by sampling
+ * stratum and class of failure sources.
  */
 function relativeMeanSquares({
   classes,
@@ -300,8 +329,9 @@ function costsOf({ classes, branches, branchEvents }: PilotStatistics): Float64A
 }
 
 /**
- * Returns `sums` divided by `counts` for each stratum and source class, shrunk toward the mean of the class.
- * The strata before and after a first failure are pooled separately.
+ * Returns `sums` divided by `counts` for each sampling stratum and class of failure sources, shrunk toward
+ * the mean of the class. That mean is computed separately for the strata without an earlier failure and for
+ * those with one.
  */
 function shrunkenMeans(sums: Float64Array, counts: Float64Array, classes: number): Float64Array {
   const groupOf = (cell: number) => {

@@ -20,9 +20,9 @@ import { Sources } from "./sources.ts";
 const JUST_BEFORE = 1e-6;
 
 /**
- * The event budget of one replication with its branches: `base` plus `perNominalEvent` for each event of the
- * nominal path, which is ten times the planned effort. Without a budget, branches would multiply endlessly in
- * models where something is nearly always failed.
+ * The limit on the simulation events of one replication, including its importance-sampling branches: `base`,
+ * plus `perNominalEvent` for each event of the main run, which is ten times the planned effort. Without a
+ * limit, branches would multiply endlessly in models where something is nearly always failed.
  */
 const EVENT_BUDGET = { base: 500_000, perNominalEvent: 10 };
 
@@ -40,17 +40,24 @@ export class BranchingSimulation {
   private events = 0;
   private nominalEvents = 0;
   private statistics: PilotStatistics;
-  /** The branch points of all active branches, outermost first. */
+  /** The points at which the active, nested importance-sampling branches split off, outermost first. */
   private readonly branchPoints: BranchPoint[] = [];
-  /** The number of the branch that `findBranchPath` is searching for, or NONE. */
+  /** The number of the importance-sampling branch that `findBranchPath` is searching for, or NONE. */
   private wantedBranch = NONE;
-  /** The path to `wantedBranch`, set when that branch ends. */
+  /**
+   * The sequence of forced failures that leads to the importance-sampling branch `wantedBranch`, set when
+   * that branch ends.
+   */
   private wantedPath: BranchPath | undefined;
   /**
-   * The summed squared outcomes of the sub-branches of each active path, indexed by depth and then statistic.
+   * For each active sample path, the sum of the squared contributions that the branches split off it have
+   * made to each statistic. Indexed by nesting depth and then statistic.
    */
   private readonly squares: Float64Array[] = [];
-  /** The replication's totals when each active path began, indexed by depth and then statistic. */
+  /**
+   * The replication's running totals at the start of each unfinished importance-sampling branch, indexed by
+   * nesting depth and then statistic.
+   */
   private readonly before: Float64Array[] = [];
 
   constructor(model: Model, options: SimulationOptions = {}) {
@@ -72,8 +79,8 @@ export class BranchingSimulation {
   }
 
   /**
-   * Simulates one replication with its branches, and returns the total number of events. Without `plan`, it
-   * uses the initial plan from `firstPlan`.
+   * Simulates one replication with its importance-sampling branches, and returns the total number of events.
+   * `plan` sets how often branches split off, and defaults to `firstPlan`.
    */
   run(seed: string, replication: number, plan?: BranchPlan): number {
     this.plan = plan ?? firstPlan(this.sources.classes, this.model.horizon);
@@ -101,8 +108,8 @@ export class BranchingSimulation {
   }
 
   /**
-   * Simulates a replication again and returns the forced failures that lead to its branch number `branch`, or
-   * undefined if it has no such branch.
+   * Simulates a replication again and returns the forced failures that lead to its importance-sampling branch
+   * number `branch`, or undefined if there is no such branch.
    */
   findBranchPath(
     branch: number,
@@ -135,8 +142,8 @@ export class BranchingSimulation {
   }
 
   /**
-   * Simulates the current path to its end, including all branches that split off it. Returns the number of
-   * events on the path itself.
+   * Simulates the current sample path to its end, including all importance-sampling branches that split off
+   * it. Returns the number of events, excluding those in the branches.
    */
   private follow(depth: number): number {
     let events = 0;
@@ -199,9 +206,9 @@ export class BranchingSimulation {
   }
 
   /**
-   * Adds a finished branch to the pilot statistics. It records the square of each outcome minus the squares
-   * of the sub-branches' outcomes, which is an unbiased estimate of the squared outcome with infinitely many
-   * sub-branches.
+   * Adds a finished importance-sampling branch to the pilot statistics. For each outcome, such as a service's
+   * downtime, it records the branch's squared outcome minus those of its sub-branches. That is an unbiased
+   * estimate of the squared outcome with infinitely many sub-branches.
    */
   private recordBranch(
     depth: number,

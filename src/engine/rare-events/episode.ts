@@ -13,11 +13,15 @@ import { Listener } from "../mechanisms/dispatcher.ts";
 export type IsSettled = () => boolean;
 
 /**
- * The maximum number of incidents tracked per episode. The episode does not wait for further ones to recover.
+ * The maximum number of incidents tracked per failure episode (the time from a failure to full recovery).
+ * Further incidents do not delay the end of the episode.
  */
 const INCIDENTS_MAX = 16;
 
-/** The delay until `isSettled` is polled again, as a fraction of the episode's duration so far. */
+/**
+ * The delay until `isSettled` is polled again, as a fraction of the time since the failure that started the
+ * episode.
+ */
 const POLL_FRACTION = 0.1;
 /** The minimum delay until `isSettled` is polled again, in seconds. */
 const MIN_POLL_SECONDS = 60;
@@ -28,17 +32,24 @@ export class Episode extends Listener {
   private readonly onEnd: () => void;
   private readonly timer: number;
   private readonly isActive: Uint8Array;
-  /** The incidents that belong to the episode. Only the first `count` entries are valid. */
+  /**
+   * The incidents that must be resolved before the current failure episode ends. Only the first `count`
+   * entries are valid.
+   */
   private readonly incidents: Int32Array;
   private readonly count: Int32Array;
-  /** Holds 1 if the next incident to open will belong to the episode. */
+  /** Holds 1 if the next incident to open must be added to `incidents`. */
   private readonly claimsNextIncident: Uint8Array;
   /**
-   * The causes (bad changes and operator errors) whose incidents open some time after the failure is sampled.
+   * The causes (bad changes and operator errors) whose incidents open after a delay. Any such incident that
+   * opens during a failure episode is added to that episode.
    */
   private readonly lateCauses: ReadonlySet<number>;
   private readonly since: Float64Array;
-  /** Holds 1 for each component, and then each failure process, that must recover before the episode ends. */
+  /**
+   * Holds 1 for each component, and then each failure process, that the tracked incidents took down and that
+   * has not recovered yet.
+   */
   private readonly isAffected: Uint8Array;
   /** The number of entries of `isAffected` that are 1. */
   private readonly affectedCount: Int32Array;
@@ -60,7 +71,10 @@ export class Episode extends Listener {
     this.affectedCount = engine.arrays.int32(1);
   }
 
-  /** Adds the next incident to the current episode, starting a new episode if none is active. */
+  /**
+   * Adds the next incident to the current failure episode (the time from a failure to full recovery),
+   * starting a new episode if none is active.
+   */
   join(): void {
     const { queue } = this.context.engine;
     this.claimsNextIncident[0] = 1;
@@ -68,7 +82,7 @@ export class Episode extends Listener {
       this.isActive[0] = 1;
       this.since[0] = queue.now;
     }
-    // Check for the end right away, because the failure may affect nothing.
+    // Check right away whether everything has recovered, because the failure may affect nothing.
     queue.schedule(this.timer, queue.now);
   }
 
@@ -96,7 +110,7 @@ export class Episode extends Listener {
     if (!isHealthy && !this.includes(this.context.engine.queue.incident)) return;
     this.isAffected[index] = isHealthy ? 0 : 1;
     this.affectedCount[0] += isHealthy ? -1 : 1;
-    // Use a timer, so that the other events of this instant run before the check.
+    // Check for full recovery from a timer, so that the other events of this instant run first.
     const { queue } = this.context.engine;
     if (this.affectedCount[0] === 0) queue.schedule(this.timer, queue.now);
   }

@@ -1,8 +1,9 @@
 /**
- * Randomly shifted low-discrepancy (Weyl) sequences that choose the timing, failing member and repair time of
- * forced failures. The numbers are uniform in [0, 1) and evenly spread in two directions: along the
- * successive branches of a class on one path, and across paths that began with the same kind of failure. Each
- * source class has a separate random stream, so adding a class does not affect the others.
+ * Randomly shifted low-discrepancy (Weyl) sequences that choose the timing, source and repair time of the
+ * forced failures that start importance-sampling branches. The numbers are uniform in [0, 1) and evenly
+ * spread in two directions: along the successive branches of one class of failure sources on one sample path,
+ * and across paths that began with the same kind of failure. Each class has a separate random stream, so
+ * adding a class does not affect the others.
  */
 import { StateArrays } from "../../kernel/arrays.ts";
 import { Streams } from "../../kernel/streams.ts";
@@ -10,23 +11,27 @@ import type { BranchPoint } from "./branch-path.ts";
 import type { SourceClass } from "./source-classes.ts";
 
 /**
- * The dimensions of the low-discrepancy sequence: when the first branch splits off, which member of the class
- * fails, and how long its repair takes.
+ * The dimensions of the low-discrepancy sequence: when the first failure of a class of sources is forced,
+ * which source in the class fails, and how long its repair takes.
  */
 export const DIMENSIONS = { timing: 0, member: 1, repair: 2 };
 
 /**
- * The Weyl sequence's step sizes between successive branches on one path. Square roots of distinct primes are
- * rationally independent, which keeps the dimensions uncorrelated.
+ * The Weyl sequence's step sizes between successive forced failures on one sample path. Square roots of
+ * distinct primes are rationally independent, which keeps the dimensions uncorrelated.
  */
 const STEPS_ALONG_PATH = [2, 3, 5].map(Math.sqrt);
-/** The Weyl sequence's step sizes between sibling paths, indexed by branch depth and then dimension. */
+/**
+ * The Weyl sequence's step sizes between importance-sampling branches that began with the same kind of
+ * failure, indexed by nesting depth and then dimension.
+ */
 const STEPS_ACROSS_PATHS = [7, 11, 13, 17, 19, 23, 29, 31, 37, 41, 43, 47].map(Math.sqrt);
 
 export class LowDiscrepancySequence {
   private readonly streams: Streams;
   /**
-   * The position of the current path's outermost branch among the branches of its class on the nominal path.
+   * The index of the first forced failure on the current sample path, counted among the failures of its
+   * source class that are forced directly on the replication's unforced path.
    */
   private outerIndex = 0;
   private depth = 0;
@@ -39,8 +44,8 @@ export class LowDiscrepancySequence {
   }
 
   /**
-   * Seeds the sequence for a new path. `branchPoints` lead from the nominal path to it, and are empty for the
-   * nominal path itself.
+   * Seeds the sequence for a new sample path. `branchPoints` are the forced failures that lead to that path,
+   * and are empty for the replication's nominal (unforced) path.
    */
   begin(seed: string, replication: number, branchPoints: readonly BranchPoint[]): void {
     this.outerIndex = branchPoints[0]?.count ?? 0;
@@ -52,8 +57,8 @@ export class LowDiscrepancySequence {
   }
 
   /**
-   * Returns the first value of the sequence of `sourceClass` in `dimension`. Call it once per dimension, in
-   * order.
+   * Returns the first value of the low-discrepancy sequence for `sourceClass` in `dimension`. Call this once
+   * per dimension, in order.
    */
   draw(sourceClass: number, dimension: number): number {
     const step =

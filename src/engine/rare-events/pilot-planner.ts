@@ -1,7 +1,7 @@
 /**
- * Adaptive importance sampling: learns the branching plan in rounds of a few pilot replications, each round
- * using the plan derived from all earlier ones. Round sizes are fixed, so the plan depends only on the model
- * and the seed.
+ * Adaptive importance sampling: learns the branching plan (how often to force each class of failure) in
+ * rounds of a few pilot replications, each round using the plan derived from all earlier ones. Round sizes
+ * are fixed, so the plan depends only on the model and the seed.
  */
 import type { Model } from "../../model/model.ts";
 import { momentsOf, variance } from "../../statistics/moments.ts";
@@ -29,31 +29,34 @@ import { type SourceClass, sourceClasses } from "./source-classes.ts";
 const ROUNDS: readonly number[] = [2, 4, 12];
 
 /**
- * The minimum number of events to spend on one replication's branches. Above this minimum, branches get as
- * many events as the nominal path. Systematic sampling spreads them so evenly that many branches of one
- * replication are more informative than the same number over several.
+ * The minimum number of events to spend on one replication's importance-sampling branches. Above this
+ * minimum, the branches get as many events as the replication's unforced path. Systematic sampling spreads
+ * branches so evenly that many in one replication are more informative than the same number over several.
  */
 const MIN_BRANCH_EVENTS = 50_000;
 
 /**
- * The share of the branch budget that is spread evenly over all classes and strata while the pilot is
- * running.
+ * The share of the importance-sampling event budget that is spread evenly over all classes of failure sources
+ * and all strata while the pilot is running.
  */
 const PILOT_EVEN_SHARE = 0.5;
-/** The share of the branch budget that is spread evenly over all classes and strata in the final plan. */
+/**
+ * The share of the importance-sampling event budget that is spread evenly over all classes of failure sources
+ * and all strata once the pilot has finished.
+ */
 const FINAL_EVEN_SHARE = 0.1;
 
 /**
  * An optional survey round before the last pilot round. A failure may leave instances in a worse placement in
  * only one replication in ten, which a dozen replications can miss. The survey therefore runs many
- * `replications` with a small `fraction` of the branches, provided that this costs no more than `maxCost`
- * regular replications.
+ * `replications` with a small `fraction` of the planned importance-sampling branches, provided that this
+ * costs no more than `maxCost` regular replications.
  */
 const SURVEY = { replications: 48, fraction: 1 / 32, maxCost: 6 };
 
 /**
- * The outcome of an earlier pilot on a similar model: its plan, and the fraction of the usual branch budget
- * that was worthwhile.
+ * The outcome of an earlier pilot run on a similar model: its importance-sampling plan, and the fraction of
+ * the default event budget for branches that was worth spending.
  */
 export interface PriorPilot {
   readonly plan: BranchPlan;
@@ -65,7 +68,7 @@ export class PilotPlanner {
   private readonly sources: readonly SourceClass[];
   private readonly statistics: PilotStatistics;
   private mayReduceBranches: boolean;
-  /** The fraction of the usual branch budget that is worth spending. */
+  /** The fraction of the default event budget for importance-sampling branches that is worth spending. */
   branchFraction: number;
   /** The number of replications in each remaining pilot round. */
   roundsLeft: readonly number[];
@@ -123,8 +126,8 @@ export class PilotPlanner {
   }
 
   /**
-   * Reduces `branchFraction` if more replications with fewer branches would be more efficient, and then
-   * schedules a last pilot round with the reduced budget.
+   * Reduces `branchFraction` if more replications with fewer importance-sampling branches would be more
+   * efficient, and in that case schedules a last pilot round with the reduced budget.
    */
   private reduceBranches(round: readonly PilotStatistics[], nominalEvents: number, events: number): void {
     const variances = (plan: BranchPlan) => branchingVariances(this.sources, this.statistics, plan);
@@ -142,18 +145,22 @@ export class PilotPlanner {
   }
 }
 
-/** The number of candidate fractions of the planned branches: 1, 1/2 and so on down to 1/32. */
+/**
+ * The number of fractions of the planned importance-sampling branches that `bestBranchFraction` tries: 1, 1/2
+ * and so on down to 1/32.
+ */
 const CANDIDATE_FRACTIONS = 6;
 
 /**
- * Returns the fraction of the planned branches (1, 1/2, 1/4, ...) that minimizes the work-normalized variance
- * of the least precise statistic. Replications also differ through lasting effects of natural failures, such
- * as a quorum member that was replaced in another member's rack, and no number of branches reduces that share
- * of the variance.
+ * Returns the fraction of the planned importance-sampling branches (1, 1/2, 1/4, ...) that minimizes the
+ * work-normalized variance of the least precise statistic. Replications also differ through lasting effects
+ * of unforced failures, such as a quorum member that was replaced in another member's rack, and no number of
+ * branches reduces that share of the variance.
  *
  * `round` holds the pilot statistics of individual replications. `observed` and `planned` hold each
  * statistic's relative variance due to branching, in those replications and under the full plan.
- * `nominalEvents` and `branchEvents` are the costs of one nominal path and of its planned branches.
+ * `nominalEvents` and `branchEvents` are the event counts of one replication's unforced path and of its
+ * planned branches.
  */
 export function bestBranchFraction(
   round: readonly PilotStatistics[],

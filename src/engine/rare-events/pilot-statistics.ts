@@ -9,30 +9,36 @@ import { IN_MAINTENANCE, stratumCount, UNDISTURBED } from "./strata.ts";
 export interface PilotStatistics {
   readonly classes: number;
   replications: number;
-  /** The number of events simulated on nominal paths, excluding branches. */
+  /** The number of events simulated outside importance-sampling branches. */
   nominalEvents: number;
-  /** The number of events simulated in total, including branches. */
+  /** The total number of events simulated, including those in importance-sampling branches. */
   events: number;
   /**
    * The statistics being estimated, summed over replications: all services' downtimes, then their outage
-   * counts, then their infrastructure downtimes.
+   * counts, then their downtimes from infrastructure causes.
    */
   readonly totals: Float64Array;
   /**
-   * The weighted time in seconds during which failures could occur, indexed by stratum and then source class.
+   * The time in seconds during which failures could occur, multiplied by the importance-sampling weight. It
+   * is indexed by stratum and then class of failure source.
    */
   readonly exposure: Float64Array;
-  /** The number of branches, indexed by stratum and then source class. */
+  /** The number of importance-sampling branches, indexed by stratum and then class of failure source. */
   readonly branches: Float64Array;
   /**
-   * The events simulated in branches, excluding their sub-branches, indexed by stratum and then source class.
+   * The events simulated in importance-sampling branches, excluding their sub-branches, indexed by stratum
+   * and then class of failure source.
    */
   readonly branchEvents: Float64Array;
-  /** The total duration of the branches in seconds, indexed by stratum and then source class. */
+  /**
+   * The total duration of the importance-sampling branches in seconds, indexed by stratum and then class of
+   * failure source.
+   */
   readonly branchSeconds: Float64Array;
   /**
-   * For each statistic, the summed squared outcomes of the branches, including their sub-branches and
-   * normalized to weight 1. Each array is indexed by stratum and then source class.
+   * For each statistic in `totals`, the sum of the squared contributions of the importance-sampling branches,
+   * each including its sub-branches and normalized to weight 1. Each array is indexed by stratum and then
+   * class of failure source.
    */
   readonly squares: readonly Float64Array[];
 }
@@ -55,8 +61,8 @@ export function emptyPilotStatistics(services: number, classes: number): PilotSt
 }
 
 /**
- * Returns whether something is failed for more than half of the time. `horizon` is the length of one
- * replication in seconds.
+ * Returns whether at least one failure was in progress for more than half of the pilot's simulated time.
+ * `horizon` is the length of one replication in seconds.
  */
 export function isMostlyBroken(
   { classes, exposure, replications }: PilotStatistics,

@@ -11,15 +11,18 @@ import type { Model } from "../../model/model.ts";
 export interface SourceClass {
   readonly name: string;
   readonly members: readonly number[];
-  /** The mean failure rate of each member of the class, per second. */
+  /** The mean failure rate of each failure source in the class, per second. */
   readonly rates: readonly number[];
   /** The total mean failure rate of the class, per second. */
   readonly rate: number;
-  /** The odds p / (1 - p) of failing at each demand. Present only for sources that fail on demand. */
+  /**
+   * The odds p / (1 - p), where p is the probability of failing at each demand. Present only for sources that
+   * fail on demand, such as a standby generator.
+   */
   readonly odds?: number;
   /**
-   * The approximate time in seconds for which a natural failure of this class keeps branches from splitting
-   * off.
+   * The approximate time in seconds for which an unforced failure of this class lasts. No importance-sampling
+   * branch splits off during that time.
    */
   readonly lasts: number;
 }
@@ -44,10 +47,10 @@ export function sourceClasses(model: Model): SourceClass[] {
 }
 
 /**
- * Returns an upper bound on the share by which a run of `replications` may overestimate downtime. A path has
- * weight 0 while a natural failure lasts, which is unbiased on average, but a run may happen to contain no
- * such failure. This matters for failures that last for months, such as hidden faults. `horizon` is in
- * seconds.
+ * Returns an upper bound on the fraction by which an importance-sampling run of `replications` may
+ * overestimate downtime. A sample path has weight 0 while an unforced failure lasts. That is unbiased on
+ * average, but a run may happen to contain no such failure, which matters for failures that last for months,
+ * such as hidden faults. `horizon` is in seconds.
  */
 export function unseenShare(classes: readonly SourceClass[], horizon: number, replications: number): number {
   // By the rule of three, a failure expected three times or more is seen at least once with 95 % probability.
@@ -66,14 +69,15 @@ export function unseenShare(classes: readonly SourceClass[], horizon: number, re
 const withoutNumbers = (name: string) => name.replace(/\d+/g, "#");
 
 /**
- * Quorum members or required hosts get a separate source class if they make up less than this share of their
- * cluster. Otherwise two of them would hardly ever be forced to fail together.
+ * Hosts that form a quorum or that a service requires get a separate class of failure sources if they make up
+ * less than this share of their cluster. Otherwise two of those hosts would hardly ever be forced to fail
+ * together.
  */
 const SMALL_GROUP_SHARE = 1 / 6;
 
 /**
- * Returns a class name for each host. The hosts of a cluster share one name, except for small groups that are
- * quorum members or that a service requires.
+ * Returns, for each host, the name under which its failure sources are grouped into classes. The hosts of a
+ * cluster share one name, except for small groups of hosts that form a quorum or that a service requires.
  */
 function kindsOfHosts({ clusters, hosts, quorums, services }: Model): string[] {
   const kinds = hosts.map(({ cluster }) => withoutNumbers(clusters[cluster].name));
@@ -95,14 +99,14 @@ function sourcesOf(model: Model): FailureSource[] {
   const clocked = processes.map(
     ({ name, owner, subject, cause, lifetime, warning, aged, tested = 0, repair }) => ({
       name: owner === "host" ? `${kinds[subject]} ${causes[cause]}` : withoutNumbers(name),
-      // Announced failures and failures that follow aging cannot be forced, because they begin before they
-      // occur.
+      // Failures that follow a warning or software aging get rate 0 and are never forced, because the warning
+      // or the aging would have had to start earlier.
       rate: warning === undefined && aged === undefined ? rateOf(lifetime) : 0,
       lasts: tested / 2 + (isNever(repair) ? 0 : mean(repair)),
     }),
   );
-  // Only the order of magnitude of the demand rate matters. Without random failures, all demands are
-  // scripted.
+  // `demands` is a rough rate of demands on standby components, for which only the order of magnitude
+  // matters. It is 0 without random failures, because all demands are then scripted.
   const demands = clocked.some(({ rate }) => rate > 0) ? 1 / model.horizon : 0;
   return [
     ...clocked,
@@ -127,15 +131,15 @@ function sourcesOf(model: Model): FailureSource[] {
 }
 
 /**
- * The highest failure probability per rollout for which failures are still forced. Years are synthesized from
- * branches as if failures were a Poisson process, which turns a probability p into 1 - exp(-p). Likelier
- * failures are therefore left to occur naturally.
+ * The highest failure probability per rollout for which importance sampling still forces failures. Yearly
+ * statistics treat forced failures as a Poisson process, which turns a probability p into 1 - exp(-p).
+ * Likelier failures are therefore left to occur naturally.
  */
 const MAX_FORCED_PROBABILITY = 0.1;
 
 /**
- * Returns the rollouts per second in which a failure can be forced, or 0 if `probability` is too high for
- * forcing.
+ * Returns the number of rollouts of a change per second, or 0 if the failure `probability` per rollout is too
+ * high for importance sampling to force the failure.
  */
 function rolloutRate({ every }: Change, probability: number): number {
   return probability > MAX_FORCED_PROBABILITY ? 0 : 1 / every;

@@ -40,8 +40,8 @@ export class Sources {
   }
 
   /**
-   * Returns a member of `sourceClass`, chosen in proportion to its mean failure rate by the variate `uniform`
-   * in [0, 1).
+   * Returns a failure source of `sourceClass`, chosen in proportion to its mean failure rate by the variate
+   * `uniform` in [0, 1).
    */
   memberAt(sourceClass: number, uniform: number): number {
     const { members, rates, rate } = this.classes[sourceClass];

@@ -1,7 +1,7 @@
 /**
  * The first stratum for stratified sampling of forced failures: nothing is failed or in maintenance. The harm
  * that a failure does depends on the system's state, so there are further strata for maintenance, for one
- * earlier failure of each source class, and for several earlier failures.
+ * earlier failure of each class of failure sources, and for several earlier failures.
  */
 export const UNDISTURBED = 0;
 /** The stratum in which nothing is failed, but a host is being drained or maintained. */
@@ -15,9 +15,9 @@ export function stratumCount(classes: number): number {
 }
 
 /**
- * Translates `stratum` into the numbering of another model that has `classes` source classes. `classIndices`
- * maps this model's classes to the other's, with -1 for a missing class. Returns undefined if the stratum
- * refers to a missing class.
+ * Returns the number that `stratum` has in another model with `classes` classes of failure sources.
+ * `classIndices` maps this model's classes to the other's, with -1 for a missing class. Returns undefined if
+ * the stratum refers to a missing class.
  */
 export function translateStratum(
   stratum: number,

@@ -87,8 +87,9 @@ export class CapacityIndexes {
   private readonly arrays: StateArrays;
   private readonly known = new Map<string, CapacityIndex>();
   /**
-   * For each host, the head of a linked list with one entry per index that contains the host. An entry has
-   * its index in `index`, the host's position in `position`, and its successor or -1 in `next`.
+   * For each host, the head of a linked list with one entry per capacity index that contains the host. For
+   * each entry, `index` holds the capacity index, `position` the host's position in it, and `next` the
+   * following entry or -1.
    */
   private readonly first: Int32Array;
   private readonly index: CapacityIndex[] = [];
@@ -101,8 +102,8 @@ export class CapacityIndexes {
   }
 
   /**
-   * Returns the index over `hosts` (in ascending order), creating it if necessary. Request all indexes before
-   * the first `update`.
+   * Returns the capacity index over `hosts` (in ascending order), creating it if necessary. Request all
+   * indexes before the first `update`.
    */
   of(hosts: readonly number[]): CapacityIndex {
     const key = hosts.join();

@@ -19,20 +19,22 @@ export type DisjointIndexes = readonly CapacityIndex[];
 export type RuleFilter = (rule: Rule) => boolean;
 
 /**
- * The ratio of candidate places to hosts above which searching the whole cluster quickly finds a valid host,
- * so per-place indexes are not used.
+ * A placement rule's per-place indexes are used only if its candidate places (hosts or failure domains)
+ * number at most this fraction of the cluster's hosts. With more, a search of the whole cluster quickly finds
+ * a valid host.
  */
 const MAX_PLACE_SHARE = 1 / 8;
 
 export class FreeCapacity {
   readonly indexes: CapacityIndexes;
-  /** For each cluster, a list with the single index that covers all its hosts. */
+  /** For each cluster, a list with the single capacity index that covers all its hosts. */
   readonly whole: readonly DisjointIndexes[];
   private readonly model: Model;
   private readonly rules: Rules;
   /**
-   * The extra indexes of each placement rule, if any. A narrow pin has one over its allowed hosts. A rule
-   * tracked in `Rules.byCount` has one per place, followed by one for the hosts that are in no place.
+   * The extra capacity indexes of each placement rule, if any. A host affinity rule that allows at most half
+   * the hosts has one over those hosts. A rule tracked in `Rules.byCount` has one per place (host or failure
+   * domain), followed by one for the hosts that are in no place.
    */
   private readonly ofRule: readonly (DisjointIndexes | undefined)[];
 
@@ -42,7 +44,8 @@ export class FreeCapacity {
     this.indexes = new CapacityIndexes(arrays, model.hosts.length);
     const indexOf = (hosts: readonly number[]) => this.indexes.of(hosts);
     this.whole = model.clusters.map(({ hosts }) => [indexOf(hosts)]);
-    // Thousands of rules may share the same places, so their indexes are cached.
+    // Thousands of rules may group the hosts in the same way, so the capacity indexes of each grouping are
+    // cached.
     const known = new Map<Int32Array | Uint8Array, DisjointIndexes | undefined>();
     this.ofRule = model.rules.map((rule, number) => {
       const hosts = hostsOf(model, rule);
@@ -56,9 +59,9 @@ export class FreeCapacity {
   }
 
   /**
-   * Returns indexes that cover every host that the enforced rules allow for `instance`, using the most
-   * restrictive rule. Returns undefined if no rule narrows the search to at most `most` places and a small
-   * share of the cluster.
+   * Returns capacity indexes that cover every host that the enforced rules allow for `instance`, using the
+   * most restrictive rule. Returns undefined if no rule narrows the search to at most `most` places (hosts or
+   * failure domains) and a small share of the cluster.
    */
   confining(instance: number, isEnforced: RuleFilter, most = Infinity): DisjointIndexes | undefined {
     const { start, items } = this.rules.ofInstance;
@@ -77,10 +80,10 @@ export class FreeCapacity {
   }
 
   /**
-   * Returns the indexes of the places where a rule has at least `least` and fewer than `limit` other
-   * instances. `position` selects the instance and rule in `rules.ofInstance`, and the rule must be tracked
-   * in `rules.byCount`. Returns undefined if more than `most` places, or a large share of the cluster,
-   * qualify.
+   * Returns the capacity indexes of the places (hosts or failure domains) that hold at least `least` and
+   * fewer than `limit` of a rule's instances, not counting the one being placed. `position` selects that
+   * instance and the rule in `rules.ofInstance`, and the rule must be tracked in `rules.byCount`. Returns
+   * undefined if more than `most` places, or a large share of the cluster, qualify.
    */
   withOthers(position: number, least: number, limit: number, most = Infinity): DisjointIndexes | undefined {
     const rule = this.rules.ofInstance.items[position];
@@ -95,9 +98,10 @@ export class FreeCapacity {
   }
 
   /**
-   * Returns whether `test` accepts the index of any place where a rule has at least `least` and fewer than
-   * `limit` other instances. `position` selects the instance and rule in `rules.ofInstance`. Places without
-   * an open host are skipped.
+   * Returns whether `test` accepts the capacity index of any place (host or failure domain) that holds at
+   * least `least` and fewer than `limit` of a rule's instances, not counting the one being placed. `position`
+   * selects that instance and the rule in `rules.ofInstance`. Places where no host accepts new instances are
+   * skipped.
    */
   isAnyWithOthers(
     position: number,
@@ -122,8 +126,8 @@ export class FreeCapacity {
         if (place !== at && place !== to && passes(place)) return true;
       }
     }
-    // The instance's current and target places are tested separately, because their counts include the
-    // instance.
+    // The places (hosts or failure domains) that the instance is at and migrating to are tested separately,
+    // because their counts include the instance itself.
     return (
       (at !== NONE && passes(at)) || (to !== at && to !== NONE && passes(to)) || passes(indexes.length - 1)
     );
@@ -141,8 +145,8 @@ function hostsByPlace({ places, placeOfHost }: Rule, hosts: readonly number[]): 
 }
 
 /**
- * Returns a single list of the hosts that a pin rule allows, or undefined if it allows more than half of
- * `hosts`.
+ * Returns the hosts that a host affinity rule allows, as a list with one group, or undefined if the rule
+ * allows more than half of `hosts`.
  */
 function narrowPinHosts({ allowed }: Rule, hosts: readonly number[]): number[][] | undefined {
   const allowedHosts = hosts.filter((host) => allowed[host] === 1);

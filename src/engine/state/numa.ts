@@ -39,7 +39,8 @@ export function needsNuma({ hosts, groups }: Model): boolean {
 }
 
 /**
- * Returns whether NUMA nodes and huge pages would let an instance of `group` fit on `host` if it were empty.
+ * Returns whether NUMA nodes and huge pages would let an instance of `group` fit on `host` if the host were
+ * empty.
  */
 export function fitsEmptyHost(host: Host, group: InstanceGroup): boolean {
   const { reservedCpu, reservedMemory, numaBound, hugePages } = group;
@@ -55,15 +56,16 @@ export class NumaNodes {
   private readonly sizes: readonly NodeSize[];
   /** For each host, the index of its first NUMA node in the arrays `cpu`, `memory` and `hugePages`. */
   readonly first: Int32Array;
-  /** The cores that bound instances reserve on each NUMA node, including incoming migrations. */
+  /** The cores that NUMA-bound instances reserve on each NUMA node, including incoming migrations. */
   readonly cpu: Float64Array;
   /**
-   * The bytes of regular memory that bound instances reserve on each NUMA node, including incoming
+   * The bytes of regular memory that NUMA-bound instances reserve on each NUMA node, including incoming
    * migrations.
    */
   readonly memory: Float64Array;
   /**
-   * The bytes of huge pages that bound instances reserve on each NUMA node, including incoming migrations.
+   * The bytes of huge pages that NUMA-bound instances reserve on each NUMA node, including incoming
+   * migrations.
    */
   readonly hugePages: Float64Array;
   /** For each host, the bytes of its huge-page pool that instances have reserved. */
@@ -73,7 +75,10 @@ export class NumaNodes {
   /** For each instance, the zero-based NUMA node that it has reserved on its migration target, or -1. */
   readonly targetNodeOf: Int32Array;
 
-  /** `reservedMemory` is the live array of the bytes that all instances reserve on each host. */
+  /**
+   * `reservedMemory` holds the bytes that instances reserve on each host. The caller keeps that array up to
+   * date.
+   */
   constructor(model: Model, arrays: StateArrays, reservedMemory: Float64Array) {
     this.model = model;
     this.reservedMemory = reservedMemory;
@@ -93,8 +98,9 @@ export class NumaNodes {
   }
 
   /**
-   * Returns whether `host` has the right kind of memory for an instance of `group`, and a fitting NUMA node
-   * if the instance is bound. The caller must check the capacity of the host as a whole.
+   * Returns whether `host` has the right kind of memory (regular or huge pages) for an instance of `group`,
+   * and a fitting NUMA node if the instance is NUMA-bound. The caller must check the capacity of the host as
+   * a whole.
    */
   fits(group: InstanceGroup, host: number): boolean {
     const { memory, hugePages } = this.model.hosts[host];
@@ -105,7 +111,7 @@ export class NumaNodes {
     return !group.numaBound || this.nodeFor(group, host) !== NONE;
   }
 
-  /** Reserves a NUMA node for a bound instance that has just been placed on `host`. */
+  /** Reserves a NUMA node for a NUMA-bound instance that has just been placed on `host`. */
   attached(instance: number, host: number): void {
     const group = this.groupOf(instance);
     if (!group.numaBound) return;
@@ -119,7 +125,7 @@ export class NumaNodes {
     this.nodeOf[instance] = NONE;
   }
 
-  /** Reserves a NUMA node on `host`, the migration target of a bound instance. */
+  /** Reserves a NUMA node on `host`, the migration target of a NUMA-bound instance. */
   targetReserved(instance: number, host: number): void {
     const group = this.groupOf(instance);
     if (!group.numaBound) return;
@@ -143,8 +149,8 @@ export class NumaNodes {
   }
 
   /**
-   * Reserves the best NUMA node of `host` and returns it. Falls back to node 0 if none fits, which placement
-   * prevents.
+   * Reserves capacity on the best-fitting NUMA node of `host`, and returns that node. Falls back to node 0 if
+   * none fits, although placement never chooses such a host.
    */
   private reserveBestNode(group: InstanceGroup, host: number): number {
     const node = Math.max(0, this.nodeFor(group, host));
@@ -162,8 +168,8 @@ export class NumaNodes {
   }
 
   /**
-   * Returns the NUMA node with the most free cores that fits a bound instance of `group`, or -1. Ties go to
-   * the first node.
+   * Returns the NUMA node of `host` with the most free cores that fits a NUMA-bound instance of `group`, or
+   * -1. Ties go to the first node.
    */
   private nodeFor(group: InstanceGroup, host: number): number {
     const size = this.sizes[host];

@@ -1,9 +1,8 @@
 /**
  * Tracks the sample path being simulated and its importance-sampling weight (likelihood ratio). The path is
- * either the nominal path of a replication or a branch that starts with a forced failure.
- *
- * An outage is counted with the weight of the path on which it ends. That weight is 1 on the nominal path,
- * small in a branch, and 0 during a natural failure that branches already represent.
+ * either the nominal (unforced) path of a replication or a branch that starts with a forced failure. An
+ * outage is counted with the weight of the path on which it ends. That weight is 1 on the nominal path, small
+ * in a branch, and 0 during an unforced failure that branches already represent.
  */
 import type { StateArrays } from "../../kernel/arrays.ts";
 import { type Distribution, sample } from "../../kernel/distributions.ts";
@@ -12,8 +11,9 @@ import { NONE } from "../../kernel/none.ts";
 import type { Streams } from "../../kernel/streams.ts";
 
 /**
- * The maximum number of length-biased durations on a path. It is small because a product of many likelihood
- * ratios is nearly always far below its mean, which inflates the variance.
+ * The maximum number of durations per sample path that importance sampling biases toward long values. The
+ * limit is small because a product of many likelihood ratios is nearly always far below its mean, which
+ * inflates the variance.
  */
 const MAX_BIASED_DRAWS = 3;
 
@@ -23,7 +23,9 @@ export class Path {
   private readonly ratioNow: Float64Array;
   private readonly branchDraws: Int32Array;
   private readonly samplers = new Map<Distribution, LengthBiasedSampler>();
-  /** A callback that runs after a length-biased duration has changed the path's weight. */
+  /**
+   * A callback that runs after a length-biased draw of a duration has changed the importance-sampling weight.
+   */
   weightChanged = (): void => {};
 
   constructor(arrays: StateArrays) {
@@ -46,8 +48,9 @@ export class Path {
   }
 
   /**
-   * Draws a duration that determines how long components stay down. The first few draws in a rare-event
-   * branch favor long durations, and multiply the path's weight by their likelihood ratio to compensate.
+   * Draws a duration that determines how long components stay down. The first few draws in an
+   * importance-sampling branch favor long durations, and multiply the path's weight by their likelihood ratio
+   * to compensate.
    */
   duration(distribution: Distribution, streams: Streams, stream: number): number {
     if (this.branch === NONE || this.branchDraws[0]++ >= MAX_BIASED_DRAWS)
@@ -66,7 +69,8 @@ export class Path {
   }
 
   /**
-   * The zero-based index of the current rare-event branch within its replication, or -1 on the nominal path.
+   * The zero-based index of the current importance-sampling branch within its replication, or -1 outside any
+   * branch.
    */
   get branch(): number {
     return this.branchNow[0];
@@ -78,7 +82,8 @@ export class Path {
   }
 
   /**
-   * The product of the likelihood ratios of the length-biased durations drawn since the current branch began.
+   * The product of the likelihood ratios of the length-biased durations drawn since the current
+   * importance-sampling branch began.
    */
   get ratio(): number {
     return this.ratioNow[0];

@@ -17,7 +17,8 @@ import type { Rule } from "../../model/rules.ts";
 import { Tallies } from "./tallies.ts";
 
 /**
- * The place that stands for all hosts that a pin (host affinity) rule forbids. Allowed hosts have no place.
+ * A pin (host affinity) rule counts all instances on forbidden hosts under this one place index. Instances on
+ * allowed hosts are not counted.
  */
 const FORBIDDEN = 0;
 
@@ -28,34 +29,49 @@ export class Rules {
   /** The placement rules that will be violated once all pending migrations have finished. */
   readonly broken: BitSet;
   /**
-   * For each rule, its places grouped by how many of its instances are there or migrating there. Defined only
-   * for rules that can forbid most places, in clusters with more than `FEW_HOSTS` hosts.
+   * For each rule, its places (hosts or failure domains) grouped by how many of the rule's instances are
+   * there or migrating there. Defined only for rules that can forbid most places, in clusters with more than
+   * `FEW_HOSTS` hosts.
    */
   readonly byCount: readonly (QueueSet | undefined)[];
   /**
-   * The placement rules of each instance. A `position` argument is an index into `items`, and so identifies
-   * an instance together with one of its rules.
+   * The placement rules of each instance. A `position` argument in this class is an index into
+   * `ofInstance.items`, and so identifies an instance together with one of its rules.
    */
   readonly ofInstance: Lists;
   private readonly rules: readonly Rule[];
-  /** For each rule, the place that each host belongs to, or -1. */
+  /**
+   * For each rule, the place of each host (the host itself or its failure domain, such as its rack), or -1.
+   */
   private readonly placeOfHost: readonly Int32Array[];
-  /** Each rule's instance counts per place, with migrating instances counted at their source. */
+  /**
+   * Each rule's instance counts per place (host or failure domain), with migrating instances counted at their
+   * source.
+   */
   private readonly atSource: Tallies;
-  /** Each rule's instance counts per place, with migrating instances counted at their target. */
+  /**
+   * Each rule's instance counts per place (host or failure domain), with migrating instances counted at their
+   * target.
+   */
   private readonly atTarget: Tallies;
-  /** Each rule's instance counts per place, with migrating instances counted at both source and target. */
+  /**
+   * Each rule's instance counts per place (host or failure domain), with migrating instances counted at both
+   * source and target.
+   */
   private readonly atBoth: Tallies;
-  /** For each position in `ofInstance`, the place where that rule currently counts the instance, or -1. */
+  /**
+   * For each (instance, rule) pair in `ofInstance`, the host or failure domain where the rule currently
+   * counts the instance, or -1.
+   */
   readonly at: Int32Array;
   /**
-   * For each position in `ofInstance`, the instance's place after its pending migration, or else its current
-   * place.
+   * For each (instance, rule) pair in `ofInstance`, the host or failure domain where the rule will count the
+   * instance once any pending migration has finished.
    */
   readonly to: Int32Array;
   /**
-   * For each host-to-place mapping, which of its places have a host yet, and the rules to update when a place
-   * gets its first host.
+   * For each distinct `Rule.placeOfHost` array, which places (hosts or failure domains) already have a host
+   * that has joined the cluster, and the rules to update when a place gets its first one.
    */
   private readonly awaiting = new Map<
     Int32Array,
@@ -98,7 +114,8 @@ export class Rules {
   }
 
   /**
-   * Records that `host` has joined its cluster, so that its place now counts toward the skew of spread rules.
+   * Records that `host` has joined its cluster, so that the host or its failure domain now counts toward the
+   * skew of topology spread rules.
    */
   hostJoined(host: number): void {
     for (const [placeOfHost, { isThere, rules }] of this.awaiting) {
@@ -147,8 +164,9 @@ export class Rules {
   }
 
   /**
-   * Returns whether the place of `host` will hold more instances than `rule` allows after pending migrations,
-   * so that one must move. For a spread rule, this holds only for the fullest places.
+   * Returns whether the place of `host` (the host or its failure domain) will hold more instances than `rule`
+   * allows after pending migrations, so that one must move. For a spread rule, this holds only for the
+   * fullest places.
    */
   willBeTooManyAt(rule: number, host: number): boolean {
     const place = this.placeOfHost[rule][host];
@@ -169,8 +187,8 @@ export class Rules {
   }
 
   /**
-   * Returns the exclusive upper limit on the number of other instances that may share a place with an
-   * instance under a rule. `position` selects the instance and rule in `ofInstance`.
+   * Returns the exclusive upper limit on the number of other instances that may share a place (host or
+   * failure domain) with an instance under a rule. `position` selects the instance and rule in `ofInstance`.
    */
   limitFor(position: number): number {
     const rule = this.ofInstance.items[position];
@@ -183,8 +201,8 @@ export class Rules {
   }
 
   /**
-   * Returns how many other instances of a rule are at, or migrating to, the place of `host`. `position`
-   * selects the instance and rule in `ofInstance`.
+   * Returns how many other instances of a rule are at, or migrating to, the place of `host` (the host or its
+   * failure domain). `position` selects the rule, and the instance to leave out, in `ofInstance`.
    */
   othersAt(position: number, host: number): number {
     const rule = this.ofInstance.items[position];
@@ -207,8 +225,8 @@ export class Rules {
   }
 
   /**
-   * Returns how many places hold at least `least` and fewer than `limit` instances of `rule`, which must be
-   * tracked in `byCount`.
+   * Returns how many places (hosts or failure domains) hold at least `least` and fewer than `limit` instances
+   * of `rule`, which must be tracked in `byCount`.
    */
   placesBetween(rule: number, least: number, limit: number): number {
     const places = this.byCount[rule] as QueueSet;
@@ -223,7 +241,10 @@ export class Rules {
     return sum;
   }
 
-  /** Returns the largest number of instances of `rule` at any one place, including incoming migrations. */
+  /**
+   * Returns the largest number of instances of `rule` at any one place (host or failure domain), including
+   * incoming migrations.
+   */
   mostAtOnePlace(rule: number): number {
     return this.atBoth.most[rule];
   }
@@ -236,7 +257,8 @@ export class Rules {
   }
 
   /**
-   * Returns the most instances that `rule` allows at one place, given that its emptiest place holds `fewest`.
+   * Returns the most instances that `rule` allows at one place (host or failure domain), given that the
+   * emptiest place holds `fewest`.
    */
   private mostAllowed(rule: number, fewest: number): number {
     const { kind, maxSkew } = this.rules[rule];

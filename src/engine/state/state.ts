@@ -1,7 +1,7 @@
 /**
- * The mutable state of hosts and instances during a replication, in flat arrays: their phases, their
- * placement and the capacity in use. Only this module moves instances between hosts, so a host's committed
- * capacity always equals the sum over its instances, as invariants.ts checks.
+ * The mutable state of hosts and instances during a replication, in flat arrays: their lifecycle phases,
+ * their placement and the capacity in use. Only this module moves instances between hosts, so a host's
+ * committed capacity always equals the sum over its instances, as invariants.ts checks.
  */
 
 import { BitSet } from "../../kernel/bit-set.ts";
@@ -18,25 +18,31 @@ import { NumaNodes, needsNuma } from "./numa.ts";
 import { Rules } from "./rules.ts";
 import { Totals } from "./totals.ts";
 
-/** The phase of a host that is running. The `HOST_*` constants are the values of `ClusterState.hostPhase`. */
+/**
+ * The lifecycle phase of a host that is running. The `HOST_*` constants are the values of
+ * `ClusterState.hostPhase`.
+ */
 export const HOST_UP = 0;
 export const HOST_DOWN = 1;
 export const HOST_BOOTING = 2;
 export const HOST_IN_MAINTENANCE = 3;
-/** The phase of a host that has not joined its cluster yet. */
+/** The lifecycle phase of a host that has not joined its cluster yet. */
 export const HOST_ABSENT = 4;
 
 /** The number of restart priorities, which range from 0 (highest) to 4. */
 export const RESTART_PRIORITIES = 5;
 
 /**
- * The phase of an instance that was never started, or was powered off deliberately, as for maintenance
- * without migration.
+ * The lifecycle phase of an instance that was never started, or was powered off deliberately, as for
+ * maintenance without migration.
  */
 export const OFF = 0;
-/** The phase of an instance that was lost with its host or killed, and is waiting to be restarted. */
+/**
+ * The lifecycle phase of an instance that went down with its host or was killed, and is waiting to be
+ * restarted.
+ */
 export const LOST = 1;
-/** The phase of an instance that is being powered on at its host. */
+/** The lifecycle phase of an instance that is being powered on at its host. */
 export const STARTING = 2;
 export const RUNNING = 3;
 
@@ -44,11 +50,14 @@ export class ClusterState {
   readonly model: Model;
 
   readonly hostPhase: Uint8Array;
-  /** A single element with the number of working backup domains. It is always 1 if the model has none. */
+  /**
+   * A one-element array with the number of backup systems (a kind of failure domain) that are working. The
+   * value is always 1 if the model has none.
+   */
   readonly backups: Int32Array;
   /**
-   * 1 for each host whose cluster has no instances and no maintenance, so that most consequences of its
-   * failure can be skipped. These flags never change.
+   * 1 for each host whose cluster has no instances and no maintenance, so that most of the handling of the
+   * host's failures can be skipped. These flags never change.
    */
   readonly isBare: Uint8Array;
   /**
@@ -64,7 +73,7 @@ export class ClusterState {
   readonly announced: Uint8Array;
   /** 1 for each host that has lost all its networks. */
   readonly cutOff: Uint8Array;
-  /** For each host, the number of active effects that disconnect it from its cluster's management network. */
+  /** For each host, the number of ongoing faults that disconnect it from its cluster's management network. */
   readonly isolated: Uint8Array;
   /** 1 for each host that is in a network partition separated from the rest of its cluster. */
   readonly partitioned: Uint8Array;
@@ -99,8 +108,8 @@ export class ClusterState {
   /** The phase of each instance: `OFF`, `LOST`, `STARTING` or `RUNNING`. */
   readonly phase: Uint8Array;
   /**
-   * The host that each instance is on or was lost with. It is -1 before the first placement and while the
-   * instance waits for a new host.
+   * The host that each instance is on, or was on when that host failed. The entry is -1 before the first
+   * placement and while the instance waits for a new host.
    */
   readonly hostOf: Int32Array;
   /** The host that each instance is migrating to, or -1. */
@@ -117,8 +126,8 @@ export class ClusterState {
   /** 1 for each instance that a migration has paused for long enough that clients notice. */
   readonly paused: Uint8Array;
   /**
-   * For each instance, the number of its failure processes that are currently failed. While this is positive,
-   * the instance does no work on any host.
+   * For each instance, the number of its failure processes (failure modes) that are currently failed. While
+   * this is positive, the instance does no work on any host.
    */
   readonly faults: Int32Array;
   /** 1 for each instance that is running, is reachable and has its storage. */
@@ -139,7 +148,7 @@ export class ClusterState {
   readonly departing: Int32Array;
   /**
    * For each cluster, the hosts whose state or instances have changed since the rebalancer last measured
-   * them.
+   * their load.
    */
   readonly changedHosts: StackSet;
   /** A callback that runs whenever the state or the instances of a host in the given cluster change. */
@@ -320,8 +329,8 @@ export class ClusterState {
   }
 
   /**
-   * Returns whether `effect` disconnects `host` from its cluster. A dead agent does so only on platforms
-   * where the agent sends the heartbeats.
+   * Returns whether the failure effect `effect` disconnects `host` from its cluster. A dead host agent does
+   * so only on platforms where the agent sends the heartbeats.
    */
   isolates(host: number, effect: Effect): boolean {
     if (effect === "unmanage")
@@ -424,8 +433,8 @@ export class ClusterState {
   }
 
   /**
-   * Notifies the rebalancer and updates the rule counts after the phase, host or target of `instance` has
-   * changed.
+   * Notifies the rebalancer and updates the placement rules' counts after the lifecycle phase, host or
+   * migration target of `instance` has changed.
    */
   private instanceChanged(instance: number): void {
     const host = this.hostOf[instance];
@@ -439,8 +448,8 @@ export class ClusterState {
   }
 
   /**
-   * Updates the cluster totals and capacity indexes after the phase, effects, draining or quarantine of
-   * `host` have changed.
+   * Updates the cluster totals and capacity indexes after the lifecycle phase, active faults, draining or
+   * quarantine of `host` have changed.
    */
   private hostChanged(host: number): void {
     this.totals.setConnected(host, this.isConnected(host));
@@ -458,8 +467,8 @@ export class ClusterState {
   }
 
   /**
-   * Writes the current free capacity of `host` to the capacity indexes, or excludes the host if it is not
-   * open.
+   * Writes the current free capacity of `host` to the capacity indexes, or excludes the host from searches if
+   * it accepts no new instances.
    */
   private updateCapacity(host: number): void {
     const { cluster, cores, memory } = this.model.hosts[host];

@@ -1,30 +1,36 @@
 /**
- * A set of tallies, each of which counts items per place and tracks the minimum and maximum count. Updates
- * take time independent of the number of places.
+ * A set of tallies, each of which counts items per place (such as a placement rule's instances per rack) and
+ * tracks the minimum and maximum count. Updates take time independent of the number of places.
  */
 import type { StateArrays } from "../../kernel/arrays.ts";
 import type { Journal } from "../../kernel/journal.ts";
 import { NONE } from "../../kernel/none.ts";
 
 /**
- * The item count up to which a tally with many places is stored sparsely, because a short linear search is
- * cheaper than a counter per place.
+ * The item count up to which a tally with many places (such as hosts) stores only the occupied ones, because
+ * a short linear search is cheaper than a counter per place.
  */
 const SPARSE_ITEMS_MAX = 32;
 
-/** The dimensions of one tally of items per place. */
+/** The dimensions of one tally, which counts items (such as instances) per place (such as a rack). */
 export interface TallySize {
   readonly places: number;
   /** One more than the largest total number of items that the tally will ever hold. */
   readonly things: number;
-  /** Whether the minimum count per place must be tracked, which rules out sparse storage. */
+  /**
+   * Whether the tally must track its smallest count over all places (hosts or failure domains), which rules
+   * out sparse storage.
+   */
   readonly hasFewest: boolean;
 }
 
 export class Tallies {
-  /** For each tally, the minimum item count among the places that have been added with `open`. */
+  /**
+   * For each tally, the minimum item count among the places (hosts or failure domains) that have been added
+   * with `open`.
+   */
   readonly fewest: Int32Array;
-  /** For each tally, the maximum item count at any place. */
+  /** For each tally, the maximum item count at any place (host or failure domain). */
   readonly most: Int32Array;
   /**
    * The storage of all tallies. Each has its item count per place, starting at `firstPlace`, followed by a
@@ -62,7 +68,10 @@ export class Tallies {
     return this.counts[this.indexOf(tally, place)];
   }
 
-  /** Includes one more place in the minimum of `tally`. The place must not have held any item before. */
+  /**
+   * Adds one more empty place (host or failure domain) to those over which `fewest[tally]` is computed. The
+   * place must not have held any item before.
+   */
   open(tally: number): void {
     this.add(this.firstLevel[tally], 1);
     this.fewest[tally] = 0;
@@ -90,7 +99,8 @@ export class Tallies {
   }
 
   /**
-   * Returns the index in `counts` of the counter for `place`, or of a free pair if a sparse tally has none.
+   * Returns the index in `counts` of the counter for `place`. If a sparse tally has no such counter, returns
+   * the index of a free (count, place) pair.
    */
   private indexOf(tally: number, place: number): number {
     if (this.isSparse[tally] === 0) return this.firstPlace[tally] + place;

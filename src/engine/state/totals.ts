@@ -19,23 +19,25 @@ interface HostState {
 export class Totals {
   private readonly model: Model;
   /**
-   * The claim class of each instance group. Groups in one cluster with equal CPU and memory reservations
-   * share a class.
+   * The reservation class ("claim") of each instance group. Groups in one cluster with equal CPU and memory
+   * reservations share a class.
    */
   readonly claimOf: Int32Array;
   /**
-   * The number of instances per claim class and phase. `byCluster` holds the number per cluster and phase.
+   * The number of instances per reservation class (see `claimOf`) and lifecycle phase. `byCluster` holds the
+   * number per cluster and phase.
    */
   private readonly byClaim: Int32Array;
   private readonly byCluster: Int32Array;
   /**
-   * For each cluster, the total cores of the hosts that are up and not draining. `memory` holds their bytes.
+   * For each cluster, the total cores of the hosts that are up and not draining. `memory` holds the total
+   * memory of those hosts, in bytes.
    */
   readonly cores: Float64Array;
   readonly memory: Float64Array;
   /** The size class of each host. Hosts in one cluster with equal cores and memory share a class. */
   readonly sizeOf: Int32Array;
-  /** For each size class, the number of hosts that are up and not draining. */
+  /** For each host size class (see `sizeOf`), the number of hosts that are up and not draining. */
   readonly ofSize: Int32Array;
   /** For each cluster, the number of hosts that have joined it. */
   readonly joined: Int32Array;
@@ -72,12 +74,17 @@ export class Totals {
     for (const { group } of model.instances) this.count(group, 0, 1);
   }
 
-  /** Returns the number of instances of the claim class `claim` (see `claimOf`) that are in `phase`. */
+  /**
+   * Returns the number of instances of the reservation class `claim` (see `claimOf`) that are in the
+   * lifecycle phase `phase`.
+   */
   ofClaim(claim: number, phase: number): number {
     return this.byClaim[PHASES * claim + phase];
   }
 
-  /** Returns the number of instances of `cluster` that are in `phase`. */
+  /**
+   * Returns the number of instances of `cluster` that are in the lifecycle phase `phase`, such as `RUNNING`.
+   */
   ofCluster(cluster: number, phase: number): number {
     return this.byCluster[PHASES * cluster + phase];
   }

@@ -8,7 +8,8 @@ import { type InputRow, type InputTable, type IsHeader, normalizeCell } from "./
 
 export function csvTable(file: string, text: string, isHeader: IsHeader): InputTable {
   const top: (readonly string[])[] = [];
-  // Collect the first lines. Because none is accepted as the header, the parser reads no further.
+  // Use the header callback to collect the first lines. The callback accepts no line as the header, so the
+  // parser reads no further.
   parseCsv(text, (cells) => {
     top.push(cells);
     return false;

@@ -1,6 +1,6 @@
 /**
- * Represents a worksheet or CSV file as a table, and gives access to its cells by the meaning of their
- * column.
+ * Represents a worksheet or CSV file as a table, and gives access to its cells by logical column name,
+ * whatever the file's headings are.
  */
 import { shortened } from "../../text/visible.ts";
 import { UsageError } from "../../usage-error.ts";
@@ -38,7 +38,10 @@ export function normalizeCell(text: string): string {
   return /[^ -~]| {2}/.test(short) ? short.normalize("NFKC").replace(/[^\S\n]+/g, " ") : short;
 }
 
-/** Maps the meaning of each column to the headings that it may have, the most common one first. */
+/**
+ * Maps each logical column, such as `memory`, to the headings that it may have in a file, the most common one
+ * first.
+ */
 export type ColumnHeadings<K extends string> = Readonly<Record<K, readonly string[]>>;
 
 /** Normalizes a heading so that comparisons ignore case, white space and punctuation. */
@@ -79,8 +82,8 @@ const YES = /^(true|yes|1|wahr|vrai|verdadero|vero|waar)$/i;
 const NO = /^(false|no|0|falsch|faux|falso|onwaar)$/i;
 
 /**
- * Reads the cells of one row by the meaning of their column. An empty cell or a missing column gives
- * undefined, and an invalid value throws a UsageError.
+ * Reads the cells of one row by logical column name, whatever the file's headings are. An empty cell or a
+ * missing column gives undefined, and an invalid value throws a UsageError.
  */
 export class RowReader<K extends string> {
   readonly #table: InputTable;

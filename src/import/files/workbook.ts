@@ -204,7 +204,8 @@ function tableOf(file: string, sheet: string, rows: readonly SheetRow[], isHeade
 interface Visitor {
   readonly open?: (tag: string, attribute: (name: string) => string | undefined) => void;
   /**
-   * Handles a closing tag. `text` returns the content of the `v` and `t` elements since its previous call.
+   * Handles a closing tag. `text()` returns the content of the spreadsheet's `<v>` (value) and `<t>` (text)
+   * elements read since `text()` was last called.
    */
   readonly close?: (tag: string, text: () => string) => void;
 }

@@ -100,8 +100,8 @@ function inCamelCase(value: unknown): unknown {
 }
 
 /**
- * Finds the cluster that a govc file describes, which the output itself does not name. It goes by the file
- * name, then by the most matching VM and host IDs, and otherwise accepts the only cluster.
+ * Finds the cluster that a govc file describes, because the file's content does not name one. The search uses
+ * the file name, then the most matching VM and host IDs, and otherwise accepts the only cluster.
  */
 function clusterOf(
   { rule, group, dasVmConfig }: Config,
@@ -154,8 +154,8 @@ function settingsOf({ dasConfig: das, drsConfig: drs }: Config, cluster: Invento
 }
 
 /**
- * Converts a vSphere admission control policy to the scenario's `spare` setting. The three policies are
- * distinguished by their keys, because older govc output has no type names.
+ * Converts a vSphere admission control policy to the scenario key `spare` (failover capacity). vSphere's
+ * three policies are distinguished by their keys, because older govc output has no type names.
  */
 function spareOf(
   policy: Config["dasConfig"]["admissionControlPolicy"],
@@ -190,8 +190,8 @@ function rulesOf({ rule, group }: Config, cluster: InventoryCluster): InventoryR
         const ids = new Set(vm ?? groupCalled(vmGroupName)?.vm);
         const vms = cluster.vms.filter((clusterVm) => ids.has(clusterVm.ids[0]));
         if (vmGroupName === undefined) {
-          // Without type names, affinity and anti-affinity rules look the same, so take the kind from
-          // RVTools.
+          // Older govc output has no type names, so affinity and anti-affinity rules look the same. In that
+          // case, take the kind from the RVTools export.
           const isApart =
             type?.includes("AntiAffinity") ??
             cluster.rules.find((exported) => exported.name === name)?.kind === "apart";

@@ -93,7 +93,10 @@ const isMachine = isOfKind("VirtualMachine");
 const isInstance = isOfKind("VirtualMachineInstance");
 const isType = isOfKind("VirtualMachineInstancetype", "VirtualMachineClusterInstancetype");
 
-/** A KubeVirt VM, described by its running instance if there is one and otherwise by its template. */
+/**
+ * A KubeVirt VM, described by its running VirtualMachineInstance if there is one and otherwise by its
+ * template.
+ */
 interface Guest extends z.infer<typeof INSTANCE> {
   readonly runs: boolean;
   readonly uids: readonly (string | undefined)[];
@@ -194,8 +197,8 @@ const EVICTIONS = new Map([
 ]);
 
 /**
- * Converts a KubeVirt VM to an inventory VM. A running instance already has the sizes of its instance type
- * filled in. A VM that specifies no CPUs has one.
+ * Converts a KubeVirt VM to an inventory VM. A running VirtualMachineInstance already has the sizes of its
+ * instance type filled in. A VM that specifies no CPUs gets one.
  */
 function vmOf({ metadata, spec, status, runs, uids, type }: Guest, cluster: InventoryCluster): Vm {
   const { cpu = {}, memory, resources: { requests, limits } = {}, firmware } = spec.domain;
@@ -230,7 +233,8 @@ type Running = readonly { readonly guest: Guest; readonly vm: Vm }[];
 type LabelSelector = z.infer<typeof TERM>["labelSelector"];
 
 /**
- * Returns one anti-affinity rule for each set of VMs in a namespace that share a term and match its selector.
+ * Returns one anti-affinity rule for each set of VMs in a namespace that share a `podAntiAffinity` term and
+ * match its label selector.
  */
 function apartRules(running: Running): InventoryRule[] {
   const memberships = running.flatMap(({ guest: { metadata, spec }, vm }) => {

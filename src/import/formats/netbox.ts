@@ -51,7 +51,7 @@ export const netbox: Format = {
           ({ rack }) => rack?.id,
         ),
       );
-    // The feeds of one power panel fail together, so the panel is modeled as the feed.
+    // The feeds of one power panel fail together, so each panel is modeled as a single power feed.
     const feeds = inRacks(itemsOf(listings, isFeed, FEED).filter(isActive));
     const switches = inRacks(
       devices.filter(

@@ -23,8 +23,8 @@ const COLUMNS: ColumnHeadings<"host" | Level> = {
 };
 
 /**
- * The heading patterns for switches and power feeds. A host's names for either can be in one cell or in
- * several columns, such as "feed A" and "feed B".
+ * The patterns of the column headings for switches and power feeds. A host's switches or feeds can be listed
+ * in one cell or in several columns, such as "feed A" and "feed B".
  */
 const SUPPLY_HEADINGS: Readonly<Record<Supply, RegExp>> = {
   switch: /^(switch(es)?|tor|torswitch(es)?)[a-d1-4]?$/,

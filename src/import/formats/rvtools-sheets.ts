@@ -1,7 +1,7 @@
 /**
- * Defines the RVTools sheets and columns that the import reads. A column can have its heading from version 4,
- * from an older version, or from `-DBColumnNames`. Those database names consist of the sheet name followed by
- * the heading, as in vInfoCPUs, or by another word.
+ * Defines the RVTools sheets and columns that the import reads. A column can have its heading from RVTools 4,
+ * from an older version, or from the RVTools option `-DBColumnNames`. With that option, a heading is the
+ * sheet name followed by the usual heading, as in vInfoCPUs, or by another word.
  */
 import { basename } from "node:path";
 import { mapValues } from "../../scenario/paths.ts";
@@ -19,8 +19,8 @@ function sheet<K extends string>(name: string, columns: ColumnHeadings<K>, marks
 }
 
 /**
- * The RVTools sheets that are read. The last argument of each lists its identifying columns: a CSV file is
- * taken for the first sheet whose identifying columns it has.
+ * The RVTools sheets that the import reads. The last argument of each `sheet` call lists the columns that
+ * identify the sheet. A CSV file is treated as the first sheet whose identifying columns are all present.
  */
 export const SHEETS = {
   vInfo: sheet(

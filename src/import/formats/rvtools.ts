@@ -210,8 +210,8 @@ class RvtoolsExport {
   }
 
   /**
-   * Finds or adds the cluster of a VM whose host is not in the vHost sheet. The cluster name alone is enough
-   * if it is unique, because a partly anonymized export can also have mismatched datacenter names.
+   * Finds or adds the cluster of a VM whose host is not in the vHost sheet. A unique cluster name is enough
+   * to match, because a partly anonymized export can also have mismatched datacenter names.
    */
   #clusterOf(row: SheetRecord<"vInfo">): InventoryCluster | undefined {
     const identity = CLUSTER_KEY.map((key) => row.text(key));

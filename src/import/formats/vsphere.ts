@@ -1,5 +1,6 @@
 /**
- * Translates vSphere's HA and DRS settings to scenario syntax. RVTools and govc both export the API's values.
+ * Converts vSphere's HA and DRS settings to scenario keys. RVTools and govc both export these settings with
+ * the values of the vSphere API.
  */
 import type { RawMap } from "../../scenario/paths.ts";
 import type { Vm } from "../inventory.ts";
@@ -56,7 +57,10 @@ export function clusterSettings(config: ClusterConfig): RawMap {
   };
 }
 
-/** Converts a VM's HA restart priority to scenario settings. With "disabled", operators restart the VM. */
+/**
+ * Converts a VM's vSphere HA restart priority to scenario settings. The priority "disabled" means that
+ * operators restart the VM.
+ */
 export function restartSettings(priority: string | undefined): Vm["settings"] {
   const word = priority?.toLowerCase() ?? "";
   if (word === "disabled") return { recovery: "people" };

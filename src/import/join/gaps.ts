@@ -74,8 +74,8 @@ function formatAdvice(advice: string | undefined): string {
 }
 
 /**
- * Gives hosts of unknown size the size of the cluster's largest host. If no size is known, it doubles the
- * platform's default size until the VMs fit with one host to spare.
+ * Gives hosts of unknown size the size of the cluster's largest host. If no host's size is known, doubles the
+ * platform's default host size until the VMs fit with one host to spare.
  */
 function sizeHosts({ hosts, vms, platform }: InventoryCluster): void {
   const usual = defaultsOf(platform).hosts.any;

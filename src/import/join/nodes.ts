@@ -66,14 +66,17 @@ export function joinNodes(inventory: Inventory): void {
   for (const cluster of inventory.clusters) addZones(cluster);
 }
 
-/** Assigns a host to a zone if all Kubernetes nodes on that host, or all in its cluster, are in that zone. */
+/**
+ * Assigns a host to a zone if all Kubernetes nodes on that host, or all nodes in the host's cluster, are in
+ * that zone.
+ */
 function addZones({ hosts, vms }: InventoryCluster): void {
   const nodes = vms.filter(({ node, zone }) => node !== undefined && zone !== undefined);
   const agreed = (group: readonly Vm[] = []) =>
     group.every(({ zone }) => zone === group[0].zone) ? group[0]?.zone : undefined;
   const onHosts = new Map(grouped(nodes, ({ host }) => host));
-  // If any host has a zone already, assume no cluster-wide zone: the nodes may occupy just one of a cloud's
-  // zones.
+  // If any host has a zone already, assume no cluster-wide zone: the Kubernetes nodes may occupy just one of
+  // a cloud's zones.
   const clusterZone = hosts.some(({ place }) => place.zone !== undefined) ? undefined : agreed(nodes);
   for (const host of hosts)
     host.place = { ...host.place, zone: host.place.zone ?? clusterZone ?? agreed(onHosts.get(host)) };

@@ -1,4 +1,7 @@
-/** Assigns hosts their locations from the location data, matching host names in any spelling. */
+/**
+ * Assigns each host its location (site, room, rack and so on) from the imported location data, tolerating
+ * differences in how host names are spelled.
+ */
 import { grouped } from "../../text/format/grouped.ts";
 import { hostFinder } from "../../text/host-names.ts";
 import { addNote, type Inventory, type InventoryHost, LEVELS, type Place, SUPPLIES } from "../inventory.ts";
@@ -36,8 +39,8 @@ export function joinPlaces(inventory: Inventory): void {
 }
 
 /**
- * Merges two locations of one host. The later one wins at each level, and switches and power feeds
- * accumulate.
+ * Merges two location records of one host. `later` wins for the site, room, rack and so on, while the
+ * switches and power feeds of both are combined.
  */
 function mergePlaces(earlier: Place, later: Place): Place {
   const specified = Object.entries(later).filter(([, value]) => value !== undefined);
@@ -46,8 +49,9 @@ function mergePlaces(earlier: Place, later: Place): Place {
 }
 
 /**
- * Copies an outer location, such as a room or zone, to all hosts that share a location at `level`, unless
- * they disagree. Spreadsheets with merged cells give the room for only one host of a rack.
+ * Copies an enclosing location, such as a room or zone, to all hosts that share a location at `level`, such
+ * as a rack, unless those hosts name different ones. Spreadsheets with merged cells give the room for only
+ * one host of a rack.
  */
 function fillOuterLevels(hosts: readonly InventoryHost[], level: (typeof LEVELS)[number]): void {
   for (const [name, same] of grouped(hosts, ({ place }) => place[level]?.toLowerCase())) {

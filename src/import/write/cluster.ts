@@ -21,8 +21,8 @@ export interface WrittenCluster {
 }
 
 /**
- * Generates one cluster. `isFirst` is true for a vSphere cluster if no earlier one hosts vCenter. This
- * cluster then hosts it, unless its hosts are too small.
+ * Generates the YAML of one cluster. `isFirst` is true for a vSphere cluster if no earlier cluster runs
+ * vCenter. This cluster then runs vCenter, unless its hosts are too small.
  */
 export function writeCluster(context: ClusterWriteContext, isFirst: boolean): WrittenCluster {
   const { cluster, names } = context;
@@ -61,9 +61,9 @@ export function writeCluster(context: ClusterWriteContext, isFirst: boolean): Wr
 }
 
 /**
- * Returns the host groups that can run instances. Some platforms keep instances off their controllers, and
- * pick three hosts as controllers if none is marked. That restriction is lifted, and `hasControllers` is
- * true, if no host is marked or the exports show VMs on a controller.
+ * Returns the host groups that can run instances. Some platforms keep instances off their controller hosts,
+ * and pick three hosts as controllers if none is marked as one. If no host is marked, or the exports show VMs
+ * on a controller, all groups are returned and `hasControllers` is true.
  */
 function eligibleHosts({ cluster }: ClusterWriteContext, hostGroupList: readonly HostGroup[]) {
   const others = hostGroupList.filter(({ hosts }) => !hosts[0].isController);
@@ -75,8 +75,8 @@ function eligibleHosts({ cluster }: ClusterWriteContext, hostGroupList: readonly
 }
 
 /**
- * Notes that the platform adds a vCenter VM to the cluster or, if no host is large enough for it, returns the
- * setting that disables the management plane.
+ * Adds a note that vCenter is assumed to run as an extra VM in the cluster. If no host is large enough for
+ * that VM, returns the setting that disables the management plane instead.
  */
 function assumedVcenter({ notes }: ClusterWriteContext, hosts: readonly HostGroup[]): ClusterSetting[] {
   const { cpu = 0, memory = 0 } = defaultsOf("vsphere").instances?.vcenter ?? {};

@@ -7,13 +7,13 @@ import type { EstateNames } from "./names.ts";
 export interface ClusterWriteContext {
   readonly cluster: InventoryCluster;
   readonly domains: EstateDomains;
-  /** The names of all clusters, hosts and domains in the estate. */
+  /** The names that all clusters, hosts and failure domains have in estate.yaml. */
   readonly names: EstateNames;
   /** The namespace for the host groups and instance groups of this cluster. */
   readonly groupNames: EstateNames;
   /**
-   * Returns the prefix for the group and service names of a node's Kubernetes cluster. It is empty if the
-   * inventory has only one such cluster.
+   * Returns the prefix for the names of the groups and services that are generated for a node's Kubernetes
+   * cluster. The prefix is empty if the inventory has only one Kubernetes cluster.
    */
   readonly prefixOf: (node: NodeRole) => string;
   readonly notes: Note[];
@@ -24,7 +24,7 @@ export interface WrittenGroup {
   readonly name: string;
   readonly written: RawMap;
   readonly remark?: string;
-  /** The Kubernetes role of the group's members, if they are nodes. */
+  /** The Kubernetes role of the group's hosts or instances, if they are Kubernetes nodes. */
   readonly node?: NodeRole;
 }
 

@@ -10,7 +10,10 @@ import { type HostGroup, totalCapacity } from "./hosts.ts";
 /** The highest fraction of cores that is assumed to be busy if the exports report no CPU usage. */
 const BUSY_MAX = 0.5;
 
-/** Returns the `demand` setting: the cores that were busy at export time, as a percentage of the vCPUs. */
+/**
+ * Returns the scenario key `demand` (mean CPU utilization): the cores that were busy at export time, as a
+ * percentage of the vCPUs.
+ */
 export function demandOf(
   { vms, hosts, platform }: InventoryCluster,
   open: readonly HostGroup[],
@@ -21,8 +24,8 @@ export function demandOf(
     ["demand", `${Math.min(100, Math.max(1, Math.round(100 * share)))}%`, remark],
   ];
   if (hosts.some(({ busy }) => busy !== undefined)) {
-    // Divide by the hosts' own vCPU count if it is larger, because an export may omit some of the running
-    // VMs.
+    // Divide by the vCPU count that the hosts report if it exceeds that of the exported VMs, because an
+    // export may omit some running VMs.
     const running = sum(hosts, (host) => host.vcpus);
     return setting(
       sum(hosts, ({ busy }) => busy) / Math.max(vcpus, running),

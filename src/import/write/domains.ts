@@ -1,6 +1,6 @@
 /**
- * Derives failure domains from the locations of hosts. Each kind of domain gets one key, so that a scenario
- * can refer to all racks at once.
+ * Derives failure domains from the locations of hosts. Each kind of domain becomes one entry of the scenario
+ * key `domains`, so that a scenario can refer to all racks at once.
  */
 
 import type { RawMap } from "../../scenario/paths.ts";
@@ -25,8 +25,8 @@ export class EstateDomains {
   readonly #supplies = new Map<InventoryHost, InventoryDomain[]>();
   readonly #all: InventoryDomain[];
   /**
-   * The kinds of supply (switch, feed) for which `1 of switch` or `1 of feed` on each rack reproduces what
-   * every host is connected to.
+   * The kinds of supply (switch, power feed) that need not be listed per host, because giving each rack the
+   * requirement `1 of switch` or `1 of feed` reproduces every host's connections.
    */
   readonly #nearest: readonly Supply[];
 
@@ -88,7 +88,10 @@ export class EstateDomains {
     return place && this.#names.of(place);
   }
 
-  /** Returns the switches and power feeds that `host` needs and that its rack's `needs` does not cover. */
+  /**
+   * Returns the switches and power feeds that `host` depends on, as entries of the scenario key `needs`.
+   * Those that the host inherits from its rack are omitted.
+   */
   needsOf(host: InventoryHost): (string | RawMap)[] {
     return SUPPLIES.filter((kind) => !this.#nearest.includes(kind)).flatMap<string | RawMap>((kind) => {
       const supplyNames = sortByName(
@@ -99,7 +102,7 @@ export class EstateDomains {
     });
   }
 
-  /** The `needs` entries that apply to every rack, such as `1 of switch`. */
+  /** The dependencies of every rack, such as `1 of switch`, as entries of the scenario key `needs`. */
   get rackNeeds(): string[] {
     return this.#nearest.map((kind) => `1 of ${kind}`);
   }
@@ -111,7 +114,8 @@ export class EstateDomains {
         within === undefined ? NO_PLACE : this.#names.of(within),
         toNameRanges(siblings.map((domain) => this.#names.of(domain))),
       ]);
-      // A zone fails like a room, unless real rooms or sites are known. It is then only a label.
+      // A zone fails like a room by default. If real rooms or sites are known, the zone is only a label and
+      // never fails.
       const isLabelOnly = kind === "zone" && (this.has("room") || this.has("site"));
       return [
         kind,
@@ -125,8 +129,9 @@ export class EstateDomains {
   }
 
   /**
-   * Creates the switches or the power feeds, each in the smallest location that contains all its hosts. Their
-   * names are scoped to a site, because two sites can both have a feed A.
+   * Creates the failure domains for the switches or the power feeds, each in the smallest location that
+   * contains all the hosts connected to it. Names are scoped to a site, because two sites can both have a
+   * feed A.
    */
   #addSupplies(hosts: readonly InventoryHost[], kind: Supply): InventoryDomain[] {
     const uses = hosts.flatMap((host) => (host.place[kind] ?? []).map((called) => ({ host, called })));
@@ -152,8 +157,9 @@ export class EstateDomains {
   }
 
   /**
-   * Returns true if the supplies of `host` are exactly those that a scenario's `1 of KIND` resolves to: the
-   * ones in the nearest enclosing location that has any, or else all of them.
+   * Returns true if the switches or power feeds of `host` are exactly those that the scenario requirement `1
+   * of switch` or `1 of feed` selects: the ones in the nearest enclosing location that has any, or else all
+   * of that kind.
    */
   #usesNearestSupplies(host: InventoryHost, kind: Supply): boolean {
     const connected = this.#suppliesOf(host, kind);
@@ -178,8 +184,9 @@ function keyOf({ place }: InventoryHost, levels: readonly Level[]): string {
 }
 
 /**
- * Returns the location levels from the outermost to the innermost. Zones are inserted as far out as possible
- * without splitting a room or rack, and are omitted if there are fewer than two.
+ * Returns the kinds of location (site, room, rack and so on) from the outermost to the innermost. The kind
+ * "zone" is inserted as far out as possible without splitting a room or rack, and is omitted if there are
+ * fewer than two zones.
  */
 function levelsOf(hosts: readonly InventoryHost[]): Level[] {
   if (new Set(hosts.flatMap(({ place }) => place.zone?.toLowerCase() ?? [])).size < 2) return [...LEVELS];

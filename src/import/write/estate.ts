@@ -24,8 +24,8 @@ import { proposedServices } from "./services.ts";
 export const ESTATE_FILE = "estate.yaml";
 
 /**
- * The line that identifies a file as one that an import may overwrite. Earlier releases wrote it too, so it
- * must not change.
+ * The line that identifies a file as one that an import may overwrite. Earlier releases wrote the same line,
+ * so the text must not change.
  */
 export const ESTATE_MARK = "# Written by quorate import";
 
@@ -118,8 +118,8 @@ export function writeEstate(inventory: Inventory, titles: readonly string[], isA
 }
 
 /**
- * Sorts the clusters. The one that runs vCenter comes first, because the first vSphere cluster gets vCenter.
- * Single-host clusters come last.
+ * Sorts the clusters. The one that runs vCenter comes first, because a scenario places vCenter in its first
+ * vSphere cluster. Single-host clusters come last.
  */
 function inOrder(clusters: readonly InventoryCluster[]): InventoryCluster[] {
   const rank = ({ vms, hosts }: InventoryCluster) =>

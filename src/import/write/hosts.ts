@@ -1,6 +1,6 @@
 /**
- * Groups the hosts of a cluster by size. Each host keeps its name, which seeds its random streams, so that it
- * has the same simulated failures in consecutive imports.
+ * Groups the hosts of a cluster by size. Each host keeps its name, because the name seeds the host's random
+ * streams, so a new import does not change its simulated failures.
  */
 
 import { NO_PLACE } from "../../scenario/schema/places.ts";
@@ -39,8 +39,8 @@ export function hostGroups(context: ClusterWriteContext): HostGroup[] {
       const cpu = roundToThreeDigits(sum(hosts, ({ cores }) => cores) / hosts.length);
       const memory = roundToThreeDigits(sum(hosts, (host) => host.memory) / hosts.length / GIB) * GIB;
       const usual = { cpu: 0, memory: 0, ...defaultsOf(cluster.platform).hosts.any.reserved };
-      // The platform's reservation is sized for servers and could take all of a small machine, so cap it at
-      // half.
+      // The CPU and memory that the platform reserves for itself are sized for servers and could take all of
+      // a small machine, so cap them at half.
       const kept = {
         cpu: Math.min(usual.cpu ?? 0, cpu / 2),
         memory: Math.min(usual.memory ?? 0, memory / 2),
@@ -83,7 +83,10 @@ function nominalGib(bytes: number): number {
   return step * Math.max(1, Math.round(bytes / GIB / step));
 }
 
-/** Returns `size`, reduced if necessary to fit on the host group that can hold the largest fraction of it. */
+/**
+ * Returns the VM size `size`, reduced if necessary to fit on one host of the group whose hosts can hold the
+ * largest fraction of that size.
+ */
 export function fitted(size: Size, groups: readonly HostGroup[]): Size {
   const shareOn = ({ room }: HostGroup) =>
     Math.min(1, room.cpu / size.cpu) * Math.min(1, room.memory / size.memory);

@@ -1,6 +1,6 @@
 /**
- * Divides the VMs of a cluster into instance groups by Kubernetes role, by rule, and otherwise by size. Each
- * group has the mean size of its VMs, which preserves the cluster's total load.
+ * Divides the VMs of a cluster into instance groups by Kubernetes role, by placement rule, and otherwise by
+ * size. Each group has the mean size of its VMs, which preserves the cluster's total load.
  */
 import { grouped } from "../../text/format/grouped.ts";
 import { nameList } from "../../text/format/name-list.ts";
@@ -23,7 +23,10 @@ export interface WrittenInstanceGroup extends WrittenGroup {
 export interface ClusterResources {
   /** The host groups that can run instances. */
   readonly open: readonly HostGroup[];
-  /** True if `open` includes hosts that the platform would by default reserve for its control plane. */
+  /**
+   * True if the eligible hosts (`open`) include some that the platform would by default reserve for its
+   * control plane.
+   */
   readonly hasControllers: boolean;
   readonly storage: ClusterDiskStorage;
   /** The VM that runs vCenter, which takes the place of the platform's default management VM. */
@@ -31,8 +34,9 @@ export interface ClusterResources {
 }
 
 /**
- * The kinds of instance groups, in the order in which they are written and therefore placed. The first three
- * kinds are not split by size.
+ * The kinds of instance groups, in the order in which estate.yaml lists them and the simulator places them.
+ * The first three (Kubernetes control plane nodes, vCenter, and VMs under a placement rule) are not split by
+ * size.
  */
 const KINDS = ["voters", "vcenter", "ruled", "workers", "others"] as const;
 
@@ -146,7 +150,8 @@ function groupOf(
     cpu: size.cpu,
     memory: inGib(size.memory),
     reserved: reservedBy(vms, size),
-    // Round to two digits: disks grow every day, and more digits would show a change in every nightly import.
+    // Round to two significant digits: disks grow every day, and more digits would show a change in every
+    // nightly import.
     disk: disk > 0 ? inGib(Number((disk / GIB).toPrecision(2)) * GIB) : undefined,
     ...settings,
     ...placement.written,
@@ -200,7 +205,10 @@ function reservedBy(vms: readonly Vm[], size: Size): object | undefined {
   };
 }
 
-/** Returns the most common value of each setting among `members`, and adds a note on the VMs that differ. */
+/**
+ * Returns the most common value of each setting among the VMs in `members`, and adds a note on the VMs that
+ * differ.
+ */
 function settingsOf(context: ClusterWriteContext, members: readonly ClassifiedVm[]): Vm["settings"] {
   const usual = Object.fromEntries(
     VM_SETTINGS.map((key) => [key, mostCommon(members.map(({ settings }) => settings[key]))]),
@@ -243,7 +251,8 @@ function nameOf(
       : apart
         ? [role, groupNames.sanitize("rule", apart.name)]
         : [role ?? "vm", sizeClass.join("x"), ...suffixes];
-  // Write a trailing number with an underscore, because db-1 would denote the first member of the group db.
+  // Write a trailing number with an underscore, because in a scenario db-1 denotes the first instance of the
+  // group db.
   return words
     .filter(Boolean)
     .join("-")

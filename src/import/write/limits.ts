@@ -31,8 +31,8 @@ export function limitsOf(
   const raised = (["cpu", "memory"] as const).flatMap((kind) => {
     const usual = defaultsOf(cluster.platform).overcommit[kind];
     const used = overcommitRatio(cluster, hosts, instances, kind);
-    // No export contains the overcommit limits. If the load exceeds the platform's default, they must be
-    // higher.
+    // No export contains the overcommit limits. If the actual ratio exceeds the platform's default limit, the
+    // real limit must be higher.
     const limit =
       (used <= usual ? usual : (RATIOS.find((ratio) => ratio >= HEADROOM * used) ?? Infinity)) *
       RELAXATION_FACTORS[cluster.relaxations];
@@ -67,8 +67,9 @@ function overcommitRatio(
 }
 
 /**
- * Returns a reduced `spare` setting where one is needed. A cluster cannot keep all its hosts spare, and real
- * admission control lets a VM keep running even if it would no longer let it start.
+ * Returns a reduced value for the scenario key `spare` (hosts kept free for failover) where one is needed. A
+ * cluster cannot keep all its hosts spare, and real admission control lets a running VM continue even if that
+ * VM could no longer be started.
  */
 function spareOf({ hosts, settings, platform, relaxations }: InventoryCluster): ClusterSetting[] {
   const spare = settings.spare ?? defaultsOf(platform).spare;

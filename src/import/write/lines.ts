@@ -12,7 +12,7 @@ const TEXT_MAX = 500;
 
 /**
  * Formats `key: value` at the indentation level `depth`, with `remark` as a comment. Without a value, the
- * line opens a block. Undefined values in a map are omitted.
+ * line opens a nested YAML block. Undefined values in a map are omitted.
  */
 export function entry(depth: number, key: string, value?: unknown, remark?: string): string[] {
   const indent = "  ".repeat(depth);
@@ -59,7 +59,8 @@ export function inGib(bytes: number, round = Math.round): string {
 }
 
 /**
- * Formats a k-of-n reference as `80% of a + b`, or as `{80% of: [a, b]}` if that string would be too long.
+ * Formats a k-of-n requirement in scenario syntax, as `80% of a + b`, or as `{80% of: [a, b]}` if that string
+ * would be too long.
  */
 export function amountOf(amount: string, names: readonly string[]): string | RawMap {
   const text = `${amount} of ${names.join(" + ")}`;

@@ -1,6 +1,6 @@
 /**
- * Finds the kinds of shared failure domains that the exports do not describe, and generates YAML for them
- * that the user only has to uncomment.
+ * Finds the kinds of shared failure domains (such as racks) that the exports do not describe, and generates
+ * commented-out YAML that the user can enable to add those domains.
  */
 
 import { valueAt } from "../../scenario/paths.ts";
@@ -14,7 +14,10 @@ import { toNameRanges } from "./names.ts";
 export interface Missing {
   /** The missing kinds of failure domains as plural nouns, such as "racks" and "power feeds". */
   readonly kinds: readonly string[];
-  /** The YAML lines that add the missing domains to the estate. Their counts are only examples. */
+  /**
+   * The YAML lines that add the missing failure domains to the scenario. The domain counts in these lines are
+   * only examples.
+   */
   readonly lines: readonly string[];
 }
 
@@ -22,7 +25,8 @@ export function missingIn(clusters: readonly WrittenCluster[], domains: EstateDo
   const [racks, switches, feeds] = (["rack", "switch", "feed"] as const).map((kind) => !domains.has(kind));
   const arrays = clusters.some(({ isShared }) => isShared);
   const needs = [...domains.rackNeeds, ...(switches ? ["1 of switch"] : []), ...(feeds ? ["1 of feed"] : [])];
-  // Suggest racks only if there are no domains yet. Racks inside known rooms or zones need a location table.
+  // Suggest a number of racks only if no failure domains are known. Assigning racks to known rooms or zones
+  // requires a table of host locations.
   const isBare = racks && domains.written().length === 0;
   const domainLines = [
     ...(racks ? entry(1, "rack", { ...(isBare ? { count: 2 } : {}), needs: scalarOrList(needs) }) : []),

@@ -1,5 +1,5 @@
 /**
- * Assigns every name in an estate, so that each is valid in a scenario, is unique and, in an anonymous
+ * Assigns every name in estate.yaml, so that each is valid in a scenario, is unique and, in an anonymized
  * import, reveals nothing about the original.
  */
 
@@ -33,8 +33,8 @@ export class EstateNames {
   }
 
   /**
-   * Assigns `item` the first of its `spellings` that is free. An anonymous import uses `kind` and a number
-   * instead.
+   * Gives `item` the first name in `spellings` that is not taken. An anonymized import uses `kind` and a
+   * number instead.
    */
   assign(item: unknown, kind: string, ...spellings: readonly string[]): string {
     const words = this.isAnonymous
@@ -53,8 +53,8 @@ export class EstateNames {
   }
 
   /**
-   * Converts `text` from an export to a valid name. An anonymous import gets the next numbered name of
-   * `kind`.
+   * Converts `text` from an export to a valid name. An anonymized import gets `kind` and the next number
+   * instead.
    */
   sanitize(kind: string, text: string): string {
     if (this.isAnonymous) {
@@ -75,8 +75,8 @@ export class EstateNames {
   }
 
   /**
-   * Reserves and returns the generated name `wanted`. If it is taken, a letter is appended, because a number
-   * would denote a member of the existing group.
+   * Reserves and returns the generated name `wanted`. If that name is taken, a letter is appended, because a
+   * number would denote one host or instance of the existing group.
    */
   reserve(wanted: string): string {
     let name = wanted;
@@ -87,7 +87,10 @@ export class EstateNames {
     return name;
   }
 
-  /** Returns a replacement for a name that is too long: its beginning and a number that makes it unique. */
+  /**
+   * Returns a replacement for a name that is too long: the beginning of the name, followed by a number for
+   * uniqueness.
+   */
   #shortened(wanted: string): string {
     const stem = [...wanted].slice(0, LENGTH_MAX).join("");
     for (let number = 1; ; number++) if (!this.#has(`${stem}_${number}`)) return `${stem}_${number}`;

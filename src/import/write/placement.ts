@@ -12,8 +12,8 @@ import type { VmConstraints } from "./rules.ts";
 export type Zones = ReadonlyMap<string | undefined, readonly InventoryHost[]>;
 
 /**
- * Groups the hosts in `open` by zone. The result is empty unless VMs can be confined to zones, which requires
- * several zones and a zone for every host.
+ * Groups the hosts that can run instances (`open`) by zone. The result is empty unless VMs can be confined to
+ * zones, which requires several zones and a zone for every host.
  */
 export function zonesOf({ cluster, domains }: ClusterWriteContext, open: readonly InventoryHost[]): Zones {
   const zones = new Map(grouped(open, ({ place }) => place.zone));
@@ -24,15 +24,18 @@ export interface GroupPlacementInput extends VmConstraints {
   readonly vms: readonly Vm[];
   readonly zones: Zones;
   readonly open: readonly InventoryHost[];
-  /** True if `open` includes hosts that the platform would by default reserve for its control plane. */
+  /**
+   * True if the eligible hosts (`open`) include some that the platform would by default reserve for its
+   * control plane.
+   */
   readonly hasControllers: boolean;
   /** True if the instances must start on the hosts where the exports show their VMs. */
   readonly keepsCurrentHosts: boolean;
 }
 
 /**
- * Returns the hosts that a group may use, its zone if it is confined to one, and its placement keys for the
- * YAML.
+ * Returns an instance group's allowed hosts, the zone that the group is confined to (if any), and the
+ * scenario keys that express its placement.
  */
 export function placementOf(
   context: ClusterWriteContext,
@@ -63,8 +66,8 @@ export function placementOf(
 }
 
 /**
- * Returns the `apart` (hard) or `spread` (soft) key for an anti-affinity rule. A mandatory rule becomes soft
- * if it has more VMs than there are hosts or zones.
+ * Returns the scenario key `apart` (hard) or `spread` (soft) for an anti-affinity rule. A mandatory rule
+ * becomes soft if it has more VMs than there are hosts or zones.
  */
 function apartBy(
   context: ClusterWriteContext,
@@ -83,7 +86,11 @@ function apartBy(
   return { spread: over };
 }
 
-/** Returns the `in` entry that gives the number of `vms` currently on each host. */
+/**
+ * Returns a map from each host's name to the number of `vms` currently on it, for the scenario key `in`,
+ * which sets where a group's instances start. The map is wrapped in a list, which is empty if no host is
+ * known.
+ */
 function currentHosts({ names }: ClusterWriteContext, vms: readonly Vm[]): RawMap[] {
   const hosts = vms.flatMap(({ host }) => (host === undefined ? [] : names.of(host)));
   const counts = grouped(sortByName(hosts, String), String).map(([host, same]) => [host, same.length]);

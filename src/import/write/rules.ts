@@ -64,7 +64,7 @@ export function constraintsOf(context: ClusterWriteContext): Map<Vm, VmConstrain
 
 /**
  * Adds a note on the anti-affinity rules whose VMs are not all in one instance group. `sizes` maps each rule
- * to the size of a group that it applies to.
+ * to the number of VMs in an instance group that has the rule.
  */
 export function noteSplitRules(
   context: ClusterWriteContext,

@@ -4,8 +4,8 @@ import { ESTATE_FILE, type Estate } from "./estate.ts";
 import { comment, entry } from "./lines.ts";
 
 /**
- * Returns the text of the initial scenario. Explanations start with `##`, and YAML to uncomment starts with
- * `#`.
+ * Returns the text of the initial scenario file. In that text, explanations start with `##`, and YAML for the
+ * user to uncomment starts with `#`.
  */
 export function firstScenario({ missing, services }: Estate): string {
   const prose = (text: string) => comment(0, text, "", "##");

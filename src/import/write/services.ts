@@ -61,8 +61,8 @@ export function proposedServices(
 }
 
 /**
- * Returns the `needs` value for `amount` of `groups`. The map form is wrapped in a list, because a user's
- * `needs` replaces a list but would be merged with a map key by key.
+ * Returns the value of the scenario key `needs` that requires `amount` (such as 80%) of `groups`. A map is
+ * wrapped in a list, because a user's own `needs` replaces a list but would be merged with a map key by key.
  */
 function needsOf(amount: string, groups: readonly string[]): string | RawMap[] {
   const reference = amountOf(amount, groups);

@@ -45,8 +45,8 @@ export function storageOf(context: ClusterWriteContext): ClusterDiskStorage {
 }
 
 /**
- * Returns true if every host is in a vSAN fault domain and a rack, with at least three of each. The estate
- * models fault domains as racks.
+ * Returns true if every host is in a vSAN fault domain and in a rack, and there are at least three fault
+ * domains and three racks. estate.yaml models fault domains as racks.
  */
 function hasFaultDomains({ cluster: { hosts }, domains }: ClusterWriteContext): boolean {
   const partitions = [

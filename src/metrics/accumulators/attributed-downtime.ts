@@ -1,6 +1,6 @@
 /**
- * Accumulates a service's downtime by root cause, level and recovery phase. Only replications with outages
- * take up space.
+ * Accumulates a service's downtime by root cause, by level of the failed component (such as host or rack) and
+ * by recovery phase (such as detection). Only replications with outages take up space.
  */
 import { NumberList } from "./number-list.ts";
 
@@ -24,7 +24,10 @@ export class AttributedDowntime {
   readonly #down = new NumberList();
   #replications = 0;
 
-  /** Adds a finished replication. Its outages must be added before the next replication. */
+  /**
+   * Adds a finished replication. Its outages must be added with `addOutage` before the next replication is
+   * added.
+   */
   addReplication(downtime: number, outages: number): void {
     if (outages > 0) {
       this.downtimes.push(downtime);
@@ -34,8 +37,8 @@ export class AttributedDowntime {
   }
 
   /**
-   * Returns the amount that `breakdown` attributes to `code` in every replication, including those without
-   * outages.
+   * Returns, for every replication including those without outages, the downtime or outage count that
+   * `breakdown` attributes to the category `code`, such as a root cause.
    */
   of(breakdown: Breakdown, code: number): Float64Array {
     return this.expand(breakdown.of(code));
@@ -52,8 +55,9 @@ export class AttributedDowntime {
   }
 
   /**
-   * Adds an outage to the latest replication. `phases` are its seconds in each recovery phase, and `cause`
-   * and `level` are -1 if unknown.
+   * Adds an outage to the latest replication. `phases` holds the outage's seconds in each recovery phase,
+   * such as detection. Its root `cause` and the failed component's `level` (such as host or rack) are -1 if
+   * unknown.
    */
   addOutage(duration: number, cause: number, level: number, phases: readonly number[], weight = 1): void {
     const last = this.downtimes.length - 1;
@@ -71,14 +75,15 @@ export class AttributedDowntime {
 }
 
 /**
- * Totals of downtime or outages per replication, keyed by the code of a root cause, level or recovery phase.
+ * Totals of downtime or outages per replication, keyed by the integer code of a category, such as a root
+ * cause.
  */
 export class Breakdown {
   readonly #byCode = new Map<number, NumberList>();
 
   /**
-   * Adds `amount` to the total of `code`. `index` counts only the replications with outages, and must never
-   * decrease.
+   * Adds `amount` to the total of the category `code` in one replication. `index` is that replication's
+   * position among those with outages, and must never decrease.
    */
   add(code: number, amount: number, index: number): void {
     let numbers = this.#byCode.get(code);
@@ -96,13 +101,17 @@ export class Breakdown {
   }
 
   /**
-   * Returns the totals of `code` per replication with outages, up to the last one in which the code occurred.
+   * Returns the total of the category `code` in each replication with outages, up to the last one in which
+   * the category occurred.
    */
   of(code: number): Float64Array {
     return this.#byCode.get(code)?.values() ?? new Float64Array(0);
   }
 
-  /** Returns each code with its totals, padded with zeros to `count` replications. */
+  /**
+   * Returns the code of each category with its per-replication totals, padded with zeros to `count`
+   * replications.
+   */
   entries(count: number): [code: number, seconds: Float64Array][] {
     return [...this.#byCode].map(([code, numbers]) => {
       numbers.padTo(count);

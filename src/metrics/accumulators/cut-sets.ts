@@ -23,8 +23,8 @@ export interface CutSetTotals {
 }
 
 /**
- * A failed component and the cause of its failure, as dictionary codes of the tables. The code -1 means
- * unknown.
+ * A failed component and the cause of its failure, as indexes into the result tables' lists of names. -1
+ * means unknown.
  */
 export interface CutSetFailure {
   readonly part: number;
@@ -41,8 +41,8 @@ export class CutSets {
   readonly #seen = new Map<string, ObservedSet>();
 
   /**
-   * Adds an outage of `duration` seconds, whose causal chains are the rows `from` to `to` (exclusive) of
-   * `chains`. `weight` is its likelihood ratio.
+   * Adds an outage of `duration` seconds with the likelihood ratio `weight`. Rows `from` to `to` (exclusive)
+   * of the table `chains` trace the outage back to the failures that caused it.
    */
   addOutage(duration: number, chains: ColumnsOf<typeof CHAINS>, from: number, to: number, weight = 1): void {
     const failures: CutSetFailure[] = [];

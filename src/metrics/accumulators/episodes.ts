@@ -1,13 +1,16 @@
 /**
- * Groups a service's outages into episodes for importance sampling. All outages of one branch form one
- * episode, and each outage on the nominal path is a separate episode.
+ * Groups a service's outages into episodes for importance sampling. All outages of one branch (the simulation
+ * that follows a forced failure) form one episode, and each outage outside a branch is a separate episode.
  */
 import { NONE } from "../../kernel/none.ts";
 import type { Episodes } from "../../statistics/periods.ts";
 import { NumberList } from "./number-list.ts";
 import type { OutageLog } from "./outage-log.ts";
 
-/** Returns the weighted downtime of each episode in seconds, including the episodes on the nominal path. */
+/**
+ * Returns the weighted downtime of each episode in seconds. An episode is all outages of one
+ * importance-sampling branch, or a single outage outside any branch.
+ */
 export function episodeDowntimes(outages: OutageLog): Float64Array {
   const downtimes = new NumberList();
   const duration = outages.durations.values();
@@ -25,12 +28,14 @@ export function episodeDowntimes(outages: OutageLog): Float64Array {
 }
 
 /**
- * Returns the branch episodes, each with an amount such as its downtime. `combine` computes the new amount
- * from the previous one (initially 0) and an outage's duration in seconds.
+ * Returns the episodes (outages grouped by importance-sampling branch), each with an amount such as its
+ * downtime. `combine` computes the new amount from the previous one (initially 0) and an outage's duration in
+ * seconds.
  *
- * The outages of one branch can have different weights, because the weight drops after a length-biased wait.
- * Each outage therefore adds the episode up to its end and subtracts the episode before it, both with the
- * outage's weight. Sums over episodes then equal sums over outages.
+ * The outages of one branch can have different weights, because the weight changes with each length-biased
+ * duration. Each outage therefore emits two entries: the amount including that outage, with the outage's
+ * weight, and the amount before it, with the negated weight. Weighted sums over the entries then equal
+ * weighted sums over outages.
  */
 export function branchEpisodes(
   outages: OutageLog,
@@ -63,8 +68,8 @@ export function branchEpisodes(
 }
 
 /**
- * Calls `visit` for each outage in order. `byBranch` is a scratch map for the visitor, which is reset for
- * each replication.
+ * Calls `visit` for each outage in order. `byBranch` is a scratch map for the visitor, keyed by
+ * importance-sampling branch and reset for each replication.
  */
 function eachOutage(
   { branches, replicationIndexes }: OutageLog,

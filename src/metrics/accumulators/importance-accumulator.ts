@@ -32,8 +32,9 @@ export interface PartSums {
   directCritical: number;
   directDown: number;
   /**
-   * The critical downtime in each half (even or odd replications) of each parameter sample. Present only if
-   * parameters are uncertain.
+   * The service's downtime that would not have occurred without this component's failures, summed separately
+   * over the even and the odd replications of each sample of the uncertain parameters. Present only if the
+   * model has such parameters.
    */
   criticalByHalf?: Float64Array;
 }
@@ -61,8 +62,8 @@ export class ImportanceAccumulator {
   }
 
   /**
-   * Adds one replication, given each service's downtime in seconds and the replication's rows of the parts
-   * table, `from` to `to` (exclusive).
+   * Adds one replication, given each service's downtime in seconds and the replication's rows, `from` to `to`
+   * (exclusive), of the per-component table `PARTS`.
    */
   addReplication(downtimes: Float64Array, columns: ColumnsOf<typeof PARTS>, from: number, to: number): void {
     downtimes.forEach((down, service) => {

@@ -21,7 +21,8 @@ export class OutageLog {
   /** The weight of each outage: its expected occurrences per replication, which is 1 in plain Monte Carlo. */
   readonly weights = new NumberList();
   /**
-   * The number of each outage's importance sampling branch within its replication, or -1 on the nominal path.
+   * The number of each outage's importance-sampling branch within its replication, or -1 for an outage
+   * outside any branch.
    */
   readonly branches = new NumberList();
   readonly warmUp: number;

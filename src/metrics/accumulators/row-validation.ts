@@ -11,7 +11,10 @@ import { replicationColumn } from "./columns.ts";
 
 const DICTIONARIES = new WeakMap<Model, Record<string, readonly string[]>>();
 
-/** Returns the lists of names that the dictionary codes in a model's tables refer to, keyed by dictionary. */
+/**
+ * Returns the lists of names (such as services and causes) that the dictionary-encoded columns of a model's
+ * result tables index into, keyed by the name of the list.
+ */
 export function dictionaries(model: Model): Record<string, readonly string[]> {
   const known = DICTIONARIES.get(model) ?? {
     variants: [model.name],
@@ -33,8 +36,8 @@ export interface RowLimits {
   /** The length of a replication, in seconds. */
   readonly horizon: number;
   /**
-   * The lists of names, keyed by dictionary. `services` is required; codes of missing dictionaries are not
-   * checked.
+   * The lists of names that dictionary-encoded columns index into. The list `services` is required. A column
+   * whose list is missing is not checked.
    */
   readonly names: Readonly<Record<string, readonly string[]>>;
 }

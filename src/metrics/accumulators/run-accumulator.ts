@@ -27,7 +27,10 @@ import { addViolations, RuleAccumulator } from "./rule-accumulator.ts";
 import type { ServiceAccumulator } from "./service-accumulator.ts";
 import { replicationsOf, ServiceAccumulators } from "./service-accumulators.ts";
 
-/** The columns of the activity table that are accumulated. */
+/**
+ * The accumulated columns of the activity table, which records platform activity such as restarts and
+ * migrations per replication.
+ */
 export const ACTIVITY_COLUMNS = [
   "incidents",
   ...COUNTERS,
@@ -52,7 +55,7 @@ export interface ModelSummary {
    */
   readonly softwareCauses?: readonly number[];
   readonly sources?: readonly SourceClass[];
-  /** The business hours of the first response team. */
+  /** The business hours of the first repair crew in the scenario. */
   readonly hours?: Hours;
   readonly parts: readonly string[];
   readonly levels: Levels;
@@ -97,7 +100,7 @@ export function summarizeModel(model: Model): ModelSummary {
  */
 export class RunAccumulator {
   readonly model: ModelSummary;
-  /** The uncertain parameters, with the values that the replications sampled. */
+  /** The model's uncertain parameters, with the values that the replications sampled. */
   readonly uncertainty: ParameterUncertainty;
   /** The accumulator of each service. `attributed` and `cutSets` are also indexed by service. */
   readonly services: readonly ServiceAccumulator[];
@@ -178,7 +181,8 @@ export class RunAccumulator {
   }
 
   /**
-   * Adds each outage's cut set. The rows of `chains` are grouped by outage, in the same order as `outages`.
+   * Adds each outage's cut set, the failures that together caused it. `chains` lists those failures grouped
+   * by outage, in the same order as `outages`.
    */
   #addCutSets(outages: Rows<typeof OUTAGES>, chains: Rows<typeof CHAINS>): void {
     const { service, duration_s, weight } = outages.columns;

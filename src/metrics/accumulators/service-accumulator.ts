@@ -19,7 +19,10 @@ export class ServiceAccumulator {
   readonly outageCounts = new NumberList();
   /** The observed time of one replication, in seconds. */
   readonly observed: number;
-  /** The downtime per year on the nominal path. Branches are excluded, because none covers a whole year. */
+  /**
+   * The downtime per year. Outages in importance-sampling branches are excluded, because no branch covers a
+   * whole year.
+   */
   readonly yearly: YearlyDowntime;
   readonly outages: OutageLog;
   /** The duration of the longest outage, in seconds. */
@@ -44,9 +47,9 @@ export class ServiceAccumulator {
   }
 
   /**
-   * Adds a finished replication, whose outages must be added before the next one. `downtime` is in seconds.
-   * `rows` is the number of `addOutage` calls to follow, which differs from the weighted count `outages` only
-   * with importance sampling.
+   * Adds a finished replication, whose outages must be added before the next replication. `downtime` is in
+   * seconds. `rows` is the number of `addOutage` calls to follow, which differs from the weighted count
+   * `outages` only with importance sampling.
    */
   addReplication(downtime: number, outages: number, rows = outages): void {
     this.yearly.addReplication();

@@ -68,8 +68,8 @@ export class ServiceAccumulators {
 }
 
 /**
- * Returns the distinct replication numbers in rows of the replications table, which has `services` rows for
- * each.
+ * Returns the distinct replication numbers in rows of the replications table, which has `services` rows per
+ * replication.
  */
 export function replicationsOf({ columns }: Rows<typeof REPLICATIONS>, services: number): Uint32Array {
   return columns.replication.filter((_, row) => row % services === 0);

@@ -25,15 +25,15 @@ export interface RowsOfRun {
   };
   /** The number of completed replications in the run. */
   readonly finished: number;
-  /** True while this process is still writing the folder, which has no checksums yet. */
+  /** True while this process is still writing the results folder, which therefore has no checksums yet. */
   readonly isStaged?: boolean;
 }
 
 /**
  * Yields consecutive ranges of replications, `from` to `to` (exclusive), with one batch for each of `tables`.
- * Service codes are translated to indexes of the model's services, and other codes to indexes of `names` if
- * it has their dictionary. A duplicate name maps to its first occurrence. Rejects with a ResultsError if a
- * table was modified or contains invalid rows.
+ * Dictionary-encoded columns are renumbered: services to the model's service indexes, and other names to
+ * indexes into the matching list in `names`, if there is one. A duplicate name maps to its first occurrence.
+ * Rejects with a ResultsError if a table was modified or contains invalid rows.
  */
 export async function* storedRows(
   { folder, model, finished, isStaged }: RowsOfRun,
@@ -66,7 +66,10 @@ class Cursor {
   readonly #batches: AsyncGenerator<ReadTable<Table>>;
   /** The rows that have been read from the file but not yet returned by `take`. */
   #rows: ColumnBatch;
-  /** For each dictionary column, the mapping from the file's codes to the model's codes. */
+  /**
+   * For each dictionary-encoded column, the mapping from a name's index in the file to its index in the
+   * model.
+   */
   #codes: (Int32Array | undefined)[] | undefined;
 
   constructor(path: string, table: Table, limits: RowLimits) {
@@ -112,8 +115,8 @@ class Cursor {
   }
 
   /**
-   * Translates a batch's dictionary codes to the model's codes. An unknown name gets a code that fails
-   * validation.
+   * Renumbers a batch's dictionary-encoded columns from the file's name indexes to the model's. A name that
+   * the model lacks gets an index that fails validation.
    */
   #translateCodes({ rows, columns, names }: ReadTable<Table>): ColumnBatch {
     this.#codes ??= this.#table.columns.map(({ name, dictionary }) => {

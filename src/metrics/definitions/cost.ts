@@ -1,6 +1,6 @@
 /**
- * Defines the cost metrics of a scenario over its cost period: the exact cost of its items, and the estimated
- * cost of downtime.
+ * Defines a scenario's cost metrics, totaled over the period that the scenario specifies: the exact cost of
+ * its listed items, and the estimated cost of downtime.
  */
 
 import type { Cost, DowntimeCost } from "../../model/cost.ts";
@@ -14,7 +14,7 @@ import { exact, type MetricCatalog, type MetricFamily } from "./metric.ts";
 export const CURRENCY = "currency";
 
 export interface CostTotals {
-  /** The total cost excluding optional items. `most` includes them. */
+  /** The total cost excluding optional items. The field `most` is the total including them. */
   readonly least: number;
   readonly most: number;
 }
@@ -35,7 +35,7 @@ export const COST_ITEMS = {
   },
 } satisfies Readonly<Record<string, MetricFamily<Pick<Cost, "items">>>>;
 
-/** The metrics for the total cost of the scenario's items, excluding downtime. */
+/** The metrics for the total of the cost items that the scenario lists, excluding the cost of downtime. */
 export const ITEM_TOTALS = {
   cost_period: {
     unit: CURRENCY,
@@ -80,8 +80,9 @@ function formatExactCost({ estimate }: Interval, currency: string) {
 }
 
 /**
- * Estimates the total cost of downtime over the cost period. Simultaneous outages correlate the services, so
- * the interval is computed from the price-weighted mean of their unavailabilities in each replication.
+ * Estimates the total cost of downtime over the scenario's costing period. Simultaneous outages correlate the
+ * services, so the confidence interval is computed from the price-weighted mean of the services'
+ * unavailabilities in each replication.
  */
 function downtimeCost({ accumulators, downtime, period, ...options }: DowntimeSource): Interval | undefined {
   const rate = downtime.reduce((sum, { perSecond }) => sum + perSecond, 0);

@@ -41,7 +41,10 @@ export function timePerEvent(
   return uncertainty.ratio(ratioInterval(seconds, counts, confidence), seconds, counts);
 }
 
-/** Estimates the ratio of per-replication `parts` to their `wholes`, between 0 and 1. */
+/**
+ * Estimates a share between 0 and 1 as the ratio of per-replication numerators (`parts`) to denominators
+ * (`wholes`).
+ */
 export function shareOfTotal(
   parts: Float64Array,
   wholes: Float64Array,

@@ -11,15 +11,16 @@ export interface Metric<Source> {
   /** A one-sentence definition of the metric for the data dictionary. */
   readonly description: string;
   /**
-   * The row label or column heading, which must make sense alone. A metric without one appears only in the
-   * tables. Every service metric with a label and no `detail` is also a column of sweep.arrow.
+   * The row label or column heading, which must make sense alone. A metric without a label is stored in the
+   * result files but not displayed. Every service metric with a label and no `detail` is also a column of
+   * sweep.arrow.
    */
   readonly label?: string;
   /** Replaces `label` if the meaning of the metric depends on the length of a replication. */
   readonly labelOf?: (service: LabelContext) => string;
   /**
-   * Restricts where the metric is displayed. "alone" means views of a single subject and the HTML report, and
-   * "page" means only the HTML report. By default, the metric appears everywhere.
+   * Restricts where the metric is displayed. "alone" means the HTML report and views that show a single
+   * service or scenario, and "page" means only the HTML report. By default, the metric appears everywhere.
    */
   readonly detail?: "alone" | "page";
   /**
@@ -28,8 +29,8 @@ export interface Metric<Source> {
    */
   readonly format: (value: Interval, unit: string) => Formatted;
   /**
-   * Estimates the metric, or returns undefined if it does not apply. The interval's `observations` is the
-   * number of replications behind it.
+   * Estimates the metric, or returns undefined if the metric does not apply. The result's `observations`
+   * field is the number of replications that the estimate is based on.
    */
   readonly estimate: (source: Source) => Interval | undefined;
 }
@@ -57,12 +58,15 @@ export type ValuesOf<Metrics> = {
 export interface MetricFamily<Source> {
   readonly unit: string;
   readonly description: string;
-  /** The placeholder for the member's name in the documentation, such as "CAUSE". */
+  /**
+   * The placeholder that the documentation shows after the family's name, such as "CAUSE" in
+   * `downtime_share/CAUSE`.
+   */
   readonly each: string;
   readonly estimate: (source: Source) => readonly FamilyValue[];
 }
 
-/** The value of a metric family for the member named `of`. */
+/** One value of a metric family. `of` names what the value is for, such as the root cause "host crash". */
 export interface FamilyValue {
   readonly of: string;
   readonly value: Interval;
@@ -133,8 +137,8 @@ export interface LabeledMetric<Name> extends Metric<never> {
 }
 
 /**
- * Returns the metrics of `catalog` to display in a view: "beside" for several subjects side by side, "alone"
- * for a single subject, or "page" for the HTML report.
+ * Returns the metrics of `catalog` to display in a view: "beside" for several services or scenarios side by
+ * side, "alone" for a single one, or "page" for the HTML report.
  */
 export function labeledMetrics<Metrics extends MetricCatalog<never>>(
   catalog: Metrics,
@@ -147,7 +151,7 @@ export function labeledMetrics<Metrics extends MetricCatalog<never>>(
   });
 }
 
-/** Returns the values of all `families`, looking each family up by name with `valuesFor`. */
+/** Returns the values of all metric `families`, looking each family up by name with `valuesFor`. */
 export function familiesBy<Families extends Readonly<Record<string, MetricFamily<never>>>>(
   families: Families,
   valuesFor: (name: keyof Families & string) => readonly FamilyValue[],

@@ -43,7 +43,8 @@ export const PLATFORM_METRICS = {
     format: formatNumber,
     estimate: ({ accumulator: { model, activity }, ...options }) => {
       if (model.instances === 0) return undefined;
-      // Estimating a share of all instance time gives an upper bound even if no instance was ever stranded.
+      // Estimate the time spent waiting for a host as a share of all instance time, which gives an upper
+      // confidence bound even if no instance ever waited.
       const instanceTime = model.instances * model.horizon;
       const stranded = activity.stranded_instance_s.values();
       const shares = stranded.map((seconds) => Math.min(1, seconds / instanceTime));

@@ -14,8 +14,8 @@ interface SetSource extends IntervalOptions {
 }
 
 /**
- * The metrics of a service set. Its services share hosts and are correlated, so their values are summed per
- * replication to get independent observations.
+ * The metrics of a set of identical services. The services share hosts and are correlated, so their values
+ * are summed per replication to get independent observations.
  */
 export const SET_METRICS = {
   mean_availability: {

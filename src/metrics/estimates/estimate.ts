@@ -136,7 +136,7 @@ function estimateCost(accumulator: RunAccumulator, confidence: number): Estimate
   };
 }
 
-/** Estimates the downtime cost of the service with index `only`, or of all services by default. */
+/** Estimates the downtime cost of the service with index `only`, or of all services if `only` is omitted. */
 function costOfDowntime({ model, services, uncertainty }: RunAccumulator, confidence: number, only?: number) {
   const { downtime = [], period = 0 } = model.cost ?? {};
   const priced = downtime.filter(({ service }) => only === undefined || service === only);

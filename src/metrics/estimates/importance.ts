@@ -153,9 +153,10 @@ function riskReduction(share: Interval): Interval {
 }
 
 /**
- * Estimates the risk achievement worth, with a delta-method interval for its logarithm. The formula is 1 - D
- * / S + (O / S) (F / T), with the symbols from the top of this file and `time` as O. The estimate is NaN if
- * the component never failed.
+ * Estimates the risk achievement worth, with a delta-method interval for its logarithm. The formula is
+ * 1 - D / S + (O / S) (F / T),
+ * where O is `time`, and S, T, D and F are the `down`, `failed`, `critical` and `direct` totals in `sums`.
+ * The estimate is NaN if the component never failed.
  */
 function riskAchievement(
   sums: PartSums & DownSums,
@@ -166,7 +167,8 @@ function riskAchievement(
   const { critical, direct, failed, down } = sums;
   const weight = failed > 0 ? time / (failed * down) : Number.NaN;
   const worth = 1 - critical / down + weight * direct;
-  // The coefficients a, b, c and d are the partial derivatives with respect to D, F, T and S.
+  // a, b, c and d are the partial derivatives of `worth` with respect to `critical`, `direct`, `failed` and
+  // `down`.
   const a = -1 / down;
   const b = weight;
   const c = (-weight * direct) / failed;

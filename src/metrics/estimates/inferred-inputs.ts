@@ -1,6 +1,6 @@
 /**
- * Infers the services and rules of a run in stored format 1 or 2 from its results, because those formats have
- * no resolved.json.
+ * Infers the services and placement rules of a stored run from its results, for results folders of format
+ * version 1 or 2, which have no resolved.json.
  */
 import type { RunManifest } from "./manifest.ts";
 import type { MetricRow } from "./metric-rows.ts";
@@ -9,8 +9,8 @@ import type { ResolvedInputs } from "./resolved-inputs.ts";
 const RULE_METRIC = "rule_violated_share/";
 
 /**
- * Reconstructs the resolved inputs of an old run. `metrics` are the rows of its metrics.arrow, which lists
- * services in scenario order.
+ * Reconstructs the services and placement rules of a run that was stored without resolved.json. `metrics` are
+ * the rows of the run's metrics.arrow, which lists services in scenario order.
  */
 export function inferredInputs({ objectives }: RunManifest, metrics: readonly MetricRow[]): ResolvedInputs {
   const subjectsOf = (name: string) =>
@@ -22,7 +22,7 @@ export function inferredInputs({ objectives }: RunManifest, metrics: readonly Me
       years === undefined ? [] : [{ availability, longest, years }],
     );
     const objective = stated.find(({ years }) => years === undefined)?.availability ?? Number.NaN;
-    // The members of a service set are named after the set, as in tenant-1 and tenant-2.
+    // The services in a set of identical services are named after the set, as in tenant-1 and tenant-2.
     const set = /^(.+)-\d+$/.exec(name)?.[1];
     return { name, objective, yearly, oneOf: sets.find((candidate) => candidate === set) };
   });

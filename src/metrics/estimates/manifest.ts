@@ -8,7 +8,7 @@ import type { Warning } from "../../warnings/warning.ts";
 export const JSON_VERSION = 1;
 
 /**
- * Returns the leading fields of every run.json and of the `--json` output that repeats it. `quorate` is the
+ * Returns the leading fields of every run.json, which `--json` output also starts with. `quorate` is the
  * package version.
  */
 export function manifestHead(quorate: string): { readonly version: number } & Provenance {
@@ -18,15 +18,20 @@ export function manifestHead(quorate: string): { readonly version: number } & Pr
 export const SCENARIO = z.object({
   name: z.string(),
   title: z.string(),
-  /** The name of the variant. Absent for the baseline. */
+  /** The name of the scenario variant that was run. Absent for the unmodified (baseline) scenario. */
   variant: z.string().optional(),
-  /** The values that were overridden outside the scenario file, keyed by path. */
+  /**
+   * The scenario values that were overridden outside the scenario file, keyed by their path in the scenario.
+   */
   changes: z.record(z.string(), z.unknown()).optional(),
   /** The hexadecimal SHA-256 hash of the scenario text and the files that it references. */
   sha256: z.string(),
 });
 
-/** A service's target precision, the pilot's estimate of the replications needed, and the result. */
+/**
+ * A service's target precision, the replications that the pilot run estimated it would need, and the
+ * precision reached.
+ */
 const PRECISION = z.object({
   service: z.string(),
   precision: z.number(),
@@ -53,7 +58,7 @@ const METHOD = z.discriminatedUnion("kind", [
 const COST = z.object({
   currency: z.string(),
   period_s: z.number(),
-  /** The total cost over the period, excluding optional items. */
+  /** The total cost over the scenario's costing period, excluding optional items. */
   total: z.number(),
   total_with_optional: z.number(),
   items: z.array(z.object({ name: z.string(), total: z.number(), optional: z.boolean() })),
@@ -97,7 +102,10 @@ export const RUN = z.object({
       service: z.string(),
       availability: z.number().optional(),
       longest_s: z.number().optional(),
-      /** The share of years that must meet the limits. Absent for a long-run availability SLO. */
+      /**
+       * The share of years that must meet `availability` and `longest_s`. Absent for a long-run availability
+       * SLO.
+       */
       years: z.number().optional(),
       verdict: z.enum(["met", "missed", "undecided"]),
       /** Why the SLO got this verdict, in a sentence. Releases before 0.3.0 did not store it. */
@@ -116,7 +124,8 @@ export const RUN = z.object({
     )
     .optional(),
   /**
-   * The messages of the statistical warnings. For a scripted run, they appear here but not in `diagnostics`.
+   * The messages of the warnings about statistical reliability. If all failures are scripted, these warnings
+   * appear here but not in `diagnostics`.
    */
   warnings: z.array(z.string()),
   /** All warnings, the most important first. */
@@ -126,7 +135,7 @@ export const RUN = z.object({
   /** Run time and throughput. Only this field differs between identical runs. */
   timing: z.object({
     workers: z.number(),
-    /** The wall time in seconds, including that of the pilot (`pilot_s`). */
+    /** The wall time in seconds, including that of the pilot run (`pilot_s`). */
     wall_s: z.number(),
     pilot_s: z.number(),
     events: z.number(),

@@ -16,8 +16,8 @@ import type { Estimates } from "./result.ts";
 export type MetricRow = RowOf<typeof METRICS>;
 
 /**
- * Returns the rows of metrics.arrow: first for services, then for service sets, and then for the platform,
- * rules and costs, whose subject is the scenario.
+ * Returns the rows of metrics.arrow: first for services, then for sets of identical services, and then for
+ * the platform, placement rules and costs, whose `subject` column names the scenario.
  */
 export function metricRows(
   { services, sets, platform, rules, cost: costs }: Estimates,
@@ -75,9 +75,15 @@ export function metricRows(
   ];
 }
 
-/** An index of the rows of metrics.arrow by subject and metric name. */
+/**
+ * An index of the rows of metrics.arrow by subject (a service, a set of services or the scenario) and metric
+ * name.
+ */
 export class MetricLookup {
-  /** The values, keyed by subject and then by metric, in table order. */
+  /**
+   * The values, keyed by subject (such as a service name) and then by metric name, in the order of
+   * metrics.arrow.
+   */
   readonly #subjects = new Map<string, Map<string, Interval>>();
 
   constructor(rows: readonly MetricRow[]) {

@@ -1,6 +1,6 @@
 /**
- * Reads and writes resolved.json. It stores the inputs of a run as they were resolved at the time, so that
- * reading the run does not depend on current defaults.
+ * Reads and writes resolved.json, which stores a run's inputs with all defaults filled in, so that reading
+ * the run later does not depend on the current defaults.
  */
 import { z } from "zod";
 import type { Model } from "../../model/model.ts";
@@ -13,10 +13,14 @@ import { RESOLVED_FILE, writeJson } from "../../storage/run-folder.ts";
 export interface ResolvedInputs {
   /** The services and their SLOs, in scenario order. */
   readonly services: readonly Pick<Service, "name" | "objective" | "yearly" | "oneOf">[];
-  /** The placement rules. `must` marks a hard rule, and is undefined for releases that did not store it. */
+  /**
+   * The placement rules. `must` marks a hard rule, and is undefined in runs from releases that did not store
+   * the flag.
+   */
   readonly rules: readonly { readonly name: string; readonly must?: boolean }[];
   /**
-   * Every effective value of the scenario, with its origin. Undefined for releases that did not store them.
+   * Every effective value of the scenario, with its origin. Undefined in runs from releases that did not
+   * store these values.
    */
   readonly values?: readonly ExplainedValue[];
 }

@@ -22,11 +22,14 @@ export interface Result extends Estimates {
   readonly run: RunManifest;
 }
 
-/** The estimates of a run. They are empty if no replication finished. */
+/** The estimates of a run. All fields are empty if no replication finished. */
 export interface Estimates {
   /** The services, in the order of the scenario. */
   readonly services: readonly ServiceResult[];
-  /** Sets of identical services, such as the APIs of many tenants. Each member is also in `services`. */
+  /**
+   * Sets of identical services, such as the APIs of many tenants. Each service in a set is also listed in
+   * `services`.
+   */
   readonly sets: readonly SetResult[];
   /** The root causes of downtime, sorted by cost and then by downtime, highest first. */
   readonly risks: readonly Risk[];
@@ -38,7 +41,7 @@ export interface Estimates {
   readonly cost: Partial<ValuesOf<typeof ITEM_TOTALS & typeof DOWNTIME_COST>>;
 }
 
-/** The estimates that follow from a service's outages alone. A sweep computes only these. */
+/** The estimates that follow from a service's outages alone. A parameter sweep computes only these. */
 export interface ServiceEstimates {
   readonly name: string;
   /** The observed time of one replication, in seconds. */
@@ -54,9 +57,12 @@ export interface ServiceEstimates {
 }
 
 export interface ServiceResult extends ServiceEstimates {
-  /** The shares of the downtime by root cause, level and recovery phase, largest first. */
+  /**
+   * The shares of the downtime by root cause, by level of the failed component (such as host or rack) and by
+   * recovery phase (such as detection), largest first.
+   */
   readonly shares: FamilyValuesOf<typeof DOWNTIME_SHARES>;
-  /** The expected downtime cost over the cost period. Undefined if downtime has no price. */
+  /** The expected downtime cost over the scenario's costing period. Undefined if downtime has no price. */
   readonly costOfDowntime: Interval | undefined;
   /** Component importance, sorted by the downtime saved if the component never failed, highest first. */
   readonly importance: readonly Importance[];

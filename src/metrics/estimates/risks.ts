@@ -16,8 +16,8 @@ import { ratePerYear, shareOfTime } from "../definitions/estimators.ts";
 export type Risk = RowOf<typeof RISKS>;
 
 /**
- * A root cause lists a service as affected if its downtime is at least this fraction of the most affected
- * service's.
+ * A service is listed as affected by a root cause if the service's downtime from that cause is at least this
+ * fraction of the most affected service's.
  */
 const AFFECTED_RATIO = 0.1;
 
@@ -36,8 +36,8 @@ function riskOf(cause: number, accumulator: RunAccumulator, confidence: number):
   const [worst] = impacts;
   const { attributed } = worst;
   const longDowntime = meanOf(attributed.of(attributed.longDowntime, cause));
-  // If long outages cause at least half the downtime, only they are counted. Brief ones, such as leader
-  // elections, would distort the frequency and mean duration.
+  // If outages of a minute or more cause at least half the downtime, count only those. Brief ones, such as
+  // leader elections, would distort the frequency and mean duration.
   const countsOnlyLong = longDowntime >= worst.mean / 2;
   const counts = attributed.of(countsOnlyLong ? attributed.longOutages : attributed.outages, cause);
   const rate = ratePerYear(counts, observed, { confidence, uncertainty });
@@ -72,8 +72,8 @@ function riskOf(cause: number, accumulator: RunAccumulator, confidence: number):
 }
 
 /**
- * Returns the impact of `cause` on each service: its downtime per replication in seconds, and its price per
- * second. The most affected service, by cost and then by downtime, comes first.
+ * Returns the impact of `cause` on each service: the downtime per replication in seconds, and the price of a
+ * second of that service's downtime. The most affected service, by cost and then by downtime, comes first.
  */
 function impactsOf(cause: number, { model, attributed: byService }: RunAccumulator) {
   const prices = new Map(model.cost?.downtime.map(({ service, perSecond }) => [service, perSecond]));

@@ -1,6 +1,6 @@
 /**
  * Groups identical services by the name of their common definition (`oneOf`). Returns the service indexes of
- * each group with at least two members.
+ * each group with at least two services.
  */
 export function setsOf(
   services: readonly { readonly oneOf?: string }[],

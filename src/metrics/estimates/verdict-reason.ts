@@ -5,9 +5,11 @@ import type { Threshold } from "../definitions/service/thresholds.ts";
 import type { ServiceEstimates } from "./result.ts";
 
 export interface VerdictReason {
-  /** A short form of the reason, for a table cell. Empty unless the verdict is undecided. */
+  /**
+   * A short form of the reason for an SLO verdict, for a table cell. Empty unless the verdict is undecided.
+   */
   readonly label: string;
-  /** A clause that completes "The SLO is met, not met or undecided because". */
+  /** The reason as a clause that completes a sentence such as "The SLO is undecided because ...". */
   readonly clause: string;
 }
 
@@ -41,8 +43,8 @@ export function undecidedLabel(replications: number): string {
 }
 
 /**
- * By chance alone, an interval that includes parameter uncertainty can be this many times as wide as the
- * sampling error.
+ * The factor by which a confidence interval that includes parameter uncertainty can, by chance alone, be
+ * wider than one for sampling error only.
  */
 const WIDTH_RATIO_BY_CHANCE = 4;
 

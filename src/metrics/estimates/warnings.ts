@@ -1,4 +1,7 @@
-/** Derives warnings from the results of a run, for estimates that rest on little data or on a default. */
+/**
+ * Derives warnings from the results of a run, for estimates that rest on little data or on a default failure
+ * rate.
+ */
 
 import type { DefaultRate } from "../../scenario/index.ts";
 import { effectiveNumber, replicationsHolding } from "../../statistics/concentration.ts";
@@ -15,15 +18,19 @@ import { setsOf } from "./sets.ts";
 /** The minimum number of replications with outages for a reliable estimate. */
 const REPLICATIONS_WITH_OUTAGES_MIN = 10;
 /**
- * If fewer replications than this account for half of all downtime, a few long outages dominate the estimate.
+ * If fewer replications than this account for half of all downtime, the run warns that a few long outages
+ * dominate the estimate.
  */
 const HALF_OF_DOWNTIME_IN = 10;
 /**
- * With importance sampling, the largest share of the total downtime that one episode (the outages of one
- * branch) may contribute without a warning.
+ * With importance sampling, the largest share of the total downtime that the outages after one forced failure
+ * may contribute without a warning.
  */
 const LARGEST_SHARE_MAX = 0.05;
-/** With importance sampling, the minimum effective sample size of episodes that avoids a warning. */
+/**
+ * With importance sampling, the minimum effective sample size that avoids a warning. The outages after one
+ * forced failure count as a single observation.
+ */
 const EPISODES_MIN = 100;
 
 type SampleFinding = WarningFinding<
@@ -65,8 +72,8 @@ function findingOf(accumulator: ServiceAccumulator, service: string): SampleFind
 }
 
 /**
- * Returns a warning if a few heavily weighted branches dominate an estimate, which makes it as unreliable as
- * one that rests on a few long outages.
+ * Returns a warning if a few heavily weighted importance-sampling branches dominate an estimate. Such an
+ * estimate is as unreliable as one that rests on a few long outages.
  */
 function forcedFailureFinding(
   { replications, outages }: ServiceAccumulator,

@@ -4,8 +4,14 @@ export interface AdmissionPolicy {
   readonly policy: "none" | "percentage" | "slots" | "dedicated";
   /** The number of host failures that the cluster must be able to tolerate. */
   readonly hosts: number;
-  /** The minimum CPU size of a slot, in cores. It also applies to instances without a reservation. */
+  /**
+   * The minimum CPU size of a slot (vSphere HA's unit of failover capacity), in cores. This size also applies
+   * to instances without a reservation.
+   */
   readonly slotCpu: number;
-  /** The minimum memory size of a slot, in bytes. It also applies to instances without a reservation. */
+  /**
+   * The minimum memory size of a slot (vSphere HA's unit of failover capacity), in bytes. This size also
+   * applies to instances without a reservation.
+   */
   readonly slotMemory: number;
 }

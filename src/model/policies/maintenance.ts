@@ -17,6 +17,9 @@ export interface MaintenancePolicy {
    * Whether new drains are held back while a host of the cluster is down or an instance is lost or starting.
    */
   readonly pauseWhenDegraded: boolean;
-  /** Whether a host that cannot be drained ends a serial rollout. If not, the rollout skips that host. */
+  /**
+   * Whether a rollout that works on one host at a time ends at a host that cannot be drained. If not, the
+   * rollout skips that host.
+   */
   readonly stopsWhenBlocked: boolean;
 }

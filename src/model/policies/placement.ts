@@ -2,9 +2,9 @@
 
 export interface PlacementPolicy {
   /**
-   * The ranking of eligible hosts. "most-free" picks the host with the largest free fraction. "weighers"
-   * follows OpenStack Nova and maximizes the sum of free memory, free cores and soft rules kept, each scaled
-   * to 0..1.
+   * The ranking of eligible hosts. "most-free" picks the host with the largest free fraction of its capacity.
+   * "weighers" follows OpenStack Nova and maximizes the sum of scores for free memory, free cores and
+   * satisfied soft placement rules, each scaled to 0..1.
    */
   readonly strategy: "most-free" | "weighers";
 }

@@ -14,9 +14,9 @@ export interface RebalancingPolicy {
   readonly above: number;
   /** The load at or below which the "low-utilization" strategy moves instances onto a host. */
   readonly below: number;
-  /** Whether the controller also moves instances that violate placement rules. */
+  /** Whether the rebalancer also moves instances that violate placement rules. */
   readonly repairsRules: boolean;
-  /** The time between runs of the controller, in seconds. */
+  /** The time between runs of the rebalancer, in seconds. */
   readonly interval: number;
   /**
    * The time for which loads are assumed to stay constant when the gain of a move is weighed against its

@@ -2,7 +2,10 @@
 import type { Distribution } from "../../kernel/distributions.ts";
 
 export interface RecoveryPolicy {
-  /** The observer that detects failed hosts: a primary host, the cluster's management plane, or none. */
+  /**
+   * What detects failed hosts: an elected primary host (as in vSphere HA), the cluster's management plane, or
+   * nothing.
+   */
   readonly detection: "primary" | "management" | "none";
   /**
    * The party that restarts a dead host's instances elsewhere: the platform, an operator, or nobody, in which
@@ -11,25 +14,34 @@ export interface RecoveryPolicy {
   readonly by: "automatic" | "operator" | "nobody";
   /** The detection timeout: the time from the failure of a host until it is declared dead, in seconds. */
   readonly deadAfter: Distribution;
-  /** The time from the failure of the primary host until its successor can restart instances, in seconds. */
+  /**
+   * The time from the failure of the primary host, which coordinates restarts, until its successor can
+   * restart instances, in seconds.
+   */
   readonly primaryLostAfter: Distribution;
-  /** The longest outage of the management plane that does not reset the detection timers, in seconds. */
+  /**
+   * The longest outage of the management plane that does not reset the timeouts for detecting failed hosts,
+   * in seconds.
+   */
   readonly managementGrace: number;
   /** The time from the return of the management plane until it resumes monitoring hosts, in seconds. */
   readonly managementBackAfter: Distribution;
   /**
-   * The action on a host that is running but disconnected: leave it alone, power-cycle it when it is declared
-   * dead, or evict its instances.
+   * The action on a host that is running but disconnected: leave the host alone, power-cycle the host once it
+   * is declared dead, or evict its instances.
    */
   readonly whenSilent: "leave" | "fence" | "evict";
-  /** The toleration period before a disconnected host is evicted, in seconds, in addition to `deadAfter`. */
+  /**
+   * The toleration period before a disconnected host's instances are evicted, in seconds, in addition to the
+   * detection timeout `deadAfter`.
+   */
   readonly tolerates: number;
   /**
    * Whether the platform's agent sends the heartbeats, so that a host with a dead agent looks disconnected.
    * If not, the host's instances keep running and the platform does not react.
    */
   readonly agentIsHeartbeat: boolean;
-  /** The time from the detection timeout until the host is known to be off, in seconds. */
+  /** The fencing time: from declaring a host dead until that host is known to be powered off, in seconds. */
   readonly fencing: Distribution;
   /**
    * The time after which a host with restartable instances resets itself if it is disconnected or has no
@@ -43,14 +55,16 @@ export interface RecoveryPolicy {
   /** The action that a host takes on its instances when it finds itself isolated. */
   readonly isolationResponse: "leave" | "power-off" | "shut-down";
   /**
-   * The time from losing the management network until a secondary host declares itself isolated, in seconds.
+   * The time from losing the management network until a host other than the HA primary declares itself
+   * isolated, in seconds.
    */
   readonly isolatedAfter: Distribution;
   /**
-   * The time from losing the management network until the primary host declares itself isolated, in seconds.
+   * The time from losing the management network until the HA primary host declares itself isolated, in
+   * seconds.
    */
   readonly primaryIsolatedAfter: Distribution;
-  /** The delay between a host declaring itself isolated and its isolation response, in seconds. */
+  /** The delay between a host declaring itself isolated and carrying out `isolationResponse`, in seconds. */
   readonly isolationDelay: Distribution;
   /** The time that a guest takes to shut down gracefully, in seconds. */
   readonly shutDown: Distribution;
@@ -58,16 +72,19 @@ export interface RecoveryPolicy {
   readonly concurrencyPerHost: number;
   /** The maximum number of concurrent restarts of instances from one failed host. */
   readonly concurrencyPerLostHost: number;
-  /** The time for which a restart occupies its slots before the instance is powered on, in seconds. */
+  /**
+   * The time for which a restart counts against the concurrency limits before the instance is powered on, in
+   * seconds.
+   */
   readonly handling: Distribution;
   /**
-   * The times at which a start that lacks storage is retried, in seconds after the first attempt. If the list
-   * is empty, the start waits for the storage instead.
+   * The times at which the platform retries starting an instance whose storage is unavailable, in seconds
+   * after the first attempt. If the list is empty, the start waits for the storage instead.
    */
   readonly attempts: readonly number[];
   /**
-   * The interval between further retries once `attempts` is exhausted, in seconds. If it is infinite,
-   * responders must start the instance.
+   * The interval between further attempts to start an instance once the retries in `attempts` are exhausted,
+   * in seconds. If the interval is infinite, human responders must start the instance.
    */
   readonly retryEvery: Distribution;
   /**
@@ -81,13 +98,13 @@ export interface RecoveryPolicy {
    */
   readonly diskTimeout: number;
   /**
-   * The maximum time that a guest takes to resume after a storage stall that it survived, in seconds. The
-   * actual delay is random, and no longer than the stall.
+   * The maximum time that a guest takes to resume after surviving a storage stall, in seconds. The actual
+   * delay is random, and no longer than the stall.
    */
   readonly resumedWithin: number;
   /**
-   * The time from a guest crash until the platform resets the guest, in seconds. If it is infinite,
-   * responders do so.
+   * The time from a guest crash until the platform resets the guest, in seconds. If the time is infinite,
+   * human responders reset the guest.
    */
   readonly resetsAfter: Distribution;
   /** Whether the platform resets hung guests. If not, responders reset them one at a time. */
@@ -106,8 +123,8 @@ export interface RecoveryPolicy {
   /** Whether a returning host powers on the lost instances that are still assigned to it. */
   readonly restartOnReturn: boolean;
   /**
-   * Whether the platform restarts instances that were shut down gracefully with their host. If not,
-   * responders must start them.
+   * Whether the platform restarts instances that were shut down gracefully with their host. If not, human
+   * responders must start those instances.
    */
   readonly restartsShutDown: boolean;
   /**

@@ -24,5 +24,5 @@ const stopWaiting = effect(() => {
   });
 });
 
-// Start the worker after the first paint, which it would otherwise delay on a slow machine.
+// Start the worker after the first paint, because starting earlier delays that paint on a slow machine.
 requestAnimationFrame(() => setTimeout(() => void session.choose({})));

@@ -18,7 +18,7 @@ export interface Drawing {
 const WIDE: Canvas = { width: 720, isNarrow: false };
 const NARROW: Canvas = { width: 328, isNarrow: true };
 
-/** The fonts of a chart. They are the same in both drawings, so text stays legible on narrow pages. */
+/** The fonts of a chart. The wide and narrow drawings share them, so text stays legible on narrow pages. */
 export const TEXT: Font = { size: 13 };
 export const HEADING: Font = { size: 13, isBold: true };
 export const SMALL: Font = { size: 12 };

@@ -57,7 +57,7 @@ function drawOn(canvas: Canvas, chart: IntervalChart): Drawing {
 
 interface AxisKind extends Pick<XAxis, "ticks" | "format"> {
   readonly scaleOf: (domain: Iterable<number>, range: Iterable<number>) => AxisScale;
-  /** Converts a value to the domain of the scale. The result is not finite if it cannot be plotted. */
+  /** Converts a value to the domain of the axis scale. The result is not finite for an unplottable value. */
   readonly toScale: (value: number) => number;
 }
 
@@ -72,10 +72,10 @@ const KINDS: Readonly<Record<IntervalChart["scale"], AxisKind>> = {
   },
 };
 
-/** Returns the x position of a value in pixels, or undefined for an open or unplottable value. */
+/** Returns the x position of a value in pixels, or undefined for a missing bound or an unplottable value. */
 type PositionOf = (value: number | null | undefined) => number | undefined;
 
-/** The padding at each end of the axis, in pixels. It is larger on a side where an interval is open. */
+/** The padding at each end of the axis, in pixels. It is larger on a side where an interval is unbounded. */
 const INSET = 12;
 const OPEN_INSET = 44;
 
@@ -102,7 +102,9 @@ function fitAxis({ rows, scale: kind, axis: label }: IntervalChart, left: number
   return { axis, place };
 }
 
-/** Half the height of a row's reference line, in pixels. A narrow canvas leaves gaps for labels. */
+/**
+ * Half the height of a row's reference line, in pixels. It is shorter on a narrow canvas, to clear labels.
+ */
 const REACH = { wide: 14, narrow: 11 };
 
 function drawReferences(

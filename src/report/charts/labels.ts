@@ -28,7 +28,7 @@ export function drawLabel(label: Label): string {
   const attributes = {
     x,
     y,
-    // From the middle of a line down to its baseline.
+    // Shifts the text down so that `y` is its vertical center rather than its baseline.
     dy: "0.32em",
     "text-anchor": anchor,
     "font-size": font.size,

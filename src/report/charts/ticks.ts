@@ -70,7 +70,7 @@ const LANDMARKS = [
   ...[0.1, 0.01, 1e-3, 100 * DAY, 100 * YEAR],
 ];
 
-/** Returns about `count` ticks for a logarithmic axis: landmarks, then other round durations that fit. */
+/** Returns about `count` ticks for a logarithmic axis: `LANDMARKS` first, then other round durations. */
 export function logTicks(scale: AxisScale, count: number): number[] {
   const [from, to] = scale.domain();
   const [left, right] = scale.range();
@@ -83,7 +83,7 @@ export function logTicks(scale: AxisScale, count: number): number[] {
   return chosen.sort((a, b) => a - b);
 }
 
-/** Returns ticks for a logarithmic unavailability axis, keeping only the roundest if `count` requires it. */
+/** Returns ticks for a logarithmic unavailability axis, only the roundest if there are more than `count`. */
 export function ninesTicks(scale: AxisScale, count: number): number[] {
   const ticks = scale.ticks(count);
   const rounder = [/^[125]e/, /^1e/].map((digit) => ticks.filter((tick) => digit.test(tick.toExponential())));

@@ -46,7 +46,7 @@ function curveOf({ label, downtimes }: YearsOfVariant, budget: number | undefine
   return { label, detail: phrases.join(", "), points: exceedance(sorted) };
 }
 
-/** Returns the share of values that exceed 0 and each distinct value. `sorted` must be ascending. */
+/** Returns the exceedance curve of the ascending values `sorted`: the share above 0 and above each value. */
 function exceedance(sorted: Float64Array): StepPoint[] {
   const points: StepPoint[] = [];
   for (const [i, x] of sorted.entries()) {

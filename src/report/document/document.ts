@@ -25,9 +25,9 @@ export interface Section {
   readonly id?: string;
   /** A shorter title for the navigation. */
   readonly label?: string;
-  /** One line after the title. In a folded section it previews the content, so only HTML shows it. */
+  /** A line after the title. If the section is collapsible, the line is a preview that only HTML shows. */
   readonly summary?: string;
-  /** Collapses the section in HTML. On paper, `screen` expands it, whereas `always` leaves it is. */
+  /** Collapses the section in HTML. With `screen` it is expanded in print; with `always` it is not. */
   readonly fold?: "screen" | "always";
 }
 
@@ -49,7 +49,7 @@ export interface List {
 
 export interface TableBlock {
   readonly kind: "table";
-  /** Screen readers always announce the caption. It is visible only with `hasTitle`. */
+  /** The table's caption. Screen readers always announce it, but it is visible only with `hasTitle`. */
   readonly caption: string;
   readonly columns: readonly ColumnHead[];
   /** The rows, in groups. The first cell of each row is its heading. */
@@ -82,7 +82,7 @@ export interface Cell extends Formatted {
   readonly bar?: number;
 }
 
-/** A drawing. The terminal and Markdown show only its `data`; HTML folds the data below the drawing. */
+/** A drawing. The terminal and Markdown show only its `data`; HTML collapses the data below the drawing. */
 export interface Figure {
   readonly kind: "figure";
   readonly title: string;
@@ -148,7 +148,7 @@ export function numeric(title: string, span?: string): ColumnHead {
   return { title, span, isNumeric: true };
 }
 
-/** Creates a table with a row per item, without empty columns. Returns undefined if only one remains. */
+/** Creates a table with a row per item, dropping empty columns. Returns undefined if one column remains. */
 export function table<Item>(
   caption: string,
   items: readonly Item[],

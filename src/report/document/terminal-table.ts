@@ -13,7 +13,7 @@ const GAP = 2;
 const BAR_WIDTH = 7;
 const PROSE_WIDTH_MIN = 16;
 
-/** A column with its cells, and the widths that it needs at each stage of narrowing. */
+/** A column with its cells, and the width that it needs in each layout, from unwrapped to narrowest. */
 interface Measured extends ColumnHead {
   readonly cells: readonly Cell[];
   readonly widths: Readonly<Record<LayoutStage, number>>;
@@ -52,7 +52,7 @@ function measuredColumns({ columns, groups }: TableBlock): Measured[] {
   });
 }
 
-/** Measures a column at each stage of narrowing. It is always at least as wide as each word of `span`. */
+/** Measures a column in each layout, from unwrapped to narrowest. Each word of its `span` heading fits. */
 function measured(column: ColumnHead, cells: readonly Cell[], indent: number, span = ""): Measured {
   const longest = (texts: readonly string[]): number =>
     texts.reduce((most, { length }) => Math.max(most, length), 1);
@@ -141,7 +141,7 @@ function partLines(
   return [...headingLines(columns, widths).map(colors.dim), ...body];
 }
 
-/** An interval that does not fit beside its estimate goes below it. */
+/** Lays out a cell. A confidence interval that does not fit beside its estimate goes below. */
 function cellLines(cell: Cell, width: number): string[] {
   const whole = inBrackets(cell);
   if (whole.length <= width) return [whole];
@@ -153,7 +153,7 @@ function cellLines(cell: Cell, width: number): string[] {
   });
 }
 
-/** Lays out the column headings, aligned at the bottom, with each span above its columns. */
+/** Lays out the column headings, aligned at the bottom, with each shared heading above its columns. */
 function headingLines(columns: readonly Measured[], widths: readonly number[]): string[] {
   const fromBottom = (stacks: readonly string[][], stackWidths: readonly number[]): string[] =>
     sideBySide(

@@ -9,7 +9,10 @@ import { ENGINE_VERSION } from "../../storage/provenance.ts";
 /** The version of the JSON format. Fields may be added without changing it. */
 const REPLAY_FORMAT = 1;
 
-/** Whether a replay reproduces its run's stored outages, and any warning. Undefined for a scenario file. */
+/**
+ * Whether a replay reproduces its run's stored outages, and any warning. Both are undefined if a scenario
+ * file is replayed instead of a run.
+ */
 interface Fidelity {
   readonly matches: boolean | undefined;
   readonly warning: string | undefined;

@@ -1,4 +1,7 @@
-/** The output of `quorate run --json` for several scenarios: each run, and the cost per nine gained. */
+/**
+ * The output of `quorate run --json` for several scenarios: each run, and the cost per added nine of
+ * availability.
+ */
 import { type CostPerNine, costsPerNine } from "../../analysis/compare/cost-per-nine.ts";
 import { JSON_VERSION } from "../../metrics/estimates/manifest.ts";
 import type { PrintableRun } from "../views/run/output.ts";

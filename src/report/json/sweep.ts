@@ -25,8 +25,8 @@ export function sweepJson(outcome: SweepOutcome): Record<string, unknown> {
 }
 
 /**
- * Returns the conclusion of a sweep, or null if it has neither a selection nor an SLO. Without a selection,
- * `design` can only be the cheapest design that meets every SLO, and carries no confidence level.
+ * Returns the conclusion of a sweep, or null if it neither ran a statistical selection of the best design nor
+ * has an SLO. Without a selection, `design` is the cheapest that meets every SLO, with no confidence level.
  */
 function conclusionOf(data: SweepData): Record<string, unknown> | null {
   const { selection } = data.run;

@@ -10,13 +10,16 @@ export interface EventPhrase {
   /** The sort order among simultaneous events, with causes before effects. */
   readonly layer: number;
   readonly tone?: EventTone;
-  /** Whether the event is routine: it can merge into a series and does not interrupt other series. */
+  /**
+   * Whether the event is routine: it can share a line with similar later events, and does not separate
+   * others.
+   */
   readonly isQuiet?: boolean;
   /** The longest gap between two events of a series, in seconds. The default is five minutes. */
   readonly gap?: number;
   /** The plural noun for the affected components, such as "hosts". */
   readonly noun: string;
-  /** The predicate in the singular and in the plural. */
+  /** The verb phrase that describes the event, in the singular and in the plural. */
   readonly singular: string;
   readonly plural: string;
 }

@@ -23,7 +23,7 @@ export interface EventLine {
 /** An event together with the phrase that describes it. */
 interface PhrasedEvent {
   readonly phrase: EventPhrase;
-  /** Events with the same kind and note share a line. */
+  /** The key of the event's phrase. Events with the same `kind` and `note` share a line. */
   readonly kind: PhraseKey;
   readonly note: string;
   readonly event: ReplayedEvent;
@@ -39,7 +39,7 @@ interface LineDraft {
 /** The default for the longest gap between two events that share a line, in seconds. */
 const GAP_MAX = 300;
 
-/** The most names on a line, and the most if earlier lines have already named those instances. */
+/** The most component names listed on a line, and the lower limit for instances that earlier lines named. */
 const NAMES_MAX = 6;
 const REPEATED_NAMES_MAX = 4;
 
@@ -265,7 +265,7 @@ function pluralSentence(phrased: readonly PhrasedEvent[], lost: number): string 
   return `${count} ${what}${names === "" ? "" : ` (${names})`}`;
 }
 
-/** Lists the affected components. Instances that earlier lines named are listed again only if few. */
+/** Lists the affected components. Instances named by earlier lines are repeated only if there are few. */
 function namesOfMany({ phrase, kind }: PhrasedEvent, events: readonly ReplayedEvent[]): string {
   const names = namesOf(events);
   const isFirst = phrase.noun !== "instances" || FIRST_MENTIONS.includes(kind);

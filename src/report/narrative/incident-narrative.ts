@@ -17,7 +17,7 @@ export interface DownSpan {
 
 export interface TimeSegment {
   readonly cause: string;
-  /** The components whose failures opened the segment; empty for events outside any incident. */
+  /** The components whose failures started this timeline segment; empty for events outside any incident. */
   readonly parts: string[];
   /** The times of the segment's first and last events, in seconds. */
   readonly start: number;
@@ -27,7 +27,7 @@ export interface TimeSegment {
   readonly faults: DownSpan[];
 }
 
-/** Consecutive incidents with the same cause share a segment if they start within this many seconds. */
+/** Consecutive incidents with the same cause are merged if they start within this many seconds. */
 const MERGE_WINDOW = 600;
 
 export class IncidentNarrative {

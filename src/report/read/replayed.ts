@@ -1,4 +1,6 @@
-/** Builds the parts of a run's report that need a simulation: the site picture and the worst timeline. */
+/**
+ * Builds the report content that needs a simulation: the topology picture and the worst outage's timeline.
+ */
 import { featuredService, worstSamplePath } from "../../runner/replay/worst-case.ts";
 import { readWorstTimeline, timelineOf, type WorstTimeline } from "../../runner/replay/worst-timeline.ts";
 import { readStoredRun, type StoredRun } from "../../runner/stored/stored-run.ts";
@@ -8,7 +10,10 @@ import { foldedLines } from "../narrative/event-text.ts";
 import { snapshotOf } from "../topology/snapshot.ts";
 import type { NarrativeLine, ReplayedData, RunData } from "./run-data.ts";
 
-/** Reads the worst timeline, or else simulates it and keeps it only if it reproduces the stored outage. */
+/**
+ * Computes the topology snapshot and reads the worst outage's timeline. A timeline that is not stored is
+ * simulated, and kept only if it reproduces the stored outage.
+ */
 export async function replayForReport(run: RunData): Promise<ReplayedData> {
   const compiled = compiledRun(run);
   const snapshot = compiled && snapshotOf(compiled.model, { seed: compiled.seed, replication: 0 }, 0);
@@ -22,7 +27,7 @@ export async function replayForReport(run: RunData): Promise<ReplayedData> {
   };
 }
 
-/** Compiles a stored run. Returns undefined if another engine version made it and this one rejects it. */
+/** Compiles a stored run's scenario. Returns undefined if this engine rejects a run from another version. */
 function compiledRun({ folder, result }: RunData): StoredRun | undefined {
   try {
     return readStoredRun(folder);

@@ -15,11 +15,11 @@ export interface RunData extends StoredResult {
 export interface ShownService extends ServiceResult {
   /** The position of the service in `RunData.shown`. */
   readonly index: number;
-  /** Whether rare-event branches sampled outages, which are then weighted and combined into years. */
+  /** Whether outages came from importance-sampling branches, and so are weighted and combined into years. */
   readonly hasBranches: boolean;
-  /** The thinned survival curve of outage durations; empty if there were no outages. */
+  /** The survival curve of outage durations, downsampled for drawing; empty if there were no outages. */
   readonly survival: readonly StepPoint[];
-  /** The number of outages behind the curve, and how many of them the end of a replication censored. */
+  /** The number of outages in the survival curve, and how many were cut off by the end of a replication. */
   readonly outages: number;
   readonly censored: number;
   /** The downtime in seconds of each simulated or synthesized year; empty if the horizon is under a year. */
@@ -28,9 +28,11 @@ export interface ShownService extends ServiceResult {
 
 /** The parts of the page that come from a simulation. */
 export interface ReplayedData {
-  /** The site at time 0, or undefined if the installed engine rejects the scenario. */
+  /** The topology and its state at time 0, or undefined if the installed engine rejects the scenario. */
   readonly snapshot: SiteSnapshot | undefined;
-  /** The worst timeline. Undefined if no service was down, or if it is neither stored nor reproducible. */
+  /**
+   * The timeline of the worst outage. Undefined if there was none, or it is neither stored nor reproducible.
+   */
   readonly timeline: WorstTimeline | undefined;
   /** False if the timeline had to be simulated again for this report. */
   readonly isTimelineStored: boolean;

@@ -64,7 +64,7 @@ function survivalOf({ outages: { durations, ended } }: ServiceAccumulator, confi
   return thinned(points);
 }
 
-/** The approximate number of points in the survival curve of weighted outages. */
+/** The approximate number of points in the survival curve of importance-sampled outages. */
 const POINTS = 100;
 
 function weightedSurvival({ outages }: ServiceAccumulator, confidence: number): StepPoint[] {

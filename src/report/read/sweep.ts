@@ -31,7 +31,9 @@ export interface SweepData {
 
 export interface DesignResult {
   readonly number: number;
-  /** The value of each parameter as written; undefined if neither the design nor the scenario sets it. */
+  /**
+   * The value of each sweep parameter as written; undefined if neither the design nor the scenario sets it.
+   */
   readonly values: readonly (string | undefined)[];
   readonly cost: number | undefined;
   readonly replications: number;
@@ -58,7 +60,10 @@ type SweepRow = Readonly<Record<string, CellValue>>;
 
 const VERDICT_NAMES: readonly SloVerdict[] = ["met", "missed", "undecided"];
 
-/** The columns that the views need, apart from the parameters. Every release wrote them. */
+/**
+ * The columns of the sweep table that the views need, apart from the sweep parameters. Every release wrote
+ * these.
+ */
 const COLUMN_TYPES: Readonly<Record<string, ColumnType>> = {
   point: "uint32",
   service: "name",

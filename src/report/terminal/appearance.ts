@@ -31,7 +31,7 @@ function trustedColors(): Colors {
   const { isColorSupported, ...paints } = pc.createColors(true);
   const marked = Object.entries(paints).map(([name, paint]) => {
     const [open, close] = markTrusted(paint(" ")).split(" ");
-    // A nested color's closing code also ends this color, so reopen it there.
+    // A nested color's closing code also ends the outer color, so reopen the outer color after it.
     return [name, (text: unknown) => `${open}${String(text).replaceAll(close, close + open)}${close}`];
   });
   return { isColorSupported, ...Object.fromEntries(marked) };

@@ -1,6 +1,6 @@
 /**
- * Distinguishes quorate's terminal escape codes from codes that an input file injects, by prefixing the
- * former with a random marker. The marker looks like a color code, so that width measurements ignore it.
+ * Distinguishes quorate's terminal escape codes from codes that an input file injects, by prefixing its own
+ * with a random marker. The marker looks like a color code, so that width measurements ignore it.
  */
 import { visible } from "../../text/visible.ts";
 

@@ -6,7 +6,7 @@ import { nameList } from "../../text/format/name-list.ts";
 import type { DownSpan, TimeSegment } from "../narrative/incident-narrative.ts";
 import { LEAD, TimeScale } from "./time-scale.ts";
 
-/** The events, outages and faults of one simulated site. `name` labels it if several are compared. */
+/** The events, outages and faults of one simulation. `name` labels it if several are compared. */
 export interface SiteTrack extends Pick<TimeSegment, "outages" | "faults"> {
   readonly events: readonly ReplayedEvent[];
   readonly name?: string;
@@ -28,7 +28,7 @@ export function timeScaleOf(tracks: readonly SiteTrack[]): TimeScale {
 interface CloseUpProps {
   readonly scale: TimeScale;
   readonly tracks: readonly SiteTrack[];
-  /** The most lanes for services (`outages`) and for failed components (`faults`) in each track. */
+  /** The most chart lanes for services (`outages`) and for failed components (`faults`) per simulation. */
   readonly lanes: { readonly outages: number; readonly faults: number };
 }
 
@@ -91,7 +91,7 @@ function outOfService(events: readonly ReplayedEvent[]): [time: number, count: n
 
 const lengthOf = (spans: readonly DownSpan[]) => spans.reduce((sum, { from, to }) => sum + to - from, 0);
 
-/** Gives each component a lane, the longest total first. Beyond `most` lanes, the rest share the last. */
+/** Gives each component a chart lane, longest downtime first. Any beyond `most` lanes share the last lane. */
 function lanesOf(spans: readonly DownSpan[], most: number): (readonly DownSpan[])[] {
   const lanes = grouped(spans, ({ part }) => part)
     .map(([, lane]) => lane)

@@ -8,7 +8,7 @@ export interface OverviewRow {
   readonly spans: readonly Pick<DownSpan, "from" | "to">[];
 }
 
-/** The horizontal resolution of the chart. Every span is drawn at least three steps wide. */
+/** The horizontal resolution of the chart. Every outage or fault is drawn at least three steps wide. */
 const STEPS = 1000;
 
 /** Draws `rows` on an axis of `horizon` seconds, of which the first `until` have been simulated. */

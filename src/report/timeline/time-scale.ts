@@ -1,6 +1,6 @@
 /**
  * Maps simulated time to playback position, compressing each gap between events logarithmically: the seconds
- * of a failure stay visible, and a quiet week plays in three seconds. Close-ups use it as their axis.
+ * of a failure stay visible, and a quiet week plays in three seconds. Incident charts use the same scale.
  */
 
 /** The seconds of playback that each tenfold increase in the gap between two events adds. */
@@ -13,7 +13,9 @@ const LONG_GAP = 86_400;
 const onScreen = (gap: number): number => PACE * Math.log10(1 + gap);
 
 export class TimeScale {
-  /** The breakpoints in ascending simulated seconds. `#positions` has their playback positions. */
+  /**
+   * The breakpoints of the scale, in ascending simulated seconds. `#positions` has their playback positions.
+   */
   readonly times: number[];
   readonly #positions = [0];
 

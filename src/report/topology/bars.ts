@@ -1,6 +1,7 @@
 /**
- * Turns the dependencies that do not enclose their hosts, such as feeds, switches and storage, into bars. A
- * bar spans a box if hosts in all of its inner boxes depend on it, and otherwise repeats in those that do.
+ * Draws dependencies that do not enclose their hosts, such as power feeds, switches and storage, as bars. A
+ * bar spans a location's box if every inner box has a dependent host, and otherwise repeats in those that
+ * have one.
  */
 import type { Requirement } from "../../model/domains.ts";
 import type { Model } from "../../model/model.ts";
@@ -48,7 +49,7 @@ function place(needed: BarDependency, hosts: ReadonlySet<number>, box: Box): voi
   else for (const innerBox of inner) place(needed, hosts, innerBox);
 }
 
-/** Returns the transitive dependencies of `host` that are not boxes, the most distant first. */
+/** Returns the transitive dependencies of `host` that are not drawn as boxes, the most distant first. */
 function neededBy(
   { hosts, domains, stores }: Model,
   host: number,
@@ -65,7 +66,7 @@ function neededBy(
       const key = `${domain} ${isRedundant}`;
       if (seen.has(key)) continue;
       seen.add(key);
-      // Skip the dependencies of another box, because they are drawn in that box.
+      // Skip the dependencies of a domain that has its own box elsewhere, because they are drawn in that box.
       if (!boxes.has(domain) || !(isBelow || isRedundant))
         for (const further of domains[domain].requirements) visit(further, needed);
     }

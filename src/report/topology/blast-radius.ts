@@ -10,7 +10,7 @@ import type { SitePlan } from "./plan.ts";
 /** The service interruptions that the loss of a component causes, for each component that was tested. */
 export type BlastRadii = ReadonlyMap<number, readonly Interruption[]>;
 
-/** The time for which each tested component stays failed and its effects are observed, in seconds. */
+/** How long each component stays failed when its blast radius is simulated, in seconds. */
 export const LOOK_AHEAD = 3600;
 
 /** Shorter interruptions, such as a leader election, do not count toward a blast radius. In seconds. */
@@ -22,12 +22,17 @@ export function faultsFor({ fullNames }: SitePlan, parts: readonly number[]): Us
   return parts.map((part) => ({ verb: "fail", part: fullNames[part] }));
 }
 
-/** Pairs each of `parts` with the outcome of its fault injection, ignoring very short interruptions. */
+/**
+ * Pairs each component in `parts` with the service interruptions that its loss causes, except very short
+ * ones.
+ */
 export function blastRadiiOf(parts: readonly number[], outcomes: readonly Interruption[][]): BlastRadii {
   return new Map(parts.map((part, i) => [part, outcomes[i].filter(({ down }) => down >= MIN_DOWNTIME)]));
 }
 
-/** Returns the interruptions in `now` that were absent `before`, or that were temporary and now last. */
+/**
+ * Returns the interruptions in `now` that were absent in `before`, or were temporary and are now sustained.
+ */
 export function worseThan(before: BlastRadii, now: BlastRadii): BlastRadii {
   const wasBetter = (part: number, { service, lasts }: Interruption) =>
     before.get(part)?.every((then) => then.service !== service || (lasts && !then.lasts));

@@ -13,12 +13,14 @@ export interface Bar {
   readonly isRedundant: boolean;
   /** Whether the bar is drawn below the hosts, as storage and the dependencies of storage are. */
   readonly isBelow: boolean;
-  /** The hosts in the box that depend on the bar; empty for a witness or a domain only services need. */
+  /**
+   * The hosts in the box that need these domains; empty for a domain that no host needs, such as a witness.
+   */
   readonly hosts: readonly number[];
 }
 
 export interface Box {
-  /** The index of the box's failure domain, or -1 for the whole site or a bundle of hosts. */
+  /** The index of the box's failure domain, or -1 for the outermost box or a box that only groups hosts. */
   readonly domain: number;
   readonly boxes: Box[];
   readonly hosts: number[];

@@ -5,10 +5,10 @@ import { abbreviated, endOf } from "./names.ts";
 import { CONDITION_TEXT, Part, type PictureView } from "./part.tsx";
 import type { SiteSnapshot } from "./snapshot.ts";
 
-/** For each host, the component indexes of the instances that are placed on it. */
+/** For each host, the component indexes of the instances that run on that host. */
 export type Guests = readonly (readonly number[])[];
 
-/** Returns the instances on each host, with quorum members and required instances first. */
+/** Returns the instances on each host, with quorum members and instances that a service requires first. */
 export function guestsOf({
   plan: { model, parts, roles },
   moment,

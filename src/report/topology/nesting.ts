@@ -11,9 +11,11 @@ import type { Model } from "../../model/model.ts";
 export const SITE = -1;
 
 export interface BoxNesting {
-  /** For each domain, the domain that it is drawn in, or `SITE`. */
+  /** For each failure domain, the domain whose box encloses it in the picture, or `SITE`. */
   readonly parentOfDomain: readonly number[];
-  /** For each host, the domain that it is drawn in, or `SITE`. A nested host is drawn in its instance. */
+  /**
+   * For each host, the domain whose box encloses it, or `SITE`. A nested host is drawn in the VM it runs in.
+   */
   readonly domainOfHost: readonly number[];
 }
 
@@ -31,7 +33,7 @@ export function nest(model: Model): BoxNesting {
   return { parentOfDomain, domainOfHost };
 }
 
-/** Returns `domain` and all domains that it is drawn in, from the innermost to the outermost. */
+/** Returns `domain` and the domains whose boxes enclose it, from the innermost to the outermost. */
 export function chainOf(domain: number, parentOfDomain: readonly number[]): number[] {
   const chain: number[] = [];
   for (let at = domain; at !== SITE; at = parentOfDomain[at]) chain.push(at);
@@ -46,7 +48,7 @@ function indispensable(requirements: readonly Requirement[]): number[] {
   return [...new Set(strict.flatMap(({ domains }) => domains))];
 }
 
-/** Returns, for each domain, all domains whose loss takes it down directly or indirectly. */
+/** Returns, for each domain, all other domains whose loss takes that domain down, directly or indirectly. */
 function ancestorsOf({ domains }: Model): ReadonlySet<number>[] {
   return domains.map(({ requirements }) => {
     const found = new Set(indispensable(requirements));
@@ -56,7 +58,10 @@ function ancestorsOf({ domains }: Model): ReadonlySet<number>[] {
   });
 }
 
-/** Picks the domain to draw something in: its innermost required location, or else the most deeply nested. */
+/**
+ * Picks the box for a host or domain: the innermost location it requires, or else its most deeply nested
+ * required domain.
+ */
 function chooseParent(
   { domains }: Model,
   ancestors: readonly ReadonlySet<number>[],
@@ -102,7 +107,7 @@ function encloseRoots(model: Model, parentOfDomain: number[], domainOfHost: read
   }
 }
 
-/** Returns, for each domain, the domains that every host in it cannot run without. */
+/** Returns, for each domain, the domains that all of its hosts need in order to run. */
 function neededByAll(
   { hosts }: Model,
   parentOfDomain: readonly number[],

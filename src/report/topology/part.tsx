@@ -15,7 +15,7 @@ export interface PictureView extends SiteSnapshot {
   };
 }
 
-/** The text label of each condition, so that the picture never relies on color alone. */
+/** The text label of each component state, so that the picture never relies on color alone. */
 export const CONDITION_TEXT: Readonly<Record<Condition, string>> = {
   up: "",
   slow: "slow",

@@ -15,16 +15,19 @@ export interface SitePlan {
   readonly site: Box;
   /** How hosts are drawn: as named rows, as small tiles, or as tiles inside collapsed boxes. */
   readonly scale: "rows" | "tiles" | "folded";
-  /** The scenario's name for each component. `names` has the shortest unambiguous forms. */
+  /** The full name of each component in the scenario. `names` has the shortest unambiguous forms. */
   readonly fullNames: readonly string[];
   readonly names: readonly string[];
   /** The short code of each service, which labels it in blast radii. */
   readonly letters: readonly string[];
   /** The highlighted components: quorum members, and components that a service cannot do without. */
   readonly roles: ReadonlyMap<number, "voter" | "single">;
-  /** For each instance, the index of the nested host that it backs, or -1. */
+  /** For each instance, the index of the nested host that runs in it, or -1. */
   readonly hostIn: Int32Array;
-  /** For each host, the domains only it needs. `parentOfDomain` has each domain's enclosing one, or -1. */
+  /**
+   * For each host, the failure domains that no other host needs. `parentOfDomain` has each domain's parent,
+   * or -1.
+   */
   readonly dedicatedDomains: readonly (readonly number[])[];
   readonly parentOfDomain: readonly number[];
 }

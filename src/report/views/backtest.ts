@@ -24,7 +24,7 @@ import {
   warn,
 } from "../document/document.ts";
 
-/** The most table rows and alarm sentences that fit on one screen, and the lines that an alarm takes. */
+/** The most table rows and alarm sentences that fit on one screen, and the number of lines per alarm. */
 const ONE_SCREEN = { rows: 11, alarms: 2 };
 const ALARM_LINES = 3;
 
@@ -69,7 +69,10 @@ export function backtestView(scenario: string, log: string, backtest: Backtest, 
   };
 }
 
-/** Selects the subjects that fit in `rows` rows, the strongest alarms first, in their original order. */
+/**
+ * Selects the tested component groups that fit in `rows` rows, favoring those that most contradict the model
+ * but keeping their order.
+ */
 function mostUrgent(subjects: readonly TestedSubject[], rows: number): TestedSubject[] {
   const smallestP = ({ figures }: TestedSubject): number =>
     Math.min(...figures.map(({ isAlarm, chanceOfAny }) => (isAlarm ? chanceOfAny : 1)));
@@ -94,7 +97,10 @@ function titleOf({ name, kind }: TestedSubject): string {
   return kind === "service" ? `${name} outages` : `${kind === "host" ? name.slice(0, -1) : name} failures`;
 }
 
-/** Describes only the first alarm of a subject, because the others usually follow from it. */
+/**
+ * Describes only the first statistic of `subject` that contradicts the model, as the others usually follow
+ * from it.
+ */
 function alarmOf(subject: TestedSubject): Line[] {
   const statistic = subject.figures.find(({ isAlarm }) => isAlarm);
   if (statistic === undefined) return [];
@@ -107,7 +113,10 @@ function alarmOf(subject: TestedSubject): Line[] {
   return [{ text: sentences, tone: "bad" }];
 }
 
-/** Names the most frequent cause in the log if `isHigh` (too many failures), and otherwise in the model. */
+/**
+ * Names the top failure cause: in the outage log if `isHigh` (more failures than predicted), or else in the
+ * model.
+ */
 function mainCause({ began: { inLog, inModel } }: TestedSubject, isHigh: boolean): string {
   if (isHigh)
     return inLog.length === 0 ? "" : ` Top cause in the log: ${quoted(inLog[0].cause)} (${inLog[0].count}).`;

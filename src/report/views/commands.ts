@@ -45,7 +45,10 @@ export function commandsForSeveral(
   );
 }
 
-/** Adds the options that repeat `runs`. Returns nothing if no option can reproduce their overrides. */
+/**
+ * Returns `command` with the options that repeat `runs`, or no command if options cannot reproduce their
+ * overrides.
+ */
 function repeatCommand(purpose: string, command: string, runs: readonly RunData[]): ShellCommand[] {
   const { seed, confidence, replications, failures, plain_because, scenario } = runs[0].result.run;
   const { horizon, ...others } = scenario.changes ?? {};
@@ -61,7 +64,7 @@ function repeatCommand(purpose: string, command: string, runs: readonly RunData[
   return [{ purpose, command: [command, ...options].join(" ") }];
 }
 
-/** Returns whether the stored file alone defines the scenario. */
+/** Returns whether the run used its stored scenario file without overrides. */
 function isUnchanged({ result }: RunData): boolean {
   return result.run.scenario.changes === undefined;
 }

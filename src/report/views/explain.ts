@@ -1,4 +1,7 @@
-/** The output of `quorate explain`. Sources are long and repeat often, so they are numbered notes. */
+/**
+ * The output of `quorate explain`. The cited sources of values are long and repeat often, so they become
+ * numbered notes.
+ */
 import type { ExplainedValue } from "../../scenario/index.ts";
 import { type Blocks, section, table, text } from "../document/document.ts";
 

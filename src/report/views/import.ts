@@ -9,7 +9,7 @@ import { type Blocks, code, list, section, text, warn } from "../document/docume
 export interface ImportResult {
   readonly estate: Estate;
   readonly estateFile: string;
-  /** Sentences about the scenario file and the comparison. */
+  /** Remarks to print about the scenario file and about the comparison with the previous import. */
   readonly remarks: readonly string[];
   readonly warnings: readonly string[];
   /** The comparison with the previous import; absent if there is none. */
@@ -22,7 +22,10 @@ export interface ImportComparison {
   readonly changes: readonly string[];
   /** For each service, the new expected downtime per year minus the previous one. */
   readonly differences: readonly Difference[];
-  /** The reasons why the check fails; empty if it passes. */
+  /**
+   * The regressions since the previous import, such as new single points of failure, that make the command
+   * fail.
+   */
   readonly failures: readonly string[];
 }
 

@@ -22,7 +22,9 @@ export function metricColumns(catalogue: MetricCatalog<never>): ColumnOf<HasMetr
   ]);
 }
 
-/** Returns the formatted metrics of `service` with their labels. `where` selects the level of detail. */
+/**
+ * Returns the labeled metrics of `service` for a view of that service alone or for the HTML report (`where`).
+ */
 export function serviceMetrics(service: ServiceEstimates, where: "alone" | "page"): LabeledCell[] {
   return labeledMetrics(SERVICE_METRICS, where).flatMap(({ name, label, labelOf, format, unit }) => {
     const value = service.metrics[name];

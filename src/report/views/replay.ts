@@ -28,7 +28,7 @@ import type { Appearance } from "../terminal/appearance.ts";
 const ROWS_MAX = 20;
 const NAMES_MAX = 4;
 
-/** An incident's start is printed if its first selected event comes over this many seconds later. */
+/** An incident's start time is printed if its first displayed event is more than this many seconds later. */
 const LATE_EVENT = 3600;
 
 const GAP = "  ";
@@ -240,7 +240,7 @@ function eventLines(lines: readonly EventLine[], start: number, { colors, width 
   return printed.join("").replaceAll("\u00a0", " ");
 }
 
-/** Names an incident, as in `prod/host-15: host crash`. A common-cause failure has only one name. */
+/** Names an incident, as in `prod/host-15: host crash`, or by its cause alone for a common-cause failure. */
 function rootCause({ part, cause }: ReplayedIncident): string {
   return part === cause ? part : `${part}: ${cause}`;
 }

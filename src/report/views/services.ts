@@ -20,7 +20,7 @@ const URGENCY = ["missed", "undecided", "met", undefined];
 
 /**
  * Returns at most `most` services: those with an SLO first, starting with the ones that miss it. A set of
- * identical services is represented by its worst member.
+ * identical services is represented by its worst service.
  */
 export function leadingServices({ services, sets }: Result, most = Infinity): ServiceResult[] {
   const urgency = ({ thresholds }: ServiceResult): number => URGENCY.indexOf(overallVerdict(thresholds));

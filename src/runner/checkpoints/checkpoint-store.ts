@@ -33,7 +33,7 @@ const BYTES_MAX = 1 << 23;
 
 /** One of the configurations that a command simulates: a scenario, a variant or a point of a sweep. */
 export interface Design {
-  /** The index of the design among those that are run together. */
+  /** The index of this design (scenario, variant or sweep point) among those that are run together. */
   readonly number: number;
   readonly model: Model;
   readonly plan: BranchPlan | undefined;
@@ -43,7 +43,9 @@ export interface Design {
   readonly thinned?: (batches: readonly ColumnBatch[]) => readonly ColumnBatch[];
 }
 
-/** The checkpoint files of one request, and the finished replications that are waiting to be written. */
+/**
+ * The checkpoint files of one command, and the finished replications that are waiting to be written to them.
+ */
 export class CheckpointStore {
   readonly #folder: string;
   readonly #key: string;
@@ -54,8 +56,8 @@ export class CheckpointStore {
   #lastFlush = this.#began;
 
   /**
-   * Indexes the checkpoints in `folder` that belong to the request `key`. Throws a ResultsError if one is
-   * damaged.
+   * Indexes the checkpoints in `folder` that belong to the request whose hash is `key`. Throws a ResultsError
+   * if one is damaged.
    */
   constructor(folder: string, key: string) {
     this.#folder = folder;
@@ -136,13 +138,16 @@ function readBlock(
   );
   if (!isValid) throw damagedCheckpoint(block.path);
   const batches = tables.map((table, i) => rowsBetween(stored[i], table, from, to));
-  // Events are apportioned in whole numbers, which add up to the block's total however the block is split.
+  // Divide a checkpoint block's event count among its replications in whole numbers, which add up to the
+  // total however the block is split.
   const eventsBefore = (end: number) =>
     Math.floor((block.events * (end - block.from)) / (block.to - block.from));
   return { from, to, batches, events: eventsBefore(to) - eventsBefore(from), pilotStatistics: [], busy: 0 };
 }
 
-/** Merges the consecutive blocks of one design whose replication ranges are contiguous. */
+/**
+ * Merges consecutive checkpoint blocks that belong to the same design and have contiguous replication ranges.
+ */
 function mergeContiguous(blocks: readonly CheckpointBlock[]): CheckpointBlock[] {
   const starts = blocks.flatMap(({ from }, i) => (blocks[i - 1]?.to === from ? [] : i));
   return starts.map((start, i) => {

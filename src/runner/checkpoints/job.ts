@@ -34,8 +34,8 @@ export interface JobOptions {
   readonly variants?: readonly string[];
   readonly signal?: AbortSignal;
   /**
-   * The shard to simulate. The job then writes only checkpoints, and other shards may use the folder
-   * concurrently.
+   * The shard (share of the replications) to simulate. The job then writes only checkpoints, and other shards
+   * may use the folder concurrently.
    */
   readonly part?: Shard;
   /**
@@ -126,7 +126,7 @@ export class Job {
     this.checkpoints.flush();
     this.#output.publish();
     if (signal?.aborted) return;
-    // The request is removed last, so that checkpoints never exist without it.
+    // Remove request.json last, so that checkpoints never exist without it.
     this.#output.removeUnfinished((name) => name !== REQUEST_FILE);
     this.#output.removeUnfinished(() => true);
   }
@@ -175,9 +175,9 @@ export function shardRange({ number, of }: Shard, total: number): { first: numbe
 }
 
 /**
- * Removes the checkpoints that this job cannot use: those of the result that it replaces, and those that
- * another engine version wrote for the same work. Throws a ResultsError if there are checkpoints of different
- * work, because they are the only copy of it.
+ * Removes the checkpoints that this job cannot use: those of the result being replaced, and those that
+ * another engine version wrote for the same request. Throws a ResultsError if checkpoints belong to a
+ * different request, because they are the only copy of its replications.
  */
 function dropStaleCheckpoints(output: Output, request: Request, { part }: JobOptions): void {
   const { folder, unfinished } = output;

@@ -19,7 +19,7 @@ import { sha256 } from "../../storage/sha256.ts";
 import type { RunScenario } from "../stored/scenario.ts";
 import { POINTS_MAX } from "./limits.ts";
 
-/** A valid number of replications. Replication numbers from 1,000,000,000 on are reserved for pilots. */
+/** A valid number of replications. Replication numbers from 1,000,000,000 on are reserved for pilot runs. */
 const COUNT = z.int().min(1).max(999_999_999);
 const SHARE = z.number().gt(0).lt(1);
 
@@ -54,7 +54,7 @@ const REQUEST = PROVENANCE.extend({
 export type Request = z.infer<typeof REQUEST>;
 export type SweepRequest = z.infer<typeof SWEEP>;
 
-/** Returns the leading fields of a request: the build, the command and the scenarios. */
+/** Returns the first fields of request.json: the quorate version, the command and the scenarios. */
 export function requestHead(
   version: string,
   command: Request["command"],
@@ -71,7 +71,7 @@ export function requestHead(
 
 /**
  * Returns the fields that identify what a request simulates, excluding the number of replications and the
- * build.
+ * quorate version.
  */
 function workOf({ command, scenarios, sweep, seed, method, migrations }: Request): unknown[] {
   const designs = scenarios.map(({ name, variant, changes, text, files }) => [
@@ -93,14 +93,14 @@ export function isSameWork(first: Request, second: Request): boolean {
  * share replications.
  */
 export function keyOf(request: Request): string {
-  // Stored format 2 had no engine version, and keyed its checkpoints by the package version.
+  // Storage format 2 recorded no engine version, and keyed its checkpoints by the package version.
   const build = request.engine === undefined ? request.quorate : [request.engine, request.format];
   return sha256([JSON.stringify([build, ...workOf(request)])]).slice(0, 16);
 }
 
 /**
- * Returns the reason why this build cannot reuse the replications of a stored request, or undefined if it
- * can.
+ * Returns the reason why the installed quorate cannot reuse the replications of a stored request, or
+ * undefined if it can.
  */
 export function whyNotReusable(request: Request): string | undefined {
   if (request.engine === ENGINE_VERSION && request.format === STORED_FORMAT) return undefined;
@@ -108,8 +108,8 @@ export function whyNotReusable(request: Request): string | undefined {
 }
 
 /**
- * Returns the request of the unfinished run in `folder`, or else that of its result. Throws a ResultsError if
- * there is neither.
+ * Returns the request.json of the unfinished run in `folder`, or else that of the finished result there.
+ * Throws a ResultsError if there is neither.
  */
 export function requestIn(folder: string): Request {
   const request = unfinishedRequest(folder) ?? finishedRequest(folder);

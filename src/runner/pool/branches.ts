@@ -12,8 +12,8 @@ import type { Model } from "../../model/model.ts";
 import { type ReplicateOptions, replicate } from "./replicate.ts";
 
 /**
- * The number of the first replication that tunes importance sampling. Runs and their sizing pilots use lower
- * numbers.
+ * The number of the first replication that tunes importance sampling. Runs, and the pilots that determine
+ * their size, use lower numbers.
  */
 const FIRST_TUNING_REPLICATION = 2_000_000_000;
 
@@ -21,16 +21,24 @@ const FIRST_TUNING_REPLICATION = 2_000_000_000;
 export interface BranchTuning extends PriorPilot {
   /** True if some failure is in progress most of the time. */
   readonly isMostlyBroken: boolean;
-  /** The replications of the last pilot round, whose plan was nearly the final one. */
+  /** The replications of the last pilot round, which used nearly the final importance sampling plan. */
   readonly last: readonly ReplicationBatch[];
-  /** The mean cost of a replication including its branches, in events of a small site. */
+  /**
+   * The mean CPU cost of a replication including its importance-sampling branches, in units of one simulated
+   * event of a small model.
+   */
   readonly events: number;
-  /** The mean cost of a replication's nominal path alone, in events of a small site. */
+  /**
+   * The mean CPU cost of a replication without its importance-sampling branches, in units of one simulated
+   * event of a small model.
+   */
   readonly nominalEvents: number;
 }
 
 interface TuningOptions extends ReplicateOptions {
-  /** The plan already tuned for similar models, which shortens the pilot to its last round. */
+  /**
+   * An importance sampling plan already tuned for similar models. With it, only the last pilot round is run.
+   */
   readonly known?: PriorPilot;
   /** Called with the numbers of finished and planned pilot replications. */
   readonly onProgress?: (done: number, of: number) => void;

@@ -8,11 +8,11 @@ export interface Progress {
    * combinations of a contingency analysis ("sets").
    */
   readonly phase: "learn" | "pilot" | "run" | "sets";
-  /** The number completed in this phase. */
+  /** The number of replications or failure combinations completed in the current `phase`. */
   readonly done: number;
-  /** The number planned for this phase. It can grow while the run approaches a target precision. */
+  /** The total planned for the current `phase`. It can grow while the run approaches a target precision. */
   readonly of: number;
-  /** The time since the phase began, in seconds. */
+  /** The wall time since the current `phase` began, in seconds. */
   readonly elapsed: number;
   /**
    * Estimates the availability so far of the first service with an SLO, or else of the first service. The cost

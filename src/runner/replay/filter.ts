@@ -39,9 +39,9 @@ export function eventFilter(model: Model, { incidents, parts, from, to }: EventC
 }
 
 /**
- * Returns the full names of the components that `name` refers to: a component, with or without its cluster
- * prefix, or all members of a cluster or group. If there are none, it returns the components whose names
- * start with `name`, which may be an empty list.
+ * Returns the full names of the components that `name` refers to: one component, with or without its cluster
+ * prefix, or all components in a cluster or group. Without such a match, returns the components whose names
+ * start with `name`, if any.
  */
 export function partsNamed(model: Model, name: string): string[] {
   const fullNames = [...new Set(timelineDictionaries(model).parts)];

@@ -1,7 +1,7 @@
 /**
- * Replays one sample path from only its scenario, seed and replication number. It is simulated twice: first
- * to find its outages and the incidents behind them, and then to collect the requested events. Memory holds
- * only those events and one slice of the others, however long the timeline is.
+ * Replays one sample path from only its scenario, seed and replication number. The path is simulated twice:
+ * first to find its outages and the incidents behind them, and then to collect the requested events. Memory
+ * holds only the requested events and one time slice of the timeline, however long that is.
  */
 
 import {
@@ -47,8 +47,8 @@ export interface ReplayedIncident {
   /** The time of the incident's last event, in seconds. */
   readonly end: number;
   /**
-   * The time in seconds from the start of the incident until everything that it took down was back. It is
-   * undefined if that was after the horizon.
+   * The time in seconds from the start of the incident until every component that it took down had recovered.
+   * Undefined if that was after the horizon.
    */
   readonly recovery: number | undefined;
   readonly hostsLost: number;
@@ -82,7 +82,9 @@ export interface ReplayedEvent {
   readonly at: string | undefined;
   readonly target: string | undefined;
   readonly detail: string | undefined;
-  /** For an event that ends a condition, how long the condition lasted, in seconds. */
+  /**
+   * For an event that ends a state, such as a failure or an outage, how long that state lasted, in seconds.
+   */
   readonly duration: number | undefined;
 }
 

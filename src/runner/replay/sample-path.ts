@@ -1,6 +1,6 @@
 /**
- * Identifies and starts a reproducible sample path: either a replication, or one of its branches in which
- * importance sampling forced failures.
+ * Identifies and starts a reproducible sample path: either a replication, or an importance-sampling branch,
+ * which splits off a replication by forcing failures.
  */
 
 import { type BranchPath, beginBranchReplay } from "../../engine/rare-events/branch-path.ts";
@@ -17,20 +17,21 @@ export interface SamplePath {
   readonly seed: string;
   readonly replication: number;
   /**
-   * The forced failures that lead to the branch. If undefined, this is the nominal path of the replication.
+   * The forced failures that lead to an importance-sampling branch. If undefined, the sample path is the
+   * replication itself, with no forced failures.
    */
   readonly branch?: BranchPath & {
     /**
-     * The name of the failure source that each branch point forces. Names allow the branch to be followed in
-     * an edited model, as far as that model still has these sources.
+     * The name of the failure source that importance sampling forces at each branch point. Names allow the
+     * same failures to be forced in an edited model, as far as that model still has these sources.
      */
     readonly sources: readonly string[];
   };
 }
 
 /**
- * Returns the sample path of a replication or, if `number` is specified, of that branch under the run's
- * sampling plan. Returns undefined if there is no such branch.
+ * Returns the sample path of a replication or, if `number` is specified, of the replication's
+ * importance-sampling branch with that number. Returns undefined if there is no such branch.
  */
 export function samplePathOf(
   { model, seed, plan }: Pick<StoredRun, "model" | "seed" | "plan">,
@@ -42,8 +43,8 @@ export function samplePathOf(
   if (plan === undefined) return undefined;
   const simulation = new BranchingSimulation(sampled);
   const sampledPlan = planForParameterSample(plan, model, sampled);
-  // A different engine version may have divided the failures into different classes, which invalidates the
-  // plan.
+  // A different engine version may have grouped the failure sources into different classes, which invalidates
+  // the stored importance-sampling plan.
   const classes = simulation.classes.length;
   if (sampledPlan.frequencies.length !== stratumCount(classes) * classes) return undefined;
   const branch = simulation.findBranchPath(number, seed, replication, sampledPlan);
@@ -57,14 +58,17 @@ export function samplePathOf(
 }
 
 /**
- * Returns the time in seconds at which a sample path ends: the horizon or, for a branch, the end of its
- * recovery.
+ * Returns the time in seconds at which a sample path ends: the horizon or, for an importance-sampling branch,
+ * the end of the recovery from its forced failures.
  */
 export function endOf({ horizon }: Model, { branch }: SamplePath): number {
   return branch?.end ?? horizon;
 }
 
-/** Returns a simulation at the start of a sample path, using the parameter sample of its replication. */
+/**
+ * Returns a simulation at the start of a sample path, with the values that its replication drew for the
+ * uncertain parameters.
+ */
 export function begin(
   baseModel: Model,
   { seed, replication, branch }: SamplePath,

@@ -34,16 +34,16 @@ export interface WorstSamplePath extends SamplePath {
   /** The downtime of the service in this sample path, in seconds. */
   readonly downtime: number;
   /**
-   * Under importance sampling, the return period: the expected time in seconds between outages that last at
-   * least as long as `longest`.
+   * The return period of the outage `longest`: the expected time in seconds between outages at least that
+   * long. Set only under importance sampling.
    */
   readonly apart?: number;
   readonly overview: ReplayOverview;
-  /** The featured outage, normally the longest one of the service in this sample path. */
+  /** The outage to show, normally the longest one of the service in this sample path. */
   readonly longest: ReplayedOutage;
   /**
-   * The events of the incidents behind the featured outage, from their start until shortly after the outage
-   * ends.
+   * The events of the incidents that caused the outage `longest`, from the start of those incidents until
+   * shortly after the outage ends.
    */
   readonly events: readonly ReplayedEvent[];
   /** The time in seconds from which events are missing because there were more than `EVENTS_MAX`. */
@@ -98,7 +98,10 @@ async function replayWorstReplication(
   };
 }
 
-/** Replays the representative worst outage of an importance-sampling run, with the events that led to it. */
+/**
+ * Replays the outage that represents the worst case of an importance-sampling run, chosen by return period,
+ * with the events that led to it.
+ */
 async function replayWorstOutage(run: ReplayedRun, service: string): Promise<WorstSamplePath | undefined> {
   const worst = await worstOutage(run, service);
   if (worst === undefined) return undefined;

@@ -10,15 +10,24 @@ import { YEAR } from "../../text/units.ts";
 
 /** The target return period, in seconds. */
 const RETURN_PERIOD = 1000 * YEAR;
-/** For a service that is rarely down, the chosen outage is instead the longest in this many outages. */
+/**
+ * The return period is raised, if necessary, to span this many outages, so that a rarely failing service does
+ * not show a merely typical outage.
+ */
 const OUTAGES_LEAST = 10;
 
-/** Reading stops after this many outages, and the replications read so far represent the whole run. */
+/**
+ * The number of outages after which the outage table is no longer read. The replications read so far then
+ * represent the whole run.
+ */
 const OUTAGES_ENOUGH = 200_000;
 
 export interface WorstOutage {
   readonly replication: number;
-  /** The number of the branch, or undefined if the outage occurred on the nominal path. */
+  /**
+   * The number of the importance-sampling branch, or undefined if the outage occurred in the replication
+   * itself, with no forced failures.
+   */
   readonly branch: number | undefined;
   /** The start time in seconds. */
   readonly start: number;
@@ -30,8 +39,9 @@ export interface WorstOutage {
 }
 
 /**
- * Finds the representative worst outage of `service` in a run's outage table. Returns undefined if the
- * service was never down. Rejects with a ResultsError if the table cannot be read.
+ * Finds the longest outage of `service` in a run's outage table whose return period does not exceed the
+ * target. Returns undefined if the service was never down. Rejects with a ResultsError if the table cannot be
+ * read.
  */
 export async function worstOutage(run: RowsOfRun, service: string): Promise<WorstOutage | undefined> {
   const { outages, replications } = await outagesOf(run, service);

@@ -12,7 +12,9 @@ import { ReplicationPool } from "../pool/replication-pool.ts";
 export interface WorstReplication {
   /** The number of the replication, or undefined if the service was never down. */
   readonly replication: number | undefined;
-  /** The downtime of the service in that replication, in seconds. It is 0 if the service was never down. */
+  /**
+   * The downtime of the service in its worst replication, in seconds. It is 0 if the service was never down.
+   */
   readonly downtime: number;
   /** The number of replications that were searched. */
   readonly of: number;
@@ -61,7 +63,7 @@ class Search {
   readonly #service: number;
   worst: WorstReplication = { replication: undefined, downtime: 0, of: 0 };
 
-  /** `service` is the index of the service, as stored in the `service` column. */
+  /** `service` is the index of the service, as stored in the `service` column of the replication table. */
   constructor(service: number) {
     this.#service = service;
   }

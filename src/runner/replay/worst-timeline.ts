@@ -25,7 +25,7 @@ export interface WorstTimeline
     WorstSamplePath,
     "service" | "seed" | "replication" | "of" | "downtime" | "apart" | "longest"
   > {
-  /** The number of the branch, if the timeline comes from importance sampling. */
+  /** The number of the importance-sampling branch that the timeline shows, if it shows one. */
   readonly branch?: number;
   /** The time at which the timeline ends, in seconds. */
   readonly end: number;
@@ -106,7 +106,10 @@ const OUTAGE = z.object({
   way: z.array(z.string()),
 });
 
-/** The valid values of `detail` for each event type whose description depends on it. */
+/**
+ * For each type of timeline event whose description depends on the `detail` field, the valid values of that
+ * field.
+ */
 const DETAILS: Partial<Record<TimelineEvent, readonly (string | undefined)[]>> = {
   "effect began": EFFECTS,
   "effect ended": EFFECTS,

@@ -48,7 +48,7 @@ export function runScenario(
   const { name, title } = model;
   const { text } = source;
   let warnings: readonly Warning[] | undefined;
-  // The name has a separate field, so it is not listed among the changes.
+  // The scenario's name is stored in a separate field, so it is not listed among the overrides.
   const { name: _, ...changes } = overrides;
   return {
     name,

@@ -43,7 +43,10 @@ export interface StoredRun {
   readonly resolved: Resolved;
   readonly model: Model;
   readonly seed: string;
-  /** The build that produced the run. `resolved` and `model` are compiled by the installed build. */
+  /**
+   * The quorate version that produced the run. In contrast, the installed version compiles `resolved` and
+   * `model`.
+   */
   readonly provenance: Provenance;
   /** The number of completed replications. */
   readonly finished: number;
@@ -52,7 +55,8 @@ export interface StoredRun {
 }
 
 /**
- * The fields of run.json that identify the results of any command, used to explain why a folder is not a run.
+ * The fields of run.json that say which command wrote a results folder, used to explain why the folder is not
+ * a single run.
  */
 const ANY_COMMAND = z.object({
   command: z.string(),

@@ -1,4 +1,7 @@
-/** Compiles planned changes into rollout stages, bad changes and operator errors. */
+/**
+ * Compiles planned changes into rollout stages (the batches of targets that are changed in turn), bad changes
+ * and operator errors.
+ */
 import { mean } from "../../kernel/distributions.ts";
 import type { BadChange, Change, OperatorError, Stage } from "../../model/changes.ts";
 import type { Owner } from "../../model/failures.ts";
@@ -11,7 +14,10 @@ import { groupsOf } from "./groups.ts";
 /** The maximum number of rollouts within the horizon. A higher number suggests a wrong unit. */
 const ROLLOUTS_MAX = 1e6;
 
-/** Compiles all changes. Call this after every possible target has its name and its failure processes. */
+/**
+ * Compiles all planned changes. Call this after every component that a change can target has its name and its
+ * failure processes.
+ */
 export function compileChanges(
   compilation: Compilation,
 ): Pick<Model, "changes" | "badChanges" | "operatorErrors"> {
@@ -59,8 +65,8 @@ function changeOf(compilation: Compilation, name: string, spec: ChangeSpec): Cha
 }
 
 /**
- * Returns the rollout stages of a change. Each target belongs only to the first stage that names it, so
- * `[esx-01, prod]` means one host and then the other hosts.
+ * Returns the rollout stages of a change, which are the batches of targets that are changed in turn. A target
+ * belongs only to the first stage that names it, so `[esx-01, prod]` means one host and then the other hosts.
  */
 function stagesOf(compilation: Compilation, { to, atOnce }: ChangeSpec): Stage[] {
   const taken = new Set<string>();
@@ -74,8 +80,9 @@ function stagesOf(compilation: Compilation, { to, atOnce }: ChangeSpec): Stage[]
 }
 
 /**
- * Returns the stages for one entry of `to`. Identical services form stages of `atOnce` services each.
- * Instances that exist `per` service form one stage for each service.
+ * Returns the rollout stages for one entry of a change's scenario key `to`. Identical services form stages of
+ * `atOnce` services each. An instance group that is replicated per service (key `per`) forms one stage for
+ * each service.
  */
 function stagesForName({ names, scenario }: Compilation, name: Name, atOnce: number): Stage[] {
   const perService = Object.keys(scenario.clusters).flatMap((cluster) =>
@@ -127,8 +134,8 @@ function badChangesOf(
 }
 
 /**
- * Returns the operator errors that a change triggers. An error fails the target of the work, a peer of that
- * target, or a component that the change does not target at all.
+ * Returns the operator errors that a planned change triggers. An error fails the component being changed, a
+ * peer of that component, or a component that the change does not target at all.
  */
 function operatorErrorsOf(
   compilation: Compilation,
@@ -162,9 +169,9 @@ function operatorErrorsOf(
 }
 
 /**
- * Returns the process among `candidates` that fails when `workedOn` is changed: the only candidate, or the
- * process of the service that the instance `workedOn` exists `per`. Returns undefined unless the candidates
- * belong to services.
+ * Returns the failure process among `candidates` that fires when the component `workedOn` is changed: the
+ * only candidate, or else the process of the service to which the instance `workedOn` belongs. Returns
+ * undefined unless the candidates belong to services.
  */
 function serviceProcessFor(
   { processes, services }: Compilation,

@@ -1,7 +1,7 @@
 /**
  * Compiles the beta factor, alpha factor, multiple Greek letter and binomial failure rate models of
- * common-cause failures. Each process keeps its independent failures, and separate events cause the shared
- * ones.
+ * common-cause failures. Each component's failure process keeps its independent failures, and separate events
+ * cause the shared ones.
  */
 import { exponential, isExponential, mean } from "../../kernel/distributions.ts";
 import type { KeyPath } from "../paths.ts";
@@ -23,8 +23,8 @@ interface CommonCauseGroup {
 }
 
 /**
- * Adds the common causes of all failure modes that specify `hits`. Call this after their processes have been
- * added.
+ * Adds the common causes of all failure modes that have the scenario key `hits`. Call this after their
+ * failure processes have been added.
  */
 export function addCommonCauses(compilation: Compilation): void {
   for (const processGroup of compilation.processGroups.values()) {
@@ -40,8 +40,9 @@ export function addCommonCauses(compilation: Compilation): void {
 }
 
 /**
- * Returns the fractions of a member's failures that involve 1, 2, 3, ... members; they sum to 1. If Q_t is a
- * member's total and Q_k covers exactly k given members out of m, fraction k is C(m-1, k-1) Q_k / Q_t:
+ * Returns the fractions of one component's failures that involve 1, 2, 3, ... members of its common-cause
+ * group; they sum to 1. If Q_t is a member's total and Q_k covers exactly k given members out of m, fraction
+ * k is C(m-1, k-1) Q_k / Q_t:
  * - Beta factor: 1 - beta for k = 1, and beta for k = m.
  * - Alpha factors (non-staggered testing): k alpha_k / alpha_t, where alpha_t = sum of k alpha_k.
  * - Multiple Greek letters: rho_1 ... rho_k (1 - rho_(k+1)), where rho = 1, beta, gamma, ...
@@ -109,9 +110,10 @@ function splitFailures(
 }
 
 /**
- * Returns the rate, per second, at which exactly k given members fail together, for k = 1, 2, ... As in
- * NUREG/CR-5485, `shares` splits a member's unavailability Q_t = repair / (up + repair), where `up` and
- * `repair` are mean times in seconds. Each subset of members is down as a unit for its part of Q_t.
+ * Returns the rate, per second, at which exactly k given members of a common-cause group fail together, for k
+ * = 1, 2, ... As in NUREG/CR-5485, `shares` splits a member's unavailability Q_t = repair / (up + repair),
+ * where `up` and `repair` are mean times in seconds. Each subset of members is down as a unit for its share
+ * of Q_t.
  */
 function ratesByNumber(shares: readonly number[], members: number, up: number, repair: number): number[] {
   const known = Number.isFinite(repair) ? repair : 0;
@@ -130,8 +132,8 @@ function choose(n: number, k: number): number {
 }
 
 /**
- * Adds the process through which a common cause fails one member, and returns its index. It has no repair
- * time, because all members that the event hits share one repair.
+ * Adds the failure process through which a common cause fails one component, and returns its index. The
+ * process has no repair time, because all components that the event hits share one repair.
  */
 function addCommon(compilation: Compilation, process: number, cause: number, path: KeyPath): number {
   const { name, owner, subject, effect, slow, diskLoss, noticed, tested, resetBy, crew } =
@@ -191,7 +193,7 @@ export function ownersOf({ scenario }: Compilation, path: KeyPath): string {
 
 /**
  * Returns the common-cause groups of a failure mode: one group of all its components, or one for each domain
- * that `among` names.
+ * that the scenario key `among` names.
  */
 function commonCauseGroups(
   compilation: Compilation,

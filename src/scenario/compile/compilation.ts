@@ -30,7 +30,10 @@ import { Names } from "./names.ts";
  */
 const FAILURES_MAX = 1e6;
 
-/** An infinite duration. A process with this lifetime fails only when something else triggers it. */
+/**
+ * An infinite duration. A failure process with this time to failure fires only when something else triggers
+ * it.
+ */
 export const NEVER = fixed(Number.POSITIVE_INFINITY);
 
 /**
@@ -46,7 +49,7 @@ export interface ProcessGroup {
   readonly processes: number[];
 }
 
-/** Collects the parts of the model and the diagnostics while one scenario is compiled. */
+/** Collects the model under construction and the diagnostics while one scenario is compiled. */
 export class Compilation {
   readonly scenario: Scenario;
   readonly limits: SizeLimits;
@@ -75,7 +78,9 @@ export class Compilation {
   readonly services: Service[] = [];
   readonly processes: FailureProcess[] = [];
   readonly commonCauses: CommonCause[] = [];
-  /** The process groups, keyed by the dotted path of their failure mode. */
+  /**
+   * The groups of failure processes, keyed by the dotted scenario path of the failure mode that created them.
+   */
   readonly processGroups = new Map<string, ProcessGroup>();
   readonly causes: string[] = [];
   #domainsOfHost: readonly ReadonlySet<number>[] | undefined;
@@ -116,8 +121,8 @@ export class Compilation {
   }
 
   /**
-   * Records what the name at `path` resolves to, for `quorate explain`. Set `isNearest` if the name resolves
-   * separately for each component, to the match nearest to it.
+   * Records what the name at `path` resolves to, for `quorate explain`. Set `isNearest` if each component
+   * resolves the name separately, to the closest match in the topology.
    */
   recordResolution(path: KeyPath, names: () => readonly string[], isNearest = false): void {
     const resolutions = isNearest ? this.#nearestResolutions : this.#resolutions;
@@ -224,8 +229,8 @@ export class Compilation {
   }
 
   /**
-   * Returns the index of the team that repairs a failure, or -1 if no team is needed. If `by` names no team,
-   * the first team repairs everything except domains.
+   * Returns the index of the team that repairs a failure, or -1 if no team is needed. If the scenario key
+   * `by` is absent, the first team repairs everything except failure domains.
    */
   crewOf(owner: Owner | "change", by: Name | undefined): number {
     if (by === undefined) return owner !== "domain" && this.#people.length > 0 ? 0 : -1;

@@ -55,10 +55,13 @@ export function compile(resolved: Resolved): Model {
   return { ...model, unknowns: { inputs, written: resolved.asWritten } };
 }
 
-/** Compiles a scenario with each uncertain parameter fixed at the value that it was read with. */
+/**
+ * Compiles a scenario into a single model, with each uncertain parameter fixed at the value chosen when the
+ * scenario was read.
+ */
 export function compileFixed(resolved: Resolved): Model {
-  // Cloning the whole model gives its objects few hidden classes, so the engine reads them up to five times
-  // faster.
+  // Cloning the whole model gives its objects few V8 hidden classes, so the simulation reads them up to five
+  // times faster.
   return structuredClone(runCompiler(resolved).model);
 }
 
@@ -191,8 +194,8 @@ function addCluster(compilation: Compilation, name: string, spec: ClusterSpec): 
     pools: Object.keys(spec.pools ?? {}).map((pool) => ({ name: pool })),
     management: services.indexOf(management),
     ...policies,
-    // The first team restarts instances if it has a response time. An explicit `takes` in `recovery`
-    // overrides this.
+    // The first responder team restarts instances if it has a response time, unless the scenario gives a
+    // measured recovery time (`takes` under `recovery`).
     isStartedByCrew: compilation.hasResponse(0) && spec.recovery.values.takes === undefined,
   });
 }

@@ -6,8 +6,9 @@ import type { Names } from "./names.ts";
 const CONTROLLERS = 3;
 
 /**
- * The minimum number of other hosts for controllers to be dedicated. OpenShift's manual requires either at
- * least two compute machines or none, in which case the control plane runs all workloads.
+ * Controller hosts are dedicated (run no instances) only if the cluster has at least this many other hosts.
+ * OpenShift's manual requires either at least two compute machines or none, in which case the control plane
+ * runs all workloads.
  */
 const OTHER_HOSTS_MIN = 2;
 

@@ -1,6 +1,6 @@
 /**
- * Counts the members of groups, including groups that use `per`, such as two switches `per: rack` or a power
- * supply `per: esx`.
+ * Counts the hosts, domains or other items that a scenario entry creates, including entries with the key
+ * `per`, such as two switches `per: rack` or a power supply `per: esx`.
  */
 import type { DomainSpec } from "../schema/domains.ts";
 import type { HostGroupSpec } from "../schema/hosts.ts";
@@ -21,16 +21,17 @@ export function hostKey(cluster: string, group: string, index: number): string {
   return `${cluster}/${group}/${index}`;
 }
 
-/** The keys of a scenario entry that determine how many members it has. */
+/** The keys of a scenario entry that determine how many hosts, domains or other items it creates. */
 export type Counted = Partial<Pick<HostGroupSpec, "count" | "in" | "per">>;
 
 /**
- * Returns the total number of members of `entry`. An unknown name in `per` counts as one and is reported
- * elsewhere. `visiting` holds the entries that are already being counted, so that a cycle terminates.
+ * Returns the total number of items that the scenario entry `entry` creates. An unknown name under the key
+ * `per` counts as one and is reported elsewhere. `visiting` holds the entries that are already being counted,
+ * so that a cycle terminates.
  */
 export function countOf(scenario: Scenario, entry: Counted, visiting: readonly Counted[] = []): number {
   const { count = 1, in: places, per } = entry;
-  // The count is not rounded, because a team can have a fractional size.
+  // The count is not rounded, because a responder team can have a fractional size.
   if (per === undefined)
     return (
       places?.explicit?.reduce(

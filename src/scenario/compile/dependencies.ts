@@ -12,14 +12,14 @@ import { withWords } from "./name-suggestions.ts";
 import type { NameMatch } from "./names.ts";
 
 /**
- * For the size limit, a requirement on a single domain costs as much as this many domains in a shared
- * requirement.
+ * Toward the model size limit, a requirement on a single domain counts as much as this many domains in a
+ * requirement that components share.
  */
 const REQUIREMENT_COST = 10;
 
 /**
- * Returns the effect of losing a domain: the effect that its failure modes specify, or else the default of
- * its kind.
+ * Returns what the loss of a domain does to its dependents: the `effect` that its failure modes specify, or
+ * else the default of its kind.
  */
 export function effectOf({ kind, failures }: DomainSpec): Pick<Requirement, "effect" | "slow"> {
   const withEffect = Object.values(failures).find(({ effect }) => effect !== undefined);
@@ -28,8 +28,8 @@ export function effectOf({ kind, failures }: DomainSpec): Pick<Requirement, "eff
 }
 
 /**
- * Returns the domains that a member of a group is directly in. `isCounted` is false for a single domain,
- * which cannot be distributed over several locations. `suits` filters the names that an error message
+ * Returns the domains that directly contain one host or domain of a group. `isCounted` is false for a single
+ * domain, which cannot be distributed over several locations. `suits` filters the names that an error message
  * suggests.
  */
 export function placesOf(
@@ -56,15 +56,16 @@ export function placesOf(
       );
       return [];
     }
-    // Members are assigned in blocks: the first members go to the first domain, and so on.
+    // The group's hosts or domains are assigned in blocks: the first ones go to the first location, and so
+    // on.
     return [found[Math.floor((index * found.length) / of)]];
   });
 }
 
 /**
- * Resolves the `needs` of a component into requirements. A name resolves to the component's `perHost` domains
- * if any match, and otherwise to the matches nearest to its locations `places`, which are ordered nearest
- * first. `suits` filters the names that an error message suggests.
+ * Resolves a component's scenario key `needs` into requirements. A name resolves to the component's `perHost`
+ * domains if any match, and otherwise to the matches nearest to its locations `places`, which are ordered
+ * nearest first. `suits` filters the names that an error message suggests.
  */
 export function needsOf(
   compilation: Compilation,
@@ -148,8 +149,8 @@ function containsDomain(sorted: readonly number[], domain: number): boolean {
 }
 
 /**
- * Returns the `candidates` inside the first of `places` that contains any, or all candidates if no place
- * does. `path` is where the scenario names them.
+ * Returns the `candidates` inside the first of the locations `places` that contains any, or all candidates if
+ * none does. `path` is where the scenario names the candidates.
  */
 export function nearestDomains(
   { domains, limits, domainsWithin }: Compilation,
@@ -174,8 +175,8 @@ export function nearestDomains(
 }
 
 /**
- * Returns error messages if `redundant` domains, which back each other up, differ in effect or ride-through
- * settings.
+ * Returns error messages if the `redundant` domains, which back each other up, differ in the effect of their
+ * loss or in how long dependents survive that loss.
  */
 function redundancyProblems({ domainSpecs }: Compilation, redundant: readonly number[]): string[] {
   const specs = [...new Set(redundant.map((domain) => domainSpecs[domain]))];
@@ -193,8 +194,8 @@ function redundancyProblems({ domainSpecs }: Compilation, redundant: readonly nu
 }
 
 /**
- * Returns the requirement that `need` of the equivalent `domains` are up. The ride-through settings come from
- * `battery`, which by default is the first domain.
+ * Returns the requirement that `need` of the equivalent `domains` are up. How long dependents survive their
+ * loss comes from the domain `battery`, which by default is the first domain.
  */
 function requirement(
   { domainSpecs }: Compilation,
@@ -205,7 +206,7 @@ function requirement(
   return { ...effectOf(domainSpecs[domains[0]]), need, domains, ...rideThroughOf(domainSpecs[battery]) };
 }
 
-/** Returns the requirement of a host or domain on a `domain` that it is located in. */
+/** Returns the requirement that makes a host or domain depend on `domain`, its enclosing location. */
 export function locationRequirement(compilation: Compilation, domain: number): Requirement {
   return { ...requirement(compilation, 1, [domain]), isIn: true };
 }
@@ -226,8 +227,8 @@ export function domainMatcher({ domains, names }: Compilation, word: string): (d
 }
 
 /**
- * Reports hosts or members that are not in any domain with the name or kind `domainName`. `places` holds the
- * matching domain of each, or undefined. `kinds` returns the valid kinds to suggest.
+ * Reports hosts or common-cause group members that are not in any domain with the name or kind `domainName`.
+ * `places` holds each component's matching domain, or undefined. `kinds` returns the valid kinds to suggest.
  */
 export function checkPlaced(
   compilation: Compilation,

@@ -1,4 +1,7 @@
-/** Works out how a scripted failure with an `effect` acts on the domains that it names. */
+/**
+ * Works out how a scripted failure acts on the domains that it names if it specifies an `effect` on hosts,
+ * such as a partition or slowdown.
+ */
 import { type Dependent, dependentsOf, passesEffect } from "../../model/dependents.ts";
 import type { Effect } from "../../model/effects.ts";
 import type { EffectSpec } from "../schema/effects.ts";
@@ -7,17 +10,20 @@ import { effectOf } from "./dependencies.ts";
 import { withEnclosing } from "./domain-graph.ts";
 import { reach } from "./reach.ts";
 
-/** The effects that make a location unreachable from outside. */
+/** The failure effects that make a location unreachable from outside. */
 const UNREACHABLE: readonly (Effect | undefined)[] = ["cut-off", "partition"];
 
 export interface DomainEffects {
-  /** The domains that fail in their usual way, as if the script specified no effect. */
+  /** The domains that fail in their usual way, as if the scripted failure had no `effect` key. */
   readonly failed: readonly number[];
-  /** The domains that stay up and pass the effect on to their dependents. */
+  /**
+   * The domains that stay up but pass the scripted failure's effect, such as a slowdown, on to their
+   * dependents.
+   */
   readonly impaired: readonly number[];
-  /** The dependencies along which the effect spreads from the impaired domains. */
+  /** The dependencies along which the scripted failure's effect spreads from the `impaired` domains. */
   readonly inside: readonly Dependent[];
-  /** The dependencies of hosts outside an unreachable location on domains inside it. */
+  /** The dependencies that cross into an unreachable location: from hosts outside it to domains inside it. */
   readonly outside: readonly Dependent[];
 }
 
@@ -60,8 +66,8 @@ export function domainEffects(
       needs.flatMap((requirement) => requirement.domains),
     ),
   );
-  // An enclosed domain that no host inside depends on counts as down from outside, so a witness loses its
-  // vote.
+  // A domain in the unreachable location that no host inside depends on counts as down, so that a quorum
+  // witness there loses its vote.
   const contained = reach(impaired, (domain) =>
     dependents[domain]
       .filter(({ owner, requirement }) => owner === "domain" && requirement.isIn)
@@ -83,7 +89,10 @@ export function domainEffects(
   };
 }
 
-/** Returns whether an effect equals the usual failure of `domain`, with or without the loss of disks. */
+/**
+ * Returns whether the effect of a scripted failure equals that of the usual failure of `domain`, with or
+ * without the loss of disks.
+ */
 function isUsualFailure(
   compilation: Compilation,
   domain: number,
@@ -91,6 +100,7 @@ function isUsualFailure(
 ): boolean {
   const usual = effectOf(compilation.domainSpecs[domain]);
   if (effect === usual.effect) return JSON.stringify(slow) === JSON.stringify(usual.slow);
-  // `destroyed` reaches the hosts in a location even if the location's usual failure leaves them running.
+  // The effect `destroyed` (down with disk loss) reaches the hosts in a location even if the location's usual
+  // failure leaves them running.
   return effect === "down" && !(diskLoss > 0 && compilation.domains[domain].isPlace);
 }

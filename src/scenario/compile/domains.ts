@@ -25,7 +25,10 @@ import { addProcesses } from "./processes.ts";
 interface DeclaredDomains {
   readonly name: string;
   readonly spec: DomainSpec;
-  /** The hosts that each get their own copies of the domain through `per`; empty if `per` names no hosts. */
+  /**
+   * The hosts that each get their own copies of the domain through the scenario key `per`; empty if `per`
+   * names no hosts.
+   */
   readonly hosts: readonly DeclaredHost[];
   readonly members: readonly Member[];
   readonly indices: readonly number[];
@@ -95,8 +98,8 @@ function declare(compilation: Compilation, name: string, spec: DomainSpec): Decl
 }
 
 /**
- * Reports an error unless all failure modes of a domain have the same effect. The default effect is that of
- * its kind.
+ * Reports an error unless all failure modes of a domain have the same effect on hosts. The default effect
+ * depends on the domain's kind.
  */
 function checkEffects(compilation: Compilation, name: string, { kind, failures }: DomainSpec): void {
   const modes = Object.values(failures);
@@ -154,8 +157,8 @@ function addNeeds(compilation: Compilation, { name, spec, hosts, indices }: Decl
     );
     const networks = direct.filter((required) => required.effect === "cut-off" && effect === "stall");
     if (networks.length > 0) compilation.arrayNetworks.set(index, networks);
-    // A domain whose loss powers hosts off inherits nothing, or a power or cooling supply would depend on
-    // itself.
+    // A domain whose loss powers hosts off inherits no dependencies from its location, because a power or
+    // cooling supply would then depend on itself.
     const inherited = effect === "down" ? [] : needsOfPlaces(compilation, places);
     const combined = [
       ...inherited.filter((required) => required.effect === "down"),
@@ -166,8 +169,8 @@ function addNeeds(compilation: Compilation, { name, spec, hosts, indices }: Decl
 }
 
 /**
- * Returns whether `domain` is worth suggesting as a location or dependency of the domains that `spec`
- * describes.
+ * Returns whether an error message should suggest `domain` as a location or dependency of the domains that
+ * `spec` describes.
  */
 function canDependOn(
   { domainSpecs }: Compilation,
@@ -179,8 +182,8 @@ function canDependOn(
 }
 
 /**
- * Adds `requirements` to `domain`. Reports an error for any whose effect is not `down`, because only hosts
- * can depend on networks and storage.
+ * Adds `requirements` to `domain`. Reports an error for any requirement whose loss has an effect other than
+ * `down`, because only hosts can depend on networks and storage.
  */
 function addRequirements(
   compilation: Compilation,

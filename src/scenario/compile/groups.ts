@@ -1,8 +1,11 @@
-/** Expands the instance groups of a cluster, creating one group per service for those that specify `per`. */
+/**
+ * Expands the instance groups of a cluster. A group with the scenario key `per` is copied once for each
+ * service that `per` names.
+ */
 import type { InstanceGroupSpec } from "../schema/instances.ts";
 import type { Scenario } from "../schema/scenario.ts";
 
-/** An instance group after `per` has been expanded. */
+/** An instance group, or one service's copy of a group that has the scenario key `per`. */
 export interface ExpandedGroup {
   readonly name: string;
   /** The key of the group in the scenario. Unlike `name`, it has no service prefix. */
@@ -20,8 +23,8 @@ export function expandService({ services = {} }: Scenario, name: string): string
 }
 
 /**
- * Returns the instance groups of `cluster` in scenario order. Groups that exist `per` service are listed
- * service by service.
+ * Returns the instance groups of `cluster` in scenario order. Groups that are copied per service (key `per`)
+ * are listed service by service.
  */
 export function groupsOf(scenario: Scenario, cluster: string): ExpandedGroup[] {
   const entries = Object.entries(scenario.clusters[cluster].instances ?? {});

@@ -73,7 +73,8 @@ export function addHosts(
 
 /**
  * Returns the requirements of one host: its locations, their dependencies, the cluster's storage array and
- * the host's `needs`. `perHost` lists the domains that belong to this host alone, such as power supplies.
+ * the domains under the host's scenario key `needs`. `perHost` lists the domains that belong to this host
+ * alone, such as power supplies.
  */
 function requirementsOf(
   compilation: Compilation,

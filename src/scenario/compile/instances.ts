@@ -81,8 +81,8 @@ export function addInstances(
 }
 
 /**
- * Adds the failure processes of a group's instances. Startup failures are left out, because the group itself
- * holds them. The platform does not reset crashed guests in a group that specifies `recovery`.
+ * Adds the failure processes of a group's instances, except startup failures, which the model stores with the
+ * instance group. The platform does not reset crashed guests in a group that has the scenario key `recovery`.
  */
 function addFailures(
   compilation: Compilation,
@@ -165,7 +165,8 @@ function timeoutOf(
 }
 
 /**
- * Returns the recovery settings of a group that specifies `recovery`, merged over the platform's policies.
+ * Returns the recovery settings of an instance group that has its own scenario key `recovery`, merged over
+ * the platform's policies.
  */
 function recoveryOf({ on }: ClusterSpec, { policies, values }: SelectedChoice): GroupRecovery {
   const { by, restartOnReturn } = recoveryBy(on.policies, policies({}));
@@ -176,7 +177,10 @@ function recoveryOf({ on }: ClusterSpec, { policies, values }: SelectedChoice): 
   };
 }
 
-/** Reports a `per` that names no service. If it names a location instead, suggests `count` and `apart`. */
+/**
+ * Reports an instance group whose scenario key `per` names no service. If it names a location instead,
+ * suggests the keys `count` and `apart`.
+ */
 function reportUnknownService(
   compilation: Compilation,
   path: KeyPath,
@@ -223,7 +227,7 @@ function diskPlace(
 /**
  * Returns the CPU or memory reserved per instance for each of `members`. This is the explicit reservation, or
  * the instance's size divided by the overcommit ratio if that is larger. Instances without a reservation
- * share what is left of their pool's reservation in proportion to their size, up to that size.
+ * share what is left of their resource pool's reservation in proportion to their size, up to that size.
  */
 function reservationsOf(
   compilation: Compilation,

@@ -1,4 +1,7 @@
-/** Checks that quorums, admission control, services and datastores work without the hosts that join later. */
+/**
+ * Checks that quorums, admission control, services and datastores work at time 0, without the hosts that join
+ * their cluster later.
+ */
 import type { Part } from "../../model/services.ts";
 import type { Compilation } from "./compilation.ts";
 

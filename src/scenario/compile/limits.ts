@@ -19,9 +19,9 @@ export const MODEL_LIMITS = {
   "groups of instances": 50_000,
   instances: 500_000,
   "ways to fail": 2_000_000,
-  /** Links from a component to a dependency, a placement rule or a common cause. */
+  /** The maximum number of links from a component to a dependency, a placement rule or a common cause. */
   ties: 10_000_000,
-  /** Domains examined while resolving names to their nearest match. */
+  /** The maximum number of domains examined while resolving names to their nearest match. */
   searches: 30_000_000,
   "failures in a history": 10_000_000,
 } as const;

@@ -1,19 +1,26 @@
-/** Expands a group of hosts or domains into its members, with their names and locations. */
+/**
+ * Expands a scenario's group of hosts or domains into the individual hosts or domains (its members), with
+ * their names and locations.
+ */
 import type { Places } from "../schema/places.ts";
 import type { Name } from "../schema/reference.ts";
 
 export interface Member {
   readonly name: string;
-  /** The position of this member, from 0, among the `of` members that are distributed over the locations. */
+  /**
+   * The position of this host or domain, from 0, among the `of` members of its group that are distributed
+   * over the locations.
+   */
   readonly index: number;
   readonly of: number;
-  /** The location that the scenario explicitly assigns to this member. */
+  /** The location that the scenario explicitly assigns to this host or domain. */
   readonly place?: Name;
 }
 
 /**
- * Returns the members of a group. `nameOf` names a member by its number, counted from 1. If `places` lists
- * the members of each location, it determines their number and can also name them.
+ * Returns the individual hosts or domains of a group. `nameOf` names each by its number, counted from 1. If
+ * `places` gives a count or a list of names for each location, that determines the group's size and can
+ * supply the names.
  */
 export function membersOf(
   count: number,

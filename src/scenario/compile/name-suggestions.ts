@@ -10,16 +10,20 @@ import { isAmount, type Phrase, phraseOf } from "../schema/reference.ts";
 
 /** The names that can be suggested at one key of a scenario. */
 export interface Candidates {
-  /** All names of the accepted kinds, without the numbered members of groups. */
+  /**
+   * All names of the component kinds that the scenario key accepts, without numbered group members such as
+   * `rack-1`.
+   */
   readonly all: readonly string[];
-  /** The entries of `all` that are valid at the key on their own. */
+  /** The entries of `all` that are valid on their own as the value of the scenario key. */
   readonly names: readonly string[];
   /**
    * Returns the names of the individual components that `name` refers to, or no names if it does not resolve.
    */
   membersOf(name: string): readonly string[];
   /**
-   * Returns whether `names` are valid together at the key. `hasAmount` is true if an amount precedes them.
+   * Returns whether `names` are valid together at the scenario key. `hasAmount` is true if an amount such as
+   * `1 of` precedes them.
    */
   accepts(names: readonly string[], hasAmount: boolean): boolean;
   /** Returns whether the components that `name` refers to can be members of a quorum. */
@@ -48,8 +52,8 @@ export function withWords(words: readonly string[], others: Candidates = NONE): 
 
 const LIST_KEYS = ["needs", "in", "to", "fail", "maintain", "quorum", "instances"];
 /**
- * The keys at which a group means all of its members, so the suggestion for `1 of rack` is `rack-1` and not
- * `rack`.
+ * The scenario keys at which a group's name means all of its components. There, the suggestion for `1 of
+ * rack` is `rack-1` and not `rack`.
  */
 const MEMBER_KEYS = ["in", "fail", "maintain", "witness", "storage"];
 const MEMBERS_MAX = 5;
@@ -64,7 +68,10 @@ export function suggestName(name: string, written: string, path: KeyPath, candid
   return rephrased(phrase, path, candidates) ?? listed(candidates.names);
 }
 
-/** Returns the names in a phrase with typos corrected, or undefined if any of them matches nothing. */
+/**
+ * Returns the names in a phrase such as `1 of rack` with typos corrected, or undefined if any of them matches
+ * nothing.
+ */
 export function namesOfPhrase({ names }: Phrase, candidates: Candidates): string[] | undefined {
   const known = names.flatMap((name) =>
     candidates.membersOf(name).length > 0 ? name : (corrected(name, candidates) ?? []),
@@ -75,7 +82,8 @@ export function namesOfPhrase({ names }: Phrase, candidates: Candidates): string
 function nearName(name: string, candidates: Candidates): string {
   const near = corrected(name, candidates);
   if (near !== undefined) return `did you mean ${JSON.stringify(near)}?`;
-  // For `rack-9`, list the members of `rack`. Suggesting the group itself would mean all of them.
+  // For an unknown name such as `rack-9`, list the individual racks. Suggesting the group `rack` would mean
+  // all of them.
   const group = nearest(name.replace(NUMBERED, ""), candidates.all);
   const members = group === undefined ? [] : candidates.membersOf(group);
   const valid = members.filter((member) => candidates.accepts([member], false));
@@ -96,7 +104,7 @@ function corrected(name: string, candidates: Candidates): string | undefined {
   const [number = ""] = NUMBERED.exec(name) ?? [];
   const stem = name.slice(0, name.length - number.length);
   const cluster = stem.slice(0, stem.indexOf("/") + 1);
-  // A numbered member can be valid at a key where its whole group is not.
+  // A numbered component such as `rack-1` can be valid at a scenario key where its whole group is not.
   const stems = number === "" ? names : candidates.all;
   const short = nearest(stem.slice(cluster.length), stems);
   const guesses = [

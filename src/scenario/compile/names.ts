@@ -26,8 +26,8 @@ interface LookupOptions {
   /** The reference that the name is part of, such as `1 of feed + battery`. */
   readonly reference?: Reference;
   /**
-   * Limits suggestions to names that are valid at the key. `hasAmount` is true if an amount precedes the
-   * names.
+   * Limits suggestions to names that are valid at the scenario key being read. `hasAmount` is true if an
+   * amount such as `1 of` precedes the names.
    */
   readonly suits?: (found: NameMatch, hasAmount: boolean) => boolean;
 }
@@ -81,7 +81,7 @@ export class Names {
   /**
    * Resolves `name` among components of the given `kinds`, which `kindsText` describes in error messages.
    * Reports an unknown or ambiguous name and returns undefined. A service takes precedence over a group of
-   * the same name, unless the service itself is the referrer or the reference has an amount.
+   * the same name, unless the reference comes from that service or has an amount such as `1 of`.
    */
   find(
     name: Name,
@@ -147,7 +147,7 @@ export class Names {
 
   /**
    * Returns the names that can be suggested among the given `kinds`: those that resolve and are valid at the
-   * key.
+   * scenario key being read.
    */
   candidates(
     kinds: readonly PartKind[],
@@ -181,8 +181,8 @@ export class Names {
   }
 
   /**
-   * Yields the shortest unambiguous form of each name of the given `kinds`, without the numbered members of
-   * groups.
+   * Yields the shortest unambiguous form of each name of the given `kinds`, without numbered group members
+   * such as `rack-1`.
    */
   *#namesOf(kinds: readonly PartKind[]): Iterable<string> {
     for (const [name, kind] of this.#known) {
@@ -235,8 +235,8 @@ export class Names {
   }
 
   /**
-   * Returns how many of `total` components a reference requires, and reports an amount that exceeds the
-   * total.
+   * Returns how many of `total` components a reference such as `2 of feed` requires, and reports an amount
+   * that exceeds the total.
    */
   needOf({ amount, path }: Reference, total: number): number {
     if (amount === undefined) return total;

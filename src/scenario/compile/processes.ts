@@ -84,8 +84,8 @@ export function addProcesses(
 }
 
 /**
- * Returns who resets a crashed guest, and how soon. The platform's health check never finds a `tested`
- * (latent) fault.
+ * Returns whether the platform or people reset a crashed guest, and how soon. The platform's health check
+ * never finds a latent fault, which has the scenario key `tested`.
  */
 function resetOf(
   { noticed = fixed(0), tested }: FailureSpec,
@@ -98,8 +98,9 @@ function resetOf(
 }
 
 /**
- * Returns the event that renews a failure mode's lifetime, apart from its repair. A memoryless lifetime gets
- * no default renewal, so it fails at the same times in every variant.
+ * Returns the event other than repair, such as a restart, after which a failure mode's time to failure is
+ * drawn again. A memoryless distribution gets no such event by default, so it fails at the same times in
+ * every variant.
  */
 function renewalOf(
   compilation: Compilation,

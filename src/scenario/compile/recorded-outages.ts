@@ -63,8 +63,8 @@ export function compileOutages(compilation: Compilation, record: OutageRecord | 
 }
 
 /**
- * Returns a function that maps a name in the log to an index into all hosts followed by all domains. Also
- * reports invalid entries of the script's `names`.
+ * Returns a function that maps a name in the outage log to an index into all hosts followed by all domains.
+ * Also reports invalid aliases under the scenario key `script.names`.
  */
 function placeFinder(compilation: Compilation, { spec, log }: OutageRecord) {
   const { hosts, domains, names } = compilation;

@@ -1,4 +1,7 @@
-/** Compiles placement rules: anti-affinity (`apart`), topology spread (`spread`) and host affinity (`in`). */
+/**
+ * Compiles placement rules from the scenario keys `apart` (anti-affinity), `spread` (topology spread) and
+ * `in` (host affinity).
+ */
 import type { Rule } from "../../model/rules.ts";
 import type { KeyPath } from "../paths.ts";
 import type { InstanceGroupSpec } from "../schema/instances.ts";
@@ -68,7 +71,7 @@ export function compileRules(
   if (allowed !== undefined) {
     add("in", { kind: "pin", must: true, ...placesOver("host", path) }, allowed);
   }
-  // For the size limit, an entry for one rule and one host costs a tenth of a dependency.
+  // Toward the model size limit, each pair of a rule and a host counts as a tenth of a dependency.
   compilation.limits.take("ties", (rules.length * compilation.hosts.length) / 10, path);
   return rules;
 }
@@ -76,8 +79,9 @@ export function compileRules(
 const CACHE = new WeakMap<RuleScope, Map<string, unknown>>();
 
 /**
- * Returns the result of `compute`, cached by cluster and `key`, because thousands of groups can have the same
- * rule over thousands of hosts. Nothing is cached after an error, so that each group reports its own.
+ * Returns the result of `compute`, cached by cluster and `key`, because thousands of instance groups can have
+ * the same rule over thousands of hosts. Nothing is cached after an error, so that each group reports its own
+ * error.
  */
 function cached<T>({ diagnostics }: Compilation, scope: RuleScope, key: string, compute: () => T): T {
   const known = CACHE.get(scope) ?? new Map<string, unknown>();
@@ -159,8 +163,8 @@ function allowedHosts(
 }
 
 /**
- * Sets the initial hosts of a group's first instances from the counts in `in`. The counts need not add up to
- * the size of the group, which a variant can change.
+ * Sets the initial hosts of a group's first instances from the per-location counts under the scenario key
+ * `in`. The counts need not add up to the size of the group, because a variant can change that size.
  */
 export function addInitialPlacement(
   compilation: Compilation,

@@ -47,8 +47,8 @@ export function compileScript(compilation: Compilation): ScriptedEvent[] {
     const kindsText = isFailure
       ? "domain, host, host group, cluster or instance"
       : "host, host group or cluster";
-    // A domain takes precedence over hosts of the same name, because hosts can be qualified with their
-    // cluster and a domain cannot. A service matches only if nothing else does.
+    // A domain takes precedence over hosts of the same name, because a host's name can be prefixed with its
+    // cluster and a domain's cannot. A service matches only if nothing else does.
     const kindsOf = ({ name }: Name): PartKind[] => {
       if (!isFailure || Object.hasOwn(compilation.scenario.clusters, name)) return kinds;
       if (names.has(name, ["domain"])) return ["domain"];
@@ -107,9 +107,9 @@ export function compileScript(compilation: Compilation): ScriptedEvent[] {
 }
 
 /**
- * Returns the dependencies along which an impairment spreads, with one process for each host and effect.
- * `namedHosts` are skipped, because the script line affects them directly. Hosts outside an unreachable
- * location suffer the usual effect of the domain that they lose.
+ * Returns the dependencies along which a scripted failure's effect, such as a slowdown, spreads, with one
+ * failure process for each host and effect. `namedHosts` are skipped, because the script line affects them
+ * directly. Hosts outside an unreachable location suffer the usual effect of the domain that they lose.
  */
 function pathsOf(
   { inside, outside }: DomainEffects,

@@ -17,7 +17,10 @@ interface ExpandedService {
   readonly name: string;
   readonly key: string;
   readonly spec: ServiceSpec;
-  /** The prefix of the instance groups that exist `per` this service, such as "tenant-1-". */
+  /**
+   * The name prefix, such as "tenant-1-", of the instance groups that the scenario key `per` creates for this
+   * service.
+   */
   readonly prefix: string;
 }
 
@@ -140,8 +143,8 @@ function memberKinds(names: Names, { names: memberNames }: Reference): PartKind[
 }
 
 /**
- * Returns `reference` with the service's prefix added to the names of instance groups that exist `per` that
- * service.
+ * Returns `reference` with the service's prefix added to the names of instance groups that are copied per
+ * service (scenario key `per`).
  */
 function scopedToService(names: Names, { prefix }: ExpandedService, reference: Reference): Reference {
   const scoped = reference.names.map((name) =>
@@ -161,7 +164,10 @@ function termOf(names: Names, service: ExpandedService, reference: Reference): T
   return found === undefined ? [] : [found];
 }
 
-/** Merges the terms that require all of their services into a single term, and puts it first. */
+/**
+ * Merges a service's requirements that need every one of a list of other services into a single requirement,
+ * and puts it first.
+ */
 function mergeServiceTerms(terms: readonly Term[]): Term[] {
   const isService = ({ need, parts }: Term) =>
     need === parts.length && parts.every(({ kind }) => kind === "service");

@@ -34,8 +34,8 @@ export function addStandbys(compilation: Compilation): void {
 }
 
 /**
- * Makes the `chance` failures of a generator or battery occur when one of the supplies `subjects` is lost,
- * instead of when its own power returns.
+ * Makes the startup failures (scenario key `chance`) of a generator or battery occur when one of the supplies
+ * `subjects` is lost, instead of when its own power returns.
  */
 function addDemands(compilation: Compilation, domain: number, subjects: readonly number[]): void {
   compilation.processes.forEach((original, process) => {

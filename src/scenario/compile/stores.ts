@@ -47,8 +47,8 @@ export function reportUnknownStorage(
 }
 
 /**
- * Returns the `needs` reference for a phrase such as `1 of array` or `array-a or array-b`, or undefined if
- * the phrase does not describe redundant arrays.
+ * Returns the value to suggest for the scenario key `needs` given a phrase such as `1 of array` or `array-a
+ * or array-b`, or undefined if the phrase does not describe redundant storage arrays.
  */
 function redundantArrays(written: string, arrays: () => Candidates): string | undefined {
   const phrase = phraseOf(written);

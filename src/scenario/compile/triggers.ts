@@ -12,9 +12,9 @@ import type { NameMatch, PartKind } from "./names.ts";
 import { positionsBy } from "./positions-by.ts";
 
 /**
- * Adds a triggered common cause for each failure mode whose `when` names a component. If `when` names a
- * change, the failure is an operator error and is compiled with that change. Call this after the failure
- * processes have been added.
+ * Adds a triggered common cause for each failure mode whose scenario key `when` names a component. If `when`
+ * names a planned change, the failure is an operator error and is compiled with that change. Call this after
+ * the failure processes have been added.
  */
 export function addTriggers(compilation: Compilation): void {
   for (const { path, cause, processes, spec } of compilation.processGroups.values()) {
@@ -61,7 +61,10 @@ export function addTriggers(compilation: Compilation): void {
   }
 }
 
-/** Resolves the name in `when`. Domains and hosts take precedence over instances. */
+/**
+ * Resolves the name under a failure mode's scenario key `when`. Domains and hosts take precedence over
+ * instances.
+ */
 function resolveTrigger(compilation: Compilation, when: Name): NameMatch | undefined {
   const { names, scenario } = compilation;
   const isHardware = names.has(when.name, ["domain", "host"]);
@@ -76,8 +79,8 @@ function resolveTrigger(compilation: Compilation, when: Name): NameMatch | undef
 }
 
 /**
- * Returns the instances of the group `name` that exist `per` the service that `process` belongs to, if it
- * belongs to one.
+ * If the failure process `process` belongs to a service, returns the instances in that service's copy of the
+ * instance group `name` (scenario key `per`). Otherwise returns none.
  */
 function perService(
   { names, processes, services }: Compilation,
@@ -89,9 +92,9 @@ function perService(
 }
 
 /**
- * Returns the domains among `candidates` that trigger `process`: those that its component is in or needs, or
- * else the nearest. A domain that is itself a candidate is included, so that peers that trigger each other
- * form one group.
+ * Returns the domains among `candidates` whose failure triggers `process`: those that the process's component
+ * is in or needs, or else the nearest. That component is included if it is itself a candidate, so that peers
+ * that trigger each other form one group.
  */
 function triggeringDomains(
   compilation: Compilation,

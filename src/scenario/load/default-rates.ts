@@ -15,7 +15,10 @@ export interface DefaultRate {
 const RATE =
   /^(?:domains\.(?<domain>.+)|clusters\..+\.hosts\..+)\.failures\.(?<failure>.+)\.(?<key>mtbf|afr|chance)$/;
 
-/** The origins that count as the user's choice. Field data applies only if the scenario names it. */
+/**
+ * The origins of a value that count as the user's choice. Field data counts because it applies only if the
+ * scenario names it.
+ */
 const CHOSEN: readonly Origin[] = ["set by you", "field data"];
 
 /** Returns the default failure rates of hosts and domains. Returns none if only scripted failures occur. */
@@ -24,8 +27,8 @@ export function defaultRates({ values, scenario }: Pick<Resolved, "values" | "sc
   const rates = values.flatMap(({ path, value, origin }): [string, DefaultRate][] => {
     const { domain = "host", failure, key } = RATE.exec(path)?.groups ?? {};
     if (failure === undefined || CHOSEN.includes(origin)) return [];
-    // Skip chances that are not rates: a host that fails to boot only prolongs another outage, and a chance
-    // of 100% only introduces a delayed failure.
+    // Skip `chance` values that are not failure rates: a host that fails to boot only prolongs another
+    // outage, and a chance of 100% only introduces a delayed failure.
     if (key === "chance" && (domain === "host" || value === "100%")) return [];
     const cause = `${domain} ${failure}`;
     // Round to three digits, because a multiplier produces values such as 3.33333y.

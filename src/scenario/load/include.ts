@@ -14,8 +14,8 @@ export interface Parsed {
 }
 
 /**
- * Returns the name of the included file, if there is one. Throws a ScenarioError if `include` is not a file
- * name.
+ * Returns the name of the included file, if there is one. Throws a ScenarioError if the scenario key
+ * `include` is not a file name.
  */
 export function includedName({ file, data: { include } }: Parsed): string | undefined {
   if (include === undefined || (typeof include === "string" && include.trim() !== "")) return include;
@@ -100,9 +100,9 @@ function isInCluster([section, , key]: KeyPath): boolean {
 }
 
 /**
- * Returns whether two maps at `path` are merged key by key. This holds for entries, their `failures`, and the
- * settings of the same option. Any other value is replaced whole, because a mix of two values would mean
- * neither.
+ * Returns whether two maps at `path` are merged key by key. This holds for named entries such as
+ * `domains.rack`, for their `failures`, and for the settings of a choice (such as a recovery method) that
+ * both files select. Any other value is replaced whole, because a mix would match neither file.
  */
 function isMergeable(path: KeyPath, lower: RawMap, upper: RawMap): boolean {
   const depth = isInCluster(path) ? 4 : 2;

@@ -21,7 +21,9 @@ import { unresolvedNamesIn } from "./unresolved-names.ts";
 import { takeVariants, type WithVariants, writtenInVariant } from "./variants.ts";
 import { checkDocument, parseYaml } from "./yaml.ts";
 
-/** The contents of the files that a scenario refers to, keyed by the names that it uses for them. */
+/**
+ * The contents of the files that a scenario refers to, keyed by the file names as written in the scenario.
+ */
 export type FileTexts = Readonly<Record<string, string>>;
 
 /**
@@ -42,12 +44,15 @@ export interface Resolved {
   readonly values: readonly ExplainedValue[];
   /** The uncertain parameters. `scenario` and `raw` hold one concrete value for each. */
   readonly ranges: readonly WrittenRange[];
-  /** The inputs that are needed to read the scenario again, for example with another parameter sample. */
+  /**
+   * The inputs that are needed to read the scenario again, for example with other values of the uncertain
+   * parameters.
+   */
   readonly asWritten: WrittenScenario;
   readonly source: Source;
   /** The outage log that the script replays, if it names one. */
   readonly record?: OutageRecord;
-  /** The contents of the other files that were read, keyed by the names that the scenario uses for them. */
+  /** The contents of the other files that were read, keyed by the file names as written in the scenario. */
   readonly files: FileTexts;
   /** The names of the variants that the scenario defines. */
   readonly variants: readonly string[];
@@ -56,8 +61,8 @@ export interface Resolved {
   /** The values that the caller overrode, keyed by dotted path. */
   readonly overrides: Readonly<Record<string, unknown>>;
   /**
-   * Extra data that is present only for a file in the format of version 0.1.0. In that case `written` and
-   * `raw` use the old syntax, and `scenario` holds only the part that could be translated.
+   * Extra data that is present only for a file in the 0.1.0 scenario format. In that case `written` and `raw`
+   * use the old syntax, and `scenario` holds only the settings that the current format can express.
    */
   readonly legacy?: Legacy;
 }
@@ -70,7 +75,9 @@ interface ReadOptions {
   readonly textOf?: (name: string, source: Source, path: KeyPath) => string;
   /** Returns the quantile to use for each uncertain parameter. The default is the median. */
   readonly levelOf?: LevelOf;
-  /** If true, a file of version 0.1.0 is read even if it has settings that cannot be simulated. */
+  /**
+   * If true, a file in the 0.1.0 scenario format is read even if it has settings that cannot be simulated.
+   */
   readonly forConversion?: boolean;
 }
 
@@ -203,8 +210,8 @@ function bySection(values: readonly ExplainedValue[]): ExplainedValue[] {
 }
 
 /**
- * The maximum number of errors about keys of version 0.1.0. More suggest an old file that lacks its `name`,
- * so one hint replaces the rest.
+ * The maximum number of errors about keys of the 0.1.0 scenario format. More suggest an old file without the
+ * `name` key that marks that format, so one hint replaces the rest.
  */
 const OLD_KEY_ERRORS_MAX = 5;
 

@@ -25,8 +25,8 @@ function defaultSizeNotes({ values }: Resolved): string[] {
 }
 
 /**
- * Returns a note for each cluster whose variant switches to a platform that does not restart instances by
- * default, and so loses automatic recovery without specifying that.
+ * Returns a note for each cluster that `variant` moves to a platform that does not restart instances by
+ * default, because the cluster then silently loses automatic recovery.
  */
 function lostRecovery(base: Resolved, variant: Resolved): string[] {
   return Object.entries(variant.scenario.clusters).flatMap(([name, { on, recovery }]) => {

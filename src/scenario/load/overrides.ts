@@ -27,8 +27,8 @@ export function applyOverrides(written: RawMap, overrides: Readonly<Record<strin
 }
 
 /**
- * Applies the limits for scenario text to an override, because overrides can come from an untrusted results
- * folder.
+ * Applies the size and depth limits of scenario files to an override, because overrides can come from an
+ * untrusted results folder.
  */
 function check(path: readonly string[], value: unknown): void {
   const forbidden = path.find((step) => FORBIDDEN_KEYS.includes(step));

@@ -29,7 +29,9 @@ export interface Problem {
   readonly column: number;
   readonly path: string;
   readonly message: string;
-  /** The variant that makes this setting invalid, if the setting itself is outside that variant. */
+  /**
+   * The scenario variant in which the problem occurs, if the invalid setting is written outside that variant.
+   */
   readonly variant?: string;
   /** True if the problem is in an included file, whose contents are never quoted. */
   readonly included?: true;
@@ -136,8 +138,8 @@ export function diagnosticCodeOf(problem: Problem): Diagnostic["code"] {
 }
 
 /**
- * Returns `diagnostics` as sorted problems without redacting them. Use it for warnings and for messages that
- * quote nothing from the file.
+ * Returns `diagnostics` as sorted problems, without redacting messages about included files. Use this for
+ * warnings and for messages that quote nothing from the file.
  */
 export function locateAll(source: Source, diagnostics: readonly Diagnostic[]): Problem[] {
   return sortedUnique(diagnostics.map((diagnostic) => locate(source, diagnostic)));

@@ -19,8 +19,8 @@ const NEAR_MAX = 200;
 const VALUES = new WeakMap<Document, ReadonlySet<string>>();
 
 /**
- * Returns `message` with an ellipsis in place of quoted text, of words from any value in `document`, and of
- * words from the keys in `nodes`.
+ * Returns `message` with an ellipsis in place of anything that could reveal an included file: quoted text,
+ * words from any value in `document`, and words from the keys in `nodes`.
  */
 export function redact(message: string, document: Document, nodes: readonly unknown[]): string {
   const [values, near] = [valuesOf(document), wordsIn(nodes)];

@@ -1,6 +1,7 @@
 /**
  * Finds references to names that a scenario does not define. The compiler normally reports these, but it does
- * not run after a schema error, so the certain cases are reported here together with those errors.
+ * not run after a schema error, so names that are certainly undefined are reported here, together with the
+ * schema errors.
  */
 import { nearest } from "../../text/nearest.ts";
 import { isMap, type RawMap } from "../paths.ts";
@@ -26,7 +27,8 @@ export function unresolvedNamesIn({ names, raw }: ReadContext, written: RawMap):
 }
 
 /**
- * Returns the stems of all defined names, including those that a platform adds and the kinds of the domains.
+ * Returns all defined names without their trailing numbers, including the names that a platform adds and the
+ * kinds of the domains.
  */
 function definedNames({ people, domains, clusters, changes, services }: RawMap): string[] {
   const below = (entries: unknown, key: string) =>
@@ -40,7 +42,8 @@ function definedNames({ people, domains, clusters, changes, services }: RawMap):
 }
 
 /**
- * Returns the stems of all keys at any depth of `value`, and of the member names that are listed under `in`.
+ * Returns all keys at any depth of `value`, and the component names listed under the scenario key `in`, each
+ * without its trailing number.
  */
 function keysIn(value: unknown): string[] {
   if (Array.isArray(value)) return value.flatMap(keysIn);

@@ -1,6 +1,6 @@
 /**
- * Extracts the variants of a scenario, each a set of changes by path. A variant is read as a separate
- * scenario with the variant's name, and its errors are reported at the change that causes them.
+ * Extracts the variants of a scenario, each a set of new values keyed by path. A variant is read as a
+ * separate scenario with the variant's name, and each error is reported at the value that causes it.
  */
 import { isLegacy } from "../../compat/scenario/detect.ts";
 import { isMap, type KeyPath, parsePath, pathText, type RawMap, valueAt } from "../paths.ts";
@@ -84,7 +84,7 @@ function checkChange(key: string, value: unknown, base: RawMap, isOld: boolean):
     return (error as Error).message;
   }
   if (changed[0] === "variants") return "variants cannot be nested";
-  // In version 0.1.0, a variant could replace any map.
+  // In the 0.1.0 scenario format, a variant could replace any map.
   if (isOld) return changed[0] === "name" ? 'a variant is named by its key; remove "name"' : undefined;
   const current = valueAt(base, changed);
   const [cluster] = Object.keys(isMap(base.clusters) ? base.clusters : {});

@@ -1,7 +1,7 @@
 /**
- * The schema of choices, which are written as a name (`masakari`) or as a name with settings (`{ha:
- * {isolation: power-off}}`). The platform defines the available choices and the engine policies that each
- * implies.
+ * The schema of choices: settings that select one of several alternatives, such as a recovery method. A
+ * choice is written as a name (`masakari`) or as a name with settings (`{ha: {isolation: power-off}}`). The
+ * platform defines the alternatives and the engine policies that each implies.
  */
 
 import {
@@ -47,19 +47,21 @@ import {
   word,
 } from "./type.ts";
 
-/** A choice that has been read, such as a platform, recovery method or rebalancer. */
+/**
+ * The alternative that a scenario selects for a setting such as the platform, recovery method or rebalancer.
+ */
 export interface SelectedChoice {
   readonly name: string;
-  /** The settings of the choice, in SI units. */
+  /** The settings of the selected alternative, in SI units. */
   readonly values: RawMap;
   /**
-   * Returns the engine policies that the choice implies. `tuned` holds the values of the platform's options,
-   * and `storage` holds the policies that the datastore overrides.
+   * Returns the engine policies that the selected alternative implies. `tuned` holds the values of the
+   * platform's options, and `storage` holds the policies that the datastore overrides.
    */
   readonly policies: (tuned: RawMap, storage?: DefaultTree) => DefaultTree;
 }
 
-/** Maps common synonyms to the names of choices. */
+/** Maps common synonyms to the names that scenarios use for alternatives such as recovery methods. */
 const SYNONYMS: Readonly<Record<string, string>> = {
   off: "none",
   no: "none",
@@ -68,8 +70,8 @@ const SYNONYMS: Readonly<Record<string, string>> = {
 };
 
 /**
- * Returns the selected name and the node that holds its settings. Throws an InvalidValueError if the value is
- * not one of the choices in `types`.
+ * Returns the name of the selected alternative and the node that holds its settings. Throws an
+ * InvalidValueError if the value is not one of the alternatives in `types`.
  */
 function chosenIn(
   node: ConfigNode,
@@ -118,7 +120,7 @@ const TAKES = optional(
   "measured time from a host failure to the first instance restart; replaces the platform's timings",
 );
 
-/** Returns the type that accepts one of `choices` with its settings. */
+/** Returns the schema type that accepts one of `choices` with its settings. */
 export function choiceOf(choices: Choices): Type<SelectedChoice> {
   const types = mapValues(choices, ({ settings, recovery }) =>
     map({ ...settingsOf(settings), ...(recovery?.by && { takes: TAKES }) }),
@@ -159,7 +161,7 @@ function measured(takes: DefaultValue, { recovery: { by } = {} }: Policies): Def
   );
 }
 
-/** Returns the JSON Schema of a choice: a name, or a map from one name to its settings. */
+/** Returns the JSON Schema for selecting one of `types`: a name, or a map from one name to its settings. */
 function schemaOf(types: Readonly<Record<string, Type<unknown>>>): JsonSchema {
   const inside = mapValues(types, ({ schema }) => schema);
   return { anyOf: [{ enum: Object.keys(types) }, keysOf(1, inside)] };
@@ -180,8 +182,8 @@ function typeOf(example: DefaultValue): Type<unknown> {
 }
 
 /**
- * Returns the policies that `options` imply. Each cites the source of the option's default, or the option's
- * name if the user set it.
+ * Returns the engine policies that the product options `options` imply. Each policy cites the source of its
+ * option's default, or the option's name if the user set the option.
  */
 function policiesOf(options: Options, values: RawMap, written: RawMap, tuned: RawMap): DefaultTree {
   return Object.entries(options).reduce((merged: DefaultTree, [name, { otherwise, sets }]) => {
@@ -196,8 +198,8 @@ function policiesOf(options: Options, values: RawMap, written: RawMap, tuned: Ra
 }
 
 /**
- * Returns the type of a cluster's `platform`: `vsphere`, or with options `{openstack: {service_down_time:
- * 120s}}`.
+ * Returns the schema type of a cluster's `platform` key: `vsphere`, or with options `{openstack:
+ * {service_down_time: 120s}}`.
  */
 export function platformType(platform: Platform): Type<SelectedChoice> {
   return {
@@ -232,7 +234,10 @@ export interface StorageSpec {
   /** The name of an array or replicated datastore, or "shared", "local" or "empty". */
   readonly name: string;
   readonly path: KeyPath;
-  /** True if the user wrote only a name. An array with that name then takes precedence over a datastore. */
+  /**
+   * True if the user wrote only a name, without settings. A storage array with that name then takes
+   * precedence over a datastore.
+   */
   readonly isName: boolean;
   /** The settings of a datastore that is replicated on the hosts; absent for other storage. */
   readonly store?: EnginePolicies["store"] & {
@@ -264,8 +269,8 @@ const REPLICATED: PlatformDatastore = {
 };
 
 /**
- * Returns the type of `storage` on a platform with the given datastores: `array-1`, `local`, `vsan` or
- * `{ceph: {copies: 3, apart: rack}}`.
+ * Returns the schema type of the `storage` key on a platform with the given datastores: `array-1`, `local`,
+ * `vsan` or `{ceph: {copies: 3, apart: rack}}`.
  */
 export function storageOn(platformStores: Readonly<Record<string, PlatformDatastore>>): Type<StorageSpec> {
   const stores: Readonly<Record<string, PlatformDatastore>> = { ...platformStores, replicated: REPLICATED };

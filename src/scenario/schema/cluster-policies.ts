@@ -1,6 +1,6 @@
 /**
- * Derives a cluster's engine policies from the platform's defaults, the selected choices and options, and the
- * cluster's keys.
+ * Derives a cluster's engine policies from the platform's defaults and options, the selected recovery,
+ * rebalancing and storage, and the cluster's other scenario keys.
  */
 
 import type { EnginePolicies, Platform, Policies } from "../../catalog/platforms/platform.ts";

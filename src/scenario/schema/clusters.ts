@@ -28,7 +28,7 @@ import {
   word,
 } from "./type.ts";
 
-/** The type of an overcommit ratio: a number of at least 1, or `unlimited`. */
+/** The schema type of an overcommit ratio: a number of at least 1, or `unlimited`. */
 const factor = value(
   "a ratio such as 1.5, or unlimited",
   { anyOf: [{ type: "number", minimum: 1 }, { const: "unlimited" }] },
@@ -51,8 +51,8 @@ const pool = map({
 });
 
 /**
- * The type of `spare`. `1` reserves capacity for one host failure across all hosts, and `{dedicated: 1}`
- * keeps one host empty.
+ * The schema type of a cluster's `spare` key. `1` reserves capacity for one host failure across all hosts,
+ * and `{dedicated: 1}` keeps one host empty.
  */
 const spare = either(
   count(0),
@@ -137,8 +137,8 @@ const costs: Type<Readonly<Record<string, Money>> | Money> = either(
 const types = new Map<Platform, ReturnType<typeof clusterOn>>();
 
 /**
- * Returns the cluster type for `platform`, building it on first use. All platforms have the same keys but
- * different choices.
+ * Returns the schema type of a cluster on `platform`, building it on first use. All platforms have the same
+ * keys but accept different values.
  */
 function typeOn(platform: Platform): ReturnType<typeof clusterOn> {
   const type = types.get(platform) ?? clusterOn(platform);
@@ -189,8 +189,8 @@ export const cluster: Type<ClusterSpec> = {
 };
 
 /**
- * Returns the error message for a cluster with `count` or `per`. It shows how to repeat a cluster with a YAML
- * anchor instead.
+ * Returns the error message for a cluster with the unsupported scenario key `count` or `per`. The message
+ * shows how to repeat a cluster with a YAML anchor instead.
  */
 function countedClusterMessage(name: string, { platform = "plain", hosts }: RawMap, per: unknown): string {
   const groups = Object.entries(isMap(hosts) ? hosts : { esx: 3 });
@@ -227,8 +227,8 @@ function platformIn({ written }: ConfigNode): Platform {
 }
 
 /**
- * Returns the JSON Schema of a cluster for editors: the common keys, plus the choices of each platform as
- * conditions.
+ * Returns the JSON Schema of a cluster for editors: the common keys, plus a conditional schema with the
+ * values that each platform accepts.
  */
 export function clusterSchema(): Type<ClusterSpec>["schema"] {
   const platformKeys = ["platform", "recovery", "rebalancing", "storage"];

@@ -1,6 +1,6 @@
 /**
- * The schema of `hits`, which selects a common-cause model: beta factor, alpha factors, multiple Greek letter
- * or binomial failure rate.
+ * The schema of the scenario key `hits`, which selects a common-cause model: beta factor, alpha factors,
+ * multiple Greek letter or binomial failure rate.
  */
 import { isMap, type RawMap } from "../paths.ts";
 import { InvalidValueError } from "./config-node.ts";

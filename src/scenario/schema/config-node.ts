@@ -35,7 +35,7 @@ export interface Diagnostic {
   readonly path: KeyPath;
   readonly message: string;
   readonly atKey?: boolean;
-  /** True if the problem is a key that was valid in version 0.1.0. */
+  /** True if the problem is a key that was valid in the 0.1.0 scenario format. */
   readonly isOld?: boolean;
   /** Identifies the problem for callers that add advice to it. */
   readonly code?: "reservations-exceed-capacity";
@@ -85,8 +85,8 @@ export class ReadContext {
       if (!isMap(parent[key])) parent[key] = {};
       parent = parent[key] as RawMap;
     }
-    // Copy objects so that defaults added below them do not leak into the user's data, which trial reads use
-    // again.
+    // Copy objects so that defaults added inside them do not leak into the user's data, which is read again
+    // to test suggested fixes.
     parent[path[path.length - 1]] = typeof value === "object" ? structuredClone(value) : value;
   }
 }
@@ -110,7 +110,7 @@ export class ConfigNode {
   readonly written: unknown;
   readonly defaults: SourcedDefault | DefaultTree | undefined;
   readonly #context: ReadContext;
-  /** The origin to report for `defaults`. */
+  /** The origin that `quorate explain` reports for values taken from `defaults`. */
   readonly #origin: Origin;
   readonly #meaning: string | undefined;
 
@@ -186,8 +186,8 @@ export class ConfigNode {
   }
 
   /**
-   * Returns the defaults for the child at `key`. A single default whose value is a map or list is split into
-   * its parts, unless the user wrote a value here, which replaces it entirely.
+   * Returns the defaults for the child at `key`. If this node's default is a whole map or list, the child
+   * gets its entry at `key`, unless the user wrote a value here, which replaces that default entirely.
    */
   #defaultsAt(key: string | number): SourcedDefault | DefaultTree | undefined {
     if (this.defaults === undefined) return undefined;
@@ -235,8 +235,8 @@ export class ConfigNode {
   }
 
   /**
-   * Counts `count` names that a range is about to expand to. Throws an InvalidValueError if the scenario's
-   * total is too high.
+   * Counts `count` names that a range such as `esx03..esx09` is about to expand to. Throws an
+   * InvalidValueError if the scenario's total is too high.
    */
   countExpandedNames(count: number): void {
     this.#context.expandedNames += count;
@@ -250,7 +250,8 @@ export class ConfigNode {
   recordValue(value: string): void {
     const isFromUser = this.written !== undefined || !isSourcedDefault(this.defaults);
     const { source, isAssumed } = isFromUser ? {} : (this.defaults as Partial<SourcedDefault>);
-    // An empty source marks a neutral default, which has no effect and is not worth listing.
+    // A default with an empty source citation does not affect the simulation, so `quorate explain` does not
+    // list it.
     if (source === "") return;
     this.#context.setEffective(this.path, this.value);
     this.#context.values.push({
@@ -284,8 +285,8 @@ function childOf(value: unknown, key: string | number): unknown {
 const SECTIONS = ["platform", "hosts", "instances", "pools", "policies", "quorum"];
 
 /**
- * Returns how many leading keys of `path` name its section: two for `domains.rack`, or four for a host or
- * instance group.
+ * Returns how many leading keys of `path` name its section in `quorate explain`: two for `domains.rack`, or
+ * four for a host or instance group.
  */
 function sectionDepth(path: KeyPath): number {
   return SECTIONS.includes(String(path[2])) ? 4 : 2;

@@ -17,8 +17,8 @@ import { count, flag, number, optional, setting, type Type, type ValueOf, word }
 const kinds = Object.keys(KINDS);
 
 /**
- * The type of `recharge`. It is a multiple and not a duration, because the recharge time on a data sheet
- * holds for only one load, whereas the ratio holds for any.
+ * The schema type of a battery's `recharge` key, which is a multiple of its runtime. It is not a duration,
+ * because the recharge time on a data sheet holds for only one load, whereas the ratio holds for any.
  */
 const rechargeFactor: Type<number> = {
   ...number(0),

@@ -1,4 +1,7 @@
-/** The schema of `effect`, which specifies what a failure mode or scripted failure does to hosts. */
+/**
+ * The schema of the scenario key `effect`, which specifies what a failure mode or scripted failure does to
+ * hosts.
+ */
 import type { Effect, Slowness } from "../../model/effects.ts";
 import { isMap, type RawMap } from "../paths.ts";
 import { InvalidValueError } from "./config-node.ts";
@@ -7,7 +10,9 @@ import { areShares, duration, quantity, sharesOf } from "./quantities.ts";
 import { optional, type Type, value, word } from "./type.ts";
 
 export interface EffectSpec {
-  /** The effect on hosts. The default is `down`, or for a domain the effect of its kind. */
+  /**
+   * What the failure does to hosts. The default is `down`, or for a failure domain the default of its kind.
+   */
   readonly effect?: Effect;
   readonly slow?: Slowness;
   /** The probability that the failure destroys the disks of an affected host. */
@@ -24,7 +29,7 @@ const EFFECTS: Readonly<Record<string, EffectSpec>> = {
   unmanaged: { effect: "unmanage", diskLoss: 0 },
 };
 
-/** Returns the scenario's name for an effect of the model: `hanging` for "stall". */
+/** Returns the word that scenarios use for a failure effect of the model, such as `hanging` for "stall". */
 export function effectName(effect: Effect): string {
   return Object.keys(EFFECTS).find((name) => EFFECTS[name].effect === effect) ?? effect;
 }
@@ -40,8 +45,8 @@ const slow = map({
 });
 
 /**
- * The type of `effect`: a word such as `down`, `{slow: {network: 50%}}`, or a mix such as `{90%: down, 10%:
- * destroyed}`.
+ * The schema type of the `effect` key: a word such as `down`, `{slow: {network: 50%}}`, or a mix such as
+ * `{90%: down, 10%: destroyed}`.
  */
 export const effect: Type<EffectSpec> = {
   words: `${Object.keys(EFFECTS).join(", ")}, {slow: {network: 50%}}, or {90%: down, 10%: destroyed}`,

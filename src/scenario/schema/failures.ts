@@ -39,12 +39,12 @@ interface Chance {
 /** A failure mode that has been read from a scenario, in SI units. */
 export interface FailureSpec extends EffectSpec {
   /**
-   * The time to the next failure, in seconds. If `isAgeing`, it is the time from new to the first failure. It
-   * is undefined for a failure that occurs only at startup or through `trigger`.
+   * The time to the next failure, in seconds. If `isAgeing` is true, it is the age of a new component at its
+   * first failure. It is undefined for a failure that occurs only at startup or through `trigger`.
    */
   readonly lifetime?: Distribution;
   readonly isAgeing: boolean;
-  /** The delay from the end of `lifetime` to the failure, in seconds. */
+  /** An extra delay, in seconds, that is added to the time to failure `lifetime`. */
   readonly aged?: Distribution;
   readonly renewed?: string;
   /** The chance of failing at each start. */
@@ -146,7 +146,7 @@ const ALTERNATIVES = [
 
 const failureMap = map(settings, { repair: "4h" });
 
-/** Instances and services have no `effect` or `warning`, because both concern hosts. */
+/** Instances and services lack the scenario keys `effect` and `warning`, because both keys concern hosts. */
 const { effect: _effect, warning: _warning, ...softwareSettings } = settings;
 const softwareFailureMap = map(softwareSettings, { repair: "4h" }) as typeof failureMap;
 
@@ -206,7 +206,8 @@ function checkExactlyOne(node: ConfigNode, values: object, keys: readonly string
   const found = keys.filter(
     (key) => (values as RawMap)[key] !== undefined || (node.written as RawMap)?.[key] !== undefined,
   );
-  // A misspelled key may be the missing one, and it has already been reported.
+  // Do not report a missing key if there is an unknown key, which may be its misspelling and has already been
+  // reported.
   const allKeysKnown = Object.keys((node.written ?? {}) as RawMap).every((key) =>
     Object.hasOwn(settings, key),
   );
@@ -252,8 +253,8 @@ function failureFrom(node: ConfigNode, values: ValueOf<typeof failureMap>): Fail
 }
 
 /**
- * Returns the lifetime distribution of a failure mode. A `count` of identical parts multiplies the failure
- * rate.
+ * Returns the time-to-failure distribution of a failure mode. The scenario key `count`, a number of identical
+ * units that can each fail, multiplies the failure rate.
  */
 function lifetimeOf(
   node: ConfigNode,

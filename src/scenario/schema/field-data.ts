@@ -44,8 +44,8 @@ export function withFieldData<T>(base: Type<T>, kind: string): Type<T> {
 }
 
 /**
- * Returns `failures` with the default modes first. Their order numbers the failure processes, so it must not
- * depend on which defaults a scenario spells out.
+ * Returns `failures` with the default failure modes first. The failure processes are numbered in this order,
+ * so the order must not depend on which defaults a scenario spells out.
  */
 function defaultsFirst<T>(failures: T, defaults: readonly string[]): T {
   if (!isMap(failures)) return failures;
@@ -59,8 +59,8 @@ function namesFor(kind: string): string[] {
 }
 
 /**
- * Returns the error message for `{times: 3}`, which suggests `from: 3x` and keeps any data set that was
- * named.
+ * Returns the error message for the invalid scenario key `times`. For `times: 3` it suggests `from: 3x`,
+ * followed by any field data set that the user named.
  */
 function insteadOfTimes(node: ConfigNode, times: number, source: unknown, kind: string): string {
   if (parseMultiplier(`${times}x`) === undefined)
@@ -78,7 +78,8 @@ function failuresFrom(node: ConfigNode, source: unknown, kind: string): ConfigNo
   const [, multiplier, name = source] = /^([\d.]+\s*x)(?:\s+(.+))?$/.exec(String(source)) ?? [];
   const times = parseMultiplier(multiplier);
   const isDefault = times !== undefined && name === source;
-  // Instances keep their only default mode, a stuck start, because no field data set covers it.
+  // Instances keep their only default failure mode, a start that hangs, because no field data set covers that
+  // mode.
   const kept = kind === "instance" ? (node.defaults as DefaultTree) : {};
   const from = isDefault
     ? node
@@ -109,7 +110,10 @@ function fieldData(name: unknown, kind: string): DefaultTree {
   throw new InvalidValueError(`${name} has no data for the kind ${JSON.stringify(kind)}; it covers ${known}`);
 }
 
-/** Returns `defaults` with each source prefixed by `data`, the name of the data set. */
+/**
+ * Returns `defaults` with the source citation of each value prefixed by `data`, the name of the field data
+ * set.
+ */
 function withName(defaults: DefaultTree, data: string): DefaultTree {
   return mapValues(defaults, (child) =>
     isSourcedDefault(child) ? { ...child, source: `${data}: ${child.source}` } : withName(child, data),

@@ -46,7 +46,10 @@ const settings = map({
 
 export type HostGroupSpec = ValueOf<typeof settings>;
 
-/** The defaults of a nested host. It takes its size and start time from the instance that it runs on. */
+/**
+ * The defaults of a nested host, which runs inside an instance (VM) and takes its size and start time from
+ * that instance.
+ */
 const NESTED: DefaultTree = {
   network: assumed("10Gbps", "a virtual NIC; contention with other VMs on the same server is not modeled"),
   failures: {},
@@ -75,13 +78,14 @@ export function hostsOn(defaults: DefaultTree): Type<HostGroupSpec> {
 }
 
 /**
- * Returns `defaults` with the repair time of a crash set to the hosts' `start`, if the user changed that boot
- * time.
+ * Returns `defaults` with the repair time of a host crash set to the boot time (scenario key `start`), if the
+ * user changed the boot time.
  */
 function withRebootTime(defaults: DefaultTree, node: ConfigNode): DefaultTree {
   const start = node.at("start");
   const { crash } = (defaults.failures ?? {}) as DefaultTree;
-  // An invalid `start` is ignored here, so that it is reported only once, at its own key.
+  // An invalid boot time (scenario key `start`) is ignored here, so that the error is reported only once, at
+  // that key.
   if (start.written === undefined || crash === undefined || !start.accepts(time, start.written))
     return defaults;
   const timeOf = (startNode: ConfigNode): string =>

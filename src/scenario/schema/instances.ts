@@ -52,7 +52,8 @@ function profileOf(written: unknown): DemandProfile {
   const parts = String(written).split("..");
   if (parts.length === 2 && parts.some((part) => /^\s*\d+\s*$/.test(part))) {
     const withUnits = parts.map((part) => part.trim().replace(/\d$/, "$&%")).join("..");
-    // Report any other problem with the range before the missing unit.
+    // Parse the range with the units added, so that any other error in it is thrown before the missing unit
+    // is reported.
     profileOf(withUnits);
     throw new InvalidValueError(`${written} needs a unit at both ends; did you mean ${withUnits}?`);
   }
@@ -91,7 +92,7 @@ const spread = either(
   (written) => !isMap(written),
 );
 
-/** The values of `eviction`, which can be set on a cluster or on an instance group. */
+/** The values of the scenario key `eviction`, which can be set on a cluster or on an instance group. */
 export const EVICTIONS = ["migrate", "migrate-if-possible", "restart"] as const;
 
 const settingsOn = ({ storage, recovery }: Platform) =>
@@ -157,8 +158,8 @@ const settingsOn = ({ storage, recovery }: Platform) =>
 export type InstanceGroupSpec = ValueOf<ReturnType<typeof settingsOn>>;
 
 /**
- * Returns the recovery choices for an instance group: only `none` and `people`. Fencing affects a whole host,
- * so a group cannot use a different HA product than its cluster.
+ * Returns the recovery options that an instance group can select: only `none` and `people` (manual recovery).
+ * Fencing affects a whole host, so a group cannot use a different high-availability product than its cluster.
  */
 function manualChoices({ none, people }: Choices): Choices {
   return { none, ...(people && { people }) };

@@ -49,7 +49,10 @@ export const KEY_SYNONYMS: Readonly<Record<string, readonly string[]>> = {
   variants: ["compare", "scenarios"],
 };
 
-/** The wrong keys that need more than a rename, listed under an example line that replaces them. */
+/**
+ * Wrong scenario keys that a rename alone cannot fix, grouped under the example line to suggest in their
+ * place.
+ */
 export const EXAMPLE_LINES: Readonly<Record<string, readonly string[]>> = {
   "in: {a07: [esx01, esx02], a08: esx03..esx08}": ["names"],
   "failures: {part: {afr: 2%, repair: 1d}}": ["disks"],
@@ -60,7 +63,7 @@ export const EXAMPLE_LINES: Readonly<Record<string, readonly string[]>> = {
   "changes: {patches: {to: prod, every: 30d}}": ["patches", "patching", "updates", "upgrades"],
 };
 
-/** The schema reference of the types that take a duration or a distribution. */
+/** The JSON Schema `$ref` shared by the types that take a duration or a distribution of durations. */
 const TIME = "#/$defs/time";
 
 /** The wrong keys that no single line can replace, listed under the explanation to print. */
@@ -112,7 +115,10 @@ export function firstCluster({ root: { clusters } }: ConfigNode): string {
   return Object.keys(isMap(clusters) ? clusters : {})[0] ?? "prod";
 }
 
-/** Suggests a key with a similar spelling, preferring one that is not set yet and accepts the value. */
+/**
+ * Treats the unknown `key` as a typo and suggests a valid key with a similar spelling, preferring one that is
+ * not set yet and accepts the user's value.
+ */
 function asTypo(node: ConfigNode, key: string, settings: Settings): string | undefined {
   const similar = Object.keys(settings).filter((word) => nearest(key, [word]) !== undefined);
   const unset = similar.filter((word) => node.at(word).written === undefined);
@@ -148,8 +154,8 @@ function keyForSynonym(
 }
 
 /**
- * Suggests a fix if `key` is the name of a choice (`masakari: true`) or a setting of the current choice
- * (`witness: office` next to `storage: vsan`).
+ * Suggests a fix if the unknown `key` is really a value of another key (`masakari: true`), or an option of
+ * such a value (`witness: office` next to `storage: vsan`).
  */
 function asChoice(node: ConfigNode, key: string, settings: Settings): string | undefined {
   const { written } = node.at(key);
@@ -162,7 +168,8 @@ function asChoice(node: ConfigNode, key: string, settings: Settings): string | u
       { [option]: {} },
       { [chosen]: { ...(inside as RawMap), [option]: written } },
     ];
-    // A setting that also accepts the nonsense key "?" accepts any key, so it is not a match.
+    // A setting that also accepts the nonsense key "?" accepts any key, so its accepting `key` is no evidence
+    // of the user's intent.
     const accepted = possible(key).find(
       (candidate, i) => at.accepts(type, candidate) && !at.accepts(type, possible("?")[i]),
     );
@@ -193,7 +200,8 @@ function asNestedKey(node: ConfigNode, key: string, settings: Settings): string 
       return `${outer}: ${flowText(type.each === undefined ? inside : { [name]: inside })}`;
     };
     if (isRequired) {
-      // The valid keys of a cluster depend on its other keys, so test the suggestion together with those.
+      // The valid keys of a cluster depend on its other keys, so validate the suggestion together with the
+      // cluster's existing keys.
       const rest = isMap(entry.written) ? entry.written : Object.values(parse(exampleOf(type) ?? "{}"))[0];
       const validValue = [written, withCorrectKeys(node, inner[word].type, written)].find((candidate) =>
         parent.accepts(type, { [name]: { ...(rest as RawMap), [word]: candidate } }),
@@ -210,18 +218,20 @@ function asNestedKey(node: ConfigNode, key: string, settings: Settings): string 
 }
 
 /**
- * Suggests a fix if `key` is a kind of domain, such as `rack` or `zone`. Those are declared under `domains`
- * and referred to by name.
+ * Suggests a fix if the unknown `key` is a kind of failure domain, such as `rack` or `zone`. Failure domains
+ * must be declared under the scenario key `domains` and referred to by name.
  */
 function asPlace(node: ConfigNode, key: string, settings: Settings): string | undefined {
   const kind = kindOfName(key);
   if (kind === undefined) return undefined;
   const { written } = node.at(key);
-  // A `battery` key on a battery most likely means its ride-through time.
+  // An unknown key that repeats the domain's own kind, such as `battery: 10m` on a battery, most likely means
+  // the ride-through time (`lasts`).
   const isItself = settings.lasts !== undefined && kindOfName(String(node.path.at(-1))) === kind;
   if (isItself && node.accepts(settings.lasts.type, written)) return `write \`lasts: ${written}\``;
   const isPlace = KINDS[kind].isPlace === true;
-  // On a domain, a number of racks describes its contents and not its location.
+  // On a failure domain, `racks: 4` describes what the domain contains and not where it is, so suggest the
+  // location key `in` there only for a name.
   if (isPlace && settings.in !== undefined && (node.path[0] !== "domains" || isName(written))) {
     const { domains } = node.root;
     const declared = Object.entries(isMap(domains) ? domains : {});
@@ -270,8 +280,8 @@ function suggestValue(node: ConfigNode, type: Type<unknown>, written: unknown): 
 }
 
 /**
- * Wraps `written` in a map under the name of the only default entry, or under an example name: `5` becomes
- * `{esx: 5}`.
+ * Returns `written` as the single named entry of a map, so that `5` becomes `{esx: 5}`. The name is that of
+ * the only default entry, or else an example.
  */
 function underName({ defaults, path, root }: ConfigNode, type: Type<unknown>, written: unknown): RawMap {
   const [typical = "NAME"] = Object.keys(parse(type.example ?? "{}"));
@@ -320,18 +330,19 @@ function exampleIn({ $ref, examples, enum: words, anyOf, type, minimum = 1 }: Js
 }
 
 /**
- * Returns a suggestion for a single value that was written in place of a map, using the keys that accept the
- * value.
+ * Returns a suggestion for a user who wrote a single value where a map is expected: a map with the keys that
+ * accept that value.
  */
 export function suggestMap(node: ConfigNode, type: Type<unknown>): string | undefined {
   const { settings = {}, besides = {} } = type;
   const takes = (written: unknown) => (key: string) => node.accepts(type, { ...besides, [key]: written });
-  // Ignore keys that accept any text, because a match with them reveals nothing about the intent.
+  // Ignore keys that accept any text, because their accepting the value says nothing about which key the user
+  // meant.
   const keys = Object.keys(settings)
     .filter(takes(node.written))
     .filter((key) => !takes("?")(key));
-  // Suggest all keys of the same type, since `overcommit: 2` means both CPU and memory. Durations are the
-  // exception, because two durations of one entry mean different things.
+  // Suggest every key that has the type of the first match, since `overcommit: 2` means both CPU and memory.
+  // For durations suggest only one key, because different duration keys mean different things.
   const sameType = keys.filter(
     (key, i) =>
       i === 0 || (settings[key].type === settings[keys[0]].type && settings[key].type.schema.$ref !== TIME),

@@ -4,14 +4,20 @@ import type { Effect } from "../../model/effects.ts";
 
 export interface Kind {
   readonly effect: Effect;
-  /** True for a location, such as a rack. The hosts in a location inherit its dependencies. */
+  /**
+   * True if this kind of failure domain is a physical location, such as a rack. Hosts inherit the
+   * dependencies of their location.
+   */
   readonly isPlace?: true;
   readonly failures: DefaultTree;
-  /** The default ride-through time, for which dependents survive the loss of the domain. */
+  /**
+   * The default ride-through time: how long dependent components keep working after the failure domain is
+   * lost.
+   */
   readonly lasts?: SourcedDefault;
   /**
-   * The default recharge time as a multiple of the ride-through time used. `rechargeOf` supplies it if
-   * absent.
+   * The default time to restore the ride-through reserve (such as a battery's charge), as a multiple of the
+   * time that was used up. If absent, `rechargeOf` supplies the value.
    */
   readonly recharge?: SourcedDefault;
   /** The default time from the return of power until the domain works. */
@@ -19,8 +25,9 @@ export interface Kind {
 }
 
 /**
- * Returns the default recharge factor of a kind. A power loss is assumed to drain a battery, whereas network
- * and storage timeouts reset immediately.
+ * Returns the default recharge time of a kind of failure domain, as a multiple of the ride-through time that
+ * was used up. A power loss is assumed to drain a battery, whereas network and storage timeouts reset
+ * immediately.
  */
 export function rechargeOf({ effect, recharge }: Kind): SourcedDefault {
   if (recharge !== undefined) return recharge;
@@ -50,8 +57,8 @@ const SITE_OUTAGES = {
 };
 
 /**
- * Returns the default failure modes of a network device with the annualized failure rate `afr`, based on
- * network-2011.
+ * Returns the default failure modes of a network device with the annualized failure rate `afr`, based on the
+ * field data set `network-2011`.
  */
 function device(afr: string): DefaultTree {
   return {
@@ -65,7 +72,10 @@ function device(afr: string): DefaultTree {
   };
 }
 
-/** The defaults for one of a redundant pair in a host or array, such as a power supply or controller. */
+/**
+ * The defaults for a device that a host or storage array has a redundant pair of, such as a power supply or
+ * controller.
+ */
 const REDUNDANT_PART: Kind = {
   effect: "down",
   failures: {
@@ -200,7 +210,7 @@ export function kindOfName(name: string): string | undefined {
   const kindFor = (word: string) => Object.keys(SYNONYMS).find((kind) => SYNONYMS[kind].includes(word));
   const singular = words.map((word) => kindFor(word) ?? word.replace(/s$/, ""));
   const among = (kinds: readonly string[]) => kindInName(singular.join("-"), kinds);
-  // `backup` has the lowest precedence, so that `feed-backup` is a feed.
+  // The kind `backup` is tried last, so that a domain named `feed-backup` is classified as a power feed.
   return among(Object.keys(KINDS).filter((kind) => kind !== "backup")) ?? among(["backup"]);
 }
 

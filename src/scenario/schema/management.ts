@@ -1,7 +1,7 @@
 /**
- * Adds the platform's management plane to clusters that do not specify `management`. It is added as defaults,
- * so a scenario can override it key by key. If one plane manages several clusters, as vCenter does, it runs
- * in the first.
+ * Adds the platform's built-in management plane to clusters that lack the scenario key `management`. The
+ * plane is added as defaults, so a scenario can override it key by key. A plane that manages several
+ * clusters, as vCenter does, runs in the first of those clusters.
  */
 
 import { PLATFORMS } from "../../catalog/platforms/index.ts";
@@ -26,8 +26,8 @@ export function managementDefaults({ clusters, services }: RawMap): DefaultTree 
       : { quorum: mapValues(quorum, (source) => sourced(members, source)) };
     const known = shared.get(platform.name);
     const management = known ?? (Object.hasOwn(defaults, "services") ? `${cluster}-${NAME}` : NAME);
-    // Spelling out the default name still selects the built-in plane, unless the scenario defines a service
-    // with that name.
+    // Setting `management` to its default value still selects the built-in management plane, unless the
+    // scenario defines its own service with that name.
     const isDefined = ["needs", "quorum"].some((key) => valueAt(services, [management, key]) !== undefined);
     if (written.management !== undefined && (written.management !== management || isDefined)) continue;
     if (isShared) shared.set(platform.name, management);

@@ -42,7 +42,9 @@ export function map<S extends Settings>(settings: S, besides?: Type<unknown>["be
   return type;
 }
 
-/** Extends the type of a map with a `count` to accept a bare number: `rack: 5` means `rack: {count: 5}`. */
+/**
+ * Extends a map type that has a `count` key to accept a bare number too: `rack: 5` means `rack: {count: 5}`.
+ */
 export function counted<T>(type: Type<T>): Type<T> {
   return {
     ...type,
@@ -141,8 +143,8 @@ function reportUnknown(node: ConfigNode, settings: Settings): void {
 const OLD_KEY = "this key is from version 0.1.0";
 
 /**
- * Returns an error message that gives the current form of a key from version 0.1.0, or undefined if `key` is
- * not an old key or its replacement is not allowed here.
+ * Returns an error message that shows what replaces `key` from the 0.1.0 scenario format. Returns undefined
+ * if `key` is not from that format or its replacement is not allowed here.
  */
 function oldKey(node: ConfigNode, key: string, value: unknown, settings: Settings): string | undefined {
   const advice = insteadOf(key, value, firstCluster(node));

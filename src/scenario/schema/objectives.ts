@@ -21,7 +21,8 @@ const objectiveMap = map({
 });
 
 /**
- * The type of one SLO written as a map. Without `years`, it is read as a number: the long-run availability.
+ * The type of one SLO written as a map. A map without the key `years` is read as a single number, the
+ * long-run availability target.
  */
 const singleObjective: Type<number | YearObjective> = {
   ...objectiveMap,

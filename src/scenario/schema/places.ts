@@ -1,6 +1,6 @@
 /**
- * The schema of `in`, which distributes the members of a group evenly over domains or assigns them to each
- * domain explicitly.
+ * The schema of the scenario key `in`, which locates a group of hosts, instances or failure domains: either
+ * spread evenly over failure domains, or assigned to each domain explicitly.
  */
 import { isMap } from "../paths.ts";
 import { type ConfigNode, InvalidValueError } from "./config-node.ts";
@@ -9,17 +9,17 @@ import { describeValue, either, list, shortText, type Type } from "./type.ts";
 
 export interface Places {
   /**
-   * The names of the domain groups that the members are evenly distributed over. Each member is in one domain
-   * of each group.
+   * The names of the groups of failure domains (such as racks) over which the hosts or domains being placed
+   * are spread evenly. Each one is placed in one domain of every group.
    */
   readonly distributed: readonly Name[];
-  /** The explicit members of each domain, as a count or as a list of names. */
+  /** The hosts or domains that are explicitly assigned to each location, as a count or as a list of names. */
   readonly explicit?: readonly { readonly place: Name; readonly members: number | readonly string[] }[];
 }
 
 /**
- * The type of `in` for hosts and domains: `rack`, `[row, feed]`, `{rack-1: 8, rack-2: 6}` or `{a07: [esx01,
- * esx02], a08: esx03..esx09}`.
+ * The type of the scenario key `in`, which gives the location of hosts and failure domains: `rack`, `[row,
+ * feed]`, `{rack-1: 8, rack-2: 6}` or `{a07: [esx01, esx02], a08: esx03..esx09}`.
  */
 export const places: Type<Places> = {
   words:
@@ -37,7 +37,10 @@ export const places: Type<Places> = {
   },
 };
 
-/** The key under `in` that lists named members whose location is unknown. */
+/**
+ * The placeholder location under the scenario key `in`, for named hosts or domains whose real location is
+ * unknown.
+ */
 export const NO_PLACE = "none";
 
 /** The number of instances that start on a host or in a domain when a replication begins. */
@@ -64,8 +67,8 @@ const initialPlacements: Type<readonly InitialPlacement[]> = {
 const affinityAndPlacement = list(either(name, initialPlacements, (written) => !isMap(written)));
 
 /**
- * The type of `in` for instances: an affinity (`room-1`), an initial placement (`{esx01: 2, esx02: 1}`), or a
- * list of both.
+ * The type of the scenario key `in` for instances: an affinity to a location (`room-1`), initial instance
+ * counts per host (`{esx01: 2, esx02: 1}`), or a list of both.
  */
 export const instancePlaces: Type<{
   readonly only: readonly Name[];
@@ -90,7 +93,10 @@ function membersOf(written: unknown, node: ConfigNode): number | string[] {
   return members.flatMap((member) => namesBetween(member, node));
 }
 
-/** Reports an entry that has both `per` and `in`, because `per` already determines the location. */
+/**
+ * Reports an error if an entry has both of the scenario keys `per` and `in`. `per: rack` creates copies in
+ * each rack, so it already determines the location.
+ */
 export function checkPer(node: ConfigNode): void {
   if (isMap(node.written) && node.written.per !== undefined && node.written.in !== undefined)
     node.report('"per" already determines the location; remove "in"', ["in"], true);

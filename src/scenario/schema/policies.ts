@@ -1,7 +1,8 @@
 /**
  * The schema of the engine's policy parameters. Scenarios cannot set them directly: each platform supplies
- * defaults, and choices and options override some. A parameter that nothing sets is neutral, meaning no
- * action and no delay. `quorate explain` and `quorate platforms` print the descriptions.
+ * defaults, and the scenario's product choices and their options override some. A parameter that nothing sets
+ * is neutral, meaning no action and no delay. `quorate explain` and `quorate platforms` print the
+ * descriptions.
  */
 
 import type { EnginePolicies } from "../../catalog/platforms/platform.ts";
@@ -27,7 +28,7 @@ type PolicySettings = {
 
 /**
  * Returns a policy parameter whose default, `neutral`, applies unless a platform overrides it. The default
- * has an empty source, which hides it from `quorate explain`.
+ * has no source citation, so `quorate explain` does not list it.
  */
 function policy<T>(type: Type<T>, neutral: DefaultValue, meaning: string): Setting<T> {
   return setting(type, meaning, sourced(neutral, ""));
@@ -277,7 +278,7 @@ export const POLICY_TYPES = mapValues(POLICY_SETTINGS, (settings) => map(setting
   readonly [P in keyof EnginePolicies]: Type<EnginePolicies[P]>;
 };
 
-/** Converts plain policy `values` into sourced defaults that all have the source `from`. */
+/** Converts plain policy `values` into defaults that all cite `from` as their source. */
 export function withSource(
   values: Readonly<Record<string, object | undefined>>,
   from: Omit<SourcedDefault, "value">,

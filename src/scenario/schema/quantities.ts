@@ -13,7 +13,7 @@ import { map } from "./maps.ts";
 import { type JsonSchema, number, optional, type Type, value } from "./type.ts";
 
 interface QuantityOptions {
-  /** Rejects zero if set. */
+  /** If true, zero is rejected. */
   readonly isPositive?: true;
   /** The largest allowed value, in SI units. */
   readonly most?: number;
@@ -21,7 +21,10 @@ interface QuantityOptions {
   readonly infinite?: string;
   /** The unit to suggest when the user writes a bare number. */
   readonly usualUnit?: string;
-  /** True for a value that the user decides, such as an SLO, which therefore cannot be `{unknown: ...}`. */
+  /**
+   * True for a value that the user decides, such as an SLO, which therefore cannot be an uncertain parameter
+   * (`{unknown: ...}`).
+   */
   readonly isChosen?: true;
 }
 
@@ -79,7 +82,7 @@ export function parseQuantity(written: unknown, dimension: Dimension, options: Q
       : "";
     throw new InvalidValueError(`${text} is a range, but this key takes a single value${advice}`);
   }
-  // If the corrected value would be out of range, report that instead of suggesting it.
+  // If the spelling correction to be suggested is itself out of range, report the range error instead.
   const corrected = parsed.instead === undefined ? parsed : parseUnit(parsed.instead, dimension);
   if ("value" in corrected) inRange(text, corrected.value, dimension, options);
   throw new InvalidValueError(parsed.problem);
@@ -95,7 +98,7 @@ function inRange(written: string, value: number, dimension: Dimension, options: 
   return value;
 }
 
-/** Returns whether `{unknown: text}` would be valid in place of a quantity. */
+/** Returns whether the uncertain range `{unknown: text}` would be valid in place of a fixed quantity. */
 function canBeUnknown(text: string, dimension: Dimension, { isChosen }: QuantityOptions): boolean {
   return !isChosen && succeeds(() => parseQuantity(`1${parseRange(text, []).unit}`, dimension));
 }
@@ -141,8 +144,8 @@ export const capacity = map({
 export const percentage = quantity("percentage", { most: 1 });
 
 /**
- * Parses the keys of a mixture, such as `{50%: 4m, rest: 5h}`, into fractions that must sum to 1. `rest` gets
- * the remainder.
+ * Parses the weights of a mixture distribution, which are the keys in `{50%: 4m, rest: 5h}`, into fractions
+ * that must sum to 1. `rest` gets the remainder.
  */
 export function sharesOf(written: readonly string[]): number[] {
   const shares = written.map((key) => (key === "rest" ? 0 : parseQuantity(key, "percentage", { most: 1 })));
@@ -154,7 +157,7 @@ export function sharesOf(written: readonly string[]): number[] {
   );
 }
 
-/** Returns whether `keys` are the keys of a mixture: percentages or `rest`. */
+/** Returns whether `keys` are the weights of a mixture distribution: percentages or `rest`. */
 export function areShares(keys: readonly string[]): boolean {
   return keys.length > 0 && keys.every((key) => key.endsWith("%") || key === "rest");
 }

@@ -14,7 +14,10 @@ export function parseMultiplier(written: unknown): number | undefined {
   return Number(times) > 0 ? Number(times) : undefined;
 }
 
-/** The function that scales each of the keys that can specify a failure rate. */
+/**
+ * Maps each scenario key that can specify a failure rate to a function that scales the key's value to `times`
+ * that rate.
+ */
 const SCALERS: Readonly<Record<string, (value: DefaultValue, times: number) => DefaultValue>> = {
   mtbf: scaleDurations,
   lifetime: scaleDurations,

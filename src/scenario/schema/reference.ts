@@ -15,7 +15,10 @@ export interface Name {
 }
 
 export interface Reference {
-  /** The names whose components back each other up. Most references have only one name. */
+  /**
+   * The names of the referenced components or groups, which are pooled so that they back each other up. Most
+   * references have only one name.
+   */
   readonly names: readonly string[];
   /**
    * The required number of components, or with `isShare` their fraction from 0 to 1. By default all are
@@ -50,7 +53,8 @@ export const reference: Type<Reference> = {
     if (typeof node.value !== "string")
       throw new InvalidValueError(`${describeValue(node.value)} is not ${WORDS}`);
     const reference = parseReference(text.read(node));
-    // A trial read rejects phrases, so that a suggestion never contains a phrase in place of a name.
+    // When a suggested fix is being validated (`isTrial`), reject multi-word phrases such as `web and
+    // database`, so that none is suggested in place of a name.
     if (node.isTrial && reference.names.some(phraseOf)) throw new InvalidValueError("no name");
     for (const name of reference.names) node.recordReference(name);
     return { ...reference, path: node.path };
@@ -82,7 +86,7 @@ const referenceOfAnyLength: Type<Reference> = {
     if (!AMOUNT_OF.test(key) || others.length > 0) return reference.read(node);
     const { amount } = parseReference(`${key} x`);
     const listed = node.at(key).read(names);
-    // An invalid name has already been reported.
+    // `listed` is undefined if a name was invalid, and that error has already been reported.
     return listed && { names: listed.map(({ name }) => name), amount, path: node.path };
   },
 };
@@ -170,7 +174,10 @@ export function isAmount(text: string): boolean {
  * battery`, `cooling for 20m`.
  */
 export interface Phrase {
-  /** The leading amount as written, which can also be "majority". Names joined by "or" imply "1". */
+  /**
+   * The required count at the start of the phrase, such as "9" in `9 worker`, or "majority". Names joined by
+   * "or" imply "1".
+   */
   readonly amount?: string;
   readonly names: readonly string[];
   readonly duration?: string;
@@ -179,7 +186,10 @@ export interface Phrase {
 const PHRASE =
   /^(?:(?:at least |a (?=majority))?([\d.]+ ?%?|all|any|one|majority) (?:of )?)?(.*?)(?: for (.+))?$/;
 
-/** Splits `written` into the parts of a phrase, or returns undefined if it is a plain name. */
+/**
+ * Splits a multi-word reference such as `9 worker` or `feed or battery` into the fields of a `Phrase`.
+ * Returns undefined for a plain name.
+ */
 export function phraseOf(written: string): Phrase | undefined {
   const [, amount, rest = "", duration] = PHRASE.exec(written.trim().replace(/\s+/g, " ")) ?? [];
   const names = rest.split(/[,+]| and | or /).map((name) => name.trim());
@@ -189,7 +199,7 @@ export function phraseOf(written: string): Phrase | undefined {
 
 /**
  * Expands a range such as `esx03..esx09` into its names; any other text is a single name. If `node` is
- * passed, the names count toward that scenario's limit.
+ * passed, the names count toward the scenario's limit on expanded names.
  */
 export function namesBetween(written: string, node?: ConfigNode): string[] {
   const [, stem, from, otherStem, to] =

@@ -42,8 +42,8 @@ const people = map({
 const anything = value("a map of paths to new values", { type: "object" }, (written) => written);
 
 /**
- * The type of `include`, which always fails. The loader removes that key before the schema is read, so it can
- * only remain if a variant or override set it.
+ * The schema type of the scenario key `include`, which rejects every value. The loader removes the key before
+ * validation, so it is still present only if a variant or override set it.
  */
 const included = value("a file name", { type: "string" }, (): undefined => {
   throw new InvalidValueError(

@@ -16,8 +16,8 @@ import { count, flag, optional, type Setting, setting, type Type, type ValueOf, 
 type QuorumTimings = Omit<ModelQuorum, "name" | "members">;
 
 /**
- * The election and recovery parameters of a quorum. Scenarios cannot set them; the kind of quorum supplies
- * the values.
+ * The election and recovery parameters of a quorum. Scenarios cannot set them; the kind of quorum, such as
+ * etcd or Galera, supplies the values.
  */
 export const QUORUM_SETTINGS = {
   electionTimeout: setting(
@@ -78,7 +78,8 @@ const GALERA: DefaultTree = {
 };
 
 /**
- * Returns the defaults for a Galera distribution that needs a manual bootstrap after all members were down.
+ * Returns the quorum defaults for a Galera-based database that needs a manual bootstrap after all of its
+ * nodes were down.
  */
 const manualGalera = (source: string): DefaultTree => ({ ...GALERA, coldStart: sourced("people", source) });
 

@@ -109,7 +109,8 @@ function invalidTimeError(written: RawMap): InvalidValueError {
 function parseUniform(from: string, to: string): Distribution {
   if (/^[\d.]+$/.test(to)) {
     const withUnit = `${to}${/[a-z]+$/.exec(from)?.[0] ?? "s"}`;
-    // Report any other problem with the range before the missing unit.
+    // Parse the range with the unit added, so that any other error in it is thrown before the missing unit is
+    // reported.
     parseUniform(from, withUnit);
     throw new InvalidValueError(`${to} has no unit; did you mean ${from}..${withUnit}?`);
   }
@@ -121,8 +122,8 @@ function parseUniform(from: string, to: string): Distribution {
 }
 
 /**
- * Drops a `lognormal` key that only repeats the other parameters. `quorate fit --json` prints that key for
- * scripts written for version 0.1.0, and its output must be valid in a scenario.
+ * Drops a `lognormal` key that only repeats the distribution's other parameters. `quorate fit --json` prints
+ * that key for compatibility with quorate 0.1.0, and the printed distribution must be valid in a scenario.
  */
 function withoutRepetition(written: RawMap): RawMap {
   const { lognormal, ...parameters } = written;

@@ -24,7 +24,8 @@ export interface Type<T> extends Reader<T> {
   /** The type of each entry in a map of named entries. */
   readonly each?: Type<unknown>;
   /**
-   * Example values for the keys that a map always needs. They complete the maps that error messages suggest.
+   * Example values for the keys that a map of this type always needs. An error message that suggests one key
+   * adds these, so that the suggested map is valid.
    */
   readonly besides?: Readonly<Record<string, string>>;
 }
@@ -91,7 +92,8 @@ export function list<T>(type: Type<T>): Type<readonly T[]> {
       if (node.written !== undefined && node.value.length === 0)
         throw new InvalidValueError("the list is empty; add at least one item");
       const items = node.value.map((_, i) => node.at(i).read(type));
-      // An invalid item has already been reported, and it makes the whole list unusable.
+      // An item is undefined if it was invalid. Its error has already been reported, and the whole list is
+      // then unusable.
       return items.includes(undefined as T) ? (undefined as never) : items;
     },
   };

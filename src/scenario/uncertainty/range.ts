@@ -35,8 +35,8 @@ const DIMENSIONS: readonly Dimension[] = ["duration", "percentage", "eventRate",
 const RANGE = /^\s*(\d.*?)\s*\.\.\s*(\d+(?:\.\d+)?(?:e[+-]?\d+)?)(.*?)\s*$/;
 
 /**
- * Parses the range `written`, whose key at `path` selects the distribution. Throws an InvalidValueError with
- * a suggestion if it is invalid.
+ * Parses the uncertain range `written`. The scenario key at `path` determines which distribution is fitted to
+ * it. Throws an InvalidValueError with a suggestion if the range is invalid.
  */
 export function parseRange(written: unknown, path: KeyPath): UncertainRange {
   const [, from, number, rest] = RANGE.exec(String(written)) ?? [];
@@ -74,8 +74,8 @@ function endsOf(from: string, number: string, rest: string, path: KeyPath) {
     if ("problem" in parsed) throw new InvalidValueError(parsed.problem);
     return parsed.value;
   };
-  // The common unit is the leading one, such as hours for `1h30m`. Probabilities such as `1 in 20` use
-  // percent.
+  // Both bounds are converted to the first unit of the upper bound, such as hours for `1h30m`. Probabilities
+  // such as `1 in 20` are converted to percent.
   const unit = dimension === "percentage" ? "%" : rest.replace(/\s*\d.*/, "");
   const unitInSI = inSI(`1${unit}`);
   const least = inSI(Number.isNaN(Number(from)) ? from : `${from}${unit}`) / unitInSI;

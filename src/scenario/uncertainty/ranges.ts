@@ -1,7 +1,7 @@
 /**
  * Finds the uncertain parameters in a scenario, such as `{unknown: 5y..20y}`, and replaces each with a
  * concrete value before the schema is read. Any number can therefore be uncertain without support from the
- * schema types. A percentage that is a key is written `unknown 5%..20%: rack`.
+ * schema types. An uncertain percentage that is used as a map key is written `unknown 5%..20%: rack`.
  */
 
 import { locate, type Source } from "../load/problems.ts";
@@ -21,7 +21,10 @@ export type LevelOf = (input: string) => number;
 
 const AS_KEY = /^unknown\s+(.*\.\..*)$/;
 
-/** The keys whose children are user-chosen names, so that `unknown` below them can be an ordinary name. */
+/**
+ * The scenario keys whose children are user-chosen names. A child called `unknown` can be an ordinary name
+ * there, rather than an uncertain parameter.
+ */
 const BY_NAME = ["failures", "domains", "hosts", "instances", "people", "services", "quorum", "in", "cost"];
 
 /**
@@ -90,8 +93,9 @@ function isChosen([top, , key]: KeyPath): boolean {
 }
 
 /**
- * Returns the path that names the parameter at `path`. The median and percentile of a distribution share one
- * name, so they move together and all durations become longer or shorter.
+ * Returns the key path that names the uncertain parameter at `path`. A distribution's median and percentile
+ * get the same name, so they are sampled at the same quantile and all durations become longer or shorter
+ * together.
  */
 function inputAt(path: KeyPath): KeyPath {
   return /^(median|mean|p90|p95|exponential)$/.test(String(path.at(-1))) ? path.slice(0, -1) : path;

@@ -6,8 +6,8 @@ import { compileFixed } from "../compile/compile.ts";
 import { readScenario } from "../load/load.ts";
 
 /**
- * Returns the model that `replication` simulates, with its parameter sample filled in. Returns `model` itself
- * if it has no uncertain parameters.
+ * Returns the model that `replication` simulates, with each uncertain parameter set to the value sampled for
+ * that replication. Returns `model` itself if no parameter is uncertain.
  */
 export function sampledModel(model: Model, seed: string, replication: number): Model {
   if (model.unknowns === undefined) return model;

@@ -39,7 +39,8 @@ export function discrepancy(data: Lifetimes, family: Family, point: Point): Disc
   let distance = 0;
   let survival = 1;
   let uncensored = 1;
-  // Integrate over s = 1 / S, which runs from 1 to infinity and has ds = dF / S^2.
+  // Integrate over s = 1 / S, where S = 1 - F is the fitted survival function. s runs from 1 to infinity, and
+  // ds = dF / S^2.
   let s = 1;
   let variance = 0;
   let failed = 0;

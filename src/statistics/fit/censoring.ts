@@ -6,7 +6,8 @@ export interface CensoringTimes {
   /** The distinct times at which an observation was censored, in ascending order. */
   readonly times: Float64Array;
   /**
-   * The share of observations that would be censored after each of `times` (the reverse Kaplan-Meier curve).
+   * For each of `times`, the probability that censoring occurs later than that time (the reverse Kaplan-Meier
+   * curve).
    */
   readonly later: Float64Array;
 }
@@ -45,8 +46,8 @@ export function drawCensoring({ times, later }: CensoringTimes, after: number, u
 }
 
 /**
- * Returns the length of the prefix of `values` that satisfies `condition`, by binary search. No later value
- * may satisfy it.
+ * Returns the length of the prefix of `values` that satisfies `condition`, by binary search. `condition` must
+ * be false for every value after that prefix.
  */
 function prefixLength(values: Float64Array, condition: (value: number) => boolean): number {
   let low = 0;

@@ -22,7 +22,10 @@ export interface Point {
 /** A family of lifetime distributions, as the pure functions needed for maximum likelihood fitting. */
 export interface Family {
   readonly name: FamilyName;
-  /** The number of free parameters. A one-parameter family does not use `spread`. */
+  /**
+   * The number of free parameters of the distribution family. A one-parameter family ignores `Point.spread`,
+   * the shape coordinate.
+   */
   readonly parameters: 1 | 2;
   /** Returns the log-likelihood of right-censored lifetimes. Densities are per unit of the lifetimes. */
   logLikelihood(data: Lifetimes, point: Point): number;

@@ -137,7 +137,8 @@ function intervals(
   return {
     spread: interval(spread, location, (value, other) => ({ spread: value, location: other })),
     location: interval(location, spread, (value, other) => ({ spread: other, location: value })),
-    // Rescaling shifts the location and the log mean equally, so their difference depends only on the spread.
+    // Rescaling time shifts the log scale (`location`) and the log mean equally, so their difference depends
+    // only on the shape (`spread`).
     mean: interval(family.logMean(point), spread, (value, other) => ({
       spread: other,
       location: value - family.logMean({ spread: other, location: 0 }),

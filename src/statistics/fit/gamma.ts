@@ -102,14 +102,16 @@ function derivatives(
     const here = logUpperGamma(k, logX, logGammas[1]);
     const above = logUpperGamma(k + delta, logX, logGammas[2]);
     const scaled = Math.exp(logX);
-    // This is the hazard per unit of log x, which is minus the derivative of log Q with respect to log x.
+    // The hazard per unit of log x, which is -d(log Q) / d(log x), where Q is the gamma survival function and
+    // x = t / scale.
     const hazard = Math.exp(k * logX - scaled - logGammas[1] - here);
     const byShape = (above - below) / (2 * delta);
     const byShapeTwice = (above - 2 * here + below) / (delta * delta);
     const byX = -hazard;
     const byXTwice = -hazard * (k - scaled + hazard);
     const byBoth = -hazard * (logX - psi - byShape);
-    // Apply the chain rule, with log x = log t + log shape - log mean.
+    // Convert to derivatives by log shape and log mean with the chain rule, using log x = log t + log shape -
+    // log mean for the scaled time x.
     value += here;
     x += k * byShape + byX;
     y -= byX;

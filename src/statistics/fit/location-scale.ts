@@ -97,8 +97,8 @@ function derivatives(
 }
 
 /**
- * Returns the root mean square distance of all log times from `center`. It is positive, because the caller
- * has excluded samples whose times are all equal.
+ * Returns the root mean square distance of all log times from `center`. The result is positive, because the
+ * caller has excluded samples whose times are all equal.
  */
 function deviation(logEnded: Float64Array, logCensored: Float64Array, center: number): number {
   let total = 0;

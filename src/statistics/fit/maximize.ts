@@ -3,8 +3,8 @@ const GOLDEN = (3 - Math.sqrt(5)) / 2;
 const EXPANSIONS_MAX = 60;
 const STEPS_MAX = 100;
 /**
- * The function is treated as a parabola once the outer bracket values are within this distance of the middle
- * one.
+ * The objective is treated as a parabola once its values at both ends of the bracket are within this distance
+ * of its value at the middle point.
  */
 const NEAR = 1;
 /** The relative rounding error assumed for a function value that is a sum of many terms. */
@@ -43,8 +43,8 @@ export function maximize(f: (x: number) => number, start: number, step: number, 
   for (let i = 0; i < STEPS_MAX; i++) {
     const top = parabola(low, middle, high);
     const isFlat = top !== undefined && top.gain < precision + ROUNDING * Math.abs(middle.value);
-    // A parabola through distant points is unreliable, so stop only after one step and with all three near
-    // the peak.
+    // A parabola through distant points is unreliable, so stop only after at least one step, and only when
+    // all three bracket points are near the peak.
     const isNear = middle.value - Math.min(low.value, high.value) < NEAR;
     if (isFlat && isNear && i > 0) break;
     const isParabola = top !== undefined && !isFlat && (isNear || i % 2 === 0);

@@ -2,15 +2,18 @@
 import { normalQuantile } from "../distributions.ts";
 import { maximize } from "./maximize.ts";
 
-/** The confidence limits of one fitted coordinate. A limit is infinite if the data do not determine it. */
+/**
+ * The confidence limits of one fitted parameter, on the log scale. A limit is infinite if the data do not
+ * determine it.
+ */
 export interface Limits {
   readonly lower: number;
   readonly upper: number;
 }
 
 /**
- * The tolerance on the signed likelihood root, which is about 2 at a confidence limit. It is also roughly the
- * limit's error relative to its distance from the estimate.
+ * The convergence tolerance on the square root of the deviance, which is about 2 at a confidence limit. The
+ * tolerance is also roughly the limit's error relative to its distance from the estimate.
  */
 const TOLERANCE = 1e-5;
 /** The precision of the log-likelihood when it is maximized over the nuisance coordinate. */
@@ -39,11 +42,12 @@ export function profileLimits(
 ): Limits {
   const criticalValue = normalQuantile((1 + confidence) / 2);
   const limit = (direction: number) => {
-    // The other coordinate moves almost linearly along the profile, so its last slope predicts the next
-    // start.
+    // The best value of the nuisance parameter changes almost linearly with the profiled parameter, so its
+    // last slope, `drift`, predicts where to start the next maximization.
     let drift = 0;
     let isFirst = true;
-    // The signed root of the deviance is almost linear in the distance, so a few secant steps find the limit.
+    // The square root of the deviance is almost linear in the distance from the estimate, so a few secant
+    // steps find the confidence limit.
     const rootAt = (distance: number) => {
       const value = estimate.value + direction * distance;
       const start = estimate.other + drift * distance;

@@ -5,7 +5,10 @@
 import { exp, log, log1p } from "./elementary.ts";
 import { logBeta } from "./special-functions.ts";
 
-/** Returns the logarithms of a distribution's cumulative probability and of its density at `u`. */
+/**
+ * A function that returns the logarithms of a distribution's cumulative probability and of its density at
+ * `u`.
+ */
 export type Tail = (u: number) => { readonly logShare: number; readonly logDensity: number };
 
 /**

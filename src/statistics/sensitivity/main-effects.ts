@@ -7,8 +7,8 @@ import type { Interval } from "../interval.ts";
 import { bootstrapIntervals, crossProduct, type GroupMeans } from "./noisy-output.ts";
 
 /**
- * Returns each parameter's share of the variance between grid points, or NaN if all points have the same
- * output. `levels[point][parameter]` is the index of the parameter's value at that point, and every
+ * Returns each sweep parameter's share of the variance between grid points, or NaN if all points have the
+ * same output. `levels[point][parameter]` is the index of the parameter's value at that point, and every
  * combination must occur once. The intervals cover only simulation noise, because the points are not sampled.
  */
 export function mainEffects(

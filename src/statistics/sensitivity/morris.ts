@@ -10,7 +10,8 @@ import { shuffled } from "./latin-hypercube.ts";
 import { bootstrapIntervals, crossProduct, type GroupMeans, overallMean } from "./noisy-output.ts";
 
 /**
- * The number of grid levels (0, 1/3, 2/3 and 1). A step spans half of them, so all levels are equally likely.
+ * The number of levels per parameter in the Morris grid (0, 1/3, 2/3 and 1). Each step moves by two levels,
+ * which makes all levels equally likely.
  */
 const LEVELS = 4;
 const STEP = LEVELS / 2 / (LEVELS - 1);
@@ -57,9 +58,9 @@ export interface MorrisMeasures {
 
 /**
  * Returns the Morris measures of each parameter, from a `design` made by `morrisDesign` and the `outputs` at
- * its points. It needs at least two trajectories. To keep simulation noise from inflating the measures,
- * absolute values take their sign from the other groups of replications, and sigma uses products of different
- * groups.
+ * its points. It needs at least two trajectories. Replications are split into independent groups so that
+ * simulation noise does not inflate the measures: mu* takes the sign of each group's effect from the other
+ * groups, and sigma uses products of different groups instead of squares.
  */
 export function morrisMeasures(
   design: readonly Float64Array[],
@@ -112,8 +113,8 @@ function muStar(effects: readonly GroupMeans[], samples: Float64Array, groups: F
 }
 
 /**
- * Returns an estimate of |E[effect]| that noise does not inflate: each group of replications is multiplied by
- * the sign of the sum of all other groups.
+ * Returns an estimate of |E[effect]| that simulation noise does not inflate. The mean effect in each group of
+ * replications is multiplied by the sign of the sum over all other groups, instead of by its own sign.
  */
 function absoluteValue(effect: GroupMeans, groups: Float64Array): number {
   let total = 0;

@@ -14,9 +14,9 @@ export type GroupMeans = Float64Array;
 export const RESAMPLINGS = 500;
 
 /**
- * Returns an unbiased estimate of E[a - a0] E[b - b0] from the group means of all four outputs. It averages
- * (a - a0)_g (b - b0)_h over all pairs of different groups g and h, weighted by the product of their
- * `weights`. Returns NaN unless at least two groups have a positive weight.
+ * Returns an unbiased estimate of E[a - a0] E[b - b0], where each of the four outputs is given as its means
+ * over groups of replications. It averages (a - a0)_g (b - b0)_h over all pairs of different groups g and h,
+ * weighted by the product of their `weights`. Returns NaN unless at least two groups have a positive weight.
  */
 export function crossProduct(
   a: GroupMeans,
@@ -43,7 +43,9 @@ export function crossProduct(
   return (sumA * sumB - same) / (total * total - squares);
 }
 
-/** Returns the weighted average of the group means, which is the mean over all replications. */
+/**
+ * Returns the mean over all replications, as the weighted average of the `means` of groups of replications.
+ */
 export function overallMean(means: GroupMeans, weights: Float64Array): number {
   let sum = 0;
   let total = 0;

@@ -9,7 +9,8 @@ import { latinHypercube } from "./latin-hypercube.ts";
 import { bootstrapIntervals, crossProduct, type GroupMeans } from "./noisy-output.ts";
 
 /**
- * Returns the number of design points per base sample: one from A, one from B, and one for each parameter.
+ * Returns the number of design points per base sample of a Saltelli design: one from each of the two sample
+ * matrices, plus one for each parameter.
  */
 export function sobolRows(parameters: number): number {
   return parameters + 2;
@@ -89,7 +90,10 @@ function indices(
   return Array.from(first, (part, parameter) => [divided(part), divided(total[parameter])]);
 }
 
-/** Returns the mean output over the points of matrices A and B, for each group of replications. */
+/**
+ * Returns the mean output over the points of the Saltelli design's two sample matrices, A and B, for each
+ * group of replications.
+ */
 function meanOfBoth(
   rows: number,
   outputs: readonly GroupMeans[],

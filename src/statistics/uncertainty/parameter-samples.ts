@@ -1,24 +1,27 @@
 /**
- * The number of parameter samples (draws of all uncertain parameters) in a run. Replications cycle through
- * the samples two at a time, which splits each sample's replications into two halves. Variance between the
- * halves of a sample is sampling error (aleatory), and excess variance between samples is parameter
- * uncertainty (epistemic).
+ * The number of parameter samples (draws of all uncertain parameters) in a run. Each sample is used by two
+ * consecutive replications in turn, which splits its replications into two halves: the even and the odd ones.
+ * Variance between the halves of a sample is sampling error (aleatory), and excess variance between samples
+ * is parameter uncertainty (epistemic).
  */
 export const PARAMETER_SAMPLES = 100;
 
 /**
- * The total number of halves, two per parameter sample. This many replications cover each half exactly once.
+ * The total number of replication subsets ("halves"): the replications of each parameter sample are split in
+ * two. This many consecutive replications put exactly one in each half.
  */
 export const HALVES = 2 * PARAMETER_SAMPLES;
 
-/** Returns the index of the parameter sample that `replication` uses. */
+/**
+ * Returns the index of the parameter sample (the draw of all uncertain parameters) that `replication` uses.
+ */
 export function parameterSampleOf(replication: number): number {
   return Math.floor(replication / 2) % PARAMETER_SAMPLES;
 }
 
 /**
- * Returns the mean of `values` (one per replication) in each half of each parameter sample. Halves without
- * replications are omitted.
+ * Splits the replications of each parameter sample into two halves, and returns the mean of `values` (one per
+ * replication) in every half. Halves without replications are omitted.
  */
 export function byHalf(values: Float64Array): Float64Array {
   const sums = new Float64Array(HALVES);
@@ -27,16 +30,16 @@ export function byHalf(values: Float64Array): Float64Array {
 }
 
 /**
- * Returns the mean in each half of each parameter sample, given the halves' `sums` and the run's total number
- * of `replications`.
+ * Returns the mean over each half of each parameter sample's replications, given the `sums` over those halves
+ * and the run's total number of `replications`.
  */
 export function meansOfHalves(sums: Float64Array, replications: number): Float64Array {
   return sums.subarray(0, replications).map((sum, half) => sum / Math.ceil((replications - half) / HALVES));
 }
 
 /**
- * Returns the row indices that belong to each half of each parameter sample. `from` holds each row's
- * replication.
+ * Splits the replications of each parameter sample into two halves, and returns the indices of the rows in
+ * every half. `from` holds each row's replication number.
  */
 export function rowsByHalf(from: Float64Array, replications: number): number[][] {
   const rows = Array.from({ length: Math.min(HALVES, replications) }, (): number[] => []);

@@ -12,18 +12,21 @@ import { byHalf } from "./parameter-samples.ts";
 import { ShrunkenMeans, sampleMeansOf } from "./shrunken-means.ts";
 
 /**
- * The minimum number of halves (two per parameter sample) needed to estimate the variation between samples.
+ * The minimum number of replication subsets (two halves per parameter sample) needed to estimate the
+ * variation between parameter samples.
  */
 const HALVES_MIN = 8;
 
 /**
- * The assumed maximum number of influential uncertain parameters. Sampling error affects the estimated effect
- * of each as much as it affects the mean, so each adds one sampling variance to the interval.
+ * The assumed maximum number of influential uncertain parameters. The estimated effect of such a parameter
+ * has as much sampling error as the overall mean, so each parameter adds one sampling variance to the
+ * interval.
  */
 const MAX_INFLUENTIAL_INPUTS = 3;
 
 /**
- * The contribution of one uncertain parameter to a statistic, which shows the value of knowing it exactly.
+ * The contribution of one uncertain parameter to a statistic's uncertainty, which shows how much knowing that
+ * parameter exactly would help.
  */
 export interface ParameterContribution {
   readonly input: string;
@@ -38,8 +41,8 @@ export class ParameterUncertainty {
   readonly #scores: readonly Float64Array[];
 
   /**
-   * `levels` maps each uncertain parameter to its cumulative probability, in (0, 1), in each parameter
-   * sample.
+   * `levels` maps the name of each uncertain parameter to the quantile, in (0, 1), at which it was drawn in
+   * each parameter sample.
    */
   constructor(levels: ReadonlyMap<string, Float64Array> = new Map()) {
     this.inputs = [...levels.keys()];
@@ -51,8 +54,9 @@ export class ParameterUncertainty {
   }
 
   /**
-   * Widens `pooled` by parameter uncertainty, for a statistic proportional to the mean of `values` (one
-   * non-negative value per replication). The bounds are clamped to [0, `highest`].
+   * Widens `pooled`, an interval that assumes fixed parameters, to include parameter uncertainty. The
+   * statistic must be proportional to the mean of `values` (one non-negative value per replication). The
+   * bounds are clamped to [0, `highest`].
    */
   mean(pooled: Interval, values: Float64Array, highest = Infinity): Interval {
     return this.isNone
@@ -61,8 +65,9 @@ export class ParameterUncertainty {
   }
 
   /**
-   * Widens `pooled` by parameter uncertainty, for the ratio of the sum of `parts` to the sum of `wholes` (one
-   * value of each per replication). The bounds are clamped to [0, `highest`].
+   * Widens `pooled`, an interval that assumes fixed parameters, to include parameter uncertainty. The
+   * statistic is the sum of `parts` divided by the sum of `wholes` (both hold one value per replication). The
+   * bounds are clamped to [0, `highest`].
    */
   ratio(pooled: Interval, parts: Float64Array, wholes: Float64Array, highest = Infinity): Interval {
     if (this.isNone) return pooled;
@@ -72,8 +77,9 @@ export class ParameterUncertainty {
   }
 
   /**
-   * Widens `pooled` by parameter uncertainty, for any statistic. `halfValues` holds its value in each half of
-   * each parameter sample's replications, or NaN where it was not observed.
+   * Widens `pooled`, an interval that assumes fixed parameters, to include parameter uncertainty for any
+   * statistic. `halfValues` holds the statistic's value in each half of each parameter sample's replications,
+   * or NaN where it was not observed.
    */
   fromHalves(pooled: Interval, halfValues: Float64Array): Interval {
     if (this.isNone || !Number.isFinite(pooled.estimate)) return pooled;
@@ -128,7 +134,10 @@ export class ParameterUncertainty {
     return momentsOf(new ShrunkenMeans(this.#scores, halves).values.map(chanceOf)).mean;
   }
 
-  /** Widens the bounds from parameter uncertainty by the sampling error, adding the two variances. */
+  /**
+   * Widens bounds that reflect only parameter uncertainty to include sampling error too, by adding the two
+   * variances.
+   */
   #withSamplingError(estimate: number, [lower, upper]: [number, number], sampling: Interval): Interval {
     const times = 1 + Math.min(this.inputs.length, MAX_INFLUENTIAL_INPUTS);
     const margin = (parameterMargin: number, samplingMargin: number) =>
@@ -146,7 +155,8 @@ export class ParameterUncertainty {
 export const NO_UNCERTAINTY = new ParameterUncertainty();
 
 /**
- * Returns the mean of `values` in each half of each parameter sample, rescaled to the unit of the estimate.
+ * Returns the mean of `values` over each half of each parameter sample's replications, rescaled to the unit
+ * of `estimate`.
  */
 function halvesOf({ estimate }: Interval, values: Float64Array): Float64Array {
   const factor = estimate / (momentsOf(values).mean || 1);
@@ -154,8 +164,9 @@ function halvesOf({ estimate }: Interval, values: Float64Array): Float64Array {
 }
 
 /**
- * Narrows `pooled` to sampling error alone. Its width reflects all variance among `halves`, but only the
- * variance between the two halves of one parameter sample is sampling error.
+ * Narrows the interval `pooled` to sampling error alone. `halves` holds the statistic for each half of each
+ * parameter sample's replications. The width of `pooled` reflects all variance among these values, but only
+ * the variance within each pair is sampling error.
  */
 function samplingErrorOf(pooled: Interval, halves: Float64Array): Interval {
   const { estimate, lower, upper } = pooled;

@@ -6,8 +6,8 @@ import { momentsOf } from "../moments.ts";
 
 export interface ResponseSurface {
   /**
-   * Each parameter's fitted effect on the statistic, relative to the parameter's median. It is indexed by
-   * parameter and then parameter sample.
+   * The fitted change in the statistic due to each uncertain parameter, compared with that parameter at its
+   * median. Indexed by parameter and then parameter sample.
    */
   readonly effects: readonly Float64Array[];
   /** The regression residual of each parameter sample. */
@@ -31,8 +31,9 @@ const SAMPLES_PER_TERM = 4;
 const SWEEPS = 4;
 
 /**
- * Fits the response surface. `scores` holds normal scores, indexed by parameter and then parameter sample,
- * and `values` holds the statistic for each of at least two samples.
+ * Fits a statistic as a quadratic function of the uncertain parameters. `scores` holds the parameters' draws
+ * as standard normal quantiles, indexed by parameter and then parameter sample. `values` holds the statistic
+ * for each of at least two samples.
  */
 export function fitResponseSurface(scores: readonly Float64Array[], values: Float64Array): ResponseSurface {
   const samples = values.length;

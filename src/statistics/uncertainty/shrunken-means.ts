@@ -18,14 +18,14 @@ import { fitResponseSurface } from "./response.ts";
 const LOG_SCALE_MAX_VARIANCE = 0.2;
 
 /**
- * The number of standard errors by which the residual variance must exceed the sampling variance for any of
- * the residuals to be kept.
+ * The number of standard errors by which the variance of the regression residuals must exceed the sampling
+ * variance. Below this margin, the residuals count as pure noise and are shrunk to zero.
  */
 const SIGNIFICANCE_MARGIN = 1.5;
 
 /**
- * The upper quartile of the standard normal distribution. Half of all parameter samples have a smaller
- * absolute normal score.
+ * The upper quartile of the standard normal distribution. A parameter whose normal score is within this
+ * distance of 0 lies in the central half of its distribution.
  */
 const NORMAL_QUARTILE = 0.6745;
 
@@ -36,21 +36,26 @@ export class ShrunkenMeans {
    * directly.
    */
   readonly #sign: number;
-  /** The shrunken mean of each parameter sample, on the log scale unless `#sign` is 0. */
+  /**
+   * The estimated true mean under each parameter sample, after empirical Bayes shrinkage. It is on the log
+   * scale unless `#sign` is 0.
+   */
   readonly #shrunken: Float64Array;
   /** The fitted effect of each parameter on the mean, indexed by parameter and then parameter sample. */
   readonly #effects: readonly Float64Array[];
 
   /**
-   * `scores` holds normal scores, indexed by parameter and then parameter sample. `halves` holds the
-   * statistic's value in both halves of each sample's replications, for at least two samples.
+   * `scores` holds the uncertain parameters' draws as standard normal quantiles, indexed by parameter and
+   * then parameter sample. `halves` holds the statistic's value in both halves of each sample's replications,
+   * for at least two samples.
    */
   constructor(scores: readonly Float64Array[], halves: Float64Array) {
     const { means, noises } = sampleMeansOf(halves);
     const relative = momentsOf(noises.map((noise, sample) => noise / means[sample] ** 2)).mean;
     const isLog = relative < LOG_SCALE_MAX_VARIANCE && means.every((mean) => mean * means[0] > 0);
     const noise = isLog ? relative : momentsOf(noises).mean;
-    // Sampling error biases a logarithm downward by half its variance, so add that back.
+    // Sampling error biases the logarithm of a mean downward by half the mean's relative variance, `noise`,
+    // so add that amount back.
     const scaledMeans = isLog ? means.map((mean) => log(Math.abs(mean)) + noise / 2) : means;
     const { effects, residuals, unexplained } = fitResponseSurface(scores, scaledMeans);
     const isSignificant = unexplained > noise * (1 + (2 * SIGNIFICANCE_MARGIN) / Math.sqrt(means.length));
@@ -110,7 +115,8 @@ export class ShrunkenMeans {
 }
 
 /**
- * Returns each parameter sample's mean over its two `halves`, and in `noises` that mean's sampling variance.
+ * Returns the mean under each parameter sample and, in `noises`, that mean's sampling variance. `halves`
+ * holds two values per sample, one for each half of its replications.
  */
 export function sampleMeansOf(halves: Float64Array): { means: Float64Array; noises: Float64Array } {
   const samples = new Float64Array(Math.floor(halves.length / 2));

@@ -1,8 +1,8 @@
 /**
  * Estimates the distribution of a single year's downtime under parameter uncertainty, with Quenouille's
- * jackknife. A parameter sample with a high failure rate has it all year, so bad years are more frequent than
- * at the mean rate. Years are therefore synthesized separately in each half of each parameter sample's
- * replications, and then mixed.
+ * jackknife. A failure rate that is drawn high stays high all year, so bad years are more frequent than at
+ * the mean rate. The distribution is therefore computed separately for each half of each parameter sample's
+ * replications, and the results are averaged.
  */
 import { availabilityInterval } from "../availability.ts";
 import { countsUpTo } from "../clustered.ts";
@@ -13,21 +13,25 @@ import { type PeriodData, Periods } from "../periods.ts";
 import { byHalf, rowsByHalf } from "./parameter-samples.ts";
 import type { ParameterUncertainty } from "./parameter-uncertainty.ts";
 
-/** The lower end of the quantile search, as a fraction of the largest possible amount. */
+/**
+ * The lower end of the search for a downtime quantile, as a fraction of the largest possible downtime in a
+ * period.
+ */
 const SEARCH_FLOOR = 1e-10;
 /** The quantile search stops when its upper and lower ends are within this ratio. */
 const SEARCH_RATIO = 1.001;
 
 /**
- * Estimates the distribution of a single period's downtime like `Periods`, but mixed over parameter samples.
+ * Estimates the distribution of a single period's downtime like `Periods`, but averaged over the draws of the
+ * uncertain parameters.
  */
 export class UncertainPeriods {
   readonly #data: PeriodData;
   readonly #highest: number;
   readonly #uncertainty: ParameterUncertainty;
   /**
-   * One estimator for each half of each parameter sample. It is empty if there are no importance-sampling
-   * episodes, in which case periods are simply counted.
+   * One estimator for each half of each parameter sample's replications. The list is empty if importance
+   * sampling found no additional downtime, in which case the simulated periods are simply counted.
    */
   readonly #halves: readonly Periods[];
   readonly #samples: readonly Periods[];
@@ -60,7 +64,10 @@ export class UncertainPeriods {
     return this.#lowestLevel((level) => momentsOf(this.#above(level)).mean <= 1 - share);
   }
 
-  /** Returns the share of periods whose amount exceeds `level`, for each half of each parameter sample. */
+  /**
+   * Returns the share of periods whose downtime exceeds `level`, for each half of each parameter sample's
+   * replications.
+   */
   #above(level: number, method: "shareAt" | "shareNear" = "shareNear"): Float64Array {
     const { seen, replications } = this.#data;
     const size = seen.length / replications;
@@ -72,9 +79,9 @@ export class UncertainPeriods {
   }
 
   /**
-   * Returns `shareOf` for each half, corrected by Quenouille's jackknife. Sampling error in a rate also
-   * produces bad years, and that bias is twice as large in a half as in a whole parameter sample, so it can
-   * be subtracted.
+   * Evaluates `shareOf` on each half of each parameter sample's replications, with Quenouille's jackknife
+   * bias correction. Sampling error in an outage rate inflates the share of bad years. That bias is twice as
+   * large in a half as in all of the sample's replications, so it can be subtracted.
    */
   #jackknifed(shareOf: (periods: Periods) => number): Float64Array {
     const samples = this.#samples.map(shareOf);
@@ -101,8 +108,9 @@ export class UncertainPeriods {
 }
 
 /**
- * Splits the data into subsets that each cover `halves` halves of parameter samples. Episodes keep their
- * original replication numbers, so a subset supports point estimates but not intervals.
+ * Splits the data by parameter sample if `halves` is 2, or into two subsets per parameter sample if it is 1.
+ * The entries of `episodes` keep their original replication numbers, so a subset supports point estimates but
+ * not intervals.
  */
 function splitByHalves({ seen, replications, length, episodes }: PeriodData, halves: number): PeriodData[] {
   const size = seen.length / replications;

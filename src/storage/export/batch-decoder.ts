@@ -11,7 +11,7 @@ export interface ValueEncoder<T> {
   float(value: number): T;
   integer(value: number): T;
   boolean(value: boolean): T;
-  /** Encodes an entry of a dictionary. It is called once per distinct name. */
+  /** Encodes a string from a dictionary-encoded column. The method is called once per distinct string. */
   name(value: string): T;
 }
 

@@ -10,8 +10,8 @@ const LINE_END = "\r\n";
 
 /**
  * Writes a table as RFC 4180 CSV in UTF-8, with a header line and one line per row. Null is an empty field,
- * and an empty name is a quoted empty field. Numbers round-trip exactly. Names that a spreadsheet would treat
- * as formulas are not escaped, because a leading apostrophe would change the data.
+ * and an empty string is a quoted empty field. Numbers round-trip exactly. Strings that a spreadsheet would
+ * treat as formulas are not escaped, because a leading apostrophe would change the data.
  */
 export class CsvExport implements TableExport {
   readonly #file: AtomicFile;

@@ -9,7 +9,7 @@ import type { TableExport } from "./table-export.ts";
 type ParquetValue = number | boolean | string | null;
 
 /**
- * Writes a table as Parquet, with one row group per record batch and Snappy-compressed pages. Names and
+ * Writes a table as Parquet, with one row group per record batch and Snappy-compressed pages. Strings and
  * repeated numbers are dictionary-encoded where that saves space. The Arrow file's metadata is copied as
  * key-value pairs.
  */

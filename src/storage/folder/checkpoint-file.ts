@@ -1,7 +1,8 @@
 /**
- * Reads and writes checkpoint files, which hold the rows of ranges of complete replications. A one-line JSON
- * header lists the ranges with their checksums, and the little-endian columns follow. The file name consists
- * of the request's key and the header's checksum, so writing the same checkpoint twice gives one file.
+ * Reads and writes checkpoint files, which hold the table rows of finished ranges of replications. A one-line
+ * JSON header lists the ranges with their checksums, and the little-endian columns follow. The file name
+ * consists of the key that identifies the run and the header's checksum, so writing the same checkpoint twice
+ * gives one file.
  */
 import { closeSync, openSync, readSync } from "node:fs";
 import { basename, join } from "node:path";
@@ -46,7 +47,7 @@ export interface StoredBlock extends Omit<CheckpointBlock, "batches"> {
   readonly read: () => ColumnBatch[];
 }
 
-/** Atomically writes a checkpoint file for the request `key`, and returns its path. */
+/** Atomically writes a checkpoint file for the run that `key` identifies, and returns the file's path. */
 export function writeCheckpoint(folder: string, key: string, blocks: readonly CheckpointBlock[]): string {
   const header: z.infer<typeof HEADER> = blocks.map(({ design, from, to, events, batches }) => ({
     design,

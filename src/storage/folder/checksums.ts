@@ -34,8 +34,8 @@ export function completeFolder(folder: string, manifest: unknown): void {
 }
 
 /**
- * Returns the checksums of a result by file name. They are null in stored format 1, which has none. Throws a
- * ResultsError if they cannot be read.
+ * Returns the checksums of a result's files by file name. The values are null for a result from quorate 0.1.0
+ * (stored format 1), which has no checksums. Throws a ResultsError if the checksums cannot be read.
  */
 export function checksumsIn(folder: string): Map<string, string | null> {
   const path = join(folder, CHECKSUMS_FILE);

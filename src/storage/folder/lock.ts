@@ -27,12 +27,15 @@ export const LOCK_NAME = /^(result|part)\.([0-9a-f]+)\.(\d+)\.([\w-]*)\.[0-9a-f]
 const HOST = hostname().replaceAll(/[^\w-]/g, "_");
 
 /**
- * The purpose of a lock. Any number of shards ("part") can add checkpoints to one run, but only one process
- * at a time can write its result.
+ * The purpose of a lock. Any number of shards (`makes: "part"`) can add checkpoints to one run, but only one
+ * process at a time can write the run's result (`makes: "result"`).
  */
 export interface LockPurpose {
   readonly makes: "result" | "part";
-  /** The hexadecimal key of the run's request. */
+  /**
+   * The hexadecimal key that identifies the requested run, so that shards of the same run can recognize each
+   * other.
+   */
   readonly key: string;
 }
 
@@ -46,8 +49,8 @@ export class Lock {
   }
 
   /**
-   * Acquires a lock in the subfolder `unfinished`, which is created if necessary. Rejects with a ResultsError
-   * if the results folder is in use.
+   * Acquires a lock on a results folder by creating a lock file in its work-in-progress subfolder
+   * `unfinished`, which is created if necessary. Rejects with a ResultsError if the results folder is in use.
    */
   static async take(unfinished: string, purpose: LockPurpose): Promise<Lock> {
     const name = [purpose.makes, purpose.key, process.pid, HOST, randomBytes(4).toString("hex"), "lock"];
@@ -91,7 +94,7 @@ export class Lock {
     try {
       writeFileSync(this.#path, "\n", { flag: "r+" });
     } catch {
-      // A lost lock is reported by `check`, before the result is published.
+      // Ignore the failed heartbeat: `check` reports a lost lock before the result is published.
     }
   }
 }

@@ -57,7 +57,8 @@ export class Output {
   }
 
   /**
-   * Removes the entries of the `unfinished` subfolder that `shouldRemove` selects. Locks are never removed.
+   * Removes the entries that `shouldRemove` selects from the work-in-progress subfolder `unfinished`. Lock
+   * files are never removed.
    */
   removeUnfinished(shouldRemove: (name: string) => boolean): void {
     onDisk(this.unfinished, "written", () => {
@@ -104,7 +105,7 @@ function checkReplaceable(folder: string, variants: readonly string[]): void {
     else if (!readdirSync(path).every(belongsInUnfinished))
       throw refusal(`${path} contains files that quorate did not write`);
   }
-  // scenario.yaml does not count as a leftover, because it may be the user's file.
+  // A scenario.yaml does not count as a leftover of an unfinished run, because it may be the user's own file.
   const isLeftover = (entry: string) =>
     [...TABLE_FILES, SOURCE_FILE, ...subfolders].includes(finalName(entry));
   if (!entries.includes(RUN_FILE) && !entries.every(isLeftover) && !listedIn(folder).includes(RUN_FILE))
@@ -112,8 +113,8 @@ function checkReplaceable(folder: string, variants: readonly string[]): void {
 }
 
 /**
- * Returns whether `entry` is expected in the `unfinished` subfolder. Hidden files from NFS and macOS are
- * tolerated.
+ * Returns whether the file name `entry` is expected in the work-in-progress subfolder `unfinished`. Hidden
+ * files from NFS and macOS are tolerated.
  */
 function belongsInUnfinished(entry: string): boolean {
   const name = finalName(entry);

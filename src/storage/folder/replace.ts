@@ -31,7 +31,8 @@ export function listedIn(folder: string): string[] {
 }
 
 /**
- * Removes a result except for its SHA256SUMS, which marks the folder as quorate's until the new one arrives.
+ * Removes the result in `folder` except for SHA256SUMS, which marks the folder as written by quorate until
+ * the new result arrives.
  */
 function remove(folder: string, variants: readonly string[]): void {
   rmSync(join(folder, RUN_FILE), { force: true });
@@ -43,7 +44,8 @@ function remove(folder: string, variants: readonly string[]): void {
   }
   for (const format of EXPORT_FORMATS) {
     const exported = join(folder, format);
-    // A subfolder with a format's name that contains run.json is a run, not an export.
+    // A subfolder named after an export format, such as `csv`, is kept if it contains run.json, because it
+    // then holds a run and not exported tables.
     if (isFolder(exported) && !entryExists(join(exported, RUN_FILE))) removeExports(exported, format);
   }
   for (const entry of readdirSync(folder))

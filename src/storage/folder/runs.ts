@@ -19,7 +19,8 @@ export function runSubfolders(folder: string): string[] | undefined {
     throw new ResultsError(`${folder} is not a folder; specify the results folder of a run`);
   const entries = onDisk(folder, "read", () => readdirSync(folder));
   const runs = entries.filter((name) => isFolder(join(folder, name)) && holdsRun(name));
-  // If `folder` has a SHA256SUMS, the runs in it are the remains of an incomplete comparison.
+  // If `folder` has its own SHA256SUMS, the runs in its subfolders are the remains of an incomplete
+  // comparison and are not returned.
   if (runs.length > 0 && listedIn(folder).length === 0) return runs.sort();
   throw new ResultsError(
     `${folder} contains no run (${RUN_FILE} is missing); specify a folder written by quorate run`,

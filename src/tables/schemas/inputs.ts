@@ -1,4 +1,4 @@
-/** Defines inputs.arrow, which has one row per uncertain parameter and parameter sample. */
+/** Defines inputs.arrow, which has one row for each sampled value of each uncertain parameter. */
 import { defineTable } from "../table.ts";
 import { VARIANT } from "./columns.ts";
 

@@ -2,7 +2,10 @@
 import { type Column, defineTable } from "../table.ts";
 import { BRANCH, CAUSE, OUTAGE, PART, REPLICATION, SERVICE, VARIANT, WEIGHT } from "./columns.ts";
 
-/** What a service waits for in each recovery phase; see src/engine/attribution/phases.ts. */
+/**
+ * Describes what a service is waiting for in each phase into which an outage's duration is divided; see
+ * src/engine/attribution/phases.ts.
+ */
 const PHASE_MEANINGS = {
   election: "a leader election",
   migration: "a live migration's switchover",

@@ -1,6 +1,6 @@
 /**
- * Defines parts.arrow. For each replication, it has one row per failed component, and one per component and
- * affected service.
+ * Defines parts.arrow, the table of per-component results. For each replication, it has one row per failed
+ * component, and one per component and affected service.
  */
 import { defineTable } from "../table.ts";
 import { PART, REPLICATION, VARIANT } from "./columns.ts";

@@ -104,7 +104,10 @@ export function formatShare({ estimate, lower, upper }: Estimate): Formatted {
   return { estimate: `${percent(estimate)} %`, interval: `${percent(lower)} … ${high} %` };
 }
 
-/** Returns the `supported` number of decimals, or more if `share` would otherwise round to 0 or 100 %. */
+/**
+ * Returns the number of decimals for showing `share` as a percentage: `supported`, or more if the share would
+ * otherwise round to 0 or 100 %.
+ */
 function shareDecimals(share: number, supported: number): number {
   const first = -Math.floor(Math.log10(100 * Math.min(share, 1 - share)));
   return Math.min(Math.max(supported, first), DECIMALS_MAX);
@@ -131,7 +134,7 @@ export function formatNumber({ estimate, lower, upper }: Estimate): Formatted {
   return { estimate: text(estimate), interval: range(lower, upper, text) };
 }
 
-/** Formats an availability in nines with two decimals, because a third has no practical use. */
+/** Formats an availability in nines with two decimals, because a third decimal has no practical use. */
 export function formatNines({ estimate, lower, upper }: Estimate): Formatted {
   const text = (value: number) => value.toFixed(2);
   if (!Number.isFinite(estimate)) return { estimate: "no outage seen", interval: `above ${text(lower)}` };
@@ -258,7 +261,8 @@ function percentBelow(share: number, decimals: number, direction: "down" | "up" 
 function roundedPercent(percent: number, decimals: number, direction: "down" | "up" | "nearest"): string {
   if (direction === "nearest") return percent.toFixed(decimals);
   const scale = 10 ** decimals;
-  // The tolerance keeps floating-point error from moving an already rounded value to the next step.
+  // The tolerance of 1e-6 below keeps floating-point error from rounding an already exact value up or down by
+  // one more digit.
   const scaled = percent * scale;
   const whole = direction === "down" ? Math.floor(scaled + 1e-6) : Math.ceil(scaled - 1e-6);
   return (Math.max(0, whole) / scale).toFixed(decimals);

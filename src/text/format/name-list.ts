@@ -33,8 +33,8 @@ export function nameList(names: readonly string[], maxItems: number, lastSeparat
 }
 
 /**
- * Returns the names that share `stem` as list items, with three or more consecutive numbers as one range.
- * Only the first name keeps its cluster prefix.
+ * Returns list items for the names that consist of `stem` followed by one of `digits`. Three or more
+ * consecutive numbers become one range. Only the first name keeps its cluster prefix, such as `prod/`.
  */
 function itemsOf(stem: string, digits: readonly string[]): { text: string; count: number }[] {
   const sorted = [...digits].sort((a, b) => Number(a) - Number(b) || a.length - b.length);

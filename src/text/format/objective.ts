@@ -28,7 +28,10 @@ export function formatShareLeft(share: Interval): Formatted {
   return { estimate: percent(estimate), interval: percent(interval) };
 }
 
-/** Formats the number of replications needed for a verdict. A single replication gives an empty string. */
+/**
+ * Formats the number of replications needed to decide whether an SLO is met. Without a finite estimate,
+ * returns "too close to decide", or an empty string if only one replication ran.
+ */
 export function formatReplicationsToDecide({ estimate, observations }: Interval): string {
   if (Number.isFinite(estimate)) return `about ${formatCount(Number(estimate.toPrecision(2)))}`;
   return observations > 1 ? "too close to decide" : "";

@@ -82,9 +82,9 @@ export function roughEstimate({ estimate, lower, upper }: Estimate, scale: Scale
 }
 
 /**
- * Rounds `value` to the leading digit of the interval's half-width. If that leaves a single digit, a second
- * one is kept as long as the half-width is less than 3 units of the first. Decimals beyond `maxDigits`
- * significant digits are dropped.
+ * Formats `value` rounded to the leading digit of `halfWidth`, the half-width of its confidence interval. It
+ * keeps at least two significant digits while the half-width is less than 3 units of the value's first digit.
+ * Decimals beyond `maxDigits` significant digits are dropped.
  */
 function formatSupportedDigits(value: number, halfWidth: number, scale: Scale, maxDigits: number): string {
   const [number, unit] = scale(Math.abs(value));

@@ -1,8 +1,8 @@
 import { DAY, YEAR } from "../units.ts";
 
 /**
- * The shortest period that is shown in years, in seconds. Whole numbers of days below a year are shown in
- * days too.
+ * The shortest period, in seconds, that is shown in years rather than days. A longer period is still shown in
+ * days if it is a whole number of days and under a year.
  */
 const YEARS_FROM = YEAR / 12;
 

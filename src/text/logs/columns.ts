@@ -9,9 +9,10 @@ export type LogColumnRole = "start" | "end" | "part" | "service" | "cause" | "st
 const SERVICES = "service servicename affectedservice affectedservices impactedservice businessservice";
 
 /**
- * The common column names for each role, in lowercase without spaces or punctuation. The first string that
- * matches any column of a log is used. Within a row, the first non-empty matching column counts, so a ticket
- * that was closed without being resolved still has an end time.
+ * The common column names for each role (such as start or end), in lowercase without spaces or punctuation.
+ * Each string is a space-separated set of names, and the first set that matches any column of a log is used.
+ * Within a row, the first non-empty matching column counts, so a ticket that was closed without being
+ * resolved still has an end time.
  */
 const USUAL_NAMES: Readonly<Record<LogColumnRole, readonly string[]>> = {
   start: [

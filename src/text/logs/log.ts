@@ -4,7 +4,10 @@ import type { DateOrder } from "./times.ts";
 import type { Zone } from "./zones.ts";
 
 export interface Log {
-  /** The outages, sorted by start time. There is at least one, unless `watched` is set. */
+  /**
+   * The outages, sorted by start time. The list can be empty only if the log records its monitored periods in
+   * `watched`.
+   */
   readonly entries: readonly LogEntry[];
   /** The columns from which the start, end, component and cause were read. */
   readonly columns: readonly LogColumn[];
@@ -14,8 +17,8 @@ export interface Log {
   /** The granularity of the log's timestamps, in seconds. */
   readonly resolution: number;
   /**
-   * True if the log holds periodic samples from a monitor, which include planned work. Otherwise it holds
-   * only what someone recorded as an incident.
+   * True if the log consists of periodic samples from a monitoring system, so that it includes planned
+   * downtime. False if it holds only what someone recorded as an incident.
    */
   readonly isSampled: boolean;
   /**
@@ -24,8 +27,8 @@ export interface Log {
    */
   readonly watched?: ReadonlyMap<string, Period>;
   /**
-   * `notes` describes skipped rows and open outages, and `assumed` lists the reader's assumptions. Neither
-   * quotes the file.
+   * `notes` holds messages about skipped rows and open outages, and `assumed` lists the assumptions made in
+   * parsing the log. Neither quotes the file's contents.
    */
   readonly notes: readonly string[];
   readonly assumed: readonly string[];
@@ -59,7 +62,10 @@ export interface LogColumn {
  */
 export interface LogOptions {
   readonly namedBy: NamedBy;
-  /** The names of the columns to read. For a Prometheus log, `part` is the name of a label. */
+  /**
+   * The names of the columns to read. `part` selects the column with the component's name, or the label with
+   * that name in a Prometheus log.
+   */
   readonly part?: string;
   readonly start?: string;
   readonly end?: string;

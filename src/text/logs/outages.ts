@@ -8,8 +8,8 @@ import { type Log, type LogEntry, type Period, spanning } from "./log.ts";
 
 export interface Outage extends LogEntry {
   /**
-   * True if the ticket was still open when the component failed again, so the log's median duration is
-   * assumed.
+   * True if the end is estimated from the log's median outage duration, because the ticket was still open
+   * when the component failed again.
    */
   readonly isEndGuessed?: true;
 }
@@ -79,8 +79,9 @@ export function outagesByPart<Part>(log: Log, partOf: (name: string) => Part | u
 }
 
 /**
- * Returns the end of an outage that two overlapping entries describe. If only one ticket was closed, its end
- * counts. In a sampled log, the outage stays open.
+ * Returns the end time of an outage that two overlapping log entries describe, normally the later end. If
+ * only one entry has ended, a ticket log uses that end, whereas in a log of monitoring samples (`isSampled`)
+ * the outage stays open.
  */
 function endOfBoth(a: LogEntry, b: LogEntry, isSampled: boolean): number {
   const later = Math.max(a.end, b.end);

@@ -7,8 +7,8 @@ import { nearest } from "../nearest.ts";
 import { shortened } from "../visible.ts";
 
 /**
- * Identifies where the log file was named. That determines the syntax of suggested options, and whether
- * messages may quote the file.
+ * Whether the log's path came from the command line or from a scenario. That determines the syntax of
+ * suggested options, and whether error messages may quote the file.
  */
 export type NamedBy = "command" | "scenario";
 
@@ -66,8 +66,8 @@ export class LogProblems {
   }
 
   /**
-   * Returns the words for an invalid cell in a message: its quoted text, or "this value" if it must not be
-   * quoted.
+   * Returns how an error message refers to an invalid cell: by its quoted text, or as "this value" if the
+   * log's contents must not be quoted.
    */
   describe({ text }: LogCell): string {
     return this.#namedBy === "command" ? quoted(text) : "this value";

@@ -17,7 +17,7 @@ interface Series {
 }
 
 /**
- * The labels that can name a component, the most likely first. `instance` comes late because in
+ * The Prometheus labels that can name a component, the most likely first. `instance` comes late because in
  * kube_node_status_condition it names the exporter, not the node.
  */
 const LABELS = ["node", "host", "hostname", "nodename", "host_name", "instance", "service", "job"];
@@ -129,7 +129,8 @@ function stepOf(allSeries: readonly Series[]): number {
     samples.slice(1).map(({ time }, i) => time - samples[i].time),
   );
   const sorted = Float64Array.from(gaps.filter((gap) => gap > 0)).sort();
-  // Use the 10th percentile, because in an alert series most gaps may lie between separate alerts.
+  // Take the 10th percentile of the gaps between samples as the query step, because in an alert series most
+  // gaps may lie between separate alerts.
   return sorted[Math.floor(sorted.length / 10)] ?? 60;
 }
 

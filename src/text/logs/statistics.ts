@@ -1,13 +1,14 @@
 /**
- * Computes the statistics that a backtest compares between a log and simulated replications. Both pass
- * through the same functions, so any rounding or filtering affects them equally. Times are in seconds from
- * the start of the observation period.
+ * Computes the statistics that a backtest compares between a real outage log and simulated replications. Real
+ * and simulated outages pass through the same functions, so any rounding or filtering affects them equally.
+ * Times are in seconds from the start of the observation period.
  */
 import type { Period } from "./log.ts";
 
 /**
- * The statistics of each subject: the number of failures, the median and total outage duration, the number of
- * failures that hit several components, and the most components down at once.
+ * The statistics that a backtest computes for each group of components: the number of failures, the median
+ * and total outage duration, the number of failures that hit several components, and the most components down
+ * at once.
  */
 export const MEASURES = ["count", "median", "total", "together", "most"] as const;
 export type Measure = (typeof MEASURES)[number];
@@ -25,7 +26,10 @@ export interface LogCoverage {
    * cluster.
    */
   readonly subjects: number;
-  /** Maps each component to its subject, and to the period in which an outage must start to be counted. */
+  /**
+   * Maps each component to the index of the group that it is counted in (`subject`), and to the period in
+   * which its outages must start to be counted.
+   */
   readonly parts: ReadonlyMap<number, Period & { readonly subject: number }>;
   /** The end of the observation period, in seconds. Outages that last beyond it are truncated. */
   readonly until: number;
@@ -44,8 +48,8 @@ export interface OutageSpan<Cause> {
 }
 
 /**
- * Returns, for each subject, the outages that the log would record, with times rounded down to its resolution
- * and sorted by start.
+ * Returns, for each group of components in the backtest, the outages that the log would record. Their times
+ * are rounded down to the log's resolution, and they are sorted by start.
  */
 export function recordedOutages<Cause>(
   spans: readonly OutageSpan<Cause>[],
@@ -77,8 +81,8 @@ export function failuresAmong<Cause>(spans: readonly OutageSpan<Cause>[]): Outag
 }
 
 /**
- * Returns the `MEASURES` of one subject's outages, which must be sorted by start. Without outages, the median
- * is NaN.
+ * Returns the statistics listed in `MEASURES` for the outages of one group of components. `spans` must be
+ * sorted by start. Without outages, the median is NaN.
  */
 export function outageStatistics(spans: readonly OutageSpan<unknown>[]): number[] {
   const failures = failuresAmong(spans);

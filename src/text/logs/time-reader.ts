@@ -28,7 +28,7 @@ export class LogTimeReader {
   #isZoneAssumed = false;
 
   /**
-   * Infers the time format from all `cells`. Throws a LogError if neither they nor the `dates` option
+   * Infers the time format from all `cells`. Throws a LogError if neither the cells nor the `dates` option
    * determine whether the day or the month comes first.
    */
   constructor(cells: readonly LogCell[], { zone, dates }: LogOptions, problems: LogProblems) {

@@ -114,8 +114,8 @@ function twoDigits(number: string | number): string {
 }
 
 /**
- * The value from which a Unix timestamp is taken to be in a unit 1,000 times smaller. It means the year 5138
- * in seconds, but 1973 in milliseconds.
+ * The threshold from which a Unix timestamp is read in a unit 1,000 times smaller, such as milliseconds
+ * instead of seconds. As seconds, this value is in the year 5138; as milliseconds, it is in 1973.
  */
 const SECONDS_BELOW = 1e11;
 

@@ -47,8 +47,8 @@ export function zoneCalled(name: string): Zone | undefined {
 }
 
 /**
- * Returns the time zone that follows a single timestamp. Abbreviations are fixed offsets here: `CET` is
- * UTC+1, and `CEST` is UTC+2.
+ * Returns the time zone for `name` when it is written after a single timestamp. Abbreviations are fixed
+ * offsets here: `CET` is UTC+1, and `CEST` is UTC+2.
  */
 export function zoneAfterTime(name: string): Zone | undefined {
   const word = name.toUpperCase();

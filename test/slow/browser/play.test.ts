@@ -2,9 +2,9 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import type { Browser } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import type { ReplayedEvent } from "../../../src/runner/replay/replay.ts";
 import { loadScenario, run } from "../../../src/index.ts";
 import { IncidentNarrative } from "../../../src/report/narrative/incident-narrative.ts";
+import type { ReplayedEvent } from "../../../src/runner/replay/replay.ts";
 import { formatAvailability, formatDuration } from "../../../src/text/format/format.ts";
 import { inBrackets } from "../../../src/text/format/rough.ts";
 import { quorate } from "../../end-to-end/quorate.ts";

@@ -3,10 +3,10 @@ import { BranchingSimulation } from "../../../src/engine/rare-events/branching-s
 import { Simulation } from "../../../src/engine/simulation.ts";
 import type { FinishedRun } from "../../../src/runner/active-run.ts";
 import { tuneBranches, withBranches } from "../../../src/runner/pool/branches.ts";
-import { runPlanned } from "../runner/run-planned.ts";
 import { runScenario } from "../../../src/runner/stored/scenario.ts";
 import { compile, parseScenario } from "../../../src/scenario/index.ts";
 import { LocalRunner } from "../../support/simulator.ts";
+import { runPlanned } from "../runner/run-planned.ts";
 
 export interface RunIntoOptions {
   readonly replications?: number;

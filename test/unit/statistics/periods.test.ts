@@ -93,7 +93,10 @@ function drawPeriods(uniform: () => number, rate: number, replications: number):
   }
   const weights = new Float64Array(amounts.length).fill((5 * rate) / 15);
   const episodes = { amounts: Float64Array.from(amounts), weights, replicationOf: Float64Array.from(from) };
-  return new Periods({ seen: new Float64Array(5 * replications), replications, length: 5, episodes }, HIGHEST);
+  return new Periods(
+    { seen: new Float64Array(5 * replications), replications, length: 5, episodes },
+    HIGHEST,
+  );
 }
 
 describe.each([

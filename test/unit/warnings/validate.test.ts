@@ -1,10 +1,10 @@
 /** The warnings of `quorate validate`, as text and as JSON. */
 import { writeFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { wrap } from "../../../src/text/wrap.ts";
 import { compile, loadScenario } from "../../../src/scenario/index.ts";
+import { wrap } from "../../../src/text/wrap.ts";
 import { singlePointWarnings } from "../../../src/warnings/single-point-warnings.ts";
-import { warningLine, toWarning } from "../../../src/warnings/warning.ts";
+import { toWarning, warningLine } from "../../../src/warnings/warning.ts";
 import { quorate } from "../../end-to-end/quorate.ts";
 import { useTemporaryFolder } from "../../support/temporary-folder.ts";
 

@@ -2,10 +2,9 @@
  * Checks that the estimate stays unbiased although a long branch spawns further branches less and less often.
  * Almost nothing else is random in this scenario, so the comparison is tight.
  */
-import {  } from "vitest";
-import { provedTest } from "../../support/cases.ts";
 import { BranchingSimulation } from "../../../src/engine/rare-events/branching-simulation.ts";
 import { stratumAfter, stratumCount, UNDISTURBED } from "../../../src/engine/rare-events/strata.ts";
+import { provedTest } from "../../support/cases.ts";
 import { modelFor, SEED } from "../../support/simulate.ts";
 import { expectMean } from "../closed-forms/expect-exact.ts";
 

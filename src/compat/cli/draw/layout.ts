@@ -4,7 +4,10 @@ import { visible } from "../../../text/visible.ts";
 export interface SvgBlock {
   readonly width: number;
   readonly height: number;
-  /** Returns the SVG of the block at (`x`, `y`). Frames stretch to `width`, at least the block's width. */
+  /**
+   * Returns the SVG of the block at (`x`, `y`). Frames stretch to `width`, which is at least the block's own
+   * width.
+   */
   readonly draw: (x: number, y: number, width: number) => string;
 }
 
@@ -99,7 +102,7 @@ export function flow(blocks: readonly SvgBlock[], limit: number, gap: number, st
   );
 }
 
-/** Gives all blocks the width of the widest, so that they line up in a flow. */
+/** Gives all blocks the width of the widest, so that they line up when wrapped into rows. */
 export function aligned(blocks: readonly SvgBlock[]): SvgBlock[] {
   const width = largest(blocks, "width");
   return blocks.map((block) => ({ ...block, width }));

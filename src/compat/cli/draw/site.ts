@@ -70,7 +70,10 @@ function barBlock(view: SvgView, box: Box, { domains, need, hosts }: Bar, width:
   return column([flow(blocks, width, GAP, true), ...needed], 2);
 }
 
-/** Returns the level of a domain as a note, or no note if the domain's name already contains it. */
+/**
+ * Returns a label note with the kind of a failure domain, such as "rack", or no note if the domain's name
+ * already contains the kind.
+ */
 function kindOf({ plan }: SvgView, domain: number): string[] {
   const { name, level } = plan.model.domains[domain];
   return name.includes(level) ? [] : [level];
@@ -88,7 +91,10 @@ function hostBlock(view: SvgView, host: number): SvgBlock {
   return frame(content, `host ${stateOf(view, host)}`, isTile ? 3 : 5, titleOf(view, host));
 }
 
-/** Draws an instance. If it is a nested host, its cell contains the cells of its instances. */
+/**
+ * Draws an instance as a cell. If the instance is itself a host (nested virtualization), its cell contains
+ * the cells of the instances on it.
+ */
 function cell(view: SvgView, part: number): SvgBlock {
   const { plan, moment, guests } = view;
   const inner = plan.hostIn[part - plan.parts.firstInstance];
@@ -102,7 +108,10 @@ function cell(view: SvgView, part: number): SvgBlock {
   return frame(column([head, flow(nested, BAY, 2)], 1), style, 2, titleOf(view, shown));
 }
 
-/** Draws a component's name, `notes` and condition, and the letters of the services in its blast radius. */
+/**
+ * Draws a component's name, `notes` and status, and the letters that identify the services in its blast
+ * radius.
+ */
 function label(
   { plan, moment, blastRadii }: SvgView,
   part: number,

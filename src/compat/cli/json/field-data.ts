@@ -1,4 +1,7 @@
-/** Adds `levels` to `quorate field-data --json`: the current `kinds` in the names and notation of 0.1.0. */
+/**
+ * Adds the field `levels` to the output of `quorate field-data --json`. It repeats the field `kinds` in the
+ * names and notation of release 0.1.0.
+ */
 
 import type { FieldData } from "../../../catalog/field-data/index.ts";
 import type { SourcedDefault } from "../../../catalog/sourced-default.ts";

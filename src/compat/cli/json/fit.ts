@@ -1,4 +1,7 @@
-/** Adds the 0.1.0 fields to `quorate fit --json`. `scenario.exponential` stays a string, as in 0.2.0. */
+/**
+ * Adds the fields of release 0.1.0 to the output of `quorate fit --json`. The field `scenario.exponential`
+ * stays a string, as in release 0.2.0.
+ */
 
 interface FitJson {
   readonly columns: readonly { readonly role: string }[];
@@ -7,7 +10,10 @@ interface FitJson {
   }[];
 }
 
-/** Adds the 0.1.0 fields. The role `part` is printed as `component` if `--component` named the column. */
+/**
+ * Adds the fields of release 0.1.0 to the JSON output of `quorate fit`. The column role `part` is printed as
+ * `component` if the old flag `--component` named the column.
+ */
 export function withLegacyFitFields(json: Record<string, unknown>, options: object): object {
   const { columns, quantities } = json as unknown as FitJson;
   return {

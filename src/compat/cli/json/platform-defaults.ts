@@ -1,4 +1,7 @@
-/** Finds the defaults that a 0.1.0 scenario gets today, by loading small probe scenarios. */
+/**
+ * Finds the default values that a scenario in the 0.1.0 format gets in the current release, by loading
+ * minimal probe scenarios.
+ */
 import { parse } from "yaml";
 import type { Platform } from "../../../catalog/platforms/index.ts";
 import { parseScenario, type Resolved } from "../../../scenario/index.ts";
@@ -16,20 +19,32 @@ export interface LegacyDefault {
   readonly isAssumption: boolean;
 }
 
-/** The effective values of a probe scenario, as explained rows and as data in the current language. */
+/**
+ * The effective values of a minimal scenario that is loaded to discover defaults: as rows of `quorate
+ * explain`, and as data in the current scenario format.
+ */
 type Probe = Pick<Resolved, "values" | "raw">;
 
-/** A probe scenario with one cluster setting that changes other defaults, which `when` describes. */
+/**
+ * A minimal scenario that is loaded to discover defaults. `when` describes its one cluster setting that
+ * changes other defaults.
+ */
 interface ProbeCase {
   readonly when?: string;
   readonly resolved: Probe;
 }
 
 const CLUSTER = "clusters.site";
-/** The source to report for a value that the translation from 0.1.0 sets explicitly. */
+/**
+ * The source to report for a default that is set explicitly when a 0.1.0 scenario is converted to the current
+ * format.
+ */
 const UNCHANGED = "the default of 0.1.0";
 
-/** Returns a function that looks up the defaults for a 0.1.0 path, or none if it has no current match. */
+/**
+ * Returns a function that looks up a platform's defaults for a path in the 0.1.0 scenario format. Its result
+ * is empty if the path has no current equivalent.
+ */
 export function defaultsOn(
   { name, storage }: Platform,
   methods: readonly string[],
@@ -65,7 +80,10 @@ export function defaultsOn(
   };
 }
 
-/** The current paths, relative to the cluster, of the 0.1.0 settings that are not policies. */
+/**
+ * Maps the 0.1.0 settings that are not engine policies to their paths in the current scenario format,
+ * relative to the cluster.
+ */
 const RENAMED: Readonly<Record<string, string>> = {
   "hosts.network": "hosts.host.network",
   "hosts.boot": "hosts.host.start",
@@ -93,7 +111,10 @@ function methodIn(probed: ProbeCase): LegacyDefault[] {
     );
 }
 
-/** Returns the default of a policy setting, which is its neutral value if the platform does not set it. */
+/**
+ * Returns the default of an engine policy setting: the platform's value or, if it sets none, the engine's
+ * fallback.
+ */
 function policyIn(probed: ProbeCase, section: string, key: string): LegacyDefault[] {
   const settings: Readonly<Record<string, Settings>> = POLICY_SETTINGS;
   const neutral = settings[section]?.[key]?.otherwise;
@@ -104,7 +125,10 @@ function policyIn(probed: ProbeCase, section: string, key: string): LegacyDefaul
     : [described(neutral.value, probed, "the platform does not set it", false)];
 }
 
-/** Returns the default at the path `below` the cluster, if any. A map or list joins all its sources. */
+/**
+ * Returns the default, if any, at the path `below`, which is relative to the cluster. For a map or list, the
+ * sources of all entries are joined.
+ */
 function defaultIn(probed: ProbeCase, below: string, isList = false): LegacyDefault[] {
   const { values, raw } = probed.resolved;
   const path = `${CLUSTER}.${below}`;
@@ -114,7 +138,8 @@ function defaultIn(probed: ProbeCase, below: string, isList = false): LegacyDefa
   if (rows.length === 0) return [];
   const sources = new Set(rows.map(({ source = UNCHANGED }) => source));
   const isAssumption = rows.some(({ origin }) => origin === "assumption");
-  // Datastore defaults are not in the translation, so they are parsed from their explained text.
+  // Datastore defaults are missing from the raw scenario data, so parse them from the text that `quorate
+  // explain` prints.
   const value = valueAt(raw, parsePath(path)) ?? parse(rows[0].value);
   return [
     described(isList ? Object.values(value as object) : value, probed, [...sources].join("; "), isAssumption),

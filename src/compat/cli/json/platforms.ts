@@ -1,8 +1,8 @@
 /**
- * Adds `methods`, `settings` and `general`, which describe the 0.1.0 language, to `quorate platforms --json`.
- *
- * platform-settings.json lists the 0.1.0 settings. It has `defaults` only for settings that match no single
- * current default, such as a clock speed or the threshold of a balancer that is off by default.
+ * Adds the fields `methods`, `settings` and `general`, which describe the 0.1.0 scenario format, to `quorate
+ * platforms --json`. platform-settings.json lists the 0.1.0 settings. That file has `defaults` only for
+ * settings that match no single current default, such as a clock speed or the threshold of a balancer that is
+ * off by default.
  */
 import type { Platform } from "../../../catalog/platforms/index.ts";
 import { defaultsOn } from "./platform-defaults.ts";
@@ -13,7 +13,10 @@ interface SettingEntry {
   /** The platforms that have this setting; absent if all of them do. */
   readonly platforms?: readonly string[];
   readonly defaults?: readonly object[];
-  /** List defaults of 0.1.0 that are now empty. They follow the current default and name that release. */
+  /**
+   * The list-valued defaults of release 0.1.0 whose current default is an empty list. They are printed after
+   * the current default and labeled with that release.
+   */
   readonly withdrawn?: readonly object[];
 }
 
@@ -23,7 +26,10 @@ interface Named {
 
 const METHODS: Readonly<Record<string, readonly string[] | undefined>> = catalog.methods;
 
-/** Adds the values of `recovery.method`. The list is empty for a platform that 0.1.0 did not have. */
+/**
+ * Adds to a platform's JSON the values that the 0.1.0 scenario key `recovery.method` accepts. The list is
+ * empty for a platform that release 0.1.0 did not have.
+ */
 export function withMethods({ name, ...others }: Named): object {
   return { name, ...others, methods: METHODS[name] ?? [] };
 }

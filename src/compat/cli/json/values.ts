@@ -1,4 +1,4 @@
-/** Converts values to the notation of the 0.1.0 scenario language. */
+/** Converts values to the notation of the 0.1.0 scenario format. */
 import { isMap } from "../../../scenario/paths.ts";
 
 /** Converts to 0.1.0 notation: for example, `10m..15m` becomes `{uniform: {min: 10m, max: 15m}}`. */

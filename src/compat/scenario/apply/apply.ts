@@ -1,4 +1,7 @@
-/** Applies the untranslated settings of a 0.1.0 scenario while its translation is being compiled. */
+/**
+ * Applies the settings of a 0.1.0 scenario that the current scenario format cannot express, while the rest of
+ * the scenario is being compiled.
+ */
 import type { LegacyRunSettings, Model } from "../../../model/model.ts";
 import type { Compilation } from "../../../scenario/compile/compilation.ts";
 import type { OldScenario } from "../grammar/scenario.ts";
@@ -17,9 +20,9 @@ import { tracesOf } from "./traces.ts";
 const REPLICATIONS = 200;
 
 /**
- * Connects domains and hosts, and returns a function that completes the assembled model. Call it as soon as
- * all domains, hosts and instances exist, because later compiler steps ask which domains a host is in. Errors
- * are reported to `compilation`.
+ * Connects the failure domains and hosts of a 0.1.0 scenario, and returns a function that applies its
+ * remaining settings to the assembled model. Call `applyLegacy` as soon as all domains, hosts and instances
+ * exist, because later compiler steps ask which domains a host is in. Errors are reported to `compilation`.
  */
 export function applyLegacy(
   compilation: Compilation,

@@ -22,7 +22,7 @@ export function applyCommonCauses(context: ApplyContext): void {
     const { owner, subjects } = subjectsOf(context, hits, [...path, "hits"]);
     const processes = processesNamed(context, owner, subjects, hits.failure, [...path, "hits", "failure"]);
     const isInstant = spread === undefined || mean(spread) === 0;
-    // Components that trigger each other would loop forever without simulated time advancing.
+    // Failures that trigger each other with no delay would loop forever without simulated time advancing.
     if (when && isInstant && processes.some((process) => mean(compilation.processes[process].repair) === 0))
       context.report(
         [...path, "when"],
@@ -69,7 +69,10 @@ function subjectsOf(
   return { owner: "host", subjects };
 }
 
-/** Returns the index of the change that represents a cluster's maintenance, or -1 if there is none. */
+/**
+ * Returns the index of the entry in `changes` (planned rollouts) that represents a cluster's host
+ * maintenance, or -1 if there is none.
+ */
 function changeOf(context: ApplyContext, changes: readonly Change[], { index }: ClusterEntry): number {
   return changes.findIndex(
     ({ stages }) => context.compilation.hosts[stages[0].subjects[0]].cluster === index,

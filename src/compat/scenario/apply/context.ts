@@ -6,7 +6,7 @@ import type { OldCluster } from "../grammar/clusters.ts";
 import type { OldScenario } from "../grammar/scenario.ts";
 import { asOld } from "../positions.ts";
 
-/** The indexes of the components that each 0.1.0 name refers to. */
+/** A map from each name in a 0.1.0 scenario to the indexes of the components that it refers to. */
 export type Sets = ReadonlyMap<string, readonly number[]>;
 
 export interface ClusterEntry {
@@ -16,7 +16,10 @@ export interface ClusterEntry {
   readonly path: KeyPath;
 }
 
-/** Resolves 0.1.0 names in a compilation. All domains, hosts and instances must already be compiled. */
+/**
+ * Resolves the component names of a 0.1.0 scenario during compilation. All domains, hosts and instances must
+ * already be compiled.
+ */
 export class ApplyContext {
   readonly compilation: Compilation;
   readonly old: OldScenario;
@@ -91,7 +94,10 @@ export function within(cluster: string, sets: Sets): Sets {
   );
 }
 
-/** Replaces the contents of a list that the compilation and its model share. */
+/**
+ * Replaces the contents of `list` in place, because the compiler state and the compiled model share the
+ * array.
+ */
 export function replaceAll<T>(list: T[], items: readonly T[]): void {
   list.length = 0;
   for (const item of items) list.push(item);

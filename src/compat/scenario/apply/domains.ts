@@ -12,10 +12,16 @@ import type { ApplyContext } from "./context.ts";
 /** The effect that the loss of a domain has on the components that depend on it. */
 type DomainLoss = Pick<Requirement, "effect" | "after" | "slow">;
 
-/** A component's `index` among the `of` that share an `in` list; undefined for a domain without a count. */
+/**
+ * The position of a host or domain in a group that is distributed over domains: its `index` and the group
+ * size `of`. Undefined for a single domain that has no `count`.
+ */
 type Position = { readonly index: number; readonly of: number } | undefined;
 
-/** Sets the effects, levels and requirements of all domains, and the requirements of all hosts. */
+/**
+ * Sets each failure domain's level (such as rack), dependencies and effect when lost, and each host's
+ * dependencies.
+ */
 export function applyDomains(context: ApplyContext): void {
   const { domains } = context.compilation;
   const declared = Object.entries(context.old.domains ?? {}).flatMap(([name, spec]) =>
@@ -48,7 +54,10 @@ export function applyDomains(context: ApplyContext): void {
   placeHosts(context, losses);
 }
 
-/** Assigns hosts to domains. Groups without a separate `in` are distributed together, as one list. */
+/**
+ * Assigns hosts to failure domains. Host groups without their own scenario key `in` are distributed together,
+ * as one list.
+ */
 function placeHosts(context: ApplyContext, losses: readonly DomainLoss[]): void {
   const { hosts, clusters } = context.compilation;
   const place = (members: readonly number[], membership: Membership | undefined, path: KeyPath) => {
@@ -85,7 +94,8 @@ function requirementsOf(
         at,
         `"${entry}" refers to ${set.length} domains; name one (${entry}-1), or write {of: [${entry}], atLeast: 1}`,
       );
-    // Distribute members in contiguous blocks: the first members go in the first domain, and so on.
+    // Distribute the hosts or domains in contiguous blocks: the first ones go in the first enclosing domain,
+    // and so on.
     const domain = set[position === undefined ? 0 : Math.floor((position.index * set.length) / position.of)];
     if (domain === undefined) return [];
     const { isPlace } = context.compilation.domains[domain];
@@ -120,7 +130,10 @@ function redundancyOf(
   return [{ ...loss, ...(after && { after }), need: atLeast, domains }];
 }
 
-/** Replaces 0.1.0 levels, which the file's rules and datastores use, with the kinds that results use. */
+/**
+ * Replaces each domain's 0.1.0 level name with its current kind, which results use. The old names are needed
+ * only to resolve the file's placement rules and datastores.
+ */
 export function restoreKinds({ compilation: { domains, domainSpecs } }: ApplyContext): void {
   domains.forEach((domain, i) => {
     domains[i] = { ...domain, level: domainSpecs[i].kind };

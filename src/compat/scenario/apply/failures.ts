@@ -1,4 +1,4 @@
-/** Applies the 0.1.0 failure settings that the current language cannot express. */
+/** Applies the failure settings of a 0.1.0 scenario that the current scenario format cannot express. */
 import { piecewiseHazard } from "../../../kernel/distributions.ts";
 import { pathText } from "../../../scenario/paths.ts";
 import type { OldCluster } from "../grammar/clusters.ts";
@@ -7,7 +7,10 @@ import type { ApplyContext } from "./context.ts";
 
 type FailureSettings = Pick<OldCluster["hosts"], "failures" | "age">;
 
-/** Amends the compiled failure processes. It must run before the compiler splits off common causes. */
+/**
+ * Amends the compiled failure processes with the 0.1.0 settings. Call this before the compiler splits common
+ * causes off those processes.
+ */
 export function applyFailures(context: ApplyContext): void {
   for (const [name, domain] of Object.entries(context.old.domains ?? {}))
     amend(context, ["domains", name], domain);
@@ -21,7 +24,10 @@ export function applyFailures(context: ApplyContext): void {
   }
 }
 
-/** Sets stepwise hazards by calendar age, and disk loss in failures whose effect is not `down`. */
+/**
+ * Applies two 0.1.0 settings to compiled failure processes: stepwise hazard rates by calendar age, and disk
+ * loss in failure modes whose effect is not `down`.
+ */
 function amend(
   { compilation }: ApplyContext,
   path: readonly (string | number)[],
@@ -45,7 +51,10 @@ function amend(
   }
 }
 
-/** Merges the process groups of hosts that inherit a failure mode, so that they share its common cause. */
+/**
+ * Merges the failure processes of host groups that inherit the same failure mode from their cluster, so that
+ * they share its common cause.
+ */
 function join({ compilation: { processGroups } }: ApplyContext, [first, ...others]: readonly string[]): void {
   const joined = processGroups.get(first);
   if (joined === undefined) return;
@@ -55,7 +64,9 @@ function join({ compilation: { processGroups } }: ApplyContext, [first, ...other
   }
 }
 
-/** Renames the common cause of merged host groups after their cluster instead of after the first group. */
+/**
+ * Names a common cause that several host groups share after their cluster instead of after the first group.
+ */
 export function renameJoinedCauses({ clusters, compilation: { commonCauses } }: ApplyContext): void {
   for (const { name, spec } of clusters) {
     const [group] = inheritingGroups(spec);
@@ -75,7 +86,10 @@ function inheritingGroups({ hosts }: OldCluster): string[] {
   );
 }
 
-/** Returns the processes of the mode `failure` on `subjects`. Reports an error if none has that mode. */
+/**
+ * Returns the failure processes of the failure mode `failure` on the components `subjects`. Reports an error
+ * if no component has that mode.
+ */
 export function processesNamed(
   context: ApplyContext,
   owner: "host" | "domain",

@@ -1,4 +1,7 @@
-/** Applies 0.1.0 cluster policies, and the instance settings for which the current language has no keys. */
+/**
+ * Applies the cluster policies of a 0.1.0 scenario, and the instance settings for which the current scenario
+ * format has no keys.
+ */
 import type { Cluster } from "../../../model/clusters.ts";
 import type { InstanceGroup } from "../../../model/instances.ts";
 import { POLICY_SETTINGS } from "../../../scenario/schema/policies.ts";
@@ -17,7 +20,10 @@ const POLICIES = [
 ] as const;
 export type Policy = (typeof POLICIES)[number];
 
-/** The clock rate in hertz that the current default of `slotCpu`, which is in cores, assumes. */
+/**
+ * The clock rate per core, in hertz, that is assumed by the current default for the HA slot size `slotCpu`,
+ * which is given in cores.
+ */
 const CLOCK = 2.5e9;
 
 /** CPU shares per vCPU. */

@@ -60,7 +60,10 @@ function ruleOf(
   };
 }
 
-/** Excludes from a spread rule the hosts that pins forbid to all its instances, as they stay empty. */
+/**
+ * Removes from a spread rule the hosts that the pinning rules `pins` forbid to all of its instances, because
+ * those hosts stay empty.
+ */
 function withoutExcludedHosts(rule: Rule, pins: readonly Rule[]): Rule {
   const pinsOf = rule.instances.map((instance) =>
     pins.filter(({ instances }) => instances.includes(instance)),
@@ -69,7 +72,10 @@ function withoutExcludedHosts(rule: Rule, pins: readonly Rule[]): Rule {
   return { ...rule, placeOfHost: rule.placeOfHost.map((place, host) => (isOpen(host) ? place : NOWHERE)) };
 }
 
-/** Numbers the places of a cluster from 0. They are its hosts, or their domains of the level `over`. */
+/**
+ * Numbers from 0 the places over which a cluster's instances can be spread: its hosts, or the hosts' failure
+ * domains of the level `over`.
+ */
 export function placesOf(
   context: ApplyContext,
   cluster: ClusterEntry,
@@ -100,7 +106,10 @@ export function placesOf(
   return { placeOfHost, places: numbers.size };
 }
 
-/** Returns a mask with 1 for each host that `to` includes by its name, its group or its domain. */
+/**
+ * Returns a mask with 1 for each host that a pinning rule's target list `to` includes by name, host group or
+ * failure domain.
+ */
 function allowedHosts(
   context: ApplyContext,
   cluster: ClusterEntry,

@@ -1,4 +1,7 @@
-/** Applies 0.1.0 quorums and service requirements. Each reference states its kind, so none is ambiguous. */
+/**
+ * Applies the quorums and service requirements of a 0.1.0 scenario. Each reference in them states the kind of
+ * component that it names, so no name is ambiguous.
+ */
 import type { Part, Term } from "../../../model/services.ts";
 import { checkDepth } from "../../../scenario/compile/limits.ts";
 import { reach } from "../../../scenario/compile/reach.ts";
@@ -10,10 +13,16 @@ import { type ApplyContext, replaceAll, type Sets, setsOf } from "./context.ts";
 
 type TermKey = Exclude<keyof OldTerm, "atLeast">;
 
-/** For each key of a requirement, the kind of component that it refers to and the known names. */
+/**
+ * For each scenario key that a service requirement can use, the kind of component that the key refers to and
+ * the names of those components.
+ */
 type Kinds = Readonly<Record<TermKey, readonly [Part["kind"], Sets]>>;
 
-/** Sets the quorums and service terms. `tenants` maps tenant services to their hosted control plane. */
+/**
+ * Sets the quorums and the services' requirements. `tenants` maps each tenant's service to the name of its
+ * hosted control plane.
+ */
 export function applyServices(context: ApplyContext, tenants: ReadonlyMap<string, string>): void {
   const { quorums = {}, services = {} } = context.old;
   const { compilation } = context;
@@ -72,7 +81,7 @@ function termOf(context: ApplyContext, kinds: Kinds, term: OldTerm, path: KeyPat
   checkDistinct(context, parts, path);
   const { atLeast } = term;
   if (atLeast === undefined || parts.length === 0) return { need: parts.length, parts };
-  // 80% of 60 is 48, although 0.8 * 60 is slightly more in floating point.
+  // Allow for rounding error: 7% of 100 must give 7, although 0.07 * 100 is slightly more in floating point.
   const need = atLeast.isShare ? Math.ceil(atLeast.value * parts.length - 1e-9) : atLeast.value;
   if (need < 1 || need > parts.length)
     context.report(

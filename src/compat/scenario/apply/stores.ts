@@ -6,7 +6,7 @@ import { storeDefaults } from "../inherited.ts";
 import { type ApplyContext, type ClusterEntry, replaceAll } from "./context.ts";
 import { placesOf } from "./rules.ts";
 
-/** The values of an instance's `storage` that do not name a datastore. */
+/** The values of an instance group's scenario key `storage` that do not name a datastore. */
 const WITHOUT_STORE = ["shared", "local", "ephemeral"];
 
 export function applyStores(context: ApplyContext): void {

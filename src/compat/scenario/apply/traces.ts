@@ -1,4 +1,7 @@
-/** Applies 0.1.0 outage traces. Unlike a current file, an old one can combine several with a script. */
+/**
+ * Applies the outage traces of a 0.1.0 scenario. Unlike the current format, that format can combine several
+ * traces with a script.
+ */
 import type { Trace } from "../../../model/traces.ts";
 import type { KeyPath } from "../../../scenario/paths.ts";
 import { DAY } from "../../../text/units.ts";
@@ -36,7 +39,8 @@ function traceOf(context: ApplyContext, name: string, spec: OldTrace, { length, 
     const part = partOf(context, spec, component, line, path);
     byComponent.set(component, -1);
     if (part === undefined) continue;
-    // Two names in the trace may map to the same component, and then share one process.
+    // Two names in the outage trace may map to the same component, in which case they share one failure
+    // process.
     const called = `${compilation.nameOf(part.owner, part.subject)} trace ${name}`;
     const process =
       byPart.get(called) ?? compilation.addProcess(asOld(path), { name: called, ...part, cause });

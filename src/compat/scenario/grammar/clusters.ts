@@ -42,7 +42,9 @@ const redundancy = map(
   { required: ["of", "atLeast"] },
 );
 
-/** The domains that a host or domain is in. */
+/**
+ * The grammar rule for the scenario key `in`, which lists the failure domains that a host or domain is in.
+ */
 export const membership = applied(list(either(isText, text, redundancy), 0));
 export type Membership = ParsedBy<typeof membership>;
 
@@ -90,7 +92,7 @@ export const instanceFields = {
   memory: translated(size),
   pool: translated(text),
   reservation: translated(reservation),
-  // Whether a limit is refused depends on the size of the instance; see refusals.ts.
+  // Whether a CPU limit is still supported depends on the size of the instance; see refusals.ts.
   limit: applied(map({ cpu: cpuAmount }, { required: ["cpu"] })),
   shares: applied(shares),
   priority: translated(word("highest", "high", "medium", "low", "lowest", "disabled")),

@@ -50,7 +50,8 @@ const shared = map(
 
 const process = {
   ...lifetimes,
-  // The translation has the right hazard by age, and apply/failures.ts ties it to calendar age.
+  // The current format expresses the hazard rate by age, and apply/failures.ts then makes that age the
+  // calendar age.
   ageing: map({ afr: list(afr), steps: hazardSteps }, { oneOf: [["afr", "steps"]] }),
   units: count(),
   mttr: duration,
@@ -75,7 +76,10 @@ const ofHost = {
   ),
 };
 
-/** Accepts a field data set's name or a map of failure modes, which may be `partial` if it has `from`. */
+/**
+ * Returns a grammar rule that accepts a field data set's name or a map of failure modes. If the map names a
+ * data set in its key `from`, its modes may be incomplete and are checked by `partial`.
+ */
 function failures<T>(
   whole: GrammarRule<T>,
   partial: GrammarRule<T>,
@@ -127,7 +131,8 @@ const commonCause = map(
 export const commonCauses = applied(
   named(
     refined(commonCause, (cause, _, path, checked) => {
-      // Without `spread`, all components fail at once, so there are no pending failures to cancel.
+      // Only a common cause with the key `spread` has pending failures to cancel. Without it, all components
+      // fail at once and `whenBack` is harmless.
       if (cause.when?.whenBack === "go-on" && cause.spread !== undefined)
         checked.removed.push(
           removal(

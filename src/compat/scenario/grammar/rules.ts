@@ -1,6 +1,7 @@
 /**
- * The building blocks of the 0.1.0 grammar. A rule checks a value and returns it in SI units. A section
- * accepts only keys that are classified as translated, applied or removed, so no key is silently ignored.
+ * The building blocks of the grammar for the 0.1.0 scenario format. A rule checks a value and returns it in
+ * SI units. Every key must be classified, so that none is silently ignored: as translated (to the current
+ * format), applied (directly to the compiled model) or removed (no longer simulated).
  */
 
 import type { KeyPath } from "../../../scenario/paths.ts";
@@ -14,10 +15,16 @@ import { describeValue, nameProblem } from "../../../scenario/schema/type.ts";
 import { suggestion } from "../../../text/nearest.ts";
 import { isMap } from "../old.ts";
 
-/** The errors and the classified keys that checking a 0.1.0 scenario collects. */
+/**
+ * The result of checking a 0.1.0 scenario: its errors, and its keys that have no equivalent in the current
+ * format.
+ */
 export class Checked {
   readonly reading = new ReadContext();
-  /** The keys that are set on the compiled model instead of being translated. */
+  /**
+   * The keys whose values are set directly on the compiled model instead of being translated to the current
+   * scenario format.
+   */
   readonly applied: KeyPath[] = [];
   /** The keys that ask for a mechanism that the engine no longer has. */
   readonly removed: Diagnostic[] = [];
@@ -31,7 +38,10 @@ export class Checked {
   }
 }
 
-/** Checks and parses the value at `path`. The result is meaningless if it reported an error. */
+/**
+ * A function that checks and parses the value at `path`. Its result is meaningless if it reported an error to
+ * `checked`.
+ */
 export type GrammarRule<T> = (written: unknown, path: KeyPath, checked: Checked) => T;
 type Classified<T> = GrammarRule<T> & { readonly isClassified: true };
 export type ParsedBy<R> = R extends GrammarRule<infer T> ? T : never;
@@ -49,7 +59,10 @@ interface Constraints<F, R> {
   readonly exclusive?: readonly (readonly (keyof F & string)[])[];
 }
 
-/** Returns a rule for a single value that has the same syntax in 0.1.0 and in the current language. */
+/**
+ * Returns a grammar rule for a single value that has the same syntax in the 0.1.0 and current scenario
+ * formats.
+ */
 export function scalar<T>(type: Reader<T>): GrammarRule<T> {
   return (written, path, { reading }) => new ConfigNode(reading, path, written).read(type);
 }
@@ -139,7 +152,7 @@ function classified<T>(rule: GrammarRule<T>): Classified<T> {
   });
 }
 
-/** Classifies a key as having an equivalent in the current language; see translate.ts. */
+/** Classifies a 0.1.0 key as having an equivalent in the current scenario format; see translate.ts. */
 export const translated = classified;
 
 /** Classifies a key as being set directly on the compiled model when the file is run; see apply/. */
@@ -150,7 +163,10 @@ export function applied<T>(rule: GrammarRule<T>): Classified<T> {
   });
 }
 
-/** Classifies a key as no longer simulated. It is rejected unless `isInForce` finds its value harmless. */
+/**
+ * Classifies a 0.1.0 key as no longer simulated. The key is rejected unless `isInForce` returns false for its
+ * value, meaning that the value has no effect.
+ */
 export function removed<T>(
   rule: GrammarRule<T>,
   isInForce: (value: T) => boolean,
@@ -168,7 +184,10 @@ export function removal(path: KeyPath, advice: string): Diagnostic {
   return { path, message: `this version 0.1.0 setting is no longer simulated: ${advice}`, atKey: true };
 }
 
-/** Returns a rule for a map whose keys are each classified as translated, applied or removed. */
+/**
+ * Returns a grammar rule for a map whose keys must each be wrapped in `translated`, `applied` or `removed`,
+ * which say how the current release handles the key.
+ */
 export function section<
   F extends Readonly<Record<string, Classified<unknown>>>,
   R extends keyof F & string = never,

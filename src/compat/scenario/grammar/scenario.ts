@@ -40,7 +40,10 @@ import {
   word,
 } from "./values.ts";
 
-/** A domain level. Near misses are rejected, because a typo would silently change the domain's effect. */
+/**
+ * The level of a failure domain, such as rack. Near misses of built-in levels are rejected, because a typo
+ * would silently change what losing the domain does to its hosts.
+ */
 const level = refined(name, (value, _, path, checked) => {
   const meant = LEVELS.includes(value) ? undefined : nearest(value, LEVELS);
   if (meant !== undefined)
@@ -62,7 +65,10 @@ const domain = section(
   { required: ["level"] },
 );
 
-/** A hosted control plane, which hosted.ts expands into plain settings that are then checked again. */
+/**
+ * A hosted control plane, which hosted.ts expands into instances, rules, quorums and services that are then
+ * checked again.
+ */
 const hostedControlPlane = map(
   {
     count: count(1, 1000),
@@ -105,7 +111,10 @@ const script = list(
 
 const moment = either(isText, text, number(-Number.MAX_VALUE, Number.MAX_VALUE));
 
-/** Maps names in a trace to components. Unlike scenario names, its keys can contain any character. */
+/**
+ * The grammar rule for a map from the names in an outage trace to components. Unlike names in a scenario, its
+ * keys can contain any character.
+ */
 const renaming: GrammarRule<Readonly<Record<string, string>>> = (written, path, checked) =>
   map(Object.fromEntries(Object.keys(mapOf(written)).map((key) => [key, text])))(
     written,
@@ -188,7 +197,7 @@ export const scenario = section(
     horizon: translated(positiveDuration),
     warmUp: translated(duration),
     replications: applied(count(1, 1_000_000_000)),
-    // A longer step only traded accuracy for speed, so it is ignored with a warning.
+    // A longer time step for CPU demand only traded accuracy for speed, so it is ignored with a warning.
     demandStep: removed(
       positiveDuration,
       (step) => step >= HOUR,

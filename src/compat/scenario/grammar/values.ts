@@ -91,7 +91,7 @@ const FAMILIES = {
     },
   ),
   uniform: map({ min: duration, max: duration }, { required: ["min", "max"] }),
-  // If `file` is set, its column has already been read into `values`.
+  // If the scenario names a CSV `file`, the durations in its column have already been read into `values`.
   empirical: map({ values: list(duration), file: text, column: text, unit: text }, { required: ["values"] }),
   hazard: map({ steps: hazardSteps }, { required: ["steps"] }),
 };
@@ -123,7 +123,9 @@ export const slowness = refined(
   ({ network = 1, cpu = 1, pause = 0 }) => ({ network, cpu, pause }),
 );
 
-/** Adds the check that `slow` is given with `effect: slow`, and only with it. */
+/**
+ * Extends a grammar rule to require the key `slow` when `effect: slow` is set, and to forbid it otherwise.
+ */
 export function withSlowness<T extends { effect?: string; slow?: unknown }>(
   rule: GrammarRule<T>,
 ): GrammarRule<T> {

@@ -19,23 +19,28 @@ export class BadChanges implements Mechanism {
   private readonly context: Context;
   private readonly failures: Failures;
   private readonly responders: Responders;
-  /** The block of timers, one per bad change, at which a new rollout is drawn to be good or bad. */
+  /**
+   * The first of the timers, one per bad change, that trigger the random draw of whether a new rollout is
+   * defective.
+   */
   private readonly drawTimer: number;
   private readonly noticeTimer: number;
   private readonly rolloutStream: Int32Array;
   private readonly noticeStream: Int32Array;
-  /** For each bad change, 1 while the current rollout carries it. */
+  /** For each bad change (a possible defect of a rollout), 1 while the current rollout has that defect. */
   private readonly isBad: Uint8Array;
   /** For each bad change, the incident of its latest bad rollout, or `NONE` if none is open yet. */
   private readonly incident: Int32Array;
   /**
-   * For each bad change, the failure processes that it can trigger. A victim is a position in these packed
-   * lists.
+   * For each bad change, the failure processes that it can trigger. In this class, a "victim" is an index
+   * into the concatenation of these lists.
    */
   private readonly victims: Lists;
-  /** For each part, the victims that belong to it. */
+  /**
+   * For each component, its failure processes that a bad change can trigger, as indices into `victims.items`.
+   */
   private readonly victimsAt: Lists;
-  /** For each victim, the bad change that it belongs to. */
+  /** For each entry of `victims.items`, the bad change that can trigger that failure process. */
   private readonly badChangeOf: Int32Array;
   private readonly failTimer: number;
   private readonly afterStream: Int32Array;
@@ -65,8 +70,8 @@ export class BadChanges implements Mechanism {
   }
 
   /**
-   * Schedules the draws that decide whether the new rollout of `change` is bad. Each draw is a separate
-   * event, so that rare-event sampling can branch right after it.
+   * Schedules the random draws that decide whether the new rollout of `change` is defective. Each draw is a
+   * separate event, so that an importance-sampling branch can split off right after it.
    */
   rolloutBegan(change: number): void {
     const { model, engine } = this.context;
@@ -81,13 +86,16 @@ export class BadChanges implements Mechanism {
     });
   }
 
-  /** Makes the rollout that is starting carry `badChange`. */
+  /** Marks the rollout that is starting as having the defect `badChange`. */
   activate(badChange: number): void {
     this.isBad[badChange] = 1;
     this.incident[badChange] = NONE;
   }
 
-  /** Returns whether a bad rollout is in progress or any failure that one has caused is still pending. */
+  /**
+   * Returns whether a defective rollout is in progress, or a delayed failure caused by such a rollout is
+   * still pending.
+   */
   hasUnfinishedWork(): boolean {
     const { queue } = this.context.engine;
     return (
@@ -96,8 +104,8 @@ export class BadChanges implements Mechanism {
   }
 
   /**
-   * Cancels the pending failures of `part` from earlier rollouts of `change`, because the work replaces that
-   * version.
+   * Cancels the pending failures that earlier rollouts of `change` scheduled for the component `part`,
+   * because the new rollout replaces the defective version.
    */
   workBegan(change: number, part: number): void {
     const { model, engine } = this.context;
@@ -109,8 +117,8 @@ export class BadChanges implements Mechanism {
   }
 
   /**
-   * Schedules the failure of `part` if the rollout that it has just received is bad. The delay is drawn for
-   * good rollouts too, to keep the random streams aligned.
+   * Schedules the failure of the component `part` if the rollout that it has just received is defective. The
+   * delay is drawn for good rollouts too, to keep the random streams aligned.
    */
   changeApplied(change: number, part: number): void {
     const { model, engine } = this.context;
@@ -137,8 +145,9 @@ export class BadChanges implements Mechanism {
   }
 
   /**
-   * Makes the incident of a bad rollout current, opening it if necessary. For hosts and instances, the
-   * incident is attributed to their cluster, because the first victim is no more at fault than the others.
+   * Makes the incident of a defective rollout current, opening it if necessary. For hosts and instances, the
+   * incident is attributed to their cluster, because the first component to fail is no more at fault than the
+   * others.
    */
   private enterIncident(badChange: number, part: number): void {
     const { model, engine, state, parts, events } = this.context;

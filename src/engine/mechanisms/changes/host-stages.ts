@@ -1,11 +1,10 @@
 /**
- * Runs the stages of a rollout that work on hosts, by handing each host in turn to `Maintenance`. No drain
- * starts outside the change's hours, or while the management plane is down, the cluster is degraded,
+ * Runs the rollout stages that update hosts, by handing each host in turn to `Maintenance`. No drain starts
+ * outside the change's maintenance window, or while the management plane is down, the cluster is degraded,
  * admission control cannot spare the host, or the datastore is waiting for replicas. A cluster runs one stage
  * at a time, and other changes wait.
- *
- * Events from other mechanisms only schedule a timer for the same instant. This mechanism therefore never
- * interrupts its caller, and handles simultaneous events in one pass.
+ * Event handlers here only schedule a timer for the same instant, so this class never acts in the middle of
+ * another mechanism's update, and it handles simultaneous events in one pass.
  */
 import { NONE } from "../../../kernel/none.ts";
 import { nextOpen } from "../../../model/hours.ts";
@@ -27,13 +26,16 @@ export class HostStages implements Mechanism, StageRunner {
   private readonly context: Context;
   private readonly deps: HostStagesDeps;
   private readonly nextTimer: number;
-  /** For each cluster, the change that is working on its hosts, or `NONE`. */
+  /** For each cluster, the change that is being rolled out to its hosts, or `NONE`. */
   private readonly change: Int32Array;
-  /** For each change, the index of its current stage. */
+  /** For each change, the index of the current stage of its rollout. */
   private readonly stage: Int32Array;
-  /** For each change, the cluster that it is waiting to work on, or `NONE`. */
+  /** For each change, the cluster on which its rollout is waiting for its turn, or `NONE`. */
   private readonly awaited: Int32Array;
-  /** For each change, the number of hosts of its current stage that have been started or skipped. */
+  /**
+   * For each change, the number of hosts in the current rollout stage whose maintenance has been started or
+   * skipped.
+   */
   private readonly begun: Int32Array;
 
   constructor(context: Context, deps: HostStagesDeps) {
@@ -57,8 +59,8 @@ export class HostStages implements Mechanism, StageRunner {
   }
 
   /**
-   * Stops the current stage of `change`. Hosts that are already out of service finish their maintenance, and
-   * hosts that are draining stay in service.
+   * Stops the current rollout stage of `change`. Hosts that are already out of service finish their
+   * maintenance, and hosts that are draining stay in service.
    */
   stopStage(change: number): void {
     const hosts = this.hostsOf(change);
@@ -70,7 +72,10 @@ export class HostStages implements Mechanism, StageRunner {
     for (const host of hosts) this.deps.maintenance.cancelDrain(host);
   }
 
-  /** Handles a host that could not be drained. On some platforms, this ends the stage of a serial rollout. */
+  /**
+   * Handles a host that could not be drained. On some platforms, a rollout that updates one host at a time
+   * then skips the remaining hosts of its current stage.
+   */
   hostSkipped(host: number): void {
     const { hosts, clusters, changes } = this.context.model;
     const { cluster } = hosts[host];
@@ -79,7 +84,7 @@ export class HostStages implements Mechanism, StageRunner {
       this.begun[change] = this.hostsOf(change).length;
   }
 
-  /** Returns whether a change is working on the hosts of `cluster`. */
+  /** Returns whether a change is being rolled out to the hosts of `cluster`. */
   isAtWorkIn(cluster: number): boolean {
     return this.change[cluster] !== NONE;
   }
@@ -95,7 +100,10 @@ export class HostStages implements Mechanism, StageRunner {
       queue.schedule(this.nextTimer + cluster, queue.now);
   }
 
-  /** Gives `cluster` to the next waiting change after `last`, in round-robin order. */
+  /**
+   * Lets the next change that is waiting for `cluster` start its rollout there. Changes take turns in
+   * round-robin order, starting after the change `last`.
+   */
   private admitAfter(last: number, cluster: number): void {
     const later = this.awaited.indexOf(cluster, last + 1);
     const change = later === NONE ? this.awaited.indexOf(cluster) : later;
@@ -107,8 +115,8 @@ export class HostStages implements Mechanism, StageRunner {
   }
 
   /**
-   * Starts draining as many hosts of `cluster` as are allowed now, and ends the stage once the last host is
-   * done.
+   * Starts draining as many hosts of `cluster` as are allowed now, and ends the rollout stage once its last
+   * host is done.
    */
   private next(cluster: number): void {
     const change = this.change[cluster];
@@ -138,7 +146,10 @@ export class HostStages implements Mechanism, StageRunner {
     return this.context.state.isManaged(cluster) && !(pauseWhenDegraded && this.isDegraded(cluster));
   }
 
-  /** Returns whether the cluster has enough free capacity without `host`, and its volumes enough replicas. */
+  /**
+   * Returns whether `host` can be taken out of service: its cluster would keep enough free capacity, and the
+   * volumes enough replicas.
+   */
   private canSpare(host: number): boolean {
     const { admission, volumes } = this.deps;
     return volumes.areWholeFor(host) && admission.admitsWithout(host) && volumes.canSpare(host);
@@ -150,7 +161,8 @@ export class HostStages implements Mechanism, StageRunner {
    */
   private isDegraded(cluster: number): boolean {
     const { totals } = this.context.state;
-    // Hosts under maintenance are closed deliberately, so they do not count.
+    // `closed` counts the hosts that accept no new instances. Those under maintenance are expected, so they
+    // do not make the cluster degraded.
     if (totals.closed[cluster] > this.deps.maintenance.busyIn(cluster)) return true;
     return totals.ofCluster(cluster, STARTING) + totals.ofCluster(cluster, LOST) > 0;
   }

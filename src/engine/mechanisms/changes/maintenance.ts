@@ -2,9 +2,8 @@
  * Host maintenance: the host is drained by live migration, taken out of service for the work, and put back. A
  * blocked drain is retried a limited number of times, after which the remaining instances are powered off or
  * the host is skipped. The maintenance of each host is a separate incident.
- *
- * Events from other mechanisms only schedule a timer for the same instant. Maintenance therefore never
- * interrupts its caller, and handles simultaneous events in one pass.
+ * Event handlers here only schedule a timer for the same instant, so this class never acts in the middle of
+ * another mechanism's update, and it handles simultaneous events in one pass.
  */
 
 import { sample } from "../../../kernel/distributions.ts";
@@ -82,7 +81,7 @@ export class Maintenance implements Mechanism {
 
   /**
    * Starts draining `host`, unless it is down, disconnected or already in maintenance. Outside a rollout,
-   * `change` defaults to the first change that works on the hosts of its cluster.
+   * `change` defaults to the model's first change that updates hosts of the same cluster.
    */
   maintain(host: number, change = this.defaultChange(host)): void {
     if (this.stage[host] !== IDLE || !this.context.state.isOpen(host)) return;
@@ -116,10 +115,14 @@ export class Maintenance implements Mechanism {
     this.wakeHosts(cluster);
   }
 
-  /** Rechecks both ends of a completed migration. The target may have started draining too. */
+  /**
+   * Rechecks the drain progress of the source and target hosts of a completed migration. The target may have
+   * started draining too.
+   */
   instanceMoved(instance: number, source: number): void {
     const { departing, countOn, hostOf } = this.context.state;
-    // If all remaining instances are already migrating, only the last one to leave needs to trigger a check.
+    // If all instances left on the source host are already migrating, only the last one to leave needs to
+    // trigger a check of the drain.
     if (departing[source] === 0 || departing[source] < countOn[source]) this.wakeHost(source);
     this.wakeHost(hostOf[instance]);
   }
@@ -188,7 +191,7 @@ export class Maintenance implements Mechanism {
     }
     if (isEmpty) {
       // Volumes may have lost other replicas during the drain. If so, the host stays in service until those
-      // are rebuilt.
+      // replicas are rebuilt.
       if (this.deps.volumes.canSpare(host)) this.beginWork(host);
       else this.scheduleRetry(host);
     } else if (isBlocked) this.scheduleRetry(host);
@@ -306,7 +309,10 @@ export class Maintenance implements Mechanism {
     if (!queue.isPending(this.drainTimer + host)) this.scheduleFor(host, this.drainTimer + host, queue.now);
   }
 
-  /** Schedules `timer` within the incident of the host's maintenance, regardless of the current incident. */
+  /**
+   * Schedules `timer` so that its event belongs to the incident of the host's maintenance, regardless of the
+   * current incident.
+   */
   private scheduleFor(host: number, timer: number, time: number): void {
     const { queue } = this.context.engine;
     const current = queue.incident;

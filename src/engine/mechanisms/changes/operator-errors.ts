@@ -15,7 +15,7 @@ export class OperatorErrors implements Mechanism {
   private readonly context: Context;
   private readonly failures: Failures;
   private readonly isUp: IsUp;
-  /** For each part, the operator errors that can occur while it is worked on. */
+  /** For each component, the operator errors that can occur while a rollout works on it. */
   private readonly errorsAt: Lists;
   private readonly timer: number;
   /** For each operator error, the random stream that decides whether it occurs, and after what delay. */
@@ -38,14 +38,14 @@ export class OperatorErrors implements Mechanism {
     this.hitStream = Int32Array.from(operatorErrors, ({ name }) => engine.stream(`${name}|mistaken for`));
   }
 
-  /** Draws whether the operator takes down the wrong component when work on `part` begins. */
+  /** Draws whether the operator takes down the wrong component when work on the component `part` begins. */
   workBegan(change: number, part: number): void {
     this.draw(change, part, "another");
   }
 
   /**
-   * Draws whether `part` fails to come back from the work. An immediate failure precedes whatever the
-   * returning part schedules for this instant.
+   * Draws whether an operator error keeps the component `part` from coming back after the work. A failure
+   * without a delay runs before any event that the component's return schedules for this instant.
    */
   workDone(change: number, part: number): void {
     this.draw(change, part, "itself");

@@ -1,9 +1,9 @@
 /**
- * Runs the stages of a rollout that work on instances, domains or services in place. An instance is shut down
- * gracefully and restarted, and a domain or service is down while the work lasts. As with maxUnavailable in a
- * Kubernetes rolling update, the next target starts while fewer than `atOnce` components of the stage, or of
- * its instance group, are down, not counting hidden faults. A target that is down when its turn comes is
- * skipped.
+ * Runs the rollout stages that update instances, failure domains or services in place. An instance is shut
+ * down gracefully and restarted, and a domain or service is down while the work lasts. As with maxUnavailable
+ * in a Kubernetes rolling update, work on the next component starts only while fewer than `atOnce` components
+ * of the stage, or of its instance group, are down, not counting unnoticed faults. A component that is down
+ * when its turn comes is skipped.
  */
 import { sample } from "../../../kernel/distributions.ts";
 import { NONE } from "../../../kernel/none.ts";
@@ -32,20 +32,32 @@ export class RollingStages implements Mechanism, StageRunner {
   private readonly deps: RollingStagesDeps;
   private readonly nextTimer: number;
   private readonly openTimer: number;
-  /** For each change and stage, the parts that count against the `atOnce` limit while they are down. */
+  /**
+   * For each change and rollout stage, the components that count against the `atOnce` concurrency limit while
+   * they are down.
+   */
   private readonly partsOf: readonly (readonly ReadonlySet<number>[])[];
   private readonly stream: Int32Array;
-  /** For each change, its current stage if this mechanism is running it, or `NONE`. */
+  /**
+   * For each change, the index of its current rollout stage, or `NONE` unless this class is running that
+   * stage.
+   */
   private readonly stage: Int32Array;
-  /** For each change, the number of targets of its current stage that have been started or skipped. */
+  /**
+   * For each change, the number of components in the current rollout stage whose update has been started or
+   * skipped.
+   */
   private readonly begun: Int32Array;
-  /** For each change, the number of targets that are not yet back from the work. */
+  /**
+   * For each change, the number of components that its rollout has taken out of service and that are not back
+   * yet.
+   */
   private readonly busy: Int32Array;
-  /** For each change, the number of parts in `partsOf` that are down, for any reason. */
+  /** For each change, the number of components in `partsOf` that are down, for any reason. */
   private readonly down: Int32Array;
-  /** For each part, the change that is working on it, or `NONE`. */
+  /** For each component, the change whose rollout is working on it, or `NONE`. */
   private readonly outFor: Int32Array;
-  /** The block of timers, one per part, that fire when a part is back from the work. */
+  /** The first of the timers, one per component, that fire when a rollout's work on the component is over. */
   private readonly backTimer: number;
 
   constructor(context: Context, deps: RollingStagesDeps) {
@@ -96,8 +108,8 @@ export class RollingStages implements Mechanism, StageRunner {
   }
 
   /**
-   * Starts work on the next target if allowed, or ends the stage. Only one target starts per event, so that
-   * each has a separate chance of an operator error.
+   * Starts updating the next component of the rollout stage if allowed, or ends the stage. Only one update
+   * starts per event, so that each has a separate chance of an operator error.
    */
   private next(change: number): void {
     const stage = this.stage[change];
@@ -127,7 +139,7 @@ export class RollingStages implements Mechanism, StageRunner {
     const subject = stage.subjects[position];
     const part = parts.of({ kind: stage.kind, index: subject });
     const duration = takes === undefined ? 0 : sample(takes, engine.streams, this.stream[change]);
-    // Another change finishes with this part at this same instant, so complete that work first.
+    // Another change finishes its work on this component at this same instant, so complete that work first.
     if (this.outFor[part] !== NONE && isUp(part)) this.done(part);
     if (isUp(part)) {
       events.incidentOpened(engineCause(model, isSoftwareStage(stage) ? "rollout" : "maintenance"), part);
@@ -152,7 +164,10 @@ export class RollingStages implements Mechanism, StageRunner {
     this.wake(change);
   }
 
-  /** Schedules a check for the next target, after the events that are already queued for this instant. */
+  /**
+   * Schedules a check of whether the rollout can update its next component, after the events that are already
+   * queued for this instant.
+   */
   private wake(change: number): void {
     const { queue } = this.context.engine;
     queue.schedule(this.nextTimer + change, queue.now);
@@ -160,8 +175,8 @@ export class RollingStages implements Mechanism, StageRunner {
 }
 
 /**
- * Returns the components that count against the `atOnce` limit of a stage. For instances, that is their whole
- * group, so that a canary that is down holds up the rest.
+ * Returns the components that count against the `atOnce` concurrency limit of a rollout stage. For instances,
+ * these are all instances of their group, so that a canary that is down holds up the rest.
  */
 function watchedIn({ instances }: Model, { kind, subjects }: Stage): readonly number[] {
   if (kind !== "instance") return subjects;

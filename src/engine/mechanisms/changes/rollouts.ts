@@ -1,7 +1,7 @@
 /**
  * Schedules the rollouts of recurring changes. A rollout that is due waits for its maintenance window, and
- * then runs its stages in order, with a pause between them. Rollouts do not pile up: all that fall due before
- * the next one can start are merged into it.
+ * then runs its stages in order, with a pause between stages. Rollouts do not pile up: all those that fall
+ * due before the next rollout can start are merged into that one.
  */
 import { NONE } from "../../../kernel/none.ts";
 import { nextOpen } from "../../../model/hours.ts";
@@ -12,7 +12,7 @@ import type { Context, Mechanism } from "../context.ts";
  */
 export interface StageRunner {
   beginStage(change: number, stage: number): void;
-  /** Stops the stage from starting work on further targets. Work in progress is completed. */
+  /** Stops a rollout stage from starting work on further components. Work in progress is completed. */
   stopStage(change: number, stage: number): void;
 }
 
@@ -24,7 +24,10 @@ export class Rollouts implements Mechanism {
   private readonly dueTimer: number;
   private readonly openTimer: number;
   private readonly stageTimer: number;
-  /** For each change, the stage that is running or next, or `NONE` between rollouts. */
+  /**
+   * For each change, the index of the rollout stage that is running or will run next, or `NONE` between
+   * rollouts.
+   */
   private readonly stage: Int32Array;
   /** For each change, 1 if a rollout is due and has not started yet. */
   private readonly isDue: Uint8Array;
@@ -90,7 +93,8 @@ export class Rollouts implements Mechanism {
     this.isStopped[change] = 0;
     this.stage[change] = 0;
     events.rolloutBegan(change);
-    // Start the first stage from a timer, so that it follows the draws of whether this rollout is bad.
+    // Start the first rollout stage from a timer, so that it runs after the random draws that decide whether
+    // this rollout is defective.
     queue.schedule(this.stageTimer + change, queue.now);
   }
 

@@ -27,8 +27,8 @@ export function grantCpu(
   while (left > 0) {
     const unsatisfiedShares = sharesOfUnsatisfied(count, demand, shares, granted);
     if (unsatisfiedShares === 0) return;
-    // Fully satisfy each instance that needs no more than its fair share. This can only raise the others'
-    // shares.
+    // Fully satisfy each instance that needs no more than its fair share. Doing so can only raise the fair
+    // share of the remaining instances.
     const perShare = left / unsatisfiedShares;
     let isAnySatisfied = false;
     for (let i = 0; i < count; i++) {

@@ -31,10 +31,15 @@ export class Demand implements Mechanism {
   private readonly cores: Float64Array;
   /** The unmet CPU demand on each host, in cores. */
   private readonly unmetOn: Float64Array;
-  /** The current CPU demand of each cluster, in cores. `unmet` holds the part that is not granted. */
+  /**
+   * The current CPU demand of each cluster, in cores. `unmet` holds the portion that the hosts cannot supply.
+   */
   private readonly demanded: Float64Array;
   private readonly unmet: Float64Array;
-  /** The demand of each cluster in its last `demandChanged` event. `reportedUnmet` holds the unmet part. */
+  /**
+   * The CPU demand of each cluster in its last `demandChanged` event, in cores. `reportedUnmet` holds the
+   * portion that was unmet.
+   */
   private readonly reportedDemanded: Float64Array;
   private readonly reportedUnmet: Float64Array;
 
@@ -43,11 +48,14 @@ export class Demand implements Mechanism {
    */
   private readonly isResting: Uint8Array;
   /**
-   * For each cluster and skipped hour of the day, the demand in cores that is reported when the cluster
-   * wakes.
+   * For each cluster and hour of the day whose demand event was skipped, the CPU demand in cores. It is
+   * reported when the cluster's hourly events resume.
    */
   private readonly demandedAt: Float64Array;
-  /** 1 for each cluster in which something other than demand has changed since its last hourly step. */
+  /**
+   * 1 for each cluster in which something other than CPU demand has changed since its last hourly demand
+   * update.
+   */
   private readonly wasWoken: Uint8Array;
   private readonly noLoads: Float64Array;
 
@@ -125,9 +133,10 @@ export class Demand implements Mechanism {
   }
 
   /**
-   * Skips the coming hourly events of `cluster`, at most to the end of the day, while no host will be
-   * overloaded and the standard deviation of host loads stays below `deviation`. A host's load is its demand
-   * times `perCore`, which is indexed by position in the cluster and is nonzero for only `count` hosts.
+   * Skips the coming hourly demand events of `cluster`, at most to the end of the day, while no host will be
+   * overloaded and the standard deviation of host loads stays below `deviation`. A host's load is its CPU
+   * demand times its entry in `perCore`, which is indexed by the host's position in the cluster. `count` is
+   * the number of nonzero entries.
    */
   rest(cluster: number, perCore: Float64Array, count: number, deviation: number): void {
     const { model, engine } = this.context;
@@ -177,7 +186,10 @@ export class Demand implements Mechanism {
     for (const host of this.hosts[cluster]) this.demandOn[host] = forecast.ofHost(host, step);
   }
 
-  /** Reports the demand of each hour that `cluster` skipped while it was resting, and ends the rest. */
+  /**
+   * Reports the CPU demand of each hour whose event `cluster` skipped, and marks the cluster as no longer
+   * skipping events.
+   */
   private catchUp(cluster: number): void {
     const { engine } = this.context;
     const { forecast } = this;
@@ -191,7 +203,8 @@ export class Demand implements Mechanism {
 
   private step(cluster: number): void {
     const { model, engine, path } = this.context;
-    // Unmet demand is not recorded in a rare-event branch, so there demand matters only to a rebalancer.
+    // Unmet CPU demand is not recorded in an importance-sampling branch, so a branch needs hourly updates
+    // only if the cluster has a rebalancer.
     const spec = model.clusters[cluster];
     if (path.branch !== NONE && !isRebalanced(spec)) {
       this.isResting[cluster] = 0;
@@ -229,7 +242,7 @@ export class Demand implements Mechanism {
     this.report(cluster);
   }
 
-  /** Recomputes the unmet demand of `host` if it is or was overloaded, which is rare. */
+  /** Recomputes the unmet CPU demand of `host` in the rare case that the host is or was overloaded. */
   private hostChanged(host: number, cluster: number): void {
     const isOverloaded = this.demandOn[host] > this.cores[host] + ROUNDING;
     if (isOverloaded || this.unmetOn[host] > 0) this.divide(host, cluster);

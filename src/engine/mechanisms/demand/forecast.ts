@@ -8,7 +8,7 @@ import { NONE } from "../../../kernel/none.ts";
 import type { Context } from "../context.ts";
 import { Profiles, STEPS_PER_DAY } from "./profiles.ts";
 
-/** Each row of the undo journal covers 2^ROW_SHIFT hosts. */
+/** The undo journal saves the hourly demand in blocks of 2^ROW_SHIFT hosts. */
 const ROW_SHIFT = 2;
 
 export class Forecast {
@@ -52,7 +52,7 @@ export class Forecast {
     this.instances = new Int32Array(model.instances.length);
   }
 
-  /** Draws the random demand offsets for a new replication. */
+  /** Draws each instance's random offset into its demand noise series for a new replication. */
   start(): void {
     this.profiles.start();
   }

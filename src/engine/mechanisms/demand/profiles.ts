@@ -17,8 +17,8 @@ import { NOISE_RESOLUTION, noiseSeriesOf, SERIES_HOURS } from "./noise.ts";
 export const STEP = 3600;
 export const STEPS_PER_DAY = 24;
 
-// These are local copies, because the JIT compiler does not treat exported or imported values as constants
-// and would reload them in every loop iteration.
+// Local copies of exported or imported constants, which the JIT compiler does not treat as constant and would
+// reload in every loop iteration.
 const STEPS = STEPS_PER_DAY;
 const MASK = SERIES_HOURS - 1;
 
@@ -79,8 +79,8 @@ export class Profiles {
     this.stream = Int32Array.from(instances, ({ name, group }) =>
       model.groups[group].demand.noise > 0 ? engine.stream(`${name}|demand`) : NONE,
     );
-    // A journaled array is not copied at each mark. The offsets never change after a mark, so they need no
-    // logging.
+    // Allocate a journaled array, which is not copied when a rollback point is set. The offsets never change
+    // after such a point, so writes need no undo logging.
     this.offset = engine.arrays.journal(instances.length).int32();
     this.noiseAt = new Int32Array(instances.length);
   }
@@ -118,10 +118,9 @@ export class Profiles {
 
   /**
    * Sets the 24 hourly values that start at index `row` of `sums` to the total demand of the first `count`
-   * entries of `instances`, for the day that begins at hour `step`. Overwrites `instances`.
-   *
-   * This dominates the run time of an uneventful year. Instances with the same profile differ only in their
-   * noise, so their noise factors are summed first.
+   * entries of `instances`, for the day that begins at hour `step`. Overwrites `instances`. This method
+   * dominates the run time of an uneventful year, so instances with the same demand profile, which differ
+   * only in their noise, have their noise factors summed first.
    */
   sumDay(instances: Int32Array, count: number, step: number, sums: Float64Array, row: number): void {
     const { profile, noiseAt } = this;
@@ -142,8 +141,8 @@ export class Profiles {
   }
 
   /**
-   * Adds a day's demand of the first `count` instances in `noiseAt`, which share `profile`, to `sums`.
-   * Keeping six hourly sums in registers halves the run time.
+   * Adds to `sums` a day's CPU demand of `count` instances that share the demand profile `profile` and whose
+   * noise offsets are in `noiseAt`. Keeping six hourly sums in registers halves the run time.
    */
   private addSameProfile(profile: number, count: number, sums: Float64Array, row: number): void {
     const { noise, baseDemand, noiseAt } = this;

@@ -39,39 +39,51 @@ export class CommonCauses implements Mechanism {
   private readonly streams: Int32Array;
   private readonly repairStreams: Int32Array;
   /**
-   * The random streams that decide which processes are hit, one per cause and process, so that adding a host
-   * does not change the draws of the others.
+   * The random streams that decide which failure processes a common cause hits. There is one stream per cause
+   * and process, so that adding a host does not change the draws of the other hosts.
    */
   private readonly hitStreams: readonly Int32Array[];
   private readonly spreadStreams: readonly Int32Array[];
-  /** For each joint failure, the random stream that draws how many processes are hit. */
+  /**
+   * For each joint failure (a common cause that hits a random subset of its failure processes), the random
+   * stream that draws the size of the subset.
+   */
   private readonly hitCountStream: Int32Array;
   /**
-   * Scratch space for each joint failure: one uniform draw per process. `sorted` holds the same draws in
-   * order.
+   * Scratch space for each common cause that hits a random subset of its failure processes: one uniform draw
+   * per process. `sorted` holds the same draws in order.
    */
   private readonly drawn: readonly Float64Array[];
   private readonly sorted: readonly Float64Array[];
   /**
-   * For each cause, the index of its first delayed hit. Delayed hits, one per process of a cause that has a
-   * delay, are numbered consecutively across all causes.
+   * For each common cause, the index of its first delayed hit. A cause with a delay has one delayed hit (a
+   * scheduled failure) per failure process, and hits are numbered consecutively across all causes.
    */
   private readonly firstHit: Int32Array;
   private readonly hitCause: Int32Array;
-  /** For each delayed hit, the time for which it is scheduled, in seconds. */
+  /**
+   * For each delayed hit (a failure that a common cause has scheduled), the time at which it is due, in
+   * seconds.
+   */
   private readonly hitTime: Float64Array;
-  /** For each trigger, the cause that it sets off. Triggers are numbered consecutively across all causes. */
+  /**
+   * For each trigger (a component whose loss starts a cascading failure), the common cause that it sets off.
+   * Triggers are numbered consecutively across all causes.
+   */
   private readonly triggerCause: Int32Array;
-  /** For each trigger, 1 while its component is down. */
+  /** For each trigger of a cascading failure, 1 while the triggering component is down. */
   private readonly isDown: Uint8Array;
   private readonly triggersOf: Lists;
-  /** For each part, the time at which it last went down, in seconds. Empty if the model has no cascades. */
+  /**
+   * For each component, the time at which it last went down, in seconds. Empty if the model has no cascading
+   * failures.
+   */
   private readonly wentDownAt: Float64Array;
-  /** For each cause, the time of its most recent event, in seconds. */
+  /** For each common cause, the time at which it last occurred, in seconds. */
   private readonly firedAt: Float64Array;
-  /** For each cause, the incident of its most recent event. */
+  /** For each common cause, the incident in which it last occurred. */
   private readonly firedIn: Int32Array;
-  /** For each cause, the number of its triggers that are down. */
+  /** For each common cause, the number of its triggering components that are down. */
   private readonly triggersDown: Int32Array;
 
   constructor(context: Context, failures: Failures, isUp: IsUp) {
@@ -136,8 +148,8 @@ export class CommonCauses implements Mechanism {
   }
 
   /**
-   * Sets off or cancels the cascades that `part` triggers. A host counts as down when it is lost, and any
-   * other part when it is unavailable.
+   * Sets off or cancels the cascading failures that the component `part` triggers. A host counts as down only
+   * when it stops running, and any other component whenever it is unavailable.
    */
   partChanged(part: number, up: boolean): void {
     if (this.wentDownAt.length === 0) return;
@@ -152,15 +164,15 @@ export class CommonCauses implements Mechanism {
     engine.queue.schedule(this.clockTimer + cause, engine.queue.now + interval);
   }
 
-  /** Returns whether any delayed hit is still pending. */
+  /** Returns whether any delayed failure from a common cause is still pending. */
   hasUnfinishedWork(): boolean {
     const { queue } = this.context.engine;
     return this.hitTime.some((_, hit) => queue.isPending(this.hitTimer + hit));
   }
 
   /**
-   * Returns the current rate of spontaneous events of `cause`, per second. The distribution of its interval
-   * must have a hazard function.
+   * Returns the current rate at which the common cause `cause` occurs spontaneously, per second. The
+   * distribution of the time between its occurrences must have a hazard function.
    */
   hazard(cause: number): number {
     const { model, engine } = this.context;
@@ -176,8 +188,8 @@ export class CommonCauses implements Mechanism {
   }
 
   /**
-   * Schedules the cascades that `part` triggers. They run after the other events of this instant, because
-   * many components may be going down together.
+   * Schedules the cascading failures that the component `part` triggers. The cascades run after the other
+   * events of this instant, because many components may be going down together.
    */
   private wentDown(part: number): void {
     const { start, items } = this.triggersOf;
@@ -204,7 +216,7 @@ export class CommonCauses implements Mechanism {
     }
   }
 
-  /** Cancels the pending hits of a cascade whose triggers are all back. */
+  /** Cancels the pending delayed failures of a cascade whose triggering components are all back up. */
   private cancelDelayedHits(cause: number): void {
     for (let hit = this.firstHit[cause]; hit < this.firstHit[cause + 1]; hit++) {
       this.context.engine.queue.cancel(this.hitTimer + hit);
@@ -212,8 +224,9 @@ export class CommonCauses implements Mechanism {
   }
 
   /**
-   * Draws which processes an event of `cause` hits, and fails them. Every process draws even if the outcome
-   * cannot matter, so that all variants see the same draws (common random numbers).
+   * Draws which failure processes an occurrence of `cause` hits, and fails those processes. Every process
+   * gets a draw even if the outcome cannot matter, so that all scenario variants see the same draws (common
+   * random numbers).
    */
   private fire(cause: number): void {
     const { model, engine } = this.context;
@@ -242,8 +255,8 @@ export class CommonCauses implements Mechanism {
   }
 
   /**
-   * Fails the single process of an on-demand cause that has just been triggered, within the trigger's
-   * incident.
+   * Fails the single failure process of a common cause that fails on demand, such as a generator that does
+   * not start. The failure joins the incident that triggered the demand.
    */
   failOnDemand(cause: number): void {
     this.context.engine.queue.incident = this.firedIn[cause];
@@ -266,8 +279,9 @@ export class CommonCauses implements Mechanism {
   }
 
   /**
-   * Chooses the processes that a joint failure hits. Draws their count from `weights` and a uniform number
-   * for each process, and returns a threshold: a process is hit if its number does not exceed it.
+   * Chooses the subset of failure processes that a common cause hits. Draws the subset's size from `weights`
+   * and a uniform number for each process, and returns a threshold: a process is hit if its number is at most
+   * the threshold.
    */
   private drawThreshold(cause: number, weights: readonly number[]): number {
     const { streams } = this.context.engine;
@@ -284,7 +298,10 @@ export class CommonCauses implements Mechanism {
     return sorted[number];
   }
 
-  /** Schedules a delayed hit for `time`, in seconds, unless an earlier hit on the same process is pending. */
+  /**
+   * Schedules the delayed common-cause failure `hit` for `time`, in seconds, unless an earlier one is pending
+   * for the same failure process.
+   */
   private hitLater(hit: number, time: number): void {
     const { queue } = this.context.engine;
     if (queue.isPending(this.hitTimer + hit) && this.hitTime[hit] <= time) return;
@@ -303,9 +320,9 @@ export class CommonCauses implements Mechanism {
   }
 
   /**
-   * Returns whether a cascade can hit `process`. Its component must be up, or have gone down no earlier than
-   * the cascade fired. In the latter case it must not itself be a trigger, so that components do not trip
-   * each other repeatedly.
+   * Returns whether a cascading failure can hit `process`. The process's component must be up, or have gone
+   * down no earlier than the cascade fired. In the latter case the component must not itself be a trigger of
+   * the cascade, so that components do not trip each other repeatedly.
    */
   private isInReach(process: number, cause: number, trigger: Trigger): boolean {
     const { model, state, parts } = this.context;

@@ -42,22 +42,28 @@ export class Dependencies implements Mechanism {
   private readonly requirementsOn: Lists;
   /** For each requirement, the number of its domains that are up. */
   private readonly up: Int32Array;
-  /** For each requirement, its ride-through time: how long it may be unmet before its effect applies. */
+  /**
+   * For each requirement, its ride-through time: how long it may be unmet before its host or domain is
+   * affected.
+   */
   private readonly after: readonly (Distribution | undefined)[];
   private readonly afterTimer: number;
   private readonly afterStream: Int32Array;
   /**
-   * For each requirement, whether the host's instances are shut down gracefully before the effect applies.
+   * For each requirement of a host, whether the host's instances are shut down gracefully before the unmet
+   * requirement affects the host.
    */
   private readonly isGraceful: readonly boolean[];
   /** For each requirement, the battery domains that provide its ride-through time, if any. */
   private readonly batteries: readonly (readonly number[] | undefined)[];
-  /** For each battery domain, the requirements that it backs up. */
+  /** For each battery domain, the requirements whose ride-through time it provides. */
   private readonly backedUpBy: Lists;
   /** For each domain, the number of its own processes that have failed. */
   private readonly faults: Int32Array;
   private readonly reserves: Reserves;
-  /** For each requirement, 1 while it is unmet and its effect applies to its host or domain. */
+  /**
+   * For each requirement, 1 while it is unmet and, after any ride-through time, affects its host or domain.
+   */
   private readonly inEffect: Uint8Array;
   /** For each domain, the number of reasons for it to be down: failed processes plus unmet requirements. */
   private readonly reasons: Int32Array;
@@ -65,7 +71,10 @@ export class Dependencies implements Mechanism {
   private readonly isStarting: Uint8Array;
   private readonly startTimer: number;
   private readonly startStream: Int32Array;
-  /** For each effect and each host, the number of reasons for the host to suffer that effect. */
+  /**
+   * For each failure effect (such as a network partition or a storage stall) and each host, the number of
+   * reasons for the host to suffer that effect.
+   */
   private readonly reasonsFor: ReadonlyMap<Effect, Int32Array>;
   private readonly slowdowns: Slowdowns;
 
@@ -127,15 +136,16 @@ export class Dependencies implements Mechanism {
   }
 
   /**
-   * Returns whether the given requirement is unmet and its effect currently applies to its host or domain.
+   * Returns whether the given requirement is unmet and, after any ride-through time, currently affects its
+   * host or domain.
    */
   isInEffect({ owner, subject, position }: Dependent): boolean {
     return this.inEffect[this.firstOf[owner][subject] + position] === 1;
   }
 
   /**
-   * Takes `domain` down because one of its processes has failed. If it was the last working battery of an
-   * unmet requirement, that requirement's effect applies immediately.
+   * Takes `domain` down because one of its failure processes has failed. If the domain was the last working
+   * battery bridging an unmet requirement, that requirement's ride-through time ends immediately.
    */
   processFailed(domain: number): void {
     this.faults[domain]++;
@@ -177,10 +187,11 @@ export class Dependencies implements Mechanism {
 
   /**
    * Removes a reason for `domain` to be down. `starts` is true if a requirement is met again, in which case
-   * the domain takes its start time, and false after a repair, which includes the start.
+   * the domain goes through its startup delay, and false after a repair, whose duration includes the startup.
    */
   domainRepaired(domain: number, starts: boolean): void {
-    // Emit this before removing the last reason, so that a failure on power-up keeps the domain down.
+    // Emit `domainSupplied` before removing the last reason to be down, so that a failure on power-up keeps
+    // the domain down.
     if (starts && this.reasons[domain] === 1) this.context.events.domainSupplied(domain);
     if (--this.reasons[domain] > 0) return;
     const { model, engine, events } = this.context;
@@ -209,13 +220,16 @@ export class Dependencies implements Mechanism {
     }
   }
 
-  /** Adds a reason for `host` to suffer `effect`: an unmet requirement or one of the host's own failures. */
+  /**
+   * Adds a reason for `host` to suffer the failure effect `effect`, such as a storage stall. The reason is an
+   * unmet requirement or one of the host's own failures.
+   */
   hostAffected(host: number, effect: Effect, slow?: Slowness): void {
     if (slow !== undefined) this.slowdowns.begin(host, slow);
     if (++this.reasonsOf(effect)[host] === 1) this.context.events.effectBegan(host, effect);
   }
 
-  /** Removes a reason for `host` to suffer `effect`. */
+  /** Removes a reason for `host` to suffer the failure effect `effect`, such as a storage stall. */
   hostReleased(host: number, effect: Effect, slow?: Slowness): void {
     if (slow !== undefined) this.slowdowns.end(host, slow);
     if (--this.reasonsOf(effect)[host] === 0) this.context.events.effectEnded(host, effect);

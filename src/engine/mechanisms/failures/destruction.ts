@@ -1,7 +1,7 @@
 /**
- * Destructive domain failures, such as a fire, which destroy the disks of each host at the moment when they
- * take it down. `Dependencies` decides which hosts go down, so redundancy and batteries protect a host as in
- * any other failure.
+ * Destructive failures of a failure domain, such as a fire, which destroy the disks of each host at the
+ * moment the host goes down. `Dependencies` decides which hosts go down, so redundancy and batteries protect
+ * a host as in any other failure.
  */
 import { NONE } from "../../../kernel/none.ts";
 import { type Dependent, dependentsOf, passesEffect } from "../../../model/dependents.ts";
@@ -22,8 +22,8 @@ export class Destruction implements Mechanism {
   /** The number of ongoing destructive failures, in a one-element array so that snapshots include it. */
   private readonly underWay: Int32Array;
   /**
-   * For each host, the last destructive incident that reached it. This ensures that an incident reaches a
-   * host only once, however many dependency paths lead there.
+   * For each host, the last destructive incident that reached it. This ensures that an incident destroys a
+   * host's disks only once, however many dependency paths lead to the host.
    */
   private readonly reachedIn: Int32Array;
   private readonly streams: Int32Array;
@@ -46,7 +46,7 @@ export class Destruction implements Mechanism {
 
   /**
    * Marks the failure of a domain's `process` as destructive, within the current incident, and destroys the
-   * disks of the hosts that it has taken down.
+   * disks of the hosts that the failure has taken down.
    */
   begin(process: number): void {
     const position = this.positions.get(process) as number;
@@ -63,8 +63,8 @@ export class Destruction implements Mechanism {
   }
 
   /**
-   * Destroys the disks of hosts whose ride-through reserve has just run out, if a destructive failure drained
-   * it.
+   * Destroys the disks of hosts whose ride-through reserve, such as a battery, has just run out because of a
+   * destructive failure.
    */
   reserveExhausted(): void {
     if (this.underWay[0] === 0) return;

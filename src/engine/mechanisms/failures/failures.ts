@@ -29,7 +29,7 @@ export class Failures implements Mechanism {
   private readonly context: Context;
   private readonly failTimer: number;
   private readonly warningTimer: number;
-  /** The block of timers for failures that the return of power causes after a delay. */
+  /** The first of the timers for delayed failures that are caused by the return of power. */
   private readonly powerUpFailureTimer: number;
   private readonly lifetime: readonly Distribution[];
   private readonly aged: readonly (Distribution | undefined)[];
@@ -39,18 +39,18 @@ export class Failures implements Mechanism {
    */
   private readonly age: Float64Array;
   private readonly subject: Int32Array;
-  /** For each process, the part number of its component. */
+  /** For each failure process, the index of the component that it belongs to. */
   private readonly owner: Int32Array;
   private readonly ofPart: Lists;
   private readonly isOfHost: Uint8Array;
   private readonly lifetimeStream: Int32Array;
   private readonly diskStream: Int32Array;
   private readonly warningStream: Int32Array;
-  /** For each part, its processes that may fail when its power returns. */
+  /** For each component, the failure processes that may fail when its power returns. */
   private readonly atStart: Lists;
   private readonly startStream: Int32Array;
   private readonly failed: Uint8Array;
-  /** For each process, 1 between a warning and the failure that it announces. */
+  /** For each failure process, 1 between an advance warning and the failure that the warning announces. */
   private readonly isAnnounced: Uint8Array;
   /**
    * For each process that was failed for a fixed duration, the time at which that failure ends, in seconds.
@@ -110,8 +110,9 @@ export class Failures implements Mechanism {
   }
 
   /**
-   * Draws the failures that the return of power causes in `part`, a host or domain. Every process makes all
-   * its draws whatever the outcome, to keep the random streams aligned across variants.
+   * Draws the failures that the return of power causes in the host or domain `part`. Every failure process
+   * makes all its random draws whatever the outcome, to keep the random streams aligned across scenario
+   * variants.
    */
   powerReturned(part: number): void {
     const { model, engine } = this.context;
@@ -176,16 +177,17 @@ export class Failures implements Mechanism {
   }
 
   /**
-   * Fails `process` for `duration` seconds, within the current incident. The process must have no repair of
-   * its own. If it has already failed, it stays failed until the later of the two ends.
+   * Fails `process` for `duration` seconds, within the current incident. The process must not have a repair
+   * time of its own. If it has already failed, it stays failed until the later of the old and new end times.
    */
   injectFor(process: number, duration: number): void {
     this.injectUntil(process, this.context.engine.queue.now + duration);
   }
 
   /**
-   * Fails `process` until the time `end`, in seconds, within the current incident. The process must have no
-   * repair of its own. If it has already failed, it stays failed until the later of the two ends.
+   * Fails `process` until the time `end`, in seconds, within the current incident. The process must not have
+   * a repair time of its own. If it has already failed, it stays failed until the later of the old and new
+   * end times.
    */
   injectUntil(process: number, end: number): void {
     if (this.failed[process] === 1 && end <= this.fixedEnd.of(process)) return;
@@ -195,8 +197,8 @@ export class Failures implements Mechanism {
   }
 
   /**
-   * Fails `process` as part of a joint failure with one shared repair. The repair takes `repair` seconds, and
-   * starts once the failure is noticed, after `delay` seconds, and responders have arrived.
+   * Fails `process` in a common-cause failure whose processes share one repair. The failure is noticed after
+   * `delay` seconds, and the repair takes `repair` seconds once responders have arrived.
    */
   injectWithSharedRepair(process: number, repair: number, delay?: number): void {
     const definition = this.context.model.processes[process];
@@ -208,7 +210,9 @@ export class Failures implements Mechanism {
     }
   }
 
-  /** Ends the failure of `process` at the current instant. The process must have no repair of its own. */
+  /**
+   * Ends the failure of `process` at the current instant. The process must not have a repair time of its own.
+   */
   repairNow(process: number): void {
     if (this.failed[process] === 0) return;
     const { now } = this.context.engine.queue;
@@ -216,7 +220,10 @@ export class Failures implements Mechanism {
     this.repairs.endAt(process, now);
   }
 
-  /** Stops the clock of `process`, so that it cannot fail spontaneously until `renew` is called. */
+  /**
+   * Stops the lifetime clock of `process`, so that the process cannot fail spontaneously until `renew` is
+   * called.
+   */
   stopClock(process: number): void {
     const { queue } = this.context.engine;
     this.lifetimeStart.set(process, Number.NaN);
@@ -237,8 +244,8 @@ export class Failures implements Mechanism {
   }
 
   /**
-   * Returns false for a process of a host that has not joined its cluster yet, and for the crash process of a
-   * guest that is not running.
+   * Returns whether `process` can fail now. It cannot if its host has not joined the cluster yet, or if it
+   * models the crash of a guest that is not running.
    */
   private canFail(process: number): boolean {
     const { model, state } = this.context;
@@ -291,7 +298,10 @@ export class Failures implements Mechanism {
     events.hostDegraded(host, warning.isSevere);
   }
 
-  /** Clears the outstanding warning of `process`, if any, because it has failed or its clock was stopped. */
+  /**
+   * Clears the outstanding failure warning of `process`, if any, because the process has failed or its
+   * lifetime clock was stopped.
+   */
   private endWarning(process: number): void {
     if (this.isAnnounced[process] === 0) return;
     this.isAnnounced[process] = 0;

@@ -1,8 +1,8 @@
 /**
- * Reveals hidden faults on demand, before a proof test (repairs.ts) would find them. A fault is revealed when
- * a host, a volume or a non-standby service is down or on battery because the faulty part is missing. A
- * failed host is also revealed if it had instances, if an instance finds no capacity, or when maintenance of
- * its cluster begins.
+ * Reveals hidden faults on demand, before a periodic proof test (repairs.ts) would find them. A fault is
+ * revealed when a host, a volume or a non-standby service is down or on battery because the faulty component
+ * is missing. A host's failure is also revealed if the host had instances, if an instance finds no capacity,
+ * or when maintenance of the host's cluster begins.
  */
 import { NONE } from "../../../kernel/none.ts";
 import { type Need, needsByPart } from "../../../model/needs.ts";
@@ -16,7 +16,10 @@ export class HiddenFaults implements Mechanism {
   private readonly repairs: Repairs;
   private readonly isUp: IsUp;
   private readonly isAtWorkIn: (cluster: number) => boolean;
-  /** The failure processes that can stay hidden until a proof test, each with the part that it belongs to. */
+  /**
+   * The failure processes whose faults can stay hidden until a periodic proof test, each with the component
+   * that it belongs to.
+   */
   private readonly faults: readonly { readonly process: number; readonly part: number }[];
   private readonly needs: readonly (readonly Need[])[];
   private readonly timer: number;
@@ -44,7 +47,7 @@ export class HiddenFaults implements Mechanism {
   }
 
   /**
-   * Schedules a check for hidden faults that the loss of a part reveals. The check runs after the other
+   * Schedules a check for hidden faults that the loss of a component reveals. The check runs after the other
    * events of this instant.
    */
   partLost(): void {
@@ -52,14 +55,14 @@ export class HiddenFaults implements Mechanism {
     if (this.mayHaveHidden[0] === 1) queue.schedule(this.timer, queue.now);
   }
 
-  /** Reveals the hidden faults of `part`. */
+  /** Reveals the hidden faults of the component `part`. */
   inspect(part: number): void {
     this.reveal((other) => other === part);
   }
 
   /**
-   * Reveals the hidden faults that keep any of `parts` down, because operators who wait for those parts
-   * investigate their dependencies.
+   * Reveals the hidden faults that keep any of the components in `parts` down, because operators who wait for
+   * a component investigate its dependencies.
    */
   inspectDependencies(parts: ReadonlySet<number>): void {
     if (this.mayHaveHidden[0] === 1) this.reveal((part) => this.isInDemand(part, parts));
@@ -89,7 +92,7 @@ export class HiddenFaults implements Mechanism {
     this.reveal((part) => model.domains[part - parts.firstDomain]?.level === "backup");
   }
 
-  /** Returns how many of `parts` are down because of a fault that nobody has noticed. */
+  /** Returns how many of the components in `parts` are down because of a fault that nobody has noticed. */
   countAmong(parts: ReadonlySet<number>): number {
     if (this.mayHaveHidden[0] === 0) return 0;
     const hidden = this.faults.filter(
@@ -111,8 +114,9 @@ export class HiddenFaults implements Mechanism {
   }
 
   /**
-   * Returns whether the absence of `part`, which is down or about to be, is noticed directly or through a
-   * component that depends on it. The parts in `awaited` count as being watched.
+   * Returns whether anyone would notice that the component `part` is down, either directly or through a
+   * component that depends on it. `awaited` holds components that operators are waiting for, whose outage is
+   * always noticed.
    */
   private isInDemand(part: number, awaited?: ReadonlySet<number>): boolean {
     const { model, state, parts } = this.context;

@@ -1,8 +1,9 @@
 /**
- * Scripted faults that impair a domain without taking it down, such as a partitioned site or a slow switch. A
- * requirement is impaired while too few of its domains are both up and unimpaired, after the same
- * ride-through time as if they were down. An impaired requirement of a host fails a process that has the
- * effect. An impaired requirement of a domain impairs that domain in turn.
+ * Scripted faults that impair a failure domain without taking it down, such as a partitioned site or a slow
+ * switch. A k-of-n requirement is impaired while too few of its domains are both up and unimpaired, after the
+ * same ride-through time as if the domains were down. A host with an impaired requirement suffers the
+ * impairment through a dedicated failure process. A domain with an impaired requirement becomes impaired in
+ * turn.
  */
 import { sample } from "../../../kernel/distributions.ts";
 import { NONE } from "../../../kernel/none.ts";
@@ -11,7 +12,10 @@ import type { Context, Mechanism } from "../context.ts";
 import type { Dependencies } from "./dependencies.ts";
 import type { Failures } from "./failures.ts";
 
-/** The states of an impairment path: its requirement is met, is unmet but riding through, or is impaired. */
+/**
+ * The states of a requirement through which an impairment can spread: met, unmet but within its ride-through
+ * time, or impaired.
+ */
 const MET = 0;
 const DELAYED = 1;
 const IMPAIRED = 2;
@@ -20,7 +24,10 @@ const IMPAIRED = 2;
 interface TrackedImpairment extends Impairment {
   /** The time at which the impairment ends, in seconds, or 0 while it is not active. */
   readonly end: Float64Array;
-  /** The state of each path: `MET`, `DELAYED` or `IMPAIRED`. */
+  /**
+   * The state of each requirement through which the impairment can spread (each entry of `paths`): `MET`,
+   * `DELAYED` or `IMPAIRED`.
+   */
   readonly states: Uint8Array;
   readonly delayTimer: number;
   readonly delayStreams: Int32Array;
@@ -69,7 +76,7 @@ export class Impairments implements Mechanism {
     }
   }
 
-  /** Starts the impairment of the script entry `event`, if it has one. */
+  /** Starts the impairment, if any, that the script entry with index `event` defines. */
   begin(event: number): void {
     const tracked = this.tracked.get(event);
     if (tracked === undefined) return;
@@ -97,7 +104,9 @@ export class Impairments implements Mechanism {
     this.isUpdating = false;
   }
 
-  /** Ends an impairment. The failure processes of its hosts are already scheduled to end at this instant. */
+  /**
+   * Ends an impairment. The failures that it caused on hosts are already scheduled to end at this instant.
+   */
   private finish({ end, states, delayTimer }: TrackedImpairment): void {
     for (const path of states.keys()) this.context.engine.queue.cancel(delayTimer + path);
     states.fill(MET);

@@ -1,8 +1,8 @@
 /**
- * Software rejuvenation: restarts the lifetimes of aging software. A lifetime that restarts renew is paused
- * while its component is not running, and begins again whenever the component starts. Some lifetimes are also
- * renewed by a live migration, and others only by one particular change. Stopping a crashed guest also clears
- * its crash.
+ * Software rejuvenation: resets the time to failure of aging software. If a restart resets a failure process,
+ * the process is stopped while its component is not running, and draws a new lifetime whenever the component
+ * starts. Some processes are also reset by a live migration, and others only by the rollout of one particular
+ * change. Stopping a crashed guest also clears its crash.
  */
 import { NONE } from "../../../kernel/none.ts";
 import { type Lists, listsBy } from "../../../model/lists.ts";
@@ -13,11 +13,14 @@ export class Renewal implements Mechanism {
   readonly hasUnfinishedWork = false;
   private readonly context: Context;
   private readonly failures: Failures;
-  /** For each part, its processes that can be renewed or that model a guest crash. */
+  /**
+   * For each component, its failure processes that model a guest crash or whose age can be reset by a
+   * restart, migration or rollout.
+   */
   private readonly processesOf: Lists;
   /**
-   * For each change, the processes that it renews although it does not work on their components. They are
-   * renewed when a rollout ends.
+   * For each change, the failure processes whose age is reset when its rollout ends, although the rollout
+   * does not work on their components.
    */
   private readonly renewedByRollout: Lists;
 
@@ -45,8 +48,8 @@ export class Renewal implements Mechanism {
   }
 
   /**
-   * Clears the guest crashes of a part that has stopped running, and pauses the lifetimes that a restart
-   * renews.
+   * Handles a component that has stopped running: clears any guest crash, and stops its software-aging
+   * failure processes, which start again from age zero when the component restarts.
    */
   stopped(part: number): void {
     const { start, items } = this.processesOf;
@@ -58,8 +61,8 @@ export class Renewal implements Mechanism {
   }
 
   /**
-   * Restarts the lifetimes of `part` that are renewed by the event `by`: a start, a migration, or the change
-   * with that index.
+   * Resets the age of those failure processes of the component `part` that `by` rejuvenates. `by` is a
+   * restart, a live migration, or the index of a change that was applied.
    */
   renew(part: number, by: "restart" | "migration" | number): void {
     const { start, items } = this.processesOf;

@@ -23,8 +23,8 @@ export class RepairCrews {
   }
 
   /**
-   * Assigns a member of `crew` to `process` and returns true, or queues the process and returns false if all
-   * are busy.
+   * Assigns a repairer from `crew` to the failed `process` and returns true, or queues the process and
+   * returns false if all repairers are busy.
    */
   take(crew: number, process: number): boolean {
     if (this.busy[crew] < this.model.crews[crew].size) {

@@ -27,7 +27,10 @@ export class Repairs {
   private readonly repair: readonly Distribution[];
   /** For each process, the crew that repairs it, or `NONE`. */
   private readonly crew: Int32Array;
-  /** For each process, the crew in whose queue it waits, or `NONE` if it bypasses the queues. */
+  /**
+   * For each failure process, the repair crew in whose queue its repairs wait, or `NONE` if they bypass the
+   * queues.
+   */
   private readonly queue: Int32Array;
   /**
    * For each process, 1 if the wait for responders is reported by separate events, as for instances and
@@ -104,8 +107,9 @@ export class Repairs {
   }
 
   /**
-   * Marks a hidden failure of `process` as noticed and ends it by a rollback, which starts at the time `from`
-   * and takes `duration`, both in seconds. The process must have no repair of its own.
+   * Marks a hidden failure of `process` as noticed and ends the failure by rolling back the bad change. The
+   * rollback starts at the time `from` and takes `duration`, both in seconds. The process must not have a
+   * repair time of its own.
    */
   rollBack(process: number, from: number, duration: number): void {
     this.reveal(process);
@@ -165,7 +169,8 @@ export class Repairs {
       events.repairAwaited(process);
       engine.queue.schedule(this.beginTimer + process, from);
     }
-    // A process without a repair of its own has an infinite duration, and keeps the end that `endAt` set.
+    // A process without a repair time of its own has an infinite `duration`, and keeps the end time that
+    // `endAt` scheduled.
     if (duration < Infinity) engine.queue.schedule(this.endTimer + process, from + duration);
   }
 

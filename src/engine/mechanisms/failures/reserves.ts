@@ -17,7 +17,10 @@ export class Reserves {
   private readonly used: Float64Array;
   /** For each reserve, the time at which it last started or stopped draining, in seconds. */
   private readonly since: Float64Array;
-  /** For each reserve, how long it would last in the current loss if it were full, in seconds. */
+  /**
+   * For each ride-through reserve, how long it would last from full during the current supply outage, in
+   * seconds.
+   */
   private readonly lasts: Float64Array;
   /** For each reserve, the time to refill from empty, in seconds. */
   private readonly fills: Float64Array;
@@ -33,8 +36,8 @@ export class Reserves {
   }
 
   /**
-   * Starts draining the reserve of `requirement`, which would last for `lasts` seconds if it were full.
-   * Returns how long it lasts at its actual level, in seconds.
+   * Starts draining the ride-through reserve of `requirement`, which would last for `lasts` seconds if it
+   * were full. Returns how long the reserve lasts from its actual level, in seconds.
    */
   begin(requirement: number, lasts: number): number {
     const { now } = this.engine.queue;
@@ -59,7 +62,8 @@ export class Reserves {
     if (isEmpty) this.used[requirement] = 1;
     else this.used[requirement] += (now - this.since[requirement]) / lasts;
     this.since[requirement] = now;
-    // An infinite draw, such as a generator that took over, reveals nothing about the battery's refill time.
+    // An infinite ride-through time, as when a generator took over, says nothing about the battery's refill
+    // time, so keep the previous value.
     if (lasts < Number.POSITIVE_INFINITY) this.fills[requirement] = this.recharge[requirement] * lasts;
   }
 }

@@ -33,7 +33,7 @@ export class Script implements Mechanism {
     });
   }
 
-  /** Runs the script entry `event` now. */
+  /** Runs the script entry with index `event` now. */
   run(event: number): void {
     const { model, parts, state, events } = this.context;
     const { cause, part, processes, instances, maintenance } = model.script[event];

@@ -20,8 +20,8 @@ export class Traces implements Mechanism {
   /** For each trace, the index of its next outage. */
   private readonly next: Int32Array;
   /**
-   * For each trace, the simulated time that corresponds to the start of the log in the current block, in
-   * seconds.
+   * For each outage trace, the simulated time that corresponds to the start of its log in the current
+   * bootstrap block, in seconds.
    */
   private readonly origin: Float64Array;
 
@@ -57,15 +57,15 @@ export class Traces implements Mechanism {
     const from = streams.uniform(this.streams[trace]) * length;
     this.origin[trace] = queue.now - from;
     this.next[trace] = firstFrom(starts, from);
-    // Schedule the end of the block first, so that an outage that starts exactly then is excluded from the
-    // block.
+    // Schedule the end of the bootstrap block first, so that an outage that starts exactly at that time is
+    // excluded from the block.
     queue.schedule(this.blockTimer + trace, queue.now + block);
     this.schedule(trace);
   }
 
   /**
-   * Schedules the next outage of `trace`. If the current block ends sooner, the next block reschedules the
-   * timer.
+   * Schedules the next outage of `trace`. If the current bootstrap block ends sooner, the next block
+   * reschedules the timer.
    */
   private schedule(trace: number): void {
     const { model, engine } = this.context;

@@ -98,8 +98,9 @@ export class Migrations implements Mechanism, CopyListener {
 
   /**
    * Returns whether `request` would accept this migration now. The instance must be running, migratable and
-   * not already migrating, its cluster must allow migration and be managed, its host must be connected, and
-   * `target` must be open. The caller must check capacity and placement rules with `Placement`.
+   * not already migrating, and its host must be connected. Its cluster must allow migration and have a
+   * working management plane, and `target` must be accepting instances. The caller must check capacity and
+   * placement rules with `Placement`.
    */
   isPossible(instance: number, target: number): boolean {
     const { model, state } = this.context;
@@ -129,7 +130,8 @@ export class Migrations implements Mechanism, CopyListener {
     this.reason[instance] = reason;
     this.incident[instance] = engine.queue.incident;
     this.pending[state.clusterOf(instance)]++;
-    // Every queued migration is currently blocked, so starting this one overtakes none that could run.
+    // Every queued migration is currently blocked, so starting this one immediately does not overtake any
+    // that could run.
     if (this.mayBegin(instance)) this.begin(instance);
     else this.enqueue(instance);
     return true;
@@ -272,8 +274,8 @@ export class Migrations implements Mechanism, CopyListener {
   }
 
   /**
-   * Moves `instance` to its target for post-copy. It then reserves capacity only there, but keeps its
-   * migration slot until all its memory has arrived.
+   * Moves `instance` to its target host for post-copy. The instance then reserves capacity only on the
+   * target, but counts against the migration concurrency limits until all its memory has arrived.
    */
   runsAtTarget(instance: number, pause: number): void {
     const { state, events } = this.context;
@@ -394,8 +396,8 @@ export class Migrations implements Mechanism, CopyListener {
     while (instance !== NONE) {
       const next = this.queued.next[instance];
       if (!this.canMigrateFrom(this.source[instance]) || !state.isOpen(state.targetOf[instance])) {
-        // Listeners of the failure may change the queue, so stop iterating. `fail` calls this method again
-        // for the rest.
+        // Listeners notified of the failed migration may change the queue, so stop iterating. `fail` calls
+        // this method again for the rest of the queue.
         this.fail(instance, TARGET_LOST);
         return;
       }

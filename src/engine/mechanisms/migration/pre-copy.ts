@@ -34,8 +34,9 @@ const HANDING_OVER = 3;
 const FETCHING = 4;
 
 /**
- * The ratio of a pre-copy round's size to the previous round's above which it counts as making no progress.
- * It is slightly below 1 to absorb rounding errors, and to limit any copy to a few thousand rounds.
+ * A pre-copy round counts as making no progress if its size exceeds this fraction of the previous round's
+ * size. The value is slightly below 1 to absorb rounding errors, and to limit any copy to a few thousand
+ * rounds.
  */
 const NO_PROGRESS = 0.999;
 /**
@@ -85,7 +86,10 @@ export class PreCopy {
   private readonly copyOf: Int32Array;
   /** The instance that currently uses, or last used, each copy slot. */
   private readonly instance: Int32Array;
-  /** The stage of each memory copy. This and the following arrays are indexed by copy slot. */
+  /**
+   * The migration stage of each memory copy, such as pre-copy or stop-and-copy. This and the following arrays
+   * are indexed by copy slot.
+   */
   private readonly stage: Uint8Array;
   private readonly rounds: Int32Array;
   /** The simulated time, in seconds, at which each memory copy times out. */
@@ -95,8 +99,8 @@ export class PreCopy {
   /** The percentage of CPU time that auto-converge takes from the guest of each copy. */
   private readonly throttle: Uint8Array;
   /**
-   * For each copy, the number of rounds that have exceeded `THROTTLE_TRIGGER` since the throttle last
-   * increased.
+   * For each memory copy, the number of pre-copy rounds whose ratio of dirtied to sent bytes has exceeded
+   * `THROTTLE_TRIGGER` since the CPU throttle last increased.
    */
   private readonly dirtyRounds: Uint8Array;
   /** For each copy, the bytes left to fetch by post-copy. */
@@ -201,8 +205,8 @@ export class PreCopy {
   }
 
   /**
-   * Advances `copy` to its next stage when its current chunk has been sent (`isSent`) or has reached its
-   * deadline.
+   * Advances the memory copy `copy` to its next stage when its current chunk of memory has been sent
+   * (`isSent`) or has reached its deadline.
    */
   private advance(copy: number, isSent: boolean): void {
     const stage = this.stage[copy];
@@ -234,8 +238,8 @@ export class PreCopy {
   }
 
   /**
-   * Starts a round that sends `bytes`. If all further rounds would be identical, only the timeout can end
-   * them, so they are simulated as a single event.
+   * Starts a pre-copy round that sends `bytes`. If all further rounds would be identical, only the timeout
+   * can end them, so those rounds are simulated as a single event.
    */
   private nextRound(copy: number, bytes: number): void {
     const timeout = this.timeout[copy];

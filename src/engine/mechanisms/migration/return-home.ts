@@ -27,8 +27,8 @@ export class ReturnHome implements Mechanism {
   private readonly isAway: Uint8Array;
   private readonly away: ShortLists;
   /**
-   * For each instance, the incident that displaced it from its home host. Its return belongs to that
-   * incident.
+   * For each instance, the incident that displaced it from its home host. The migration back home belongs to
+   * the same incident.
    */
   private readonly incident: Int32Array;
 

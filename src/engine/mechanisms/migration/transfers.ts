@@ -106,8 +106,8 @@ export class Transfers {
     this.startChunk(transfer, bytes, deadline);
     this.link(source, 2 * transfer);
     this.link(target, 2 * transfer + 1);
-    // Start at rate 0. Connecting the links then sets the rate of this transfer along with those that share
-    // them.
+    // Start at rate 0. `links.connect` then sets the rate of this transfer, along with the rates of the other
+    // transfers on the same links.
     this.rate[transfer] = 0;
     this.ends[transfer] = Infinity;
     this.links.connect(source, target);

@@ -1,9 +1,8 @@
 /**
  * Admission control, which decides whether a cluster may power on an instance or take a host out of service.
  * All powered-on instances must still fit after the number of host failures that the cluster has to tolerate.
- * It never limits restarts after a failure. Only hosts that are up and not draining count.
- *
- * A decision visits each distinct reservation size, plus the tolerated hosts (percentage policy) or each
+ * Restarts after a failure are never limited. Only hosts that are up and not draining count. A decision takes
+ * one step per distinct reservation size, plus one per tolerated host failure (percentage policy) or per
  * distinct host size (slot policy).
  */
 import { NONE } from "../../../kernel/none.ts";
@@ -72,7 +71,8 @@ export class AdmissionControl implements Mechanism {
         return this.holdsByPercentage(cluster, extra, without);
       case "slots":
         return this.holdsBySlots(cluster, extra, without);
-      // The dedicated policy needs no check here, because placement keeps the failover hosts empty.
+      // The policy of dedicated failover hosts needs no check here, because placement keeps those hosts
+      // empty.
       default:
         return true;
     }
@@ -160,8 +160,8 @@ export class AdmissionControl implements Mechanism {
   }
 
   /**
-   * Returns the number of powered-on instances with the same reservations as `group`. The instance `extra` is
-   * included if it matches and is not on yet.
+   * Returns the number of powered-on instances with the same reservations as the instance group `group`. The
+   * instance `extra` is also counted if it has those reservations and is not powered on yet.
    */
   private countPoweredOn(group: number, extra: number): number {
     const { model, state } = this.context;

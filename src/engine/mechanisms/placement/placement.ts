@@ -1,11 +1,9 @@
 /**
- * Chooses the host for an instance. A host qualifies if it is open, its CPU generation is new enough, the
- * instance's reservation fits (in one NUMA node, if it is bound), and no hard ("must") rule would be
- * violated.
- *
- * One strategy picks the qualifying host with the largest free share, and satisfies soft ("should") rules
- * whenever some host allows it. The other picks the largest sum of weights (weighers.ts), where soft rules
- * are one weight among several.
+ * Chooses the host for an instance. A host qualifies if it is accepting instances, its CPU generation is new
+ * enough, the instance's reservation fits (in one NUMA node, if the instance is bound to one), and no hard
+ * ("must") rule would be violated. One strategy picks the qualifying host with the largest share of free
+ * capacity, and satisfies soft ("should") rules whenever some host allows that. The other picks the host with
+ * the largest sum of weights (weighers.ts), where soft rules are one weight among several.
  */
 
 import { NONE } from "../../../kernel/none.ts";
@@ -80,8 +78,8 @@ export class Placement implements Mechanism {
   }
 
   /**
-   * Returns whether all hard ("must") or all soft ("should") rules of `instance`, as selected by `strength`,
-   * allow it on `host`. Its current location does not matter.
+   * Returns whether all hard ("must") or all soft ("should") placement rules of `instance`, as selected by
+   * `strength`, allow it on `host`. The instance's current host does not matter.
    */
   obeysRules(instance: number, host: number, strength: "must" | "should"): boolean {
     const { model, state } = this.context;
@@ -98,8 +96,8 @@ export class Placement implements Mechanism {
   }
 
   /**
-   * Returns whether `host` is open, is not a failover host, and has the CPU generation and free capacity for
-   * `instance`. Placement rules are not checked.
+   * Returns whether `host` is accepting instances, is not a dedicated failover host, and has the CPU
+   * generation and free capacity for `instance`. Placement rules are not checked.
    */
   fits(instance: number, host: number): boolean {
     const { model, state } = this.context;
@@ -121,8 +119,8 @@ export class Placement implements Mechanism {
   }
 
   /**
-   * Returns the qualifying host with the largest free share, or -1. Soft rules are ignored only if no host
-   * satisfies them and the options allow that.
+   * Returns the qualifying host with the largest share of free capacity, or -1. Soft rules are ignored only
+   * if no host satisfies them and the placement options allow that.
    */
   private mostFree(group: InstanceGroup): number {
     const { reservedCpu, reservedMemory } = group;
@@ -135,14 +133,16 @@ export class Placement implements Mechanism {
 
   /**
    * Returns the qualifying host with the largest sum of weights, or -1. Soft rules only affect the weights,
-   * unless the options require them.
+   * unless the placement options make those rules mandatory.
    */
   private highestWeighted(group: InstanceGroup): number {
     this.enforceSoftRules = this.options.requireSoftRules ?? false;
     return this.weighers.best(this.instance, this.indexesFor(group), this.accepts);
   }
 
-  /** Returns the qualifying quarantined host with the largest free share as a last resort, or -1. */
+  /**
+   * As a last resort, returns the qualifying quarantined host with the largest share of free capacity, or -1.
+   */
   private bestQuarantined(group: InstanceGroup): number {
     const { model, state } = this.context;
     if (!this.options.useFailoverHosts || state.quarantined.count === 0) return NONE;
@@ -157,8 +157,8 @@ export class Placement implements Mechanism {
   }
 
   /**
-   * Returns the capacity indexes that the current search must cover, narrowed by placement rules where
-   * possible.
+   * Returns the host indexes (search structures ordered by free capacity) that the current search must cover,
+   * narrowed by placement rules where possible.
    */
   private indexesFor({ cluster }: InstanceGroup): DisjointIndexes {
     const { freeCapacity } = this.context.state;

@@ -72,8 +72,9 @@ export class Weighers {
     if (maxOthers === 0) return this.find(this.byCapacity);
     if (isListed) return this.bestOf(this.bestByOthers(position));
     const alone = this.find(this.byCapacity, this.isAlone);
-    // Any other host scores at most 2 for capacity and loses at least 1 / maxOthers on rules, so it cannot
-    // win.
+    // `alone` is the emptiest host that has no other instance of the soft anti-affinity rules. A host that
+    // does have one scores at most 2 for capacity and loses at least 1 / maxOthers on rules, so it cannot win
+    // if `alone` exceeds this bound.
     if (alone !== NONE && this.capacityWeight(alone) > 2 - 1 / maxOthers + ROUNDING) return alone;
     const shared = position === NONE ? undefined : this.hostsWithOthers(position);
     if (shared === undefined) return this.bestOfAll();
@@ -107,8 +108,9 @@ export class Weighers {
   }
 
   /**
-   * Returns the hosts and migration targets (-1 for none) of all instances of the rule at `position`. Returns
-   * undefined unless the rule treats each host as a separate place.
+   * Returns the hosts and migration targets (-1 for none) of all instances of the placement rule at
+   * `position`. Returns undefined if the rule separates instances by larger units than single hosts, such as
+   * racks.
    */
   private hostsWithOthers(position: number): number[] | undefined {
     const { model, state } = this.context;
@@ -118,9 +120,9 @@ export class Weighers {
   }
 
   /**
-   * Returns the hosts worth weighing under the single soft rule at `position`. The first shares its place
-   * with the most other members, which fixes the scale. It is followed by the emptiest host for each number
-   * of other members, if that host could win.
+   * Returns the hosts worth weighing under the single soft rule at `position`. The first is the candidate
+   * whose host or failure domain holds the most other instances of the rule, which fixes the normalization
+   * scale. After it comes the emptiest host for each count of other instances, if that host could win.
    */
   private bestByOthers(position: number): number[] {
     const { rules, freeCapacity } = this.context.state;
@@ -224,8 +226,9 @@ export class Weighers {
   }
 
   /**
-   * Returns an upper bound on the number of other members that the current instance could share a place with,
-   * summed over its soft anti-affinity rules. Returns Infinity if it has any other kind of soft rule.
+   * Returns an upper bound on the number of other instances with which the current instance could share a
+   * host or failure domain, summed over its soft anti-affinity rules. Returns Infinity if the instance has
+   * any other kind of soft rule.
    */
   private mostOthers(): number {
     const { instance } = this;

@@ -1,7 +1,7 @@
 /**
  * The view of a cluster that all rebalancing strategies share: which hosts take part, their loads, and which
- * instances can move where. Migrating instances count at their target. Only hosts that have changed are
- * measured again.
+ * instances can move where. A migrating instance counts toward its target host. Loads are recomputed only for
+ * hosts that have changed.
  */
 import { NONE } from "../../../kernel/none.ts";
 import type { RebalancingPolicy } from "../../../model/policies/rebalancing.ts";
@@ -14,14 +14,15 @@ import type { Placement } from "../placement/placement.ts";
 import { ABSENT, Loads } from "./loads.ts";
 
 /**
- * Reserved shares of a host are rounded to 1 / SHARE_UNITS, so that rounding errors in sums do not break
- * ties.
+ * The reserved fraction of a host's capacity is rounded to a multiple of 1 / SHARE_UNITS, so that rounding
+ * errors in sums do not break ties.
  */
 const SHARE_UNITS = 1e10;
 
 /**
- * If rules confine an instance to at most this fraction of the hosts, in at most `FEW_PLACES` places, sorting
- * those hosts is faster than scanning the whole cluster's load order.
+ * If placement rules confine an instance to at most this fraction of the hosts, in at most `FEW_PLACES`
+ * failure domains or single hosts, sorting the allowed hosts by load is faster than scanning the whole
+ * cluster in load order.
  */
 const NARROW = 1 / 8;
 const FEW_PLACES = 16;
@@ -59,7 +60,7 @@ export class Balance {
   readonly hosts: Int32Array;
   /**
    * The host loads as of the last `measure`. A load is CPU demand divided by cores or, for the
-   * low-utilization strategy, the reserved share of the scarcer resource.
+   * low-utilization strategy, the larger of the reserved fractions of CPU and memory.
    */
   readonly loads: Loads;
   /**
@@ -68,7 +69,7 @@ export class Balance {
    */
   readonly minGap: Float64Array;
   private readonly isByClaims: boolean;
-  /** A single element with the hourly demand step at which the loads were last measured. */
+  /** The index of the simulated hour in which the host loads were last measured, in a one-element array. */
   private readonly step: Int32Array;
   private readonly isEnforced: RuleFilter = ({ must }) => must || this.policy.repairsRules;
 
@@ -162,7 +163,8 @@ export class Balance {
   }
 
   /**
-   * Returns whether `host` takes part in rebalancing, which requires that it is open and not a failover host.
+   * Returns whether `host` takes part in rebalancing, which requires that it is accepting instances and is
+   * not a dedicated failover host.
    */
   private takesPart(host: number): boolean {
     return this.state.isOpen(host) && !this.uses.placement.isReservedForFailover(host);
@@ -178,8 +180,8 @@ export class Balance {
   }
 
   /**
-   * Returns host positions in ascending order of load. They include every host with a load below `limit` that
-   * may take `instance`, and possibly others.
+   * Returns candidate target hosts for `instance`, as indices into `hosts`, in ascending order of load. The
+   * result includes every host with a load below `limit` that may take the instance, and possibly others.
    */
   targetsFor(instance: number, limit: number): Int32Array {
     const { state, loads } = this;
@@ -199,8 +201,9 @@ export class Balance {
   }
 
   /**
-   * Returns whether the host at `position` has capacity for `instance` and satisfies its hard rules. Soft
-   * rules must hold too if the policy repairs rule violations.
+   * Returns whether the host at index `position` of `hosts` has capacity for `instance` and satisfies the
+   * instance's hard placement rules. Soft rules must hold too if the rebalancing policy repairs rule
+   * violations.
    */
   mayTake(instance: number, position: number): boolean {
     const { placement } = this.uses;

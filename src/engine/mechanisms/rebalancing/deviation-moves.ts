@@ -1,9 +1,8 @@
 /**
  * The `deviation` rebalancing strategy, modeled on OpenStack Watcher's workload_stabilization. While the
- * standard deviation of host CPU loads exceeds the policy's limit, it makes the move that lowers it most,
- * until no move does. Migration costs are ignored. It considers all target hosts, like Watcher's
- * `host_choice` fullsearch, whereas Watcher by default tries one random host per instance.
- *
+ * standard deviation of host CPU loads exceeds the policy's limit, the strategy makes the move that lowers
+ * the deviation most, until no move does. Migration costs are ignored. All target hosts are considered, as
+ * with Watcher's `host_choice` fullsearch, whereas Watcher by default tries one random host per instance.
  * Finding a move visits each instance on the hosts that are loaded enough to offer the best move.
  */
 import { NONE } from "../../../kernel/none.ts";

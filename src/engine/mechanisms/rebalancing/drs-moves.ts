@@ -15,14 +15,18 @@ import { ROUNDING } from "./loads.ts";
 export class DrsMoves implements MoveFinder {
   private readonly balance: Balance;
   /**
-   * A lower bound on the CPU cost of any migration in the cluster, in cores averaged over the policy's
-   * `stability` time.
+   * A lower bound on the CPU cost of any migration in the cluster, in cores, averaged over the time for which
+   * a move's gain is assumed to last (the policy's `stability`).
    */
   private readonly minCost: number;
-  /** A lower bound on the load difference between two hosts at which any move in the cluster pays. */
+  /**
+   * A lower bound on the load difference between two hosts that any migration in the cluster needs in order
+   * to be worth its cost.
+   */
   private readonly minGap: number;
   /**
-   * The number of most loaded hosts that are known to have no worthwhile move in the current rebalancing run.
+   * The number of hosts, counted from the most loaded, that are known to have no worthwhile move in the
+   * current rebalancing run.
    */
   private exhausted = 0;
   instance = NONE;

@@ -28,7 +28,7 @@ export class Loads {
    * rebalancing.
    */
   readonly perCore: Float64Array;
-  /** A single element with the number of hosts that take part in rebalancing. */
+  /** The number of hosts that take part in rebalancing, in a one-element array. */
   private readonly members: Int32Array;
   /**
    * Three sums over the participating hosts: of their loads, their squared loads, and their loads times
@@ -145,8 +145,9 @@ export class Loads {
   }
 
   /**
-   * Returns the change in the sum of squared deviations if the load at `from` falls by `down` and that at
-   * `to` rises by `up`. The last term corrects for the shift of the mean.
+   * Returns the change in the loads' sum of squared deviations if the load of the host at position `from`
+   * falls by `down` and the load at `to` rises by `up`. The formula's last term corrects for the shift of the
+   * mean.
    */
   private changeBy(from: number, to: number, down: number, up: number): number {
     const { load, mean } = this;

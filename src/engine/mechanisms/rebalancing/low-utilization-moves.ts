@@ -1,10 +1,9 @@
 /**
  * The `low-utilization` rebalancing strategy, modeled on the Kubernetes descheduler's LowNodeUtilization. A
- * host's load is the larger of its reserved shares of CPU and memory, not its actual use. Hosts with a load
- * over `above` shed instances, lowest restart priority first, to hosts at or under `below`, until they are no
- * longer over `above`. No move pushes a host over `above`.
- *
- * Finding a move takes one pass over the instances of its source host.
+ * host's load is the larger of its reserved fractions of CPU and memory, not its actual use. A host with a
+ * load over the threshold `above` sheds instances, lowest restart priority first, to hosts at or under the
+ * threshold `below`, until its load is no longer over `above`. No move pushes a host over `above`. Finding a
+ * move takes one pass over the instances of the source host.
  */
 import { NONE } from "../../../kernel/none.ts";
 import type { Balance, MoveFinder } from "./balance.ts";
@@ -14,8 +13,9 @@ const ROUNDING = 1e-9;
 
 export class LowUtilizationMoves implements MoveFinder {
   private readonly balance: Balance;
-  // The hosts that have received or shed an instance in the current run. Targets must have been underutilized
-  // when the run began, which includes every receiver and excludes every donor.
+  // The hosts that have received an instance in the current rebalancing run, and those that have shed one. A
+  // target must have been underutilized when the run began, so a receiver stays eligible and a donor never
+  // is.
   private readonly receivers = new Set<number>();
   private readonly donors = new Set<number>();
   instance = NONE;

@@ -1,10 +1,9 @@
 /**
  * The `overload` rebalancing strategy, modeled on OpenStack Watcher's workload_balance and similar to Nutanix
- * ADS. It acts only when a host's CPU load reaches `above`. The most loaded such host then sheds the instance
- * that brings it closest to the mean demand without going below it. The target is the least loaded host that
- * stays below `above` with that instance.
- *
- * Finding a move takes one pass over the instances of the overloaded hosts.
+ * ADS. The strategy acts only when a host's CPU load reaches the threshold `above`. The most loaded such host
+ * then sheds the instance that brings its demand closest to the mean demand without going below the mean. The
+ * target is the least loaded host that stays below `above` with that instance. Finding a move takes one pass
+ * over the instances of the overloaded hosts.
  */
 import { NONE } from "../../../kernel/none.ts";
 import type { Balance, MoveFinder } from "./balance.ts";
@@ -56,8 +55,8 @@ export class OverloadMoves implements MoveFinder {
   }
 
   /**
-   * Returns the position of the least loaded host that may take `instance` and stays below `above` with it,
-   * or -1.
+   * Returns the position of the least loaded host that may take `instance` and whose load would then stay
+   * below the threshold `above`, or -1.
    */
   private targetFor(instance: number, demand: number, above: number): number {
     const { loads } = this.balance;

@@ -132,8 +132,8 @@ export class Rebalancing implements Mechanism {
   }
 
   /**
-   * Requests a migration if it is possible. The first request of a run opens the incident that all moves of
-   * that run belong to.
+   * Requests a migration if it is possible. The first request of a rebalancing run opens the incident that
+   * all moves of that run belong to.
    */
   private request(cluster: number, instance: number, host: number, reason: MigrationReason): void {
     if (!this.migrations.isPossible(instance, host)) return;

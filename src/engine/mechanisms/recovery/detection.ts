@@ -1,17 +1,14 @@
 /**
- * Failure detection: decides when a failed or disconnected host is declared dead, and fences it. One of two
- * observers monitors the hosts.
- *
- * A primary host (vSphere HA) declares another host dead when the detection timers expire. If the primary
- * itself fails, the others elect a successor, and nothing is detected meanwhile. A host that loses its
- * management network declares itself isolated (isolation.ts).
- *
- * A management plane (Kubernetes, or a cluster manager with a host quorum) runs the timers only while it is
- * up, and restarts them when it returns. A silent host may still be running. Some platforms fence it by a
- * reset before they restart its instances elsewhere, and others evict it after a toleration period
- * (host-eviction.ts).
- *
- * No host is declared dead while too few hosts are healthy, because the fault then probably lies elsewhere.
+ * Failure detection: decides when a failed or disconnected host is declared dead, and fences that host. The
+ * hosts are monitored by one of two kinds of observer:
+ * - A primary host (vSphere HA) declares another host dead when the detection timers expire. If the primary
+ *   itself fails, the others elect a successor, and nothing is detected meanwhile. A host that loses its
+ *   management network declares itself isolated (isolation.ts).
+ * - A management plane (Kubernetes, or a cluster manager with a host quorum) runs the timers only while it is
+ *   up, and restarts the timers when it returns.
+ * An unresponsive host may still be running. Some platforms fence it by a reset before they restart its
+ * instances elsewhere, and others evict it after a toleration period (host-eviction.ts). No host is declared
+ * dead while too few hosts are healthy, because the fault then probably lies elsewhere.
  */
 
 import { BitSet } from "../../../kernel/bit-set.ts";
@@ -40,18 +37,21 @@ export class Detection implements Mechanism {
    * not yet known.
    */
   private readonly monitoredFrom: Float64Array;
-  /** The hosts that have gone silent and have not yet been declared dead. */
+  /** The hosts that have stopped responding and have not yet been declared dead. */
   private readonly suspected: BitSet;
   /**
-   * For each host, 1 from the loss of its instances until it is declared dead, even if it is back up
-   * meanwhile.
+   * For each host, 1 from the loss of its instances until the host is declared dead, even if the host is back
+   * up meanwhile.
    */
   private readonly hasLostInstances: Uint8Array;
-  /** For each suspected host, the total of its detection, fencing and preparation times, in seconds. */
+  /**
+   * For each unresponsive host, the total delay until its instances can be restarted, in seconds: the sum of
+   * the detection, fencing and restart preparation times.
+   */
   private readonly totalDelay: Float64Array;
-  /** For each suspected host, the portion of `totalDelay` that follows fencing, in seconds. */
+  /** For each unresponsive host, the portion of `totalDelay` that follows fencing, in seconds. */
   private readonly afterFencing: Float64Array;
-  /** For each suspected host, the time at which its timers expire, in seconds. */
+  /** For each unresponsive host, the time at which its detection timers expire, in seconds. */
   private readonly due: Float64Array;
   private readonly incident: Int32Array;
 
@@ -82,7 +82,8 @@ export class Detection implements Mechanism {
   }
 
   /**
-   * Initializes monitoring at time 0. An observer that is up monitors immediately, without a takeover delay.
+   * Initializes host monitoring at time 0. A primary host or management plane that is up starts monitoring
+   * immediately, without a takeover delay.
    */
   begin(): void {
     const { model, engine } = this.context;
@@ -99,8 +100,8 @@ export class Detection implements Mechanism {
   }
 
   /**
-   * Returns whether failure detection allows restarts in `cluster` now: its observer is up and has taken
-   * over, or the cluster has no observer.
+   * Returns whether failure detection allows restarts in `cluster` now: the primary host or management plane
+   * that monitors the hosts is up and has taken over, or the cluster has no such monitor.
    */
   isWatching(cluster: number): boolean {
     const { model, engine } = this.context;
@@ -159,8 +160,8 @@ export class Detection implements Mechanism {
   }
 
   /**
-   * Handles the end of one reason for `host` to be disconnected. If that was the last reason and the host
-   * kept running, the pending detection is canceled.
+   * Handles the end of one reason for `host` to be disconnected. If no reason remains and the host kept
+   * running, the host is no longer scheduled to be declared dead.
    */
   hostReconnected(host: number): void {
     const { whenSilent } = this.clusterOf(host).recovery;
@@ -203,15 +204,15 @@ export class Detection implements Mechanism {
   }
 
   /**
-   * Starts the detection timers for a host that has failed or been disconnected, if anything would react to
-   * it.
+   * Starts the detection timers for a host that has failed or been disconnected, unless neither the platform
+   * nor operators would react to the failure.
    */
   private hostSilent(host: number): void {
     const { recovery } = this.clusterOf(host);
     const isTolerated = recovery.whenSilent === "evict" && this.context.state.hostPhase[host] === HOST_UP;
     const isForNobody = recovery.by === "nobody" && !isTolerated;
-    // A cluster without automatic detection still needs the timers if operators restart instances, because
-    // they notice the failure themselves.
+    // A cluster without automatic detection still needs the detection timers if operators restart its
+    // instances, because the operators then notice the failure themselves.
     if (isForNobody || (recovery.detection === "none" && recovery.by !== "operator")) return;
     if (this.suspected.has(host) && recovery.whenSilent === "fence") return;
     const verdict = this.drawDelay(host, recovery.deadAfter) + (isTolerated ? recovery.tolerates : 0);
@@ -284,7 +285,10 @@ export class Detection implements Mechanism {
     this.restartTimers(cluster);
   }
 
-  /** Restarts the timers of all suspected hosts of `cluster`, from the time at which monitoring resumes. */
+  /**
+   * Restarts the detection timers of all unresponsive hosts of `cluster`, from the time at which monitoring
+   * resumes.
+   */
   private restartTimers(cluster: number): void {
     for (const host of this.suspected.among(this.context.model.clusters[cluster].hosts)) {
       this.due[host] = this.clockStart(cluster) + this.totalDelay[host];
@@ -309,7 +313,10 @@ export class Detection implements Mechanism {
     engine.queue.incident = current;
   }
 
-  /** Fences a silent host that is still running, so that it is off before its instances start elsewhere. */
+  /**
+   * Fences an unresponsive host that is still running, so that the host is off before its instances start
+   * elsewhere.
+   */
   private fence(host: number): void {
     const { state, events } = this.context;
     const isSilent = state.hostPhase[host] === HOST_UP && !state.isConnected(host);
@@ -331,7 +338,8 @@ export class Detection implements Mechanism {
   }
 
   /**
-   * Reschedules the overdue verdicts of `cluster`, which were withheld because too few hosts were healthy.
+   * Reschedules the overdue decisions to declare hosts of `cluster` dead, which were postponed because too
+   * few hosts were healthy.
    */
   private reconsider(cluster: number): void {
     const { model, engine } = this.context;

@@ -1,7 +1,8 @@
 /**
  * Taint-based eviction, as in Kubernetes, of a host that keeps running while disconnected for longer than the
- * platform tolerates. Replaceable instances are recreated elsewhere. The others are ordered to stop, but the
- * host receives that order only when it reconnects; it then shuts them down, and they are restarted.
+ * platform tolerates. Instances that may be replaced while still running are recreated elsewhere. The other
+ * instances are ordered to stop, but the host receives that order only when it reconnects, so only then are
+ * they shut down and restarted.
  */
 import { sample } from "../../../kernel/distributions.ts";
 import { RUNNING } from "../../state/state.ts";
@@ -13,7 +14,7 @@ export class HostEviction implements Mechanism {
   private readonly context: Context;
   private readonly restart: Restart;
   private readonly streams: Int32Array;
-  /** For each host, 1 from its eviction until it reconnects and learns of it, or fails. */
+  /** For each host, 1 from its eviction until the host fails, or reconnects and learns of the eviction. */
   private readonly isEvicted: Uint8Array;
 
   constructor(context: Context, restart: Restart) {
@@ -25,8 +26,8 @@ export class HostEviction implements Mechanism {
   }
 
   /**
-   * Recreates the replaceable instances of an evicted host elsewhere, except those that clients can still
-   * reach.
+   * Recreates elsewhere those instances of an evicted host that may be replaced while still running, except
+   * any that clients can still reach.
    */
   hostEvicted(host: number): void {
     const { state } = this.context;
@@ -44,8 +45,8 @@ export class HostEviction implements Mechanism {
   }
 
   /**
-   * Shuts down the remaining non-replaceable instances of an evicted host, once it is connected and the
-   * management plane is up to deliver the order.
+   * Shuts down the instances of an evicted host that could not be replaced while running, once the host is
+   * connected and the management plane is up to deliver the order.
    */
   hostReconnected(host: number): void {
     const { model, state } = this.context;

@@ -45,8 +45,8 @@ export class Isolation implements Mechanism {
   }
 
   /**
-   * Schedules the isolation response of a running host that has lost its management network. It may be called
-   * again for further reasons, which do not restart the timer.
+   * Schedules the isolation response of a running host that has lost its management network. A further
+   * network fault on the same host does not restart the timer.
    */
   hostCutOff(host: number, wasPrimary: boolean): void {
     const { model, engine, state } = this.context;

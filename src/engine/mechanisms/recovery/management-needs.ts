@@ -1,7 +1,7 @@
 /**
- * Finds the circular dependencies of management planes: the instances of a cluster that its own management
- * plane needs, through services and quorums. If their loss takes that plane down, only a responder can
- * restart them.
+ * Finds the circular dependencies of management planes: the instances of a cluster that the cluster's own
+ * management plane needs, through services and quorum groups. If the loss of such instances takes the
+ * management plane down, only a responder can restart them.
  */
 
 import type { Model } from "../../../model/model.ts";
@@ -36,7 +36,11 @@ function instancesUnder(model: Model, service: number): Set<number> {
   return found;
 }
 
-/** Returns the direct dependencies of a part: its terms, its members, or the outer layer that it runs on. */
+/**
+ * Returns the direct dependencies of a component: the components that a service requires, the members of a
+ * quorum group, or the VM that backs a nested host. An instance of a nested cluster depends on the VMs that
+ * back the cluster's hosts, and on the cluster's management plane.
+ */
 function neededBy(model: Model, { kind, index }: Part): readonly Part[] {
   switch (kind) {
     case "service":
@@ -48,8 +52,8 @@ function neededBy(model: Model, { kind, index }: Part): readonly Part[] {
     case "instance": {
       const { hosts, management } = model.clusters[model.groups[model.instances[index].group].cluster];
       const outer = hosts.flatMap((host) => instanceOf(model, host));
-      // An instance of a nested cluster recovers only when both the outer instances and its management plane
-      // do.
+      // An instance of a nested cluster can recover only when the VMs that back the cluster's hosts, and the
+      // cluster's management plane, have recovered.
       return outer.length === 0 ? [] : [...outer, ...serviceOf(management)];
     }
     case "domain":
@@ -57,7 +61,7 @@ function neededBy(model: Model, { kind, index }: Part): readonly Part[] {
   }
 }
 
-/** Returns the outer instance that backs a nested host, as a list that is empty for a physical host. */
+/** Returns the VM that backs a nested host as a one-element list, or an empty list for a physical host. */
 function instanceOf(model: Model, host: number): Part[] {
   const { nestedIn } = model.hosts[host];
   return nestedIn === undefined ? [] : [{ kind: "instance", index: nestedIn }];

@@ -1,7 +1,7 @@
 /**
  * Tracks the instances that responders must start manually. Once responders have arrived for an incident,
- * they work on all of its instances, and start each as soon as that is possible. They reset hung guests one
- * at a time.
+ * they work on all instances lost in that incident, and start each instance as soon as possible. Hung guests
+ * are reset one at a time.
  */
 import { sample } from "../../../kernel/distributions.ts";
 import { NONE } from "../../../kernel/none.ts";
@@ -53,8 +53,9 @@ export class People {
   }
 
   /**
-   * Notifies responders that `instance` needs a manual start, unless they already know. The instance was lost
-   * in `incident`, which they could have noticed from the time `since`, in seconds.
+   * Notifies responders that `instance` needs a manual start, unless they already know. `incident` is the
+   * incident in which the instance was lost, and `since` is the time in seconds from which the loss could be
+   * noticed.
    */
   notify(instance: number, incident: number, since: number): void {
     if (this.task[instance] !== UNASSIGNED) return;
@@ -97,9 +98,9 @@ export class People {
   }
 
   /**
-   * Starts a manual reset of `instance`, which occupies the cluster's responders, and returns its duration in
-   * seconds. `stuckBy` is the index of the start failure to fix, which has its own repair time, or `NONE` for
-   * a hung guest.
+   * Starts a manual reset of `instance`, which occupies the cluster's responders, and returns the reset's
+   * duration in seconds. `stuckBy` is the index of the start-failure mode on which the guest got stuck, which
+   * has its own repair time, or `NONE` for a hung guest.
    */
   beginReset(instance: number, stuckBy: number): number {
     const { model, state, engine } = this.context;

@@ -1,7 +1,7 @@
 /**
- * Limits concurrent restarts. Before an instance is powered on, the platform spends a handling time on it,
- * for example to evacuate it and attach its disks. Meanwhile it occupies one slot at its target host and one
- * at the host that it was lost with.
+ * Limits concurrent restarts. Before an instance is powered on, the platform spends a handling time preparing
+ * the restart, for example to evacuate the instance and attach its disks. Meanwhile the instance occupies one
+ * restart slot at its target host and one at the failed host that it came from.
  */
 import { sample } from "../../../kernel/distributions.ts";
 import { NONE } from "../../../kernel/none.ts";
@@ -11,17 +11,23 @@ export class PowerOns {
   private readonly context: Context;
   private readonly timer: number;
   private readonly stream: Int32Array;
-  /** For each instance that is being handled, its target host, or `NONE` for other instances. */
+  /**
+   * For each instance whose restart the platform is preparing, the target host, or `NONE` for other
+   * instances.
+   */
   private readonly to: Int32Array;
-  /** For each instance that is being handled, the host that it was lost with, or `NONE`. */
+  /**
+   * For each instance whose restart the platform is preparing, the failed host that it came from, or `NONE`.
+   */
   private readonly from: Int32Array;
-  /** For each host, the number of instances being handled that will start on it. */
+  /** For each host, the number of restarts in preparation that have it as their target. */
   private readonly countTo: Int32Array;
-  /** For each host, the number of instances being handled that were lost with it. */
+  /** For each failed host, the number of its former instances whose restart is in preparation. */
   private readonly countFrom: Int32Array;
 
   /**
-   * Creates the limiter, which calls `done` whenever the handling of an instance ends and frees its slots.
+   * Creates the limiter, which calls `done` whenever the preparation of a restart ends and frees its restart
+   * slots.
    */
   constructor(context: Context, done: (cluster: number) => void) {
     this.context = context;
@@ -51,8 +57,8 @@ export class PowerOns {
   }
 
   /**
-   * Starts handling `instance` for a restart on `host`, and returns the time until it is powered on, in
-   * seconds.
+   * Starts preparing the restart of `instance` on `host`, and returns the time until the instance is powered
+   * on, in seconds.
    */
   begin(instance: number, host: number, lostOn: number): number {
     const { model, engine } = this.context;
@@ -67,7 +73,10 @@ export class PowerOns {
     return duration;
   }
 
-  /** Frees the slots of an instance that has been powered on or lost again. Returns false if it held none. */
+  /**
+   * Frees the restart slots of an instance that has been powered on or lost again. Returns false if the
+   * instance held no slots.
+   */
   end(instance: number): boolean {
     const to = this.to[instance];
     if (to === NONE) return false;

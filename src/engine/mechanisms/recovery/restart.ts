@@ -103,9 +103,9 @@ export class Restart implements Mechanism {
   }
 
   /**
-   * Restarts the instances on a host that is back: those powered off for its maintenance and, if the platform
-   * does so, those lost with it. The remaining lost instances go to responders, whose response time counts
-   * from the loss, unless the platform is about to restart them elsewhere.
+   * Restarts the instances on a host that is back: those powered off for the host's maintenance and, if the
+   * platform does so, those lost when the host failed. The remaining lost instances go to responders, unless
+   * the platform is about to restart them elsewhere. The response time counts from the loss.
    */
   hostReturned(host: number): void {
     const { model, state } = this.context;
@@ -116,7 +116,8 @@ export class Restart implements Mechanism {
       if (this.starts.hasDisks(instance, host)) {
         if (state.phase[instance] === OFF) this.starts.startOn(instance, host, 0);
         else if (state.phase[instance] !== LOST || this.starts.isHung(instance)) {
-          // The instance is running, starting, or waiting for a reset, so there is nothing to do.
+          // Intentionally empty: an instance that is running, starting, or hung and awaiting a reset needs no
+          // restart when its host returns.
         } else if (state.recoveryOf(instance).restartOnReturn && !this.starts.isLeftOff(instance))
           this.starts.resume(instance, host, cluster);
         else if (!this.starts.isRestartedElsewhere(instance, host))
@@ -175,8 +176,8 @@ export class Restart implements Mechanism {
   }
 
   /**
-   * Notifies responders about a guest that got stuck while starting, which no platform detects. Their
-   * response time counts from the original loss of the instance.
+   * Notifies responders about a guest that got stuck while starting, which no platform detects. The
+   * responders' response time counts from the original loss of the instance.
    */
   startStuck(instance: number): void {
     const lostAt = this.lostAt.of(instance);

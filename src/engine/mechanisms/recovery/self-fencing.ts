@@ -1,7 +1,7 @@
 /**
  * Watchdog self-fencing, as on a Proxmox VE node with active HA services. A host that is disconnected, or
  * whose cluster has lost its management plane (its quorum), cannot know whether its instances are being
- * restarted elsewhere. It therefore resets itself after a timeout if it runs any restartable instance.
+ * restarted elsewhere. The host therefore resets itself after a timeout if it runs any restartable instance.
  */
 import { HOST_UP, STARTING } from "../../state/state.ts";
 import type { Context, Mechanism } from "../context.ts";

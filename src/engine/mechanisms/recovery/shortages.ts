@@ -31,25 +31,33 @@ const ANYTHING = PEOPLE | CAPACITY;
 export class Shortages {
   private readonly context: Context;
   private readonly kindOf: Int32Array;
-  /** For each cluster, the shortage common to all queued instances at the last pass over its queue. */
+  /**
+   * For each cluster, what all instances in its restart queue were waiting for at the last pass over the
+   * queue, as a bit set (`PEOPLE`, `HOST`, `CAPACITY` or `OTHER`).
+   */
   private readonly commonShortage: Uint8Array;
-  /** For each cluster, the number of kinds of instance that stayed queued at the last pass. */
+  /**
+   * For each cluster, the number of distinct kinds of instance (by resource needs and placement rules) that
+   * stayed in the restart queue at the last pass.
+   */
   private readonly kinds: Int32Array;
   /**
-   * For each cluster, its count of host changes at the last pass. A different count invalidates
-   * `commonShortage`.
+   * For each cluster, its running count of host changes as of the last pass over the restart queue. If the
+   * count has changed since, `commonShortage` is stale.
    */
   private readonly hostChanges: Int32Array;
 
-  // The state of the current pass over a queue, with what remains valid from the previous pass. `staysIn`
-  // marks each kind that stays queued with the number of the pass.
+  // The following fields hold the state of the current pass over a restart queue, and the still-valid results
+  // of the previous pass. For each kind of instance, `staysIn` holds the number of the last pass in which one
+  // stayed queued.
   private cluster = 0;
   private shortageBefore = OTHER;
   private kindsBefore = 0;
   private pass = 0;
   private readonly staysIn: Float64Array;
-  // The state since an instance last left the queue, which advances `epoch`. `failedAfter` marks each kind
-  // that found no host with the epoch, and `found` holds its shortage.
+  // The following fields cache placement failures. `epoch` advances whenever an instance leaves the restart
+  // queue, which invalidates the cache. For each kind of instance, `failedAfter` holds the epoch in which it
+  // last found no host, and `found` holds what it lacked.
   private epoch = 0;
   private failed = 0;
   private isAnyStranded = false;
@@ -79,8 +87,8 @@ export class Shortages {
   }
 
   /**
-   * Invalidates the cached shortage of a cluster, because `instance` has joined its queue or may now be
-   * waiting for something else.
+   * Invalidates the cached summary of what a cluster's restart queue is waiting for, because `instance` has
+   * joined the queue or may now be waiting for something else.
    */
   changed(instance: number): void {
     this.commonShortage[this.context.state.clusterOf(instance)] = OTHER;
@@ -106,7 +114,10 @@ export class Shortages {
     this.isAnyStranded = false;
   }
 
-  /** Records that `instance` stays in the queue because of `shortage`. */
+  /**
+   * Records that `instance` stays in the restart queue. `shortage` is what it is waiting for: `PEOPLE`,
+   * `HOST`, `CAPACITY` or `OTHER`.
+   */
   stays(instance: number, shortage: number): void {
     const kind = this.kindOf[instance];
     this.commonShortage[this.cluster] &= shortage;
@@ -124,8 +135,8 @@ export class Shortages {
   }
 
   /**
-   * Returns the shortage that another instance of the same kind has just run into, or `OTHER` if there is
-   * none.
+   * Returns why an instance with the same resource needs and placement rules has just found no host (`HOST`
+   * or `CAPACITY`), or `OTHER` if no such failure is cached.
    */
   cachedShortageOf(instance: number): number {
     const kind = this.kindOf[instance];

@@ -45,8 +45,8 @@ export class Starts {
   private readonly retryStream: Int32Array;
   private readonly stuckStream: Int32Array;
   /**
-   * For each instance, 1 if its cluster's management plane depends on it, and restarts in turn depend on that
-   * plane.
+   * For each instance, 1 if its cluster's management plane depends on it and restarts in that cluster need
+   * the management plane, which is a circular dependency.
    */
   private readonly backsManagement: Uint8Array;
 
@@ -56,7 +56,7 @@ export class Starts {
   private isAllowed = false;
   /** Whether all running hosts of the cluster that is being processed have lost their storage. */
   private isStorageLost = false;
-  /** The shortage that blocked the most recently attempted start. */
+  /** What the most recently attempted start was waiting for, as one of the constants of shortages.ts. */
   private shortage = OTHER;
   private readonly leaves = (instance: number) => {
     this.shortage = OTHER;
@@ -80,7 +80,7 @@ export class Starts {
   private readonly isNew: Uint8Array;
   /** For each instance, 1 while its guest needs a reset on its current host. */
   private readonly hung: Uint8Array;
-  /** For each instance, the index of the start failure that its last start got stuck on, or `NONE`. */
+  /** For each instance, the index of the start-failure mode on which its last start got stuck, or `NONE`. */
   private readonly stuckBy: Int32Array;
   /** For each instance, 1 if it was shut down gracefully, in which case its next start cannot get stuck. */
   private readonly wasShutDown: Uint8Array;
@@ -154,8 +154,8 @@ export class Starts {
   }
 
   /**
-   * Returns whether the platform will not restart `instance`, because it treats a graceful shutdown as
-   * deliberate.
+   * Returns whether the platform will leave `instance` off, because the instance was shut down gracefully and
+   * the platform treats that as deliberate.
    */
   isLeftOff(instance: number): boolean {
     const { model, state } = this.context;
@@ -182,8 +182,8 @@ export class Starts {
   }
 
   /**
-   * Returns whether the management plane that would restart `instance` depends on it, so that its loss may
-   * need a manual start.
+   * Returns whether the management plane that would restart `instance` itself depends on that instance, in
+   * which case the instance may need a manual start.
    */
   carriesManagement(instance: number): boolean {
     return this.backsManagement[instance] === 1;
@@ -225,8 +225,8 @@ export class Starts {
   }
 
   /**
-   * Queues a lost instance for restart. If it can run elsewhere, it is first detached from its host, which
-   * may return before the instance has found another.
+   * Queues a lost instance for restart. An instance that can run elsewhere is first detached from its old
+   * host, because that host may return before a new one is found.
    */
   request(instance: number): void {
     const { state } = this.context;
@@ -241,8 +241,8 @@ export class Starts {
     if (state.phase[instance] !== LOST || this.waiting.has(instance)) return;
     const { cluster, priority } = state.groupOf(instance);
     this.waiting.add(instance, cluster, priority);
-    // An instance that is waiting for responders keeps that status, even though something else may start it
-    // first.
+    // If responders are on their way, keep reporting the instance as waiting for them, even though the
+    // platform or a returning host may start it first.
     if (!this.people.areOnTheirWayTo(instance)) events.instanceWaiting(instance);
     this.capacityFreed(cluster);
   }
@@ -304,8 +304,8 @@ export class Starts {
   }
 
   /**
-   * Tries to start `instance`. Returns true if it leaves the queue, because it has started, is scheduled for
-   * a later retry, or is left to responders.
+   * Tries to start `instance`. Returns true if the instance leaves the restart queue, because it has started,
+   * is scheduled for a later retry, or is left to responders.
    */
   private attempt(instance: number, cluster: number): boolean {
     const { state, engine } = this.context;
@@ -372,9 +372,9 @@ export class Starts {
   }
 
   /**
-   * Handles a start that lacks storage. The instance waits for it if responders are present or the platform
-   * has no retry schedule. Otherwise it is retried on that schedule, and then left to responders. Returns
-   * true if it leaves the queue.
+   * Handles an instance that cannot start for lack of storage. The instance waits for the storage if
+   * responders are present or the platform has no retry schedule. Otherwise the start is retried on that
+   * schedule, and then left to responders. Returns true if the instance leaves the restart queue.
    */
   private attemptWithoutStorage(instance: number, cluster: number): boolean {
     const { model, engine, events } = this.context;
@@ -398,8 +398,8 @@ export class Starts {
   }
 
   /**
-   * Returns whether responders can start `instance` now. They do not need failure detection, and they do not
-   * need the management plane for an instance that the plane depends on.
+   * Returns whether responders can start `instance` now. Responders need no failure detection, and need no
+   * management plane if the plane itself depends on this instance.
    */
   private mayPeopleStart(instance: number, cluster: number): boolean {
     if (!this.people.areWorkingOn(instance)) return false;
@@ -419,7 +419,7 @@ export class Starts {
 
   /**
    * Returns whether the disks of `instance` allow a start on another host, and the platform or responders
-   * would perform one.
+   * would start it there.
    */
   mayStartElsewhere(instance: number): boolean {
     const { state } = this.context;
@@ -439,8 +439,8 @@ export class Starts {
   }
 
   /**
-   * Starts `instance` on `host` after the platform's handling time. An instance with ephemeral disks loses
-   * them if it changes hosts.
+   * Starts `instance` on `host` after the time that the platform needs to prepare a restart. An instance with
+   * ephemeral disks loses them if it changes hosts.
    */
   private startHandled(instance: number, host: number): void {
     const lostOn = this.lostOn[instance];
@@ -464,8 +464,9 @@ export class Starts {
   }
 
   /**
-   * Draws whether this start gets stuck, and returns the index of the start failure, or `NONE`. Only a start
-   * after a crash can get stuck, and not if responders have just fixed the guest.
+   * Draws whether this start of `instance` gets stuck, and returns the index of the start-failure mode, or
+   * `NONE` if the start succeeds. Only a start after a crash can get stuck, and not if responders have just
+   * fixed the guest.
    */
   private drawStartFailure(instance: number): number {
     const { state, engine } = this.context;

@@ -6,7 +6,7 @@ const RETRY_DELAY = 3600;
 
 /**
  * Returns whether a working backup exists for the restore whose `timer` has just fired. If not, emits
- * `backupMissed` and reschedules the timer for a retry.
+ * `backupUnavailable` and reschedules the timer for a retry.
  */
 export function tryRestore({ engine, state, events }: Context, timer: number): boolean {
   if (state.backups[0] > 0) return true;

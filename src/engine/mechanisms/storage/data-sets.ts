@@ -16,10 +16,13 @@ import type { Model } from "../../../model/model.ts";
 
 export interface DataSets {
   readonly count: number;
-  /** The datastore of each data set. `storeIndex` holds its index in the model. */
+  /**
+   * The datastore of each data set (a volume, or all volumes of a striped datastore). `storeIndex` holds the
+   * datastore's index in the model.
+   */
   readonly store: readonly ReplicatedDatastore[];
   readonly storeIndex: Int32Array;
-  /** 1 for each data set that is striped, so that every host of its datastore holds a part of it. */
+  /** 1 for each data set that is striped, which means spread over every host of its datastore. */
   readonly isStriped: Uint8Array;
   /** The name of each data set, which seeds its random streams. */
   readonly name: readonly string[];
@@ -28,13 +31,13 @@ export interface DataSets {
   /** For each data set, the number of copies of its data. */
   readonly copies: Int32Array;
   /**
-   * For each data set, the number of slots (replicas, witnesses or stripe places) that may be missing while
-   * it stays available.
+   * For each data set, the number of replicas or witnesses that may be missing while it stays available. A
+   * striped data set counts the missing hosts or failure domains instead.
    */
   readonly tolerance: Int32Array;
   /**
-   * For each data set, the number of data slots that must be current and reachable to rebuild a replica
-   * elsewhere.
+   * For each data set, the number of data replicas that must be up to date and reachable to rebuild another
+   * replica. A striped data set counts hosts or failure domains instead.
    */
   readonly minServing: Int32Array;
   /**
@@ -42,23 +45,26 @@ export interface DataSets {
    * excluding `firstReplica[set + 1]`.
    */
   readonly firstReplica: Int32Array;
-  /** For each data set, the number of its first witness. Its replicas from that number on hold no data. */
+  /**
+   * For each data set, the replica index of its first witness. The data set's replicas from that index on
+   * vote but hold no data.
+   */
   readonly firstWitness: Int32Array;
   /** For each data set, the instances whose volumes it contains. */
   readonly instances: Lists;
   /** The data set of each replica or witness. */
   readonly setOf: Int32Array;
   /**
-   * The slot of each replica or witness: its place if its data set is striped, and otherwise its index within
-   * the data set.
+   * For each replica or witness, the slot in which it counts toward availability: its host or failure domain
+   * if its data set is striped, and otherwise its index within the data set.
    */
   readonly slotOf: Int32Array;
   readonly initialHostOf: Int32Array;
 }
 
 /**
- * The number of randomly sampled hosts that a volume chooses among in a larger cluster. Sampling fills the
- * hosts as evenly as a full search, to within about one replica.
+ * In a cluster with more hosts than this, a volume's replicas are placed among a random sample of this many
+ * hosts. Sampling fills the hosts as evenly as a full search, to within about one replica.
  */
 const SAMPLED_HOSTS = 256;
 
@@ -72,9 +78,9 @@ interface DataSet {
 }
 
 /**
- * Returns the data sets of all replicated datastores that hold a volume. Volumes are placed one at a time on
- * the hosts with the fewest bytes. A replica that has no place among the initial hosts waits for the first
- * suitable host to join.
+ * Returns the data sets (units of replication) of all replicated datastores that hold a volume. Volumes are
+ * placed one at a time on the hosts with the fewest bytes. A replica that none of the initial hosts can take
+ * waits for the first suitable host to join.
  */
 export function dataSetsOf(model: Model): DataSets {
   const sets: DataSet[] = [];

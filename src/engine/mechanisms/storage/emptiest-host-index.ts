@@ -12,8 +12,8 @@ import {
 import { FEW_HOSTS } from "../../state/rules.ts";
 
 /**
- * The number of places (failure domains) up to which a large datastore has one index per place. A volume then
- * occupies a large share of the places, and a search can skip each of those as a whole.
+ * A large datastore with at most this many failure domains gets one index per domain. A volume's replicas
+ * then occupy a large share of the domains, and a search can skip each occupied domain as a whole.
  */
 const FEW_PLACES = 8;
 
@@ -44,8 +44,8 @@ export class EmptiestHostIndex {
   }
 
   /**
-   * Returns the host of `store` with the fewest bytes among those that pass `accepts` and whose place passes
-   * `isFree`, or -1. Ties go to the lowest-numbered host.
+   * Returns the host of `store` with the fewest bytes among those that pass `accepts` and whose place (the
+   * host or its failure domain) passes `isFree`, or -1. Ties go to the lowest-numbered host.
    */
   best(store: number, isFree: (place: number) => boolean, accepts: HostFilter): number {
     const { placeOfHost } = this.model.stores[store] as ReplicatedDatastore;

@@ -22,7 +22,8 @@ export class ExternalVolumes {
   }
 
   /**
-   * Marks the volumes on `part` as up or down, if that component is the domain behind an external datastore.
+   * Marks the volumes stored on the component `part` as up or down, if it is the failure domain behind an
+   * external datastore.
    */
   partChanged(part: number, up: boolean): void {
     const { model, parts, state, events } = this.context;

@@ -1,7 +1,7 @@
 /**
  * Handles guests whose disk I/O has stalled. A guest tolerates a stall for its disk timeout, and continues
- * when storage returns, or slightly later if its platform has to resume it. After the timeout its file
- * systems are read-only and its processes have died, so only a reset recovers it.
+ * when storage returns, or slightly later if the platform has to resume the guest. After the timeout, the
+ * guest's file systems are read-only and its processes have died, so only a reset recovers it.
  */
 import type { Times } from "../../../kernel/times.ts";
 import { RUNNING } from "../../state/state.ts";
@@ -44,8 +44,8 @@ export class HangingGuests implements Mechanism {
     if (state.phase[instance] !== RUNNING) return;
     const { resumedWithin } = model.clusters[cluster].recovery;
     if (resumedWithin === 0) return;
-    // The platform polls less often the longer a guest has hung, so the delay is bounded by the stall's
-    // length.
+    // The longer a guest has been stalled, the less often the platform checks whether it can resume, so the
+    // resume delay is at most the length of the stall.
     const maxDelay = Math.min(resumedWithin, queue.now - this.since.of(instance));
     const delay = maxDelay * streams.uniform(this.resumeStream[instance]);
     state.isResuming[instance] = 1;

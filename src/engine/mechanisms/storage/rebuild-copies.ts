@@ -1,7 +1,7 @@
 /**
- * Simulates the data copies of replica rebuilds. Each data set has at most one copy at a time, which involves
- * several hosts. Its rate changes with its share of those hosts' network links, and with the number of
- * rebuilds that share each host's rebuild bandwidth.
+ * Simulates the copy operations that rebuild replicas. Each data set has at most one copy operation at a
+ * time, which involves several hosts. The operation's rate changes with its share of those hosts' network
+ * links, and with the number of rebuilds that share each host's rebuild bandwidth.
  */
 import { NONE } from "../../../kernel/none.ts";
 import type { Context } from "../context.ts";
@@ -17,7 +17,7 @@ export class RebuildCopies {
    */
   readonly firstAt: Int32Array;
   readonly nextAt: Int32Array;
-  /** The data set whose copy each endpoint belongs to. */
+  /** For each endpoint (one host's end of a rebuild copy), the data set that is being copied. */
   readonly setOfEnd: Int32Array;
 
   private readonly context: Context;
@@ -25,14 +25,15 @@ export class RebuildCopies {
   private readonly sets: DataSets;
   private readonly timer: number;
   /**
-   * For each data set, the index of its copy's first endpoint. The copy has `ends[set]` consecutive
-   * endpoints, one per host involved.
+   * For each data set, the index of the first endpoint of its rebuild copy. The copy has `ends[set]`
+   * consecutive endpoints, one per host involved.
    */
   private readonly firstEnd: Int32Array;
   private readonly ends: Int32Array;
   private readonly hostOfEnd: Int32Array;
   /**
-   * For each data set, the number of hosts across which its copy runs in parallel, which multiplies its rate.
+   * For each data set, the number of hosts across which its rebuild copy runs in parallel. The copy rate is
+   * multiplied by this number.
    */
   private readonly width: Int32Array;
   private readonly incident: Int32Array;
@@ -44,7 +45,10 @@ export class RebuildCopies {
   private readonly settledAt: Float64Array;
   private readonly rate: Float64Array;
 
-  /** `ended` is called when the copy of a data set completes, but not when it is stopped. */
+  /**
+   * Creates the copy tracker, which calls `ended` when the rebuild copy of a data set completes, but not when
+   * the copy is stopped.
+   */
   constructor(context: Context, links: Links, sets: DataSets, ended: (set: number) => void) {
     this.context = context;
     this.links = links;
@@ -55,8 +59,8 @@ export class RebuildCopies {
       this.stop(set);
       ended(set);
     });
-    // A volume's copy involves a source and a target, and a striped data set's copy may involve all its
-    // hosts.
+    // The rebuild of a single volume involves a source and a target host, whereas the rebuild of a striped
+    // data set may involve all its hosts.
     const maxEnds = sets.store.map((_, set) =>
       sets.isStriped[set] === 1 ? sets.firstReplica[set + 1] - sets.firstReplica[set] : 2,
     );
@@ -95,8 +99,8 @@ export class RebuildCopies {
     this.incident[set] = incident;
     this.remaining[set] = bytes;
     this.settledAt[set] = this.context.engine.queue.now;
-    // Join the links before listing this copy, so that the resulting rate updates affect only the other
-    // copies.
+    // Claim a share of each host's network link before adding this copy to the host's list, so that the
+    // resulting rate updates affect only the other copies.
     for (let at = first; at < end; at++) {
       this.countAt[this.hostOfEnd[at]]++;
       this.links.join(this.hostOfEnd[at]);

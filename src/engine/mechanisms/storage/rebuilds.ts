@@ -38,8 +38,8 @@ export class Rebuilds {
   private readonly remaining: Float64Array;
 
   /**
-   * `incident` holds the incident in which each replica was lost. `rebuilt` is called with the data set
-   * whenever one of its replicas has been rebuilt.
+   * Creates the rebuild scheduler. `incident` holds the incident in which each replica was lost. `rebuilt` is
+   * called with a data set whenever one of its replicas has been rebuilt.
    */
   constructor(
     context: Context,
@@ -125,8 +125,8 @@ export class Rebuilds {
   }
 
   /**
-   * Restarts the rebuilds whose target is the newly unreachable `host`, and switches those that read from it
-   * to another source.
+   * Handles a host that has become unreachable. Rebuilds that write to it start over, and rebuilds that read
+   * from it switch to another source.
    */
   hostLost(host: number): void {
     if (this.due.count === 0) return;
@@ -148,7 +148,7 @@ export class Rebuilds {
     }
   }
 
-  /** Retries all waiting rebuilds, because a returned host may give them a target. */
+  /** Retries all waiting rebuilds, because the host that has returned may be a target for them. */
   hostReturned(): void {
     for (let set = this.nextDue(0); set !== NONE; set = this.nextDue(set + 1)) this.consider(set);
   }
@@ -165,14 +165,17 @@ export class Rebuilds {
     for (let replica = firstReplica[set]; replica < firstReplica[set + 1]; replica++) this.withdraw(replica);
   }
 
-  /** Returns a reachable host for `replica` in a place that holds no other replica of its volume, or -1. */
+  /**
+   * Returns a reachable host for `replica` such that no other replica of the volume is in the same place
+   * (host or failure domain), or -1 if there is none.
+   */
   newHostFor(replica: number): number {
     return this.hostFor(replica, Number.POSITIVE_INFINITY);
   }
 
   /**
-   * Returns a target for `replica` among the hosts with fewer than `most` active rebuilds, or -1. The place
-   * where another replica of the volume is being rebuilt is excluded.
+   * Returns a rebuild target for `replica` among the hosts with fewer than `most` active rebuilds, or -1. The
+   * host or failure domain onto which another replica of the volume is being rebuilt is excluded.
    */
   private hostFor(replica: number, most: number): number {
     const set = this.sets.setOf[replica];
@@ -188,8 +191,8 @@ export class Rebuilds {
   }
 
   /**
-   * Selects the next replica of data set `set` to rebuild. Returns false if none needs a rebuild or has a
-   * target.
+   * Selects the next replica of data set `set` to rebuild. Returns false if no replica both needs a rebuild
+   * and has a target host.
    */
   private chooseReplica(set: number): boolean {
     const { firstReplica, firstWitness, isStriped } = this.sets;
@@ -214,8 +217,8 @@ export class Rebuilds {
   }
 
   /**
-   * Returns the host to rebuild data set `set` from: the holder of a current, reachable replica that has the
-   * fewest active and queued rebuilds. Ties go to the first replica.
+   * Returns the host to rebuild data set `set` from. Among the hosts with an up-to-date, reachable replica,
+   * this is the one with the fewest active and queued rebuilds. Ties go to the first replica.
    */
   private sourceOf(set: number): number {
     const { firstReplica, firstWitness } = this.sets;
@@ -233,8 +236,8 @@ export class Rebuilds {
   }
 
   /**
-   * Starts rebuilding a replica of a striped data set. The data goes to the replica's host if that has
-   * returned empty, and otherwise all remaining hosts read and write equal shares.
+   * Starts rebuilding a replica of a striped data set. The data goes to the replica's original host if that
+   * host has returned with empty disks. Otherwise all remaining hosts read and write equal shares.
    */
   private beginStriped(set: number): void {
     const { firstReplica } = this.sets;
@@ -247,8 +250,8 @@ export class Rebuilds {
   }
 
   /**
-   * Starts the rebuild of data set `set`, which is first in the queue of `source`, or dequeues it if no
-   * target is left. Returns false if it has to keep waiting.
+   * Starts the rebuild of data set `set`, which is first in the queue of the host `source`, or dequeues the
+   * rebuild if no target host is left. Returns false if the rebuild has to keep waiting.
    */
   private beginAt(source: number, set: number): boolean {
     const { countAt } = this.copies;

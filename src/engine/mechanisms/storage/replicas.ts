@@ -16,8 +16,8 @@ export const STALE = 1;
 /** The state of a replica that holds no data. */
 export const EMPTY = 2;
 /**
- * The state of a replica of a striped data set whose data is held by the other hosts, so that nothing is
- * missing.
+ * The state of a host's share of a striped data set when the other hosts hold that data instead, so that
+ * nothing is missing.
  */
 export const ABSENT = 3;
 
@@ -84,7 +84,10 @@ export class Replicas {
     this.updateIndex(host);
   }
 
-  /** Returns the first degraded replica of data set `set` that is numbered `from` or higher, or -1. */
+  /**
+   * Returns the first degraded replica (out of date, or on an unreachable or draining host) of data set `set`
+   * that is numbered `from` or higher, or -1.
+   */
   nextDegraded(set: number, from = this.sets.firstReplica[set]): number {
     return this.degraded.next(from, this.sets.firstReplica[set + 1]);
   }
@@ -103,14 +106,14 @@ export class Replicas {
     return bytes[set] / (firstReplica[set + 1] - firstReplica[set] - absent.length);
   }
 
-  /** Returns whether `replica` is current and reachable. */
+  /** Returns whether `replica` is up to date and reachable. */
   serves(replica: number): boolean {
     return this.state[replica] === CURRENT && this.isReachable[this.hostOf[replica]] === 1;
   }
 
   /**
-   * Returns whether a guest on `host` can use data set `set` without any other host. That requires a quorum
-   * of one and a current replica on `host`.
+   * Returns whether a guest on `host` can use data set `set` without any other host. That requires a replica
+   * quorum of one, and an up-to-date replica on `host`.
    */
   isEnoughOn(host: number, set: number): boolean {
     const { firstReplica, firstWitness, isStriped, store } = this.sets;
@@ -142,9 +145,9 @@ export class Replicas {
   }
 
   /**
-   * Returns whether all data replicas of `set` are current, reachable and not on a draining host. For a
-   * striped data set, replicas in the same place as the host `beside` are ignored, because no data has two
-   * copies in one place.
+   * Returns whether all data replicas of data set `set` are up to date, reachable and not on a draining host.
+   * For a striped data set, replicas in the same place (host or failure domain) as the host `beside` are
+   * ignored, because no data has two copies in one place.
    */
   isWhole(set: number, beside: number): boolean {
     const { firstReplica, firstWitness, isStriped, store } = this.sets;
@@ -164,8 +167,8 @@ export class Replicas {
   }
 
   /**
-   * Returns whether data set `set` has enough current, reachable data replicas to be rebuilt: one for a
-   * volume, or one place per copy if it is striped.
+   * Returns whether data set `set` has enough up-to-date, reachable data replicas to be rebuilt. A volume
+   * needs one replica, and a striped data set needs one host or failure domain per copy of its data.
    */
   couldHoldAll(set: number): boolean {
     const { firstReplica, firstWitness, slotOf, minServing } = this.sets;
@@ -180,10 +183,10 @@ export class Replicas {
   }
 
   /**
-   * Returns the reachable host with the fewest bytes that can take `replica`, or -1. Its `load` entry must be
-   * below `most`, and its place (host or failure domain) must contain neither another replica of the volume
-   * nor the host `reserved` (-1 for none). The replica's current place qualifies. A witness with a fixed
-   * location never moves.
+   * Returns the reachable host with the fewest bytes that can take `replica`, or -1. The host's entry in
+   * `load` must be below `most`, and its place (the host or its failure domain) must contain neither another
+   * replica of the volume nor the host `reserved` (-1 for none). The replica's current place qualifies. A
+   * witness with a fixed location never moves.
    */
   hostFor(replica: number, reserved: number, load: Int32Array, most: number): number {
     const { setOf, store, storeIndex, firstWitness } = this.sets;
@@ -261,8 +264,9 @@ export class Replicas {
   }
 
   /**
-   * Counts the slots of data set `set` that contain a degraded replica for which `isGone` returns true. Only
-   * replicas numbered below `end` count, and `ABSENT` replicas are ignored.
+   * Counts the degraded replicas of data set `set` for which `isGone` returns true. In a striped data set,
+   * replicas in the same failure domain count once. Only replicas numbered below `end` count, and `ABSENT`
+   * replicas are ignored.
    */
   private slotsWith(set: number, end: number, isGone: ReplicaFilter): number {
     const { degraded } = this;

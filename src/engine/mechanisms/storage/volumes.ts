@@ -56,8 +56,8 @@ export class Volumes implements Mechanism {
   /** The data sets whose data is lost and has not been restored yet. */
   private readonly lost: BitSet;
   /**
-   * For each cluster, the first replica that host maintenance may have to wait for. All such replicas are
-   * numbered from this one up to but excluding `awaitedEnd`.
+   * For each cluster, the start of the range of replica indices whose recovery host maintenance may have to
+   * wait for. The range ends just before `awaitedEnd`.
    */
   private readonly firstAwaited: Int32Array;
   private readonly awaitedEnd: Int32Array;
@@ -134,8 +134,8 @@ export class Volumes implements Mechanism {
   }
 
   /**
-   * Updates volumes after the component `part` has gone up or down. Only domains matter, because a domain can
-   * back an external datastore or be the witness of a replicated one.
+   * Updates volumes after the component `part` has gone up or down. Only failure domains matter here, because
+   * a domain can back an external datastore or be the witness of a replicated datastore.
    */
   partChanged(part: number, up: boolean): void {
     this.external.partChanged(part, up);
@@ -164,9 +164,9 @@ export class Volumes implements Mechanism {
   }
 
   /**
-   * Returns whether storage allows `host` to enter maintenance. Every volume with a replica there must stay
-   * available without this host and those already draining. Volumes that have no readable copy, and
-   * datastores whose policy is "anytime", are ignored.
+   * Returns whether storage allows `host` to enter maintenance. Every volume with a replica on the host must
+   * stay available without this host and the hosts already draining. Volumes that have no readable copy, and
+   * datastores whose maintenance policy is "anytime", are ignored.
    */
   canSpare(host: number): boolean {
     const { firstOn, nextOn } = this.replicas;
@@ -226,8 +226,8 @@ export class Volumes implements Mechanism {
   }
 
   /**
-   * Handles a replica whose host is reachable again. It is rebuilt if its disks were replaced, and otherwise
-   * reused.
+   * Handles a replica whose host is reachable again. The replica is rebuilt if the host's disks were
+   * replaced, and is otherwise reused.
    */
   private replicaReturned(replica: number): void {
     const set = this.sets.setOf[replica];
@@ -443,7 +443,7 @@ export class Volumes implements Mechanism {
     this.replicas.setState(replica, CURRENT);
   }
 
-  /** Retries the restores that ended while too few hosts were reachable. */
+  /** Retries the restores from backup that could not complete because too few hosts were reachable. */
   private retryRestores(): void {
     for (let set = this.lost.next(0); set !== NONE; set = this.lost.next(set + 1)) {
       if (!this.context.engine.queue.isPending(this.restoreTimer + set)) this.restore(set);
@@ -482,8 +482,8 @@ export class Volumes implements Mechanism {
   private reportChanges(set: number): void {
     const { state, events } = this.context;
     const { start, items } = this.sets.instances;
-    // All instances of a data set change together and are updated in order, so checking the first and last
-    // suffices.
+    // All instances of a data set gain or lose I/O together and are updated in order, so all are up to date
+    // if the first and the last are.
     if (this.isReported(set, items[start[set]]) && this.isReported(set, items[start[set + 1] - 1])) return;
     for (let i = start[set]; i < start[set + 1]; i++) {
       if (this.isReported(set, items[i])) continue;

@@ -1,6 +1,6 @@
 /**
- * Defines the metrics that compare outages starting in and out of business hours. They exist only if the
- * first response team has business hours.
+ * Defines the metrics that compare outages starting in and out of business hours. These metrics exist only if
+ * the scenario's first repair crew has business hours.
  */
 
 import { nextOpen } from "../../../model/hours.ts";

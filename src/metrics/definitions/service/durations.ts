@@ -1,5 +1,6 @@
 /**
- * Defines the metrics for the duration of a service's outages. They are absent if the service had no outage.
+ * Defines the metrics for the duration of a service's outages. These metrics are absent if the service had no
+ * outage.
  */
 
 import { clampInterval, type Interval } from "../../../statistics/interval.ts";
@@ -13,7 +14,7 @@ import { timePerEvent } from "../estimators.ts";
 import { exact } from "../metric.ts";
 import type { ServiceMetrics, ServiceSource } from "./source.ts";
 
-/** The longest return period that is printed as a number, in years. */
+/** The longest return period (mean time between occurrences) that is printed as a number, in years. */
 const RETURN_PERIOD_MAX = 1e6;
 
 /** The facts about the longest outage that metrics.arrow stores only in its `method` text. */

@@ -32,8 +32,8 @@ export interface Objective {
 
 /**
  * The minimum number of replications for an SLO verdict. Downtime is so skewed that a small sample often
- * contains no bad year. Out of 20 runs, the interval lay below the true mean in 10 runs with four
- * replications, in 4 with ten, and in none with twenty.
+ * contains no bad year. In 20 trial runs per sample size, the confidence interval lay below the true mean
+ * downtime 10 times with four replications, 4 times with ten, and never with twenty.
  */
 export const REPLICATIONS_TO_DECIDE_MIN = 20;
 

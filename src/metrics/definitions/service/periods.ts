@@ -1,7 +1,8 @@
 /**
  * Estimates the distribution of a service's downtime over single years, or over whole replications if those
  * are shorter than a year. Plain Monte Carlo counts the simulated periods directly. With importance sampling
- * or uncertain parameters, periods are synthesized from the nominal paths and the branch episodes.
+ * or uncertain parameters, periods are synthesized by combining the outages that occurred unforced with those
+ * from importance-sampling branches.
  */
 
 import { NONE } from "../../../kernel/none.ts";
@@ -43,7 +44,10 @@ export interface PeriodEstimators {
   readonly withoutOutageOver: (duration: number, downtime?: number) => Interval | undefined;
 }
 
-/** The number of quantiles that represent synthesized years in a plot. */
+/**
+ * The number of quantiles that are plotted when the distribution of yearly downtime is synthesized rather
+ * than counted from simulated years.
+ */
 const YEARS_SHOWN = 1000;
 
 /**
@@ -82,7 +86,8 @@ function observedYears({ yearly, outages }: ServiceAccumulator, confidence: numb
     upTo: (downtime) =>
       clusteredProportionInterval(countsUpTo(downtimes, years, downtime), years, confidence),
     exceededBy: (chance) =>
-      // The sample must be large enough that at least one worse year is expected.
+      // Give no estimate unless the sample is large enough that at least one period is expected to exceed the
+      // quantile.
       downtimes.length * chance < 1
         ? undefined
         : clusteredQuantileInterval(downtimes, years, 1 - chance, confidence),
@@ -130,8 +135,8 @@ function synthesizedPeriods(
 type CombineOutage = (amount: number, duration: number) => number;
 
 /**
- * Returns a fold that gives Infinity once an outage exceeds `longest` seconds. Shorter outages are summed
- * only if there is a `downtime` limit.
+ * Returns a reducer over a period's outages that gives Infinity once an outage exceeds `longest` seconds.
+ * Shorter outages are summed only if there is a `downtime` limit.
  */
 function limitOutages(longest: number, downtime: number | undefined): CombineOutage {
   return (amount, duration) =>
@@ -139,8 +144,9 @@ function limitOutages(longest: number, downtime: number | undefined): CombineOut
 }
 
 /**
- * Folds the outages of the nominal path into the periods of `span` seconds in which they start. Returns
- * `size` amounts per replication, with 0 for a period without outages.
+ * Splits each replication into `size` periods of `span` seconds, and reduces the outages that start in each
+ * period to one amount with `combine`. Outages in importance-sampling branches are skipped, and a period
+ * without outages gets 0.
  */
 function nominalPeriods(
   { replications, starts, durations, replicationIndexes, branches }: OutageLog,

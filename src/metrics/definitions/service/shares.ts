@@ -1,6 +1,7 @@
 /**
- * Defines the shares of a service's downtime by root cause, level and recovery phase. Each family adds up to
- * 1 and is sorted by share, largest first.
+ * Defines the shares of a service's downtime by root cause, by level of the failed component (such as host or
+ * rack) and by recovery phase (such as detection). Each breakdown adds up to 1 and is sorted by share,
+ * largest first.
  */
 import { PHASES } from "../../../engine/attribution/phases.ts";
 import { shareInterval } from "../../../statistics/share.ts";

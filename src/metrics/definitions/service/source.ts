@@ -10,7 +10,10 @@ import type { PeriodEstimators } from "./periods.ts";
 
 export interface ServiceSource extends ServiceObjectives, IntervalOptions {
   readonly accumulator: ServiceAccumulator;
-  /** The estimators for single years. Undefined if a replication is shorter than a year. */
+  /**
+   * The estimators for the service's downtime in single years. Undefined if a replication is shorter than a
+   * year.
+   */
   readonly years: PeriodEstimators | undefined;
   /** The share of time in which the service is down, as estimated in unavailability.ts. */
   readonly unavailability: Interval;
@@ -19,7 +22,7 @@ export interface ServiceSource extends ServiceObjectives, IntervalOptions {
    * causes.
    */
   readonly byInfrastructure?: Interval;
-  /** The business hours of the first response team. */
+  /** The business hours of the first repair crew in the scenario. */
   readonly hours?: Hours;
 }
 

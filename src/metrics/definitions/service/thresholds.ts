@@ -9,11 +9,17 @@ import { type SloVerdict, verdictOf } from "./objective.ts";
 import type { ServiceFamilies } from "./source.ts";
 import { compliantYearShare } from "./years.ts";
 
-/** One SLO and its verdict. Without `years`, it is a long-run availability SLO. */
+/**
+ * One SLO and its verdict. If `years` (the required share of compliant years) is absent, this is an SLO for
+ * long-run availability.
+ */
 export interface Threshold extends Partial<YearObjective> {
   /** The SLO as text, such as "99.9 %" or "no outage over 1 h in 95 % of years". */
   readonly words: string;
-  /** The estimated availability or share of years that comply. Undefined if there is too little data. */
+  /**
+   * The estimated availability or, for a yearly SLO, the estimated share of years that comply. Undefined if
+   * there is too little data.
+   */
   readonly reached: Interval | undefined;
   readonly verdict: SloVerdict;
 }
@@ -32,8 +38,8 @@ export const BY_OBJECTIVE = {
 } satisfies ServiceFamilies;
 
 /**
- * Returns all SLOs of a service with their verdicts, the long-run SLO first. `compliance` holds the values of
- * the metric `years_keeping`.
+ * Returns all SLOs of a service with their verdicts, the long-run SLO first. `compliance` holds the share of
+ * years that meet each yearly SLO (the metric `years_keeping`).
  */
 export function thresholdsOf(
   { objective, yearly = [] }: ServiceObjectives,

@@ -12,8 +12,9 @@ import { shareOfTime } from "../estimators.ts";
 
 /**
  * Estimates the unavailability of the services whose indexes are in `numbers`, from at least one replication.
- * If one service's dependencies are a subset of another's, it is never down alone, so each interval bounds
- * the other. This tightens the upper bound of a service that was never observed down.
+ * If service A's dependencies are a subset of service B's, A is down only when B is, so B's upper confidence
+ * bound caps A's, and A's lower bound raises B's. This tightens the upper bound of a service that was never
+ * observed down.
  */
 export function unavailabilities(
   { services, sources = [], horizon }: ObservedModel,

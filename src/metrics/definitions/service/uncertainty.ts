@@ -1,6 +1,6 @@
 /**
  * Defines the metrics that split the uncertainty of a service's downtime into sampling error and the
- * contribution of each uncertain parameter. They exist only if parameters are uncertain.
+ * contribution of each uncertain parameter. These metrics exist only if the model has uncertain parameters.
  */
 
 import { availabilityInterval } from "../../../statistics/availability.ts";

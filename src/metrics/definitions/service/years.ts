@@ -1,6 +1,6 @@
 /**
- * Defines the metrics for the variation of a service's downtime from year to year. They are absent if a
- * replication is shorter than a year.
+ * Defines the metrics for the variation of a service's downtime from year to year. These metrics are absent
+ * if a replication is shorter than a year.
  */
 
 import type { YearObjective } from "../../../model/services.ts";
@@ -59,9 +59,9 @@ export const YEARS = {
 export const OBJECTIVE_TOLERANCE = 1e-12;
 
 /**
- * Estimates the share of years that reach `availability` and have no outage longer than `longest` seconds.
- * Every other year has a known minimum downtime, so the mean downtime bounds their share (Markov's
- * inequality). That bound helps most if no such year was observed.
+ * Estimates the share of years that reach `availability` and have no outage longer than `longest` seconds. A
+ * year that fails either test has a known minimum downtime, so the mean downtime bounds the share of failing
+ * years (Markov's inequality). That bound helps most if no failing year was observed.
  */
 export function compliantYearShare(
   { years, unavailability }: ServiceSource,

@@ -1,14 +1,17 @@
-/** Defines the playback clock that all sites on the playground page share, with its controls. */
+/**
+ * Defines the playback clock and its controls. All simulations shown on the playground page share this clock.
+ */
 import { batch, computed, type ReadonlySignal, signal } from "@preact/signals";
 import type { IncidentNarrative, TimeSegment } from "../../../report/narrative/incident-narrative.ts";
 import { countUpTo, LEAD, TimeScale } from "../../../report/timeline/time-scale.ts";
 import { DAY } from "../../../text/units.ts";
 
 /**
- * The maximum wall-clock time that a frame counts for, in seconds. Frames come much later in a hidden tab.
+ * The most wall-clock time by which one animation frame advances playback, in seconds. The cap is needed
+ * because a hidden tab gets frames only rarely.
  */
 const FRAME_MAX = 0.1;
-/** The maximum number of events per site that playback may pass in a single frame. */
+/** The maximum number of events of each simulation that playback may pass in one animation frame. */
 const EVENTS_AHEAD = 200;
 
 /** The state of a site that playback depends on. Times are in seconds. */
@@ -36,13 +39,13 @@ export class Clock {
 
   /** The end of the timeline, in seconds. */
   readonly horizon = computed(() => Math.min(...this.#sites.value.map(({ plan }) => plan.model.horizon)));
-  /** The time up to which all sites have been recorded, in seconds. */
+  /** The time up to which every simulation on the page has been recorded, in seconds. */
   readonly until = computed(() => Math.min(...this.#sites.value.map(({ recorded }) => recorded.value.until)));
   readonly isWaiting = computed(() => this.time.value > this.until.value);
 
   /**
-   * The start time, in seconds, of the current incident: the one being followed, or else the one that is
-   * about to begin or had the latest event.
+   * The start time, in seconds, of the current incident: the one that playback is following, or else the one
+   * that is about to begin or had the latest event.
    */
   readonly #currentStart = computed(() => {
     const [time, watched] = [this.time.value, this.#watched.value];
@@ -54,7 +57,10 @@ export class Clock {
     return last.sort((a, b) => b.time - a.time)[0]?.start;
   });
 
-  /** The current incident on each site, or undefined for a site on which it does not occur. */
+  /**
+   * For each simulation on the page, the timeline segment that contains the current incident, or undefined if
+   * the incident does not occur in that simulation.
+   */
   readonly segments = computed(() => this.#segmentsAt(this.#currentStart.value));
 
   constructor(sites: ReadonlySignal<readonly RecordedSite[]>) {
@@ -144,8 +150,8 @@ export class Clock {
     );
     this.rate.value = (next - time) / seconds;
     this.time.value = next;
-    // Pause only when the recording extends well past the incident's last event, because it may still
-    // continue.
+    // An incident may continue after its last recorded event, so pause only once the recording extends well
+    // past that event.
     if (next === end && until >= Math.min(horizon, end + 2 * DAY)) this.pause();
   }
 
@@ -170,8 +176,8 @@ export class Clock {
   }
 
   /**
-   * Returns each site's narrative segment that has an event at the time `start`. Incidents that begin close
-   * together share a segment, so the segment may have begun earlier.
+   * Returns, for each simulation on the page, the timeline segment that has an event at the time `start`, if
+   * any. Incidents that begin close together share a segment, so the segment may have begun earlier.
    */
   #segmentsAt(start = Number.NaN): (TimeSegment | undefined)[] {
     return this.#narratives().map(({ segments }) => {

@@ -1,5 +1,5 @@
 /**
- * Estimates the long-run availability of one design in dedicated web workers, refining the estimate as
+ * Estimates the long-run availability of one scenario in dedicated web workers, refining the estimate as
  * replications finish.
  */
 import { signal } from "@preact/signals";

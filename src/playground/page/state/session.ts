@@ -1,6 +1,6 @@
 /**
- * Holds the state of a playground session: the user's choices, edits and injected faults, and the sites that
- * result.
+ * Holds the state of a playground session: the user's choices, edits and injected faults, and the resulting
+ * simulations (one `Site` each).
  */
 import { batch, signal } from "@preact/signals";
 import {
@@ -22,12 +22,12 @@ import { CONTENTS, startThread } from "./thread.ts";
 export interface SessionChoices {
   readonly opening: InitialView;
   readonly text: string;
-  /** The user's edits, keyed by scenario path as in a variant. */
+  /** The user's edits: new values keyed by their path in the scenario, as in a scenario variant. */
   readonly changes: Readonly<Record<string, unknown>>;
   readonly history: SamplePath;
   /** Whether random failures and the scenario's script are disabled, so that only injected faults occur. */
   readonly isQuiet: boolean;
-  /** The platform or variant of a second site shown for comparison, or undefined if there is none. */
+  /** The platform or variant of a second simulation shown for comparison, or undefined if there is none. */
   readonly beside: Pick<PlaygroundDesign, "platform" | "variant"> | undefined;
 }
 
@@ -48,7 +48,7 @@ export class Session {
   readonly sites = signal<readonly Site[]>([]);
   readonly clock = new Clock(this.sites);
   readonly faults = signal<readonly InjectedFault[]>([]);
-  /** The choices whose sites are still being set up, if any. */
+  /** The user's latest choices while their simulations are still being set up, and otherwise undefined. */
   readonly pending = signal<SessionChoices | undefined>(undefined);
   /** The error message to display, or an empty string if there is none. */
   readonly problem = signal("");
@@ -65,8 +65,8 @@ export class Session {
   }
 
   /**
-   * Applies `updates` to the choices and rebuilds the sites. The previous sites stay on display until the new
-   * ones are ready, or if these cannot be built.
+   * Applies `updates` to the user's choices and rebuilds the simulations. The previous simulations stay on
+   * display until the new ones are ready, and remain if rebuilding fails.
    */
   async choose(updates: Partial<SessionChoices>): Promise<void> {
     const choices = { ...(this.pending.value ?? this.choices.value), ...updates };
@@ -90,7 +90,7 @@ export class Session {
     this.pending.value = undefined;
   }
 
-  /** Returns the injected fault that keeps `part` failed at the current time, if any. */
+  /** Returns the injected fault that keeps the component named `part` failed at the current time, if any. */
   activeFault(part: string): InjectedFault | undefined {
     const time = this.clock.time.value;
     return this.faults.value.find(
@@ -103,8 +103,8 @@ export class Session {
   }
 
   /**
-   * Applies `action` to all sites at the current time. Playback continues if `plays` is true, and otherwise
-   * pauses so that the user can inject more faults.
+   * Applies `action` to every simulation on the page at the current time. Playback continues if `plays` is
+   * true, and otherwise pauses so that the user can inject more faults.
    */
   inject(action: UserAction, plays: boolean): void {
     const at = instantAfter(this.clock.time.value, this.faults.value);
@@ -177,7 +177,8 @@ export class Session {
     for (const longRun of this.#longRuns.values()) if (!needed.includes(longRun)) longRun.stop();
     for (const site of sites) {
       site.work(life.signal);
-      // The estimate for a site with hundreds of hosts or more takes long, so it starts only on request.
+      // Estimating availability is slow with hundreds of hosts (the "folded" scale), so there it starts only
+      // on request.
       if (site.plan.scale !== "folded") void site.longRun.start();
     }
   }

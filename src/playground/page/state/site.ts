@@ -1,6 +1,6 @@
 /**
- * Holds the state of one site on the playground page: its recorded timeline, and the worker that records more
- * of it and forecasts the effect of failures.
+ * Holds the state of one simulation on the playground page: its recorded timeline, and the worker that
+ * extends the recording and forecasts the impact of failures.
  */
 import { batch, computed, effect, signal } from "@preact/signals";
 import type { Remote } from "comlink";
@@ -23,7 +23,10 @@ import type { LongRun } from "./long-run.ts";
 
 /** The wall-clock time per recording request, in seconds. It is short so that the worker stays responsive. */
 const RECORD_BUDGET = 0.15;
-/** The number of components forecast per request at each diagram scale, which takes about `RECORD_BUDGET`. */
+/**
+ * The number of component failures to forecast per worker request, for each size of topology diagram. Each
+ * request then takes about `RECORD_BUDGET` seconds.
+ */
 const FORECASTS_PER_REQUEST = { rows: 40, tiles: 16, folded: 6 };
 /** Recording pauses when it is this many state changes or events ahead of the playback clock. */
 const AHEAD_MAX = 400_000;
@@ -39,7 +42,10 @@ export class Site {
   /** The events recorded so far, which cover the timeline up to `until`, in seconds. */
   readonly recorded = signal({ until: 0, narrative: new IncidentNarrative([]) });
   readonly unfolded = signal<ReadonlySet<Box>>(new Set());
-  /** The blast radii of components at time 0, computed only where needed to show which have grown. */
+  /**
+   * The blast radii (service outages caused by each component's loss) at time 0. They are computed only for
+   * components whose loss now causes an outage, to show which radii have grown.
+   */
   readonly initialBlastRadii = signal(NO_BLAST_RADII);
   readonly #forecast = signal({ time: Number.NaN, blastRadii: NO_BLAST_RADII });
   readonly #isBusy = signal(false);
@@ -55,7 +61,7 @@ export class Site {
   readonly eventCount = computed(() =>
     countUpTo(this.recorded.value.narrative.events, this.#clock.time.value, ({ time }) => time),
   );
-  /** The blast radius of each component that has been forecast at the playback time. */
+  /** The blast radii at the playback time, for the components whose failure has been forecast so far. */
   readonly blastRadii = computed(() =>
     this.#forecast.value.time === this.#clock.time.value ? this.#forecast.value.blastRadii : NO_BLAST_RADII,
   );
@@ -89,7 +95,7 @@ export class Site {
   }
 
   /**
-   * Replaces the injected faults and discards the part of the recording that they affect, to be recorded
+   * Replaces the injected faults, and discards the affected end of the recording so that it is simulated
    * again.
    */
   setFaults(faults: readonly InjectedFault[]): void {

@@ -1,9 +1,11 @@
-/** Renders the drop-down lists that select the scenario, the timeline and a second site for comparison. */
+/**
+ * Renders the drop-down lists that select the scenario, the timeline and a second simulation for comparison.
+ */
 import { choicesOf, type SessionChoices, session } from "../state/session.ts";
 import type { Site } from "../state/site.ts";
 import { CONTENTS } from "../state/thread.ts";
 
-/** The number of replications offered, in addition to the one with which the page opened. */
+/** The number of replications in the drop-down list, in addition to the one with which the page opened. */
 const REPLICATION_CHOICES = 20;
 
 const BASE = "baseline";
@@ -14,7 +16,7 @@ interface ChooserOption {
   readonly isChosen: boolean;
 }
 
-/** Returns the label that distinguishes `site` from the other site on the page. */
+/** Returns the label that distinguishes the simulation `site` from the other one shown for comparison. */
 export function nameOf(site: Site): string {
   const { beside, opening } = session.choices.value;
   if (beside?.platform !== undefined && site === session.sites.value[1]) return beside.platform;

@@ -14,8 +14,8 @@ interface DialogProps {
 export function Dialog({ title, onClose, children }: DialogProps) {
   const dialog = useRef<HTMLDialogElement>(null);
   useLayoutEffect(() => dialog.current?.showModal(), []);
-  // Close before the button's handler runs, because the handler may unmount the button and so prevent the
-  // submit.
+  // Close the dialog before the button's handler runs, because the handler may unmount the button and so
+  // prevent the form submission.
   const closeFirst = ({ target }: Event) => {
     if ((target as Element).matches("[type=submit]")) dialog.current?.close();
   };

@@ -38,7 +38,7 @@ export function AvailabilityEstimate({
   );
 }
 
-/** Renders each service's expected downtime for the sites on the page and for the unedited scenario. */
+/** Renders each service's expected downtime in each simulation on the page and in the unedited scenario. */
 export function DowntimeEstimates() {
   const sites = session.sites.value;
   const { originalLongRun } = session;

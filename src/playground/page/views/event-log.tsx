@@ -1,6 +1,6 @@
 /**
- * Renders a site's event log: its current state, any growth in blast radius, the events of the current
- * incident, and earlier incidents.
+ * Renders the event log of one simulation: its current state, any growth in blast radius, the events of the
+ * current incident, and earlier incidents.
  */
 import { useComputed } from "@preact/signals";
 import { useEffect, useMemo, useRef } from "preact/hooks";
@@ -102,7 +102,9 @@ function BlastRadiusWarning({ site }: SiteProps) {
   );
 }
 
-/** Returns the incidents of a site and the number of them that have begun by the playback time. */
+/**
+ * Returns the timeline segments (incidents) of one simulation, and how many have begun by the playback time.
+ */
 function useSegments({ recorded }: Site): [readonly TimeSegment[], number] {
   const begun = useComputed(() =>
     countUpTo(recorded.value.narrative.segments, clock.time.value, ({ start }) => start),

@@ -1,6 +1,6 @@
 /**
- * Renders the dialog for a selected component, which forecasts the impact of its failure and lets the user
- * inject it.
+ * Renders the dialog for a selected component, which forecasts the impact of the component's failure and lets
+ * the user inject that failure.
  */
 import { signal } from "@preact/signals";
 import type { UserAction } from "../../../analysis/live/injected-faults.ts";
@@ -84,8 +84,9 @@ function describe({ plan: { model, parts, names }, moment }: Site, part: number)
 }
 
 /**
- * Returns related components that are too small to click in the diagram. For a host, these are its instances
- * and its private failure domains. For an instance, they are its host and any nested host that it backs.
+ * Returns the components related to `part` that are too small to click in the diagram: for a host, its
+ * instances and the failure domains that only this host needs; for an instance, its host and any nested host
+ * that runs in the instance.
  */
 function relatedParts({ plan, moment: { value: moment } }: Site, part: number): number[] {
   const { firstInstance, firstDomain } = plan.parts;
@@ -99,8 +100,8 @@ function relatedParts({ plan, moment: { value: moment } }: Site, part: number): 
 }
 
 /**
- * Returns the action that fails `part` for the duration in `text`, or an error message if the duration is
- * invalid.
+ * Returns the action that fails the component named `part` for the duration in `text`, or an error message if
+ * the duration is invalid.
  */
 function failureActionOf(part: string, text: string): UserAction | string {
   if (text.trim() === "") return { verb: "fail", part };

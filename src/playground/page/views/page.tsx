@@ -1,6 +1,6 @@
 /**
- * Renders the live playground page: selectors at the top, a pane for each site, and time controls at the
- * bottom.
+ * Renders the live playground page: selectors at the top, a pane for each simulation, and time controls at
+ * the bottom.
  */
 import { useComputed, useSignal } from "@preact/signals";
 import { servicesDown } from "../../../report/narrative/status.ts";

@@ -48,7 +48,10 @@ export function changeCell(
   };
 }
 
-/** Formats the share of parameter samples in which variant `name` beats the baseline, if there are any. */
+/**
+ * Formats the share of uncertain-parameter samples in which variant `name` beats the baseline, if any were
+ * drawn.
+ */
 export function chanceOfBetter(pairs: readonly Difference[], name: string): string | undefined {
   const change = againstBaseline(pairs, name);
   if (change === undefined || change.verdict === "alike" || Number.isNaN(change.chance_better))
@@ -56,7 +59,10 @@ export function chanceOfBetter(pairs: readonly Difference[], name: string): stri
   return chanceText(change.chance_better);
 }
 
-/** Formats a probability in whole percent, because the parameter samples cannot resolve less than 1 %. */
+/**
+ * Formats a probability in whole percent, because the uncertain-parameter samples cannot resolve less than 1
+ * %.
+ */
 export function chanceText(chance: number): string {
   return chance < 0.01 ? "< 1 %" : roughChance(Math.round(100 * chance) / 100);
 }

@@ -36,7 +36,9 @@ export function neverDown(runs: readonly Pick<Result, "services">[]): Set<string
   return new Set(services.map(({ name }) => name).filter((name) => !down.includes(name)));
 }
 
-/** Returns a conclusion on the downtime of each compared service. `never` has those without outages. */
+/**
+ * Returns a conclusion on the downtime of each compared service. `never` names the services without outages.
+ */
 export function conclusionsOf(differences: readonly Difference[], never: ReadonlySet<string>): Conclusion[] {
   const downtimes = differences.filter(({ metric }) => metric === "downtime_per_year");
   const services = [...new Set(downtimes.map(({ service }) => service))];

@@ -47,8 +47,8 @@ function priceOf({ run }: Result): number {
 }
 
 /**
- * Returns a sentence for each variant whose price differs from the baseline's. If downtime has no price, it
- * gives the cost per hour of `service` downtime at which the more expensive of the two breaks even.
+ * Returns a sentence for each variant whose price differs from the baseline's. If downtime has no price, the
+ * sentence gives the cost per hour of `service` downtime at which the more expensive of the two breaks even.
  */
 export function breakEvenLines(
   runs: readonly Result[],
@@ -83,7 +83,10 @@ export function breakEvenLines(
   });
 }
 
-/** Compares the `extra` price with the `avoided` downtime cost. `chance` is NaN without uncertainty. */
+/**
+ * Compares a variant's `extra` price with the `avoided` downtime cost. `chance` is the probability that it
+ * pays off, or NaN without uncertain parameters.
+ */
 function breakEvenPrice(extra: number, avoided: Estimate, chance: number, scale: Scale): string {
   if (avoided.estimate <= 0) return " and does not reduce the cost of downtime.";
   const price = `, and its break-even price (the downtime cost that it avoids) is ${inBrackets(roughly(avoided, scale))}.`;
@@ -94,7 +97,9 @@ function breakEvenPrice(extra: number, avoided: Estimate, chance: number, scale:
     : `${price} The chance that it pays off is ${chanceText(chance)}.`;
 }
 
-/** States the hourly downtime cost at which the `extra` price pays off, given the `hours` that it saves. */
+/**
+ * States the hourly downtime cost at which the `extra` price pays off, given the `hours` of downtime saved.
+ */
 function breakEvenRate(extra: number, hours: Estimate, service: string, scale: Scale): string {
   if (!(hours.lower > 0)) return ` and does not significantly reduce the downtime of ${service}.`;
   const rate = roughly(

@@ -1,4 +1,4 @@
-/** The HTML report of several runs: what differs first, then each run in a folded section. */
+/** The HTML report of several runs: first their differences, then each run in a collapsed section. */
 import type { Difference } from "../../../analysis/compare/comparison.ts";
 import { joined } from "../../../text/format/joined.ts";
 import { type Blocks, type Document, type Section, section } from "../../document/document.ts";
@@ -66,7 +66,9 @@ function yearsSection(data: readonly RunData[]): Section | undefined {
   return section({ id: "years", ...YEARS_HEADING }, figures);
 }
 
-/** Builds a variant's collapsed report. On paper, only the baseline and opened variants are expanded. */
+/**
+ * Builds a variant's collapsed report. Print expands only the baseline and the variants that the user opened.
+ */
 function variantSection(variant: ReportedRun, prefix: string, baseline: RunData | undefined): Blocks {
   const { run, services } = variant.run.result;
   const { name, title } = run.scenario;

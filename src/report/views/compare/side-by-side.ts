@@ -104,7 +104,7 @@ function serviceRows(service: ServiceResult | undefined): MetricLine[] {
   ];
 }
 
-/** A share whose confidence interval is wider than this is reported as "insufficient data". */
+/** A share of downtime whose confidence interval is wider than this is reported as "insufficient data". */
 const SHARE_WIDTH_MAX = 0.9;
 
 function largestShare([largest]: readonly FamilyValue[]): Cell | undefined {

@@ -120,7 +120,7 @@ function variantsTable({ runs, differences }: Compared, names: readonly string[]
   );
 }
 
-/** More names than this are counted instead of listed. */
+/** The most names that are listed. A longer list is replaced by its count. */
 const NAMES_MAX = 3;
 
 /** Says in a few words which variant has the lowest downtime. */

@@ -1,4 +1,7 @@
-/** The output of `quorate fit`: for each quantity a conclusion, the ranking, the estimates and a plot. */
+/**
+ * The output of `quorate fit`: for each fitted quantity, a conclusion, the ranked distributions, the
+ * estimates and a plot.
+ */
 import { type Analysis, FIT_SIGNIFICANCE, type TestedFit } from "../../../analysis/fit/analysis.ts";
 import { fragmentLines } from "../../../analysis/fit/fragment.ts";
 import type { FitInput } from "../../../analysis/fit/observed.ts";
@@ -78,7 +81,7 @@ function quantitySection(analysis: Analysis, { confidence, seed, width }: FitVie
 
 function ranking({ fits, observed }: Analysis, seed: string): Blocks {
   const unit = parseUnit(`1${observed.unit}`, "duration");
-  // Converts densities per second to densities per unit of the data.
+  // Converts log-likelihoods from densities per second to densities per time unit of the data.
   const shift = observed.ended.length * Math.log("value" in unit ? unit.value : 1);
   return [
     table("Distributions ranked by AIC", fits, [

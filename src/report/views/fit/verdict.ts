@@ -62,7 +62,10 @@ function hazardText({ family, spread }: TestedFit): string {
   return " The confidence interval of the shape includes 1, so the hazard rate may be constant.";
 }
 
-/** Formats a fit's p-value. The smallest that the bootstrap can produce is a bound, such as `≤ 0.001`. */
+/**
+ * Formats a fit's p-value. The smallest value that the bootstrap can produce is shown as a bound, such as `≤
+ * 0.001`.
+ */
 export function pValueOf({ goodness: { p, simulations } }: TestedFit): string {
   if (Number.isNaN(p)) return "unavailable";
   return `${p <= 1.0001 / (simulations + 1) ? "≤ " : ""}${formatPValue(p)}`;

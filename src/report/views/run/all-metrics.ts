@@ -76,8 +76,8 @@ function yearlySloRows({ thresholds }: ServiceResult): LabeledCell[] {
 }
 
 /**
- * Lists rule violations, omitting hard rules that were never violated. `isHard` gives each rule's strength,
- * and is undefined where the run did not store it.
+ * Lists placement rule violations, omitting hard rules that were never violated. `isHard` says whether each
+ * rule is hard, and is undefined where the run did not store that.
  */
 export function rulesSection(
   { rules }: Result,

@@ -56,7 +56,9 @@ function keyOf({ path, value, origin, source }: ExplainedValue): string {
   return JSON.stringify([path, value, origin, source]);
 }
 
-/** Explains that an old run stored no defaults. Today's are not listed, because they may differ. */
+/**
+ * Explains that an old run stored no default values. The current defaults may differ, so they are not listed.
+ */
 function notStored(quorate: string): string {
   return `quorate ${quorate} did not store the defaults that were in force. They are listed in the report that it wrote, which is kept as ${ORIGINAL_REPORT_FILE} when a newer version replaces it. The scenario itself is shown below, and quorate explain lists today's defaults for it.`;
 }

@@ -1,4 +1,4 @@
-/** Where the downtime of a run comes from: its root causes and its recovery phases. */
+/** Breaks down the downtime of a run by root cause and by the recovery phase in which it was spent. */
 import type { FamilyValue } from "../../../metrics/definitions/metric.ts";
 import type { Result, ServiceResult } from "../../../metrics/estimates/result.ts";
 import type { Risk } from "../../../metrics/estimates/risks.ts";

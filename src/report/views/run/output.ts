@@ -20,9 +20,11 @@ export interface PrintableRun extends RunOutcome {
 }
 
 export interface OutputOptions {
-  /** Prints everything instead of one screen. */
+  /** Whether to print everything instead of a one-screen summary. */
   readonly full?: boolean;
-  /** Markdown lists all warnings, and omits the hints that only help at a terminal. */
+  /**
+   * Whether the output is Markdown, which lists all warnings and omits hints that only help at a terminal.
+   */
   readonly markdown?: boolean;
 }
 

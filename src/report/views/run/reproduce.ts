@@ -26,7 +26,7 @@ export const REPRODUCE_HEADING = {
   fold: "screen",
 } as const;
 
-/** Builds the section on reproducing a run. With a `baseline`, it omits what the baseline's shows. */
+/** Builds the section on reproducing a run, omitting what the report of `baseline` already shows. */
 export function reproduceSection(
   run: RunData,
   commands: readonly ShellCommand[],
@@ -121,7 +121,10 @@ function tablesSection(run: RunManifest): Section | undefined {
   );
 }
 
-/** Returns a polars query for yearly downtime by cause. Formats before 3 lack `downtime_per_year_s`. */
+/**
+ * Returns a polars query for yearly downtime by cause. Results in storage formats 1 and 2 lack
+ * `downtime_per_year_s`.
+ */
 function downtimeQuery({ format, replications, horizon_s, warm_up_s }: RunManifest): string {
   const years = (replications.finished * (horizon_s - warm_up_s)) / YEAR;
   const weighted = format === 1 ? 'pl.col("duration_s")' : '(pl.col("weight") * pl.col("duration_s"))';

@@ -17,7 +17,10 @@ import { quiet, type Section, section, text } from "../../document/document.ts";
 import { leadingServices } from "../services.ts";
 
 const SERVICES_MAX = 6;
-/** Up to `most` root causes are named, until they explain `enough`. Shares below `least` are skipped. */
+/**
+ * Up to `most` root causes are named, until they explain the share `enough` of downtime. Shares below `least`
+ * are skipped.
+ */
 const CAUSES = { most: 3, enough: 0.7, least: 0.05 };
 
 export function sentencesSection(result: Result, prefix: string): Section | undefined {

@@ -1,4 +1,6 @@
-/** What the uncertain parameters of a run contribute, and which of them to measure first. */
+/**
+ * How much each uncertain parameter adds to the uncertainty of a run's downtime, and which to measure first.
+ */
 import type { Result, ServiceResult } from "../../../metrics/estimates/result.ts";
 import { hasParameterUncertainty } from "../../../metrics/estimates/verdict-reason.ts";
 import { parsePath } from "../../../scenario/paths.ts";
@@ -8,7 +10,7 @@ import { inBrackets } from "../../../text/format/rough.ts";
 import { groupedTable, numeric, type Section, section } from "../../document/document.ts";
 import { leadingServices, withCi } from "../services.ts";
 
-/** Returns advice on which uncertain parameters to measure, naming each with one service it dominates. */
+/** Advises which uncertain parameters to measure, each with a service whose uncertainty it dominates. */
 export function measureFirstLines({ run }: Result, services: readonly ServiceResult[]): string[] {
   const byParameter = grouped(services.filter(hasParameterUncertainty), ({ each }) => each.doubt_share[0].of);
   return byParameter.map(([path, [{ name, each }]]) => {

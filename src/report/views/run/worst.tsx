@@ -1,4 +1,6 @@
-/** The worst timeline of a run: when services were down, and the events of the longest outage. */
+/**
+ * The timeline around a run's worst outage: when services were down, and the events of the longest outage.
+ */
 import type { VNode } from "preact";
 import { renderToString } from "preact-render-to-string";
 import type { ReplayedOutage } from "../../../runner/replay/replay.ts";

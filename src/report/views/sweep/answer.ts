@@ -36,7 +36,8 @@ export function answerOf(data: SweepData): SweepAnswer {
   const [conclusion, certainty] = sentencesOf(data, selection, design);
   const decidedTone = design === undefined ? "bad" : "good";
   return {
-    // An interrupted selection never reached the replication limit, so do not advise raising it.
+    // An interrupted design selection never reached the replication limit, so do not advise raising that
+    // limit.
     sentences: [
       conclusion,
       ...(interrupted || certainty === undefined ? [] : [certainty]),
@@ -117,7 +118,7 @@ function atLimit({ run }: SweepData): string {
   return `at the limit of ${formatCount(run.replications.per_point)} replications per design`;
 }
 
-/** Reports the replications that a selection used, and the saving over equal runs of all designs. */
+/** Reports the replications used to select a design, and the saving over running all designs equally long. */
 function effort({ points }: StoredSelection): string {
   const counts = points.map(({ replications }) => replications);
   const total = counts.reduce((sum, count) => sum + count, 0);

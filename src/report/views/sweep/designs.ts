@@ -57,7 +57,9 @@ const STANDINGS: Readonly<Record<Standing, Cell | string>> = {
   alike: "identical to another",
 };
 
-/** Returns a table of designs per service. A long one keeps the best, the worst and the chosen design. */
+/**
+ * Returns a table of designs for each service. A long table keeps only the best, worst and chosen designs.
+ */
 export function designSections(data: SweepData, answer: SweepAnswer, limits: SweepLimits): Blocks {
   const { designs, run } = data;
   const worst = Math.floor(limits.rows / 4);
@@ -92,7 +94,7 @@ export function designSections(data: SweepData, answer: SweepAnswer, limits: Swe
   ];
 }
 
-/** Points to the file that has the services beyond the first `shown`. */
+/** Returns a note that the services beyond the first `shown` are listed in `file`. */
 export function moreServices({ run }: SweepData, shown: number, file: string): Line | false {
   const rest = run.services.length - shown;
   return rest > 0 && quiet(`See ${file} for ${pluralize(rest, "more service")}.`);
@@ -169,7 +171,10 @@ function designTable(
   ]);
 }
 
-/** Formats an SLO verdict. It is omitted when selecting the cheapest design, which tests SLOs itself. */
+/**
+ * Formats a design's SLO verdict, except in a sweep that selects the cheapest design and so tests SLOs
+ * itself.
+ */
 function verdictCell({ run }: SweepData, design: DesignResult, { slo }: DesignService): Cell | undefined {
   if (slo === undefined || run.selection?.goal === "cheapest") return undefined;
   if (slo.verdict !== "undecided") return VERDICTS[slo.verdict];

@@ -66,7 +66,7 @@ const METHODS: readonly RankingMethod[] = [
 const SHARES: readonly SensitivityMeasure[] = ["main_effect", "S1", "ST"];
 const CHART_ROWS_MAX = 10;
 
-/** The effects of the parameters on one service, largest first. */
+/** The sensitivity of one service's downtime to each sweep parameter, largest first. */
 export interface Ranking extends RankingMethod {
   readonly service: string;
   readonly effects: readonly ParameterEffect[];
@@ -74,11 +74,13 @@ export interface Ranking extends RankingMethod {
 
 interface ParameterEffect extends Sensitivity {
   readonly label: string;
-  /** The secondary sensitivity measure of the same parameter, such as the first-order Sobol index. */
+  /** The parameter's secondary sensitivity measure, such as the first-order Sobol index. */
   readonly second: Sensitivity | undefined;
 }
 
-/** Returns undefined if the sweep has no sensitivity measures for the service. */
+/**
+ * Ranks the sweep parameters by their influence on `service`. Returns undefined without sensitivity measures.
+ */
 export function rankingOf(data: SweepData, service: string): Ranking | undefined {
   const rows = data.sensitivities.filter((row) => row.service === service);
   const method = METHODS.find(({ measure }) => rows.some((row) => row.measure === measure));
@@ -99,7 +101,7 @@ export function rankingOf(data: SweepData, service: string): Ranking | undefined
   return { ...method, service, effects };
 }
 
-/** Names the parameter with the largest effect, and says whether the runner-up could be as large. */
+/** Names the most influential sweep parameter, and says whether the runner-up could matter as much. */
 export function largestEffect({ service, term, measure, effects: [first, second] }: Ranking): string {
   if (!hasInterval(first) || first.estimate === 0)
     return `No parameter had a measurable effect on the downtime of ${service}.`;
@@ -152,7 +154,10 @@ export function sensitivityFigure(data: SweepData, ranking: Ranking): Figure {
   return figure(title, draw, effectTable(data, ranking, CHART_ROWS_MAX));
 }
 
-/** Tabulates the effects. One without a confidence interval gets no bar, as it may be sampling error. */
+/**
+ * Tabulates the parameter sensitivities. One without a confidence interval gets no bar, as it may be sampling
+ * error.
+ */
 function effectTable(data: SweepData, ranking: Ranking, limit: number): TableBlock | undefined {
   const { service, measure, heading, second, effects } = ranking;
   const sizes = effects.filter(hasInterval).map(({ estimate }) => Math.abs(estimate));
@@ -185,7 +190,7 @@ function hasInterval({ upper }: Sensitivity): boolean {
   return Number.isFinite(upper);
 }
 
-/** Clamps a share to the range from 0 to 1, which sampling error can make an estimate leave. */
+/** Clamps an estimated share to the range from 0 to 1, because sampling error can push it outside. */
 function clamped(share: number): number {
   return Math.min(1, Math.max(0, share));
 }

@@ -96,7 +96,9 @@ export function sweepReport(data: StoredSweep): Document {
   return { title: run.scenario.title, blocks };
 }
 
-/** Returns the parameter effects on the service that ranks the designs, or undefined for a grid sweep. */
+/**
+ * Ranks the sweep parameters for the service by which designs are sorted. Returns undefined for a grid sweep.
+ */
 function leadingRanking(data: SweepData): Ranking | undefined {
   const { design, services } = data.run;
   return design.kind === "grid" ? undefined : rankingOf(data, services[rankedService(data)]);

@@ -1,8 +1,8 @@
 /** The result folders that earlier releases wrote open in this build without losing any data. */
 import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { beforeEach, describe, expect, test } from "vitest";
-import { readResult } from "../../../../src/runner/stored/read-result.ts";
 import { readManifest } from "../../../../src/metrics/estimates/read-manifest.ts";
+import { readResult } from "../../../../src/runner/stored/read-result.ts";
 import { readRows } from "../../../../src/storage/read-rows.ts";
 import { OUTAGES, TABLES } from "../../../../src/tables/tables.ts";
 import { resultIn } from "../../../end-to-end/endurance/folders.ts";

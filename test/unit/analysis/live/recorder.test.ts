@@ -14,10 +14,10 @@ import {
 } from "../../../../src/analysis/live/injected-faults.ts";
 import { Recorder } from "../../../../src/analysis/live/recorder.ts";
 import { StateLog } from "../../../../src/analysis/live/state-log.ts";
-import { overviewOf } from "../../../../src/runner/replay/replay.ts";
 import { Simulation } from "../../../../src/engine/simulation.ts";
 import type { Model } from "../../../../src/model/model.ts";
 import { IncidentNarrative } from "../../../../src/report/narrative/incident-narrative.ts";
+import { overviewOf } from "../../../../src/runner/replay/replay.ts";
 import { compile, loadScenario, parseScenario } from "../../../../src/scenario/index.ts";
 import { modelOf } from "../../../behaviour/timelines/scenario-builders.ts";
 import { cases, provedTest } from "../../../support/cases.ts";

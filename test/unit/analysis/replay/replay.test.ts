@@ -4,10 +4,10 @@
  */
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
-import { eventFilter, partsNamed } from "../../../../src/runner/replay/filter.ts";
-import { eventsOf, overviewOf, type ReplayedEvent } from "../../../../src/runner/replay/replay.ts";
 import { Simulation } from "../../../../src/engine/simulation.ts";
 import type { Model } from "../../../../src/model/model.ts";
+import { eventFilter, partsNamed } from "../../../../src/runner/replay/filter.ts";
+import { eventsOf, overviewOf, type ReplayedEvent } from "../../../../src/runner/replay/replay.ts";
 import { compile, parseScenario } from "../../../../src/scenario/index.ts";
 import { OUTAGES } from "../../../../src/tables/tables.ts";
 import {

@@ -1,11 +1,11 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
-import { returnPeriodText } from "../../../../src/text/format/return-period.ts";
+import { writeReport } from "../../../../src/report/write.ts";
 import { worstSamplePath } from "../../../../src/runner/replay/worst-case.ts";
 import { worstOutage } from "../../../../src/runner/replay/worst-outage.ts";
-import { writeReport } from "../../../../src/report/write.ts";
 import { readStoredRun } from "../../../../src/runner/stored/stored-run.ts";
 import { compile, parseScenario } from "../../../../src/scenario/index.ts";
+import { returnPeriodText } from "../../../../src/text/format/return-period.ts";
 import { provedTest } from "../../../support/cases.ts";
 import { useTemporaryFolder } from "../../../support/temporary-folder.ts";
 import { runInto, TWO_OF_THREE } from "../../report/write-run.ts";

@@ -1,7 +1,7 @@
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { worstOutage } from "../../../../src/runner/replay/worst-outage.ts";
 import { dictionaries } from "../../../../src/metrics/accumulators/row-validation.ts";
+import { worstOutage } from "../../../../src/runner/replay/worst-outage.ts";
 import { compile, parseScenario } from "../../../../src/scenario/index.ts";
 import { completeFolder } from "../../../../src/storage/folder/checksums.ts";
 import { TableWriter } from "../../../../src/storage/table-writer.ts";

@@ -1,8 +1,8 @@
 /** Checks that a result read from a folder equals the result that was computed. */
 import { describe, expect, test } from "vitest";
-import { readResult } from "../../../../src/runner/stored/read-result.ts";
 import { readManifest } from "../../../../src/metrics/estimates/read-manifest.ts";
 import type { Result } from "../../../../src/metrics/estimates/result.ts";
+import { readResult } from "../../../../src/runner/stored/read-result.ts";
 import { provedTest } from "../../../support/cases.ts";
 import { useTemporaryFolder } from "../../../support/temporary-folder.ts";
 import { runInto, TWO_OF_THREE } from "../../report/write-run.ts";

@@ -3,9 +3,9 @@
  * is reported twice.
  */
 import { describe, expect, it } from "vitest";
-import type { ReplayedEvent } from "../../../../src/runner/replay/replay.ts";
 import { INJECTED_CAUSE } from "../../../../src/model/injection-points.ts";
 import { everyLine, foldedLines } from "../../../../src/report/narrative/event-text.ts";
+import type { ReplayedEvent } from "../../../../src/runner/replay/replay.ts";
 
 type PartialEvent = Partial<ReplayedEvent> & Pick<ReplayedEvent, "time" | "event" | "part">;
 

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
+import { marginOf, needsOf } from "../../../../src/playground/margin.ts";
 import { statusLines } from "../../../../src/report/narrative/status.ts";
 import { blastRadiusSentences, worseThan } from "../../../../src/report/topology/blast-radius.ts";
-import { marginOf, needsOf } from "../../../../src/playground/margin.ts";
 import { snapshotOf } from "../../../../src/report/topology/snapshot.ts";
 import { modelOf, vms, vsphere } from "../../../behaviour/timelines/scenario-builders.ts";
 
