@@ -7,7 +7,7 @@ import { withLegacySweepDefaults } from "../compat/cli/index.ts";
 import { jsonText } from "../report/json/text.ts";
 import { nothingFinished } from "../report/views/nothing-finished.ts";
 import type { Shard } from "../runner/checkpoints/job.ts";
-import type { SweepRequest } from "../runner/checkpoints/request.ts";
+import type { StoredSweepRequest } from "../runner/checkpoints/request.ts";
 import type { Method } from "../runner/method.ts";
 import type { Progress } from "../runner/pool/progress.ts";
 import type { Resolved } from "../scenario/index.ts";
@@ -130,7 +130,7 @@ async function sweep(file: string, options: SweepArguments): Promise<void> {
  */
 export async function sweepAndReport(
   base: Resolved,
-  { set, plan, select }: SweepRequest,
+  { set, plan, select }: StoredSweepRequest,
   folderOf: () => string,
   options: SweepArguments,
 ): Promise<void> {

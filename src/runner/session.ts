@@ -97,7 +97,8 @@ export class RunSession {
 
   /**
    * Discards unfinished tables, stops the workers, saves the pending checkpoints and unlocks the folder, in
-   * that order. An error in the first two steps replaces the one passed to `fail`, and a later error does not.
+   * that order. An error in the first two steps replaces the one passed to `fail`, and a later error does
+   * not.
    */
   async close(): Promise<void> {
     try {

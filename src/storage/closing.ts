@@ -12,7 +12,9 @@ export async function closing<T>(resource: Closable, work: () => Promise<T>): Pr
   return done;
 }
 
-/** Closes `resource` after a failure and throws `error`, which takes precedence over an error from closing. */
+/**
+ * Closes `resource` after a failure and throws `error`, which takes precedence over an error from closing.
+ */
 export function closeAndThrow(resource: Closable, error: unknown): never {
   try {
     resource.close();

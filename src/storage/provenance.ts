@@ -21,7 +21,9 @@ export interface Provenance {
   readonly engine: number;
 }
 
-/** The provenance fields of run.json and request.json. Releases before 0.3.0 wrote only the package version. */
+/**
+ * The provenance fields of run.json and request.json. Releases before 0.3.0 wrote only the package version.
+ */
 export const PROVENANCE = z.object({
   quorate: z.string().max(40),
   format: z.int().positive().optional(),

@@ -32,7 +32,9 @@ export type RunningInstanceReason =
 
 /** What keeps an instance that was lost or stopped from running again, apart from its own active failures. */
 export type LostInstanceReason =
-  /** The instance needs only the usual steps: detection, a responder, a restart, or the end of planned work. */
+  /**
+   * The instance needs only the usual steps: detection, a responder, a restart, or the end of planned work.
+   */
   | "restart"
   /** The instance needs its original host, because nothing restarts it elsewhere. */
   | "host"

@@ -280,7 +280,10 @@ export class Reasons {
     return this.instancePhase[instance] !== NO_PHASE && this.instanceIncident[instance] !== NONE;
   }
 
-  /** Returns how many more votes a quorum group needs for a majority. The result is 0 or less if it has enough. */
+  /**
+   * Returns how many more votes a quorum group needs for a majority. The result is 0 or less if it has
+   * enough.
+   */
   missingVotes(quorum: number): number {
     let missing = this.majorityOf(quorum);
     for (let member = this.firstMember[quorum]; member < this.firstMember[quorum + 1]; member++)

@@ -48,7 +48,9 @@ export function undecidedLabel(replications: number): string {
  */
 const WIDTH_RATIO_BY_CHANCE = 4;
 
-/** Returns whether parameter uncertainty widens the interval of the downtime well beyond the sampling error. */
+/**
+ * Returns whether parameter uncertainty widens the interval of the downtime well beyond the sampling error.
+ */
 export function hasParameterUncertainty({ metrics, each }: ServiceEstimates): boolean {
   const { downtime_per_year: total, downtime_per_year_luck: sampling } = metrics;
   return (

@@ -52,7 +52,7 @@ const REQUEST = PROVENANCE.extend({
 });
 
 export type Request = z.infer<typeof REQUEST>;
-export type SweepRequest = z.infer<typeof SWEEP>;
+export type StoredSweepRequest = z.infer<typeof SWEEP>;
 
 /** Returns the first fields of request.json: the quorate version, the command and the scenarios. */
 export function requestHead(

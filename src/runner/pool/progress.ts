@@ -15,8 +15,8 @@ export interface Progress {
   /** The wall time since the current `phase` began, in seconds. */
   readonly elapsed: number;
   /**
-   * Estimates the availability so far of the first service with an SLO, or else of the first service. The cost
-   * of a call is proportional to `done`.
+   * Estimates the availability so far of the first service with an SLO, or else of the first service. The
+   * cost of a call is proportional to `done`.
    */
   readonly current?: () => { readonly service: string; readonly availability: Interval } | undefined;
 }

@@ -26,7 +26,9 @@ export abstract class WorkerPool<Task, Value, Failure extends TaskFailure = Task
     signal?.addEventListener("abort", this.#onAbort, { once: true });
   }
 
-  /** Runs `task` on a thread. Errors lose their class between threads, so a failure's error is rebuilt here. */
+  /**
+   * Runs `task` on a thread. Errors lose their class between threads, so a failure's error is rebuilt here.
+   */
   async run(task: Task): Promise<Value> {
     const result = await this.#piscina.run(task);
     if (result.ok) return result.value;

@@ -199,8 +199,8 @@ export class Placement implements Mechanism {
 }
 
 /**
- * Returns an array with 1 for each host that the dedicated admission policy keeps empty for failover: the last
- * of each cluster's initial hosts. Such a host receives instances only through restarts.
+ * Returns an array with 1 for each host that the dedicated admission policy keeps empty for failover: the
+ * last of each cluster's initial hosts. Such a host receives instances only through restarts.
  */
 function failoverHosts(model: Model): Uint8Array {
   const isFailoverHost = new Uint8Array(model.hosts.length);
