@@ -17,8 +17,9 @@ import { cpuSecondsOf, printTable } from "./measure.ts";
 import { modelOf, REFERENCE, scenario, simulationOf } from "./sites.ts";
 
 /**
- * The CPU time in seconds for one year of the reference scenario on the standard machine to which all times
- * are scaled. The speed targets were set for an engine that took 20 ms, or 2.7 times as long.
+ * The CPU time, in seconds, to simulate one year of the reference scenario on a baseline machine. All
+ * measured times are scaled to that machine. The speed targets were set when this took 20 ms, or 2.7 times as
+ * long.
  */
 const REFERENCE_YEAR_CPU = 0.0075;
 /** The number of events to simulate per scenario for estimating variances. */

@@ -26,7 +26,10 @@ const WARM_UP = 500_000;
 
 const increments = Float64Array.from({ length: INCREMENTS }, (_, i) => -Math.log(scrambled(i)));
 
-/** Hashes `i` to a number in (0, 1). It is deterministic, and random enough for generating increments. */
+/**
+ * Hashes `i` to a number in (0, 1). It is deterministic, and random enough for the delays between the
+ * benchmark's events.
+ */
 function scrambled(i: number): number {
   let x = Math.imul(i + 1, 0x9e3779b1);
   x = Math.imul(x ^ (x >>> 16), 0x85ebca6b);

@@ -1,7 +1,9 @@
 /**
- * Guards against performance regressions, using ratios measured within one run: the engine against a
- * hand-coded loop, large sites against small ones, and default features against the total time. It takes a
- * minute, and exits with 1 if a ratio exceeds its target by more than a third.
+ * Guards against performance regressions with time ratios measured within one run. It compares the engine
+ * with a hand-coded loop, and large infrastructures with small ones. It also measures the share of the
+ * engine's time spent on attributing outages and on copying state for importance sampling. It takes a minute,
+ * and exits with 1 if a ratio is more than a third above its target (or above the best ratio achieved, for a
+ * target not yet met).
  *
  * Run: npm run bench -- --quick
  */
@@ -15,9 +17,9 @@ const SLACK = 4 / 3;
 const rows: string[][] = [];
 
 /**
- * Records a measured `ratio`, and fails the regression guard if the ratio is too high. For a `target` that
- * the code does not meet yet, `held` is the best ratio achieved: missing the target is reported, but only a
- * regression from `held` fails.
+ * Records a measured performance `ratio`, and fails the benchmark if the ratio exceeds `held` by more than
+ * the factor `SLACK`. `held` is normally the `target`. For a target that the code does not meet yet, it is
+ * the best ratio achieved so far, so the miss is reported without failing.
  */
 function check(what: string, ratio: number, target: number, held = target): void {
   const isTooSlow = !(ratio <= SLACK * held);
@@ -40,8 +42,8 @@ function perEvent(text: string, replications = 1): (turn: number) => number {
 }
 
 /**
- * Returns a workload that simulates one replication per call and counts it as one unit, regardless of its
- * events.
+ * Returns a benchmark function that simulates one replication per call and reports 1 unit of work, so that
+ * time is measured per replication and not per event.
  */
 function perReplication(text: string): (turn: number) => number {
   const run = perEvent(text);

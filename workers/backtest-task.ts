@@ -21,7 +21,9 @@ export interface BacktestSetup {
   readonly model: Model;
   readonly seed: string;
   readonly view: LogCoverage;
-  /** The simulation time at which the log's period begins, in seconds. */
+  /**
+   * The simulated time, in seconds, that corresponds to the start of the period covered by the outage log.
+   */
   readonly lead: number;
   readonly withPlanned: boolean;
   /**
@@ -30,8 +32,9 @@ export interface BacktestSetup {
    */
   readonly unnoticed: number;
   /**
-   * For each tested group of components, the real outages from the log that are added to every replication,
-   * because the backtest is conditional on those outages.
+   * For each tested group of components, the logged outages from which the start or end of the observation
+   * period was inferred. They are added to every replication, because a period chosen in this way is certain
+   * to contain them.
    */
   readonly given: readonly (readonly OutageSpan<unknown>[])[];
 }

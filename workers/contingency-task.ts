@@ -35,9 +35,12 @@ export interface ContingencyTask {
 
 /** The effect code for a service that a failure set never takes down. */
 export const UNAFFECTED = 0;
-/** The effect code for a service that goes down but recovers while the components are still failed. */
+/**
+ * The code for the outcome in which a service goes down, but recovers while the components under test are
+ * still failed.
+ */
 export const INTERRUPTED = 1;
-/** The effect code for a service that is still down at the end of the observation. */
+/** The code for the outcome in which a service is still down at the end of a simulated failure test. */
 export const LOST = 2;
 
 /**
@@ -102,9 +105,9 @@ export class ContingencySimulator {
   }
 
   /**
-   * Fails the components in `parts` one after another, and returns the number of events simulated. Leading
-   * failures shared with the previous call are restored from a snapshot, and a new snapshot is taken before
-   * each further failure.
+   * Fails the components in `parts` one after another, and returns the number of events simulated. If the
+   * previous call began with the same failures, the state after them is restored from a snapshot instead of
+   * being simulated again. A new snapshot is taken before each further failure.
    */
   #failInSequence(parts: readonly number[]): number {
     const { model, apart, duration } = this.#setup;

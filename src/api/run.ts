@@ -162,7 +162,10 @@ const OPTIONS = [
   "onProgress",
 ] as const satisfies (keyof RunOptions)[];
 
-/** Catches the mistakes that the type checker would catch, for callers in plain JavaScript. */
+/**
+ * Throws a RangeError for unknown option names and for conflicting or invalid options. Callers in plain
+ * JavaScript have no type checker to catch such mistakes.
+ */
 function checkNames(options: RunOptions): void {
   const unknown = Object.keys(options).find((name) => !OPTIONS.some((known) => known === name));
   if (unknown !== undefined) {

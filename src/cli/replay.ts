@@ -204,8 +204,9 @@ async function worstBranch(run: StoredRun, service: string): Promise<ReplayTarge
   if (samplePath === undefined)
     return { samplePath: { seed: run.seed, replication }, why: [], isSubstitute: true };
   const why = [returnPeriodText(service, duration, apart)];
-  // The outage is not in an importance-sampling branch, so limit the view to it: the replication's other
-  // outages may be represented by branches in the results.
+  // If the outage is in the replication itself and not in an importance-sampling branch, show only its time
+  // span. The replication's other outages may be absent from the results, where branches can stand in for
+  // them.
   return branch === undefined
     ? { samplePath, why, within: { from: start, to: start + duration } }
     : { samplePath, why };

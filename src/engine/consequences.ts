@@ -176,7 +176,7 @@ export function consequences(
 
     effectEnded(host, effect) {
       if (effect === "down") {
-        // Draw the power-up failures first, so that any such failure keeps the host down.
+        // First draw whether the host fails as its power returns, so that such a failure keeps the host down.
         failures.powerReturned(host);
         hosts.repaired(host, true);
       }

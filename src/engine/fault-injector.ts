@@ -64,10 +64,10 @@ export class FaultInjector {
   }
 
   /**
-   * Predicts which services each of `actions`, taken now and on its own, would interrupt within the next
-   * `within` seconds if no new faults occur. The prediction may run beyond the simulation horizon. `repairs`
-   * must be sorted by time. The simulation state is restored afterward, but recorded changes of component
-   * conditions that the caller has not yet collected are lost.
+   * Tries each of `actions` separately at the current time, and predicts which services it would interrupt
+   * within the next `within` seconds if no new faults occur. The prediction may run beyond the simulation
+   * horizon. `repairs` must be sorted by time. The simulation state is restored afterward, but any changes
+   * not yet fetched with `takeChanges` are lost.
    */
   lookAhead(
     actions: readonly (() => void)[],

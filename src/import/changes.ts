@@ -21,8 +21,8 @@ export interface ImportSnapshot {
 const NAMES_MAX = 3;
 
 /**
- * Returns sentences that describe how one scenario differs between two imports of its inventory, or none if
- * nothing differs. A value that the scenario overrides does not count as changed.
+ * Compares a scenario before and after its inventory was imported again, and returns one sentence per
+ * difference. An imported value that the scenario overrides does not count as changed.
  */
 export function changesBetween(before: ImportSnapshot, now: ImportSnapshot): string[] {
   if (JSON.stringify(before.resolved.written) === JSON.stringify(now.resolved.written)) return [];
@@ -137,8 +137,8 @@ function hostChanges(before: Model, now: Model): string[] {
 }
 
 /**
- * The keys of an instance group whose values follow from the VMs in the group. Changes to these keys are not
- * reported.
+ * The instance group settings that the import derives from the number and sizes of the group's VMs. They are
+ * left out when the changes to a group since the previous import are listed.
  */
 const SIZE_KEYS = ["count", "cpu", "memory", "reserved", "disk"];
 

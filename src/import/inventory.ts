@@ -12,8 +12,8 @@ export interface Inventory {
   readonly clusters: InventoryCluster[];
   readonly kubernetes: Kubernetes[];
   /**
-   * The locations of machines, as the exports list them. A name may be spelled differently from that of the
-   * matching host, and some machines are not hosts.
+   * The location (such as the rack) of each machine, as listed in the imported files. A machine's name may be
+   * spelled differently from that of the matching host, and some machines are not hosts.
    */
   readonly places: { readonly host: string; readonly place: Place }[];
   readonly leftOut: { readonly vm: Vm; readonly why: ExclusionReason }[];
@@ -35,8 +35,8 @@ export interface InventoryCluster {
    */
   relaxations: number;
   /**
-   * The exports that would supply missing host and VM sizes, each as a phrase that completes the advice "Add
-   * ..." in a message.
+   * The export files that would supply the missing sizes of hosts and of VMs. Each is named by a phrase that
+   * follows the word "Add" in a message to the user.
    */
   readonly sizesIn?: { readonly hosts?: string; readonly vms?: string };
 }
@@ -164,9 +164,10 @@ export interface NodeRole {
 export interface Note {
   readonly kind: "check" | "left out" | "rounded" | "assumed";
   /**
-   * Returns the note's text as complete sentences. Names from the exports may appear only through `subject`,
-   * which is the count and, unless the import is anonymized, the names: "2 hosts (esx1, esx2)". If the note
-   * has no `word`, `subject` is only " (esx1, esx2)".
+   * Returns the note's text as complete sentences. The text may contain names from the exports only by
+   * including `subject`. That argument holds the number of items and, unless the import is anonymized, their
+   * names: "2 hosts (esx1, esx2)". If the note has no noun for its items (the field `word`), `subject` is
+   * only " (esx1, esx2)".
    */
   readonly text: (subject: string) => string;
   /** The singular noun for the items that the note is about, such as "host". */

@@ -1,9 +1,12 @@
 /**
- * Allocates the typed arrays that hold all mutable state of a replication, and saves and restores that state.
+ * Allocates the typed arrays that hold all mutable state of a replication, and saves and restores that state
+ * in two ways.
  *
  * A snapshot copies every array. Each replication starts by restoring the snapshot that was taken after
- * setup. A mark is a much cheaper savepoint for a short excursion, such as an importance-sampling branch: a
- * mark copies the small arrays, but saves only the changed or used entries of the large ones.
+ * setup.
+ *
+ * A mark is a much cheaper savepoint for simulating briefly and then rolling back, as an importance-sampling
+ * branch does. It copies the small arrays, but saves only the changed or used entries of the large ones.
  */
 
 import { Arena, type ArenaSnapshot } from "./arena.ts";
@@ -30,8 +33,8 @@ export class StateArrays {
   private readonly short = new Arena();
   private readonly copies: ArenaSnapshot[] = [];
   /**
-   * The arena for large arrays, which `mark` (a savepoint) does not copy. The objects in `undoables` roll
-   * these arrays back.
+   * The arena for large arrays. Setting a savepoint with `mark` does not copy this arena. Instead, the
+   * objects in `undoables` undo the changes to its arrays on rollback.
    */
   private readonly long = new Arena();
   private readonly undoables: Undoable[] = [];

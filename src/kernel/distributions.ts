@@ -241,7 +241,7 @@ export function valueAt(d: Distribution, u: number): number {
     case EXPONENTIAL:
       return -log(u) * d.a;
     case WEIBULL:
-      // Computes x^(1 / shape) as exp(log(x) / shape), because the last bit of `Math.pow` depends on the Node
+      // Computes x^(1 / shape) as exp(log(x) / shape), because the last bit of a power depends on the Node
       // version.
       return d.a * exp(log(-log(u)) * d.b);
     case LOGNORMAL:
@@ -307,8 +307,8 @@ function sampleGamma(shape: number, streams: Streams, stream: number): number {
 }
 
 /**
- * Returns how long after `age` the hazard accumulated since `age` reaches the positive value `hazard`.
- * `table` holds an (end, rate) pair per interval.
+ * Returns the time that must pass after `age` for the cumulative hazard to grow by `hazard`, which must be
+ * positive. `table` describes a piecewise-constant hazard rate as one (end, rate) pair per interval.
  */
 function timeOfHazard(table: Float64Array, hazard: number, age: number): number {
   let start = age;

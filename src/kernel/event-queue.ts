@@ -55,7 +55,8 @@ const TAG_MAX = Number.MAX_SAFE_INTEGER;
 const NOW = 0;
 const NEXT_TAG = 1;
 /**
- * The index in `clock` of the latest time whose simultaneous events `orderTies` has put in scheduling order.
+ * The index in `clock` of a timestamp: the latest time at which `orderTies` sorted simultaneous events into
+ * the order in which they were scheduled.
  */
 const ORDERED = 2;
 /**
@@ -64,7 +65,7 @@ const ORDERED = 2;
  */
 const BOUNDARY = 3;
 
-// These constants are indexes into the `counts` array.
+// The index in `counts` of the number of heap entries. The following constants also index `counts`.
 const LENGTH = 0;
 /**
  * The index in `counts` of the value that tells whether `pop` has left the heap's root empty: `NO_HOLE`,
@@ -74,11 +75,15 @@ const HOLE = 1;
 const DEAD = 2;
 const INCIDENT = 3;
 /**
- * The index in `counts` of the heap length above which the entries that are due latest move to `FarEvents`.
+ * The slot of the array `counts` that holds a size limit for the heap. When the heap outgrows that limit, its
+ * latest events move to the unsorted `FarEvents` list.
  */
 const SPLIT_AT = 4;
 
-/** The placeholder for unused elements of `tags`, including the initial root. NaN never equals a real tag. */
+/**
+ * The placeholder for unused elements of `tags`, including the root of the heap before any event is
+ * scheduled. NaN never equals the tag (identifier) of a real event.
+ */
 const NO_TAG = Number.NaN;
 
 // These are the values of `counts[HOLE]`. A hole is the vacant root that `pop` leaves in the heap, and is
@@ -86,8 +91,8 @@ const NO_TAG = Number.NaN;
 const NO_HOLE = 0;
 const PLAIN_HOLE = 1;
 /**
- * `pop` has left the root vacant, and more events remain at the time just popped. Their scheduling order must
- * be preserved.
+ * `pop` has left the root of the heap vacant, and other events are due at the same time as the popped one.
+ * Those must still be popped in the order in which they were scheduled.
  */
 const TIED_HOLE = 2;
 
@@ -269,8 +274,8 @@ export class EventQueue {
   }
 
   /**
-   * Brings a pending event to the heap's root by filling a root that `pop` has vacated and dropping canceled
-   * entries. Returns false if no event is pending.
+   * Ensures that the root of the heap holds the next pending event: fills the gap that `pop` left there, and
+   * drops canceled entries. Returns false if no event is pending.
    */
   private surface(): boolean {
     const counts = this.counts;
@@ -388,9 +393,10 @@ export class EventQueue {
   }
 
   /**
-   * Puts the events at `now` in scheduling order (by tag), and brings a pending event to the root. These
-   * events form a subtree at the top of the heap, so heapifying that subtree by tag costs O(1) per event.
-   * Until the clock moves on, the root is then replaced using `sinkInOrder`, which preserves the order.
+   * Sorts the events that are due at `now` into the order in which they were scheduled (by tag), and brings
+   * an uncanceled event to the heap's root. These events form a subtree at the top of the heap, so heapifying
+   * that subtree by tag costs O(1) per event. Until the clock advances, `sinkInOrder` refills the root and
+   * preserves this order.
    */
   private orderTies(): void {
     if (this.clock[NOW] === this.clock[ORDERED]) return;
@@ -424,7 +430,10 @@ export class EventQueue {
     return true;
   }
 
-  /** Moves the latest three quarters of an oversized heap to the unsorted `far` list. */
+  /**
+   * Shrinks an oversized heap by moving the three quarters of its events that are due last to `far`, the
+   * unsorted list of events in the distant future.
+   */
   private split(): void {
     const { times, tags, far } = this;
     const length = this.counts[LENGTH];
@@ -442,8 +451,8 @@ export class EventQueue {
     times.fill(Infinity, kept, length);
     this.counts[LENGTH] = kept;
     this.clock[BOUNDARY] = boundary;
-    // If all entries had the same time, none moved to the `far` list. Waiting for the heap to double before
-    // the next split avoids futile retries.
+    // If all entries had the same time, none could be moved to `far`, the unsorted list of distant events.
+    // Wait until the heap has doubled before trying again, to avoid futile retries.
     this.counts[SPLIT_AT] = Math.max(NEAR_MAX, 2 * kept);
     this.heapify();
   }

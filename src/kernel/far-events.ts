@@ -9,7 +9,10 @@
  */
 import type { StateArrays } from "./arrays.ts";
 
-/** The event queue's heap takes the earliest 1 / 2^NEAR_SHIFT of the far entries at each refill. */
+/**
+ * When the event queue's heap runs empty, it is refilled with the earliest 1 / 2^NEAR_SHIFT (an eighth) of
+ * the far-future events.
+ */
 const NEAR_SHIFT = 3;
 
 /** The number of values that `quantile` samples for its estimate. */

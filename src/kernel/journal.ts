@@ -21,7 +21,8 @@ export class Journal {
   private readonly width: number;
   private readonly arrays: Values[] = [];
   /**
-   * The undo log. Each record holds a row's old values in all arrays, its old `savedAtDepth`, and its index.
+   * The undo log. Each record holds three things about one row: its old values in every journaled array, its
+   * old entry in `savedAtDepth`, and the row index.
    */
   private log = new Float64Array(256);
   private length = 0;

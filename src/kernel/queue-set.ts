@@ -11,7 +11,7 @@ export class QueueSet {
   readonly first: Int32Array;
   /** For each queued member, the member behind it, or -1 at the end of the queue. */
   readonly next: Int32Array;
-  /** The owners (queue indexes) whose queue is not empty. */
+  /** The indexes of the queues that are not empty. */
   readonly owners: BitSet;
   private readonly last: Int32Array;
   private readonly previous: Int32Array;

@@ -11,7 +11,8 @@ import { InputError } from "../input-error.ts";
 const BETWEEN_CHECKS = 1_000_000;
 const PER_TIMER = 10;
 /**
- * The event budget of a whole replication, as a multiple of the number of events between two progress checks.
+ * The maximum number of events in one replication, as a multiple of the interval (in events) at which the
+ * simulation is checked for running away.
  */
 const CHECKS_MAX = 40;
 /** The minimum simulated time that must pass between two progress checks, in seconds. */
@@ -43,7 +44,8 @@ interface Pace {
  * budget.
  */
 export function checkPace({ events, checks, sinceLastCheck, passed, length }: Pace): void {
-  // The first check does not count against the budget, because one early burst of events may be legitimate.
+  // The events before the first progress check do not count against the replication's event limit, because
+  // one early burst of events may be legitimate.
   if (sinceLastCheck >= MIN_ADVANCE && (checks - 1) / CHECKS_MAX <= passed / length) return;
   const count = `${Math.floor(events / 1e6)} million events`;
   throw new Runaway(

@@ -12,7 +12,8 @@ export class ShortLists {
   private readonly counts: Int32Array;
 
   /**
-   * Creates `owners` empty lists for the integers below `members`. A member is in at most one list at a time.
+   * Creates empty lists; `owners` is their number. The lists hold integers from 0 to `members` - 1, and each
+   * integer is in at most one list at a time.
    */
   constructor(arrays: StateArrays, owners: number, members: number) {
     this.heads = arrays.int32(owners).fill(NONE);

@@ -5,7 +5,7 @@
 import type { StateArrays } from "./arrays.ts";
 import { NONE } from "./none.ts";
 
-/** The entry in the link array `below` for an integer that is not on any stack. */
+/** The value of `below[i]`, the link to the next element down, while the integer i is not on any stack. */
 const UNSTACKED = -2;
 
 export class StackSet {
@@ -13,7 +13,8 @@ export class StackSet {
   private readonly below: Int32Array;
 
   /**
-   * Creates `owners` empty stacks for the integers below `members`. Each member belongs to a single owner.
+   * Creates empty stacks, one for each owner (an integer key below `owners`). The stacks hold integers below
+   * `members`, and each such integer may only ever be pushed onto one owner's stack.
    */
   constructor(arrays: StateArrays, owners: number, members: number) {
     this.top = arrays.int32(owners).fill(NONE);

@@ -20,18 +20,18 @@ import type { Journal } from "./journal.ts";
 /** The number of 32-bit words in the state of a Tyche-i generator. */
 const WORDS = 4;
 /**
- * The offset, in a stream's record, of the counter that follows the state words. The counter identifies the
- * `reseed` call for which the stream was last seeded.
+ * The offset of a counter in each random stream's record, right after the generator's state words. The
+ * counter identifies the `reseed` call for which the stream was last seeded.
  */
 const SEEDED = 4;
 const WIDTH = 5;
 const SEEDING_ROUNDS = 20;
 
 /**
- * Returns the 128-bit key of a stream, derived only from its `name`. A Tyche-i round is a bijection of the
- * state, so two names of equal length cannot collide unless later characters undo their difference within a
- * round. The prefix fills the state first, and the terminator keeps a name from being an extension of a
- * shorter one.
+ * Returns the 128-bit key of a random stream, derived only from its `name`. Each character is mixed into the
+ * state by a round of the Tyche-i generator, which is a bijection. Two names of equal length therefore
+ * collide only if later characters cancel their difference within a round. A fixed prefix fills the state
+ * before the name is mixed in, and a closing "|" ensures that no name's seed text is the start of another's.
  */
 export function streamKey(name: string): Int32Array {
   return seededState(`quorate/1|stream|${name}|`);

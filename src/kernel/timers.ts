@@ -22,22 +22,25 @@ export class Timers {
     return this.registered;
   }
 
-  /** The handler of each block of timers, indexed by the kind of event that the block stands for. */
+  /**
+   * The handler of each block of timers (timers registered together with one handler), indexed by the block's
+   * event kind.
+   */
   get handlers(): readonly TimerHandler[] {
     return this.byKind;
   }
 
   /**
-   * The handler of each block of timers, with no-ops for the timers that start random or scripted faults, so
-   * that no new faults occur.
+   * The handlers of all timers, one for each group of timers that was allocated together. The handlers that
+   * would start random or scripted faults are replaced by no-ops, so that no new faults occur.
    */
   get handlersWithoutNewFaults(): readonly TimerHandler[] {
     return this.withoutNewFaultsByKind;
   }
 
   /**
-   * For each timer, its kind, which is an index into `handlers`. No timers can be registered after this
-   * property is read.
+   * For each timer, the index of its callback in `handlers`. No timers can be registered after this property
+   * is read.
    */
   get kinds(): Uint8Array {
     this.kindOf ??= this.perTimer(new Uint8Array(this.registered), (kind) => kind);

@@ -1,6 +1,7 @@
 /**
- * A large array of times, in seconds, with an undo log. An importance-sampling branch changes few entries, so
- * logging each change is cheaper than copying the array at every mark (savepoint).
+ * A large array of times, in seconds, with an undo log for rolling back to a savepoint. An
+ * importance-sampling branch changes few entries, so logging each change is cheaper than copying the whole
+ * array at every savepoint.
  */
 import type { Arena } from "./arena.ts";
 

@@ -63,7 +63,10 @@ export interface BadChange {
   readonly probability: number;
   /** The cause to which the failures are attributed, as an index into `Model.causes`. */
   readonly cause: number;
-  /** One failure process for each component that the change is applied to. */
+  /**
+   * The failure processes that the defective change can trigger, as indices into `Model.processes`. There is
+   * one for each component that receives the change.
+   */
   readonly processes: readonly number[];
   /**
    * The delay between a component receiving the bad change and that component's failure, in seconds. If the
@@ -93,7 +96,7 @@ export interface OperatorError {
    */
   readonly owner: Owner;
   readonly subject: number;
-  /** The probability of the error each time the component is worked on. */
+  /** The probability of this operator error each time a planned change works on the component. */
   readonly probability: number;
   /**
    * The delay between the work and the resulting failure, in seconds. By default, the failure is immediate.

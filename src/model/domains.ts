@@ -18,8 +18,8 @@ export interface Requirement {
    */
   readonly after?: Distribution;
   /**
-   * The failure domains of the batteries that bridge an outage of this dependency, if any. The ride-through
-   * ends as soon as all these batteries have failed.
+   * The batteries, each modeled as a failure domain, that keep the dependent component running while this
+   * requirement is unmet. The ride-through time ends early if all of them have failed.
    */
   readonly batteries?: readonly number[];
   /**

@@ -25,7 +25,7 @@ export interface DemandProfile {
  * covers.
  */
 export type GroupRecovery = Pick<RecoveryPolicy, "by" | "restartOnReturn"> & {
-  /** The response time of responders dedicated to this group, in seconds. */
+  /** The response time of the human responders who serve only this instance group, in seconds. */
   readonly operator?: Distribution;
 };
 

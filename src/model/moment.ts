@@ -8,7 +8,7 @@
  * down.
  */
 export const CONDITIONS = [
-  // A component in one of the following conditions is in service.
+  // A component counts as in service in each of the conditions from "up" to "migrating".
   "up",
   "slow",
   "isolated",

@@ -12,15 +12,15 @@ export interface Need {
   readonly need: number;
   readonly parts: readonly number[];
   /**
-   * The component that goes down if this k-of-n requirement is unmet, or `NONE` if the requirement is that of
-   * hosts or of a datastore's volumes.
+   * The component that goes down if this k-of-n requirement is unmet. It is `NONE` if the requirement belongs
+   * to hosts or to the volumes of a datastore.
    */
   readonly dependent: number;
 }
 
 /**
- * Returns, for each component, the k-of-n requirements that list it. A battery gets the requirements on the
- * power supplies that it backs up.
+ * Returns, for each component, the k-of-n requirements that list it. A battery also counts as listed in each
+ * requirement for the power supplies that it backs up.
  */
 export function needsByPart(model: Model, parts: Parts): Need[][] {
   const byPart = Array.from({ length: parts.count }, (): Need[] => []);

@@ -9,8 +9,8 @@ import type { Model } from "./model.ts";
 import type { Part } from "./services.ts";
 
 /**
- * The range of numbers that each kind of component has in the single numbering of all components ("parts").
- * Hosts come first, so a host's number is its index.
+ * Numbers all components ("parts") of a model in one sequence, with a contiguous range for each kind. Hosts
+ * come first, so a host's part number equals its host index.
  */
 export class Parts {
   readonly firstInstance: number;
@@ -20,8 +20,8 @@ export class Parts {
   readonly firstCommonCause: number;
   readonly firstCluster: number;
   /**
-   * The number of components that can be up or down. Common causes and clusters are numbered after those
-   * components.
+   * The number of components that can be up or down: hosts, instances, failure domains, quorums and services.
+   * Common causes and clusters also get component indexes, which follow those.
    */
   readonly count: number;
 

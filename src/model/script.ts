@@ -36,8 +36,8 @@ export interface Impairment {
 
 export interface ImpairmentPath extends Dependent {
   /**
-   * If the dependent component is a host, the failure process that is failed while this dependency is
-   * impaired. That failure needs no repair crew, and ends with the impairment.
+   * If the dependent component is a host, the index of the failure process that models the effect on it. The
+   * process stays failed for as long as this dependency is impaired, and needs no repair crew.
    */
   readonly process?: number;
 }

@@ -13,9 +13,9 @@ interface TermSet {
 }
 
 /**
- * Returns a predicate on two service indices that tells whether service `less` is certain to be up whenever
- * service `more` is. The predicate is false if the requirements of `less` are unknown, or if both indices are
- * the same.
+ * Returns a function `(less, more)` on two service indices. It returns true if the first service is certain
+ * to be up whenever the second is. It returns false if the first service's requirements are unknown, or if
+ * the two indices are equal.
  */
 export function implicationTestOf(
   services: readonly Partial<Service>[],
@@ -31,8 +31,9 @@ export function implicationTestOf(
 }
 
 /**
- * Converts a k-of-n requirement to a set for comparison. A requirement that lists a component twice gets a
- * `need` of NaN, so that no implication is inferred from it.
+ * Converts a k-of-n requirement to a form in which its components are a set, for comparison with other
+ * requirements. If a component is listed twice, k (the field `need`) becomes NaN, so that the requirement
+ * neither implies nor follows from any other.
  */
 function termSetOf({ need, parts }: Term): TermSet {
   const names = new Set(parts.map(nameOf));
@@ -40,8 +41,9 @@ function termSetOf({ need, parts }: Term): TermSet {
 }
 
 /**
- * Returns whether the k-of-n requirement `term` holds whenever `other` does. In the worst case, every
- * component that only `other` lists is up, so the rest of `other.need` must still cover `term.need`.
+ * Returns whether the k-of-n requirement `term` is met whenever the requirement `other` is. In the worst
+ * case, all components that `other` lists and `term` does not are up. So `other.need` minus their number must
+ * be at least `term.need`.
  */
 function isImpliedBy(term: TermSet, other: TermSet): boolean {
   let spare = other.need - term.need;

@@ -1,8 +1,8 @@
 /**
- * A single numbering of all sources of random failures. Failure processes and common causes have their own
- * clocks. The remaining sources fail on demand, with a probability at certain moments: disk loss when a
- * process fails, a bad change in a rollout, an operator error, and a component that fails when it is needed
- * (one source per common cause).
+ * Gives every source of random failures a number in one shared sequence. Failure processes and common causes
+ * fail at random times. The other sources fail with some probability on a specific occasion: disks are lost
+ * when a failure occurs, a rollout is defective, an operator makes an error, or a component fails when it is
+ * needed (one such source per common cause).
  */
 import type { Model } from "./model.ts";
 

@@ -47,14 +47,15 @@ export interface WrittenScenario {
 }
 
 /**
- * The lowest quantile level at which an uncertain parameter is sampled. The highest is 1 minus this value.
+ * Uncertain parameters are sampled between this quantile of their distribution (0.005, the 0.5th percentile)
+ * and 1 minus this quantile.
  */
 export const MIN_QUANTILE_LEVEL = 0.5 / PARAMETER_SAMPLES;
 
 /**
- * Returns the quantile level of the uncertain parameter `name` in each parameter sample. Every percentile
- * occurs exactly once (a Latin hypercube). The order depends only on `seed` and `name`, so variants get the
- * same parameter samples.
+ * Returns, for each parameter sample (draw of all uncertain parameters), the probability at which to evaluate
+ * the quantile function of the parameter `name`. Every percentile occurs exactly once (a Latin hypercube).
+ * The order depends only on `seed` and `name`, so variants get the same parameter samples.
  */
 export function quantileLevelsOf(seed: string, name: string): Float64Array {
   const streams = new Streams(new StateArrays(), [`unknown|${name}`]);
@@ -65,7 +66,10 @@ export function quantileLevelsOf(seed: string, name: string): Float64Array {
   );
 }
 
-/** Returns the uncertainty analysis for all uncertain parameters that occur in any of `models`. */
+/**
+ * Returns a `ParameterUncertainty`, which computes intervals that include parameter uncertainty. It covers
+ * the uncertain parameters of all `models`, as sampled with `seed`.
+ */
 export function uncertaintyOf(
   seed: string,
   ...models: readonly { readonly unknowns?: Pick<UncertainParameters, "inputs"> }[]

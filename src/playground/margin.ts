@@ -3,7 +3,10 @@ import { isInService, type Moment } from "../model/moment.ts";
 import type { Part } from "../model/services.ts";
 import type { SitePlan } from "../report/topology/plan.ts";
 
-/** A k-of-n condition: at least `need` of `parts` must be up. `what` is their collective name. */
+/**
+ * A k-of-n condition. `need` is k, the number of components that must be up, and `parts` lists the n
+ * components. `what` is a collective name for them.
+ */
 interface KOfN {
   readonly need: number;
   readonly parts: readonly number[];

@@ -84,7 +84,8 @@ export class PlaygroundSimulator {
   }
 
   /**
-   * Coordinates the availability estimate. `run` distributes the replication tasks over `workers` threads.
+   * Estimates availability with more and more replications, and passes each new estimate to `onEstimate`.
+   * `run` distributes the replications over `workers` threads.
    */
   refineEstimate(
     seed: string,

@@ -52,7 +52,10 @@ async function reportOf(folder: string): Promise<{ document: Document; manifest:
     : { document: await severalDocument(results, folder), manifest: results.runs[0].result.run };
 }
 
-/** Returns false if run.json is missing or unreadable, so that `readResults` reports the problem. */
+/**
+ * Returns whether `folder` holds a sweep. If run.json is unreadable, returns false and lets `readResults`
+ * report it.
+ */
 function isSweepFolder(folder: string): boolean {
   try {
     return JSON.parse(textOfFile(join(folder, RUN_FILE))).command === "sweep";

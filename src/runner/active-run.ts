@@ -73,8 +73,9 @@ export class ActiveRun {
   }
 
   /**
-   * Simulates until the run has `replications` replications or is interrupted, appending their rows to the
-   * tables, which the first call opens. Then plans the next stage, or returns false if interrupted.
+   * Simulates until the run has `replications` replications in total, and appends their rows to the result
+   * tables, which the first call opens. Returns false if interrupted, and otherwise plans how many more
+   * replications are needed.
    */
   async advanceTo(replications: number): Promise<boolean> {
     const { accumulator } = this;
@@ -156,16 +157,18 @@ export class ActiveRun {
 }
 
 /**
- * Simulates `runs` in stages. Each stage brings all runs, in turn, to the size of the largest plan. Stages
- * continue while any run misses its precision or has fewer than `minimum` replications. Returns the runs that
- * started, which are all of them unless the first stage was interrupted.
+ * Simulates `runs` in stages. Each stage extends the runs, one after another, to the largest number of
+ * replications that any of them plans. Stages continue while any run misses its target precision or has fewer
+ * than `minimum` replications. Returns the runs that started, which are all of them unless the first stage
+ * was interrupted.
  */
 export async function simulateInStages(
   runs: readonly ActiveRun[],
   minimum = 0,
 ): Promise<readonly ActiveRun[]> {
   const largestPlan = (): number => Math.max(0, ...runs.map(({ plan }) => plan?.replications ?? 0));
-  // A resumed run is extended in the same steps as a new one, so that it stops at the same size if possible.
+  // A resumed run adds replications in the same increments as a new run, so that it ends with the same number
+  // of replications if possible.
   for (let wanted = largestPlan(), isFirstStage = true; ; isFirstStage = false) {
     for (const [i, run] of runs.entries())
       if (!(await run.advanceTo(wanted))) return isFirstStage ? runs.slice(0, i + 1) : runs;

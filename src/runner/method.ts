@@ -16,7 +16,10 @@ export type Method = "forced" | "plain";
 
 /** The sampling method chosen for one model, with the pilot results behind the choice. */
 export interface SamplingSetup {
-  /** The runner for the model's replications. It has a `plan` if importance sampling is used. */
+  /**
+   * The runner that simulates the model's replications. `runner.plan` is defined if importance sampling is
+   * used.
+   */
   readonly runner: ReplicationRunner;
   /**
    * The mean CPU cost of a replication, in units of one simulated event of a small model. Undefined if no
@@ -33,7 +36,7 @@ export const NO_RANDOM_FAILURES = "the scenario has no random failures, so impor
 const FREQUENT_OUTAGES = "outages are frequent enough that importance sampling was not needed";
 const MOSTLY_BROKEN = "a failure is in progress most of the time, so importance sampling was not used";
 
-/** The mean number of outages per replication at which a service's outages no longer count as rare. */
+/** A service's outages count as rare if their mean number per replication is below this limit. */
 const RARE_OUTAGE_LIMIT = 0.3;
 
 interface MethodOptions {
@@ -92,8 +95,9 @@ export async function chooseSampling(
 }
 
 /**
- * The relative variance of a replication's downtime that is precise enough for one sample of the uncertain
- * parameters.
+ * The target for the relative variance (variance / mean^2) of one replication's downtime when the scenario
+ * has uncertain parameters. If the pilot run shows a lower variance, the number of importance-sampling
+ * branches is reduced in proportion.
  */
 const VARIANCE_PER_SAMPLE = 0.02;
 /**
@@ -103,8 +107,9 @@ const VARIANCE_PER_SAMPLE = 0.02;
 const BRANCH_FRACTION_MIN = 1 / 8;
 
 /**
- * Returns the fraction of the planned importance-sampling branches to keep if parameters are uncertain.
- * Covering all parameter samples takes many replications anyway, so each replication can be less precise.
+ * Returns the fraction of the planned importance-sampling branches to keep if the scenario has uncertain
+ * parameters. Such a run needs many replications anyway to try enough parameter values, so each replication
+ * can be less precise.
  */
 function branchFractionWithUncertainty(pilots: readonly RunAccumulator[]): number {
   const variances = pilots.flatMap(({ services }) => services.map(relativeVariance)).filter(Number.isFinite);

@@ -27,8 +27,8 @@ export interface RunnerOptions {
   /** Stops the run when aborted. The finished replications are written as a valid, shorter run. */
   readonly signal?: AbortSignal;
   /**
-   * Whether to continue from the result in the folder, if it is for the same request. That result is then
-   * replaced only by a complete one with at least as many replications.
+   * Whether to reuse the result in the results folder, if it was produced by the same request. That result is
+   * then replaced only by a complete one with at least as many replications.
    */
   readonly resumes?: boolean;
   readonly onProgress?: (progress: Progress) => void;
@@ -36,6 +36,8 @@ export interface RunnerOptions {
 
 /** The options for running several designs together, such as the variants of a comparison. */
 export interface MultiRunOptions extends Omit<RunnerOptions, "onProgress"> {
-  /** Called with the progress and the index of the design that it belongs to. */
+  /**
+   * Called with the progress of one design (one of the scenarios that run together) and that design's index.
+   */
   readonly onProgress?: (progress: Progress, design: number) => void;
 }

@@ -36,7 +36,8 @@ const TARGET_WIDTH_RATIO = 0.9;
 
 interface PilotOptions extends ReplicateOptions {
   /**
-   * Existing pilot replications with importance sampling. They are informative enough to replace a new pilot.
+   * The results of pilot replications that were already run with importance sampling. If given, they are used
+   * instead of running a new pilot.
    */
   readonly pilot?: RunAccumulator;
   /** Called with the number of finished pilot replications and the current size of the pilot. */
@@ -82,8 +83,9 @@ export async function planReplications(
 }
 
 /**
- * Plans the initial size of a run from the few pilot replications that tuned importance sampling. So few
- * cannot justify a large run, so the size is capped and later extensions decide the final size.
+ * Plans the number of replications to start a run with, from the pilot replications that tuned importance
+ * sampling. That sample is too small to justify a large run, so the number is capped and the run is extended
+ * later if necessary.
  */
 function firstStage(pilot: RunAccumulator, goal: PrecisionGoal, confidence: number): Plan {
   const planned = planFromPilot(pilot, goal, confidence, pilot.replications);
@@ -91,9 +93,9 @@ function firstStage(pilot: RunAccumulator, goal: PrecisionGoal, confidence: numb
 }
 
 /**
- * Returns the next plan for a run that has completed the plan `previous`. The new plan has more replications
- * if the precision goal is missed and the maximum allows more. `shares` are the unavailabilities of the
- * services.
+ * Decides whether to extend a run that has finished the replications planned in `previous`. The returned plan
+ * has more replications if the estimates miss the precision goal and the run is below its maximum size.
+ * `shares` holds the estimated unavailability of each service.
  */
 export function replan(previous: Plan, shares: readonly Interval[]): Plan {
   if (previous.goal === undefined) return previous;
@@ -118,8 +120,9 @@ export function replan(previous: Plan, shares: readonly Interval[]): Plan {
 }
 
 /**
- * Plans as many replications as the most demanding service needs. A service's need is capped at the goal's
- * maximum, which also applies if the pilot has too few of its outages to estimate the need.
+ * Plans the run's number of replications as the largest number that any service needs for its target
+ * precision. Each service counts as needing at most `goal.maximum`, and exactly that many if the pilot saw
+ * too few of its outages for an estimate.
  */
 function planFromPilot(
   accumulator: RunAccumulator,

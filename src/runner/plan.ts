@@ -40,8 +40,8 @@ export async function initialPlan(
 }
 
 /**
- * Returns a fixed number of replications, or the precision goal with its maximum replications reduced to fit
- * its budget of simulated events.
+ * Returns what decides the size of a run: a fixed number of replications or a precision goal. If the goal
+ * limits the number of simulated events, its maximum number of replications is lowered to match.
  */
 function goalOf(
   { events: eventsPerReplication }: SamplingSetup,

@@ -21,8 +21,8 @@ export interface PrecisionGoal {
   /** The maximum number of replications. The pilot may use up to a quarter of this number. */
   readonly maximum: number;
   /**
-   * The CPU budget, in units of one simulated event of a small model. The run stops at this budget even if it
-   * has not reached the precision.
+   * The limit on computing effort, where one unit is the cost of simulating one event of a small model. The
+   * run stops at this limit even if it has not reached the target precision.
    */
   readonly events?: number;
 }
@@ -72,7 +72,10 @@ export interface Plan {
   /** The number of replications to run, which the most demanding service determines. */
   readonly replications: number;
   readonly pilotReplications: number;
-  /** The run grows in multiples of this number of replications. The default is 1. */
+  /**
+   * When a run is extended to reach its target precision, its new size is rounded up to a multiple of this
+   * many replications. The default is 1.
+   */
   readonly step?: number;
   /** The services that have a target precision. */
   readonly services: readonly ServicePlan[];

@@ -28,8 +28,8 @@ export async function checkpointStoredRun(
   for await (const { from, to, batches } of storedRows(run, design.tables, dictionaries(run.model))) {
     if (signal?.aborted) break;
     const isSaved = [from, to - 1].every((replication) => saved.firstFrom(replication) === replication);
-    // Tables store components by name, so a failure of one of two components with the same name is ambiguous.
-    // Such replications are simulated again.
+    // Result tables identify components by name, so a recorded failure is ambiguous if two components share
+    // that name. Replications with such a failure are simulated again instead of being reused.
     if (isSaved || failedParts(batches).some((parts) => parts.some((part) => isAmbiguous[part]))) continue;
     const events = rowsOf(batches, ACTIVITY).columns.events.reduce((sum, count) => sum + count, 0);
     saved.save({ from, to, batches, events, pilotStatistics: [], busy: 0 });
@@ -45,9 +45,9 @@ function duplicateFlags(names: readonly string[]): boolean[] {
 }
 
 /**
- * Returns the table columns of failed components that estimates depend on: the first step of each causal
- * chain, and the `part` columns of the outages and parts tables. The values are dictionary codes of component
- * names.
+ * Returns the names of the failed components that estimates depend on, as columns of dictionary codes. The
+ * columns are the first component of each causal chain, and the `part` columns of the outages and parts
+ * tables.
  */
 function failedParts(batches: readonly ColumnBatch[]): Int32Array[] {
   const { part, step } = rowsOf(batches, CHAINS).columns;

@@ -22,8 +22,8 @@ import type { Design } from "./checkpoints/checkpoint-store.ts";
 import { incidentsWithoutRoutine } from "./routine-incidents.ts";
 
 /**
- * Returns the tables and rows that are stored for `model`. `number` is the model's index among the designs
- * that are run together.
+ * Returns the design for `model`: the model, the result tables to write and any filter on their rows.
+ * `number` is its index among the models that are run together.
  */
 export function designOf(model: Model, number: number, migrations: boolean): Omit<Design, "plan"> {
   const tables: Table[] = [REPLICATIONS, ACTIVITY, OUTAGES, CHAINS, PARTS, VIOLATIONS, INCIDENTS];
@@ -41,7 +41,7 @@ export function designOf(model: Model, number: number, migrations: boolean): Omi
 /** The metadata and column types with which the tables of one run are written. */
 export interface TableLayout {
   readonly metadata: Readonly<Record<string, string>>;
-  /** Returns a table with the column types that it has in the files of this run. */
+  /** Returns the definition of `table` as this run writes it to disk, where some column types may differ. */
   readonly stored: (table: Table) => Table;
 }
 

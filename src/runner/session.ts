@@ -52,7 +52,10 @@ export class RunSession {
     return new RunSession(job, designs, variants, options);
   }
 
-  /** Converts the result that is being resumed into checkpoints, so that it is not simulated again. */
+  /**
+   * Converts the stored results of the run being resumed into checkpoints, so that their replications are not
+   * simulated again.
+   */
   async reuseSavedWork(): Promise<void> {
     const { folder } = this.#options;
     if (folder === undefined || !this.job?.reusesResult) return;
@@ -68,8 +71,9 @@ export class RunSession {
   }
 
   /**
-   * Chooses the sampling method with pilot replications on `pool`. Returns the setup of each design, whose
-   * runner uses the job's checkpoints, or an empty list if the pilot was interrupted.
+   * Chooses between plain Monte Carlo and importance sampling by running pilot replications on `pool`.
+   * Returns one setup for each simulated scenario or variant, or an empty list if the pilot was interrupted.
+   * Each setup's runner reads and saves the job's checkpoints, if there are any.
    */
   async tuneSampling(pool: ReplicationPool): Promise<SamplingSetup[]> {
     const { migrations } = this.#options;
@@ -97,8 +101,8 @@ export class RunSession {
 
   /**
    * Discards unfinished tables, stops the workers, saves the pending checkpoints and unlocks the folder, in
-   * that order. An error in the first two steps replaces the one passed to `fail`, and a later error does
-   * not.
+   * that order. An error while discarding tables or stopping workers becomes the recorded reason for the
+   * failure, replacing any error passed to `fail`. An error in the later steps does not.
    */
   async close(): Promise<void> {
     try {

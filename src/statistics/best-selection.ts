@@ -56,7 +56,10 @@ export interface BestDesign {
 
 export type BestStatus = "standing" | "eliminated" | "alike";
 
-/** The paired differences between two designs over their common replications. */
+/**
+ * The differences between the results of two designs, paired by replication, over the replications that both
+ * have run.
+ */
 interface Pair {
   readonly first: number;
   readonly second: number;
@@ -95,7 +98,7 @@ export class BestSelection implements Selection {
   /** The allowed probability that any one inferior design wrongly eliminates the best design. */
   readonly #error: number;
   readonly #maximum: number;
-  /** The number of observations per remaining design at the latest decision. */
+  /** The number of observations that each remaining design had when the designs were last compared. */
   #observed = 0;
 
   /** Creates the selection procedure. Throws a RangeError if an option is out of range. */
@@ -159,8 +162,8 @@ export class BestSelection implements Selection {
   }
 
   /**
-   * Compares all remaining designs on the observations so far, of which each has `stage`, and eliminates the
-   * inferior ones. Nothing is eliminated while all observations are 0.
+   * Compares the remaining designs in pairs and eliminates the inferior ones. `stage` is the number of
+   * observations per design so far. Nothing is eliminated while all observations are 0.
    */
   #decide(standing: readonly number[], stage: number): void {
     this.#observed = stage;
@@ -185,8 +188,9 @@ export class BestSelection implements Selection {
 }
 
 /**
- * Returns the largest absolute difference between any two designs in one replication. If no designs differ,
- * returns the largest observation instead, because an unseen difference could be that large.
+ * Returns the largest absolute difference observed between two designs in the same replication. If all
+ * designs have had identical results so far, returns the largest absolute result instead, because a
+ * difference not yet observed could be that large.
  */
 function largestKnown(pairs: readonly Pair[], samples: readonly number[][], count: number): number {
   const largest = pairs.reduce((most, pair) => Math.max(most, pair.largest), 0);

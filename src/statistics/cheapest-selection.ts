@@ -19,7 +19,8 @@ export interface CheapestSelectionOptions {
   /** The number of designs, at least 1. They are numbered from 0 in ascending order of cost. */
   readonly designs: number;
   /**
-   * The highest mean with which a design meets the objective. It is finite, in the unit of the observations.
+   * The objective: a design meets it if the mean of its observations is at most this value. It must be
+   * finite, and has the unit of the observations.
    */
   readonly limit: number;
   /**
@@ -37,8 +38,9 @@ export interface CheapestResult {
   /** The index of the cheapest design found to meet the limit, or undefined if there is none. */
   readonly selected: number | undefined;
   /**
-   * Whether every cheaper design (or every design, if none is selected) was found to miss the limit. It stays
-   * false if a design reaches `maximum` undecided.
+   * Whether every design that is cheaper than the selected one (or every design, if none is selected) was
+   * found to exceed the limit on its mean. It stays false if a design is still undecided after `maximum`
+   * observations.
    */
   readonly decided: boolean;
   /** The result for each design, in design order. */
@@ -49,7 +51,8 @@ export interface CheapestResult {
 
 export interface CheapestDesign {
   /**
-   * The design's status. `dropped` means that it was not tested, because a cheaper design meets the limit.
+   * The design's status. `dropped` means that it was not tested, because a cheaper design already meets the
+   * objective.
    */
   readonly status: CheapestStatus;
   /** The number of observations on which the design was judged. */

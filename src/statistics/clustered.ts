@@ -47,7 +47,10 @@ export function clusteredQuantileInterval(
   return { ...interval, observations: upTo.length, method: "order statistics, effective sample size" };
 }
 
-/** Returns the number of values at or below `level` in each consecutive cluster of `size` values. */
+/**
+ * Splits `values` into consecutive groups of `size` values, and returns for each group the number of values
+ * at or below the threshold `level`.
+ */
 export function countsUpTo(values: Float64Array, size: number, level: number): Float64Array {
   const counts = new Float64Array(values.length / size);
   for (let i = 0; i < values.length; i++) {
@@ -57,14 +60,14 @@ export function countsUpTo(values: Float64Array, size: number, level: number): F
 }
 
 /**
- * Returns the effective sample size of a proportion, given the successes in each of N clusters of `size`
- * observations. It is p (1 - p) divided by the variance of the mean over clusters, and at most the number of
- * observations.
- *
- * That variance is itself estimated from the k clusters that contain the rarer outcome, so the result is
+ * Returns the effective sample size of a proportion p under cluster sampling. The observations come in N
+ * correlated groups of `size`, such as the years of one replication, and `successes` holds the count for each
+ * group. The result is p (1 - p) divided by the variance of the mean of the groups' proportions, and at most
+ * the number of observations.
+ * That variance is itself estimated from only the k groups that contain the rarer outcome, so the result is
  * multiplied by the squared ratio of the normal quantile to Student's quantile with k - 1 degrees of freedom.
- * The result is at least N, the value for perfectly correlated clusters, and is exactly N if k < 2. Source:
- * E. L. Korn, B. I. Graubard, Survey Methodology 24 (1998) 193-201.
+ * The result is at least N, the value for perfect correlation within groups, and is exactly N if k < 2.
+ * Source: E. L. Korn, B. I. Graubard, Survey Methodology 24 (1998) 193-201.
  */
 function effectiveSampleSize(successes: Float64Array, size: number, confidence: number): number {
   checkConfidence(confidence);

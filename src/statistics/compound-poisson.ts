@@ -17,8 +17,9 @@ export const CELLS = 500;
 const RATE_MAX = 500;
 
 /**
- * The terms of a compound Poisson sum: `amounts[i]` is expected `counts[i]` times in `periods` periods. A
- * negative count cancels occurrences of that amount.
+ * The input of a compound Poisson sum: an event of size `amounts[i]` is expected `counts[i]` times over a
+ * number of periods (such as years) given by `periods`. A negative count is subtracted from the other counts
+ * for the same size.
  */
 export interface ExpectedAmounts {
   readonly amounts: Float64Array;
@@ -27,8 +28,8 @@ export interface ExpectedAmounts {
 }
 
 /**
- * Returns the probability mass function of one period's sum, on a grid from 0 to `upTo` inclusive. The
- * probability of larger sums is omitted.
+ * Returns the probability mass function of the total amount, such as downtime, in one period, on a grid from
+ * 0 to `upTo` inclusive. The probability of larger totals is omitted.
  */
 export function compoundPoissonMasses(
   { amounts, counts, periods }: ExpectedAmounts,

@@ -9,21 +9,21 @@ import { momentsOf } from "./moments.ts";
 
 export interface TestStatistic {
   /**
-   * The statistic's observed value, followed by its simulated values, with NaN where it is undefined. A scale
-   * on which the values are not skewed works best.
+   * The test statistic's observed value, followed by its simulated values, with NaN where it is undefined.
+   * The test works best if the values are not skewed, so transform them first if they are.
    */
   readonly values: Float64Array;
   /**
-   * Returns whether this statistic would qualify for the test if `values[row]` were the observed value.
-   * Simulated samples are thereby filtered like the real one.
+   * Returns whether this statistic would be tested if `values[row]` were the observed value. This applies the
+   * same selection rule to the simulated samples as to the real observation.
    */
   readonly isTested: (row: number) => boolean;
 }
 
 export interface PValues {
   /**
-   * The two-sided p-value: twice the share of values that are at least as extreme on the same side, at most
-   * 1. It is NaN if the statistic was not tested.
+   * The two-sided p-value: twice the fraction of values that are at least as far into the same tail as the
+   * observed one, capped at 1. It is NaN if the statistic was not tested.
    */
   readonly chance: number;
   /**
@@ -48,8 +48,9 @@ export function monteCarloPValues(statistics: readonly TestStatistic[]): PValues
 }
 
 /**
- * A measure of how extreme one value of a test statistic is. Every statistic's most extreme sample has the
- * same p-value (`chance`), so `distance`, in standard deviations from the mean, breaks ties.
+ * How extreme one value of a test statistic is. `chance` is its p-value among the simulated samples. The most
+ * extreme sample of every statistic gets the same p-value, so ties are broken by `distance`, the number of
+ * standard deviations from the mean.
  */
 interface Score {
   readonly chance: number;

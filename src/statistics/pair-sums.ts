@@ -1,13 +1,14 @@
 /**
- * The delta-method interval for a share, computed from running sums over replications of a part x and its
- * whole y (0 <= x <= y). It is for cases with too many shares to keep every replication's values.
+ * The delta-method confidence interval for a ratio sum(x) / sum(y) over replications, where 0 <= x <= y, such
+ * as the fraction of downtime that one component caused. It needs only running sums, so it suits cases with
+ * too many ratios to store every replication's values.
  */
 import { unvaryingInterval } from "./availability.ts";
 import { studentQuantile } from "./distributions.ts";
 import { checkConfidence, clampInterval, type Interval } from "./interval.ts";
 
 export interface PairSums {
-  /** The number of replications in which the share's denominator, `whole`, is positive. */
+  /** The number of replications in which the ratio's denominator, `whole`, is positive. */
   count: number;
   part: number;
   whole: number;
@@ -17,14 +18,15 @@ export interface PairSums {
 }
 
 /**
- * The relative difference between a share's numerator and denominator below which they are treated as equal.
+ * The rounding tolerance for a share of 100 %. If the numerator is within this relative distance of the
+ * denominator, the two count as equal.
  */
 const ROUNDING = 1e-9;
 
 /**
- * Returns the confidence interval for the share `sums.part` / `sums.whole`, by the delta method for log(part
- * / (whole - part)) with Student's t. This is `shareInterval`, which cites the source, computed from running
- * sums.
+ * Returns the confidence interval for the ratio `sums.part` / `sums.whole`, by the delta method for log(part
+ * / (whole - part)) with Student's t. It uses the same method as `shareInterval` (see there for the source),
+ * but works from running sums.
  */
 export function shareOfSums(sums: PairSums, confidence: number): Interval {
   checkConfidence(confidence);
@@ -47,8 +49,8 @@ export function shareOfSums(sums: PairSums, confidence: number): Interval {
   }
   const restSquares = sums.wholeSquares - 2 * sums.products + sums.partSquares;
   const partTimesRest = sums.products - sums.partSquares;
-  // The sum over replications of (x / X - y / Y)^2, where x is the share's numerator, y is its denominator
-  // minus x, and X and Y are their totals.
+  // The sum over replications of (x / X - y / Y)^2, for a share of the form x / (x + y). In each replication,
+  // x is the part and y is the rest of the whole. X and Y are their totals over all replications.
   const spread =
     sums.partSquares / (part * part) - (2 * partTimesRest) / (part * rest) + restSquares / (rest * rest);
   const error = Math.sqrt((Math.max(0, spread) * count) / (count - 1));

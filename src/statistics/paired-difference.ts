@@ -29,9 +29,10 @@ export interface PairedDifference {
   readonly varianceSaved: number;
   readonly verdict: Verdict;
   /**
-   * The total number of replications that would decide the comparison with 90 % probability if the difference
-   * is as estimated. This is only an order of magnitude, because that estimate is seldom within a factor of
-   * two. It is undefined if the comparison is already decided or no prediction is possible.
+   * The total number of replications that would decide the comparison with 90 % probability if the true
+   * difference equals the estimated one. This is only an order of magnitude, because the estimate is seldom
+   * accurate to within a factor of two. It is undefined if the comparison is already decided or no prediction
+   * is possible.
    */
   readonly replicationsNeeded: number | undefined;
 }
@@ -137,8 +138,9 @@ function differingMin(confidence: number): number {
 
 /**
  * Returns the confidence interval for the mean of n paired differences that all equal the same non-zero
- * `value`. The n - 1 repetitions bound the probability of any other difference, which is assumed to lie
- * within 2 |value| of `value`. The interval therefore excludes 0 once n reaches `differingMin`.
+ * `value`. Seeing the first difference repeated n - 1 times gives an upper bound on the probability of a
+ * different one. Any such unseen difference is assumed to lie within 2 |value| of `value`. The interval
+ * therefore excludes 0 once n reaches `differingMin`.
  */
 function equalDifferences(value: number, observations: number, confidence: number): Interval {
   const margin = 2 * Math.abs(value) * shareUnseen(observations - 1, confidence);
@@ -160,15 +162,17 @@ function verdictOn(interval: Interval, differing: number): Verdict {
 }
 
 /**
- * Returns the smallest number of replications whose interval would exclude 0 with probability `assurance`, if
- * future differences resemble the observed ones. That requires enough differing replications, and an absolute
- * mean that exceeds the interval's margin by z standard errors. Returns undefined if no prediction is
- * possible.
+ * Predicts how many replications a comparison needs: the smallest number for which the confidence interval of
+ * the mean difference would exclude 0 with probability `assurance`, if future differences resemble the
+ * observed ones. Enough replications must have a non-zero difference, and the absolute mean must exceed the
+ * interval's margin by z standard errors, where z is the normal quantile of `assurance`. Returns undefined if
+ * no prediction is possible.
  *
- * For undecided pilots of 50 to 400 replications, including their sampling error, the suggestion decided 92 %
- * of comparisons with normal differences, 97 % with a few exponential outages on one side, and 72 % with
- * outages on both sides at three to one. With lognormal outages on both sides, whose tails a pilot misses, it
- * decided 60 % (sigma 1) and 49 % (sigma 1.5).
+ * The prediction was tested on inconclusive pilot runs of 50 to 400 replications, so the figures include the
+ * pilots' sampling error. The predicted number was enough in 92 % of comparisons with normal differences, 97
+ * % with a few exponential outages in one variant, and 72 % with outages in both variants in a ratio of three
+ * to one. With lognormal outages in both variants, whose tails a pilot misses, it was enough in 60 % (sigma
+ * 1) and 49 % (sigma 1.5).
  */
 function replicationsToSettle(
   differences: Float64Array,

@@ -19,8 +19,9 @@ import { logistic } from "./share.ts";
 /** The simulated data from which the distribution of a single period's downtime is estimated. */
 export interface PeriodData {
   /**
-   * The downtime in each period outside importance-sampling branches, grouped by replication. All
-   * replications have the same number of periods.
+   * The downtime in each period (such as a year) of the main simulation path, which excludes
+   * importance-sampling branches. Values are grouped by replication, and all replications have the same
+   * number of periods.
    */
   readonly seen: Float64Array;
   /** The number of replications. */
@@ -28,15 +29,15 @@ export interface PeriodData {
   /** The length of one replication in periods, including any fractional period at its end. */
   readonly length: number;
   /**
-   * The additional downtime found in importance-sampling branches, as weighted episodes that add to the
-   * downtime in `seen`.
+   * The downtime found in importance-sampling branches, as weighted stretches of downtime (episodes). It adds
+   * to the downtime that occurred without forced failures, which is in `seen`.
    */
   readonly episodes: Episodes;
 }
 
 /**
- * The stretches of downtime (episodes) found in importance-sampling branches, as parallel arrays: the size of
- * each episode, its expected count per replication, and the replication that found it.
+ * The downtime episodes found in importance-sampling branches, as parallel arrays: each episode's amount of
+ * downtime, its expected number of occurrences per replication, and the replication that found it.
  */
 export interface Episodes {
   readonly amounts: Float64Array;
@@ -45,15 +46,19 @@ export interface Episodes {
 }
 
 /**
- * Two cumulative distribution functions on a grid from 0 to some level: `total` for all of a period's
- * downtime, and `episodes` for only the downtime found in importance-sampling branches.
+ * Two cumulative distribution functions of the downtime in one period, tabulated on the same grid from 0 to a
+ * maximum downtime. `total` covers all downtime, and `episodes` only the downtime found in
+ * importance-sampling branches.
  */
 interface PeriodCdfs {
   readonly total: Float64Array;
   readonly episodes: Float64Array;
 }
 
-/** The factor by which each successive grid is finer when searching for a quantile. */
+/**
+ * The search for a downtime quantile evaluates the distribution on successively finer grids. Each grid is
+ * finer than the previous one by this factor.
+ */
 const REFINEMENT = 4;
 
 const ROUNDING = 1e-12;
@@ -65,7 +70,10 @@ export class Periods {
   readonly #highest: number;
   readonly #shares = new Map<number, PeriodCdfs>();
 
-  /** Creates the estimator. `highest` is the largest possible downtime in one period. */
+  /**
+   * Creates an estimator of the distribution of downtime per period, such as per year. `highest` is the
+   * largest possible downtime in one period.
+   */
   constructor(data: PeriodData, highest: number) {
     this.#data = data;
     this.#highest = highest;
@@ -77,8 +85,8 @@ export class Periods {
    */
   upTo(level: number, confidence: number): Interval {
     const share = this.shareAt(level);
-    // A share of 0 or 1, up to rounding, means that no replication had a period on the other side of `level`,
-    // so the rule of three gives the bound.
+    // If the share is 0 or 1, up to rounding, the downtime of every simulated period was on the same side of
+    // the threshold `level`. The rule of three then gives the confidence bound.
     const unseen = unvaryingInterval(0, this.#data.replications, confidence).upper;
     if (share > 1 - ROUNDING) return this.#interval(1, 1 - unseen, 1, confidence);
     if (share < ROUNDING) return this.#interval(0, 0, unseen, confidence);
@@ -87,15 +95,15 @@ export class Periods {
   }
 
   /**
-   * Returns the downtime that a share `probability` of the periods (such as years) does not exceed.
-   * Woodruff's interval consists of the downtimes at which the confidence interval of the cumulative share
+   * Returns the `probability` quantile of the downtime per period (such as a year), with Woodruff's
+   * confidence interval. A downtime d is inside the interval if the confidence interval of P(downtime <= d)
    * contains `probability` (R. S. Woodruff, J. Am. Stat. Assoc. 47 (1952) 635-646).
    */
   quantile(probability: number, confidence: number): Interval {
     const estimate = this.levelOf(probability);
     /**
-     * Returns the quantile's lower (-1) or upper (1) confidence bound. The margin of error must be evaluated
-     * at the bound itself, so two fixed-point steps are used.
+     * Returns the quantile's lower (`side` = -1) or upper (`side` = 1) confidence bound. The margin of error
+     * depends on the bound being computed, so the bound is found by two steps of fixed-point iteration.
      */
     const boundOf = (side: 1 | -1) => {
       const near = this.levelOf(shiftLogit(probability, side * this.#logitMarginAt(estimate, confidence)));
@@ -104,7 +112,10 @@ export class Periods {
     return this.#interval(estimate, boundOf(-1), boundOf(1), confidence);
   }
 
-  /** Returns the lowest downtime that at least `share` of the periods (such as years) do not exceed. */
+  /**
+   * Returns a quantile of the downtime per period (such as a year): the smallest d for which a fraction of at
+   * least `share` of the periods have a downtime of d or less.
+   */
   levelOf(share: number): number {
     if (share <= this.shareAt(0)) return 0;
     for (let upTo = this.#highest; ; upTo /= REFINEMENT) {
@@ -133,7 +144,9 @@ export class Periods {
     return interpolate(this.#cdfsUpTo(upTo).total, level / upTo);
   }
 
-  /** Returns the estimated share of periods (such as years) whose downtime is at most `level`. */
+  /**
+   * Returns the estimated share of periods (such as years) whose downtime is at most the threshold `level`.
+   */
   shareAt(level: number): number {
     return this.#cdfsUpTo(level).total[CELLS];
   }
@@ -152,8 +165,8 @@ export class Periods {
   }
 
   /**
-   * Returns the half-width, on the logit scale, of the confidence interval for the share of periods whose
-   * downtime is at most `level`.
+   * Returns the half-width, on the logit scale, of the confidence interval for the probability that the
+   * downtime in one period, such as a year, is at most the threshold `level`.
    */
   #logitMarginAt(level: number, confidence: number): number {
     const { seen, replications, length, episodes } = this.#data;

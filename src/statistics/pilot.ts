@@ -1,6 +1,9 @@
 /** The minimum number of replications in a pilot run. */
 const pilotReplicationsMin = 30;
-/** The minimum number of pilot replications with a non-zero value. */
+/**
+ * The minimum number of replications in a pilot run in which the measured quantity, such as downtime, is not
+ * zero.
+ */
 const pilotNonZeroMin = 10;
 
 /** The maximum ratio of a run's replications to those of the pilot run that planned it. */
@@ -10,10 +13,11 @@ const runPerPilotMax = 10;
 const pilotSizeFirst = 64;
 
 /**
- * Returns whether a pilot sample is large enough to plan a run: it needs at least `least` replications, 10 of
- * them non-zero. With fewer, its coefficient of variation is little more than a guess. The pilot must also
- * have a tenth of `plannedReplications`, the result of `replicationsNeeded`. A much shorter pilot misses the
- * rare large values that the run will see, and extending the pilot saves more replications than it costs.
+ * Returns whether a pilot sample is large enough to plan a run. The pilot needs the minimum number of
+ * replications given by `least`, and 10 of them must be non-zero. With fewer, its coefficient of variation is
+ * little more than a guess. The pilot must also be at least a tenth as long as `plannedReplications`, the
+ * result of `replicationsNeeded`. A much shorter pilot misses the rare large values that the run will see,
+ * and extending the pilot saves more replications than it costs.
  */
 export function pilotIsEnough(
   pilot: Float64Array,

@@ -30,11 +30,11 @@ export function quantileInterval(
   const n = sorted.length;
   const tail = (1 - confidence) / 2;
   const trials = Math.floor(effectiveSize);
-  // Ranks start at 1. The order statistic X(l) exceeds the quantile if fewer than l observations lie below
-  // it.
+  // Ranks start at 1. X(l), the l-th smallest observation, exceeds the true quantile if fewer than l
+  // observations lie below that quantile.
   const lowerTrial = binomialQuantile(tail, trials, probability);
-  // The order statistic X(u) is below the quantile if at least u observations are. Their number B is
-  // binomial, so the upper rank u must satisfy 1 - P(B <= u - 1) <= tail.
+  // Let B be the number of observations below the quantile, which is binomial. The order statistic X(u) is
+  // below the quantile if B >= u, so the upper rank u must satisfy 1 - P(B <= u - 1) <= tail.
   const upperTrial = binomialQuantile(1 - tail, trials, probability) + 1;
   const lowerRank = Math.floor(((lowerTrial - 1) * n) / trials) + 1;
   const upperRank = Math.ceil((upperTrial * n) / trials);

@@ -35,10 +35,10 @@ export function poissonRateInterval(events: number, exposure: number, confidence
 }
 
 /**
- * Returns an event rate and its interval from the event count of each replication, using Hall's
- * skewness-adjusted t. It does not assume a Poisson process, because common causes make the counts
- * overdispersed. If the counts do not vary (no events, one replication, or all equal), it falls back to
- * `poissonRateInterval` over the total exposure. Counts may be fractional expected values.
+ * Returns an event rate and its confidence interval from the event count of each replication, using a t
+ * interval with Hall's skewness correction. It does not assume a Poisson process, because common causes make
+ * the counts overdispersed. If the counts do not vary (no events, one replication, or all equal), it falls
+ * back to `poissonRateInterval` over the total observed time. Counts may be fractional expected values.
  */
 export function replicationRateInterval(
   counts: Float64Array,

@@ -20,8 +20,8 @@ export interface ReplicationsNeeded {
   /** The number of replications to run, in addition to the discarded pilot. */
   readonly replications: number;
   /**
-   * True if the requested precision needs more replications than the `maximum` option allows, or if the pilot
-   * run observed only zeros.
+   * True if the number of replications was capped, because the requested precision needs more than the
+   * `maximum` option allows or because the pilot run observed only zeros.
    */
   readonly capped: boolean;
   /**
@@ -30,8 +30,8 @@ export interface ReplicationsNeeded {
    */
   readonly squaredCv: number;
   /**
-   * The upper prediction limit of the planned run's squared coefficient of variation, which holds with the
-   * probability given by the `assurance` option.
+   * An upper prediction limit for the squared coefficient of variation that the planned run will observe. The
+   * `assurance` option is the probability that the run stays within this limit.
    */
   readonly squaredCvUpper: number;
 }
@@ -103,8 +103,8 @@ export function smallestThat(condition: (n: number) => boolean, low: number, hig
 }
 
 /**
- * Returns the margin by which log(variance / mean^2) may exceed its estimate, multiplied by sqrt(n). See
- * `replicationsNeeded` for the derivation.
+ * Returns sqrt(n) times the margin by which the true log(variance / mean^2) may exceed its estimate from the
+ * n `values`. See `replicationsNeeded` for the derivation.
  */
 function influenceMargin(values: Float64Array, moments: Moments, assurance: number): number {
   const spread = variance(moments);

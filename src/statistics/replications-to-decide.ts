@@ -9,8 +9,9 @@ import { momentsOf, skewness, variance } from "./moments.ts";
 import { smallestThat } from "./replications-needed.ts";
 
 /**
- * The largest predicted sample size, as a multiple of the current one. For comparison, a mean exactly at the
- * limit being tested needs a factor of 61 at 95 % confidence, and 240 at 99.99 %.
+ * The cap on the predicted number of replications, as a multiple of the number run so far. For comparison, a
+ * sample mean exactly at the threshold being tested needs 61 times as many at 95 % confidence, and 240 times
+ * at 99.99 %.
  */
 const GROWTH_MAX = 10_000;
 
@@ -56,7 +57,8 @@ export function replicationsToDecide(
 }
 
 /**
- * Returns the number of observations, all equal to `value`, at which `unvaryingInterval` excludes `limit`.
+ * Returns how many observations are needed for the confidence interval to exclude `limit`, if every
+ * observation equals `value`. The interval is that of `unvaryingInterval`.
  */
 function unvaryingToDecide(value: number, limit: number, confidence: number): number {
   const other = value <= limit ? (limit - value) / (1 - value) : 1 - limit / value;

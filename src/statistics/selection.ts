@@ -43,7 +43,8 @@ const growth = 0.1;
 export const defaultMaximum = 100_000;
 
 /**
- * Returns the sample size at which the next decision is made, given the `observations` at the previous one.
+ * Returns the number of observations per design at which the sequential selection makes its next decision, at
+ * most `maximum`. `observations` is the number at the previous decision, or 0 at the start.
  */
 export function nextStage(observations: number, maximum: number): number {
   if (observations === 0) return Math.min(firstStage, maximum);
@@ -65,8 +66,8 @@ const nonZeroMin = 10;
 const patience = 1000;
 
 /**
- * Returns whether the first `count` observations of a design support a decision: either enough of them are
- * non-zero, or `count` has reached `patience`.
+ * Returns whether there is enough data to judge a design (one candidate configuration). This is the case if
+ * enough of its first `count` observations are non-zero, or if `count` has reached the limit `patience`.
  */
 export function seenEnough(values: readonly number[], count: number): boolean {
   let nonZero = 0;

@@ -1,20 +1,30 @@
-/** Quantiles of weighted, clustered values, with Woodruff's confidence interval. */
+/**
+ * Quantiles of weighted values that come in independent groups, such as outage durations grouped by
+ * replication, with Woodruff's confidence interval.
+ */
 import { checkConfidence, checkNotEmpty, type Interval } from "./interval.ts";
 import { shareInterval } from "./share.ts";
 
-/** Weighted values in mutually independent clusters, such as outage durations grouped by replication. */
+/**
+ * Weighted values from a cluster sample: values within a group may be correlated, but the groups are
+ * independent. An example is outage durations grouped by replication.
+ */
 export interface WeightedValues {
   readonly values: Float64Array;
   readonly weights: Float64Array;
-  /** The index of the cluster that each value belongs to. */
+  /**
+   * For each value, the index of its sampling cluster: a group of possibly correlated values, such as the
+   * outages of one replication.
+   */
   readonly clusters: Float64Array;
 }
 
 /**
- * Returns a quantile of weighted values with Woodruff's interval (R. S. Woodruff, J. Am. Stat. Assoc. 47
- * (1952) 635-646). The weighted share of values up to a level is a ratio of totals over clusters, and the
- * quantile's interval consists of the levels at which that ratio's interval contains `probability`. A bound
- * is infinite if the sample is too small for it. The result's `observations` is the number of clusters.
+ * Returns a quantile of weighted values with Woodruff's confidence interval (R. S. Woodruff, J. Am. Stat.
+ * Assoc. 47 (1952) 635-646). The weighted share of values up to x is a ratio estimate over independent
+ * sampling clusters, such as replications. The quantile's interval consists of all x for which the confidence
+ * interval of that share contains `probability`. A bound is infinite if the sample is too small to determine
+ * it. The result's `observations` is the number of sampling clusters.
  */
 export function weightedQuantileInterval(
   { values, weights, clusters }: WeightedValues,
@@ -45,7 +55,10 @@ export function weightedQuantileInterval(
   };
 }
 
-/** Returns a function that gives the weighted share of values up to a level, with its confidence interval. */
+/**
+ * Returns a function that estimates the weighted fraction of values that are at most `level` (the empirical
+ * distribution function), with a confidence interval.
+ */
 export function weightedShares(
   { values, weights, clusters }: WeightedValues,
   confidence: number,

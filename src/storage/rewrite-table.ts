@@ -3,8 +3,8 @@ import { ArrowTableFile } from "./arrow-table-file.ts";
 import type { TableSource } from "./table-source.ts";
 
 /**
- * Replaces the table at `path` with the view that `change` returns, one record batch at a time. Rejects with
- * a ResultsError if the file cannot be read or written, and leaves it unchanged in that case.
+ * Rewrites the Arrow file at `path` with the table that `change` derives from it, one record batch at a time.
+ * Rejects with a ResultsError if the file cannot be read or written, and leaves it unchanged in that case.
  */
 export async function rewriteTable(path: string, change: (table: TableSource) => TableSource): Promise<void> {
   const original = await ArrowTableFile.open(path);

@@ -27,8 +27,8 @@ export interface Column {
   readonly description: string;
   readonly nullable?: boolean;
   /**
-   * The number that represents null in row objects: NaN by default, and ±Infinity for the bound of an
-   * interval.
+   * The number that stands for null when the column is read into JavaScript row objects. It is NaN by
+   * default, and ±Infinity for a column that holds a bound of an interval.
    */
   readonly missing?: number;
   /** All values that a `name` column can hold, if they are known in advance. */

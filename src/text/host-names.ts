@@ -14,8 +14,9 @@ interface LabelNode {
 
 /**
  * Returns a function that lists the names in `known` that a host name may denote. The list has several
- * entries if the name is ambiguous, as with an esx07 at each of two sites. The closest spelling wins: an
- * exact match, then a different case, then a name with more of the domain, then one with less.
+ * entries if the name is ambiguous, as with an esx07 at each of two sites. Only the closest matches are
+ * listed, in this order of preference: exact, differing only in case, longer (`esx07.example.com` for
+ * `esx07`), and shorter (the reverse).
  */
 export function hostFinder(known: Iterable<string>): (name: string) => readonly string[] {
   const names = new Set(known);

@@ -139,8 +139,8 @@ export interface UnitProblem {
 }
 
 /**
- * The maximum length of a number with its unit, in characters. The patterns that parse it take superlinear
- * time.
+ * The maximum length of a number with its unit, in characters. It is limited because the regular expressions
+ * that parse such text take superlinear time.
  */
 const TEXT_LENGTH_MAX = 100;
 

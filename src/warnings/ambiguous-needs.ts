@@ -26,8 +26,8 @@ export function ambiguousNeeds({ scenario, values }: Resolved): ScenarioFinding[
         return [
           { code: "all-members-required", parts, figures: { members: memberCount, needs: text }, path },
         ];
-      // In a requirement such as `3 of web + api`, a count above the number of named groups can only refer to
-      // individual instances or hosts, so it is not ambiguous.
+      // `2 of web + api` could mean two whole groups or two of their members. `3 of web + api` is not
+      // ambiguous: the count exceeds the number of groups, so it must refer to individual instances or hosts.
       if (!/^\d/.test(text) || amount.isShare || names.length < 2 || amount.value > names.length) return [];
       const figures = { members: memberCount, needed: amount.value };
       return [{ code: "members-counted-together", parts, figures, path }];

@@ -79,7 +79,8 @@ export function overcommittedMemory({ clusters }: Scenario, model: Model): Scena
     const { memory_bytes: capacity, asked_memory_bytes: requested } = capacityOf(model, cluster);
     if (requested <= capacity || clusters[cluster.name].overcommit.memory < Number.POSITIVE_INFINITY)
       return [];
-    // Suggest the lowest valid overcommit factor. A lower one would reserve more memory than exists.
+    // Suggest the lowest valid memory overcommit factor. With a lower one, the instances would reserve more
+    // memory than the cluster has.
     const reserved = cluster.instances.reduce(
       (sum, i) => sum + model.groups[model.instances[i].group].reservedMemory,
       0,

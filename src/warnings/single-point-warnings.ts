@@ -38,9 +38,9 @@ export function singlePointWarnings(model: Model): Warning[] {
 }
 
 /**
- * Converts single points of failure to warning findings. It first merges the redundant groups that lose the
- * same number of components to one host or domain, and then merges the hosts and domains that have the same
- * effect.
+ * Converts single points of failure (hosts or domains) to the findings that warnings report. Redundant
+ * quorums and services that lose the same number of components to one point of failure are merged first.
+ * Points of failure that have the same effect are then merged too.
  */
 function lossFindings(losses: readonly FatalLoss[], points: SinglePoints): WarningFinding[] {
   const effects = losses.map((loss) => {
@@ -58,9 +58,9 @@ function lossFindings(losses: readonly FatalLoss[], points: SinglePoints): Warni
 }
 
 /**
- * Returns one warning finding per location for the storage arrays that are single points of failure. If an
- * array is in nested locations, such as a rack in a room, a location that is already reported as a single
- * point of failure is preferred.
+ * Returns the findings about storage arrays that are single points of failure, one finding per location. An
+ * array can be in several nested locations, such as a rack and its room. It is then listed under one that is
+ * already reported as a single point of failure, if there is one.
  */
 function arrayFindings(
   redundant: readonly RedundantGroup[],
@@ -88,7 +88,10 @@ function arrayFindings(
 /** A host or domain that is a single point of failure for one quorum or service. */
 export interface SinglePointOfFailure {
   readonly point: string;
-  /** True if the lost components are located in this host or domain, and false if they only depend on it. */
+  /**
+   * True if the components that would be lost are located in `point`, such as a rack. False if they only
+   * depend on it, as on a power feed.
+   */
   readonly isPlace: boolean;
   /** The name of the affected quorum or service. */
   readonly of: string;
@@ -134,9 +137,9 @@ function redundantIn({ quorums, services }: Model): RedundantGroup[] {
 }
 
 /**
- * Returns the single points of failure of the redundant group `of`. Among hosts and domains that take down
- * the same components, it keeps only the smallest, preferring a location to a dependency such as a power
- * feed.
+ * Returns the hosts and domains whose failure alone leaves the redundant group `of` with too few members. If
+ * several of them take down the same members, only one is returned: the smallest, with a location such as a
+ * rack preferred to a dependency such as a power feed.
  */
 function fatalLossesOf(of: RedundantGroup, points: SinglePoints, model: Model): FatalLoss[] {
   const taken = of.parts.flatMap((part, i) => points.of(part, false).map((point) => ({ point, i })));

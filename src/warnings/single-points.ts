@@ -69,7 +69,10 @@ export class SinglePoints {
     }
   }
 
-  /** Maps each host or failure domain to how many of the components in `parts` its loss takes down. */
+  /**
+   * Returns, for each host or failure domain, how many of the components in `parts` go down if that host or
+   * domain is lost.
+   */
   lossesOf(parts: readonly Part[], disks = true): Map<FailurePoint, number> {
     const losses = new Map<FailurePoint, number>();
     for (const part of parts)

@@ -29,8 +29,8 @@ export function replicasNotStretched({ scenario, values }: Resolved, model: Mode
 }
 
 /**
- * Returns true if the datastore's hosts span at least one location of this `kind` per replica, and some
- * location has several of those hosts.
+ * Returns true if the datastore's hosts are in at least as many locations of this `kind` (such as rooms) as a
+ * volume has replicas, and at least one of those locations contains several of the hosts.
  */
 function isStretched(
   { hosts, domains }: Model,

@@ -9,9 +9,9 @@ import type { HostGroupSpec } from "../scenario/schema/hosts.ts";
 import type { ScenarioFinding } from "./warning.ts";
 
 /**
- * The smallest group size at which depending on any one domain of an equally large group triggers a warning.
- * Two racks often share two power feeds, but with three or more of each, one feed per rack was probably
- * intended.
+ * The smallest n for which a warning is given when each of n hosts or domains needs any one of n other
+ * domains. Two racks often share two power feeds, but with three or more of each, one feed per rack was
+ * probably intended.
  */
 const PAIRS_MIN = 3;
 

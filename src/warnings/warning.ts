@@ -1,4 +1,7 @@
-/** Defines the warning that all outputs receive, builds it from a finding and formats it as a line. */
+/**
+ * Defines `Warning`, the structured form of a warning that all output formats share, with functions to create
+ * one and to format it as a line of text.
+ */
 import type { KeyPath } from "../scenario/paths.ts";
 import { CATALOG, messageOf, type WarningCode, type WarningFinding, type WarningKind } from "./catalog.ts";
 

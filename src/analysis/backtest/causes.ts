@@ -1,6 +1,6 @@
 /**
- * Counts the failures of each group of components in a backtest by their initial cause, in the log and in the
- * model.
+ * For a backtest, counts the failures in each group of components by root cause, both in the outage log and
+ * in the simulation.
  */
 import { grouped } from "../../text/format/grouped.ts";
 import { failuresAmong, SAME_FAILURE_WINDOW } from "../../text/logs/statistics.ts";

@@ -49,15 +49,15 @@ export interface Observation {
   readonly view: LogCoverage;
   readonly withPlanned: boolean;
   /**
-   * The duration in seconds below which simulated outages are dropped, because the log omits such outages but
-   * its timestamps are too coarse to show durations. It is 0 if the timestamps are fine enough.
+   * Simulated outages of at most this many seconds are dropped, because the log would omit outages that short
+   * and its timestamps are too coarse to show their durations. It is 0 if the timestamps are fine enough.
    */
   readonly unnoticed: number;
   /** The observed outages of each subject (group of components). */
   readonly outages: readonly (readonly OutageSpan<string>[])[];
   /**
-   * For each subject (group of components), the outages from which the observation period was inferred. The
-   * test is conditioned on these outages.
+   * For each tested group of components, the logged outages that mark the start or end of the observation
+   * period, if the period was inferred from the log. The test takes them as given instead of as random.
    */
   readonly given: readonly (readonly OutageSpan<string>[])[];
   /** The log entries that name one of the scenario's planned changes, such as a deployment. */
@@ -89,7 +89,8 @@ export function observe(model: Model, log: Log, coverage: Coverage): Observation
   const subjects = subjectsIn(specified ?? allSubjects, outages, specified !== undefined);
   const { period, counted } = periodOf(log, coverage, outages, subjects);
   const view = viewOf(log, coverage, subjects, outages.watched, period, counted);
-  // Round to the log's resolution, because daylight saving time makes some days longer or shorter.
+  // Convert a timestamp to simulated time, rounded to the log's resolution (such as whole days). Rounding is
+  // needed because daylight saving time makes some days longer or shorter.
   const onClock = (time: number) =>
     view.origin + view.resolution * Math.round((time - period.from - view.origin) / view.resolution);
   const spans = [...outages.byPart].flatMap(([part, partOutages]) =>
@@ -135,9 +136,10 @@ const INFERRED_PERIOD_NOTE =
   "The observation period was inferred from the outages in the log. Specify --from and --until to include the time before the first outage and after the last.";
 
 /**
- * Returns a function that maps a name in the log to a component number. If the scenario knows none of the
- * names and exactly one group of components is `specified`, the names are assigned to that group's components
- * in order. These components are counted together, so the assignment does not matter.
+ * Returns a function that maps a name in the outage log to a component number. If the scenario knows none of
+ * the names and the user chose exactly one group of components (`specified`), the names are assigned to that
+ * group's components in order. The backtest pools the outages of a group, so it does not matter which name
+ * goes to which component.
  */
 function partOf(
   model: Model,
@@ -164,9 +166,10 @@ function partOf(
 }
 
 /**
- * Restricts each subject (group of components) to its monitored components, if those are known. Instance
- * groups are kept only if the user specified them or the log mentions an instance, because every host failure
- * also takes instances down.
+ * Restricts each subject (a group of components to test against the log) to its monitored components, if
+ * those are known. Groups of instances are dropped unless the user specified them or the log mentions an
+ * instance. Every host failure also takes instances down, so a log that never mentions one evidently does not
+ * cover them.
  */
 function subjectsIn(
   subjects: readonly Subject[],
@@ -185,9 +188,9 @@ function subjectsIn(
 }
 
 /**
- * Returns the observation `period` and the subinterval `counted` in which outages are tested. If the period
- * is inferred from the first and last outages, it contains those two by construction, so only the time
- * between them is counted.
+ * Returns `period`, the time that the log covers, and `counted`, the part of it whose outages the backtest
+ * counts. If the period is inferred from the first and last outages, it contains those two by construction,
+ * so only the time between them is counted.
  */
 function periodOf(
   log: Log,
@@ -240,7 +243,8 @@ function viewOf(
     subjects: subjects.length,
     parts: new Map(parts),
     until: until - from,
-    // A log that has only dates cannot show which outages were short.
+    // A log with dates but no times of day does not reveal how long an outage lasted, so no minimum duration
+    // is applied to it.
     shortest: resolution === DAY && !isSampled ? 0 : shortest,
     origin: first - from,
     resolution,

@@ -21,8 +21,9 @@ export interface BacktestRunOptions {
 }
 
 /**
- * The number of simulation events to spend, which takes about half a minute on one core. Replications are
- * added in batches, two for each sample of the uncertain parameters, until their events reach this number.
+ * The number of simulation events that a backtest aims for, which take about half a minute on one core.
+ * Replications run in batches that have two replications for each sample of the uncertain parameters. The
+ * event count of the first batch determines how many batches are needed to reach this number.
  */
 const EVENT_BUDGET = 1e7;
 const REPLICATIONS_MAX = 20 * HALVES;

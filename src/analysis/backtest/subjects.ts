@@ -14,7 +14,7 @@ import { UsageError } from "../../usage-error.ts";
 export interface Subject {
   readonly name: string;
   readonly kind: "host" | "domain" | "service" | "instance";
-  /** The subject's components, by their model-wide component numbers. */
+  /** The components whose outages are counted together, by their model-wide component numbers. */
   readonly parts: readonly number[];
 }
 

@@ -21,8 +21,8 @@ import { YEAR } from "../../text/units.ts";
 export type Difference = RowOf<typeof DIFFERENCES>;
 
 /**
- * The compared metrics. Each function returns one value per replication, divided by the observed time in
- * seconds.
+ * The metrics on which variants are compared. Each function returns one rate per replication: the seconds of
+ * downtime, or the number of outages, per observed second.
  */
 const COMPARED = {
   downtime_per_year: ({ downtimeShares }: ServiceAccumulator) => downtimeShares.values(),
@@ -33,8 +33,8 @@ const COMPARED = {
 export type ComparedMetric = keyof typeof COMPARED;
 
 /**
- * The data of one variant for a compared metric. `values` has one entry per replication, divided by the
- * observed time in seconds. `fixed` is a deterministic amount to add, such as the cost of hardware.
+ * One variant's data for a metric that is being compared. `values` holds each replication's total divided by
+ * the observed time in seconds. `fixed` is a constant to add to the estimate, such as the cost of hardware.
  */
 interface VariantSample {
   readonly variant: string;
@@ -43,8 +43,8 @@ interface VariantSample {
 }
 
 /**
- * A metric on which variants are compared. Its per-second values are multiplied by `over`, a period in
- * seconds.
+ * A metric on which variants are compared. It is measured per second and reported as a total for a period of
+ * `over` seconds, such as a year.
  */
 interface ComparedQuantity extends Pick<Difference, "service" | "metric" | "unit"> {
   readonly over: number;
@@ -93,8 +93,8 @@ function totalCostDifferences(
 }
 
 /**
- * Returns the names of the services to compare in order of first appearance, omitting the members of sets of
- * identical services.
+ * Returns the names of the services to compare, in order of first appearance. Services that are one of
+ * several identical copies are omitted.
  */
 function comparedServices(variants: readonly RunAccumulator[]): string[] {
   const names = variants.flatMap(({ model: { services } }) => {

@@ -4,14 +4,18 @@
  */
 import { keyOf } from "./sets.ts";
 
-/** A choice of any `need` components from the list `of`. */
+/**
+ * A k-out-of-n choice of components, such as "any 2 of these 3". The field `need` is k, and the field `of`
+ * lists the n components.
+ */
 export interface KOutOfN {
   readonly need: number;
   readonly of: readonly number[];
 }
 
 /**
- * A group of failure sets: all sets that result from making every k-out-of-n choice of components in `picks`.
+ * A compact description of several sets of failed components, such as "any 2 of these 3 hosts and any 1 of
+ * these 2 switches". Each entry of `picks` is one such choice, and `sets` lists all resulting combinations.
  */
 export interface SetGroup<Set> {
   readonly picks: readonly KOutOfN[];
@@ -24,9 +28,10 @@ interface PartSet {
 }
 
 /**
- * Partitions the failure sets `sets`, which must be distinct, into groups. Two components are interchangeable
- * only if they are of the same type, such as hosts of one cluster, and swapping them leaves the list of sets
- * unchanged. All component numbers must be less than `count`.
+ * Partitions `sets`, which are distinct sets of failed components, into groups whose sets differ only by
+ * interchangeable components. Two components are interchangeable if they are of the same type, such as hosts
+ * of one cluster, and swapping them leaves the list of sets unchanged. All component numbers must be less
+ * than `count`.
  */
 export function groupSets<Set extends PartSet>(
   sets: readonly Set[],
@@ -76,7 +81,10 @@ function interchangeable(
       else known.push(parts);
     }
   }
-  /** Returns whether every set that has `original` but not `other` also occurs with `other` in its place. */
+  /**
+   * Returns whether the component `other` can stand in for `original`: replacing `original` with `other` in
+   * any listed failure set gives another listed set. Sets that contain both are skipped.
+   */
   const canSubstitute = (original: number, other: number) =>
     (setsWith.get(original) ?? []).every((parts) => {
       if (parts.includes(other)) return true;

@@ -30,7 +30,8 @@ export interface ContingencyTimes {
   /** The time between successive failures, in seconds. With 0, all components fail at once. */
   readonly apart: number;
   /**
-   * The time in seconds for which all components stay failed. Instances only crash and may restart sooner.
+   * The time in seconds for which the components under test are kept failed. Instances are an exception: they
+   * only crash, and may restart sooner.
    */
   readonly duration: number;
 }

@@ -41,7 +41,10 @@ export interface ServiceContingencies {
   readonly interrupting: readonly SetGroup<WorstCase>[];
 }
 
-/** The effect of a failure set on a service when its components fail in the worst order. */
+/**
+ * The effect on one service of a set of components failing, taken over the order of failures that is worst
+ * for that service.
+ */
 export interface WorstCase {
   /** The failed components, as ascending indexes into the list of components that may fail. */
   readonly parts: readonly number[];
@@ -61,7 +64,10 @@ export class ContingencyRecord {
    * fail in the worst order.
    */
   readonly #worst: readonly Map<number, WorstCase>[];
-  /** The number of failure sets recorded so far for each size, counting all orderings of a set once. */
+  /**
+   * For each number of failed components, how many distinct sets of that size have been recorded. The same
+   * components failing in a different order count as one set.
+   */
   readonly #sets: number[] = [];
 
   constructor(candidates: readonly Candidate[], services: readonly string[]) {
@@ -121,8 +127,8 @@ export class ContingencyRecord {
   }
 
   /**
-   * Returns the failure sets that cause a sustained outage (`isLost`) or a temporary one, and that have no
-   * proper subset with the same or a worse outcome.
+   * Returns the minimal sets of failed components that take `service` down: for good if `isLost` is true, and
+   * otherwise temporarily. A set is minimal if no proper subset has the same or a worse outcome.
    */
   #minimal(service: number, isLost: boolean): WorstCase[] {
     const worst = this.#worst[service];
@@ -136,8 +142,9 @@ export class ContingencyRecord {
   }
 
   /**
-   * Groups failure sets of equal size. Single-component sets are grouped only with components of the same
-   * type, such as hosts of one cluster, because all of them would otherwise be interchangeable.
+   * Partitions failure sets into groups of equal size that differ only by interchangeable components.
+   * Single-component sets must also have the same component type, such as hosts of one cluster. Without that
+   * condition, all single-component sets would form one group.
    */
   #groups(sets: readonly WorstCase[]): SetGroup<WorstCase>[] {
     const sizes = [...new Set(sets.map(({ parts }) => parts.length))].sort((a, b) => a - b);

@@ -36,8 +36,8 @@ export interface TestedFit extends Fit {
 }
 
 /**
- * The conclusion of fitting distributions to the data. In the cases that have it, the field `take` is the
- * recommended fit.
+ * The conclusion of fitting distributions to the data. If the verdict has a `take` field, that field holds
+ * the recommended fit.
  */
 export type FitVerdict =
   /** Every observation is censored. */
@@ -45,14 +45,19 @@ export type FitVerdict =
   /** All complete observations have the same `value`, in seconds, and no censored one is longer. */
   | { readonly kind: "all-equal"; readonly value: number }
   /**
-   * There are fewer than `FAILURES_TO_COMPARE` complete observations, so the exponential is used by default.
+   * There are too few uncensored observations (fewer than `FAILURES_TO_COMPARE`) to compare distribution
+   * families, so the exponential distribution is used.
    */
   | { readonly kind: "too-few"; readonly take: TestedFit }
-  /** The family `take` fits the data, and the families in `others` fit almost equally well. */
+  /**
+   * The recommended fit, `take`, passes the goodness-of-fit test. The fits in `others`, from other
+   * distribution families, are almost equally good.
+   */
   | { readonly kind: "fits"; readonly take: TestedFit; readonly others: readonly TestedFit[] }
   /**
-   * The mean of the best fit, `best`, depends on an unobserved tail. The recommended fit `take` is therefore
-   * the exponential, whose mean the data determine.
+   * The mean of the best-fitting distribution, `best`, depends on durations far longer than any observed. The
+   * recommendation, `take`, is therefore the exponential distribution, whose mean needs no such
+   * extrapolation.
    */
   | { readonly kind: "beyond"; readonly take: TestedFit; readonly best: TestedFit }
   /**
@@ -218,7 +223,8 @@ export function verdictOn(data: Lifetimes, fits: readonly TestedFit[]): FitVerdi
 function dependsOnUnobservedTail({ family, mean }: Fit, exponential: Fit, data: Lifetimes): boolean {
   const limit = Math.max(BEYOND_LONGEST * longestOf(data), BEYOND_EXPONENTIAL * exponential.mean.estimate);
   if (family.parameters === 1) return false;
-  // Refit at a fixed confidence level, so that the recommendation does not depend on the level displayed.
+  // Refit at a fixed confidence level, so that the recommended distribution does not depend on the confidence
+  // level that the user chose for the output.
   return !((fitFamily(family, data, WITHIN_RANGE)?.mean ?? mean).upper <= limit);
 }
 

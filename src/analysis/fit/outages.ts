@@ -104,8 +104,9 @@ function partOf(log: Log, { hosts }: Fleet): (name: string) => string | number |
 }
 
 /**
- * Returns the default number of components. Given a scenario and a start time, a ticket log is assumed to
- * cover all hosts of the clusters that it mentions.
+ * Returns the number of components that the outage log covers, for when the user does not specify it. This is
+ * normally the number of components in the log. If a scenario and a start time are given, a ticket log is
+ * instead assumed to cover every host of the clusters that it mentions, including hosts that never failed.
  */
 function populationOf(
   byPart: ReadonlyMap<string | number, unknown>,

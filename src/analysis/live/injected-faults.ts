@@ -66,9 +66,10 @@ export function endOfFault({ at, lasts, repairedAfter }: InjectedFault): number 
 }
 
 /**
- * Returns the instant, in milliseconds, for a new user action just after `time`, which is in seconds. Each
- * action and repair gets a distinct millisecond within the second, so that it never coincides with a periodic
- * timer. A script exported from the session would run two simultaneous events in the opposite order.
+ * Returns the time, in milliseconds, at which to schedule a new user action just after `time`, which is in
+ * seconds. Each action and repair gets its own millisecond within the second, so that it never coincides with
+ * a periodic timer. Ties must be avoided because a script exported from the session would run two
+ * simultaneous events in the opposite order.
  */
 export function instantAfter(time: number, faults: readonly InjectedFault[]): number {
   const taken = new Set(

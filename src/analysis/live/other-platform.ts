@@ -41,8 +41,8 @@ export function onPlatform(
 }
 
 /**
- * Returns the path of the platform-specific setting that is at or above `path` as a one-element list, or an
- * empty list if there is none.
+ * If `path` is or lies within a platform-dependent setting, such as a cluster's `recovery`, returns that
+ * setting's path as a one-element list. Otherwise returns an empty list.
  */
 function choiceAt(path: string): string[] {
   if (!path.startsWith("clusters.")) return [];

@@ -29,7 +29,10 @@ import {
 export interface RecordedChunk {
   readonly until: number;
   readonly changes: MomentChanges;
-  /** The events of the chunk. For routine incidents such as maintenance, only service events are included. */
+  /**
+   * The events in this chunk of simulated time. For routine incidents such as maintenance, only the events
+   * that concern services are included.
+   */
   readonly events: readonly ReplayedEvent[];
 }
 
@@ -49,7 +52,10 @@ const MILESTONES = 12;
  */
 const RECENT = 3;
 
-/** The causes of routine incidents, which occur by the thousand and are not reported in detail. */
+/**
+ * The causes of routine incidents, such as maintenance. Such incidents occur thousands of times, so they are
+ * not reported in detail.
+ */
 const ROUTINE = ["maintenance", "rollout", "rebalancing", "warning"];
 
 export class Recorder {
@@ -60,7 +66,10 @@ export class Recorder {
   readonly #injector: FaultInjector;
   readonly #names: Readonly<Record<string, readonly string[]>>;
   readonly #numbers: ReadonlyMap<string, number>;
-  /** For each incident, whether all of its events are reported, rather than only its service events. */
+  /**
+   * For each incident, true if all its events are reported. For routine incidents, such as unscripted
+   * maintenance, only the events about services are reported.
+   */
   readonly #isReported: boolean[] = [];
   #faults: readonly InjectedFault[] = [];
   #steps: readonly Intervention[] = [];

@@ -34,8 +34,8 @@ export async function matchesStoredOutages(
     }
     if (to > replication) break;
   }
-  // Under importance sampling, a replication stores no row for an outage that its branches (copies with
-  // forced failures) already account for.
+  // With importance sampling, the replay may have more outages than were stored. A replication stores no row
+  // for an outage that is already estimated by its branches (copies of the simulation with forced failures).
   return run.plan !== undefined || stored === outages.length;
 }
 

@@ -34,8 +34,8 @@ export interface IncidentEvents {
 
 export interface ReplaySelection {
   /**
-   * The user's filters. For an importance-sampling branch, they are limited to the branch's time span unless
-   * they specify a time or an incident.
+   * The user's event filters. When an importance-sampling branch is replayed and the user gave no time or
+   * incident, a filter for the branch's time span is added.
    */
   readonly query: Query;
   readonly samplePath: SamplePath;
@@ -56,9 +56,15 @@ export interface ReplaySelection {
 }
 
 export interface IncidentLimits {
-  /** The maximum number of incidents to select by default, starting with those behind the longest outages. */
+  /**
+   * The maximum number of incidents that a replay shows by default. The incidents that caused the longest
+   * outages are chosen first.
+   */
   readonly incidents: number;
-  /** The maximum number of contributing incidents to add for each selected incident. */
+  /**
+   * For each selected incident, the maximum number of other incidents to add because they contributed to its
+   * outages.
+   */
   readonly contributing: number;
 }
 
@@ -142,8 +148,8 @@ function matchingOutages(model: Model, { outages }: ReplayOverview, query: Query
 }
 
 /**
- * Returns the incidents to show. The returned set `incidents` is undefined if the query matches every
- * incident. In that set, `NONE` stands for events that belong to no incident.
+ * Returns the numbers of the incidents that match the query, in the field `incidents`. That field is
+ * undefined if every incident matches. The number `NONE` stands for events that belong to no incident.
  */
 function matchingIncidents(
   outages: readonly ReplayedOutage[],

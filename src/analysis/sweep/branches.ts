@@ -1,4 +1,7 @@
-/** Plans importance sampling for all design points of a sweep, from pilot runs at a few of them. */
+/**
+ * Plans which failures importance sampling forces, and how often, for all design points of a sweep. The plan
+ * is based on pilot runs at a few of the points.
+ */
 import type { ReplicationRunner } from "../../../workers/task.ts";
 import { type BranchPlan, scalePlan, sharedPlan } from "../../engine/rare-events/branch-plan.ts";
 import { sourceClasses } from "../../engine/rare-events/source-classes.ts";
@@ -10,18 +13,21 @@ import { ReplicationPool } from "../../runner/pool/replication-pool.ts";
 import { OUTAGES, REPLICATIONS } from "../../tables/tables.ts";
 import type { SweepOptions } from "./outcome.ts";
 
-/** The number of design points that get a pilot run, including the first and the last. */
+/**
+ * The number of a sweep's design points for which a pilot run tunes importance sampling. The first and last
+ * points are always among them.
+ */
 const PILOT_POINTS = 3;
 
 /**
- * The number of importance-sampling branches per design point, as a fraction of those in a single run. A
- * sweep has many points, and each needs less precision.
+ * The number of importance-sampling branches for each design point of a sweep, as a fraction of the number
+ * that a standalone run would use. A sweep has many points, and each needs less precision.
  */
 const BRANCH_FRACTION = 0.4;
 
 /**
- * Runs the pilots of a sweep and returns their importance sampling plans. The list is empty if plain Monte
- * Carlo is to be used.
+ * Runs pilot simulations at a few design points of a sweep, and returns the importance-sampling plans learned
+ * from them. The list is empty if plain Monte Carlo is to be used.
  */
 export async function learnBranchPlans(
   points: number,
@@ -42,7 +48,10 @@ export async function learnBranchPlans(
   }
 }
 
-/** A function that adapts a model's replication runner for the design point with the number `point`. */
+/**
+ * Wraps the `runner` that simulates `model` for one design point of a sweep, for example to add importance
+ * sampling and checkpoints. `point` is the design point's index.
+ */
 export type PointRunner = (runner: ReplicationRunner, model: Model, point: number) => ReplicationRunner;
 
 /**

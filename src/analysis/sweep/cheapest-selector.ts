@@ -37,7 +37,10 @@ export class CheapestSelector implements Selector {
   readonly #standings: Standing[];
   /** The position in `#order` of the cheapest design point that has not been eliminated. */
   #candidate = 0;
-  /** The number of consecutive SLO tests that the cheapest remaining design point has passed. */
+  /**
+   * The number of services whose SLO the cheapest remaining design point has been shown to meet. Services are
+   * tested one at a time.
+   */
   #met = 0;
   #service = 0;
   #test: CheapestSelection;
@@ -99,8 +102,8 @@ export class CheapestSelector implements Selector {
   }
 
   /**
-   * Concludes the current SLO test by eliminating the design points cheaper than the one that it selected,
-   * and starts the test for the next service if necessary.
+   * Concludes the test that finds the cheapest design point that meets the current service's SLO. Eliminates
+   * all cheaper design points, and starts the test for the next service if necessary.
    */
   #finishTest(): void {
     const { selected, designs } = this.#test.result();
@@ -140,7 +143,10 @@ export class CheapestSelector implements Selector {
     return test;
   }
 
-  /** Returns the indifference zone of a service as a fraction of its error budget. */
+  /**
+   * Returns the indifference zone of a service, the difference in downtime that is too small to matter, as a
+   * fraction of the service's error budget.
+   */
   #tolerance(service: number): number {
     const { indifference } = this.#options;
     const largestBudget = Math.max(...this.#allowed.map((byService) => byService[service]));

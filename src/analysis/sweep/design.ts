@@ -32,17 +32,21 @@ export interface DesignMatrix {
   readonly plan: SweepPlan;
   /** The distinct design points. */
   readonly points: readonly DesignPoint[];
-  /** For each row of the plan, the index of its design point in `points`. */
+  /**
+   * For each combination of parameter values that the sweep plan generates, the index of its design point in
+   * `points`. Repeated combinations share a design point.
+   */
   readonly rows: readonly number[];
   /**
-   * For each row of the plan, its position in [0, 1] along the range of each sweep parameter. The list is
-   * empty for grid and one-at-a-time plans.
+   * For each row of the sweep's sampling plan, one coordinate per parameter, from 0 (the low end of the
+   * parameter's range) to 1 (the high end). Empty for grid and one-at-a-time plans.
    */
   readonly positions: readonly Float64Array[];
 }
 
 /**
- * Returns the number of rows that `plan` generates, which is an upper bound on the number of design points.
+ * Returns the number of combinations of parameter values that `plan` generates. Combinations can repeat, so
+ * this is an upper bound on the number of distinct design points.
  */
 export function rowsOfPlan(plan: SweepPlan, parameters: readonly Parameter[]): number {
   const sizes = parameters.map((parameter) => extremes(parameter).length);

@@ -7,7 +7,10 @@ import type { ObservationRequest } from "../../statistics/selection.ts";
 import { YEAR } from "../../text/units.ts";
 import { type Selector, type SelectorOptions, type SweepChoice, TOLERANCE_SHARE } from "./selector.ts";
 
-/** The minimum indifference zone for a service without an SLO, in seconds of downtime per year. */
+/**
+ * The minimum indifference zone for a service without an SLO, in seconds of downtime per year. Design points
+ * whose downtimes differ by less than the zone count as equally good.
+ */
 const INDIFFERENCE = 300;
 /** The number of pilot replications per design point, which estimate the scale of the downtime. */
 const PILOT = 100;
@@ -22,12 +25,18 @@ export class LeastDowntimeSelector implements Selector {
   readonly #service: number;
   readonly #name: string;
   readonly #options: SelectorOptions;
-  /** The minimum indifference zone, in seconds of downtime per year. */
+  /**
+   * The lower limit on the default indifference zone, which is the difference in downtime below which two
+   * designs count as equally good. In seconds of downtime per year.
+   */
   readonly #minIndifference: number;
   readonly #pilot: readonly NumberList[];
   readonly #pilotSize: number;
   #indifference = Number.NaN;
-  /** The selection procedure, which is undefined until the pilot has ended. */
+  /**
+   * The statistical procedure that selects the best design point. It is undefined until the pilot
+   * replications have finished.
+   */
   #selection: BestSelection | undefined;
 
   /** Creates a selector for the first service that has an SLO, or for the first service if none has one. */
@@ -82,8 +91,9 @@ export class LeastDowntimeSelector implements Selector {
   }
 
   /**
-   * Fixes the indifference zone and starts the selection, reusing the pilot replications as its first
-   * observations.
+   * Ends the pilot and starts the selection, with the pilot replications as its first observations. This also
+   * sets the indifference zone: the largest difference in downtime at which two design points count as
+   * equally good.
    */
   #endPilot(): void {
     const samples = this.#pilot.map((values) => values.values().slice());

@@ -33,8 +33,9 @@ const SELECTION = z.object({
   goal: z.enum(GOALS),
   services: z.array(z.string()).min(1).readonly(),
   /**
-   * The indifference zone of each service. It is null if the sweep was interrupted before the pilot
-   * determined it.
+   * For each service, the indifference zone: the largest difference in downtime that is treated as
+   * irrelevant, in seconds per year. It is null if the sweep was interrupted before the pilot run determined
+   * it.
    */
   indifference_s_per_year: z.array(z.number().nullable()).readonly(),
   confidence: z.number(),

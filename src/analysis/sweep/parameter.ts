@@ -9,11 +9,14 @@ export type Scalar = string | number | boolean | null;
 export interface Value {
   /** The value as the user writes it. */
   readonly text: string;
-  /** The scalar to assign to each of the scenario paths that the sweep parameter sets. */
+  /**
+   * The value in scenario syntax. A sweep parameter can set several scenario paths at once, so there is one
+   * entry per path.
+   */
   readonly raw: readonly Scalar[];
   /**
-   * The numeric value assigned to the sweep parameter's first scenario path, or undefined if that value is a
-   * name or a boolean.
+   * The value as a number with a unit, or undefined if it is a name or a boolean. If the sweep parameter sets
+   * several scenario keys, this is the value for the first.
    */
   readonly quantity?: Quantity;
 }

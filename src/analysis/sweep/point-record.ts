@@ -17,12 +17,18 @@ export interface PointResult {
   readonly events: number;
   /** The estimates for each reported service. The list is empty if there are no replications. */
   readonly services: readonly PointService[];
-  /** The number of replications in each nonempty group. Replication r belongs to group r modulo `GROUPS`. */
+  /**
+   * The size of each nonempty group of replications. Sensitivity measures use these groups to estimate
+   * sampling error. Replication r belongs to group r modulo `GROUPS`.
+   */
   readonly groupCounts: Float64Array;
 }
 
 export interface PointService extends ServiceEstimates {
-  /** The mean downtime of each group of replications (see `GROUPS`), in seconds per year. */
+  /**
+   * The service's mean downtime, in seconds per year, in each of the `GROUPS` batches into which the
+   * replications are divided.
+   */
   readonly groupMeans: GroupMeans;
 }
 
@@ -35,8 +41,9 @@ export const EMPTY_POINT_RESULT: PointResult = {
 };
 
 /**
- * The number of replication groups, which let sensitivity measures separate sampling error from real effects.
- * Replication r belongs to group r modulo this number.
+ * The number of groups into which the replications of a design point are divided. The variation between
+ * groups lets sensitivity measures separate sampling error from real effects. Replication r belongs to group
+ * r modulo this number.
  */
 export const GROUPS = 30;
 

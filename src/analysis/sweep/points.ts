@@ -39,8 +39,8 @@ export function checkPaths(parameters: readonly Parameter[], { raw }: Resolved):
 }
 
 /**
- * For each sweep parameter, returns the baseline scenario's value at the first path that the parameter sets,
- * or undefined if that value is not a scalar.
+ * For each sweep parameter, returns the value that the unmodified scenario has for it, or undefined if that
+ * value is not a scalar. If a parameter sets several scenario keys, the first is used.
  */
 export function baselineValuesOf(parameters: readonly Parameter[], { raw }: Resolved): (Value | undefined)[] {
   return parameters.map(({ name }) => {

@@ -173,8 +173,9 @@ function progressReporter(of: number, { onProgress }: SweepOptions): (done: numb
 }
 
 /**
- * Simulates the replications that the sequential selection procedure requests, round by round, until it
- * selects a design point or rules out all. An interrupted round does not count toward the decision.
+ * Simulates the replications that the sequential selection procedure requests, round by round, until the
+ * procedure selects a design point or eliminates all of them. An interrupted round does not count toward the
+ * decision.
  */
 async function simulateToSelect(
   watched: readonly (readonly WatchedService[])[],

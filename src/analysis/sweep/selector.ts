@@ -35,8 +35,8 @@ export interface SweepChoice {
   /** The services whose SLOs must be met, or the single service whose downtime is minimized. */
   readonly services: readonly string[];
   /**
-   * The indifference zone of each service, in seconds of downtime per year. Within it, either decision is
-   * acceptable.
+   * For each service, the indifference zone in seconds of downtime per year: the difference in downtime below
+   * which the selection may decide either way.
    */
   readonly indifference: readonly number[];
   /** The probability of correct selection. */
@@ -52,8 +52,8 @@ export interface SweepChoice {
 }
 
 /**
- * A sequential selection procedure. The caller simulates the replications that `wanted` returns and passes
- * them to `add`, until `wanted` returns an empty list.
+ * A sequential procedure that selects a design point of a sweep. The caller asks `wanted` which replications
+ * to simulate next and passes their results to `add`, until `wanted` returns an empty list.
  */
 export interface Selector {
   wanted(): readonly ObservationRequest[];

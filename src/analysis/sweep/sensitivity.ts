@@ -1,6 +1,6 @@
 /**
- * Computes the sensitivity measures that the plan of a sweep supports: ANOVA main effects, Sobol indices,
- * Morris elementary effects or one-at-a-time changes.
+ * Computes the sensitivity measures of a sweep. Depending on how its design points were chosen, these are
+ * ANOVA main effects, Sobol indices, Morris elementary effects or one-at-a-time changes.
  */
 
 import type { Interval } from "../../statistics/interval.ts";
@@ -133,7 +133,10 @@ function completeRows(
   return isSampled && whole.length < 2 ? [] : whole.flat();
 }
 
-/** Returns the index of each parameter's value in each row of a grid. */
+/**
+ * Returns all combinations of the parameters' values, one row per point of the full factorial grid. A row
+ * holds the index of the chosen value for each parameter.
+ */
 function gridLevels(parameters: readonly Parameter[]): number[][] {
   let levels: number[][] = [[]];
   for (const parameter of parameters) {
@@ -142,7 +145,10 @@ function gridLevels(parameters: readonly Parameter[]): number[][] {
   return levels;
 }
 
-/** Returns the parameter and value that each row of a one-at-a-time plan sets, omitting the baseline row. */
+/**
+ * For a sweep that varies one parameter at a time, returns the parameter and its value for each variation.
+ * The baseline, which changes nothing, is omitted.
+ */
 function oneAtATimeRows(parameters: readonly Parameter[]): { parameter: number; value: string }[] {
   return parameters.flatMap((parameter, i) =>
     extremes(parameter).map(({ text }) => ({ parameter: i, value: text })),

@@ -98,13 +98,13 @@ export interface Management {
   /** The instance groups that make up the management plane, such as the vCenter VM. */
   readonly instances?: DefaultTree;
   /**
-   * The name of the instance group that the management service depends on. Its `source` field gives the
-   * reason.
+   * The name of the instance group that the management service depends on, together with the reason for this
+   * default (in `source`).
    */
   readonly needs?: SourcedDefault;
   /**
-   * A description of each quorum of the management plane, by name. The quorums run on the controller hosts if
-   * there are any, and otherwise on all hosts.
+   * The quorums of the management plane, as a map from name to description. Their members run on the
+   * cluster's controller hosts if there are any, and otherwise on all hosts.
    */
   readonly quorum?: Readonly<Record<string, string>>;
 }

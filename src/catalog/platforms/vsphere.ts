@@ -111,7 +111,8 @@ const VSAN_STORE: PlatformDatastore = {
   does: "vSAN mirrors each volume on a subset of the hosts.",
   copies: sourced(2, `${VSAN}: the default policy tolerates 1 failure`),
   witnesses: (copies) => copies - 1,
-  // An object needs more than half of the votes and one full replica (vSAN 7.0 GUID-F4E7760E).
+  // A vSAN object, such as a virtual disk, stays available while more than half of its votes and one full
+  // replica are accessible (vSAN 7.0 GUID-F4E7760E).
   need: majority,
   recovery: {
     deadAfter: sourced(

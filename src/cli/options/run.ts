@@ -155,9 +155,9 @@ export function withWorkOptions(command: Command): Command {
 }
 
 /**
- * Throws a UsageError if options conflict or if one lacks another that it requires. Each element of `groups`
- * holds models that run together and therefore share the default options for files in the 0.1.0 scenario
- * format.
+ * Throws a UsageError if two options conflict, or if an option is given without another that it requires.
+ * Each element of `groups` lists models that run together. Files in the 0.1.0 format can set default run
+ * options, which apply to their whole group.
  */
 export function checkRunOptions(
   options: ResumableArguments,

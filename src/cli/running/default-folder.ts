@@ -14,8 +14,9 @@ import { SOURCE_FILE } from "../../storage/run-folder.ts";
 import { UsageError } from "../../usage-error.ts";
 
 /**
- * Creates and returns results/NAME, or results/NAME.2 and so on if that folder belongs to other files or to
- * another variant. A marker file reserves the folder for these `files` and this `variant`.
+ * Creates and returns the default results folder, results/NAME. If that folder holds the results of other
+ * scenario files or another variant, it tries results/NAME.2 and so on. A marker file in the folder records
+ * `files` and `variant` to reserve it.
  */
 export function claimDefaultFolder(
   name: string,

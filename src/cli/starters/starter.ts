@@ -2,7 +2,10 @@
 import type { Platform } from "../../catalog/platforms/index.ts";
 
 interface StarterSite {
-  /** False for a standalone machine. By default, the site has racks with one switch each. */
+  /**
+   * False if the starter scenario describes a standalone machine. By default, it describes racks with one
+   * switch each.
+   */
   readonly hasRacks?: false;
   /** The name of the shared storage that the hosts depend on, if there is any. */
   readonly storage?: string;
@@ -30,8 +33,9 @@ const VIRTUAL: StarterSite = {
 };
 
 /**
- * The starter sites of the platforms that differ from the default site, `VIRTUAL`. Platforms with disks on
- * the hosts have no storage array, and those without a hypervisor have no VMs.
+ * The example infrastructure of the starter scenario, for each platform that cannot use the default
+ * (`VIRTUAL`). Platforms with disks on the hosts have no storage array, and those without a hypervisor have
+ * no VMs.
  */
 const OTHERS: Readonly<Record<string, StarterSite>> = {
   harvester: { ...VIRTUAL, storage: undefined },

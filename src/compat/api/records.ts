@@ -18,7 +18,10 @@ export function recordOf(service: object): ServiceAccumulator {
   return record;
 }
 
-/** Forgets the records of `services`, because records are large and a program may keep many results. */
+/**
+ * Drops the links from the results `services` to their raw accumulators. Accumulators are large, and a
+ * program may keep many results.
+ */
 export function releaseRecords(services: readonly object[]): void {
   for (const service of services) RECORDS.delete(service);
 }

@@ -48,7 +48,8 @@ function outagesOf(metrics: Metrics, record: ServiceAccumulator): OutageDuration
   const { outage_duration_mean: mean, outage_duration_median: median, outage_duration_p95: p95 } = metrics;
   if (mean === undefined || median === undefined || p95 === undefined) return undefined;
   const { length: count, replications } = record.outages;
-  // Release 0.1.0 counted the observations behind each estimate; current metrics count all replications.
+  // In release 0.1.0, `observations` was the number of data points behind each estimate (outages, or
+  // replications with outages). It is now the number of all replications, so restore the old counts.
   return {
     count,
     replications,
@@ -97,8 +98,8 @@ export function objectiveFields(
       left: metrics.error_budget_left!,
       ...(leftShare && { leftShare }),
     },
-    // The number of replications needed to decide the SLO is NaN both after a single replication and when no
-    // number would suffice.
+    // The current API gives NaN for the replications needed to decide the SLO in two cases: only one
+    // replication was run, or no number would suffice. Release 0.1.0 gives Infinity in the second case.
     ...(toDecide && {
       replicationsToDecide:
         Number.isNaN(toDecide.estimate) && record.replications > 1

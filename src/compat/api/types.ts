@@ -145,7 +145,7 @@ export interface YearlyEstimates {
   readonly replications: number;
   readonly picked: readonly {
     readonly name: "median_year" | "worst_year_in_10" | "worst_year_in_100";
-    /** The downtime in the year that this entry describes, in seconds. */
+    /** The downtime in the year given by `name`, such as the median year, in seconds. */
     readonly downtime: Interval;
   }[];
   readonly withoutOutage: Interval;

@@ -1,7 +1,7 @@
 /**
- * Decides which scenarios may reuse a default results folder. Scripts for release 0.1.0 find results by
- * scenario name alone, so all files in the 0.1.0 format with the same name share a folder. A file keeps its
- * folder after `quorate convert`.
+ * Decides which scenarios may write to an existing default results folder. Scripts written for release 0.1.0
+ * find results by scenario name alone, so all scenario files in the 0.1.0 format that have the same scenario
+ * name share one folder. A file still uses that folder after `quorate convert` has upgraded it.
  */
 import type { Model } from "../../model/model.ts";
 

@@ -64,8 +64,8 @@ function hostsOf(
   context: TranslationContext,
 ): { hosts: Old; array: unknown } {
   const { places } = context;
-  // A failure mode that only a bad patch triggers belongs to the maintenance rollout in the current format,
-  // so it is removed from the hosts.
+  // In 0.1.0, the failure mode that a bad patch triggers is defined on the hosts. The current format defines
+  // it on the maintenance rollout, so it is removed from the hosts.
   const bad = String(mapOf(mapOf(maintenance).badPatch).failure);
   const groups = hostGroupsOf(mapOf(written));
   const dependencies = groups.map(([, spec]) => places.of(spec.in));
@@ -127,7 +127,10 @@ function netBandwidth(network: unknown, share: unknown, platform: unknown): unkn
   return `${rounded((whole * (1 - amountOf(share, "percentage"))) / 1.25e8)}Gbps`;
 }
 
-/** Removes the failure mode `name` from `failures`, unless it also occurs spontaneously. */
+/**
+ * Returns `failures` without the failure mode `name` if that mode's `lifetime` is `never`, which means that
+ * it occurs only when triggered. Otherwise the mode is kept.
+ */
 function without(failures: unknown, name: string): unknown {
   return isMap(failures)
     ? Object.fromEntries(
@@ -271,8 +274,9 @@ function rebalancingOf(platform: string, { enabled, threshold, repairsRules }: O
 }
 
 /**
- * Translates 0.1.0 admission control to the current scenario key `spare`. In 0.1.0, only vSphere enabled it
- * by default, and the default reserve was one host on vSphere and Nutanix.
+ * Translates 0.1.0 admission control to the current scenario key `spare`. In 0.1.0, only vSphere enabled
+ * admission control by default. The failover capacity to keep free defaulted to one host on vSphere and
+ * Nutanix.
  */
 function spareOf(platform: string, admission: Old): unknown {
   if (admission.policy === undefined && admission.hosts === undefined) return undefined;

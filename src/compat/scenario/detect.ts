@@ -18,9 +18,9 @@ const CURRENT_KEYS = {
 };
 
 /**
- * Returns whether `data` is in the 0.1.0 scenario format, which requires the key `name`. A file that mixes
- * the old and current formats counts as the one that it uses more, so that errors name the few keys that do
- * not belong.
+ * Returns whether `data` is in the 0.1.0 scenario format. A file without the key `name` never is. A file that
+ * mixes keys of the old and current formats is assigned to the format with more keys, so that errors point at
+ * the few keys of the other format.
  */
 export function isLegacy(data: Old): boolean {
   if (data.name === undefined) return false;

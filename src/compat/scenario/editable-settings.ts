@@ -14,8 +14,8 @@ interface Field {
 }
 
 /**
- * Returns the editable `fields` that correspond to a scalar or a recovery method in the 0.1.0 file, with
- * their paths in that file.
+ * Returns those editable settings in `fields` that the 0.1.0 scenario file writes as a single value or as a
+ * recovery method. Their paths are changed to the paths in that file.
  */
 export function withOldPaths<T extends Field>(
   fields: readonly T[],

@@ -1,6 +1,7 @@
 /**
- * Lists the effective values of a 0.1.0 scenario for `quorate explain`: those translated to the current
- * format, plus those set directly on the compiled model.
+ * Lists the effective values of a 0.1.0 scenario for `quorate explain`. The list includes the values
+ * translated to the current scenario format, and the 0.1.0 settings that bypass translation and are applied
+ * directly to the compiled model.
  */
 import { PLATFORMS as CURRENT } from "../../catalog/platforms/index.ts";
 import type { Options } from "../../catalog/platforms/platform.ts";
@@ -30,8 +31,9 @@ const FAMILIES = [
 ];
 
 /**
- * Adds the 0.1.0 settings that are set directly on the compiled model to the values `translated` to the
- * current format. The added settings keep their 0.1.0 paths, except for engine policies.
+ * Returns the effective settings of a 0.1.0 scenario. `translated` holds those that were converted to the
+ * current format, and this function adds those that are applied directly to the compiled model. The added
+ * settings keep their 0.1.0 paths, except for engine policies.
  */
 export function effectiveValues(
   legacy: Legacy,
@@ -100,8 +102,8 @@ export function effectiveValues(
 }
 
 /**
- * Returns whether a path in the current-format translation of a 0.1.0 scenario holds a placeholder that is
- * replaced during compilation.
+ * Returns whether the value at a path is a placeholder. Translating a 0.1.0 scenario to the current format
+ * leaves such placeholders, and compilation replaces them with the real values.
  */
 function isPlaceholder([section, , key, , inside]: readonly string[]): boolean {
   if (section === "clusters") return key === "storage" || (key === "instances" && inside === "storage");
@@ -111,8 +113,8 @@ function isPlaceholder([section, , key, , inside]: readonly string[]): boolean {
 }
 
 /**
- * Returns the paths of the platform options, such as `recovery.ha.isolation`, that control an engine policy
- * listed in `set`.
+ * Returns the scenario paths of the platform options, such as `recovery.ha.isolation`, that determine any of
+ * the engine's policy parameters listed in `set`.
  */
 function optionsFor(
   cluster: Scenario["clusters"][string],
@@ -152,7 +154,10 @@ const SECTIONS = [
   "proactive",
 ];
 
-/** Returns the scenario under its 0.1.0 paths with defaults filled in, so `--set` can refer to them. */
+/**
+ * Returns the scenario with its defaults filled in, using the key paths of release 0.1.0, so that `--set` can
+ * refer to those paths.
+ */
 export function effectiveByOldPath(
   { written, expansion, translation }: Legacy,
   values: readonly ExplainedValue[],
@@ -181,7 +186,8 @@ export function effectiveByOldPath(
     const keys = parsePath(path);
     const isOld = keys[0] === "quorums" || keys[2] === "storage";
     const old = isOld ? keys : oldPathOf(keys, expansion.expanded, translation);
-    // Skip ranges, maps and recovery methods, whose notation may differ in the 0.1.0 scenario format.
+    // Fill in only simple defaults. Skip values that the user set, and also ranges, maps, lists and recovery
+    // methods, whose notation may differ in the scenario format of release 0.1.0.
     if (
       origin === "set by you" ||
       /\.\.|[{[]/.test(value) ||

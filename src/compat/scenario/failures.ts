@@ -41,8 +41,8 @@ function lognormalOf(parameters: Old): Old {
 }
 
 /**
- * Translates a piecewise constant hazard rate to the current format, in which each step has an `mtbf`. That
- * key accepts a rate, but not a rate of zero.
+ * Translates a piecewise constant hazard rate to the current scenario format, in which each step has the key
+ * `mtbf`. That key accepts a duration or a nonzero rate, so a rate of zero becomes an MTBF of 1e30 years.
  */
 function hazardOf(steps: unknown, units = 1): Old {
   const hazard = [steps]
@@ -94,13 +94,13 @@ export interface FailureOwner {
    */
   readonly crews: readonly string[];
   /**
-   * Returns the name that the current scenario format uses for a 0.1.0 level of failure domains, such as
-   * rack.
+   * Translates a kind of failure domain, such as rack, from its 0.1.0 name (the scenario key `level`) to its
+   * current name.
    */
   readonly levelCalled: (level: unknown) => unknown;
   /**
-   * The effect that losing the domain has on its hosts, if it differs from the default for the domain's kind.
-   * Each failure mode must then state the effect.
+   * The effect that losing the failure domain has on its hosts, if it differs from the default for that kind
+   * of domain. In that case, the effect is written into each translated failure mode.
    */
   readonly effect?: unknown;
 }

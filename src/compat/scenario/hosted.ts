@@ -8,14 +8,11 @@ import { compact, entriesOf, mapOf, type Old } from "./old.ts";
 export interface Expansion {
   readonly expanded: Old;
   readonly errors: readonly Diagnostic[];
-  /**
-   * Maps a path in the scenario with its hosted control planes expanded to the corresponding path in the
-   * file.
-   */
+  /** Maps a key path in `expanded` to the path in the original file from which that key was generated. */
   readonly writtenAt: (path: KeyPath) => KeyPath;
   /**
-   * Whether a path belongs to the second or a later tenant of a hosted control plane. Those tenants are
-   * copies of the first.
+   * Returns whether a scenario path belongs to a hosted control plane tenant other than the first. Those
+   * tenants are generated as copies of the first.
    */
   readonly isRepeated: (path: KeyPath) => boolean;
   /** Maps the service of each tenant to the name of the hosted control plane that defines it. */

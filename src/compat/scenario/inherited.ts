@@ -18,7 +18,10 @@ export interface Defaults<T> {
   readonly explained: ReadonlyMap<string, ExplainedValue>;
 }
 
-/** Returns the defaults of a replicated datastore. `need` depends on the replicas that `spec` asks for. */
+/**
+ * Returns the default settings of a replicated datastore. The default for `need`, the number of replicas that
+ * must be available, depends on the replica count in `spec`.
+ */
 export function storeDefaults(
   platform: string,
   name: string,
@@ -59,8 +62,8 @@ export function storeDefaults(
 }
 
 /**
- * Returns a quorum's defaults, which depend on its name. A name that the current scenario format rejects gets
- * the defaults of etcd.
+ * Returns the default settings of a quorum group, which depend on its name, such as `etcd`. If the name is
+ * invalid in the current scenario format, returns the defaults of etcd.
  */
 export function quorumDefaults(name: string): Defaults<Omit<Quorum, "name" | "members">> {
   const reading = new ReadContext();
@@ -70,7 +73,7 @@ export function quorumDefaults(name: string): Defaults<Omit<Quorum, "name" | "me
   return { values: quorum[name].times, explained: byKey(rows, 2) };
 }
 
-/** Indexes `rows` by the key at position `depth` of their paths. */
+/** Returns a map of `rows`, keyed by segment number `depth` (from 0) of each row's scenario path. */
 function byKey(rows: readonly ExplainedValue[], depth: number): Map<string, ExplainedValue> {
   return new Map(rows.map((row) => [parsePath(row.path)[depth], row]));
 }

@@ -20,8 +20,9 @@ import type { OldScenario } from "./grammar/scenario.ts";
 import { hostGroupsOf, mapOf } from "./old.ts";
 
 /**
- * A setting's path, and a function that extracts what the setting determines from the original or the
- * converted model. Components have the same indexes in both models.
+ * One check that a conversion preserved a setting: the setting's path, and a function that extracts the part
+ * of a model that the setting affects. The function is applied to the original and the converted model, whose
+ * components have the same indexes.
  */
 type Aspect = readonly [path: KeyPath, of: (model: Model) => unknown];
 
@@ -55,7 +56,10 @@ function setOf(values: readonly unknown[]): string[] {
   return [...new Set(values.map(textOf))].sort();
 }
 
-/** Returns the `direct` requirements of a component and those of its enclosing domains, as a set. */
+/**
+ * Returns, as a set, a component's own requirements (`direct`) plus the requirements of the domains that
+ * those name and of all domains that enclose them.
+ */
 function needsOf({ domains }: Model, direct: readonly Requirement[]): string[] {
   const outer = direct
     .flatMap((requirement) => requirement.domains)
@@ -83,8 +87,8 @@ function agesOf({ processes }: Model, owner: string, subject: number): number[] 
 }
 
 /**
- * Returns the properties on which to compare a component's failure modes between the original and converted
- * models. Modes that occur only when triggered are omitted.
+ * Returns the properties of a component's failure modes (aging and disk loss) that are compared to detect
+ * what the conversion from the 0.1.0 format lost. Modes that occur only when triggered are omitted.
  */
 function failureAspects(path: KeyPath, owner: string, failures: object = {}): Aspect[] {
   return Object.keys(failures).flatMap((name): Aspect[] => {
@@ -101,8 +105,9 @@ function domainAspects({ domains = {} }: OldScenario, original: Model): Aspect[]
   const members = setsOf(
     Object.entries(domains).flatMap(([name, { count = 1 }]) => new Array(count).fill([name])),
   );
-  // Compare a domain's dependencies only if a service, common cause or datastore refers to the domain.
-  // Dependencies that hosts inherit are compared on the hosts.
+  // When comparing the original and converted models, check a failure domain's dependencies only if a
+  // service, common cause or datastore refers to the domain. Dependencies that hosts inherit from a domain
+  // are checked with the hosts.
   const referred = new Set([
     ...original.services
       .flatMap(({ terms }) => terms.flatMap(({ parts }) => parts))
@@ -139,8 +144,9 @@ function clusterAspects(
   const { maintenance = {}, admission = {} } = spec;
   const changeOf = (model: Model) =>
     model.changes.findIndex(({ stages }) => model.hosts[stages[0].subjects[0]].cluster === index);
-  // Rollouts have their own scenario keys for the maintenance settings `work` and `whenBlocked`, but scripted
-  // maintenance and proactive HA use the cluster's maintenance policy.
+  // A rollout can set its own `work` and `whenBlocked`, whereas scripted maintenance and proactive HA take
+  // both from the cluster's maintenance policy. If neither of those is used, only the rollout's values
+  // matter.
   const isOnlyInRollouts =
     original.clusters[index].proactive.mode === "off" &&
     !old.script?.some(({ maintain }) => maintain !== undefined);
@@ -257,8 +263,8 @@ function isKept(rule: Rule, rules: readonly Rule[]): boolean {
     );
     return rule.instances.every((instance) => pinned.has(instance));
   }
-  // The current format writes a soft anti-affinity rule with more instances than hosts or domains as an even
-  // spread, so treat the two as equivalent.
+  // In the current scenario format, a soft anti-affinity rule becomes an even spread if it has more instances
+  // than there are hosts or domains. Treat the two kinds of rule as equivalent.
   const meaning = ({ kind, must, instances, placeOfHost, maxSkew }: Rule) =>
     textOf([kind === "pin", instances, placeOfHost, maxSkew ?? (must ? 0 : 1)]);
   return related.some((other) => meaning(other) === meaning(rule));
@@ -331,7 +337,7 @@ function causeAspects({ commonCauses = {}, traces = {} }: OldScenario, original:
   return [...causes, ...recorded];
 }
 
-/** Returns the path of the `commonCause` key from which `cause` was compiled. */
+/** Returns the path of the `commonCause` key in the 0.1.0 scenario that defines the common cause `cause`. */
 function sharedFailureAt({ processes, hosts, clusters, domains }: Model, cause: CommonCause): KeyPath {
   const { owner, subject } = processes[cause.processes[0]];
   const { name } = owner === "host" ? hosts[subject] : domains[subject];
@@ -383,8 +389,8 @@ function termsOf({ services, quorums }: Model, service: number): string[] {
   );
   return setOf(
     terms.flatMap(({ need, parts }) => {
-      // Skip a requirement for any one of a quorum's members, because requiring the quorum already implies
-      // it.
+      // Drop a requirement of the form "at least 1 of these quorum members", because the service also
+      // requires the quorum, which implies it.
       if (need === 1 && parts.every((part) => members.has(textOf(part)))) return [];
       const meant = parts.map((part) => membersOf(part) ?? part);
       return need === parts.length ? meant.map((part) => [1, [part]]) : [[need, meant]];

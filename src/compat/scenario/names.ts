@@ -5,7 +5,7 @@
 import { entriesOf, mapOf, type Old } from "./old.ts";
 
 export class NameTranslator {
-  /** The number of groups, clusters and domains that have each name. */
+  /** For each name, the number of groups, clusters and domains that use it. */
   readonly #uses = new Map<string, number>();
   readonly #services: Old;
   readonly #clusters: readonly [string, Old][];
@@ -25,8 +25,9 @@ export class NameTranslator {
   }
 
   /**
-   * Returns the reference to an instance group in the current format. `isCounted` means that it appears as "N
-   * of name", where it cannot be mistaken for a service.
+   * Translates the 0.1.0 name of an instance group to the name that refers to it in the current scenario
+   * format. `isCounted` is true if the name follows a count, as in `2 of web`, where it cannot be mistaken
+   * for a service of the same name.
    */
   instances(name: string, isCounted: boolean): string {
     const short = name.slice(name.indexOf("/") + 1);
@@ -36,8 +37,8 @@ export class NameTranslator {
   }
 
   /**
-   * Returns the references in the current format for the hosts named `cluster` or `cluster/group`. An
-   * ambiguous cluster name becomes the list of its host groups.
+   * Translates a 0.1.0 reference to hosts, `cluster` or `cluster/group`, into names in the current format. If
+   * the cluster's name is ambiguous, all its host groups are listed instead.
    */
   hosts(name: string, isCounted: boolean): string[] {
     const [cluster, group] = name.split("/");

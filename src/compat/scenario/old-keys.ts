@@ -2,16 +2,19 @@
 import { isMap } from "./old.ts";
 import { kindOf } from "./places.ts";
 
-/** The advice for a key of release 0.1.0. */
+/** The advice to show to a user who writes a scenario key of release 0.1.0. */
 interface KeyAdvice {
   readonly text: string;
-  /** The current key, if the advice is to write it in the same place. */
+  /** The key that replaces the 0.1.0 key, if the replacement goes in the same place in the scenario. */
   readonly key?: string;
   /** The value to write for `key`, as YAML. By default the old value stays. */
   readonly yaml?: string;
 }
 
-/** Returns the advice to write `key`, with the value `yaml` if it changes, followed by `remark`. */
+/**
+ * Returns advice of the form "write `key: yaml`" for replacing an obsolete scenario key. `yaml` is omitted if
+ * the value stays the same, and `remark` is appended to the text.
+ */
 function write(key: string, yaml?: string, remark = ""): KeyAdvice {
   return { text: `write \`${key}${yaml === undefined ? "" : `: ${yaml}`}\`${remark}`, key, yaml };
 }
@@ -59,7 +62,10 @@ const KEYS: Readonly<Record<string, KeyAdvice | string>> = {
 
 const IS_DEFAULT = "remove it, because this is the default";
 
-/** Keys whose replacement depends on their value or on the name of a cluster. */
+/**
+ * Functions that suggest the replacement for a 0.1.0 scenario key, for keys whose replacement depends on the
+ * key's value or on the cluster's name.
+ */
 const BY_VALUE: Readonly<Record<string, (value: unknown, cluster: string) => KeyAdvice | string>> = {
   requires: (terms) => write("needs", needsOf(terms)),
   level: (level) => write("kind", kindOf({ level }), ", or omit it if the name implies the kind"),

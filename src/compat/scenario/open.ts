@@ -19,7 +19,10 @@ import { refusalsOf, supersededIn } from "./refusals.ts";
 import { type Recording, readTrace, type TextAt, withObservations } from "./tables.ts";
 import { translate } from "./translate.ts";
 
-/** A loaded 0.1.0 scenario. Paths refer to the scenario with its hosted control planes expanded. */
+/**
+ * A loaded scenario in the 0.1.0 format. Its key paths refer to the expanded scenario, in which each hosted
+ * control plane is written out as ordinary entries.
+ */
 export interface Legacy {
   /**
    * The scenario as written, after applying the selected variant and the overrides and reading the files of
@@ -117,7 +120,8 @@ function translateForRun({ expanded: old, tenants }: Expansion, applied: readonl
   for (const path of applied)
     delete (valueAt(rest, path.slice(0, -1)) as RawMap | undefined)?.[path[path.length - 1]];
   const clusters = entriesOf(old.clusters);
-  // Keep a placeholder for each datastore, because its kind determines some policies of the cluster.
+  // Give each datastore a placeholder in the translated scenario, because some cluster policies depend on
+  // whether a datastore is replicated or external.
   for (const [name, { platform, storage }] of clusters)
     (valueAt(rest, ["clusters", name]) as RawMap).storage = mapValues(
       storesOf(platform, mapOf(storage) as Readonly<Record<string, Old>>),
@@ -129,8 +133,8 @@ function translateForRun({ expanded: old, tenants }: Expansion, applied: readonl
   const [anyHosts] = clusters.flatMap(([name, { hosts }]) =>
     hostGroupsOf(mapOf(hosts)).map(([group]) => `${name}/${group}`),
   );
-  // Fold the tenants of each hosted control plane into one service with a count, which compiles to the same
-  // names in the same order.
+  // A hosted control plane was expanded into one service per tenant. Merge these into a single service with a
+  // `count`, which compiles to the same service names in the same order.
   const services: RawMap = {};
   for (const [name, service] of entriesOf(scenario.services)) {
     const plane = tenants.get(name);

@@ -46,11 +46,14 @@ export function kindOf({ level, effect }: Old): string {
 }
 
 /**
- * The failure domains on which a host group depends, split by the key that expresses them in the current
- * scenario format.
+ * The failure domains on which a host group depends, sorted into the keys, such as `in` and `needs`, under
+ * which the current scenario format lists them.
  */
 export interface HostDependencies {
-  /** The locations of the hosts, and other domains over which the hosts are distributed. */
+  /**
+   * The domains to list under the scenario key `in`: the hosts' locations, and any other group of domains
+   * over which the hosts are spread.
+   */
   readonly in: readonly string[];
   readonly needs: readonly string[];
   readonly arrays: readonly string[];
@@ -88,8 +91,9 @@ export class DomainTranslator {
     const inside = entries.filter((entry) => typeof entry === "string");
     const kinds = new Map(inside.map((name) => [name, kindOf(this.#declared(name) ?? {})]));
     const places = inside.filter((name) => PLACES.includes(kinds.get(name) ?? ""));
-    // In the current format, a domain with a `count` can be a dependency only if it is inside the hosts'
-    // location. Hosts are distributed over other counted domains instead.
+    // In the current format, hosts can depend on a domain that has the key `count` (a set of numbered copies)
+    // only if that domain is inside their location. If it is elsewhere, distribute the hosts over its copies
+    // instead.
     const isNear = (name: string) =>
       this.#declared(name)?.count === undefined ||
       [mapOf(this.#declared(name)).in]
@@ -109,8 +113,9 @@ export class DomainTranslator {
   }
 
   /**
-   * Returns the current name for a 0.1.0 domain `level`, normally the corresponding kind. If the level has a
-   * single domain and domains of other levels map to the same kind, returns that domain's name.
+   * Translates a 0.1.0 level of failure domains into a name in the current scenario format. This is normally
+   * the kind of those domains, such as `rack`. If other levels share that kind and `level` has only one
+   * domain entry, returns the name of that entry instead.
    */
   called(level: unknown): unknown {
     const names = domainsOfLevel(this.#domains, level);
@@ -122,7 +127,10 @@ export class DomainTranslator {
     return isShared && names.length === 1 ? names[0] : kind;
   }
 
-  /** Returns the dependencies of a host group, without those that are declared on its location. */
+  /**
+   * Returns the location and dependencies of a host group, given the 0.1.0 list of domains that it is in.
+   * Dependencies that the translated scenario declares on the location itself are omitted.
+   */
   of(membership: unknown): HostDependencies {
     const dependencies = this.#classify(membership);
     return this.#needs.has(dependencies.place) ? { ...dependencies, needs: [] } : dependencies;
@@ -141,8 +149,9 @@ export class DomainTranslator {
         const loss = effectOfDomain(domain);
         const effect =
           isForRun || loss === CURRENT[kind].effect ? undefined : effectOf({ effect: loss, slow });
-        // In release 0.1.0, losing a domain affected its hosts at once by default, and a ride-through delay
-        // needed no time to recharge.
+        // In release 0.1.0, the loss of a domain affected its hosts at once by default. If the hosts could
+        // ride through the loss for a while, as on a battery, that time was available again in full without
+        // recharging.
         const lasts = timeOf(after) ?? (isForRun || CURRENT[kind].lasts === undefined ? undefined : "0s");
         return [
           name,
@@ -165,8 +174,9 @@ export class DomainTranslator {
   }
 
   /**
-   * Translates a domain's scenario key `in`, which names its locations. If there are fewer domains than
-   * locations, the current format must list each location used.
+   * Translates the scenario key `in` of a group of `count` domains, which says where they are located. If the
+   * group is spread over more locations than it has domains, the result lists each location used: 2 domains
+   * in 4 racks give `{rack-1: 1, rack-3: 1}`.
    */
   #placesOf(places: readonly string[], count: unknown): unknown {
     const available = places.length === 1 ? Number(mapOf(this.#domains[places[0]]).count) : 0;

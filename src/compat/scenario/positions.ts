@@ -7,7 +7,10 @@ import { entriesOf, mapOf, type Old } from "./old.ts";
 
 const OLD = "0.1.0";
 
-/** Marks `path` as already referring to the 0.1.0 file, so that `oldPathOf` does not map it again. */
+/**
+ * Marks `path` as a key path in the original 0.1.0 file, so that `oldPathOf` does not translate it from the
+ * current format.
+ */
 export function asOld(path: KeyPath): KeyPath {
   return [OLD, ...path];
 }

@@ -33,8 +33,8 @@ export function refusalsOf({ clusters, script = [], randomFaults = true }: OldSc
 }
 
 /**
- * Returns a warning if `demandStep`, the time step of CPU demand, is above one hour. Such a step only traded
- * accuracy for speed and is ignored.
+ * Returns a warning if the old key `demandStep`, the interval between changes of CPU demand, is above one
+ * hour. A longer interval only traded accuracy for speed, and is now ignored.
  */
 export function supersededIn({ demandStep = HOUR }: OldScenario): Diagnostic[] {
   const message = "demand now changes hourly, so this longer step is ignored; remove it";

@@ -53,8 +53,8 @@ function groupNamed({ instances, hosts }: Old, names: NameTranslator, isCounted:
 }
 
 /**
- * Returns whether the service requirement `term` asks for one member of a quorum that the service also
- * requires, which makes it redundant.
+ * Returns whether the service requirement `term` is redundant. It is if it needs at least one member of a
+ * group whose quorum the service also requires.
  */
 function isImplied(term: Old, groups: readonly string[], names: NameTranslator): boolean {
   return term.atLeast === 1 && groupNamed(term, names, true).some((name) => groups.includes(name));
@@ -68,9 +68,9 @@ function needOf(term: Old, names: NameTranslator): string[] {
 }
 
 /**
- * Rewrites the expanded tenants of a hosted control plane as one service with a count, whose instance groups
- * use the scenario key `per`. The tenants stay expanded if they differ, if the name `etcd` or `api` is taken,
- * or if tenants of another control plane follow.
+ * Merges the separate services of a hosted control plane's tenants into one service with a `count`, whose
+ * instance groups are repeated for each tenant by the scenario key `per`. Does nothing if the tenants differ,
+ * if the name `etcd` or `api` is taken, or if tenants of another control plane come later in the scenario.
  */
 export function foldTenants(scenario: Old, name: string, { count, cluster }: Old): void {
   const instances = mapOf(mapOf(mapOf(scenario.clusters)[String(cluster)]).instances) as Record<

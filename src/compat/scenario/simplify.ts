@@ -7,9 +7,10 @@ type Tree = Record<string, unknown>;
 const ALWAYS_KEPT = new Set(["cpu", "memory", "network", "platform", "title"]);
 
 /**
- * Removes, from the top down, every value of a scenario whose removal leaves the result of `meaningOf`
- * unchanged. For a variant, such values are reset to those of its `base` instead. `meaningOf` returns a
- * canonical text of a scenario, or undefined if the scenario is invalid.
+ * Removes redundant values from a scenario, outermost keys first. A value is redundant if `meaningOf` returns
+ * the same text without it. For a variant, a value is reset to the one in the baseline scenario `base`
+ * instead of being removed. `meaningOf` returns a canonical text of a scenario, or undefined if the scenario
+ * is invalid.
  */
 export function simplify(
   scenario: Tree,

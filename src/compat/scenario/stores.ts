@@ -21,7 +21,10 @@ export function storeKindOf(
 }
 
 export interface Disks {
-  /** The value of the cluster's scenario key `storage`, if the cluster needs that key. */
+  /**
+   * The value to write for the cluster's key `storage` in the converted scenario, or undefined if the key can
+   * be omitted.
+   */
   readonly ofCluster: unknown;
   /**
    * Returns the value of an instance group's scenario key `storage`, or undefined if it equals that of the

@@ -13,14 +13,15 @@ import { addTriggeredFailures } from "./triggered-failures.ts";
 
 interface TranslateOptions {
   /**
-   * The baseline scenario in the current format, if a variant is being translated. Maintenance rollouts that
-   * both have get the same name.
+   * When translating a variant, its baseline scenario in the current format. A maintenance rollout that also
+   * exists in the baseline keeps the baseline's name.
    */
   readonly base?: Old;
   readonly recordings?: ReadonlyMap<string, Recording>;
   /**
-   * Whether the translation is for a run rather than for `quorate convert`. For a run, the code in apply/
-   * sets the effect of losing each domain and needs the 0.1.0 level names.
+   * Whether the scenario is translated in order to simulate it, rather than for `quorate convert`. For a
+   * simulation, the code in apply/ sets the effect of losing each failure domain, and needs the domain kinds
+   * under their 0.1.0 names (levels).
    */
   readonly isForRun?: boolean;
 }
@@ -70,8 +71,8 @@ export function translate(
 }
 
 /**
- * Translates the 0.1.0 `script` or else the first outage trace, because the current scenario key `script`
- * holds either a list or a single file.
+ * Translates the 0.1.0 `script` (a list of scripted events) or, if there is none, the first outage log in
+ * `traces`. The current scenario key `script` can hold a list or one log file, but not both.
  */
 function scriptOf(script: unknown, traces: unknown, recordings: TranslateOptions["recordings"]): unknown {
   if (Array.isArray(script) && script.length > 0) return script.map((line) => scriptLine(mapOf(line)));
@@ -136,8 +137,8 @@ function changesOf(clusters: readonly [string, Old][], base: Old, crews: readonl
 }
 
 /**
- * Translates a 0.1.0 bad patch into a failure mode of the maintenance rollout, with the repair settings of
- * the host failure that the patch triggers.
+ * Translates a bad patch (a defective host update) of a 0.1.0 scenario into a failure mode of the maintenance
+ * rollout. The repair settings are copied from the host failure that the patch triggers.
  */
 function badPatchOf(
   { failure, probability: chance, after, noticed, share }: Old,

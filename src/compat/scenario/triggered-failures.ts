@@ -34,10 +34,11 @@ export function addTriggeredFailures(old: Old, scenario: Old): void {
 }
 
 /**
- * Merges the settings `change` into the failure mode `failure` of all `owners`, provided that each specifies
- * a repair for that mode. A triggered failure (key `chance`) becomes a separate mode called `name`, or
- * replaces a mode that never occurs spontaneously. A common-cause shock (key `hits`) is added to the existing
- * mode.
+ * Adds the settings in `change` to the failure mode named `failure` of every component in `owners`. Does
+ * nothing unless each of them specifies a repair for that mode.
+ * If `change` is a triggered failure (it has the key `chance`), it becomes a separate mode called `name`, or
+ * replaces the original mode if that has `lifetime: never`. If `change` is a common-cause shock (it has the
+ * key `hits`), it is added to the original mode.
  */
 function changeFailure(owners: readonly Old[], failure: string, name: string, change: Old): void {
   const known = owners.map(({ failures }) => mapOf(failures)[failure]);

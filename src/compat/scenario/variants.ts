@@ -2,7 +2,10 @@
 import { pathText } from "../../scenario/paths.ts";
 import { isMap, isSame, keysOf, mapOf, type Old } from "./old.ts";
 
-/** Returns the overrides that turn `before` into `after`. `full` is `before` with its default values. */
+/**
+ * Returns the overrides (values by dotted path) that turn the scenario `before` into `after`. `full` is
+ * `before` with its defaults filled in.
+ */
 export function changesOf(before: Old, after: Old, full: Old): Old {
   return Object.fromEntries(
     changesBetween(before, after, full).map(([path, value]) => [pathText(path), value]),
@@ -12,16 +15,17 @@ export function changesOf(before: Old, after: Old, full: Old): Old {
 type PathOverride = readonly [path: readonly string[], value: unknown];
 
 /**
- * Returns the overrides that turn the map `before` into `after`: changed values by path, new maps whole, and
- * null for removed keys. `full` is `before` with its default values, so a key of `full` does not count as
- * new.
+ * Returns the overrides that turn the map `before` into `after`. A changed value is set by its path, a new
+ * map is set as a whole, and a removed key is set to null. The argument `full` is `before` with its defaults
+ * filled in, so a key that exists in `full` does not count as new.
  */
 function changesBetween(before: Old, after: Old, full: Old, path: readonly string[] = []): PathOverride[] {
   return keysOf(before, after).flatMap((key): PathOverride[] => {
     const [from, to] = [before[key], after[key]];
     if (isSame(from, to)) return [];
     const at = [...path, key];
-    // Top-level sections always exist, so they are changed key by key unless they are lists.
+    // A top-level section of a scenario always exists, so the variant overrides its keys individually. Only a
+    // section that is a list is replaced as a whole.
     const isWhole = path.length === 0 ? Array.isArray(from) : isReplaced(from, mapOf(to), full[key]);
     if (!isMap(to) || isWhole) return [[at, to ?? null]];
     return changesBetween(mapOf(from), to, mapOf(full[key]), at);
@@ -29,15 +33,17 @@ function changesBetween(before: Old, after: Old, full: Old, path: readonly strin
 }
 
 /**
- * Returns whether a variant should replace a map as a whole rather than key by key: the map is new, or
- * several of its keys change and none stays.
+ * Returns whether a variant should replace a map as a whole rather than key by key. It should if the map is
+ * new, or if the map has several keys and all of them change. A replacement that adds no keys but omits some
+ * is excluded.
  */
 function isReplaced(from: unknown, to: Old, full: unknown): boolean {
   if (!isMap(from ?? full)) return true;
   const before = mapOf(from);
   const keys = keysOf(before, to);
   const stays = (key: string) => isSame(before[key], to[key]) || (isMap(before[key]) && isMap(to[key]));
-  // The scenario loader treats a replacement map that only omits keys as a likely mistake and rejects it.
+  // Whether the new map drops keys of the old map and adds none. A variant must not replace a map in that
+  // way, because the scenario loader rejects it as a likely mistake.
   const isLess =
     keys.every((key) => Object.hasOwn(before, key)) && !keys.every((key) => Object.hasOwn(to, key));
   return keys.length > 1 && !isLess && !keys.some(stays);

@@ -8,18 +8,18 @@ import { partNames } from "../../model/parts.ts";
 import type { Context } from "../mechanisms/context.ts";
 
 /**
- * The index, among a component's attributed times, of the downtime during which its failure helped to keep
- * the service down.
+ * Each component has several totals of downtime attributed to it. This is the index of the total during which
+ * the component's failure was among the causes of the service's outage.
  */
 export const CONTRIBUTING = 0;
 /**
- * The index, among a component's attributed times, of the service downtime that would not have occurred
- * without its failure.
+ * Each component has three totals of service downtime attributed to it. This is the index of the downtime
+ * that would not have occurred without the component's failure.
  */
 export const CRITICAL = 1;
 /**
- * The index, among a component's attributed times, of the portion of the `CRITICAL` downtime during which the
- * component itself was still failed.
+ * Selects one of the three kinds of service downtime attributed to a component: downtime that would not have
+ * occurred without its failure (`CRITICAL`), counted only until the component itself recovered.
  */
 export const DIRECT = 2;
 const TIMES = 3;
@@ -31,17 +31,17 @@ const WIDTH = TIMES + 1;
 
 export class AttributedTimes {
   /**
-   * The components that can initiate an incident. Instances are included only if they have a failure process,
-   * are the target of a planned change, or appear in the scenario's script. Downtime is accumulated per
-   * component and service.
+   * The components that can initiate an incident, and to which a service's downtime can therefore be
+   * attributed. An instance is included only if it has a failure process, is the target of a planned change,
+   * or appears in the fault injection script.
    */
   readonly parts: readonly number[];
   private readonly positionOf: Int32Array;
   private readonly journal: Journal;
   private readonly outage: Float64Array;
   /**
-   * For each service, the head of a linked list of the per-component entries that its ongoing outage has
-   * attributed time to.
+   * For each service, the head of a linked list of entries in `outage`. The list has one entry for each
+   * component to which part of the service's ongoing outage has been attributed.
    */
   private readonly last: Int32Array;
   private readonly totals: Float64Array;
@@ -86,8 +86,8 @@ export class AttributedTimes {
   }
 
   /**
-   * Adds the downtime attributed during a service's finished outage to the totals, multiplied by the
-   * importance-sampling `weight`, and resets the outage's times.
+   * Adds the times recorded for a service's outage, which has just ended, to the running totals, multiplied
+   * by the importance-sampling `weight`. Then clears those times for the next outage.
    */
   close(service: number, weight: number): void {
     const outage = this.outage;

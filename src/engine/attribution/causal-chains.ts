@@ -1,4 +1,7 @@
-/** Stores the causal chains from root causes to each service that is down, as of the start of its outage. */
+/**
+ * For each service that is down, stores the chains of components that led from the root causes to its outage,
+ * such as rack, host, instance, service. The chains reflect the moment when the outage began.
+ */
 
 import type { StateArrays } from "../../kernel/arrays.ts";
 import type { Journal } from "../../kernel/journal.ts";
@@ -37,8 +40,8 @@ export class CausalChains {
   }
 
   /**
-   * Stores `depth` components from the array `parts`, starting at index `first`, as the causal chain to
-   * `incident`. Does nothing if that incident already has a chain or `CHAINS_MAX` is reached.
+   * Stores the causal chain that leads to `incident`, which is `parts.slice(first, first + depth)`. Does
+   * nothing if the incident already has a chain, or if the service already has `CHAINS_MAX` chains.
    */
   keep(incident: number, parts: readonly number[], first: number, depth: number): void {
     const service = this.service;

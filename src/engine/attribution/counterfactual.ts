@@ -23,20 +23,26 @@ export class Counterfactual {
   private readonly terms: Terms;
   private readonly partOf: (incident: number) => number;
   /**
-   * For each component, the number of the last counterfactual query in which the component was found to be
-   * up.
+   * For each component, the sequence number of the last query ("would this be up without that failure?") that
+   * found the component to be up.
    */
   private readonly upIn: Float64Array;
   /**
-   * For each component, the number of the last evaluation pass that visited it. To break dependency cycles, a
-   * component counts as down while it is being evaluated.
+   * For each component, the sequence number of the last evaluation that visited it. A component counts as
+   * down while it is being evaluated, which breaks dependency cycles.
    */
   private readonly evaluatedIn: Float64Array;
   private query = 0;
   private pass = 0;
-  /** For each component, the number of the last evaluation pass that assumed the component to be down. */
+  /**
+   * For each component, the number of the last pass of the counterfactual evaluation that provisionally
+   * assumed the component to be down.
+   */
   private readonly takenAsDown: Float64Array;
-  /** Whether a component that the current pass assumed to be down has turned out to be up. */
+  /**
+   * True if the current evaluation pass assumed that a component was down and later found it to be up. The
+   * pass must then be repeated.
+   */
   private wasWrong = false;
   /**
    * Holds 1 for each component whose failures are excluded, that is, treated as if they had never happened.
@@ -81,9 +87,10 @@ export class Counterfactual {
   }
 
   /**
-   * Reduces the first `count` components in `parts` to those needed to keep `service` down. In order, each
-   * component is dropped if the service would still be down without its failures, but the component `last` is
-   * always kept. Moves the remaining components to the front in order, and returns their number.
+   * Reduces the first `count` components in `parts` to those whose failures are needed to keep `service`
+   * down. Components are tested in order, and one is dropped if the service would still be down without its
+   * failures. The component given as `last` is never dropped. Moves the kept components to the front of
+   * `parts`, in order, and returns their number.
    */
   keepNeeded(parts: Int32Array, count: number, last: number, service: number): number {
     let kept = 0;
@@ -169,8 +176,8 @@ export class Counterfactual {
   }
 
   /**
-   * Returns whether at least `count` of the down components in `members` would be up if the components marked
-   * in `excluded` had never failed.
+   * Returns whether at least `count` of a requirement's components (`members`) that are now down would be up,
+   * had the components marked in the field `excluded` never failed.
    */
   private areBack(members: Members, count: number): boolean {
     if (count <= 0) return true;
@@ -250,8 +257,8 @@ export class Counterfactual {
     const reason = this.reasons.ofRunningInstance(instance);
     switch (reason) {
       case "fault":
-        // The instance would be up, because `isInstanceUp` has already checked that all its own failures are
-        // assumed not to have happened.
+        // The instance is down because of its own failures. `isInstanceUp` has already checked that this
+        // evaluation assumes that none of them happened, so the instance would be up.
         return true;
       case "host":
         return this.isUp(host);
@@ -267,8 +274,10 @@ export class Counterfactual {
   }
 
   /**
-   * Returns whether one of the down dependencies of an instance's volume would be up in the counterfactual.
-   * One is assumed to suffice, because a volume goes down as soon as it loses one more than it can spare.
+   * Returns whether an instance's unavailable volume would be available in the counterfactual, where the
+   * excluded components never failed. It is assumed to be enough that its storage backend, or any one down
+   * holder of a replica or witness, would be up. The reason is that a volume goes down at the first loss
+   * beyond what it tolerates.
    */
   private wouldVolumeRecover(instance: number): boolean {
     const backend = this.reasons.backendOf(instance);

@@ -1,13 +1,14 @@
 /**
- * The reasons why a component can be down, for each kind of component. The class `Reasons` determines which
- * applies. The fault tree, the counterfactual evaluation, the recovery phase resolver and the fast path for
- * components with a single cause switch over these types exhaustively, so the compiler lists every place that
- * must handle a new reason. That fast path skips quorum groups and services, whatever their reason.
+ * The reasons why a component can be down, with one type for each kind of component. The class `Reasons`
+ * determines which reason applies. Four places switch over these types exhaustively, so the compiler flags
+ * each one when a reason is added: the fault tree, the counterfactual evaluation, the lookup of recovery
+ * phases, and the fast path for components that are down for a single cause. That fast path never handles
+ * quorum groups or services.
  */
 
 /**
- * Why a host is down. Whichever reason applies, the host's own failures and down dependencies may keep it
- * down as well.
+ * The main reason why a host is down. In addition to this reason, the host may also have failures of its own
+ * or dependencies that are down.
  */
 export type HostDownReason =
   /** The host is nested, and the VM that backs it is down. This takes precedence over other reasons. */
@@ -33,7 +34,8 @@ export type RunningInstanceReason =
 /** What keeps an instance that was lost or stopped from running again, apart from its own active failures. */
 export type LostInstanceReason =
   /**
-   * The instance needs only the usual steps: detection, a responder, a restart, or the end of planned work.
+   * The instance is waiting only for a normal recovery step: failure detection, an operator's response, a
+   * restart, or the end of planned work.
    */
   | "restart"
   /** The instance needs its original host, because nothing restarts it elsewhere. */
@@ -69,5 +71,5 @@ export type QuorumDownReason =
 export type ServiceDownReason =
   /** The service itself has an active failure. Its k-of-n requirements may be unmet as well. */
   | "fault"
-  /** A k-of-n requirement of the service has too few components up. */
+  /** One of the service's k-of-n requirements is unmet, because fewer than k of its components are up. */
   | "terms";

@@ -32,8 +32,8 @@ export class DownTimes extends Listener {
   private downTimes: DownTime[] = [];
 
   /**
-   * If `withPlanned` is false, components taken out of service for planned work do not count as down. A
-   * service that is down because of planned work always counts.
+   * Creates the recorder of down periods. If `withPlanned` is false, components taken out of service for
+   * planned work do not count as down. A service that is down because of planned work always counts.
    */
   constructor(context: Context, withPlanned: boolean) {
     super();

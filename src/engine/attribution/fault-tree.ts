@@ -54,9 +54,10 @@ export class FaultTree {
   }
 
   /**
-   * Calls `onIncident` for every incident that keeps `service` down. If `onSoleCause` is given, required
-   * components that are down because of a single known incident are not walked. `onSoleCause` instead
-   * receives the component that initiated that incident, and the reported causal chains are incomplete.
+   * Walks the dependencies of `service` and calls `onIncident` for every incident that keeps the service
+   * down. If `onSoleCause` is given, the walk stops at each component that is down because of a single known
+   * incident, and passes the component that initiated that incident to `onSoleCause`. The reported causal
+   * chains are then incomplete.
    */
   visit(service: number, onIncident: IncidentVisitor, onSoleCause?: (origin: number) => void): void {
     this.stamp++;
@@ -141,8 +142,8 @@ export class FaultTree {
   }
 
   /**
-   * Reports the incident that left a quorum group with a majority but no leader. The causal chain leads
-   * through the member that the incident took down, if that member is still down.
+   * Reports the incident that cost a quorum group its leader while the group kept its majority. If a member
+   * that the incident took down is still down, the reported chain of causes includes that member.
    */
   private reportElection(quorum: number, depth: number): void {
     const { firstMember, memberPart, downIncident } = this.reasons;
@@ -162,8 +163,8 @@ export class FaultTree {
   private enterLostInstance(instance: number, depth: number): void {
     const host = this.reasons.instanceHost[instance];
     const reason = this.reasons.ofLostInstance(instance);
-    // Walk the host that the instance waits for first, because an incident keeps the first causal chain that
-    // reaches it.
+    // If the instance is waiting for its host, visit that host before anything else. Only the first causal
+    // chain found for each incident is kept, and it should be the one through the host.
     if (host !== NONE && (reason === "host" || reason === "management-and-host"))
       this.enterIfDown(host, depth);
     this.reportThroughHost(host, this.reasons.instanceIncident[instance], depth);
@@ -305,8 +306,8 @@ export class FaultTree {
   }
 
   /**
-   * Reports the incident in which an instance was lost. The causal chain leads through `host` as long as that
-   * incident keeps the host down.
+   * Reports `incident`, in which an instance was lost. If the same incident still keeps the instance's `host`
+   * down, the reported causal chain includes that host.
    */
   private reportThroughHost(host: number, incident: number, depth: number): void {
     const isForChains = this.onSoleCause === undefined && host !== NONE;
@@ -314,8 +315,9 @@ export class FaultTree {
   }
 
   /**
-   * Searches a component that is down, and its dependencies, for `incident`. If the incident is found,
-   * reports it and returns true.
+   * Searches the down component `part`, and then the components that it depends on, for one that `incident`
+   * took down. If there is one, reports the incident with the chain of components that leads to it, and
+   * returns true.
    */
   private seek(part: number, incident: number, depth: number): boolean {
     if (this.reasons.up[part] === 1 || depth === DEPTH_MAX) return false;
@@ -352,7 +354,10 @@ export class FaultTree {
     return isHere;
   }
 
-  /** Searches for `incident` in the down domains on which the host or domain `part` depends. */
+  /**
+   * Searches the dependencies of the host or domain `part` for `incident`, following only domains that are
+   * down.
+   */
   private seekBehind(part: number, incident: number, depth: number): boolean {
     return this.reasons.shortfallOf(part).domains.some((domain) => this.seek(domain, incident, depth));
   }

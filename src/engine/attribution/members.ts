@@ -17,8 +17,8 @@ export const UP = -1;
 export const MULTI_CAUSE = -2;
 
 /**
- * The number of a requirement's components that are down only because of one incident initiated by the
- * component `part`.
+ * A count of the components in a k-of-n requirement that are each down for a single reason: an incident that
+ * began at the component `part`.
  */
 interface SoleCauseCount {
   readonly part: number;
@@ -26,8 +26,8 @@ interface SoleCauseCount {
 }
 
 /**
- * A set of a requirement's components that are down for the same multiple causes: its size and the position
- * of one representative.
+ * A group of components in a k-of-n requirement that are all down for the same combination of causes. It
+ * stores their number and the position of one of them, which is analyzed on behalf of all.
  */
 export interface EquivalenceClass {
   readonly key: number;
@@ -45,8 +45,8 @@ export class Members {
    */
   readonly inPhase = PHASES.map(() => 0);
   /**
-   * The numbers of components that are down because of a single incident, keyed by the component that
-   * initiated the incident.
+   * Counts the components that are down because of exactly one incident. The key is the component whose
+   * failure started that incident.
    */
   readonly bySoleCause = new Map<number, SoleCauseCount>();
   private readonly downParts: BitSet;
@@ -62,8 +62,8 @@ export class Members {
   private readonly causeCount: SoleCauseCount[];
   private readonly classOf: (EquivalenceClass | undefined)[];
   /**
-   * The most recently used entry of `bySoleCause`, cached because adjacent components are usually down for
-   * the same cause.
+   * A cache of the most recently used counter in the map `bySoleCause`, which counts down components by root
+   * cause. Consecutive components are usually down for the same cause.
    */
   private lastCauseCount = NO_CAUSE_COUNT;
 
@@ -77,7 +77,7 @@ export class Members {
   }
 
   /**
-   * Returns how many more of the requirement's components must come up for `need` of them to be up. The
+   * Returns how many more components must come up to meet this k-of-n requirement, where k is `need`. The
    * result is 0 or less if enough are up.
    */
   lacking(need: number): number {
@@ -85,9 +85,9 @@ export class Members {
   }
 
   /**
-   * The requirement's components that are down, in order. Of consecutive ones that are down only because of
-   * the same incident, only the first is included, because the fault trees of the others lead to that
-   * incident too.
+   * The components of this k-of-n requirement that are down, in order. If several in a row are down solely
+   * because of the same incident, only the first is listed, since tracing the others would find the same root
+   * cause.
    */
   get representatives(): readonly number[] {
     const { cause, downParts } = this;
@@ -124,8 +124,8 @@ export class Members {
   }
 
   /**
-   * Marks the requirement's component at `position` as down for several causes, and puts it in the
-   * equivalence class `key`.
+   * Marks the component at index `position` of the requirement as down for several causes. Components with
+   * the same `key` are down for the same causes, so only one of them needs to be analyzed.
    */
   setMultiCause(position: number, key: number): void {
     this.set(position, MULTI_CAUSE, NONE, NO_PHASE);

@@ -54,7 +54,7 @@ export class OutageAttribution {
   private readonly trigger: Int32Array;
   /** The seconds that each service's current outage has spent in each recovery phase. */
   private readonly phases: Float64Array;
-  /** The simulation time up to which downtime has been attributed, in seconds. */
+  /** The simulation time, in seconds, up to which service downtime has been attributed to its root causes. */
   private readonly attributedUntil: Float64Array;
   private readonly times: AttributedTimes;
 
@@ -213,8 +213,9 @@ export class OutageAttribution {
   }
 
   /**
-   * Finds the causal chains of a new outage, after all events at its start time have run. Chains are kept for
-   * the triggering incident and for the other incidents that were jointly necessary. Redundant incidents are
+   * Finds the causal chains (from a failed component up to the service) of a new outage, after all events at
+   * its start time have run. It keeps the chains of the incident that triggered the outage, and of the other
+   * incidents that were needed to cause it. Incidents without which the service would still be down are
    * dropped, oldest first.
    */
   private findChains(service: number): void {

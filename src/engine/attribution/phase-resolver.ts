@@ -33,8 +33,8 @@ export class PhaseResolver {
   private readonly reasons: Reasons;
   private readonly terms: Terms;
   /**
-   * The cluster of the latest `nearestHostPhase` call. Together with `moment`, it is the cache key for that
-   * call's result, `nearest`.
+   * The cluster passed to the latest `nearestHostPhase` call. That call's result is cached in `nearest`, and
+   * is reused while `cluster` and `moment` are unchanged.
    */
   private cluster = NONE;
   private moment = NONE;
@@ -170,7 +170,8 @@ export class PhaseResolver {
     const reason = this.reasons.ofLostInstance(instance);
     switch (reason) {
       case "restart":
-        // The instance's host may come back and restart the instance before the loss is detected.
+        // The lost instance may recover sooner if its host returns and restarts it before the loss is
+        // detected, so use whichever phase is nearer to recovery.
         return phase === DETECTION && this.reasons.mayResume(instance)
           ? Math.min(phase, this.phaseOfHost(host))
           : phase;

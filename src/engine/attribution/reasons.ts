@@ -51,7 +51,7 @@ export interface VolumeHolders {
 export class Reasons {
   /** Holds 1 for each component that is available. */
   readonly up: Uint8Array;
-  /** The incident that was current when each component last became unavailable. */
+  /** For each component, the incident during whose handling it last became unavailable. */
   readonly downIncident: Int32Array;
   /** The incident in which each failure process failed, or -1 while the process is not failed. */
   readonly processIncident: Int32Array;
@@ -96,18 +96,18 @@ export class Reasons {
   readonly processesOfInstance: Lists;
   readonly processesOfService: Lists;
   /**
-   * The components whose reasons for being down have changed. A change that affects a domain or a whole
-   * cluster marks all components.
+   * The set of components whose reasons for being down may have changed. A change that affects a failure
+   * domain or a whole cluster adds every component to the set.
    */
   readonly changes: DirtyParts;
   /**
-   * A cache generation, incremented each time downtime is attributed. Results cached under an older value are
-   * stale.
+   * A version number for cached results, incremented each time downtime is attributed to its causes. A result
+   * cached under an older number is stale.
    */
   moment = 0;
   /**
-   * The cached result of the latest `holdersDown` call: the down components that hold replicas of the data
-   * set `set`, valid for the cache generation `moment`.
+   * The cached result of the latest `holdersDown` call. `down` lists the unavailable components that store
+   * replicas of the data set with index `set`. The entry is valid while its `moment` equals `this.moment`.
    */
   private lastHolders = { set: NONE, moment: NONE, down: [] as readonly number[] };
   /** The number of hosts in each cluster that are up and have their storage. */
@@ -164,8 +164,9 @@ export class Reasons {
   }
 
   /**
-   * Returns the recovery phase farthest from recovery among the listed failure processes of `owner` that are
-   * currently failed, or `otherwise` if none is failed.
+   * Returns the least advanced recovery phase (such as repair rather than boot) among the ongoing failures of
+   * the component `owner`, or `otherwise` if it has none. The first argument lists each component's failure
+   * processes.
    */
   phaseOfFaults({ start, items }: Lists, owner: number, otherwise: Phase): Phase {
     let farthest = NONE;
@@ -205,8 +206,8 @@ export class Reasons {
   }
 
   /**
-   * Returns a number shared by all instances whose volumes go up and down together, or -1 if the instance's
-   * disk is in no datastore.
+   * Returns an ID for the instance's volume, or -1 if its disk is in no datastore. Volumes that always go up
+   * and down together have the same ID.
    */
   volumeOf(instance: number): number {
     const set = this.holders.dataSetOf(instance);

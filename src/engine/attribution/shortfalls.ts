@@ -17,9 +17,9 @@ export interface RequirementShortfall {
   readonly requirements: readonly Requirement[];
   /** The failure domains that are down and leave a requirement unmet, as component indices. */
   readonly domains: readonly number[];
-  /** The entries of `domains` that make a host unreachable. */
+  /** The failure domains, among those listed in `domains`, whose outage makes a host unreachable. */
   readonly unreachable: readonly number[];
-  /** The entries of `domains` that take a host's storage away. */
+  /** The failure domains, among those listed in `domains`, whose outage cuts a host off from its storage. */
   readonly stalled: readonly number[];
 }
 
@@ -28,7 +28,7 @@ const NO_SHORTFALL: RequirementShortfall = { requirements: [], domains: [], unre
 /** The cache entry shared by all hosts and domains that have identical requirements. */
 interface RequirementGroup {
   readonly requirements: readonly Requirement[];
-  /** The index in `isInEffect` of this group's first requirement. */
+  /** The index that the first entry of `requirements` has in the array `isInEffect`. */
   readonly first: number;
   moment: number;
   shortfall: RequirementShortfall;
@@ -43,13 +43,16 @@ export class ShortfallCache {
    */
   private readonly groupOf: RequirementGroup[];
   /**
-   * Holds 1 for each requirement whose delayed effect has begun, such as power loss after the batteries run
-   * out. A component with a delayed requirement has its own `RequirementGroup`, so these flags are never
-   * shared.
+   * Holds 1 for each requirement (a dependency on failure domains) that has been unmet long enough to affect
+   * the component, as when the batteries run out. These flags are never shared between components, because a
+   * component with such a delay has its own `RequirementGroup`.
    */
   private readonly isInEffect: Uint8Array;
 
-  /** Creates the cache. `up` is a live array that holds 1 for each available component. */
+  /**
+   * Creates the cache of unmet host and domain requirements. `up` holds 1 for each available component, and
+   * the caller keeps it up to date.
+   */
   constructor({ model, engine, parts }: Context, up: Uint8Array) {
     this.firstDomain = parts.firstDomain;
     this.up = up;
@@ -71,7 +74,10 @@ export class ShortfallCache {
     this.isInEffect = engine.arrays.uint8(count);
   }
 
-  /** Records whether the delayed requirement at index `position` of the component `part` is now in effect. */
+  /**
+   * Records whether a requirement whose loss takes effect only after a delay, such as cooling, has now been
+   * unmet for that long. `position` is the requirement's index among those of the host or domain `part`.
+   */
   setInEffect(part: number, position: number, isInEffect: boolean): void {
     this.isInEffect[this.groupOf[part].first + position] = isInEffect ? 1 : 0;
   }

@@ -20,13 +20,16 @@ export class SoleCauses {
   /** Holds 1 for each host whose cluster contains a nested host, that is, a host that is itself a VM. */
   private readonly isNested: Uint8Array;
   /**
-   * For each host and domain, by component index, the cached incident that is the sole cause of its outage.
-   * For a host that is up, this is the cause of the host's loss of storage.
+   * A cache, by component index, of the one incident that keeps each host or domain down. For a host that is
+   * up but has lost its storage, it holds the incident that caused that loss.
    */
   private readonly answer: Int32Array;
   /** For each entry of `answer`, the cache generation (`Reasons.moment`) in which it was computed. */
   private readonly moment: Float64Array;
-  /** An upper bound on cluster and volume numbers, used as a radix when building equivalence-class keys. */
+  /**
+   * A number greater than any cluster or volume index. `equivalenceKeyOf` uses it as the radix for packing
+   * several indexes into one key.
+   */
   private readonly keyRadix: number;
 
   constructor({ model, parts, state }: Context, reasons: Reasons) {
@@ -43,8 +46,9 @@ export class SoleCauses {
   }
 
   /**
-   * Returns the only incident that keeps `part` down. Returns `MULTI_CAUSE` if there are several, or if the
-   * answer depends on more than the component itself, its host and their failure domains.
+   * Returns the incident that is the sole reason why the component `part` is down. Returns `MULTI_CAUSE` if
+   * there are several incidents, or if the answer depends on more than the component, its host and their
+   * failure domains.
    */
   of(part: number): number {
     const { firstInstance, firstDomain } = this.parts;
@@ -53,9 +57,10 @@ export class SoleCauses {
   }
 
   /**
-   * Returns the equivalence-class key of a component that has no sole cause. Instances share a key if the
-   * same incident took them down and they wait for the same thing: capacity or the management plane in their
-   * cluster, or a shared volume. Every other component gets a unique negative key.
+   * Returns a key for grouping components that are down for the same combination of reasons, rather than
+   * because of a single incident. Instances share a key if the same incident took them down and they wait for
+   * the same thing: their cluster's free capacity, its management plane, or a shared volume. Every other
+   * component gets a unique negative key.
    */
   equivalenceKeyOf(part: number): number {
     const { reasons, parts } = this;
@@ -203,8 +208,9 @@ export class SoleCauses {
   }
 
   /**
-   * Returns the only incident behind the failed processes of `owner` and the down domains in `lacking`
-   * (component indices). Returns -1 if there is no such incident, and `MULTI_CAUSE` if there are several.
+   * Returns the single incident that caused both the active failures of the component `owner` and the outages
+   * of the failure domains in `lacking` (component indices). Returns -1 if no incident is involved, and
+   * `MULTI_CAUSE` if several are.
    */
   private causeAmong({ start, items }: Lists, owner: number, lacking: readonly number[]): number {
     const { processIncident } = this.reasons;

@@ -16,8 +16,8 @@ export interface TermState {
   readonly need: number;
   readonly members: Members;
   /**
-   * The index of the set of components that this requirement covers. Requirements over the same components
-   * share one set.
+   * The index of this k-of-n requirement's list of components (`members`). Requirements over the same
+   * components have the same index.
    */
   readonly index: number;
 }
@@ -44,20 +44,20 @@ export class Terms {
   private readonly ofCluster: readonly TermState[];
   private readonly members: Members[] = [];
   /**
-   * Holds 1 for each set of required components whose cached state is being kept up to date. The other sets
-   * are rebuilt on their next use.
+   * 1 for each cached group of components (those of a k-of-n requirement, or a cluster's hosts) whose up/down
+   * state is being kept current. The cache of any other group is rebuilt on its next use.
    */
   private readonly isCurrent: Uint8Array;
   /**
-   * For each component, one (set index, position in the set) pair for every set of required components that
-   * contains it.
+   * For each component, where it appears in the services' k-of-n requirements. Each entry is a pair: the
+   * index of a set of required components, and the component's position in that set.
    */
   private readonly occurrences: Lists;
   /** For each host, the down instances (as component indices) whose cached cause depends on that host. */
   private readonly dependents: number[][];
   /**
-   * For each component, the host whose `dependents` list it was last added to, or -1 once that list has been
-   * cleared.
+   * For each component, the host whose `dependents` list most recently received the component, or -1 if that
+   * list has since been cleared.
    */
   private readonly listedAt: Int32Array;
 
@@ -114,7 +114,10 @@ export class Terms {
     return terms;
   }
 
-  /** Returns the state of all hosts of a cluster as of the latest `update`. */
+  /**
+   * Returns the cached record of which hosts of `cluster` are down and why, as of the latest call to
+   * `update`.
+   */
   hostsOf(cluster: number): Members {
     const { members, index } = this.ofCluster[cluster];
     if (this.isCurrent[index] === 0) this.explainAll(index);

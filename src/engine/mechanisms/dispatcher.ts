@@ -31,7 +31,8 @@ export function connect(events: Events, listeners: readonly Subscriber[]): void 
   for (const name of EVENT_NAMES) {
     const subscribers = listeners.filter((listener) => handles(listener, name));
     const value = (CAN_GENERATE_CODE ? generatedDispatcher : loopingDispatcher)(name, subscribers);
-    // Adding this many properties by assignment would make V8 store them in a slow hash table.
+    // Use `defineProperty`, because adding a property for every event by plain assignment would make V8 store
+    // the object as a slow hash table.
     Object.defineProperty(events, name, { value, writable: true, enumerable: true, configurable: true });
   }
 }

@@ -15,7 +15,8 @@ import type { MigrationOutcome, MigrationReason } from "./migration/outcomes.ts"
  */
 export class Events {
   /**
-   * A new incident has opened and become current, so everything that is scheduled from now on belongs to it.
+   * A new incident (an initiating event and its consequences) has opened. It is now the current incident, so
+   * every event scheduled from now on belongs to it.
    */
   incidentOpened(_cause: number, _part: number): void {}
 

@@ -54,8 +54,8 @@ export class Hosts implements Mechanism {
   }
 
   /**
-   * Removes a reason for `host` to be down, and brings the host back if no reason remains. `boots` is true if
-   * power has returned, in which case the host must boot first.
+   * Ends one of the faults that keep `host` down, and brings the host back if that was the last one. `boots`
+   * is true if power has returned, in which case the host must boot first.
    */
   repaired(host: number, boots: boolean): void {
     if (--this.reasons[host] > 0) return;

@@ -21,7 +21,10 @@ import type { Migrations } from "./migration/migration.ts";
 import { WARNING } from "./migration/outcomes.ts";
 import { DEFAULT_PLACEMENT, type Placement } from "./placement/placement.ts";
 
-/** The possible reactions to a host's warning: none, quarantine, or draining. */
+/**
+ * The possible reactions when a host warns that it is about to fail: do nothing, quarantine the host (avoid
+ * it where possible), or drain it.
+ */
 const NO_REACTION = 0;
 const QUARANTINED = 1;
 const DRAINING = 2;
@@ -37,8 +40,8 @@ export class Proactive implements Mechanism {
   private readonly retryTimer: number;
   private readonly delayStream: Int32Array;
   /**
-   * For each host, the reaction to its failure warning (quarantine or draining) that is due. The reaction
-   * takes effect once the management plane is up.
+   * For each host, the reaction that its failure warnings call for: none, quarantine or draining. It is
+   * carried out only once the management plane is up.
    */
   private readonly wanted: Uint8Array;
   /** For each host, the reaction to its failure warning that is in effect: none, quarantine or draining. */
@@ -135,8 +138,9 @@ export class Proactive implements Mechanism {
   }
 
   /**
-   * Quarantines or starts draining `host`, whichever is due, unless the host has already failed, and requests
-   * migrations for all instances that can leave. Does nothing while the management plane is down.
+   * Responds to a warning that `host` is about to fail. It quarantines or starts draining the host, as the
+   * policy demands, unless the host has already failed. It then requests migrations for all instances that
+   * can leave. Does nothing while the management plane is down.
    */
   private evacuate(host: number): void {
     const { model, state, engine } = this.context;

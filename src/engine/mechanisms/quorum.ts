@@ -261,8 +261,8 @@ export class QuorumGroups implements Mechanism {
   }
 
   /**
-   * Schedules the end of an election among all voting members except `excluded`. Their timeouts are uniform
-   * between `least` and `least + range` seconds.
+   * Schedules the end of a leader election among all voting members except `excluded`. Each member's election
+   * timeout is drawn uniformly between `least` and `least + range` seconds.
    */
   private elect(group: number, least: number, range: number, excluded: number): void {
     const { engine, model } = this.context;
@@ -353,9 +353,9 @@ export class QuorumGroups implements Mechanism {
   }
 
   /**
-   * Handles a member's return to a quorum group that may be unable to recover by itself. Without a majority,
-   * starts the timer (`patience`) after which operators rebuild the group. With a majority, operators who are
-   * already waiting perform a manual cold start.
+   * Handles a member's return to a quorum group that may be unable to recover by itself. If the group still
+   * lacks a majority, starts the timeout (`patience`) after which operators rebuild the group. If it has a
+   * majority but needs a manual cold start, operators who are already waiting perform that start now.
    */
   private awaitOthers(group: number): void {
     const { engine, model } = this.context;

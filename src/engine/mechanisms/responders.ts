@@ -27,7 +27,8 @@ interface ResponderTeam extends Pick<Crew, "name" | "hours" | "onCall"> {
 function teamsOf({ crews, clusters, groups }: Model): ResponderTeam[] {
   const first = crews.length > 0 ? 0 : NONE;
   return [
-    // A crew without a response time arrives immediately, because its repair times include the response.
+    // A crew without a response time is treated as arriving immediately, because its repair times already
+    // include the time to respond.
     ...crews.map(({ name, response = AT_ONCE, hours, onCall }, crew) => ({
       name,
       response,

@@ -33,7 +33,8 @@ export class Incidents extends Listener {
    */
   private firstRow = 0;
   /**
-   * For each incident row, the number of components that the incident took down and that are not back yet.
+   * For each incident in the table, the number of components that it took down and that have not recovered
+   * yet.
    */
   private open = new Int32Array(256);
   /** The incident in which each failure process failed, or NONE while the process is not failed. */
@@ -221,8 +222,8 @@ export class Incidents extends Listener {
   }
 
   /**
-   * Stops counting a lost instance against the incident that took it down, because the instance runs again or
-   * another incident has taken it down.
+   * Stops adding the downtime of `instance` to the incident that took it down. Call this when the instance
+   * runs again or another incident takes it down.
    */
   private instanceBack(instance: number): void {
     const incident = this.instanceLostBy[instance];
@@ -236,10 +237,10 @@ export class Incidents extends Listener {
   }
 
   /**
-   * Returns the component that the incident's row counts as failed while `process` is failed. This is the
-   * incident's initiating component, provided that it owns the process or is a common cause or cluster (which
-   * own no processes). Otherwise returns -1, because the process failed only as a consequence of another
-   * failure.
+   * Returns the component whose failed time the incidents table counts while `process` is failed. This is the
+   * component that initiated the process's incident, provided that it owns the process or is a common cause
+   * or cluster (which own no processes). Otherwise returns -1, because the process failed only as a
+   * consequence of another failure.
    */
   private failedPartOf(process: number): number {
     const part = this.partOf(this.processFailedBy[process]);

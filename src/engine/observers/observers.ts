@@ -39,7 +39,10 @@ export class Observers {
    * are discarded.
    */
   private readonly nominalLogs: readonly ColumnLog<Table>[];
-  /** For each active importance-sampling branch, the row counts of `nominalLogs` when the branch began. */
+  /**
+   * For each active importance-sampling branch, the number of rows that each log in `nominalLogs` had when
+   * the branch began. Rows added since then are discarded when the branch ends.
+   */
   private readonly marks: number[][] = [];
   private replication = 0;
   /** For each log, the index of its first row in the current replication. */

@@ -63,8 +63,8 @@ class SpanTracker {
   }
 
   /**
-   * Returns the incident in which the tracked condition `index`, such as a host being down, began, or the
-   * current incident if the condition is not active.
+   * Returns the incident that started the condition numbered `index`, such as a host being down. If the
+   * condition is not active, returns the current incident.
    */
   incidentOf(index: number): number {
     return this.isOpen(index) ? this.incident[index] : this.engine.queue.incident;
@@ -176,8 +176,8 @@ export class Timeline extends Listener {
   }
 
   /**
-   * Restores the incident causes from a snapshot that `copy` returned, whether of an earlier or a later time,
-   * and discards the rows that `take` has not yet returned.
+   * Restores the cause of each incident from a snapshot that `copy` returned, which may be from an earlier or
+   * a later simulated time. Also discards the timeline rows that `take` has not yet returned.
    */
   restore(causes: readonly number[]): void {
     this.causes = causes.slice();
@@ -442,8 +442,8 @@ export class Timeline extends Listener {
   }
 
   /**
-   * Ends the condition that `spans` tracks at `index`, adds a timeline row with the condition's duration, and
-   * returns the row's index.
+   * Adds a timeline row for the end of a state of component `part`, with the time that the state lasted, and
+   * returns the row's index. Also closes the state's time span, which is entry `index` of `spans`.
    */
   private addEnd(event: number, part: number, spans: SpanTracker, index: number): number {
     const row = this.add(event, part, spans.incidentOf(index));

@@ -23,30 +23,31 @@ import type { Sources } from "./sources.ts";
 import { IN_MAINTENANCE, stratumAfter, stratumCount, UNDISTURBED } from "./strata.ts";
 
 /**
- * A class of failures is forced in importance-sampling branches only if each branch's weight is less than
- * this multiple of its parent path's weight. The limit exceeds 1 because branches are spread more evenly than
- * natural failures.
+ * The limit on the weight of an importance-sampling branch, as a multiple of the weight of the path that it
+ * splits off from. A class of failures whose branches would reach the limit is frequent enough to occur
+ * naturally, and is not forced. The limit exceeds 1 because forced failures are spread more evenly over time
+ * than natural ones.
  */
 const MAX_WEIGHT_RATIO = 2;
 
 /**
- * A failure whose class is this many times more frequent than the rarest ongoing failure is ignored when
- * choosing the sampling stratum (the category of system state).
+ * A failure is ignored when choosing the sampling stratum (the category of system state) if failures of its
+ * class are this many times more frequent than those of the rarest class that has an ongoing failure.
  */
 const BACKGROUND_RATE_RATIO = 10;
 
 /**
- * Within an importance-sampling branch, the branching frequency of a failure class halves after this many
- * expected sub-branches, because the branching plan cannot know how long the branch will last. The expected
- * count is used because the actual count is reached at a random time, and no branch would represent the
- * period right after that time.
+ * Within an importance-sampling branch, each class of failures splits off sub-branches at a planned
+ * frequency. That frequency halves each time the expected number of sub-branches grows by this much, because
+ * the plan cannot know how long the branch will last. Halving on the actual number would happen at a random
+ * time, and no sub-branch would represent the period right after that time.
  */
 const BRANCHES_PER_HALVING = 8;
 
 /**
- * The maximum number of importance-sampling branches that split off at a single demand (one chance to fail,
- * such as a generator start). A limit is needed because the branching plan cannot know how large the parent
- * path's weight will be at that moment.
+ * The maximum number of importance-sampling branches that split off at one opportunity to fail on demand,
+ * such as a generator start. Their number grows with the weight of the sample path that they split off, and
+ * that weight is not known when the branching is planned.
  */
 const MAX_BRANCHES_PER_DEMAND = 4;
 
@@ -55,8 +56,8 @@ export interface BranchStart {
   /** The index of the class of the failure source that is forced to fail. */
   readonly sourceClass: number;
   /**
-   * The number of importance-sampling branches for this class of failure sources that have already split off
-   * the same parent path.
+   * The number of importance-sampling branches that have already split off this branch's parent sample path
+   * to force a failure of the same class.
    */
   readonly count: number;
   /**
@@ -82,8 +83,8 @@ export class BranchClock extends Listener {
   private readonly timer: number;
   private readonly sequence: LowDiscrepancySequence;
   /**
-   * For each class of failure sources, the expected number of importance-sampling branches (at most 1) that
-   * must still accrue before the next branch splits off.
+   * For each class of failure sources, a countdown to its next importance-sampling branch. It starts at no
+   * more than 1 and falls at the class's branching rate (`rates`). The branch splits off when it reaches 0.
    */
   private readonly untilNext: Float64Array;
   /**
@@ -92,18 +93,18 @@ export class BranchClock extends Listener {
    */
   private readonly rates: Float64Array;
   /**
-   * For each class of failure sources, the number of importance-sampling branches that have split off the
-   * current sample path.
+   * For each class of failure sources (things that fail alike), the number of importance-sampling branches so
+   * far that split off the current sample path to force a failure of that class.
    */
   private readonly counts: Int32Array;
   /**
-   * For each class of failure sources, the expected number of importance-sampling branches that remain until
-   * the class's branching frequency halves.
+   * For each class of failure sources, how many more importance-sampling branches are expected to split off
+   * before the rate of splitting is halved. Outside a branch, the rate is never halved and this is Infinity.
    */
   private readonly untilHalved: Float64Array;
   /**
-   * For each class of failure sources, the factor (1, 1/2, 1/4, ...) by which its planned branching frequency
-   * is currently scaled.
+   * For each class of similar failure sources, the factor (1, 1/2, 1/4, ...) that currently scales the
+   * planned rate at which importance-sampling branches split off to force such a failure.
    */
   private readonly frequencyScales: Float64Array;
   /**
@@ -117,12 +118,13 @@ export class BranchClock extends Listener {
    */
   private readonly repairOffsets: Float64Array;
   /**
-   * For each class of sources that fail on demand, the exposure time that one demand (one chance to fail)
-   * represents, in seconds. It is 0 for classes that fail in continuous time.
+   * For each class of failure sources that fail on demand (such as generators that may not start), the number
+   * of seconds of exposure to failure that one demand counts as. It is 0 for classes that can fail at any
+   * time.
    */
   private readonly secondsPerDemand: Float64Array;
   /**
-   * The class of failure sources from which the next scheduled importance-sampling branch forces a failure.
+   * The class of the failure source that the next scheduled importance-sampling branch will force to fail.
    */
   private readonly nextClass: Int32Array;
   /**
@@ -134,16 +136,21 @@ export class BranchClock extends Listener {
   /** The importance-sampling weight of the current sample path during the period that began at `since`. */
   private readonly weight: Float64Array;
   /**
-   * The time during which failures could occur, in seconds, multiplied by the sample path's
-   * importance-sampling weight. Indexed by sampling stratum and then class of failure sources.
+   * The time at risk, in seconds: the time during which failures could occur, multiplied by the sample path's
+   * importance-sampling weight. Indexed by stratum (category of system state, such as healthy or in
+   * maintenance) and then by class of failure.
    */
   readonly exposure: Float64Array;
   /**
-   * The number of failures on the current sample path that count toward its sampling stratum. Failures that
-   * are much more frequent than the rarest ongoing failure are not counted.
+   * The number of failures on the current sample path that determine its stratum (the category by which
+   * importance sampling sets branching frequencies). A failure is not counted if its kind is much more
+   * frequent than the rarest ongoing failure.
    */
   private readonly failures: Int32Array;
-  /** The source class of the first failure counted in `failures`. */
+  /**
+   * The class of failure sources, such as the crashes of similar hosts, of the first failure counted in
+   * `failures`.
+   */
   private readonly firstClass: Int32Array;
   /**
    * The time at which the current sample path's importance-sampling weight became 0, in seconds, or Infinity
@@ -228,8 +235,9 @@ export class BranchClock extends Listener {
   }
 
   /**
-   * The time in seconds at which the sample path's weight became 0, because it had a natural failure that
-   * importance-sampling branches already represent. The value is Infinity while the weight is positive.
+   * The time in seconds at which the current sample path's importance-sampling weight became 0, or Infinity
+   * while the weight is positive. The weight becomes 0 at a random failure that the branches with forced
+   * failures already account for, so that it is not counted twice.
    */
   get zeroWeightSince(): number {
     return this.zeroWeightFrom[0];
@@ -253,9 +261,10 @@ export class BranchClock extends Listener {
   }
 
   /**
-   * Handles the branch timer: queues the importance-sampling branch that is due, or halves the branching
-   * frequency of its failure class if the halving comes first. A branch is due each time the expected number
-   * of failures grows by the number that one branch represents.
+   * Handles the timer of importance sampling. Usually it queues the next branch, a side simulation with a
+   * forced failure. If a class of failure sources has first reached its quota of expected branches, it halves
+   * that class's branching frequency instead. A branch is due each time the expected number of failures grows
+   * by the number that one branch represents.
    */
   private onTimer(): void {
     this.settle();
@@ -287,8 +296,9 @@ export class BranchClock extends Listener {
   }
 
   /**
-   * Handles a demand at which `source` could have failed but did not. Importance-sampling branches that force
-   * the failure split off immediately, before any other event; see `secondsPerDemand`.
+   * Called when `source` could have failed on demand but did not, as when a generator starts successfully.
+   * Importance-sampling branches in which it does fail split off immediately, before any other event; see
+   * `secondsPerDemand`.
    */
   override sourceSpared(source: number): void {
     const sourceClass = this.sources.classOf[source];
@@ -306,8 +316,9 @@ export class BranchClock extends Listener {
   }
 
   /**
-   * Starts an importance-sampling branch of the given `weight` in which a failure source of `sourceClass`
-   * fails. The low-discrepancy sequence must already be seeded for the branch.
+   * Starts an importance-sampling branch with the given `weight`, in which a failure source of the class
+   * `sourceClass` fails. The caller must first seed the low-discrepancy sequence (`sequence`) for this
+   * branch.
    */
   beginBranch(sourceClass: number, weight: number): void {
     this.settle();
@@ -354,8 +365,9 @@ export class BranchClock extends Listener {
   }
 
   /**
-   * Stops forcing failures in importance-sampling branches, so that natural failures count from now on. Call
-   * this again on each parent path that resumes, because rolling back to that path restores its branch timer.
+   * Stops importance sampling from forcing failures, so that failures that occur at random count from now on.
+   * Call this again whenever a branch ends and its parent path resumes, because the rollback restores the
+   * parent's timer for the next forced failure.
    */
   stopBranching(): void {
     this.isBudgetSpent = true;
@@ -370,8 +382,9 @@ export class BranchClock extends Listener {
   }
 
   /**
-   * Returns whether, on a sample path of the given `weight`, failures of `sourceClass` are estimated by
-   * forcing them in importance-sampling branches rather than by counting natural ones.
+   * Returns whether failures of `sourceClass` are currently estimated by forcing them in importance-sampling
+   * branches, rather than by counting those that occur naturally. `weight` is the importance-sampling weight
+   * of the current sample path.
    */
   private areForced(sourceClass: number, weight: number): boolean {
     return !this.isBudgetSpent && this.weightOf(sourceClass) < MAX_WEIGHT_RATIO * weight;
@@ -386,8 +399,9 @@ export class BranchClock extends Listener {
   }
 
   /**
-   * Returns the number of importance-sampling branches per second that force a failure of `sourceClass`, on a
-   * sample path of weight 1.
+   * Returns the rate, per simulated second, at which importance-sampling branches split off to force a
+   * failure of the class `sourceClass`. The rate applies to a sample path with a weight (likelihood ratio) of
+   * 1.
    */
   private frequencyOf(sourceClass: number): number {
     return this.frequencyScales[sourceClass] * frequencyOf(this.plan, this.stratum[0], sourceClass);
@@ -419,8 +433,8 @@ export class BranchClock extends Listener {
   }
 
   /**
-   * Accumulates, up to the present, the current sample path's time at risk of failures and its expected
-   * number of importance-sampling branches.
+   * Brings two running totals of the current sample path up to the present: the time during which failures
+   * could occur, and the expected number of importance-sampling branches.
    */
   settle(): void {
     const { now } = this.context.engine.queue;

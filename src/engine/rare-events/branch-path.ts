@@ -1,6 +1,7 @@
 /**
- * Describes and replays the history that leads to a single importance-sampling branch: the main simulation
- * run up to the first forced failure, then each enclosing branch up to the next forced failure.
+ * Describes and replays the history that leads to one importance-sampling branch (a copy of the simulation
+ * with a forced failure). Branches can be nested. The history consists of the original replication up to the
+ * first forced failure, and then each enclosing branch up to the next forced failure.
  */
 import { NONE } from "../../kernel/none.ts";
 import type { Model } from "../../model/model.ts";
@@ -18,8 +19,8 @@ export interface BranchPoint {
   /** The name of the class of the failure source that is forced to fail. */
   readonly className: string;
   /**
-   * The number of importance-sampling branches for this class of failure sources that had already split off
-   * the same parent path.
+   * The zero-based index of this importance-sampling branch among those that split off the same parent path
+   * and force the same class of failure.
    */
   readonly count: number;
   /** The number of the failure source that is forced to fail. */
@@ -37,8 +38,9 @@ export interface BranchPath {
    */
   readonly branchPoints: readonly BranchPoint[];
   /**
-   * The time at which the importance-sampling branch ends, in seconds: at full recovery, at the simulation
-   * horizon, or just before a natural failure that other branches represent.
+   * The time at which the importance-sampling branch ends, in seconds. It ends when everything has recovered,
+   * at the simulation horizon, or just before an unforced failure that is already accounted for by branches
+   * that force it.
    */
   readonly end: number;
 }
@@ -88,8 +90,8 @@ export function beginBranchReplay(
         engine.queue.incident = NONE;
       };
       first = engine.timers.initiatingEvents(branchPoints.length, forceFailure);
-      // An on-demand failure, such as a generator that does not start, is forced right after the event in
-      // which that demand succeeded.
+      // To replay an on-demand failure, such as a generator that does not start, wait for the event in which
+      // the component is needed and works, and force the failure right after that event.
       let isDue = false;
       const sourceSpared = (source: number) => {
         isDue ||= source === branchPoints[next[0]]?.source && engine.queue.now === branchPoints[next[0]].time;

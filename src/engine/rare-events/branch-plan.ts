@@ -18,9 +18,10 @@ export interface BranchPlan {
   /** The names of the failure source classes that the plan covers. */
   readonly classes: readonly string[];
   /**
-   * The number of importance-sampling branches per second that split off a sample path of weight 1, indexed
-   * by sampling stratum and then class of failure sources. A value of 0 means that those failures are not
-   * forced.
+   * The rate, per second, at which importance sampling forces failures on a sample path of weight 1. Each
+   * forced failure starts a branch. The array is indexed by stratum (category of system state, such as
+   * healthy or in maintenance) and then by class of similar failure sources. A value of 0 means that those
+   * failures are not forced.
    */
   readonly frequencies: Float64Array;
 }
@@ -54,8 +55,9 @@ const DEFAULT_BRANCH_EVENTS = 100;
  */
 export const COPY_COST_IN_EVENTS = 10;
 /**
- * The cost of a simulation event grows with the model: every this many hosts add the cost of one event in a
- * small model. This was measured with 200 hosts, and underestimates the cost when 2,000 hosts fail at once.
+ * An event takes longer to simulate in a larger model. Its cost, relative to an event in a small model, rises
+ * by 1 for every `HOSTS_PER_COST_UNIT` hosts. This was measured with 200 hosts, and underestimates the cost
+ * when 2,000 hosts fail at once.
  */
 const HOSTS_PER_COST_UNIT = 100;
 /**
@@ -64,15 +66,16 @@ const HOSTS_PER_COST_UNIT = 100;
  */
 const DEMAND_STEPS_PER_EVENT = 1000;
 /**
- * The strength of the prior that shrinks the mean of each sampling stratum toward the mean of its whole class
- * of failure sources, as an equivalent number of observed branches.
+ * The weight of a prior, as an equivalent number of observed importance-sampling branches. For each class of
+ * failure sources, the prior shrinks the mean measured in one sampling stratum (category of system state)
+ * toward the mean over all strata.
  */
 const PRIOR_BRANCHES = 20;
 
 /**
- * The largest factor by which a failure may be oversampled by the share of the branching budget that is
- * spread evenly over failure classes. Without this limit, the rarest failures would be forced in large
- * clusters.
+ * Part of the importance-sampling budget is spread evenly over all failure classes and strata. That part may
+ * force a failure at most this many times as often as it occurs naturally. Without this limit, the rarest
+ * failures would be forced in large bursts.
  */
 const MAX_OVERSAMPLING = 1e6;
 
@@ -85,8 +88,9 @@ export function relativeEventCost({ hosts }: Model): number {
 }
 
 /**
- * Returns the cost of computing CPU demand for one replication, as an equivalent number of the model's
- * events. That work generates hardly any events itself, so event counts miss it.
+ * Returns the run time that one replication spends computing the instances' CPU demand, expressed as the
+ * number of simulated events that would take as long. That computation generates hardly any events, so
+ * counting events alone would miss it.
  */
 export function demandCostInEvents(model: Model): number {
   return (model.instances.length * model.horizon) / STEP / DEMAND_STEPS_PER_EVENT / relativeEventCost(model);
@@ -105,9 +109,10 @@ export function firstPlan(sources: readonly SourceClass[], horizon: number): Bra
 }
 
 /**
- * Returns the branching plan for one of several models that are compared under common random numbers. Each
- * branching frequency is the highest in any of `plans`, so that all models force the same failures. For a
- * failure class or sampling stratum that no plan covers, the frequency comes from `firstPlan`.
+ * Returns the importance-sampling plan for one of several models that are compared under common random
+ * numbers. Each failure is forced at the highest frequency that any of `plans` gives it, so that all models
+ * force the same failures. For a failure class or stratum (system state) that none of them covers, the
+ * default frequency from `firstPlan` applies.
  */
 export function sharedPlan(
   plans: readonly BranchPlan[],
@@ -131,9 +136,9 @@ export function sharedPlan(
 }
 
 /**
- * Adapts the branching plan of `model` to `sample`, the same model with values drawn for its uncertain
- * parameters. The names of failure classes contain probabilities, which may differ between the two models, so
- * classes are matched by the failure sources that they contain.
+ * Adapts the importance-sampling plan of `model` to `sample`, a copy of the model with random values for its
+ * uncertain parameters. Failure classes are matched by the failure sources that they contain, not by name,
+ * because a class name can include a probability that differs between the two models.
  */
 export function planForParameterSample(plan: BranchPlan, model: Model, sample: Model): BranchPlan {
   if (sample === model) return plan;
@@ -146,9 +151,9 @@ export function planForParameterSample(plan: BranchPlan, model: Model, sample: M
 }
 
 /**
- * Returns the plan that yields the given numbers of importance-sampling `branches` per replication in the
- * given `exposure` times (time at risk, in seconds). Both arrays are indexed by sampling stratum and then
- * class of failure sources.
+ * Returns the importance sampling plan that forces `branches[i]` failures per replication, given
+ * `exposure[i]` seconds at risk. The index i runs over strata (categories of system state) and, within each,
+ * over classes of failure sources.
  */
 function planFor(
   sources: readonly SourceClass[],
@@ -167,11 +172,12 @@ function planFor(
 const FIRST_FAILURE_SHARE = 0.3;
 
 /**
- * Returns the best branching plan for a budget of `events` simulation events in importance-sampling branches
- * per replication, given the statistics of a `pilot` run. The share `evenShare` of the budget is spread
- * evenly, whatever the pilot found. During maintenance, each failure class also gets at least that share of
- * the branches that it gets in a healthy system. A failure during maintenance can be a hundred times as
- * harmful, but only while particular hosts are out of service, which a few branches would miss.
+ * Returns the best allocation of importance-sampling branches, given the statistics of a `pilot` run.
+ * `events` is the number of simulation events that the branches of one replication may use. The fraction
+ * `evenShare` of this budget is spread evenly over all system states and failure classes, whatever the pilot
+ * found. In addition, each failure class gets at least `evenShare` times as many branches during maintenance
+ * as in a healthy system. A failure during maintenance can be a hundred times as harmful, but only while
+ * particular hosts are out of service, and too few branches would miss those moments.
  */
 export function nextPlan(
   sources: readonly SourceClass[],
@@ -209,16 +215,17 @@ export function nextPlan(
 }
 
 /**
- * The maximum expected number of natural failures during one importance-sampling branch, summed over the
- * failure classes that are forced.
+ * A limit on how much failures may overlap and still be forced by importance sampling. It is the maximum
+ * expected number of unforced failures during one branch, summed over all failure classes that importance
+ * sampling forces.
  */
 const MAX_OVERLAP = 0.7;
 
 /**
- * Returns the cells (pairs of sampling stratum and failure class) whose failures are not forced, because one
- * such failure is seldom over before the next occurs. If these failures were forced, each importance-sampling
- * branch would soon hand over to sub-branches, and so would each sub-branch. The estimate would stay
- * unbiased, but nearly every run would fall far short of the true value.
+ * Returns the combinations of stratum (system state) and failure class whose failures should not be forced,
+ * because they are so frequent that the next one usually begins before the last is over. If they were forced,
+ * each importance-sampling branch would soon be replaced by its sub-branches, and so on recursively. The
+ * estimate would stay unbiased, but nearly every run would fall far short of the true value.
  */
 function overlappingCells(
   sources: readonly SourceClass[],
@@ -277,9 +284,10 @@ function minimaxAllocation(
 }
 
 /**
- * Returns the relative variance of one estimated statistic, such as a service's downtime. For each pair of
- * sampling stratum and failure class, the arguments give the mean squared contribution of an
- * importance-sampling branch, the expected number of failures and the number of branches.
+ * Returns the relative variance of one estimated statistic, such as a service's downtime. Each array has one
+ * entry per pair of sampling stratum (category of system state) and failure class. `meanSquares` holds the
+ * mean squared contribution of an importance-sampling branch, `expected` the expected number of failures, and
+ * `branches` the number of branches.
  */
 function varianceOf(meanSquares: Float64Array, expected: Float64Array, branches: Float64Array): number {
   return meanSquares.reduce(
@@ -329,9 +337,9 @@ function costsOf({ classes, branches, branchEvents }: PilotStatistics): Float64A
 }
 
 /**
- * Returns `sums` divided by `counts` for each sampling stratum and class of failure sources, shrunk toward
- * the mean of the class. That mean is computed separately for the strata without an earlier failure and for
- * those with one.
+ * Returns the mean `sums / counts` for each pair of a stratum (category of system state) and a class of
+ * failure sources. To reduce noise, each mean is shrunk toward the mean of its class over similar strata:
+ * either all strata in which nothing has failed yet, or all in which something has.
  */
 function shrunkenMeans(sums: Float64Array, counts: Float64Array, classes: number): Float64Array {
   const groupOf = (cell: number) => {

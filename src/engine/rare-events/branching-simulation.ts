@@ -20,9 +20,10 @@ import { Sources } from "./sources.ts";
 const JUST_BEFORE = 1e-6;
 
 /**
- * The limit on the simulation events of one replication, including its importance-sampling branches: `base`,
- * plus `perNominalEvent` for each event of the main run, which is ten times the planned effort. Without a
- * limit, branches would multiply endlessly in models where something is nearly always failed.
+ * The limit on the simulation events of one replication, including its importance-sampling branches. The
+ * limit is `base` plus `perNominalEvent` for each event simulated outside branches, which allows ten times
+ * the planned effort. Without a limit, branches would multiply endlessly in models where something is nearly
+ * always failed.
  */
 const EVENT_BUDGET = { base: 500_000, perNominalEvent: 10 };
 
@@ -32,7 +33,10 @@ export class BranchingSimulation {
   private readonly sources: Sources;
   private readonly sequence: LowDiscrepancySequence;
   private readonly clock: BranchClock;
-  /** The branching plan of the current replication. */
+  /**
+   * The importance sampling plan of the current replication, which sets how often each class of failures is
+   * forced.
+   */
   private plan: BranchPlan;
   private seed = "";
   private replication = 0;
@@ -50,8 +54,9 @@ export class BranchingSimulation {
    */
   private wantedPath: BranchPath | undefined;
   /**
-   * For each active sample path, the sum of the squared contributions that the branches split off it have
-   * made to each statistic. Indexed by nesting depth and then statistic.
+   * A sum of squares for each active sample path and each statistic: every importance-sampling branch that
+   * split off the path adds the square of its contribution to the statistic. Indexed by the path's nesting
+   * depth and then by statistic.
    */
   private readonly squares: Float64Array[] = [];
   /**
@@ -206,9 +211,10 @@ export class BranchingSimulation {
   }
 
   /**
-   * Adds a finished importance-sampling branch to the pilot statistics. For each outcome, such as a service's
-   * downtime, it records the branch's squared outcome minus those of its sub-branches. That is an unbiased
-   * estimate of the squared outcome with infinitely many sub-branches.
+   * Adds a finished importance-sampling branch to the statistics of the pilot run. For each measured
+   * quantity, such as a service's downtime, it records the square of the branch's value minus the squares of
+   * its sub-branches' values. This difference is an unbiased estimate of the square that the branch would
+   * have with infinitely many sub-branches.
    */
   private recordBranch(
     depth: number,

@@ -1,7 +1,8 @@
 /**
- * Detects the end of a failure episode, which lasts until everything that the failure affected is back and
- * redundancy is restored. Further failures may join an episode, while unrelated ones come and go. The exact
- * end does not bias the estimates, provided that it is a stopping time (it does not depend on the future).
+ * Detects the end of a failure episode: the time from a failure until every affected component is back and
+ * redundancy is restored. Later failures can become part of the episode and prolong it, but unrelated ones do
+ * not. The choice of end time does not bias the estimates, provided that it is a stopping time (it does not
+ * depend on the future).
  */
 import type { Context } from "../mechanisms/context.ts";
 import { Listener } from "../mechanisms/dispatcher.ts";
@@ -38,17 +39,21 @@ export class Episode extends Listener {
    */
   private readonly incidents: Int32Array;
   private readonly count: Int32Array;
-  /** Holds 1 if the next incident to open must be added to `incidents`. */
+  /**
+   * Holds 1 if the next incident to open belongs to the current failure episode (the time from a failure
+   * until full recovery), and so must be added to `incidents`.
+   */
   private readonly claimsNextIncident: Uint8Array;
   /**
-   * The causes (bad changes and operator errors) whose incidents open after a delay. Any such incident that
-   * opens during a failure episode is added to that episode.
+   * The causes whose incidents open after a delay: defective rollouts and operator errors. If such an
+   * incident opens during a failure episode (the time from a failure until full recovery), it joins that
+   * episode.
    */
   private readonly lateCauses: ReadonlySet<number>;
   private readonly since: Float64Array;
   /**
-   * Holds 1 for each component, and then each failure process, that the tracked incidents took down and that
-   * has not recovered yet.
+   * One flag per component, followed by one per failure process. A flag is 1 if an incident of the current
+   * episode took that component or process down and it has not recovered yet.
    */
   private readonly isAffected: Uint8Array;
   /** The number of entries of `isAffected` that are 1. */
@@ -110,7 +115,8 @@ export class Episode extends Listener {
     if (!isHealthy && !this.includes(this.context.engine.queue.incident)) return;
     this.isAffected[index] = isHealthy ? 0 : 1;
     this.affectedCount[0] += isHealthy ? -1 : 1;
-    // Check for full recovery from a timer, so that the other events of this instant run first.
+    // Defer the check for full recovery with a zero-delay timer, so that the other events of this instant run
+    // first.
     const { queue } = this.context.engine;
     if (this.affectedCount[0] === 0) queue.schedule(this.timer, queue.now);
   }

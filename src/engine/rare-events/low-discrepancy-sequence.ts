@@ -1,9 +1,9 @@
 /**
- * Randomly shifted low-discrepancy (Weyl) sequences that choose the timing, source and repair time of the
- * forced failures that start importance-sampling branches. The numbers are uniform in [0, 1) and evenly
- * spread in two directions: along the successive branches of one class of failure sources on one sample path,
- * and across paths that began with the same kind of failure. Each class has a separate random stream, so
- * adding a class does not affect the others.
+ * Randomly shifted low-discrepancy (Weyl) sequences for importance sampling. They choose when a failure is
+ * forced, which source fails, and how long its repair takes. The numbers are uniform in [0, 1). They are
+ * spread evenly both over the successive forced failures of one class on one sample path, and across the
+ * paths that began with the same class of failure. Each class has a separate random stream, so adding a class
+ * does not affect the others.
  */
 import { StateArrays } from "../../kernel/arrays.ts";
 import { Streams } from "../../kernel/streams.ts";
@@ -22,16 +22,17 @@ export const DIMENSIONS = { timing: 0, member: 1, repair: 2 };
  */
 const STEPS_ALONG_PATH = [2, 3, 5].map(Math.sqrt);
 /**
- * The Weyl sequence's step sizes between importance-sampling branches that began with the same kind of
- * failure, indexed by nesting depth and then dimension.
+ * The step sizes of the Weyl sequence (a low-discrepancy sequence) from one importance-sampling branch to the
+ * next, among branches whose first forced failure is of the same class. There is one step size for each
+ * combination of branch nesting depth and entry of `DIMENSIONS`.
  */
 const STEPS_ACROSS_PATHS = [7, 11, 13, 17, 19, 23, 29, 31, 37, 41, 43, 47].map(Math.sqrt);
 
 export class LowDiscrepancySequence {
   private readonly streams: Streams;
   /**
-   * The index of the first forced failure on the current sample path, counted among the failures of its
-   * source class that are forced directly on the replication's unforced path.
+   * The index of the top-level importance-sampling branch that contains the current sample path, among the
+   * replication's top-level branches that force the same class of failure. It is 0 outside any branch.
    */
   private outerIndex = 0;
   private depth = 0;

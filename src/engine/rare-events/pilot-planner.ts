@@ -29,15 +29,16 @@ import { type SourceClass, sourceClasses } from "./source-classes.ts";
 const ROUNDS: readonly number[] = [2, 4, 12];
 
 /**
- * The minimum number of events to spend on one replication's importance-sampling branches. Above this
- * minimum, the branches get as many events as the replication's unforced path. Systematic sampling spreads
- * branches so evenly that many in one replication are more informative than the same number over several.
+ * The minimum budget, in simulated events, for the importance-sampling branches of one replication. If the
+ * replication itself, without branches, has more events, the budget equals that number. Systematic sampling
+ * spreads branches so evenly that many in one replication are more informative than the same number over
+ * several.
  */
 const MIN_BRANCH_EVENTS = 50_000;
 
 /**
- * The share of the importance-sampling event budget that is spread evenly over all classes of failure sources
- * and all strata while the pilot is running.
+ * During the pilot run, the fraction of importance sampling's budget of simulated events that is divided
+ * equally among all combinations of failure class and stratum (category of system state).
  */
 const PILOT_EVEN_SHARE = 0.5;
 /**
@@ -47,16 +48,17 @@ const PILOT_EVEN_SHARE = 0.5;
 const FINAL_EVEN_SHARE = 0.1;
 
 /**
- * An optional survey round before the last pilot round. A failure may leave instances in a worse placement in
- * only one replication in ten, which a dozen replications can miss. The survey therefore runs many
- * `replications` with a small `fraction` of the planned importance-sampling branches, provided that this
- * costs no more than `maxCost` regular replications.
+ * The settings of an optional, wider round of pilot replications before the last round. Failures may leave
+ * instances in a worse placement in only one replication in ten, which a dozen replications can miss. This
+ * round therefore runs more `replications`, each with only a `fraction` of the planned importance-sampling
+ * branches. It is skipped if it would cost more than `maxCost` regular replications.
  */
 const SURVEY = { replications: 48, fraction: 1 / 32, maxCost: 6 };
 
 /**
- * The outcome of an earlier pilot run on a similar model: its importance-sampling plan, and the fraction of
- * the default event budget for branches that was worth spending.
+ * The result of an earlier pilot run on a similar model. `plan` is its importance-sampling plan.
+ * `branchFraction` is the effort that proved worth spending on importance-sampling branches, as a fraction of
+ * the default number of simulation events allowed for them.
  */
 export interface PriorPilot {
   readonly plan: BranchPlan;
@@ -68,7 +70,10 @@ export class PilotPlanner {
   private readonly sources: readonly SourceClass[];
   private readonly statistics: PilotStatistics;
   private mayReduceBranches: boolean;
-  /** The fraction of the default event budget for importance-sampling branches that is worth spending. */
+  /**
+   * The factor by which to scale the default budget of simulation events for importance-sampling branches. It
+   * is below 1 if the full budget is not worth spending.
+   */
   branchFraction: number;
   /** The number of replications in each remaining pilot round. */
   roundsLeft: readonly number[];
@@ -126,8 +131,9 @@ export class PilotPlanner {
   }
 
   /**
-   * Reduces `branchFraction` if more replications with fewer importance-sampling branches would be more
-   * efficient, and in that case schedules a last pilot round with the reduced budget.
+   * Reduces `branchFraction`, the fraction of the planned importance-sampling branches that are simulated, if
+   * more replications with fewer branches each would be more efficient. In that case, it schedules one last
+   * round of pilot replications with the reduced fraction.
    */
   private reduceBranches(round: readonly PilotStatistics[], nominalEvents: number, events: number): void {
     const variances = (plan: BranchPlan) => branchingVariances(this.sources, this.statistics, plan);
@@ -146,20 +152,21 @@ export class PilotPlanner {
 }
 
 /**
- * The number of fractions of the planned importance-sampling branches that `bestBranchFraction` tries: 1, 1/2
- * and so on down to 1/32.
+ * The number of candidate factors by which `bestBranchFraction` may scale the planned number of
+ * importance-sampling branches. The candidates are 1, 1/2 and so on down to 1/32.
  */
 const CANDIDATE_FRACTIONS = 6;
 
 /**
- * Returns the fraction of the planned importance-sampling branches (1, 1/2, 1/4, ...) that minimizes the
- * work-normalized variance of the least precise statistic. Replications also differ through lasting effects
- * of unforced failures, such as a quorum member that was replaced in another member's rack, and no number of
- * branches reduces that share of the variance.
+ * Returns the fraction (1, 1/2, 1/4, ...) of the planned importance-sampling branches that is worth
+ * simulating. The fraction minimizes variance times simulation effort for the least precise statistic, such
+ * as one service's downtime. Fewer branches can be better, because branches cannot reduce the variance that
+ * comes from lasting effects of unforced failures, such as a quorum member that was replaced in another
+ * member's rack.
  *
- * `round` holds the pilot statistics of individual replications. `observed` and `planned` hold each
- * statistic's relative variance due to branching, in those replications and under the full plan.
- * `nominalEvents` and `branchEvents` are the event counts of one replication's unforced path and of its
+ * `round` holds the statistics of individual pilot replications. `observed` holds each statistic's relative
+ * variance due to branching in those replications, and `planned` holds the same under the full plan.
+ * `nominalEvents` is the event count of one replication without branches, and `branchEvents` is that of its
  * planned branches.
  */
 export function bestBranchFraction(

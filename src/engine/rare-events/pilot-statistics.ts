@@ -19,26 +19,32 @@ export interface PilotStatistics {
    */
   readonly totals: Float64Array;
   /**
-   * The time in seconds during which failures could occur, multiplied by the importance-sampling weight. It
-   * is indexed by stratum and then class of failure source.
+   * The time in seconds during which failures could occur, multiplied by the importance-sampling weight.
+   * There is one entry for each stratum (category of system state, such as healthy or in maintenance) and,
+   * within it, each class of failure sources.
    */
   readonly exposure: Float64Array;
-  /** The number of importance-sampling branches, indexed by stratum and then class of failure source. */
+  /**
+   * The number of importance-sampling branches for each stratum (category of system state) and, within it,
+   * each class of failure sources.
+   */
   readonly branches: Float64Array;
   /**
-   * The events simulated in importance-sampling branches, excluding their sub-branches, indexed by stratum
-   * and then class of failure source.
+   * The number of events simulated in importance-sampling branches, excluding their sub-branches. Indexed by
+   * sampling stratum (the category of system state, such as healthy or in maintenance) and then by class of
+   * failure sources.
    */
   readonly branchEvents: Float64Array;
   /**
-   * The total duration of the importance-sampling branches in seconds, indexed by stratum and then class of
-   * failure source.
+   * The total simulated time of the importance-sampling branches, in seconds. It is indexed by stratum (the
+   * system's state when a failure is forced) and then by the class of the forced failure.
    */
   readonly branchSeconds: Float64Array;
   /**
-   * For each statistic in `totals`, the sum of the squared contributions of the importance-sampling branches,
-   * each including its sub-branches and normalized to weight 1. Each array is indexed by stratum and then
-   * class of failure source.
+   * For each statistic in `totals`, the sum over importance-sampling branches of the squared amount that a
+   * branch adds to the statistic. That amount includes sub-branches and is scaled as if the branch had weight
+   * 1. Each array is indexed by stratum (the system's state when a failure is forced) and then by the class
+   * of the forced failure.
    */
   readonly squares: readonly Float64Array[];
 }

@@ -47,10 +47,11 @@ export function sourceClasses(model: Model): SourceClass[] {
 }
 
 /**
- * Returns an upper bound on the fraction by which an importance-sampling run of `replications` may
- * overestimate downtime. A sample path has weight 0 while an unforced failure lasts. That is unbiased on
- * average, but a run may happen to contain no such failure, which matters for failures that last for months,
- * such as hidden faults. `horizon` is in seconds.
+ * Returns an upper bound on the fraction by which an importance-sampling run may overestimate downtime. While
+ * a natural (unforced) failure lasts, the sample path has weight 0, because branches with forced failures
+ * represent that time. This is unbiased on average, but a run that happens to contain no natural failure
+ * counts the time twice. The error matters for failures that last for months, such as hidden faults.
+ * `horizon` is in seconds.
  */
 export function unseenShare(classes: readonly SourceClass[], horizon: number, replications: number): number {
   // By the rule of three, a failure expected three times or more is seen at least once with 95 % probability.
@@ -76,8 +77,9 @@ const withoutNumbers = (name: string) => name.replace(/\d+/g, "#");
 const SMALL_GROUP_SHARE = 1 / 6;
 
 /**
- * Returns, for each host, the name under which its failure sources are grouped into classes. The hosts of a
- * cluster share one name, except for small groups of hosts that form a quorum or that a service requires.
+ * Returns a label for each host. Importance sampling puts the same failure mode of hosts with the same label
+ * into one class. The hosts of a cluster share a label, except that hosts in a small group that forms a
+ * quorum, or that a service requires, get a separate one.
  */
 function kindsOfHosts({ clusters, hosts, quorums, services }: Model): string[] {
   const kinds = hosts.map(({ cluster }) => withoutNumbers(clusters[cluster].name));
@@ -105,8 +107,9 @@ function sourcesOf(model: Model): FailureSource[] {
       lasts: tested / 2 + (isNever(repair) ? 0 : mean(repair)),
     }),
   );
-  // `demands` is a rough rate of demands on standby components, for which only the order of magnitude
-  // matters. It is 0 without random failures, because all demands are then scripted.
+  // `demands` roughly estimates how often per second a standby component, such as a generator, is called on.
+  // Only its order of magnitude matters. It is 0 if the scenario has no random failures, because only
+  // scripted events then call on standbys.
   const demands = clocked.some(({ rate }) => rate > 0) ? 1 / model.horizon : 0;
   return [
     ...clocked,
@@ -131,15 +134,15 @@ function sourcesOf(model: Model): FailureSource[] {
 }
 
 /**
- * The highest failure probability per rollout for which importance sampling still forces failures. Yearly
- * statistics treat forced failures as a Poisson process, which turns a probability p into 1 - exp(-p).
- * Likelier failures are therefore left to occur naturally.
+ * Importance sampling forces a rollout to fail only if its failure probability is at most this value. The
+ * yearly statistics treat forced failures as a Poisson process, which turns a probability p into 1 - exp(-p),
+ * and that is accurate only for small p. Likelier failures are left to occur naturally.
  */
 const MAX_FORCED_PROBABILITY = 0.1;
 
 /**
- * Returns the number of rollouts of a change per second, or 0 if the failure `probability` per rollout is too
- * high for importance sampling to force the failure.
+ * Returns how many times per second a recurring change is rolled out. Returns 0 if the failure `probability`
+ * per rollout exceeds `MAX_FORCED_PROBABILITY`, because such frequent failures need no importance sampling.
  */
 function rolloutRate({ every }: Change, probability: number): number {
   return probability > MAX_FORCED_PROBABILITY ? 0 : 1 / every;
@@ -151,8 +154,9 @@ function rateOf(lifetime: Model["processes"][number]["lifetime"]): number {
 }
 
 /**
- * Returns a source that fails with `probability` at each demand, given `demandRate` demands per second. A
- * certain failure gets rate 0, because it need not be forced.
+ * Returns a failure source that fails with `probability` each time it is needed, which happens `demandRate`
+ * times per second. If the probability is 1, the source's rate is set to 0, because importance sampling need
+ * not force a failure that always occurs.
  */
 function onDemandSource(name: string, probability: number, demandRate: number): FailureSource {
   const rate = probability < 1 ? probability * demandRate : 0;

@@ -1,4 +1,7 @@
-/** Chooses among a model's failure sources and forces them to fail, for importance sampling. */
+/**
+ * Chooses which source of failure (a failure mode, common cause, bad change or operator error) starts an
+ * importance-sampling branch, and forces it to fail.
+ */
 import type { Distribution } from "../../kernel/distributions.ts";
 import { LengthBiasedSampler } from "../../kernel/length-biased-sampler.ts";
 import type { SourceNumbers } from "../../model/source-numbers.ts";

@@ -1,13 +1,20 @@
 /**
- * The first stratum for stratified sampling of forced failures: nothing is failed or in maintenance. The harm
- * that a failure does depends on the system's state, so there are further strata for maintenance, for one
- * earlier failure of each class of failure sources, and for several earlier failures.
+ * The stratum in which nothing is failed or in maintenance. Importance sampling forces failures separately in
+ * each stratum (category of system state), because the harm of a failure depends on that state. The other
+ * strata are: maintenance in progress, one failure in progress (one stratum per class of failure sources),
+ * and several failures in progress.
  */
 export const UNDISTURBED = 0;
-/** The stratum in which nothing is failed, but a host is being drained or maintained. */
+/**
+ * The stratum (category of system state for importance sampling) in which nothing is failed, but a host is
+ * being drained or maintained.
+ */
 export const IN_MAINTENANCE = 1;
 const AFTER_FIRST = 2;
-/** States with this many failures or more share a single stratum. */
+/**
+ * System states with at least this many failures all fall into one stratum (category of states for importance
+ * sampling).
+ */
 const MAX_FAILURES = 4;
 
 export function stratumCount(classes: number): number {
@@ -15,9 +22,10 @@ export function stratumCount(classes: number): number {
 }
 
 /**
- * Returns the number that `stratum` has in another model with `classes` classes of failure sources.
- * `classIndices` maps this model's classes to the other's, with -1 for a missing class. Returns undefined if
- * the stratum refers to a missing class.
+ * Translates the number of a stratum (category of system state for importance sampling) from this model to
+ * another model. `classes` is the other model's number of failure classes. `classIndices` maps this model's
+ * classes to the other's, with -1 for a missing class. Returns undefined if the stratum refers to a missing
+ * class.
  */
 export function translateStratum(
   stratum: number,
@@ -31,8 +39,9 @@ export function translateStratum(
 }
 
 /**
- * Returns the stratum after `failures` failures, the first of which was of source class `first`. `classes` is
- * the model's number of source classes.
+ * Returns the sampling stratum (category of system state) after the given number of `failures`. The argument
+ * `first` is the class of failure sources that caused the first of them, and `classes` is the number of such
+ * classes in the model.
  */
 export function stratumAfter(failures: number, first: number, classes: number): number {
   return failures === 1 ? AFTER_FIRST + first : AFTER_FIRST + classes + Math.min(failures, MAX_FAILURES) - 2;

@@ -14,7 +14,8 @@ import { NONE } from "../../kernel/none.ts";
  */
 const ROUNDING = 1e-6;
 /**
- * An additional tolerance relative to the reservation, because doubles near 1e12 bytes are about 1e-4 apart.
+ * A second tolerance for rounding errors in capacity checks, as a fraction of the reservation being placed.
+ * The absolute tolerance is too small for memory, because doubles near 1e12 bytes are about 1e-4 apart.
  */
 const ROUNDING_SHARE = 1e-9;
 
@@ -139,8 +140,8 @@ export class HostSearch {
 
   /**
    * Returns the best-scoring host in `indexes` that has at least `cpu` cores and `memory` bytes free and
-   * passes `accepts`, or -1 if there is none. Ties go to the lowest-numbered host. `weigh`, if given,
-   * replaces the stored scores. Only scores above `least` qualify.
+   * passes the filter `accepts`, or -1 if there is none. Ties go to the lowest-numbered host. If the function
+   * `weigh` is given, it scores the hosts in place of the stored scores. A host's score must exceed `least`.
    */
   best(
     indexes: readonly CapacityIndex[],
@@ -170,7 +171,10 @@ export class HostSearch {
     return this.weigh === undefined ? index.score[node] : this.weigh(index.cpu[node], index.memory[node]);
   }
 
-  /** Searches the subtree of `node`, whose scores are at most `score`, and records any better host. */
+  /**
+   * Searches the subtree of `node` for an acceptable host that beats the best so far, and stores it in
+   * `this.host` and `this.score`. The argument `score` is an upper bound on the scores in the subtree.
+   */
   private search(index: CapacityIndex, node: number, score: number): void {
     if (
       score === EXCLUDED ||

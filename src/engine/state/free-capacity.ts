@@ -15,13 +15,15 @@ import { FEW_HOSTS, hostsOf, type Rules } from "./rules.ts";
 /** A list of capacity indexes over disjoint sets of hosts. */
 export type DisjointIndexes = readonly CapacityIndex[];
 
-/** A predicate that selects the placement rules that a host search must satisfy. */
+/**
+ * A predicate that selects which placement rules must be satisfied when searching for a host for an instance.
+ */
 export type RuleFilter = (rule: Rule) => boolean;
 
 /**
- * A placement rule's per-place indexes are used only if its candidate places (hosts or failure domains)
- * number at most this fraction of the cluster's hosts. With more, a search of the whole cluster quickly finds
- * a valid host.
+ * A host search can use a separate capacity index for each place (host or failure domain) that a placement
+ * rule allows. It does so only if the number of those places is at most this fraction of the cluster's host
+ * count. With more places, a search of the whole cluster quickly finds a valid host.
  */
 const MAX_PLACE_SHARE = 1 / 8;
 
@@ -32,9 +34,10 @@ export class FreeCapacity {
   private readonly model: Model;
   private readonly rules: Rules;
   /**
-   * The extra capacity indexes of each placement rule, if any. A host affinity rule that allows at most half
-   * the hosts has one over those hosts. A rule tracked in `Rules.byCount` has one per place (host or failure
-   * domain), followed by one for the hosts that are in no place.
+   * For each placement rule, any extra indexes for finding hosts with free capacity. A host affinity rule
+   * that allows at most half the hosts has one index over those hosts. A rule tracked in `Rules.byCount` has
+   * one index for each failure domain (or host) that it spreads over, and a last one for the hosts outside
+   * all of those.
    */
   private readonly ofRule: readonly (DisjointIndexes | undefined)[];
 
@@ -80,10 +83,11 @@ export class FreeCapacity {
   }
 
   /**
-   * Returns the capacity indexes of the places (hosts or failure domains) that hold at least `least` and
-   * fewer than `limit` of a rule's instances, not counting the one being placed. `position` selects that
-   * instance and the rule in `rules.ofInstance`, and the rule must be tracked in `rules.byCount`. Returns
-   * undefined if more than `most` places, or a large share of the cluster, qualify.
+   * Finds the hosts or failure domains that hold at least `least` and fewer than `limit` instances of a
+   * placement rule, and returns the search index of free host capacity for each. `position` selects the rule
+   * and the instance being placed in `rules.ofInstance`, and that instance is not counted. The rule must be
+   * tracked in `rules.byCount`. Returns undefined if there are more than `most` matches, or if they are
+   * numerous relative to the cluster's hosts.
    */
   withOthers(position: number, least: number, limit: number, most = Infinity): DisjointIndexes | undefined {
     const rule = this.rules.ofInstance.items[position];
@@ -98,10 +102,10 @@ export class FreeCapacity {
   }
 
   /**
-   * Returns whether `test` accepts the capacity index of any place (host or failure domain) that holds at
-   * least `least` and fewer than `limit` of a rule's instances, not counting the one being placed. `position`
-   * selects that instance and the rule in `rules.ofInstance`. Places where no host accepts new instances are
-   * skipped.
+   * Returns whether any failure domain (or host) that a placement rule spreads over passes two checks. It
+   * must hold at least `least` and fewer than `limit` of the rule's instances, excluding the one being
+   * placed, and `test` must return true for its index of free capacity. `position` identifies the instance
+   * and the rule in `rules.ofInstance`. Domains in which no host accepts new instances are skipped.
    */
   isAnyWithOthers(
     position: number,
@@ -126,8 +130,8 @@ export class FreeCapacity {
         if (place !== at && place !== to && passes(place)) return true;
       }
     }
-    // The places (hosts or failure domains) that the instance is at and migrating to are tested separately,
-    // because their counts include the instance itself.
+    // The instance's current place (host or failure domain) and the place that it is migrating to are tested
+    // separately, because the instance counts of those two places include the instance itself.
     return (
       (at !== NONE && passes(at)) || (to !== at && to !== NONE && passes(to)) || passes(indexes.length - 1)
     );
@@ -145,8 +149,8 @@ function hostsByPlace({ places, placeOfHost }: Rule, hosts: readonly number[]): 
 }
 
 /**
- * Returns the hosts that a host affinity rule allows, as a list with one group, or undefined if the rule
- * allows more than half of `hosts`.
+ * Returns `[allowedHosts]`, where the single inner list holds those of `hosts` that a host affinity rule
+ * allows. Returns undefined if the rule allows more than half of `hosts`.
  */
 function narrowPinHosts({ allowed }: Rule, hosts: readonly number[]): number[][] | undefined {
   const allowedHosts = hosts.filter((host) => allowed[host] === 1);

@@ -24,7 +24,8 @@ export class Path {
   private readonly branchDraws: Int32Array;
   private readonly samplers = new Map<Distribution, LengthBiasedSampler>();
   /**
-   * A callback that runs after a length-biased draw of a duration has changed the importance-sampling weight.
+   * Called after the importance-sampling weight has changed because a duration was drawn with a bias toward
+   * long values (length-biased sampling).
    */
   weightChanged = (): void => {};
 
@@ -36,8 +37,8 @@ export class Path {
   }
 
   /**
-   * The importance-sampling weight of the path: the expected number of occurrences per replication that it
-   * represents.
+   * The importance-sampling weight of the current sample path: how many times per replication the history
+   * that it stands for is expected to occur.
    */
   get weight(): number {
     return this.weightNow[0];
@@ -48,9 +49,9 @@ export class Path {
   }
 
   /**
-   * Draws a duration that determines how long components stay down. The first few draws in an
-   * importance-sampling branch favor long durations, and multiply the path's weight by their likelihood ratio
-   * to compensate.
+   * Draws a duration that determines how long components stay down, such as a repair time. In an
+   * importance-sampling branch, the first few draws are biased toward long durations. Each biased draw
+   * multiplies the sample path's weight by its likelihood ratio to compensate.
    */
   duration(distribution: Distribution, streams: Streams, stream: number): number {
     if (this.branch === NONE || this.branchDraws[0]++ >= MAX_BIASED_DRAWS)
@@ -82,8 +83,9 @@ export class Path {
   }
 
   /**
-   * The product of the likelihood ratios of the length-biased durations drawn since the current
-   * importance-sampling branch began.
+   * The likelihood ratio that corrects for length-biased sampling, which draws long durations more often than
+   * they naturally occur. It is the product over all such draws since the current importance-sampling branch
+   * began.
    */
   get ratio(): number {
     return this.ratioNow[0];

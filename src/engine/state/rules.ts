@@ -17,8 +17,8 @@ import type { Rule } from "../../model/rules.ts";
 import { Tallies } from "./tallies.ts";
 
 /**
- * A pin (host affinity) rule counts all instances on forbidden hosts under this one place index. Instances on
- * allowed hosts are not counted.
+ * The pseudo-place under which a host affinity (pin) rule counts its violations, that is, all instances on
+ * hosts that the rule forbids. Instances on allowed hosts are not counted.
  */
 const FORBIDDEN = 0;
 
@@ -50,8 +50,8 @@ export class Rules {
    */
   private readonly atSource: Tallies;
   /**
-   * Each rule's instance counts per place (host or failure domain), with migrating instances counted at their
-   * target.
+   * For each placement rule, how many of its instances are on each host, or in each failure domain if the
+   * rule is about domains. A migrating instance counts at its migration target.
    */
   private readonly atTarget: Tallies;
   /**
@@ -70,8 +70,9 @@ export class Rules {
    */
   readonly to: Int32Array;
   /**
-   * For each distinct `Rule.placeOfHost` array, which places (hosts or failure domains) already have a host
-   * that has joined the cluster, and the rules to update when a place gets its first one.
+   * Tracks hosts that join a cluster late, for each distinct `Rule.placeOfHost` array. `isThere` flags the
+   * failure domains (or single hosts) in which a host has already joined, and `rules` lists the rules to
+   * update when another one is flagged.
    */
   private readonly awaiting = new Map<
     Int32Array,
@@ -164,9 +165,9 @@ export class Rules {
   }
 
   /**
-   * Returns whether the place of `host` (the host or its failure domain) will hold more instances than `rule`
-   * allows after pending migrations, so that one must move. For a spread rule, this holds only for the
-   * fullest places.
+   * Returns whether, after pending migrations, `host` will hold more instances than the placement rule `rule`
+   * allows, so that one must move. If the rule is about failure domains, the host's whole domain is counted.
+   * A rule that spreads instances evenly returns true only for the hosts or domains with the most instances.
    */
   willBeTooManyAt(rule: number, host: number): boolean {
     const place = this.placeOfHost[rule][host];
@@ -177,8 +178,8 @@ export class Rules {
   }
 
   /**
-   * Returns whether a rule allows an instance on `host`, regardless of where the instance is now. `position`
-   * selects the instance and rule in `ofInstance`.
+   * Returns whether a placement rule allows an instance on `host`, regardless of where the instance is now.
+   * `position` is the index of the (instance, rule) pair in `ofInstance`.
    */
   allows(position: number, host: number): boolean {
     const rule = this.ofInstance.items[position];
@@ -187,8 +188,9 @@ export class Rules {
   }
 
   /**
-   * Returns the exclusive upper limit on the number of other instances that may share a place (host or
-   * failure domain) with an instance under a rule. `position` selects the instance and rule in `ofInstance`.
+   * Returns how crowded a place (host or failure domain) may be for an instance under a placement rule: the
+   * place must hold fewer of the rule's other instances than the result. `position` is the index in
+   * `ofInstance.items` that identifies the instance and the rule.
    */
   limitFor(position: number): number {
     const rule = this.ofInstance.items[position];
@@ -201,8 +203,9 @@ export class Rules {
   }
 
   /**
-   * Returns how many other instances of a rule are at, or migrating to, the place of `host` (the host or its
-   * failure domain). `position` selects the rule, and the instance to leave out, in `ofInstance`.
+   * Returns how many other instances of a placement rule are on `host` or migrating to it. If the rule is
+   * about failure domains, the host's whole domain is counted. `position` is an index into
+   * `ofInstance.items`, and identifies both the rule and the instance that is not counted.
    */
   othersAt(position: number, host: number): number {
     const rule = this.ofInstance.items[position];
@@ -212,8 +215,9 @@ export class Rules {
   }
 
   /**
-   * Returns, in ascending order, a superset of the values that `othersAt` can return for `position`. The rule
-   * must be tracked in `byCount`.
+   * Returns, in ascending order, all values that `othersAt(position, host)` can take for any host, and
+   * possibly more. Each is a count of a placement rule's other instances on one host or in one failure
+   * domain. Requires `byCount` to be defined for the rule.
    */
   possibleOtherCounts(position: number): number[] {
     const rule = this.ofInstance.items[position];
@@ -225,8 +229,8 @@ export class Rules {
   }
 
   /**
-   * Returns how many places (hosts or failure domains) hold at least `least` and fewer than `limit` instances
-   * of `rule`, which must be tracked in `byCount`.
+   * Returns the number of places (hosts or failure domains) that hold n of the instances under placement rule
+   * `rule`, where `least` <= n < `limit`. Requires `byCount[rule]` to be defined.
    */
   placesBetween(rule: number, least: number, limit: number): number {
     const places = this.byCount[rule] as QueueSet;

@@ -7,42 +7,48 @@ import type { Journal } from "../../kernel/journal.ts";
 import { NONE } from "../../kernel/none.ts";
 
 /**
- * The item count up to which a tally with many places (such as hosts) stores only the occupied ones, because
- * a short linear search is cheaper than a counter per place.
+ * A tally counts items (such as instances) per location (such as a host). If it has many locations but at
+ * most this many items, it stores only the occupied locations, because a short linear search is cheaper than
+ * a counter for every location.
  */
 const SPARSE_ITEMS_MAX = 32;
 
 /** The dimensions of one tally, which counts items (such as instances) per place (such as a rack). */
 export interface TallySize {
   readonly places: number;
-  /** One more than the largest total number of items that the tally will ever hold. */
+  /**
+   * An exclusive upper bound on the number of items, such as instances, that the tally counts over all its
+   * places together.
+   */
   readonly things: number;
   /**
-   * Whether the tally must track its smallest count over all places (hosts or failure domains), which rules
-   * out sparse storage.
+   * Whether the minimum item count over all hosts or failure domains must be tracked. If so, empty ones need
+   * a counter too, so sparse storage cannot be used.
    */
   readonly hasFewest: boolean;
 }
 
 export class Tallies {
   /**
-   * For each tally, the minimum item count among the places (hosts or failure domains) that have been added
-   * with `open`.
+   * For each tally, the lowest number of items (such as instances) at any one place (host or failure domain).
+   * Only places registered with the method `open` are considered.
    */
   readonly fewest: Int32Array;
   /** For each tally, the maximum item count at any place (host or failure domain). */
   readonly most: Int32Array;
   /**
-   * The storage of all tallies. Each has its item count per place, starting at `firstPlace`, followed by a
-   * histogram of how many places hold 0, 1, 2, ... items, starting at `firstLevel`.
+   * One array that stores all tallies. Each tally has two sections. The first, at `firstPlace`, holds the
+   * number of items at each place (host or failure domain). The second, at `firstLevel`, is a histogram of
+   * how many places hold 0, 1, 2, ... items.
    */
   private readonly counts: Int32Array;
   private readonly journal: Journal;
   private readonly firstPlace: Int32Array;
   private readonly firstLevel: Int32Array;
   /**
-   * 1 for each tally that stores a (count, place) pair per item instead of a count per place. A pair with
-   * count 0 is free.
+   * 1 for each tally (a count of items per host or failure domain) that uses sparse storage. Such a tally has
+   * one (count, place) slot per possible item instead of a counter for every place. A slot with count 0 is
+   * unused.
    */
   private readonly isSparse: Uint8Array;
 
@@ -69,8 +75,8 @@ export class Tallies {
   }
 
   /**
-   * Adds one more empty place (host or failure domain) to those over which `fewest[tally]` is computed. The
-   * place must not have held any item before.
+   * Includes one more place (host or failure domain) in the minimum count `fewest[tally]`, which therefore
+   * becomes 0. The place must never have held an item.
    */
   open(tally: number): void {
     this.add(this.firstLevel[tally], 1);
@@ -78,7 +84,8 @@ export class Tallies {
   }
 
   /**
-   * Moves one item of `tally` from place `from` to place `to`. Pass -1 for either to add or remove an item.
+   * Moves one counted item (such as an instance) from the location `from` to the location `to` (such as
+   * racks), in the set of counters `tally`. Pass -1 as `from` to add an item, or as `to` to remove one.
    */
   move(tally: number, from: number, to: number): void {
     if (from === to) return;
@@ -99,8 +106,9 @@ export class Tallies {
   }
 
   /**
-   * Returns the index in `counts` of the counter for `place`. If a sparse tally has no such counter, returns
-   * the index of a free (count, place) pair.
+   * Returns the index in `counts` of the counter that `tally` keeps for `place` (a host or failure domain). A
+   * sparse tally stores (count, place) pairs for occupied places only. If it has none for `place`, the result
+   * is the index of an unused pair.
    */
   private indexOf(tally: number, place: number): number {
     if (this.isSparse[tally] === 0) return this.firstPlace[tally] + place;

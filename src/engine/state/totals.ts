@@ -24,8 +24,8 @@ export class Totals {
    */
   readonly claimOf: Int32Array;
   /**
-   * The number of instances per reservation class (see `claimOf`) and lifecycle phase. `byCluster` holds the
-   * number per cluster and phase.
+   * `byClaim` counts the instances in each lifecycle phase for each class of instances with equal resource
+   * reservations (see `claimOf`). `byCluster` counts them in each phase for each cluster.
    */
   private readonly byClaim: Int32Array;
   private readonly byCluster: Int32Array;
@@ -75,8 +75,8 @@ export class Totals {
   }
 
   /**
-   * Returns the number of instances of the reservation class `claim` (see `claimOf`) that are in the
-   * lifecycle phase `phase`.
+   * Returns the number of instances in the lifecycle phase `phase`, among those in the class `claim`. A class
+   * consists of the instances of one cluster that have equal CPU and memory reservations (see `claimOf`).
    */
   ofClaim(claim: number, phase: number): number {
     return this.byClaim[PHASES * claim + phase];

@@ -8,8 +8,8 @@ import { type InputRow, type InputTable, type IsHeader, normalizeCell } from "./
 
 export function csvTable(file: string, text: string, isHeader: IsHeader): InputTable {
   const top: (readonly string[])[] = [];
-  // Use the header callback to collect the first lines. The callback accepts no line as the header, so the
-  // parser reads no further.
+  // Collect the first lines through the callback with which the parser looks for the header. The callback
+  // rejects every line, so the parser gives up without reading the rest of the file.
   parseCsv(text, (cells) => {
     top.push(cells);
     return false;

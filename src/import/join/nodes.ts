@@ -83,8 +83,8 @@ function addZones({ hosts, vms }: InventoryCluster): void {
 }
 
 /**
- * Returns a function that finds the VM with any of the given keys, or undefined unless exactly one matches. A
- * running VM takes precedence over its copies that are not running.
+ * Returns a function that looks up a VM by a list of identifiers, and returns undefined unless exactly one VM
+ * matches. If any matching VM is running, the stopped ones are ignored.
  */
 function vmFinder(vms: readonly Vm[], keysOf: (vm: Vm) => string[], running: ReadonlySet<Vm>) {
   const keyed = vms.flatMap((vm) => [...new Set(keysOf(vm))].map((key) => ({ key, vm })));

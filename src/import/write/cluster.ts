@@ -61,9 +61,10 @@ export function writeCluster(context: ClusterWriteContext, isFirst: boolean): Wr
 }
 
 /**
- * Returns the host groups that can run instances. Some platforms keep instances off their controller hosts,
- * and pick three hosts as controllers if none is marked as one. If no host is marked, or the exports show VMs
- * on a controller, all groups are returned and `hasControllers` is true.
+ * Returns the host groups that can run instances (`open`). Some platforms keep instances off their controller
+ * hosts, so the controller groups are left out there. If no imported host is marked as a controller (the
+ * platform then picks three), or a controller runs VMs in the imported data, all groups are returned and
+ * `hasControllers` is true.
  */
 function eligibleHosts({ cluster }: ClusterWriteContext, hostGroupList: readonly HostGroup[]) {
   const others = hostGroupList.filter(({ hosts }) => !hosts[0].isController);

@@ -24,8 +24,8 @@ export function demandOf(
     ["demand", `${Math.min(100, Math.max(1, Math.round(100 * share)))}%`, remark],
   ];
   if (hosts.some(({ busy }) => busy !== undefined)) {
-    // Divide by the vCPU count that the hosts report if it exceeds that of the exported VMs, because an
-    // export may omit some running VMs.
+    // An export may omit some running VMs, so divide the hosts' CPU usage by the larger of two vCPU totals:
+    // that of the exported VMs and the one that the hosts report.
     const running = sum(hosts, (host) => host.vcpus);
     return setting(
       sum(hosts, ({ busy }) => busy) / Math.max(vcpus, running),

@@ -25,8 +25,9 @@ export class EstateDomains {
   readonly #supplies = new Map<InventoryHost, InventoryDomain[]>();
   readonly #all: InventoryDomain[];
   /**
-   * The kinds of supply (switch, power feed) that need not be listed per host, because giving each rack the
-   * requirement `1 of switch` or `1 of feed` reproduces every host's connections.
+   * The kinds of supply (switch, power feed) that need not be listed for each host. For these kinds, the
+   * shorthand `1 of switch` or `1 of feed` on each rack gives every host the same connections as in the
+   * inventory.
    */
   readonly #nearest: readonly Supply[];
 
@@ -157,9 +158,9 @@ export class EstateDomains {
   }
 
   /**
-   * Returns true if the switches or power feeds of `host` are exactly those that the scenario requirement `1
-   * of switch` or `1 of feed` selects: the ones in the nearest enclosing location that has any, or else all
-   * of that kind.
+   * Returns true if `1 of switch` or `1 of feed` in a scenario would select exactly the switches or power
+   * feeds that `host` is connected to. That notation selects those in the nearest enclosing location that has
+   * any. If no enclosing location has any, it selects all of them.
    */
   #usesNearestSupplies(host: InventoryHost, kind: Supply): boolean {
     const connected = this.#suppliesOf(host, kind);

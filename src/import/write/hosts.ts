@@ -39,8 +39,8 @@ export function hostGroups(context: ClusterWriteContext): HostGroup[] {
       const cpu = roundToThreeDigits(sum(hosts, ({ cores }) => cores) / hosts.length);
       const memory = roundToThreeDigits(sum(hosts, (host) => host.memory) / hosts.length / GIB) * GIB;
       const usual = { cpu: 0, memory: 0, ...defaultsOf(cluster.platform).hosts.any.reserved };
-      // The CPU and memory that the platform reserves for itself are sized for servers and could take all of
-      // a small machine, so cap them at half.
+      // The default CPU and memory reservations for the platform itself are sized for servers and could take
+      // all of a small machine. Cap them at half of the machine's CPU and memory.
       const kept = {
         cpu: Math.min(usual.cpu ?? 0, cpu / 2),
         memory: Math.min(usual.memory ?? 0, memory / 2),
@@ -84,8 +84,8 @@ function nominalGib(bytes: number): number {
 }
 
 /**
- * Returns the VM size `size`, reduced if necessary to fit on one host of the group whose hosts can hold the
- * largest fraction of that size.
+ * Returns the VM size `size`, with its CPU and memory reduced if necessary to fit on a single host. It uses
+ * the host group that requires the smallest reduction.
  */
 export function fitted(size: Size, groups: readonly HostGroup[]): Size {
   const shareOn = ({ room }: HostGroup) =>

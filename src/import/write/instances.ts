@@ -24,8 +24,8 @@ export interface ClusterResources {
   /** The host groups that can run instances. */
   readonly open: readonly HostGroup[];
   /**
-   * True if the eligible hosts (`open`) include some that the platform would by default reserve for its
-   * control plane.
+   * True if the host groups that can run instances (`open`) include hosts that the platform would by default
+   * reserve for its control plane.
    */
   readonly hasControllers: boolean;
   readonly storage: ClusterDiskStorage;

@@ -67,9 +67,9 @@ function overcommitRatio(
 }
 
 /**
- * Returns a reduced value for the scenario key `spare` (hosts kept free for failover) where one is needed. A
- * cluster cannot keep all its hosts spare, and real admission control lets a running VM continue even if that
- * VM could no longer be started.
+ * Lowers the scenario key `spare` (hosts kept free for failover) if the imported cluster cannot honor it.
+ * There are two cases: `spare` would cover every host, or the VMs do not fit on the remaining hosts. The
+ * latter occurs in real clusters, because admission control blocks new starts but does not stop running VMs.
  */
 function spareOf({ hosts, settings, platform, relaxations }: InventoryCluster): ClusterSetting[] {
   const spare = settings.spare ?? defaultsOf(platform).spare;

@@ -33,8 +33,8 @@ export class EstateNames {
   }
 
   /**
-   * Gives `item` the first name in `spellings` that is not taken. An anonymized import uses `kind` and a
-   * number instead.
+   * Names `item` with the first unused candidate in `spellings`, and returns that name. An anonymized import
+   * ignores the candidates and uses `kind` followed by a number.
    */
   assign(item: unknown, kind: string, ...spellings: readonly string[]): string {
     const words = this.isAnonymous
@@ -75,8 +75,9 @@ export class EstateNames {
   }
 
   /**
-   * Reserves and returns the generated name `wanted`. If that name is taken, a letter is appended, because a
-   * number would denote one host or instance of the existing group.
+   * Reserves and returns the generated name `wanted`. If that name is taken, a letter is appended
+   * (`worker-b`). A number is not used, because `worker-2` would mean the second member of the existing group
+   * `worker`.
    */
   reserve(wanted: string): string {
     let name = wanted;

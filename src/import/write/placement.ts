@@ -25,8 +25,8 @@ export interface GroupPlacementInput extends VmConstraints {
   readonly zones: Zones;
   readonly open: readonly InventoryHost[];
   /**
-   * True if the eligible hosts (`open`) include some that the platform would by default reserve for its
-   * control plane.
+   * True if the hosts that may run the VMs (the field `open`) include some that the platform would by default
+   * reserve for its control plane.
    */
   readonly hasControllers: boolean;
   /** True if the instances must start on the hosts where the exports show their VMs. */

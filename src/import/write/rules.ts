@@ -63,8 +63,8 @@ export function constraintsOf(context: ClusterWriteContext): Map<Vm, VmConstrain
 }
 
 /**
- * Adds a note on the anti-affinity rules whose VMs are not all in one instance group. `sizes` maps each rule
- * to the number of VMs in an instance group that has the rule.
+ * Adds an import note that lists the anti-affinity rules whose VMs did not all end up in one instance group.
+ * `sizes` maps each rule to the number of VMs in the instance group that received the rule.
  */
 export function noteSplitRules(
   context: ClusterWriteContext,

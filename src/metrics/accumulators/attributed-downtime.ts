@@ -82,8 +82,9 @@ export class Breakdown {
   readonly #byCode = new Map<number, NumberList>();
 
   /**
-   * Adds `amount` to the total of the category `code` in one replication. `index` is that replication's
-   * position among those with outages, and must never decrease.
+   * Adds `amount` to one replication's total for the category `code`, such as a root cause. `index`
+   * identifies the replication, counting only replications with outages. It must never decrease between
+   * calls.
    */
   add(code: number, amount: number, index: number): void {
     let numbers = this.#byCode.get(code);
@@ -101,8 +102,8 @@ export class Breakdown {
   }
 
   /**
-   * Returns the total of the category `code` in each replication with outages, up to the last one in which
-   * the category occurred.
+   * Returns the total attributed to the category `code`, such as a root cause, with one value for each
+   * replication that had outages. The array ends at the last replication in which the category occurred.
    */
   of(code: number): Float64Array {
     return this.#byCode.get(code)?.values() ?? new Float64Array(0);

@@ -8,7 +8,8 @@ import type { CHAINS } from "../../tables/tables.ts";
 /** The maximum number of distinct sets stored per service. Sets first observed after that are dropped. */
 const SETS_MAX = 20_000;
 /**
- * The largest set whose subsets are searched. Larger sets have too many subsets and are only matched exactly.
+ * The maximum number of failures in a cut set whose subsets are compared with the known minimal cut sets. A
+ * larger set has too many subsets, so only an identical set can match it.
  */
 const SIZE_MAX = 10;
 

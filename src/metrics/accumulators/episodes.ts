@@ -28,14 +28,14 @@ export function episodeDowntimes(outages: OutageLog): Float64Array {
 }
 
 /**
- * Returns the episodes (outages grouped by importance-sampling branch), each with an amount such as its
- * downtime. `combine` computes the new amount from the previous one (initially 0) and an outage's duration in
- * seconds.
+ * Groups outages by importance-sampling branch into "episodes", each with a total such as its downtime.
+ * `combine` computes an episode's new total from the previous total (initially 0) and the next outage's
+ * duration in seconds.
  *
- * The outages of one branch can have different weights, because the weight changes with each length-biased
- * duration. Each outage therefore emits two entries: the amount including that outage, with the outage's
- * weight, and the amount before it, with the negated weight. Weighted sums over the entries then equal
- * weighted sums over outages.
+ * The outages of one branch can have different weights, because the branch's weight changes whenever a
+ * duration is drawn with a bias toward long values. Each outage therefore produces two entries: the total
+ * after the outage, with the outage's weight, and the total before it, with the negated weight. Weighted sums
+ * over the entries then equal weighted sums over outages.
  */
 export function branchEpisodes(
   outages: OutageLog,

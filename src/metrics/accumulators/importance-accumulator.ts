@@ -32,9 +32,9 @@ export interface PartSums {
   directCritical: number;
   directDown: number;
   /**
-   * The service's downtime that would not have occurred without this component's failures, summed separately
-   * over the even and the odd replications of each sample of the uncertain parameters. Present only if the
-   * model has such parameters.
+   * The service's downtime that would not have occurred without this component's failures. Each sample of the
+   * uncertain parameters has two sums: one over its even replications and one over its odd replications.
+   * Present only if the model has uncertain parameters.
    */
   criticalByHalf?: Float64Array;
 }
@@ -62,8 +62,8 @@ export class ImportanceAccumulator {
   }
 
   /**
-   * Adds one replication, given each service's downtime in seconds and the replication's rows, `from` to `to`
-   * (exclusive), of the per-component table `PARTS`.
+   * Adds one replication. `downtimes` holds each service's downtime in seconds. The replication's
+   * per-component results are rows `from` to `to` (exclusive) of `columns`.
    */
   addReplication(downtimes: Float64Array, columns: ColumnsOf<typeof PARTS>, from: number, to: number): void {
     downtimes.forEach((down, service) => {

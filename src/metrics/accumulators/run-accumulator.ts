@@ -70,7 +70,10 @@ export interface ModelSummary {
 
 export interface RuleSummary {
   readonly list: readonly { readonly name: string; readonly must: boolean }[];
-  /** The time for which the rules are observed, from the end of the warm-up to the horizon, in seconds. */
+  /**
+   * The time over which violations of placement rules are measured, from the end of the warm-up to the
+   * horizon, in seconds.
+   */
   readonly observed: number;
 }
 

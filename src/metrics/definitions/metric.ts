@@ -66,7 +66,10 @@ export interface MetricFamily<Source> {
   readonly estimate: (source: Source) => readonly FamilyValue[];
 }
 
-/** One value of a metric family. `of` names what the value is for, such as the root cause "host crash". */
+/**
+ * One value of a metric that has a value per category, such as downtime by root cause. `of` names the
+ * category, such as "host crash".
+ */
 export interface FamilyValue {
   readonly of: string;
   readonly value: Interval;
@@ -130,7 +133,9 @@ export function exact(estimate: number, replications: number, method: string): I
   };
 }
 
-/** A metric that has a label and is therefore displayed, together with its name. */
+/**
+ * A metric definition together with its name and display label. Only metrics that have a label are displayed.
+ */
 export interface LabeledMetric<Name> extends Metric<never> {
   readonly name: Name;
   readonly label: string;

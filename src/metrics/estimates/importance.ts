@@ -153,10 +153,12 @@ function riskReduction(share: Interval): Interval {
 }
 
 /**
- * Estimates the risk achievement worth, with a delta-method interval for its logarithm. The formula is
- * 1 - D / S + (O / S) (F / T),
- * where O is `time`, and S, T, D and F are the `down`, `failed`, `critical` and `direct` totals in `sums`.
- * The estimate is NaN if the component never failed.
+ * Estimates a component's risk achievement worth, with a delta-method interval for its logarithm:
+ * 1 - D / S + (O / S) (F / T).
+ * O is the observed time (`time`), S the service's downtime (`sums.down`), and T the time that the component
+ * was failed (`sums.failed`). D is the downtime that would not have occurred without its failures
+ * (`sums.critical`), and F the portion of D within T (`sums.direct`). The estimate is NaN if the component
+ * never failed.
  */
 function riskAchievement(
   sums: PartSums & DownSums,

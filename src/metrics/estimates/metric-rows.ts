@@ -36,8 +36,8 @@ export function metricRows(
     method: value.method,
   });
   /**
-   * Returns the rows for one catalog of metrics. `suffix` is appended to each metric name, for example to
-   * name a rule.
+   * Returns one table row for each metric in `catalog` that has a value. `suffix` is appended to each metric
+   * name, for example to say which placement rule the metric is about.
    */
   const rows = (
     subject: string,

@@ -64,8 +64,8 @@ export function readManifest(folder: string): Manifest {
 }
 
 /**
- * Matches the start of a stored statistical warning: a service name, or the name of a service set with a
- * count.
+ * Matches the prefix of a stored statistical warning, such as `api: ` or `tenant (3 of 10): `, and captures
+ * the name of the service or set of services.
  */
 const SUBJECT = /^(.+?)(?: \(\d+ of \d+\))?: /;
 

@@ -41,7 +41,10 @@ export interface Estimates {
   readonly cost: Partial<ValuesOf<typeof ITEM_TOTALS & typeof DOWNTIME_COST>>;
 }
 
-/** The estimates that follow from a service's outages alone. A parameter sweep computes only these. */
+/**
+ * The estimates that need only a service's outages, and not their causes. A parameter sweep computes only
+ * these.
+ */
 export interface ServiceEstimates {
   readonly name: string;
   /** The observed time of one replication, in seconds. */
@@ -52,7 +55,10 @@ export interface ServiceEstimates {
   readonly thresholds: readonly Threshold[];
   /** The estimates, named as in metrics.arrow. */
   readonly metrics: ValuesOf<typeof SERVICE_METRICS>;
-  /** The metrics that have one value per yearly SLO or per uncertain parameter. */
+  /**
+   * The metrics that have several values: one for each SLO on the downtime of individual years, or one for
+   * each uncertain parameter.
+   */
   readonly each: FamilyValuesOf<typeof SERVICE_FAMILIES>;
 }
 

@@ -37,7 +37,10 @@ export function verdictReason(service: ServiceEstimates, threshold: Threshold): 
   return { label: undecidedLabel(observations), clause: `the ${interval} includes the target; ${advice}` };
 }
 
-/** Returns the short reason for an undecided verdict when only the number of replications is known. */
+/**
+ * Returns a short label that says why the verdict on an SLO is undecided, based only on the number of
+ * replications.
+ */
 export function undecidedLabel(replications: number): string {
   return replications < REPLICATIONS_TO_DECIDE_MIN ? "too few replications" : "CI includes the SLO";
 }
@@ -49,7 +52,8 @@ export function undecidedLabel(replications: number): string {
 const WIDTH_RATIO_BY_CHANCE = 4;
 
 /**
- * Returns whether parameter uncertainty widens the interval of the downtime well beyond the sampling error.
+ * Returns whether the uncertain parameters make the confidence interval of a service's downtime much wider
+ * than sampling error alone would.
  */
 export function hasParameterUncertainty({ metrics, each }: ServiceEstimates): boolean {
   const { downtime_per_year: total, downtime_per_year_luck: sampling } = metrics;

@@ -91,7 +91,10 @@ function forcedFailureFinding(
   };
 }
 
-/** Warns about each default failure rate that belongs to the largest root cause of some service. */
+/**
+ * Returns a warning for each default failure rate on which the results depend heavily, because its failure
+ * mode is the largest root cause of some service's downtime.
+ */
 export function defaultWarnings(
   defaults: readonly DefaultRate[],
   services: readonly ServiceResult[],

@@ -73,8 +73,8 @@ export interface RecoveryPolicy {
   /** The maximum number of concurrent restarts of instances from one failed host. */
   readonly concurrencyPerLostHost: number;
   /**
-   * The time for which a restart counts against the concurrency limits before the instance is powered on, in
-   * seconds.
+   * The time that the platform spends preparing a restart before it powers the instance on, in seconds.
+   * During this time, the restart counts against the limits on concurrent restarts.
    */
   readonly handling: Distribution;
   /**

@@ -57,7 +57,7 @@ function drawOn(canvas: Canvas, chart: IntervalChart): Drawing {
 
 interface AxisKind extends Pick<XAxis, "ticks" | "format"> {
   readonly scaleOf: (domain: Iterable<number>, range: Iterable<number>) => AxisScale;
-  /** Converts a value to the domain of the axis scale. The result is not finite for an unplottable value. */
+  /** Converts a value to an input of the axis scale. The result is not finite if it cannot be plotted. */
   readonly toScale: (value: number) => number;
 }
 

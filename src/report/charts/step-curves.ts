@@ -26,7 +26,7 @@ export function drawSurvival(chart: ChartText & Pick<StepCurves, "curves" | "axi
   return drawStepCurves(chart, { curves: chart.curves, axis: "duration", shares: chart.axis });
 }
 
-/** Returns undefined if no curve has a positive time, because a logarithmic axis cannot show 0. */
+/** Draws step curves on a logarithmic time axis. Returns undefined if no curve has a positive time. */
 export function drawStepCurves(text: ChartText, chart: StepCurves): string | undefined {
   const curves = chart.curves.filter(({ points }) => points.length > 0);
   const times = curves

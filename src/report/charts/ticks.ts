@@ -83,7 +83,10 @@ export function logTicks(scale: AxisScale, count: number): number[] {
   return chosen.sort((a, b) => a - b);
 }
 
-/** Returns ticks for a logarithmic unavailability axis, only the roundest if there are more than `count`. */
+/**
+ * Returns ticks for a log unavailability axis. Beyond `count` ticks, only 1-2-5 steps or powers of ten
+ * remain.
+ */
 export function ninesTicks(scale: AxisScale, count: number): number[] {
   const ticks = scale.ticks(count);
   const rounder = [/^[125]e/, /^1e/].map((digit) => ticks.filter((tick) => digit.test(tick.toExponential())));

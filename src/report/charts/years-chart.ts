@@ -20,7 +20,7 @@ export interface YearsChart extends ChartText {
   readonly budget?: number;
 }
 
-/** Draws one curve for each variant that has years. Returns undefined if no year has any downtime. */
+/** Draws the distribution of yearly downtime for each variant. Returns undefined if there is no downtime. */
 export function drawYears(chart: YearsChart): string | undefined {
   const { variants, budget = 0 } = chart;
   return drawStepCurves(chart, {

@@ -75,7 +75,7 @@ export interface RowGroup<Row = readonly Cell[]> {
   readonly rows: readonly Row[];
 }
 
-/** A value, and in `interval` its confidence interval or another short qualifier. */
+/** A formatted value. Its field `interval` holds a confidence interval or other short qualifier. */
 export interface Cell extends Formatted {
   readonly tone?: Tone;
   /** The length of a bar beside the value, from 0 to 1. */
@@ -135,7 +135,7 @@ export function figure(title: string, draw: Figure["draw"], data?: Blocks): Figu
   return { kind: "figure", title, draw, data };
 }
 
-/** A column, given by its title alone or in full, and the function that returns its cell for an item. */
+/** A table column: its title or `ColumnHead`, and a function that returns its cell for an item. */
 export type ColumnOf<Item> = readonly [
   column: ColumnHead | string,
   cellOf: (item: Item) => Cell | string | false | undefined,
@@ -148,7 +148,9 @@ export function numeric(title: string, span?: string): ColumnHead {
   return { title, span, isNumeric: true };
 }
 
-/** Creates a table with a row per item, dropping empty columns. Returns undefined if one column remains. */
+/**
+ * Creates a table with a row per item, dropping empty columns. Returns undefined if fewer than two remain.
+ */
 export function table<Item>(
   caption: string,
   items: readonly Item[],
@@ -183,7 +185,7 @@ function toCell(value: Cell | string | false | undefined): Cell {
   return typeof value === "object" ? value : { estimate: value || "", interval: "" };
 }
 
-/** Groups the indexes of adjacent columns with the same `span`. A column without a span stands alone. */
+/** Groups the indexes of adjacent columns under one shared heading (`span`). Other columns stand alone. */
 export function spansOf(columns: readonly ColumnHead[]): number[][] {
   const spans: number[][] = [];
   for (const [i, { span }] of columns.entries()) {
@@ -193,7 +195,7 @@ export function spansOf(columns: readonly ColumnHead[]): number[][] {
   return spans;
 }
 
-/** Returns the title of a column prefixed with its `span`, for layouts that have only one heading row. */
+/** Returns a column's title prefixed with its group heading (`span`), for layouts with one heading row. */
 export function fullTitle({ title, span }: ColumnHead): string {
   return span === undefined ? title : `${span}: ${title}`;
 }

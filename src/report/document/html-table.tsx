@@ -58,7 +58,7 @@ function Headings({ columns }: { readonly columns: readonly ColumnHead[] }): VNo
   );
 }
 
-/** Renders a cell. In a stacked table it repeats the column's title, hidden from screen readers. */
+/** Renders a cell. With `isStacked`, it also shows its column's title, hidden from screen readers. */
 function cellView(cell: Cell, column: ColumnHead, isFirst: boolean, isStacked = false): VNode {
   const { estimate, interval, tone, bar } = cell;
   if (estimate === "") return <td />;

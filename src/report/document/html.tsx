@@ -54,7 +54,10 @@ ${renderToString(body)}
 `);
 }
 
-/** Links to a folded section target its content, because browsers then open the `details` element. */
+/**
+ * Renders the table of contents. A link to a collapsed section targets its content, so that the browser opens
+ * the `details` element.
+ */
 function Navigation({ blocks }: { readonly blocks: Blocks }): VNode {
   const sections = flatten(blocks).filter((block) => block.kind === "section");
   const links = sections.flatMap(({ id, label, title, fold }) =>
@@ -109,7 +112,7 @@ function blockView(block: Block, level: number): ComponentChildren {
   }
 }
 
-/** Only top-level sections are ARIA landmarks, because variants repeat the titles of deeper sections. */
+/** Renders a section. Only top-level ones are ARIA landmarks, since subsection titles repeat per variant. */
 function SectionView({ section, level }: { readonly section: Section; readonly level: number }): VNode {
   const { id, title, summary, fold, blocks } = section;
   const Heading = `h${Math.min(level, 6)}` as "h2";

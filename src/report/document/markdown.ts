@@ -4,7 +4,7 @@ import { type Blocks, type Document, flatten, fullTitle, type TableBlock, type T
 
 const SIGNS: Readonly<Record<Tone, string>> = { good: "✅ ", bad: "❌ ", warn: "⚠️ ", quiet: "" };
 
-/** The title is a level-3 heading, because the document usually ends up in a pull request comment. */
+/** Renders a document as Markdown. The title is a level-3 heading, to suit a pull request comment. */
 export function renderMarkdown({ title, blocks }: Document): string {
   return `${[heading(title, 3), ...paragraphs(blocks, 4)].join("\n\n")}\n`;
 }

@@ -8,7 +8,7 @@ import { wrap } from "../../text/wrap.ts";
 import type { Appearance, Colors } from "../terminal/appearance.ts";
 import { type Cell, type ColumnHead, spansOf, type TableBlock, type Tone, unbroken } from "./document.ts";
 
-/** The gap between columns, the width of a full bar and the narrowest wrapped cell, in characters. */
+/** Widths in characters: the gap between columns, a bar at 100 %, and the minimum for wrapped text. */
 const GAP = 2;
 const BAR_WIDTH = 7;
 const PROSE_WIDTH_MIN = 16;
@@ -36,7 +36,10 @@ export function tableLines(table: TableBlock, style: Appearance): string[] {
   ]);
 }
 
-/** Measures each column, adds an optional column for its bars, and indents the rows of titled groups. */
+/**
+ * Measures each column, indenting rows in titled groups. A column with bar values gets an optional bar chart
+ * column.
+ */
 function measuredColumns({ columns, groups }: TableBlock): Measured[] {
   const indent = groups.some(({ title }) => title !== "") ? GAP : 0;
   return columns.flatMap((column, i) => {
@@ -52,7 +55,10 @@ function measuredColumns({ columns, groups }: TableBlock): Measured[] {
   });
 }
 
-/** Measures a column in each layout, from unwrapped to narrowest. Each word of its `span` heading fits. */
+/**
+ * Measures a column's width in each layout, from unwrapped to narrowest. No word of the heading `span` is
+ * cut.
+ */
 function measured(column: ColumnHead, cells: readonly Cell[], indent: number, span = ""): Measured {
   const longest = (texts: readonly string[]): number =>
     texts.reduce((most, { length }) => Math.max(most, length), 1);

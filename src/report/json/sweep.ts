@@ -25,8 +25,8 @@ export function sweepJson(outcome: SweepOutcome): Record<string, unknown> {
 }
 
 /**
- * Returns the conclusion of a sweep, or null if it neither ran a statistical selection of the best design nor
- * has an SLO. Without a selection, `design` is the cheapest that meets every SLO, with no confidence level.
+ * Returns the conclusion of a sweep, or null if it has no SLO and did not select a design statistically.
+ * Without such a selection, `design` is the cheapest one that meets every SLO, and `confidence` is null.
  */
 function conclusionOf(data: SweepData): Record<string, unknown> | null {
   const { selection } = data.run;

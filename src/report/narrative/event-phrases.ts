@@ -11,11 +11,10 @@ export interface EventPhrase {
   readonly layer: number;
   readonly tone?: EventTone;
   /**
-   * Whether the event is routine: it can share a line with similar later events, and does not separate
-   * others.
+   * Whether the event is routine. Similar routine events share a line unless a non-routine one intervenes.
    */
   readonly isQuiet?: boolean;
-  /** The longest gap between two events of a series, in seconds. The default is five minutes. */
+  /** The longest gap, in seconds, between routine events that share a line. The default is five minutes. */
   readonly gap?: number;
   /** The plural noun for the affected components, such as "hosts". */
   readonly noun: string;
@@ -34,7 +33,7 @@ const INSTANCE = 5;
 const QUORUM = 6;
 export const SERVICE = 7;
 
-/** Returns a constructor for the phrases about one kind of component. */
+/** Returns a function that creates event phrases with the settings in `common`. */
 function phrasesAbout(
   common: Omit<EventPhrase, "singular" | "plural">,
 ): (singular: string, plural: string, overrides?: Partial<EventPhrase>) => EventPhrase {
@@ -58,7 +57,10 @@ const BAD = { tone: "bad" } as const;
 const PLAIN = { tone: "plain" } as const;
 const QUIET = { isQuiet: true } as const;
 
-/** The key of a phrase: an event type, refined by its detail where that changes the wording. */
+/**
+ * Selects the wording for an event. It is the event's type, plus the event's `detail` field where that
+ * affects the wording.
+ */
 export type PhraseKey =
   | Exclude<
       TimelineEvent,

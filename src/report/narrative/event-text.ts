@@ -32,14 +32,14 @@ interface PhrasedEvent {
 /** A group of events that will become one line, and to which later events may still be added. */
 interface LineDraft {
   readonly phrased: PhrasedEvent[];
-  /** The number of instances that were down when the line's first event occurred. */
+  /** The number of instances that were down at the first event of this line of the narrative. */
   readonly lost: number;
 }
 
 /** The default for the longest gap between two events that share a line, in seconds. */
 const GAP_MAX = 300;
 
-/** The most component names listed on a line, and the lower limit for instances that earlier lines named. */
+/** The most component names on one line. `REPEATED_NAMES_MAX` applies to instances named on earlier lines. */
 const NAMES_MAX = 6;
 const REPEATED_NAMES_MAX = 4;
 
@@ -227,7 +227,7 @@ function singularSentence({ phrase, note, event }: PhrasedEvent, start: number):
   const { part, at, target, duration } = event;
   const where = placeOf(event, at, target);
   const length = duration === undefined ? "" : formatDuration(duration);
-  // Omit a duration that only repeats the line's offset from the start of the incident.
+  // Omit the duration if it equals the time since the incident began, which the line already shows.
   const isRedundant = phrase.layer !== SERVICE && length === formatDuration(event.time - start);
   const after = length === "" || isRedundant ? "" : ` after ${length}`;
   return `${part} ${phrase.singular}${where}${after}${note === "" ? "" : `: ${note}`}`;

@@ -31,7 +31,7 @@ export interface TimeSegment {
 const MERGE_WINDOW = 600;
 
 export class IncidentNarrative {
-  /** The events of the timeline. This list and the three below are sorted by start time. */
+  /** The events of the timeline. They are sorted by time, as are `segments`, `outages` and `faults`. */
   readonly events: ReplayedEvent[] = [];
   readonly segments: TimeSegment[] = [];
   readonly outages: DownSpan[] = [];

@@ -11,8 +11,8 @@ import { snapshotOf } from "../topology/snapshot.ts";
 import type { NarrativeLine, ReplayedData, RunData } from "./run-data.ts";
 
 /**
- * Computes the topology snapshot and reads the worst outage's timeline. A timeline that is not stored is
- * simulated, and kept only if it reproduces the stored outage.
+ * Takes a snapshot of the topology and reads the worst outage's timeline. A missing timeline is simulated,
+ * and used only if it reproduces the stored outage.
  */
 export async function replayForReport(run: RunData): Promise<ReplayedData> {
   const compiled = compiledRun(run);

@@ -15,18 +15,20 @@ export interface RunData extends StoredResult {
 export interface ShownService extends ServiceResult {
   /** The position of the service in `RunData.shown`. */
   readonly index: number;
-  /** Whether outages came from importance-sampling branches, and so are weighted and combined into years. */
+  /** Whether importance sampling was used, so that outages are weighted and years are synthesized. */
   readonly hasBranches: boolean;
   /** The survival curve of outage durations, downsampled for drawing; empty if there were no outages. */
   readonly survival: readonly StepPoint[];
   /** The number of outages in the survival curve, and how many were cut off by the end of a replication. */
   readonly outages: number;
   readonly censored: number;
-  /** The downtime in seconds of each simulated or synthesized year; empty if the horizon is under a year. */
+  /**
+   * The downtime in seconds of each year, simulated or synthesized. Empty if replications last under a year.
+   */
   readonly years: Float64Array;
 }
 
-/** The parts of the page that come from a simulation. */
+/** The report data that requires loading or replaying the model. */
 export interface ReplayedData {
   /** The topology and its state at time 0, or undefined if the installed engine rejects the scenario. */
   readonly snapshot: SiteSnapshot | undefined;

@@ -1,6 +1,6 @@
 import type { StepPoint } from "../charts/index.ts";
 
-/** The number of distinguishable steps along each axis of a chart. The x axis is logarithmic. */
+/** The resolution of a thinned curve, in steps per axis. Steps along x are logarithmic. */
 const STEPS = 140;
 
 /**

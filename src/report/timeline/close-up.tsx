@@ -28,7 +28,7 @@ export function timeScaleOf(tracks: readonly SiteTrack[]): TimeScale {
 interface CloseUpProps {
   readonly scale: TimeScale;
   readonly tracks: readonly SiteTrack[];
-  /** The most chart lanes for services (`outages`) and for failed components (`faults`) per simulation. */
+  /** The maximum chart rows per simulation for services (`outages`) and failed components (`faults`). */
   readonly lanes: { readonly outages: number; readonly faults: number };
 }
 
@@ -76,7 +76,7 @@ export function CloseUp({ scale, tracks, lanes }: CloseUpProps) {
   );
 }
 
-/** Returns the number of unavailable instances after each time at which it may have changed. */
+/** Returns the number of unavailable instances over time, as the points of a step function. */
 function outOfService(events: readonly ReplayedEvent[]): [time: number, count: number][] {
   const out = new Set<string>();
   const counts = new Map<number, number>();

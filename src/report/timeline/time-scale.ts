@@ -3,7 +3,7 @@
  * of a failure stay visible, and a quiet week plays in three seconds. Incident charts use the same scale.
  */
 
-/** The seconds of playback that each tenfold increase in the gap between two events adds. */
+/** A gap of g simulated seconds between two events plays for PACE * log10(1 + g) seconds. */
 const PACE = 0.55;
 
 /** After a long quiet period, playback slows down this many simulated seconds before the next event. */
@@ -39,7 +39,7 @@ export class TimeScale {
     return this.#positions[this.#positions.length - 1];
   }
 
-  /** Returns the playback position of `time`, both in seconds, clamped to the ends of the scale. */
+  /** Maps simulated `time` to seconds into the playback, clamped to the playback's start and end. */
   positionOf(time: number): number {
     const i = countUpTo(this.times, time, Number) - 1;
     return i < 0 ? 0 : Math.min(this.length, this.#positions[i] + onScreen(time - this.times[i]));

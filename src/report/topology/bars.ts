@@ -1,7 +1,6 @@
 /**
- * Draws dependencies that do not enclose their hosts, such as power feeds, switches and storage, as bars. A
- * bar spans a location's box if every inner box has a dependent host, and otherwise repeats in those that
- * have one.
+ * Draws dependencies other than locations, such as power feeds, switches and storage, as bars. If every rack
+ * in a room has a dependent host, one bar spans the room. Otherwise, each rack with such a host gets its own.
  */
 import type { Requirement } from "../../model/domains.ts";
 import type { Model } from "../../model/model.ts";
@@ -10,7 +9,10 @@ import { type BoxNesting, SITE } from "./nesting.ts";
 
 type BarDependency = Omit<Bar, "hosts">;
 
-/** Adds bars to `boxes`. Returns each host's dedicated domains, such as power supplies, which get no bar. */
+/**
+ * Adds a bar to `boxes` for each shared dependency, such as a feed. Returns each host's dedicated domains,
+ * which get none.
+ */
 export function addBars(model: Model, nesting: BoxNesting, boxes: ReadonlyMap<number, Box>): number[][] {
   const site = boxes.get(SITE)!;
   const bars = new Map<string, BarDependency & { hosts: Set<number> }>();
@@ -49,7 +51,10 @@ function place(needed: BarDependency, hosts: ReadonlySet<number>, box: Box): voi
   else for (const innerBox of inner) place(needed, hosts, innerBox);
 }
 
-/** Returns the transitive dependencies of `host` that are not drawn as boxes, the most distant first. */
+/**
+ * Returns the direct and indirect dependencies of `host`, the most indirect first, except those drawn as
+ * enclosing boxes.
+ */
 function neededBy(
   { hosts, domains, stores }: Model,
   host: number,

@@ -7,15 +7,13 @@ import { type BoxNesting, chainOf, SITE } from "./nesting.ts";
 
 export interface Bar {
   readonly domains: readonly number[];
-  /** The number of `domains` that must be up. */
+  /** How many of the bar's failure domains must be up. */
   readonly need: number;
   /** Whether the hosts survive the loss of any single one of `domains`. */
   readonly isRedundant: boolean;
-  /** Whether the bar is drawn below the hosts, as storage and the dependencies of storage are. */
+  /** Whether this dependency is drawn below the hosts, as storage and what storage depends on are. */
   readonly isBelow: boolean;
-  /**
-   * The hosts in the box that need these domains; empty for a domain that no host needs, such as a witness.
-   */
+  /** The hosts in this box that depend on the bar's failure domains. Empty if none does, as for a witness. */
   readonly hosts: readonly number[];
 }
 
@@ -29,7 +27,7 @@ export interface Box {
   readonly allHosts: number[];
 }
 
-/** The maximum number of hosts in a bundle, which is a collapsible box without a domain. */
+/** The most hosts per bundle: a collapsible box that groups hosts only for display. */
 const BUNDLE = 64;
 
 function boxFor(domain: number, hosts: readonly number[] = []): Box {

@@ -1,4 +1,4 @@
-/** Drops the cluster from names such as `prod/host-01`, except in clusters where that would be ambiguous. */
+/** Shortens `prod/host-01` to `host-01`. Clusters that share a short name keep all their prefixes. */
 export function shortNames(names: readonly string[]): string[] {
   const clustersOf = new Map<string, Set<string>>();
   for (const name of names) {

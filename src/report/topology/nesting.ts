@@ -59,8 +59,8 @@ function ancestorsOf({ domains }: Model): ReadonlySet<number>[] {
 }
 
 /**
- * Picks the box for a host or domain: the innermost location it requires, or else its most deeply nested
- * required domain.
+ * Picks the box to draw a host or domain in: the innermost location that it needs, or else the most deeply
+ * nested domain.
  */
 function chooseParent(
   { domains }: Model,
@@ -81,8 +81,8 @@ function chooseParent(
 }
 
 /**
- * Nests each outermost box in a location that all of its hosts also require. For example, if hosts list their
- * rack and their room separately, the rack is drawn inside the room.
+ * Nests each outermost box in a larger location that all its hosts depend on. For example, if hosts list
+ * their rack and their room separately, the rack is drawn inside the room.
  */
 function encloseRoots(model: Model, parentOfDomain: number[], domainOfHost: readonly number[]): void {
   const { domains } = model;
@@ -125,7 +125,7 @@ function neededByAll(
 
 const UNKNOWN = -1;
 
-/** Returns a rank that is higher for more deeply nested locations, or `UNKNOWN` for other levels. */
+/** Ranks a kind of location from outermost (site) to innermost (rack). Other kinds get `UNKNOWN`. */
 function placeRank(level: string): number {
   return PLACES.indexOf(level.toLowerCase());
 }

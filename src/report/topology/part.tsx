@@ -6,7 +6,7 @@ import type { Box } from "./boxes.ts";
 import type { SiteSnapshot } from "./snapshot.ts";
 
 export interface PictureView extends SiteSnapshot {
-  /** The state of an interactive picture, whose components are buttons with their index in `data-part`. */
+  /** Set if the picture is interactive. Components are then buttons, with their index in `data-part`. */
   readonly live?: {
     readonly unfolded: ReadonlySet<Box>;
     readonly toggle: (box: Box) => void;

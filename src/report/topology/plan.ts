@@ -18,21 +18,21 @@ export interface SitePlan {
   /** The full name of each component in the scenario. `names` has the shortest unambiguous forms. */
   readonly fullNames: readonly string[];
   readonly names: readonly string[];
-  /** The short code of each service, which labels it in blast radii. */
+  /** Each service's short code, such as "K", shown on components whose loss takes it down. */
   readonly letters: readonly string[];
   /** The highlighted components: quorum members, and components that a service cannot do without. */
   readonly roles: ReadonlyMap<number, "voter" | "single">;
   /** For each instance, the index of the nested host that runs in it, or -1. */
   readonly hostIn: Int32Array;
   /**
-   * For each host, the failure domains that no other host needs. `parentOfDomain` has each domain's parent,
-   * or -1.
+   * For each host, the failure domains that no other host needs, such as its own power supplies.
+   * `parentOfDomain` holds each domain's parent, or -1.
    */
   readonly dedicatedDomains: readonly (readonly number[])[];
   readonly parentOfDomain: readonly number[];
 }
 
-/** The most physical hosts that are drawn as rows, and the most that are drawn as uncollapsed tiles. */
+/** Up to `ROWS_MAX` physical hosts are drawn as rows, and up to `TILES_MAX` as uncollapsed tiles. */
 const ROWS_MAX = 60;
 const TILES_MAX = 400;
 

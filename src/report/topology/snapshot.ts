@@ -13,10 +13,15 @@ export interface SiteSnapshot {
   readonly blastRadii: BlastRadii;
 }
 
-/** The most components whose loss is simulated on a very large site, starting with the outermost. */
+/**
+ * On a very large site, the maximum number of components whose loss is simulated. Enclosing domains go first.
+ */
 const TRIED_MAX = 24;
 
-/** Simulates a replication up to `time` seconds, and from there the loss of each visible component. */
+/**
+ * Simulates a replication up to `time` seconds, then tests the failure of each drawn component from that
+ * state.
+ */
 export function snapshotOf(model: Model, replication: SamplePath, time: number): SiteSnapshot {
   const plan = planOf(model);
   const recorder = new Recorder(model, replication);

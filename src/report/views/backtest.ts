@@ -24,7 +24,7 @@ import {
   warn,
 } from "../document/document.ts";
 
-/** The most table rows and alarm sentences that fit on one screen, and the number of lines per alarm. */
+/** How many table rows and alarm sentences fit on one screen. Each alarm takes `ALARM_LINES` lines. */
 const ONE_SCREEN = { rows: 11, alarms: 2 };
 const ALARM_LINES = 3;
 
@@ -70,8 +70,8 @@ export function backtestView(scenario: string, log: string, backtest: Backtest, 
 }
 
 /**
- * Selects the tested component groups that fit in `rows` rows, favoring those that most contradict the model
- * but keeping their order.
+ * Selects as many component groups as fit in a table of `rows` rows, preferring those that most contradict
+ * the model. Keeps their order.
  */
 function mostUrgent(subjects: readonly TestedSubject[], rows: number): TestedSubject[] {
   const smallestP = ({ figures }: TestedSubject): number =>
@@ -160,7 +160,10 @@ function pValueCell({ chance, isAlarm, expected }: TestedStatistic): Cell {
   return { estimate, interval: "", tone: chance < 1 - EXPECTED_COVERAGE ? "warn" : undefined };
 }
 
-/** The factor on the model's rates or durations that would match the log, such as `0.7x..1.6x`. */
+/**
+ * Formats the range of multipliers that would make the model's rates or durations match the outage log:
+ * `0.7x..1.6x`.
+ */
 function correction({ factor }: TestedStatistic): string | undefined {
   return factor && `${rough(factor.lower, PLAIN)}x..${rough(factor.upper, PLAIN)}x`;
 }

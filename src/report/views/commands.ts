@@ -46,8 +46,7 @@ export function commandsForSeveral(
 }
 
 /**
- * Returns `command` with the options that repeat `runs`, or no command if options cannot reproduce their
- * overrides.
+ * Returns `command` with the options that repeat `runs`, or nothing if a run overrides more than the horizon.
  */
 function repeatCommand(purpose: string, command: string, runs: readonly RunData[]): ShellCommand[] {
   const { seed, confidence, replications, failures, plain_because, scenario } = runs[0].result.run;

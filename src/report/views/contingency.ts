@@ -21,9 +21,9 @@ import {
   warn,
 } from "../document/document.ts";
 
-/** The most table rows for each service and kind of outage. The Arrow file has every cut set. */
+/** The row limit for each service and kind of outage. The Arrow file lists every cut set. */
 const ROWS_MAX = 12;
-/** The most names or ranges of names that are listed for interchangeable components. */
+/** The limit on names, or ranges of names, in a list of interchangeable components. */
 const NAMES_MAX = 4;
 
 const NOUNS: Readonly<Record<CandidateKind, string>> = {

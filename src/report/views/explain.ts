@@ -19,7 +19,7 @@ export function explainView(values: readonly ExplainedValue[]): Blocks {
   return [text(LEGEND), [...sections].map(([path, rows]) => valuesSection(path, rows, noteNumbers))];
 }
 
-/** Builds the table of values under `path`, and adds the notes that first appear there to `noteNumbers`. */
+/** Builds the table of values under `path`, and numbers its new footnotes in `noteNumbers`. */
 function valuesSection(
   path: string,
   rows: readonly ExplainedValue[],

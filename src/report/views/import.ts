@@ -69,7 +69,7 @@ function comparisonBlocks({ changes, differences, failures }: ImportComparison):
   ];
 }
 
-/** Lists the significant differences, largest increase first, and then a bound on all others. */
+/** Lists the significant changes in downtime, largest increase first, then a bound on the other changes. */
 function downtimeItems(differences: readonly Difference[]): string[] {
   const significant = differences
     .filter(({ lower, upper }) => lower > 0 || upper < 0)

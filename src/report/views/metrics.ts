@@ -23,7 +23,7 @@ export function metricColumns(catalogue: MetricCatalog<never>): ColumnOf<HasMetr
 }
 
 /**
- * Returns the labeled metrics of `service` for a view of that service alone or for the HTML report (`where`).
+ * Returns the labeled metrics of `service` for a single-service view ("alone") or the HTML report ("page").
  */
 export function serviceMetrics(service: ServiceEstimates, where: "alone" | "page"): LabeledCell[] {
   return labeledMetrics(SERVICE_METRICS, where).flatMap(({ name, label, labelOf, format, unit }) => {

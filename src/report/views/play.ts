@@ -1,4 +1,4 @@
-/** The terminal output of `quorate play`: a summary of the moment at which the page opens. */
+/** The terminal output of `quorate play`: the simulated state that the page shows first. */
 import { formatDayTime } from "../../text/format/day-time.ts";
 import { type Blocks, type Line, quiet, text } from "../document/document.ts";
 import { servicesDown, statusLines } from "../narrative/status.ts";

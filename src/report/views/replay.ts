@@ -140,7 +140,7 @@ function omissions({ omittedIncidents, cutAt }: ReplaySelection): string[] {
   ].filter((note) => note !== false);
 }
 
-/** Summarizes an incident above its timeline. `firstEvent` is the first printed time, in seconds. */
+/** Summarizes an incident above its timeline. `firstEvent` is the first listed event's time, in seconds. */
 function incidentSummary(
   incident: IncidentEvents["incident"],
   firstEvent: number,
@@ -217,7 +217,10 @@ function incidentList(incidents: readonly ReplayedIncident[]): string {
   return `${names.join(", ")}${more > 0 ? ` and ${more} more` : ""}`;
 }
 
-/** Formats lines with their clock time and offset from `start`. Simultaneous lines are indented instead. */
+/**
+ * Formats events with their time and offset from `start`. An event at the same time as the last is only
+ * indented.
+ */
 function eventLines(lines: readonly EventLine[], start: number, { colors, width }: Appearance): string {
   const painters = { bad: colors.red, warning: colors.yellow, good: colors.green, plain: String };
   const times = lines.map(({ time }, i) => (time === lines[i - 1]?.time ? "" : formatDayTime(time)));

@@ -19,7 +19,7 @@ export interface ValidScenario {
   readonly clusters: readonly ClusterCapacity[];
   /** The failure rates that the scenario does not set. */
   readonly defaults: readonly DefaultRate[];
-  /** Sentences about other defaults that affect the results. */
+  /** Notes for the user on defaults, other than failure rates, that affect the results. */
   readonly notes: readonly string[];
   readonly diagnostics: readonly Warning[];
 }

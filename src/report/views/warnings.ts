@@ -23,7 +23,7 @@ export function warningLines(runs: readonly Result[]): Line[] {
   );
 }
 
-/** A summary shows up to `WARNINGS_MAX` warnings. If there are more, it shows only `WARNINGS_KEPT`. */
+/** Above `WARNINGS_MAX` warnings, a summary shows only the first `WARNINGS_KEPT`. */
 const WARNINGS_MAX = 8;
 const WARNINGS_KEPT = 5;
 

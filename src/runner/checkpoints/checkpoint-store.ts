@@ -39,7 +39,10 @@ export interface Design {
   readonly plan: BranchPlan | undefined;
   /** The tables whose rows are saved. */
   readonly tables: readonly Table[];
-  /** Drops the rows that are not worth saving. By default, all rows are saved. */
+  /**
+   * Filters the table rows before they are written to a checkpoint, and returns those to keep. By default,
+   * all rows are saved.
+   */
   readonly thinned?: (batches: readonly ColumnBatch[]) => readonly ColumnBatch[];
 }
 

@@ -137,8 +137,8 @@ export class Job {
   }
 
   /**
-   * Saves the pending checkpoints and unlocks the folder. Throws the error that was passed to `fail`, or else
-   * the first error of closing.
+   * Saves the pending checkpoints and unlocks the folder. Throws the error that was passed to `fail` or, if
+   * there was none, the first error that occurred while closing.
    */
   close(): void {
     const { part, resumes } = this.#options;

@@ -1,4 +1,7 @@
-/** Defines the limits of a request that the command line checks without loading the request schema. */
+/**
+ * Defines limits on what a job may request. They are kept apart from the request schema so that the command
+ * line can check them without loading it.
+ */
 
-/** The maximum number of design points in a sweep. */
+/** The maximum number of design points (combinations of parameter values) in a sweep. */
 export const POINTS_MAX = 10_000;

@@ -70,8 +70,8 @@ export function requestHead(
 }
 
 /**
- * Returns the fields that identify what a request simulates, excluding the number of replications and the
- * quorate version.
+ * Returns the fields of a run request that determine what is simulated. The number of replications and the
+ * quorate version are left out.
  */
 function workOf({ command, scenarios, sweep, seed, method, migrations }: Request): unknown[] {
   const designs = scenarios.map(({ name, variant, changes, text, files }) => [

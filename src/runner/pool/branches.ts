@@ -29,8 +29,8 @@ export interface BranchTuning extends PriorPilot {
    */
   readonly events: number;
   /**
-   * The mean CPU cost of a replication without its importance-sampling branches, in units of one simulated
-   * event of a small model.
+   * The mean CPU time of a replication, excluding its importance-sampling branches. The unit is the time that
+   * a small model takes to simulate one event.
    */
   readonly nominalEvents: number;
 }

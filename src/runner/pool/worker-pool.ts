@@ -7,7 +7,7 @@ import { Runaway } from "../../kernel/runaway.ts";
 export interface PoolOptions {
   /** The exact number of threads. */
   readonly workers: number;
-  /** Closes the pool as soon as it aborts. */
+  /** An abort signal that closes the pool as soon as it fires. */
   readonly signal?: AbortSignal;
 }
 

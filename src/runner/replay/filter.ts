@@ -5,8 +5,8 @@ import type { Model } from "../../model/model.ts";
 import type { EventFilter } from "./replay.ts";
 
 /**
- * The tolerance for time bounds, in seconds. Times are displayed in tenths of a second, so an event that
- * rounds to a bound is included.
+ * The tolerance when filtering events by a time range, in seconds. Times are displayed to a tenth of a
+ * second, so an event whose displayed time equals the start or end of the range is included.
  */
 const HALF_A_TENTH = 0.05;
 

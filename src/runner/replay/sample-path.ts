@@ -22,8 +22,9 @@ export interface SamplePath {
    */
   readonly branch?: BranchPath & {
     /**
-     * The name of the failure source that importance sampling forces at each branch point. Names allow the
-     * same failures to be forced in an edited model, as far as that model still has these sources.
+     * The names of the failure sources that importance sampling forced to fail, one for each point at which
+     * the path branched. With names instead of indexes, the same failures can be forced in an edited model
+     * that still has those sources.
      */
     readonly sources: readonly string[];
   };

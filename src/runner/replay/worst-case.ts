@@ -24,7 +24,9 @@ const EVENTS_MAX = 50_000;
  * The maximum number of contributing incidents whose events are kept in addition to those of the root cause.
  */
 const CONTRIBUTING_MAX = 20;
-/** The time for which events are still collected after an outage ends, as a fraction of its duration. */
+/**
+ * How long after the end of an outage its events are still collected, as a fraction of the outage's duration.
+ */
 const AFTERMATH_FRACTION = 0.1;
 
 export interface WorstSamplePath extends SamplePath {
@@ -99,8 +101,8 @@ async function replayWorstReplication(
 }
 
 /**
- * Replays the outage that represents the worst case of an importance-sampling run, chosen by return period,
- * with the events that led to it.
+ * Replays the worst outage of `service` in an importance-sampling run, with the events that led to it.
+ * "Worst" means the outage whose length is reached about once per target return period; see worst-outage.ts.
  */
 async function replayWorstOutage(run: ReplayedRun, service: string): Promise<WorstSamplePath | undefined> {
   const worst = await worstOutage(run, service);

@@ -8,11 +8,14 @@ import { type RowsOfRun, storedRows } from "../../metrics/accumulators/stored-ro
 import { OUTAGES } from "../../tables/tables.ts";
 import { YEAR } from "../../text/units.ts";
 
-/** The target return period, in seconds. */
+/**
+ * The return period, in seconds, of the outage that is selected as the worst case: an outage at least that
+ * long occurs once in this time on average.
+ */
 const RETURN_PERIOD = 1000 * YEAR;
 /**
- * The return period is raised, if necessary, to span this many outages, so that a rarely failing service does
- * not show a merely typical outage.
+ * The minimum return period, as a multiple of the service's mean time between outages. Without it, the
+ * "worst" outage of a service that rarely fails would be merely a typical one.
  */
 const OUTAGES_LEAST = 10;
 
@@ -39,9 +42,9 @@ export interface WorstOutage {
 }
 
 /**
- * Finds the longest outage of `service` in a run's outage table whose return period does not exceed the
- * target. Returns undefined if the service was never down. Rejects with a ResultsError if the table cannot be
- * read.
+ * Finds the worst outage of `service` that is still plausible: the longest one in a run's outage table whose
+ * duration is expected to be reached at least once per `RETURN_PERIOD` (see also `OUTAGES_LEAST`). Returns
+ * undefined if the service was never down. Rejects with a ResultsError if the table cannot be read.
  */
 export async function worstOutage(run: RowsOfRun, service: string): Promise<WorstOutage | undefined> {
   const { outages, replications } = await outagesOf(run, service);

@@ -169,9 +169,9 @@ function operatorErrorsOf(
 }
 
 /**
- * Returns the failure process among `candidates` that fires when the component `workedOn` is changed: the
- * only candidate, or else the process of the service to which the instance `workedOn` belongs. Returns
- * undefined unless the candidates belong to services.
+ * Selects which of the failure processes in `candidates` a change to the component `workedOn` triggers. A
+ * single candidate is always selected. Among several, it selects the process of the service that owns the
+ * instance `workedOn`. Returns undefined if the candidates are not failure processes of services.
  */
 function serviceProcessFor(
   { processes, services }: Compilation,

@@ -17,7 +17,8 @@ type SharedGroup = ProcessGroup & { readonly hits: CommonCauseModelSpec };
 interface CommonCauseGroup {
   readonly processes: readonly number[];
   /**
-   * Returns the name of the group's event of the given `kind`, such as "prod crash common cause in rack-1".
+   * Returns the display name for an event that fails this group. For the `kind` "common cause", an example is
+   * "prod crash common cause in rack-1".
    */
   readonly called: (kind: string) => string;
 }
@@ -111,14 +112,16 @@ function splitFailures(
 
 /**
  * Returns the rate, per second, at which exactly k given members of a common-cause group fail together, for k
- * = 1, 2, ... As in NUREG/CR-5485, `shares` splits a member's unavailability Q_t = repair / (up + repair),
- * where `up` and `repair` are mean times in seconds. Each subset of members is down as a unit for its share
- * of Q_t.
+ * = 1, 2, ... One member's total unavailability is Q_t = repair / (up + repair), where `up` and `repair` are
+ * mean times in seconds. As in NUREG/CR-5485, `shares[k - 1]` is the fraction of Q_t that is due to failures
+ * of k members at once. Each subset of members is treated as one unit that fails and is repaired, with its
+ * part of Q_t as its unavailability.
  */
 function ratesByNumber(shares: readonly number[], members: number, up: number, repair: number): number[] {
   const known = Number.isFinite(repair) ? repair : 0;
   return shares.map((share, i) => {
-    // Skip empty shares, because the binomial coefficient can overflow in a group of a thousand members.
+    // Return early if no failures involve this many members, because the binomial coefficient can overflow in
+    // a group of a thousand members.
     if (share === 0) return 0;
     const part = share / choose(members - 1, i) / (up + known);
     return part / (1 - part * known);
@@ -132,8 +135,9 @@ function choose(n: number, k: number): number {
 }
 
 /**
- * Adds the failure process through which a common cause fails one component, and returns its index. The
- * process has no repair time, because all components that the event hits share one repair.
+ * Adds a copy of the failure process `process` that only the common cause `cause` can trigger, and returns
+ * the copy's index. The copy has no repair time of its own, because all components that a common cause fails
+ * together share one repair.
  */
 function addCommon(compilation: Compilation, process: number, cause: number, path: KeyPath): number {
   const { name, owner, subject, effect, slow, diskLoss, noticed, tested, resetBy, crew } =
@@ -181,8 +185,9 @@ function addShocks(
 }
 
 /**
- * Returns the name of the components whose failure mode is at `path`: "rack", "prod", or "prod/esx" for an
- * instance group or for one of several host groups.
+ * Returns a name for the components to which the failure mode at the scenario path `path` applies. It is the
+ * name of the domain entry ("rack") or cluster ("prod"). For an instance group, or one of several host groups
+ * in a cluster, it includes the group ("prod/esx").
  */
 export function ownersOf({ scenario }: Compilation, path: KeyPath): string {
   const [top, name, section, group] = path.map(String);

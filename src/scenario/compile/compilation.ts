@@ -128,7 +128,8 @@ export class Compilation {
     const resolutions = isNearest ? this.#nearestResolutions : this.#resolutions;
     const key = pathText(path);
     const known = resolutions.get(key) ?? new Set();
-    // Three examples are enough to show that the name resolves differently for each component.
+    // A name such as `feed` can resolve to a different, nearest domain for each component. Keep only three
+    // examples, which are enough to show that.
     if (known.size < (isNearest ? 3 : 1)) resolutions.set(key, known.add(namesText(names())));
   }
 

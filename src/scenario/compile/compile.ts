@@ -194,8 +194,8 @@ function addCluster(compilation: Compilation, name: string, spec: ClusterSpec): 
     pools: Object.keys(spec.pools ?? {}).map((pool) => ({ name: pool })),
     management: services.indexOf(management),
     ...policies,
-    // The first responder team restarts instances if it has a response time, unless the scenario gives a
-    // measured recovery time (`takes` under `recovery`).
+    // Lost instances are started by the first repair crew if that crew has a response time. A measured
+    // recovery time in the scenario (`recovery.takes`) takes precedence.
     isStartedByCrew: compilation.hasResponse(0) && spec.recovery.values.takes === undefined,
   });
 }

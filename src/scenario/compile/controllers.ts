@@ -46,7 +46,10 @@ export function areControllersDedicated(spec: ClusterSpec, controllers: number, 
   return isSelfManaged && on.management?.controllers === "apart" && hosts - controllers >= minOthers;
 }
 
-/** Returns the names of the host groups whose name marks them as controllers. */
+/**
+ * Returns the names of the host groups that act as controllers: the group `controllers` if it exists, and
+ * otherwise every group whose name contains a word such as "control" or "master".
+ */
 export function controllerGroups({ hosts }: ClusterSpec): string[] {
   return Object.hasOwn(hosts, "controllers")
     ? ["controllers"]

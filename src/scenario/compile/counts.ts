@@ -1,6 +1,6 @@
 /**
- * Counts the hosts, domains or other items that a scenario entry creates, including entries with the key
- * `per`, such as two switches `per: rack` or a power supply `per: esx`.
+ * Counts the hosts, domains or other items that a scenario entry creates. The key `per` multiplies the count:
+ * an entry with `count: 2` and `per: rack` creates two items for each rack.
  */
 import type { DomainSpec } from "../schema/domains.ts";
 import type { HostGroupSpec } from "../schema/hosts.ts";
@@ -11,7 +11,10 @@ import { type Member, membersOf } from "./members.ts";
 
 /** A host that the scenario declares, before it has an index in the model. */
 export interface DeclaredHost {
-  /** The host's cluster, group and position in the group (from 0), as `hostKey` joins them. */
+  /**
+   * The host's identifier, `cluster/group/index`, with the index in the group counted from 0. `hostKey`
+   * builds it.
+   */
   readonly key: string;
   readonly member: Member;
   readonly places: Places | undefined;
@@ -45,22 +48,27 @@ export function countOf(scenario: Scenario, entry: Counted, visiting: readonly C
     domains.length > 0 ? domains : hostGroupsNamed(scenario, per.name).map(({ hosts }) => hosts);
   let parentCount = 0;
   for (const parent of parents) {
-    // The model is already too large, and counting further could take practically forever.
+    // Give up if the count already exceeds the limit on domains or the nesting is too deep, because counting
+    // further could take practically forever.
     if (parentCount > MODEL_LIMITS.domains || chain.length > CHAIN_DEPTH_MAX) return Number.POSITIVE_INFINITY;
     if (!chain.includes(parent)) parentCount += countOf(scenario, parent, chain);
   }
   return count * Math.max(1, parentCount);
 }
 
-/** Returns the domain entry named `word`, or else all entries of that kind. */
+/**
+ * Returns the scenario's failure domain definition with the name `word`. If there is none, returns all
+ * definitions whose kind is `word`, such as "rack".
+ */
 function domainsNamed({ domains = {} }: Scenario, word: string): DomainSpec[] {
   if (Object.hasOwn(domains, word)) return [domains[word]];
   return Object.values(domains).filter(({ kind }) => kind === word);
 }
 
 /**
- * Returns the hosts of the group or cluster named `word`, or all hosts for "host", in scenario order. Nested
- * hosts are excluded. Returns no hosts if `word` also refers to domains.
+ * Returns the hosts of the host group or cluster named `word`, in scenario order. The word "host" selects all
+ * hosts. Hosts of nested clusters are excluded. If `word` also names failure domains, the domains take
+ * precedence and the result is empty.
  */
 export function hostsNamed(scenario: Scenario, word: string): DeclaredHost[] {
   if (domainsNamed(scenario, word).length > 0) return [];

@@ -12,8 +12,8 @@ import { withWords } from "./name-suggestions.ts";
 import type { NameMatch } from "./names.ts";
 
 /**
- * Toward the model size limit, a requirement on a single domain counts as much as this many domains in a
- * requirement that components share.
+ * How much a dependency on one specific domain counts toward the model size limit. In a k-of-n requirement,
+ * which components share, each domain counts as 1.
  */
 const REQUIREMENT_COST = 10;
 
@@ -28,9 +28,9 @@ export function effectOf({ kind, failures }: DomainSpec): Pick<Requirement, "eff
 }
 
 /**
- * Returns the domains that directly contain one host or domain of a group. `isCounted` is false for a single
- * domain, which cannot be distributed over several locations. `suits` filters the names that an error message
- * suggests.
+ * Returns the locations, such as a rack, that directly contain one member of a group of hosts or domains.
+ * `isCounted` is false if the group is a single domain, which cannot be spread over several locations.
+ * `suits` selects the domains that an error message may suggest.
  */
 export function placesOf(
   compilation: Compilation,
@@ -63,9 +63,10 @@ export function placesOf(
 }
 
 /**
- * Resolves a component's scenario key `needs` into requirements. A name resolves to the component's `perHost`
- * domains if any match, and otherwise to the matches nearest to its locations `places`, which are ordered
- * nearest first. `suits` filters the names that an error message suggests.
+ * Resolves the names under a component's scenario key `needs` into requirements on failure domains. If a name
+ * matches any of the host's dedicated domains (`perHost`), it resolves to those. Otherwise it resolves to the
+ * matching domains nearest to the component, whose locations `places` lists, nearest first. An error message
+ * suggests only domains that pass `suits`.
  */
 export function needsOf(
   compilation: Compilation,
@@ -121,7 +122,8 @@ export function needsOf(
 }
 
 /**
- * Returns the dependencies of the locations among `places`, which must be ordered from nearest to farthest.
+ * Returns the requirements under the key `needs` of each domain in `places` that is a location, such as a
+ * rack or room. `places` must be ordered from nearest to farthest.
  */
 export function needsOfPlaces(compilation: Compilation, places: readonly number[]): Requirement[] {
   return places.flatMap((place, i) => {
@@ -149,8 +151,9 @@ function containsDomain(sorted: readonly number[], domain: number): boolean {
 }
 
 /**
- * Returns the `candidates` inside the first of the locations `places` that contains any, or all candidates if
- * none does. `path` is where the scenario names the candidates.
+ * Narrows the domains `candidates` to the nearest ones. It tries the locations in `places` in order, such as
+ * a rack and then its room, and returns the candidates inside the first location that contains any. If none
+ * does, it returns all candidates. `path` is where the scenario names them.
  */
 export function nearestDomains(
   { domains, limits, domainsWithin }: Compilation,
@@ -194,8 +197,9 @@ function redundancyProblems({ domainSpecs }: Compilation, redundant: readonly nu
 }
 
 /**
- * Returns the requirement that `need` of the equivalent `domains` are up. How long dependents survive their
- * loss comes from the domain `battery`, which by default is the first domain.
+ * Returns a k-of-n requirement: at least `need` of the interchangeable `domains` must be up. `battery` is the
+ * domain that sets how long dependents keep working once the requirement is unmet, by default the first of
+ * `domains`.
  */
 function requirement(
   { domainSpecs }: Compilation,
@@ -212,8 +216,9 @@ export function locationRequirement(compilation: Compilation, domain: number): R
 }
 
 /**
- * Returns the ride-through settings of a domain: how long dependents survive its loss, how quickly that
- * reserve recharges, and whether guests shut down gracefully before it runs out.
+ * Returns the ride-through settings of a failure domain, as for a UPS: how long its dependents keep running
+ * after it is lost, how quickly the battery or other buffer recharges, and whether guests shut down
+ * gracefully before it runs out.
  */
 function rideThroughOf(spec: DomainSpec): Pick<Requirement, "after" | "recharge" | "inOrder"> {
   const { lasts, recharge, shutsDown } = spec;
@@ -227,8 +232,9 @@ export function domainMatcher({ domains, names }: Compilation, word: string): (d
 }
 
 /**
- * Reports hosts or common-cause group members that are not in any domain with the name or kind `domainName`.
- * `places` holds each component's matching domain, or undefined. `kinds` returns the valid kinds to suggest.
+ * Reports an error if any hosts or common-cause group members are not in a failure domain whose name or kind
+ * is `domainName`. For each of these components, `places` holds the matching domain or undefined. The
+ * callback `kinds` returns the domain kinds to suggest instead.
  */
 export function checkPlaced(
   compilation: Compilation,
@@ -252,8 +258,9 @@ export function checkPlaced(
 }
 
 /**
- * Returns the domain kinds that every component is in. `enclosing` lists the domains of each component. With
- * `isSingle`, every component must be in exactly one domain of the kind.
+ * Returns the kinds of failure domain, such as `rack`, for which every component is in a domain of that kind.
+ * `enclosing` lists the domains of each component. If `isSingle` is true, every component must be in exactly
+ * one domain of the kind.
  */
 export function sharedKinds(
   { domains }: Compilation,

@@ -14,16 +14,25 @@ import { reach } from "./reach.ts";
 const UNREACHABLE: readonly (Effect | undefined)[] = ["cut-off", "partition"];
 
 export interface DomainEffects {
-  /** The domains that fail in their usual way, as if the scripted failure had no `effect` key. */
+  /**
+   * The domains for which the scripted failure is an ordinary failure, with the effect that losing the domain
+   * always has. The script line either has no `effect` key or asks for nothing beyond that effect.
+   */
   readonly failed: readonly number[];
   /**
    * The domains that stay up but pass the scripted failure's effect, such as a slowdown, on to their
    * dependents.
    */
   readonly impaired: readonly number[];
-  /** The dependencies along which the scripted failure's effect spreads from the `impaired` domains. */
+  /**
+   * The dependencies along which the effect of the scripted failure, such as a slowdown, spreads from the
+   * domains listed in `impaired` to other domains and to hosts.
+   */
   readonly inside: readonly Dependent[];
-  /** The dependencies that cross into an unreachable location: from hosts outside it to domains inside it. */
+  /**
+   * If the script makes a location (such as a room) unreachable, the dependencies of hosts outside that
+   * location on domains inside it. Otherwise empty.
+   */
   readonly outside: readonly Dependent[];
 }
 
@@ -53,7 +62,8 @@ export function domainEffects(
   if (!UNREACHABLE.includes(effectSpec?.effect))
     return { failed, impaired, inside: [...inside], outside: [] };
 
-  // An unreachable location still supplies power to outside hosts, but not storage or networks.
+  // Hosts outside an unreachable location (such as a room) still get power from it, but lose the storage and
+  // networks in it.
   const hostsInside = new Set(
     [...inside].filter(({ owner }) => owner === "host").map(({ subject }) => subject),
   );
@@ -66,8 +76,8 @@ export function domainEffects(
       needs.flatMap((requirement) => requirement.domains),
     ),
   );
-  // A domain in the unreachable location that no host inside depends on counts as down, so that a quorum
-  // witness there loses its vote.
+  // Some failure domains lie inside the unreachable location, although no host in that location depends on
+  // them. They are treated as down, so that a quorum witness in such a domain loses its vote.
   const contained = reach(impaired, (domain) =>
     dependents[domain]
       .filter(({ owner, requirement }) => owner === "domain" && requirement.isIn)
@@ -90,8 +100,8 @@ export function domainEffects(
 }
 
 /**
- * Returns whether the effect of a scripted failure equals that of the usual failure of `domain`, with or
- * without the loss of disks.
+ * Returns whether a scripted failure can be simulated as an ordinary failure of `domain`, possibly with disk
+ * loss, because it has the same effect on the domain's dependents.
  */
 function isUsualFailure(
   compilation: Compilation,
@@ -100,7 +110,7 @@ function isUsualFailure(
 ): boolean {
   const usual = effectOf(compilation.domainSpecs[domain]);
   if (effect === usual.effect) return JSON.stringify(slow) === JSON.stringify(usual.slow);
-  // The effect `destroyed` (down with disk loss) reaches the hosts in a location even if the location's usual
-  // failure leaves them running.
+  // A failure with the scenario effect `destroyed` (down, with disks lost) affects the hosts inside a
+  // location, even if an ordinary failure of that location leaves them running.
   return effect === "down" && !(diskLoss > 0 && compilation.domains[domain].isPlace);
 }

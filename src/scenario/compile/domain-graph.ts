@@ -2,7 +2,10 @@
 import type { Domain } from "../../model/domains.ts";
 import { reach } from "./reach.ts";
 
-/** Returns the domains `inside`, followed by all domains that they are in or need, nearest first. */
+/**
+ * Returns the domains listed in `inside`, followed by all domains that contain them or that they depend on,
+ * nearest first.
+ */
 export function withEnclosing(
   { domains }: { readonly domains: readonly Domain[] },
   inside: readonly number[],
@@ -10,7 +13,7 @@ export function withEnclosing(
   return [...reach(inside, parentsIn(domains))];
 }
 
-/** Returns all domains that `domain` is in or needs, directly or indirectly. */
+/** Returns all domains that contain `domain` or that it depends on, directly or indirectly. */
 export function ancestorsOf(domains: readonly Domain[], domain: number): Set<number> {
   const outer = parentsIn(domains);
   return reach(outer(domain), outer);

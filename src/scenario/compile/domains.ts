@@ -26,8 +26,8 @@ interface DeclaredDomains {
   readonly name: string;
   readonly spec: DomainSpec;
   /**
-   * The hosts that each get their own copies of the domain through the scenario key `per`; empty if `per`
-   * names no hosts.
+   * The hosts that each get their own copies of this domain, because the scenario key `per` names them. Empty
+   * if `per` names no hosts.
    */
   readonly hosts: readonly DeclaredHost[];
   readonly members: readonly Member[];
@@ -110,7 +110,10 @@ function checkEffects(compilation: Compilation, name: string, { kind, failures }
     );
 }
 
-/** Adds the requirements that put the domains of one scenario entry in their locations. */
+/**
+ * Makes each failure domain of one entry under the scenario key `domains` depend on the location that
+ * contains it, as a rack depends on its room.
+ */
 function addLocations(
   compilation: Compilation,
   { name, spec, hosts, members, indices }: DeclaredDomains,
@@ -136,9 +139,10 @@ function addLocations(
 }
 
 /**
- * Adds the dependencies of the domains of one scenario entry. Switches and arrays also inherit the power and
- * cooling of their location. A per-host domain resolves names from the location of its host. Locations are
- * skipped, because their `needs` apply to what is inside them.
+ * Adds the dependencies of the failure domains that one scenario entry declares. Switches and storage arrays
+ * also inherit the power and cooling of their location. For a domain that exists once per host, the names in
+ * `needs` are resolved relative to that host's location. Locations such as racks are skipped, because their
+ * `needs` apply to the equipment inside them.
  */
 function addNeeds(compilation: Compilation, { name, spec, hosts, indices }: DeclaredDomains): void {
   const { kind, needs = [], count = 1 } = spec;
@@ -157,8 +161,8 @@ function addNeeds(compilation: Compilation, { name, spec, hosts, indices }: Decl
     );
     const networks = direct.filter((required) => required.effect === "cut-off" && effect === "stall");
     if (networks.length > 0) compilation.arrayNetworks.set(index, networks);
-    // A domain whose loss powers hosts off inherits no dependencies from its location, because a power or
-    // cooling supply would then depend on itself.
+    // A domain whose loss powers hosts off, such as a power feed, does not inherit the dependencies of the
+    // room or rack that it is in. Otherwise a power or cooling supply would depend on itself.
     const inherited = effect === "down" ? [] : needsOfPlaces(compilation, places);
     const combined = [
       ...inherited.filter((required) => required.effect === "down"),
@@ -169,8 +173,8 @@ function addNeeds(compilation: Compilation, { name, spec, hosts, indices }: Decl
 }
 
 /**
- * Returns whether an error message should suggest `domain` as a location or dependency of the domains that
- * `spec` describes.
+ * Returns whether `domain` could contain or supply the domains declared by `spec`: it must be declared
+ * elsewhere, and its loss must have one of `effects`. Error messages suggest only such domains.
  */
 function canDependOn(
   { domainSpecs }: Compilation,
@@ -182,8 +186,8 @@ function canDependOn(
 }
 
 /**
- * Adds `requirements` to `domain`. Reports an error for any requirement whose loss has an effect other than
- * `down`, because only hosts can depend on networks and storage.
+ * Adds the dependencies `requirements` to `domain`. Reports an error for a dependency on a network or on
+ * storage (one whose loss has an effect other than `down`), because only hosts can have those.
  */
 function addRequirements(
   compilation: Compilation,

@@ -5,7 +5,10 @@
 import type { InstanceGroupSpec } from "../schema/instances.ts";
 import type { Scenario } from "../schema/scenario.ts";
 
-/** An instance group, or one service's copy of a group that has the scenario key `per`. */
+/**
+ * An instance group after expansion. A group with the scenario key `per`, such as `per: tenant`, expands to
+ * one copy for each of those services.
+ */
 export interface ExpandedGroup {
   readonly name: string;
   /** The key of the group in the scenario. Unlike `name`, it has no service prefix. */

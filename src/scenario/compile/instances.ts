@@ -151,8 +151,8 @@ function makeGroup(
 }
 
 /**
- * Returns the disk timeout of a group that overrides the cluster's, either explicitly or by using other
- * storage.
+ * Returns the disk timeout of an instance group, if the group sets one or uses storage whose default timeout
+ * differs from the cluster's. Otherwise returns an empty object, and the cluster's timeout applies.
  */
 function timeoutOf(
   { cluster }: ClusterScope,
@@ -178,8 +178,8 @@ function recoveryOf({ on }: ClusterSpec, { policies, values }: SelectedChoice): 
 }
 
 /**
- * Reports an instance group whose scenario key `per` names no service. If it names a location instead,
- * suggests the keys `count` and `apart`.
+ * Reports an error for an instance group whose `per` key does not name a service. If the value names a
+ * location, such as `per: rack`, the error suggests using the keys `count` and `apart` instead.
  */
 function reportUnknownService(
   compilation: Compilation,
@@ -261,7 +261,8 @@ function reservationsOf(
     (subtotal, host) => subtotal + (kind === "cpu" ? host.cores : host.memory),
     0,
   );
-  // The scenario specifies vCPUs, so a message in cores must mention the overcommit ratio.
+  // The user specified vCPUs, but the error message reports physical cores, so it must state the overcommit
+  // ratio that converts between them.
   const isRatio = kind === "cpu" && overcommit.cpu < Number.POSITIVE_INFINITY;
   const ratio = isRatio ? ` (at ${overcommit.cpu} vCPUs per core)` : "";
   const format = kind === "cpu" ? cores : gib;

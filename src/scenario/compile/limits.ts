@@ -8,8 +8,8 @@ import type { KeyPath } from "../paths.ts";
 import type { Diagnostic } from "../schema/config-node.ts";
 
 /**
- * The maximum counts, chosen so that one worker can hold a model in a few gigabytes and simulate it in
- * minutes.
+ * The limits on the size of a model, such as its number of hosts. They are chosen so that one worker can hold
+ * a model in a few gigabytes and simulate it in minutes.
  */
 export const MODEL_LIMITS = {
   clusters: 1000,
@@ -21,12 +21,15 @@ export const MODEL_LIMITS = {
   "ways to fail": 2_000_000,
   /** The maximum number of links from a component to a dependency, a placement rule or a common cause. */
   ties: 10_000_000,
-  /** The maximum number of domains examined while resolving names to their nearest match. */
+  /**
+   * The maximum total number of failure domains examined while resolving dependencies such as `1 of switch`
+   * to the matching domains in the nearest enclosing location.
+   */
   searches: 30_000_000,
   "failures in a history": 10_000_000,
 } as const;
 
-/** The names that error messages use for the limits whose keys are internal terms. */
+/** The wording that error messages use for those keys of `MODEL_LIMITS` that users would not understand. */
 const LABELS: Partial<Record<keyof typeof MODEL_LIMITS, string>> = {
   "groups of instances": "instance groups",
   "ways to fail": "failure modes across all components",

@@ -8,8 +8,8 @@ import type { Name } from "../schema/reference.ts";
 export interface Member {
   readonly name: string;
   /**
-   * The position of this host or domain, from 0, among the `of` members of its group that are distributed
-   * over the locations.
+   * The position of this host or domain, from 0, among the members of its group that are spread over
+   * locations such as racks. The field `of` is the number of those members.
    */
   readonly index: number;
   readonly of: number;

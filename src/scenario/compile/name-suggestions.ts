@@ -1,6 +1,7 @@
 /**
- * Suggests replacements for a name that does not resolve. Keys differ in their grammar (only `needs` takes an
- * amount) and in the components that they accept, so a suggestion is built from what is valid at that key.
+ * Suggests replacements for an unknown component name in a scenario. Each scenario key accepts its own kinds
+ * of component and its own syntax (only `needs` accepts a count, as in `1 of switch`), so a suggestion uses
+ * only what is valid for the key where the name appears.
  */
 import { listed, nearest } from "../../text/nearest.ts";
 import { parseUnit } from "../../text/units.ts";
@@ -11,11 +12,11 @@ import { isAmount, type Phrase, phraseOf } from "../schema/reference.ts";
 /** The names that can be suggested at one key of a scenario. */
 export interface Candidates {
   /**
-   * All names of the component kinds that the scenario key accepts, without numbered group members such as
-   * `rack-1`.
+   * The names of all components and groups whose kind is allowed at this scenario key. Numbered members of a
+   * group, such as `rack-1`, are omitted.
    */
   readonly all: readonly string[];
-  /** The entries of `all` that are valid on their own as the value of the scenario key. */
+  /** The entries of `all` that the scenario key accepts as written, with nothing added to the name. */
   readonly names: readonly string[];
   /**
    * Returns the names of the individual components that `name` refers to, or no names if it does not resolve.
@@ -38,7 +39,10 @@ const NONE: Candidates = {
   canVote: () => false,
 };
 
-/** Returns the candidates `others`, preceded by the fixed `words`, each of which is valid on its own. */
+/**
+ * Returns the name suggestions `others` with the keywords in `words` added at the front. A keyword is always
+ * accepted as a value.
+ */
 export function withWords(words: readonly string[], others: Candidates = NONE): Candidates {
   return {
     all: [...words, ...others.all],
@@ -52,8 +56,8 @@ export function withWords(words: readonly string[], others: Candidates = NONE): 
 
 const LIST_KEYS = ["needs", "in", "to", "fail", "maintain", "quorum", "instances"];
 /**
- * The scenario keys at which a group's name means all of its components. There, the suggestion for `1 of
- * rack` is `rack-1` and not `rack`.
+ * The scenario keys at which a group name such as `rack` selects every member of the group. If the user wrote
+ * `1 of rack` at one of these keys, the suggestion is therefore `rack-1`, not `rack`.
  */
 const MEMBER_KEYS = ["in", "fail", "maintain", "witness", "storage"];
 const MEMBERS_MAX = 5;
@@ -104,12 +108,14 @@ function corrected(name: string, candidates: Candidates): string | undefined {
   const [number = ""] = NUMBERED.exec(name) ?? [];
   const stem = name.slice(0, name.length - number.length);
   const cluster = stem.slice(0, stem.indexOf("/") + 1);
-  // A numbered component such as `rack-1` can be valid at a scenario key where its whole group is not.
+  // For a numbered name, match against all names. Some scenario keys accept a single component, such as
+  // `rack-1`, but not its whole group, `rack`.
   const stems = number === "" ? names : candidates.all;
   const short = nearest(stem.slice(cluster.length), stems);
   const guesses = [
     ...[short && `${cluster}${short}`, nearest(stem, stems), short].map((near) => near && `${near}${number}`),
-    // A trailing number can also be part of the name of a service or group.
+    // A trailing number need not be an index. It can be part of the name of a service or group, so also
+    // compare the whole name.
     nearest(name, number === "" ? [] : names.filter((known) => /\d$/.test(known))),
   ];
   return guesses.find((guess) => guess !== undefined && guess !== name && candidates.accepts([guess], false));

@@ -23,11 +23,11 @@ export interface NameMatch {
 interface LookupOptions {
   /** The service that refers to the name. A service's reference never resolves to that service itself. */
   readonly referrer?: string;
-  /** The reference that the name is part of, such as `1 of feed + battery`. */
+  /** The whole dependency expression in which the name occurs, such as `1 of feed + battery`. */
   readonly reference?: Reference;
   /**
-   * Limits suggestions to names that are valid at the scenario key being read. `hasAmount` is true if an
-   * amount such as `1 of` precedes the names.
+   * Returns whether `found` is valid at the scenario key being read, so that it may be suggested as the
+   * correction of an unknown name. `hasAmount` is true if an amount such as `1 of` precedes the names.
    */
   readonly suits?: (found: NameMatch, hasAmount: boolean) => boolean;
 }
@@ -40,7 +40,10 @@ const KINDS: Readonly<Record<PartKind, string>> = {
   service: "a service",
 };
 
-/** The receiver of the errors and results of name lookups. `Compilation` documents each member. */
+/**
+ * The methods of `Compilation` through which name lookups report errors and resolved names. They are
+ * documented on that class.
+ */
 interface LookupReporter {
   readonly limits: SizeLimits;
   report(path: KeyPath, message: string): void;
@@ -79,9 +82,10 @@ export class Names {
   }
 
   /**
-   * Resolves `name` among components of the given `kinds`, which `kindsText` describes in error messages.
-   * Reports an unknown or ambiguous name and returns undefined. A service takes precedence over a group of
-   * the same name, unless the reference comes from that service or has an amount such as `1 of`.
+   * Resolves `name` among components of the given `kinds`, which `kindsText` describes in error messages. If
+   * the name is unknown or ambiguous, reports an error and returns undefined. If a service and a group share
+   * the name, it means the service, unless the name appears in that service's own definition or has a count,
+   * as in `1 of web`.
    */
   find(
     name: Name,
@@ -146,8 +150,8 @@ export class Names {
   }
 
   /**
-   * Returns the names that can be suggested among the given `kinds`: those that resolve and are valid at the
-   * scenario key being read.
+   * Returns the names to suggest in place of an unknown name: those that unambiguously refer to components of
+   * the given `kinds` and are valid at the scenario key being read.
    */
   candidates(
     kinds: readonly PartKind[],

@@ -17,8 +17,8 @@ export interface BackingInstance {
 }
 
 /**
- * Returns the instances that `references` names as the hosts of a nested cluster. Unknown names are skipped,
- * because `checkNesting` reports them.
+ * Returns the instances that serve as the hosts of a nested cluster, given the scenario's `references` to
+ * them. Unknown names are skipped, because `checkNesting` reports them.
  */
 export function backingInstancesOf(
   { nestGroups }: Compilation,

@@ -84,8 +84,9 @@ export function addProcesses(
 }
 
 /**
- * Returns whether the platform or people reset a crashed guest, and how soon. The platform's health check
- * never finds a latent fault, which has the scenario key `tested`.
+ * Returns who resets a crashed guest, the platform or people, and how long they take to notice the crash. A
+ * latent fault (one with the scenario key `tested`) is always left to people, because the platform's health
+ * check cannot detect it.
  */
 function resetOf(
   { noticed = fixed(0), tested }: FailureSpec,
@@ -98,9 +99,9 @@ function resetOf(
 }
 
 /**
- * Returns the event other than repair, such as a restart, after which a failure mode's time to failure is
- * drawn again. A memoryless distribution gets no such event by default, so it fails at the same times in
- * every variant.
+ * Returns the event, such as a restart, that makes a component as good as new for this failure mode, or
+ * undefined if only a repair does. Memoryless lifetimes default to undefined, so that their failure times are
+ * the same in every variant of the scenario.
  */
 function renewalOf(
   compilation: Compilation,

@@ -63,8 +63,9 @@ export function compileOutages(compilation: Compilation, record: OutageRecord | 
 }
 
 /**
- * Returns a function that maps a name in the outage log to an index into all hosts followed by all domains.
- * Also reports invalid aliases under the scenario key `script.names`.
+ * Returns a function that resolves a name in the outage log to a host or failure domain, as an index into the
+ * list of all hosts followed by all domains. Also reports an error for each invalid alias in the scenario
+ * setting `script.names`.
  */
 function placeFinder(compilation: Compilation, { spec, log }: OutageRecord) {
   const { hosts, domains, names } = compilation;

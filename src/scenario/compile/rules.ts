@@ -11,7 +11,7 @@ import { checkPlaced, domainMatcher, sharedKinds } from "./dependencies.ts";
 import type { ExpandedGroup } from "./groups.ts";
 import type { NameMatch } from "./names.ts";
 
-/** The hosts of one cluster, as indices into the hosts of the whole model. */
+/** The cluster to which a placement rule applies, with its hosts as indices into `Model.hosts`. */
 export interface RuleScope {
   readonly cluster: string;
   readonly hosts: readonly number[];
@@ -93,8 +93,9 @@ function cached<T>({ diagnostics }: Compilation, scope: RuleScope, key: string, 
 }
 
 /**
- * Removes the hosts that affinity excludes from a spread, and counts the remaining domains. Otherwise an
- * excluded domain would always be the emptiest (Kubernetes: nodeAffinityPolicy Honor).
+ * Removes from a topology spread rule the hosts that host affinity forbids, and counts the places (hosts or
+ * failure domains) that remain. Otherwise a forbidden place would always count as the emptiest one. This
+ * matches `nodeAffinityPolicy: Honor` in Kubernetes.
  */
 function openPlaces(places: HostPlaces, allowed: Uint8Array | undefined) {
   const placeOfHost = places.placeOfHost.map((place, host) => (allowed?.[host] === 0 ? NOWHERE : place));
@@ -107,8 +108,8 @@ interface HostPlaces {
 }
 
 /**
- * Numbers the locations of `hosts` from 0. The locations are the hosts themselves if `over` is "host", and
- * otherwise their domains with the name or kind `over`.
+ * Assigns each of `hosts` the zero-based number of the failure domain that it is in, among the domains with
+ * the name or kind `over`, such as "rack". If `over` is "host", each host gets its own number.
  */
 export function numberPlaces(
   compilation: Compilation,
@@ -163,8 +164,9 @@ function allowedHosts(
 }
 
 /**
- * Sets the initial hosts of a group's first instances from the per-location counts under the scenario key
- * `in`. The counts need not add up to the size of the group, because a variant can change that size.
+ * Sets the hosts on which a group's instances start, from counts under the scenario key `in`. For example,
+ * `{esx01: 2, esx02: 1}` places the first three instances. The counts need not add up to the size of the
+ * group, because a scenario variant can change that size.
  */
 export function addInitialPlacement(
   compilation: Compilation,
@@ -199,9 +201,9 @@ function hostsByDomain({ domainsOfHost }: Compilation, hosts: readonly number[])
 }
 
 /**
- * Returns the cluster's hosts that `place` names or contains, and the domains that it names. Reports an
- * unknown name and returns undefined. `suits` filters suggestions by the numbers of hosts and domains that a
- * name refers to.
+ * Resolves `place`, the name of a host, host group or failure domain. Returns the cluster's hosts that it
+ * covers, and the matching domains if it names any. If the name is unknown, reports an error and returns
+ * undefined. The error suggests only names whose host count and domain count pass `suits`.
  */
 export function hostsAt(
   compilation: Compilation,

@@ -17,7 +17,10 @@ import type { NameMatch, PartKind } from "./names.ts";
 /** The maximum number of names in the cause of a scripted event. A longer list ends with "N others". */
 const NAMES_IN_CAUSE = 3;
 
-/** Adds a failure process for one line of the script and returns its index. */
+/**
+ * Adds a failure process for one entry of the scenario's fault-injection script, and returns the index of the
+ * process.
+ */
 type AddProcess = (
   owner: Owner,
   subject: number,
@@ -47,8 +50,8 @@ export function compileScript(compilation: Compilation): ScriptedEvent[] {
     const kindsText = isFailure
       ? "domain, host, host group, cluster or instance"
       : "host, host group or cluster";
-    // A domain takes precedence over hosts of the same name, because a host's name can be prefixed with its
-    // cluster and a domain's cannot. A service matches only if nothing else does.
+    // If a domain and hosts share a name, the name means the domain, because the hosts can still be written
+    // as `cluster/name`. A service matches only if nothing else does.
     const kindsOf = ({ name }: Name): PartKind[] => {
       if (!isFailure || Object.hasOwn(compilation.scenario.clusters, name)) return kinds;
       if (names.has(name, ["domain"])) return ["domain"];
@@ -107,9 +110,10 @@ export function compileScript(compilation: Compilation): ScriptedEvent[] {
 }
 
 /**
- * Returns the dependencies along which a scripted failure's effect, such as a slowdown, spreads, with one
- * failure process for each host and effect. `namedHosts` are skipped, because the script line affects them
- * directly. Hosts outside an unreachable location suffer the usual effect of the domain that they lose.
+ * Returns the dependencies along which the effect of a scripted failure, such as a slowdown, spreads. Adds
+ * one failure process for each host and effect. The hosts in `namedHosts` are skipped, because the script
+ * affects them directly. If the failure makes a location unreachable, hosts outside it that depend on a
+ * domain inside it are affected as if that domain had failed.
  */
 function pathsOf(
   { inside, outside }: DomainEffects,

@@ -18,8 +18,8 @@ interface ExpandedService {
   readonly key: string;
   readonly spec: ServiceSpec;
   /**
-   * The name prefix, such as "tenant-1-", of the instance groups that the scenario key `per` creates for this
-   * service.
+   * The prefix, such as "tenant-1-", of the names of this service's own instance groups. The scenario key
+   * `per` creates a copy of an instance group for each such service.
    */
   readonly prefix: string;
 }
@@ -133,9 +133,9 @@ export function finishedServices({ services, processes }: Compilation): Service[
 const MEMBER_KINDS_TEXT = "instance group, host group or domain";
 
 /**
- * Returns the kinds of components that can be quorum members in a reference. Hosts and instances take
- * precedence. Otherwise a domain can stand for a member that is not modeled, such as a quorum device or
- * witness.
+ * Returns the kinds of component to search for a quorum's member names. If all the names match hosts or
+ * instances, only those are searched. Otherwise failure domains are too, because a domain can stand in for a
+ * voter that is not modeled, such as a quorum device or witness.
  */
 function memberKinds(names: Names, { names: memberNames }: Reference): PartKind[] {
   const isModeled = memberNames.every((name) => names.has(name, ["instance", "host"]));
@@ -143,8 +143,8 @@ function memberKinds(names: Names, { names: memberNames }: Reference): PartKind[
 }
 
 /**
- * Returns `reference` with the service's prefix added to the names of instance groups that are copied per
- * service (scenario key `per`).
+ * Returns `reference` with the service's prefix added to each name of an instance group of which every
+ * service has its own copy (scenario key `per`). The name then refers to this service's copy.
  */
 function scopedToService(names: Names, { prefix }: ExpandedService, reference: Reference): Reference {
   const scoped = reference.names.map((name) =>
@@ -165,8 +165,8 @@ function termOf(names: Names, service: ExpandedService, reference: Reference): T
 }
 
 /**
- * Merges a service's requirements that need every one of a list of other services into a single requirement,
- * and puts it first.
+ * Merges all requirements of the form "all of these other services must be up" into one, and puts it first in
+ * the list.
  */
 function mergeServiceTerms(terms: readonly Term[]): Term[] {
   const isService = ({ need, parts }: Term) =>

@@ -34,8 +34,8 @@ export function addStandbys(compilation: Compilation): void {
 }
 
 /**
- * Makes the startup failures (scenario key `chance`) of a generator or battery occur when one of the supplies
- * `subjects` is lost, instead of when its own power returns.
+ * Makes a generator or battery (`domain`) risk a startup failure (scenario key `chance`) whenever a supply
+ * that it backs up is lost, instead of when its own power returns. `subjects` lists those supplies.
  */
 function addDemands(compilation: Compilation, domain: number, subjects: readonly number[]): void {
   compilation.processes.forEach((original, process) => {
@@ -56,8 +56,8 @@ function addDemands(compilation: Compilation, domain: number, subjects: readonly
 }
 
 /**
- * Models a generator's start time as an outage of that length, which begins when one of the supplies
- * `subjects` is lost.
+ * Models the time that a generator needs to start as an outage of the generator. The outage begins when one
+ * of the power supplies in `subjects` fails.
  */
 function addStart(compilation: Compilation, domain: number, subjects: readonly number[]): void {
   const { name } = compilation.domains[domain];

@@ -13,7 +13,10 @@ import { type Candidates, namesOfPhrase, withWords } from "./name-suggestions.ts
 import type { Names } from "./names.ts";
 import { hostsAt, numberPlaces, type RuleScope } from "./rules.ts";
 
-/** Returns whether a `storage` setting names a domain, which means an array outside the hosts. */
+/**
+ * Returns whether a `storage` setting refers to an external storage array, which is the case if it names a
+ * failure domain.
+ */
 export function isStorageArray({ name, isName }: StorageSpec, names: Names): boolean {
   return isName && names.has(name, ["domain"]);
 }
@@ -29,8 +32,8 @@ export function reportUnknownStorage(
   const { name, path } = storage;
   const isOfCluster = storage === cluster.storage;
   const words = ["shared", "local", "empty", ...Object.keys(cluster.on.storage), "replicated"];
-  // An instance group can use only a single array, and only a whole cluster can use an array that needs a
-  // network.
+  // An instance group's own `storage` setting must name a single storage array. An array that depends on a
+  // network can be named only in the cluster's `storage` setting.
   const isValid = (domain: number) =>
     compilation.domains[domain].effect === "stall" && (isOfCluster || !compilation.arrayNetworks.has(domain));
   const arrays = () =>

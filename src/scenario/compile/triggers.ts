@@ -42,7 +42,7 @@ export function addTriggers(compilation: Compilation): void {
         ? triggeringDomains(compilation, process, found.indices, path)
         : [...found.indices, ...serviceInstances[i]],
     );
-    // Processes with the same triggers share one common cause.
+    // Failure processes that are triggered by the same components share one common cause.
     const groups = [...positionsBy(subjectsOf, String).values()];
     for (const group of groups) {
       const subjects = subjectsOf[group[0]];
@@ -79,8 +79,9 @@ function resolveTrigger(compilation: Compilation, when: Name): NameMatch | undef
 }
 
 /**
- * If the failure process `process` belongs to a service, returns the instances in that service's copy of the
- * instance group `name` (scenario key `per`). Otherwise returns none.
+ * The scenario key `per` gives each service its own copy of an instance group. Returns the instances in the
+ * copy of the group `name` whose service has the failure process `process`. Returns none if the process does
+ * not belong to a service.
  */
 function perService(
   { names, processes, services }: Compilation,
@@ -92,9 +93,9 @@ function perService(
 }
 
 /**
- * Returns the domains among `candidates` whose failure triggers `process`: those that the process's component
- * is in or needs, or else the nearest. That component is included if it is itself a candidate, so that peers
- * that trigger each other form one group.
+ * Returns the `candidates` whose failure triggers `process`: the domains that the process's component is in
+ * or depends on or, if there are none, the nearest candidates. If the component is itself a candidate, it is
+ * included, so that domains that trigger each other form one group.
  */
 function triggeringDomains(
   compilation: Compilation,

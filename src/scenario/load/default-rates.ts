@@ -16,8 +16,8 @@ const RATE =
   /^(?:domains\.(?<domain>.+)|clusters\..+\.hosts\..+)\.failures\.(?<failure>.+)\.(?<key>mtbf|afr|chance)$/;
 
 /**
- * The origins of a value that count as the user's choice. Field data counts because it applies only if the
- * scenario names it.
+ * The values of `Origin` that mean that the user chose a setting. A value from a field data set counts as
+ * chosen, because the scenario has to name that data set.
  */
 const CHOSEN: readonly Origin[] = ["set by you", "field data"];
 
@@ -27,8 +27,9 @@ export function defaultRates({ values, scenario }: Pick<Resolved, "values" | "sc
   const rates = values.flatMap(({ path, value, origin }): [string, DefaultRate][] => {
     const { domain = "host", failure, key } = RATE.exec(path)?.groups ?? {};
     if (failure === undefined || CHOSEN.includes(origin)) return [];
-    // Skip `chance` values that are not failure rates: a host that fails to boot only prolongs another
-    // outage, and a chance of 100% only introduces a delayed failure.
+    // Skip `chance` values that are not failure rates. A host's chance of failing to boot only prolongs an
+    // existing outage, and `chance: 100%` is just the way to declare a failure that follows its trigger after
+    // a delay.
     if (key === "chance" && (domain === "host" || value === "100%")) return [];
     const cause = `${domain} ${failure}`;
     // Round to three digits, because a multiplier produces values such as 3.33333y.

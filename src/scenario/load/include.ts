@@ -100,9 +100,10 @@ function isInCluster([section, , key]: KeyPath): boolean {
 }
 
 /**
- * Returns whether two maps at `path` are merged key by key. This holds for named entries such as
- * `domains.rack`, for their `failures`, and for the settings of a choice (such as a recovery method) that
- * both files select. Any other value is replaced whole, because a mix would match neither file.
+ * Returns whether two maps at `path`, one from an included file and one from the including file, are merged
+ * key by key. This holds for named entries such as `domains.rack`, for their `failures`, and for the options
+ * of a choice (such as a recovery method) if both files make the same choice. Any other value is replaced
+ * whole, because a mix would match neither file.
  */
 function isMergeable(path: KeyPath, lower: RawMap, upper: RawMap): boolean {
   const depth = isInCluster(path) ? 4 : 2;

@@ -149,8 +149,8 @@ export function readScenario(
 }
 
 /**
- * Returns the variants of a scenario after applying the overrides that concern them, such as `{variants:
- * null}`.
+ * Returns the variants of a scenario. Overrides of the key `variants`, such as `{variants: null}`, are
+ * applied first.
  */
 export function variantsIn(
   { file, data }: Parsed,
@@ -177,8 +177,8 @@ export function resolveInclude(main: Parsed, textOf: NonNullable<ReadOptions["te
 }
 
 /**
- * Returns `explained` with its uncertain parameters shown as the user wrote them, and their medians in
- * `standsFor`.
+ * Returns a copy of the `quorate explain` row `explained` that shows its uncertain value as the user wrote
+ * it, such as a range. The median moves to the field `standsFor`.
  */
 function withRanges(explained: ExplainedValue, written: RawMap): ExplainedValue {
   const value = shortText(valueAt(written, parsePath(explained.path)));

@@ -30,7 +30,8 @@ export interface Problem {
   readonly path: string;
   readonly message: string;
   /**
-   * The scenario variant in which the problem occurs, if the invalid setting is written outside that variant.
+   * The name of the scenario variant that has the problem. It is set only if the reported position lies
+   * outside that variant's own section of the file.
    */
   readonly variant?: string;
   /** True if the problem is in an included file, whose contents are never quoted. */
@@ -155,8 +156,8 @@ const YAML_MESSAGES: Readonly<Record<string, string>> = {
 };
 
 /**
- * Returns the first error or warning of the YAML parser, if any. Later errors, and errors about non-string
- * keys, are usually consequences of that one.
+ * Returns the first error or warning of the YAML parser, if any, since later ones usually follow from it. An
+ * error about a non-string key is usually a side effect too, so it is returned only if there is no other.
  */
 export function syntaxError(source: Source): ScenarioError | undefined {
   const errors = [...source.document.errors, ...source.document.warnings];
@@ -195,8 +196,8 @@ function positionOf({ lines }: Pick<Source, "lines">, offset: number): { line: n
 }
 
 /**
- * Converts a diagnostic into a problem with a file position. If `isError` is set, a message about an included
- * file is redacted.
+ * Adds the file, line and column to a diagnostic. If `isError` is set and the problem is in an included file,
+ * text from that file is removed from the message.
  */
 export function locate(
   source: Source,
@@ -228,9 +229,11 @@ export function locate(
 }
 
 /**
- * The YAML nodes that a problem refers to. `invalid` is the node to point at, or undefined for the whole
- * file. `key` is its key if that node is a map value. `value` is the value concerned, or the map that should
- * contain it.
+ * The YAML nodes that locate a problem in the file.
+ * - `invalid`: the node that the error message points at, or undefined for the whole file.
+ * - `key`: the key of that node, if the node is a value in a map.
+ * - `value`: the value that the problem is about or, if that value is missing, the map that should contain
+ *   it.
  */
 interface Spot {
   readonly invalid?: unknown;

@@ -6,8 +6,9 @@ import { type Document, isNode, visit } from "yaml";
 
 const WORD = /[\p{L}\p{N}_](?:[\p{L}\p{N}_.%-]*[\p{L}\p{N}_%])?/gu;
 /**
- * Matches quoted text, which may have been truncated. It captures " is missing", since a missing key reveals
- * nothing about the file.
+ * Matches quoted text in an error message, even if the text was truncated. A following " is missing" is
+ * captured so that such a key is not redacted, since the name of a missing key reveals nothing about the
+ * file.
  */
 const IN_QUOTES = /"(?:[^"\\]|\\.)+?(?:"( is missing)?|\\?\.\.\.)/g;
 /** The minimum length of a word to redact. Shorter words, such as "of" or "2", can occur in any message. */
@@ -32,8 +33,8 @@ export function redact(message: string, document: Document, nodes: readonly unkn
 }
 
 /**
- * Returns the words in all values of `document`. Keys under an anchor count as values, because an alias can
- * put them anywhere.
+ * Returns the words in all values of the YAML `document`. Keys inside a node with a YAML anchor are included,
+ * because an alias can reuse that node as a value.
  */
 function valuesOf(document: Document): ReadonlySet<string> {
   const known = VALUES.get(document);

@@ -120,7 +120,7 @@ function isPartialCopy(value: unknown, current: unknown): boolean {
 }
 
 /**
- * Formats the leaves of nested maps as changes by path: `clusters.prod.spare: 1,
+ * Formats nested maps as a list of dotted paths with their values: `clusters.prod.spare: 1,
  * clusters.prod.hosts.esx.count: 4`.
  */
 function changeByPath(path: KeyPath, value: unknown): string {
@@ -130,8 +130,9 @@ function changeByPath(path: KeyPath, value: unknown): string {
 }
 
 /**
- * Returns a function that maps a path in the variant `name` to the path where the user wrote it: among the
- * variant's `changes`, or in `base`. A map that exists only because of a change is attributed to that change.
+ * Returns a function that maps a setting's path in the variant `name` to the place in the file where the user
+ * wrote that setting: under the variant's overrides (`changes`), or in the base scenario (`base`). A map that
+ * exists only because an override sets a key inside it is located at that override.
  */
 export function writtenInVariant(
   name: string,

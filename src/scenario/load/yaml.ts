@@ -86,7 +86,10 @@ interface Extent {
  */
 export function checkDocument(source: Source): void {
   const errorFor = (node: Node, message: string) => errorIn(source, node, message);
-  /** The extent of each anchor's node, or undefined while that node is still being measured. */
+  /**
+   * For each YAML anchor, the number of values and the nesting depth of its node with aliases expanded.
+   * Undefined while that node is still being measured.
+   */
   const anchors = new Map<string, Extent | undefined>();
   let aliases = 0;
 

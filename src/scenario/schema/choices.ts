@@ -52,11 +52,12 @@ import {
  */
 export interface SelectedChoice {
   readonly name: string;
-  /** The settings of the selected alternative, in SI units. */
+  /** The settings of the selected platform, recovery method or rebalancer, in SI units. */
   readonly values: RawMap;
   /**
-   * Returns the engine policies that the selected alternative implies. `tuned` holds the values of the
-   * platform's options, and `storage` holds the policies that the datastore overrides.
+   * Returns the engine's policy parameters for the selected platform, recovery method or rebalancer. `tuned`
+   * holds the values of the platform's options, and `storage` holds the policy parameters that the datastore
+   * overrides.
    */
   readonly policies: (tuned: RawMap, storage?: DefaultTree) => DefaultTree;
 }
@@ -114,7 +115,10 @@ function chosenIn(
   return { name, ...(isMap(written) && { inside: node.at(name) }) };
 }
 
-/** The `takes` setting, for a recovery method whose total time the user has measured. */
+/**
+ * The optional scenario key `takes` of a recovery method: the time that the user measured from a host failure
+ * to the first instance restart. It replaces the platform's own timings.
+ */
 const TAKES = optional(
   time,
   "measured time from a host failure to the first instance restart; replaces the platform's timings",
@@ -148,8 +152,8 @@ export function choiceOf(choices: Choices): Type<SelectedChoice> {
 }
 
 /**
- * Returns the policies that make recovery take the measured time `takes`, counted from the host failure. For
- * manual recovery, that time becomes the operator's response time.
+ * Returns recovery policies under which recovery takes the time that the user measured (`takes`), counted
+ * from the host failure. If operators restart the instances, that time is used as their response time.
  */
 function measured(takes: DefaultValue, { recovery: { by } = {} }: Policies): DefaultTree {
   const noticed = by?.value === "operator" ? "0s" : takes;
@@ -182,8 +186,9 @@ function typeOf(example: DefaultValue): Type<unknown> {
 }
 
 /**
- * Returns the engine policies that the product options `options` imply. Each policy cites the source of its
- * option's default, or the option's name if the user set the option.
+ * Translates a product's options, such as those of vSphere HA, into the engine's policy settings. Each
+ * setting records its origin: the source of the option's default, or the option's name if the user set the
+ * option.
  */
 function policiesOf(options: Options, values: RawMap, written: RawMap, tuned: RawMap): DefaultTree {
   return Object.entries(options).reduce((merged: DefaultTree, [name, { otherwise, sets }]) => {
@@ -235,8 +240,8 @@ export interface StorageSpec {
   readonly name: string;
   readonly path: KeyPath;
   /**
-   * True if the user wrote only a name, without settings. A storage array with that name then takes
-   * precedence over a datastore.
+   * True if the user wrote only a name, without settings. If both a storage array and a replicated datastore
+   * have that name, it then means the array.
    */
   readonly isName: boolean;
   /** The settings of a datastore that is replicated on the hosts; absent for other storage. */

@@ -55,7 +55,8 @@ export function clusterPolicies(node: ConfigNode, on: Platform, keys: PolicySett
       { source: "" },
     ),
   );
-  // The origin of each value is recorded under `policies`, a key that scenarios cannot set.
+  // Read the defaults as if they were under the key `policies`, so that the origin of each value is recorded
+  // at that path. Scenarios cannot set this key.
   const policies = node
     .withValue(undefined)
     .withDefaults({ policies: defaults }, "platform default")

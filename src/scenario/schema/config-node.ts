@@ -55,7 +55,10 @@ export interface ExplainedValue {
   readonly source?: string;
   /** The description of the setting. */
   readonly meaning?: string;
-  /** The components that a name resolves to, or the median of an uncertain value. */
+  /**
+   * A note on what the value means in this scenario: the components that a name refers to, or the median of
+   * an uncertain value.
+   */
   readonly standsFor?: string;
 }
 
@@ -64,7 +67,10 @@ export class ReadContext {
   readonly diagnostics: Diagnostic[] = [];
   /** The names that the user's values refer to, each with the path of the reference. */
   readonly names: { readonly name: string; readonly path: KeyPath }[] = [];
-  /** True if this read only tests whether a value would be valid, so that its diagnostics are never shown. */
+  /**
+   * True if the value is parsed only to test whether it would be valid. The errors from such a trial are
+   * never shown.
+   */
   readonly isTrial: boolean;
   readonly values: ExplainedValue[] = [];
   /** The effective values in scenario syntax, with every default spelled out. */
@@ -92,8 +98,8 @@ export class ReadContext {
 }
 
 /**
- * The maximum number of problems that get a suggestion, since computing one can scan all names. Only ten
- * problems are printed.
+ * The maximum number of scenario errors for which a suggested fix is computed, because each suggestion can
+ * require a scan of all names. Only ten errors are printed.
  */
 export const SUGGESTIONS_MAX = 100;
 
@@ -186,8 +192,9 @@ export class ConfigNode {
   }
 
   /**
-   * Returns the defaults for the child at `key`. If this node's default is a whole map or list, the child
-   * gets its entry at `key`, unless the user wrote a value here, which replaces that default entirely.
+   * Returns the defaults for the child at `key`. If this node has one default value that is a map or list,
+   * the child's default is the entry `key` of that value. A value that the user wrote at this node replaces
+   * the whole map or list, so the child then has no default.
    */
   #defaultsAt(key: string | number): SourcedDefault | DefaultTree | undefined {
     if (this.defaults === undefined) return undefined;
@@ -281,7 +288,10 @@ function childOf(value: unknown, key: string | number): unknown {
   return isMap(value) && Object.hasOwn(value, key) ? value[key] : undefined;
 }
 
-/** The keys of a cluster or service whose entries each form a separate section in `quorate explain`. */
+/**
+ * The keys of a cluster or service under which each entry gets its own section in `quorate explain`. For
+ * example, each host group under `hosts` is a section.
+ */
 const SECTIONS = ["platform", "hosts", "instances", "pools", "policies", "quorum"];
 
 /**

@@ -107,7 +107,8 @@ function kindOf(node: ConfigNode): string {
   const name = String(path.at(-1));
   const explicitKind = isMap(written) ? written.kind : undefined;
   if (typeof explicitKind === "string" && kinds.includes(explicitKind)) return explicitKind;
-  // An invalid explicit `kind` is reported when that key is read, so any kind will do here.
+  // If the user specified an invalid `kind`, that error is reported when the key itself is read, so "rack"
+  // serves as a placeholder here.
   const kind = kindOfName(name) ?? (explicitKind === undefined ? undefined : "rack");
   if (kind !== undefined) return kind;
   node.report(

@@ -47,7 +47,9 @@ export interface FailureSpec extends EffectSpec {
   /** An extra delay, in seconds, that is added to the time to failure `lifetime`. */
   readonly aged?: Distribution;
   readonly renewed?: string;
-  /** The chance of failing at each start. */
+  /**
+   * The probability that the component fails each time its power returns, and the delay until that failure.
+   */
   readonly atStart?: Chance;
   readonly trigger?: Chance & {
     readonly when: Name;
@@ -71,8 +73,8 @@ const rate: Type<number> = {
   schema: { ...anyRate.schema, pattern: `${anyRate.schema.pattern}|% (a|per) year$` },
   read: (node) => {
     const written = typeof node.written === "string" && node.written.replace(/ (a|per) year$/, "");
-    // A bare number of 100 or more is rejected as too large, because suggesting a percent sign would only
-    // lead to that error.
+    // Read a number of 100 or more that has no unit as a percentage, so that the error says it is too large.
+    // Otherwise the error would suggest adding "%", and the corrected value would be rejected too.
     const bare = Number(node.written) >= 100 && `${node.written}%`;
     const share = anyRate.read(bare || written ? node.withValue(bare || written) : node);
     if (share < 1) return share;

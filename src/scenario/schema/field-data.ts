@@ -13,8 +13,9 @@ import { parseMultiplier, scaleRate } from "./rate-multiplier.ts";
 import { describeValue, type Type } from "./type.ts";
 
 /**
- * Extends `base`, the type of a map of failure modes, to accept field data and rate multipliers. `kind` is
- * "host", "instance", "service", "change" or a kind of domain.
+ * Extends `base`, the schema type of a map of failure modes, to accept the name of a published failure data
+ * set and a rate multiplier such as `3x`. `kind` is what fails: "host", "instance", "service", "change" or a
+ * kind of domain.
  */
 export function withFieldData<T>(base: Type<T>, kind: string): Type<T> {
   const data = namesFor(kind);
@@ -44,8 +45,8 @@ export function withFieldData<T>(base: Type<T>, kind: string): Type<T> {
 }
 
 /**
- * Returns `failures` with the default failure modes first. The failure processes are numbered in this order,
- * so the order must not depend on which defaults a scenario spells out.
+ * Returns `failures` with the default failure modes first. This order determines how the failure processes
+ * are numbered, so it must be the same whether or not a scenario lists a default mode explicitly.
  */
 function defaultsFirst<T>(failures: T, defaults: readonly string[]): T {
   if (!isMap(failures)) return failures;

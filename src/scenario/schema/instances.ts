@@ -35,7 +35,10 @@ export const PRIORITIES = ["highest", "high", "medium", "low", "lowest"] as cons
 const PEAK = 14 * HOUR;
 /** The hour-to-hour autocorrelation of the noise in CPU demand. It is high because load changes slowly. */
 const CORRELATION = 0.9;
-/** The standard deviation of the noise in CPU demand, relative to the daily cycle's value. */
+/**
+ * The standard deviation of the random noise in CPU demand, as a fraction of the noise-free demand at that
+ * time of day.
+ */
 const NOISE = 0.2;
 
 /**
@@ -52,8 +55,7 @@ function profileOf(written: unknown): DemandProfile {
   const parts = String(written).split("..");
   if (parts.length === 2 && parts.some((part) => /^\s*\d+\s*$/.test(part))) {
     const withUnits = parts.map((part) => part.trim().replace(/\d$/, "$&%")).join("..");
-    // Parse the range with the units added, so that any other error in it is thrown before the missing unit
-    // is reported.
+    // Parse the range with the missing % signs added, so that any other error in the range is reported first.
     profileOf(withUnits);
     throw new InvalidValueError(`${written} needs a unit at both ends; did you mean ${withUnits}?`);
   }

@@ -50,8 +50,8 @@ export const KEY_SYNONYMS: Readonly<Record<string, readonly string[]>> = {
 };
 
 /**
- * Wrong scenario keys that a rename alone cannot fix, grouped under the example line to suggest in their
- * place.
+ * Maps an example line of a scenario to the unknown keys for which it is suggested. These are mistakes that
+ * renaming the key would not fix, such as `patches`, which belongs under `changes`.
  */
 export const EXAMPLE_LINES: Readonly<Record<string, readonly string[]>> = {
   "in: {a07: [esx01, esx02], a08: esx03..esx08}": ["names"],
@@ -66,7 +66,10 @@ export const EXAMPLE_LINES: Readonly<Record<string, readonly string[]>> = {
 /** The JSON Schema `$ref` shared by the types that take a duration or a distribution of durations. */
 const TIME = "#/$defs/time";
 
-/** The wrong keys that no single line can replace, listed under the explanation to print. */
+/**
+ * Explanations for unknown keys that need more than a one-line fix. Each explanation maps to the keys that it
+ * is printed for.
+ */
 const NOTES: Readonly<Record<string, readonly string[]>> = {
   "a per-host component is a domain: add `domains: {psu: {count: 2, per: esx}}`, and set `needs: 1 of psu` on the hosts":
     ["psu", "psus", "powerSupply", "powerSupplies", "parts"],
@@ -168,8 +171,8 @@ function asChoice(node: ConfigNode, key: string, settings: Settings): string | u
       { [option]: {} },
       { [chosen]: { ...(inside as RawMap), [option]: written } },
     ];
-    // A setting that also accepts the nonsense key "?" accepts any key, so its accepting `key` is no evidence
-    // of the user's intent.
+    // Skip a setting that also accepts the nonsense key "?". Such a setting accepts any key, so there is no
+    // reason to think that the user meant to put `key` there.
     const accepted = possible(key).find(
       (candidate, i) => at.accepts(type, candidate) && !at.accepts(type, possible("?")[i]),
     );
@@ -230,8 +233,8 @@ function asPlace(node: ConfigNode, key: string, settings: Settings): string | un
   const isItself = settings.lasts !== undefined && kindOfName(String(node.path.at(-1))) === kind;
   if (isItself && node.accepts(settings.lasts.type, written)) return `write \`lasts: ${written}\``;
   const isPlace = KINDS[kind].isPlace === true;
-  // On a failure domain, `racks: 4` describes what the domain contains and not where it is, so suggest the
-  // location key `in` there only for a name.
+  // In a failure domain's entry, a count such as `racks: 4` says what the domain contains, not where it is.
+  // There, suggest the location key `in` only if the value is a name.
   if (isPlace && settings.in !== undefined && (node.path[0] !== "domains" || isName(written))) {
     const { domains } = node.root;
     const declared = Object.entries(isMap(domains) ? domains : {});
@@ -271,7 +274,8 @@ const LINE_MAX = 250;
  * example.
  */
 function suggestValue(node: ConfigNode, type: Type<unknown>, written: unknown): string | undefined {
-  // Do not use examples of names or locations, because they would refer to nothing in this scenario.
+  // Do not suggest an example value for a name or location, because the example name would not exist in this
+  // scenario.
   const example = type.isName ? undefined : exampleOf(type);
   const possible = [written, withCorrectKeys(node, type, written), example && parse(example)];
   const accepted = possible.find((candidate) => candidate !== undefined && node.accepts(type, candidate));
@@ -280,8 +284,8 @@ function suggestValue(node: ConfigNode, type: Type<unknown>, written: unknown): 
 }
 
 /**
- * Returns `written` as the single named entry of a map, so that `5` becomes `{esx: 5}`. The name is that of
- * the only default entry, or else an example.
+ * Wraps the user's value `written` in a map with one entry, so that `5` becomes `{esx: 5}`. If the map has
+ * exactly one default entry, its name is used. Otherwise the name comes from the schema's example.
  */
 function underName({ defaults, path, root }: ConfigNode, type: Type<unknown>, written: unknown): RawMap {
   const [typical = "NAME"] = Object.keys(parse(type.example ?? "{}"));
@@ -341,8 +345,9 @@ export function suggestMap(node: ConfigNode, type: Type<unknown>): string | unde
   const keys = Object.keys(settings)
     .filter(takes(node.written))
     .filter((key) => !takes("?")(key));
-  // Suggest every key that has the type of the first match, since `overcommit: 2` means both CPU and memory.
-  // For durations suggest only one key, because different duration keys mean different things.
+  // The user wrote a single value instead of a map. Suggest it for every key of the same type as the first
+  // key that accepts it, since `overcommit: 2` means both CPU and memory. For durations suggest only one key,
+  // because different duration keys mean different things.
   const sameType = keys.filter(
     (key, i) =>
       i === 0 || (settings[key].type === settings[keys[0]].type && settings[key].type.schema.$ref !== TIME),

@@ -16,18 +16,20 @@ export interface Kind {
    */
   readonly lasts?: SourcedDefault;
   /**
-   * The default time to restore the ride-through reserve (such as a battery's charge), as a multiple of the
-   * time that was used up. If absent, `rechargeOf` supplies the value.
+   * The default time to refill the reserve that bridges an outage (such as a battery), as a multiple of the
+   * time for which the reserve was drained. If absent, `rechargeOf` supplies the value.
    */
   readonly recharge?: SourcedDefault;
-  /** The default time from the return of power until the domain works. */
+  /**
+   * The default startup delay of a failure domain: the time from the return of power until it works again.
+   */
   readonly start?: SourcedDefault;
 }
 
 /**
- * Returns the default recharge time of a kind of failure domain, as a multiple of the ride-through time that
- * was used up. A power loss is assumed to drain a battery, whereas network and storage timeouts reset
- * immediately.
+ * Returns the default recharge factor for a kind of failure domain: the time to recharge, divided by the
+ * ride-through time that was used up. A power loss is assumed to drain a battery, whereas network and storage
+ * timeouts reset immediately.
  */
 export function rechargeOf({ effect, recharge }: Kind): SourcedDefault {
   if (recharge !== undefined) return recharge;
@@ -181,9 +183,12 @@ export const KINDS: Readonly<Record<string, Kind>> = {
   batch: { effect: "down", failures: {} },
 };
 
-/** The words that unambiguously name each kind of domain, besides the name of the kind itself. */
+/**
+ * For each kind of failure domain, other words that unambiguously mean that kind, such as "san" for "array".
+ */
 const SYNONYMS: Readonly<Record<string, readonly string[]>> = {
-  // A witness counts as a site, because only its availability as a quorum member matters.
+  // A quorum witness (a tie-breaking voter) is modeled as a site, because all that matters is whether it is
+  // up to vote.
   site: ["datacenter", "datacentre", "dc", "office", "branch", "building", "witness", "arbiter", "qdevice"],
   zone: ["az"],
   room: ["hall"],

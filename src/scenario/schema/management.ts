@@ -26,8 +26,8 @@ export function managementDefaults({ clusters, services }: RawMap): DefaultTree 
       : { quorum: mapValues(quorum, (source) => sourced(members, source)) };
     const known = shared.get(platform.name);
     const management = known ?? (Object.hasOwn(defaults, "services") ? `${cluster}-${NAME}` : NAME);
-    // Setting `management` to its default value still selects the built-in management plane, unless the
-    // scenario defines its own service with that name.
+    // A cluster whose `management` key spells out the default service name still gets the built-in management
+    // plane, unless the scenario defines its own service with that name.
     const isDefined = ["needs", "quorum"].some((key) => valueAt(services, [management, key]) !== undefined);
     if (written.management !== undefined && (written.management !== management || isDefined)) continue;
     if (isShared) shared.set(platform.name, management);

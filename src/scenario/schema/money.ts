@@ -78,7 +78,8 @@ export function parseMoney(
   const [, prefix, currency] = /^([kM]?)([A-Z]{3})$/.exec(unit) ?? [];
   if (currency === undefined) throw new InvalidValueError(badCurrencyMessage(unit));
   if (time !== undefined && !Object.hasOwn(TIMES, time)) throw new InvalidValueError(badPeriodMessage(time));
-  // Exactly three decimals are almost certainly a thousands separator and not thousandths of a unit.
+  // In an amount such as `1.500 EUR`, the period is almost certainly meant as a thousands separator, so
+  // reject exactly three decimals.
   if (prefix === "" && /\.\d{3}$/.test(number))
     throw new InvalidValueError(
       Number(number) < 1

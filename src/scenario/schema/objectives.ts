@@ -21,8 +21,8 @@ const objectiveMap = map({
 });
 
 /**
- * The type of one SLO written as a map. A map without the key `years` is read as a single number, the
- * long-run availability target.
+ * The schema type of one SLO written as a map. A map without the key `years`, such as `{availability:
+ * 99.9%}`, is parsed into a single number: the long-run availability target.
  */
 const singleObjective: Type<number | YearObjective> = {
   ...objectiveMap,

@@ -9,8 +9,8 @@ import { describeValue, either, list, shortText, type Type } from "./type.ts";
 
 export interface Places {
   /**
-   * The names of the groups of failure domains (such as racks) over which the hosts or domains being placed
-   * are spread evenly. Each one is placed in one domain of every group.
+   * The groups of failure domains to spread these hosts or domains over evenly. For example, `in: [row,
+   * feed]` assigns each host to one row and one feed.
    */
   readonly distributed: readonly Name[];
   /** The hosts or domains that are explicitly assigned to each location, as a count or as a list of names. */
@@ -38,7 +38,7 @@ export const places: Type<Places> = {
 };
 
 /**
- * The placeholder location under the scenario key `in`, for named hosts or domains whose real location is
+ * The location name that a scenario uses under the key `in` to list hosts or domains whose location is
  * unknown.
  */
 export const NO_PLACE = "none";

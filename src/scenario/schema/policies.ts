@@ -27,8 +27,8 @@ type PolicySettings = {
 };
 
 /**
- * Returns a policy parameter whose default, `neutral`, applies unless a platform overrides it. The default
- * has no source citation, so `quorate explain` does not list it.
+ * Defines one setting of a cluster policy. Its default, `neutral`, applies unless the platform overrides it.
+ * That default cites no source, so `quorate explain` does not list it.
  */
 function policy<T>(type: Type<T>, neutral: DefaultValue, meaning: string): Setting<T> {
   return setting(type, meaning, sourced(neutral, ""));
@@ -38,7 +38,10 @@ const takes = (meaning: string) => policy(time, "0s", meaning);
 const lasts = (meaning: string) => policy(duration, "0s", meaning);
 const does = (meaning: string) => policy(flag, false, meaning);
 const limit = (meaning: string) => policy(durationOrNever, "never", meaning);
-/** Returns a policy parameter that takes one of `words`, of which the first is the neutral default. */
+/**
+ * Defines a policy parameter whose value is one of `words`. The first word is the default, for platforms that
+ * do not set the parameter.
+ */
 const which = <const W extends string>(words: readonly W[], meaning: string) =>
   policy(word(...words), words[0], meaning);
 

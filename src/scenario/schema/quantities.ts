@@ -82,7 +82,8 @@ export function parseQuantity(written: unknown, dimension: Dimension, options: Q
       : "";
     throw new InvalidValueError(`${text} is a range, but this key takes a single value${advice}`);
   }
-  // If the spelling correction to be suggested is itself out of range, report the range error instead.
+  // If the value would still be out of range with its spelling corrected, report the range error instead of
+  // suggesting the correction.
   const corrected = parsed.instead === undefined ? parsed : parseUnit(parsed.instead, dimension);
   if ("value" in corrected) inRange(text, corrected.value, dimension, options);
   throw new InvalidValueError(parsed.problem);
@@ -157,7 +158,10 @@ export function sharesOf(written: readonly string[]): number[] {
   );
 }
 
-/** Returns whether `keys` are the weights of a mixture distribution: percentages or `rest`. */
+/**
+ * Returns whether `keys` are the weights of a mixture distribution, each of which is a percentage or the word
+ * `rest`.
+ */
 export function areShares(keys: readonly string[]): boolean {
   return keys.length > 0 && keys.every((key) => key.endsWith("%") || key === "rest");
 }

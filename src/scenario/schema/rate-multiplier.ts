@@ -26,7 +26,9 @@ const SCALERS: Readonly<Record<string, (value: DefaultValue, times: number) => D
   chance: (value, times) => `${digits(Math.min(100, 100 * shareOf(value) * times))}%`,
 };
 
-/** Returns the defaults of one failure mode with its rate multiplied by `times`. */
+/**
+ * Returns the default settings of one failure mode, with its failure rate multiplied by the factor `times`.
+ */
 export function scaleRate(failure: DefaultTree, times: number): DefaultTree {
   return mapValues(failure, (entry, key) =>
     Object.hasOwn(SCALERS, key) && isSourcedDefault(entry)

@@ -64,8 +64,9 @@ export const reference: Type<Reference> = {
 const AMOUNT_OF = /^([\d.]+ ?%?|all|any|one) of$/;
 
 /**
- * The type of a reference that also accepts `{80% of: [small, large]}`. This means `80% of small + large`,
- * and can hold more names than fit in one string.
+ * The schema type of a reference to components that also accepts the list form `{80% of: [small, large]}`.
+ * This means the same as the string `80% of small + large`, but is not subject to the length limit on
+ * strings.
  */
 const referenceOfAnyLength: Type<Reference> = {
   ...reference,
@@ -134,7 +135,10 @@ function declaredIn({ domains, clusters, services }: RawMap): Set<string> {
   ]);
 }
 
-/** The numeric equivalents of the amounts that can be written as words. */
+/**
+ * Translates the words allowed before "of" in a reference, as in `all of web` or `any of feed`, into a count
+ * or percentage.
+ */
 const AMOUNTS: Readonly<Record<string, string>> = { all: "100%", any: "1", one: "1" };
 
 function parseReference(written: string): Omit<Reference, "path"> {

@@ -106,7 +106,10 @@ export interface QuorumSpec {
   readonly times: QuorumTimings;
 }
 
-/** The type of a quorum. A word in its name selects its kind, as in `galera` or `staging-etcd`. */
+/**
+ * The schema type of a quorum. A word in the quorum's name, such as `etcd` in `staging-etcd` or `galera`,
+ * selects its kind.
+ */
 const quorum: Type<QuorumSpec> = {
   ...references,
   read: (node) => {

@@ -59,8 +59,8 @@ const FAMILIES: Readonly<Record<string, (parameters: unknown) => Distribution>> 
 export const time: Type<Distribution> = value(WORDS, { $ref: "#/$defs/time" }, parseTime);
 
 /**
- * The type of a time to failure. It differs from `time` only in not suggesting seconds as the unit of a bare
- * number.
+ * The schema type of a time to failure. It accepts the same values as the type `time`, but its error for a
+ * number without a unit does not suggest seconds.
  */
 export const lifetime: Type<Distribution> = value(WORDS, time.schema, (written) =>
   /^\d+([.:]\d+)?$/.test(String(written)) ? fixed(parseInterval(written)) : parseTime(written),

@@ -19,7 +19,10 @@ export interface Type<T> extends Reader<T> {
   readonly example?: string;
   /** True if the value names something that the scenario defines, so that no general example is valid. */
   readonly isName?: true;
-  /** The settings of a map with fixed keys. */
+  /**
+   * The settings that a value of this type can contain, by key. Present only if the type is a map with a
+   * fixed set of keys.
+   */
   readonly settings?: Settings;
   /** The type of each entry in a map of named entries. */
   readonly each?: Type<unknown>;
@@ -56,8 +59,8 @@ export function required<T>(type: Type<T>, meaning: string): Setting<T> {
 }
 
 /**
- * Returns the setting for a key with a default, which is `otherwise` or comes from the platform or kind of
- * component.
+ * Defines a scenario key that has a default value. The default is supplied by the platform or the kind of
+ * component, or given here as `otherwise`.
  */
 export function setting<T>(type: Type<T>, meaning: string, otherwise?: SourcedDefault): Setting<T> {
   return { type, meaning, ...(otherwise && { otherwise }) };
@@ -67,7 +70,10 @@ export function optional<T>(type: Type<T>, meaning: string): Setting<T | undefin
   return { type, meaning, isOptional: true };
 }
 
-/** Returns the type of a single value. `parse` must throw an InvalidValueError for invalid input. */
+/**
+ * Returns a schema type that reads one scenario value with `parse`, which must throw an InvalidValueError for
+ * invalid input. `words` describes the accepted values.
+ */
 export function value<T>(words: string, schema: JsonSchema, parse: (written: unknown) => T): Type<T> {
   return {
     words,

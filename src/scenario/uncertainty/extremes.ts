@@ -10,9 +10,10 @@ import { type LevelOf, valueAtQuantile } from "./ranges.ts";
 const ENDS = [MIN_QUANTILE_LEVEL, 1 - MIN_QUANTILE_LEVEL];
 
 /**
- * Reads the scenario with extreme parameter samples and passes each result to `check`. Parameters are set low
- * or high by the bits of their indices, so every pair occurs in all four combinations (pairwise testing).
- * Throws a ScenarioError for the first sample that cannot be read or that `check` rejects.
+ * Reads the scenario several times with every uncertain parameter at its lowest or highest sampled value, and
+ * passes each result to `check`. In each reading, one bit of a parameter's index selects low or high, so
+ * every pair of parameters occurs in all four combinations (pairwise testing). Throws a ScenarioError for the
+ * first reading that is invalid or that `check` rejects.
  */
 export function checkExtremes({ ranges, asWritten }: Resolved, check: (sample: Resolved) => void): void {
   const inputs = [...new Set(ranges.map(({ input }) => input))];

@@ -35,8 +35,9 @@ const DIMENSIONS: readonly Dimension[] = ["duration", "percentage", "eventRate",
 const RANGE = /^\s*(\d.*?)\s*\.\.\s*(\d+(?:\.\d+)?(?:e[+-]?\d+)?)(.*?)\s*$/;
 
 /**
- * Parses the uncertain range `written`. The scenario key at `path` determines which distribution is fitted to
- * it. Throws an InvalidValueError with a suggestion if the range is invalid.
+ * Parses `written`, the range of an uncertain parameter, such as `5y..20y`. The scenario key at `path`
+ * determines which distribution is fitted to the range. Throws an InvalidValueError with a suggestion if the
+ * range is invalid.
  */
 export function parseRange(written: unknown, path: KeyPath): UncertainRange {
   const [, from, number, rest] = RANGE.exec(String(written)) ?? [];
@@ -74,8 +75,8 @@ function endsOf(from: string, number: string, rest: string, path: KeyPath) {
     if ("problem" in parsed) throw new InvalidValueError(parsed.problem);
     return parsed.value;
   };
-  // Both bounds are converted to the first unit of the upper bound, such as hours for `1h30m`. Probabilities
-  // such as `1 in 20` are converted to percent.
+  // Convert both bounds to the unit of the upper bound. If that bound has several units, use the first, such
+  // as hours for `1h30m`. Convert probabilities such as `1 in 20` to percent.
   const unit = dimension === "percentage" ? "%" : rest.replace(/\s*\d.*/, "");
   const unitInSI = inSI(`1${unit}`);
   const least = inSI(Number.isNaN(Number(from)) ? from : `${from}${unit}`) / unitInSI;

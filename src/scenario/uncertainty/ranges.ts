@@ -28,8 +28,9 @@ const AS_KEY = /^unknown\s+(.*\.\..*)$/;
 const BY_NAME = ["failures", "domains", "hosts", "instances", "people", "services", "quorum", "in", "cost"];
 
 /**
- * Returns `written` with each range replaced by its value at the quantile that `levelOf` gives, along with
- * the ranges and their diagnostics.
+ * Replaces each uncertain parameter in the scenario `written`, such as `{unknown: 5y..20y}`, with its value
+ * at the quantile that `levelOf` returns. Returns the new scenario, the parameters found, and any problems
+ * with them.
  */
 export function substituteRanges(written: RawMap, source: Source, levelOf: LevelOf) {
   const ranges: WrittenRange[] = [];
@@ -93,9 +94,9 @@ function isChosen([top, , key]: KeyPath): boolean {
 }
 
 /**
- * Returns the key path that names the uncertain parameter at `path`. A distribution's median and percentile
- * get the same name, so they are sampled at the same quantile and all durations become longer or shorter
- * together.
+ * Returns the key path that identifies the uncertain parameter at `path`. A distribution's keys, such as
+ * `repair.median` and `repair.p95`, all map to their parent, `repair`. Their ranges are thus sampled at the
+ * same quantile, and all durations become longer or shorter together.
  */
 function inputAt(path: KeyPath): KeyPath {
   return /^(median|mean|p90|p95|exponential)$/.test(String(path.at(-1))) ? path.slice(0, -1) : path;

@@ -81,7 +81,10 @@ function segmentIntegral(survival: number, origin: number, from: number, to: num
   return near + ((2 * survival - 1 / origin) / origin) * Math.log(to / from) + (1 / to - 1 / from) / origin;
 }
 
-/** Returns `segmentIntegral` for a survival of 0, integrated from `from` to infinity. */
+/**
+ * Returns the integral of 1 / (s^2 (s - origin)) ds from `from` to infinity. This is `segmentIntegral` with
+ * `survival` = 0 and no upper limit.
+ */
 function tailIntegral(origin: number, from: number): number {
   return -(Math.log1p(-origin / from) / origin + 1 / from) / origin;
 }

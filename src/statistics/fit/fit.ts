@@ -25,7 +25,7 @@ export interface Fit {
   readonly location: Interval;
   /** The mean of the fitted distribution, in the unit of the lifetimes. */
   readonly mean: Interval;
-  /** The maximized log-likelihood, with densities per unit of the lifetimes. */
+  /** The maximized log-likelihood. Its value depends on the unit of time in which the lifetimes are given. */
   readonly logLikelihood: number;
   /**
    * Akaike's information criterion, 2 (parameters - log-likelihood). Source: H. Akaike, IEEE Trans. Automat.
@@ -137,8 +137,8 @@ function intervals(
   return {
     spread: interval(spread, location, (value, other) => ({ spread: value, location: other })),
     location: interval(location, spread, (value, other) => ({ spread: other, location: value })),
-    // Rescaling time shifts the log scale (`location`) and the log mean equally, so their difference depends
-    // only on the shape (`spread`).
+    // Changing the time unit adds the same constant to `location` (the logarithm of the scale parameter) and
+    // to the logarithm of the mean. Their difference therefore depends only on the shape parameter, `spread`.
     mean: interval(family.logMean(point), spread, (value, other) => ({
       spread: other,
       location: value - family.logMean({ spread: other, location: 0 }),

@@ -110,8 +110,8 @@ function derivatives(
     const byX = -hazard;
     const byXTwice = -hazard * (k - scaled + hazard);
     const byBoth = -hazard * (logX - psi - byShape);
-    // Convert to derivatives by log shape and log mean with the chain rule, using log x = log t + log shape -
-    // log mean for the scaled time x.
+    // Use the chain rule to convert to derivatives with respect to log shape and log mean. The scaled time t
+    // / scale has the logarithm log t + log shape - log mean.
     value += here;
     x += k * byShape + byX;
     y -= byX;

@@ -27,7 +27,8 @@ export function maximizeNewton(
   for (let step = 0; step < STEPS_MAX; step++) {
     const move = ascent(at);
     const decrement = move.x * at.x + move.y * at.y;
-    // A NaN gradient means that the function cannot be evaluated at this point.
+    // Give up if `decrement` is negative or NaN. NaN comes from a point at which the function's gradient
+    // cannot be evaluated.
     if (!(decrement >= 0)) return undefined;
     if (decrement < precision) return { x: x + move.x, y: y + move.y };
     let length = 1;

@@ -57,10 +57,11 @@ export interface MorrisMeasures {
 }
 
 /**
- * Returns the Morris measures of each parameter, from a `design` made by `morrisDesign` and the `outputs` at
- * its points. It needs at least two trajectories. Replications are split into independent groups so that
- * simulation noise does not inflate the measures: mu* takes the sign of each group's effect from the other
- * groups, and sigma uses products of different groups instead of squares.
+ * Returns the Morris sensitivity measures of each parameter, from a `design` made by `morrisDesign` with at
+ * least two trajectories and the `outputs` at its points. Simulation noise would inflate absolute values and
+ * squares, so the replications are split into independent groups. mu* (the mean absolute effect) multiplies
+ * each group's effect by the sign of the effect in the other groups. sigma (the standard deviation)
+ * multiplies the effects from different groups instead of squaring one.
  */
 export function morrisMeasures(
   design: readonly Float64Array[],

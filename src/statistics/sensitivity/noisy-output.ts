@@ -1,8 +1,8 @@
 /**
  * Noise-corrected estimators and Owen's pigeonhole bootstrap for the sensitivity analysis of simulation
- * output. The output at each design point is stored as means over groups of replications, with the same
- * groups at all points (common random numbers). That suffices to separate noise from effects, because
- * products of different groups lack the noise bias that squaring a single mean would add.
+ * output. The replications are divided into the same groups at every design point (common random numbers),
+ * and each group's mean output is stored. The square of a noisy mean is biased upward, so the estimators
+ * instead multiply the means of two different groups, whose noise is independent.
  */
 import { studentQuantile } from "../distributions.ts";
 import { checkConfidence, type Interval } from "../interval.ts";
@@ -14,9 +14,10 @@ export type GroupMeans = Float64Array;
 export const RESAMPLINGS = 500;
 
 /**
- * Returns an unbiased estimate of E[a - a0] E[b - b0], where each of the four outputs is given as its means
- * over groups of replications. It averages (a - a0)_g (b - b0)_h over all pairs of different groups g and h,
- * weighted by the product of their `weights`. Returns NaN unless at least two groups have a positive weight.
+ * Returns an unbiased estimate of E[a - a0] E[b - b0]. Each of `a`, `a0`, `b` and `b0` is a simulation
+ * output, given as one mean per independent group of replications. The estimate averages (a[g] - a0[g]) (b[h]
+ * - b0[h]) over all pairs of different groups g and h, weighted by weights[g] weights[h]. Returns NaN unless
+ * at least two groups have a positive weight.
  */
 export function crossProduct(
   a: GroupMeans,
@@ -63,15 +64,16 @@ export function overallMean(means: GroupMeans, weights: Float64Array): number {
 export type Measures = (samples: Float64Array, groups: Float64Array) => number[][];
 
 /**
- * Returns confidence intervals for sensitivity measures that depend on both sampled design points and
- * simulation noise. It resamples both design samples and replication groups: the pigeonhole bootstrap of A.
- * B. Owen, Ann. Appl. Stat. 1 (2007) 386-411, whose variance is conservative on average. The interval uses
- * Student's t, with degrees of freedom from the smaller of the two counts. If `samples` is 1, as for a full
- * grid, only groups are resampled.
+ * Returns confidence intervals for sensitivity measures, which have two sources of error: the random choice
+ * of design points, and simulation noise. It therefore resamples both the `samples` samples of the design and
+ * the groups into which the replications are divided. This is the pigeonhole bootstrap of A. B. Owen, Ann.
+ * Appl. Stat. 1 (2007) 386-411, which overestimates the variance on average. The interval uses Student's t,
+ * with degrees of freedom from the number of samples or of groups, whichever is smaller. If `samples` is 1,
+ * as for a full grid, only groups are resampled.
  *
- * `counts` holds the replications in each of at least two groups, and `lowest` holds each measure's lower
- * limit. A measure is unbounded if any resample leaves it undefined, as happens to a share of a variance that
- * may be pure noise.
+ * `counts` holds the number of replications in each group, for at least two groups. `lowest` holds the lowest
+ * possible value of each measure. An interval is unbounded if its measure is undefined in any resample, as a
+ * share of variance can be when the total variance is only noise.
  */
 export function bootstrapIntervals(
   samples: number,

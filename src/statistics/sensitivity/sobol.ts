@@ -91,8 +91,8 @@ function indices(
 }
 
 /**
- * Returns the mean output over the points of the Saltelli design's two sample matrices, A and B, for each
- * group of replications.
+ * Returns, for each group of replications, the mean output over the points of both sample matrices (A and B)
+ * of the Saltelli design.
  */
 function meanOfBoth(
   rows: number,

@@ -1,14 +1,14 @@
 /**
- * The number of parameter samples (draws of all uncertain parameters) in a run. Each sample is used by two
- * consecutive replications in turn, which splits its replications into two halves: the even and the odd ones.
- * Variance between the halves of a sample is sampling error (aleatory), and excess variance between samples
- * is parameter uncertainty (epistemic).
+ * The number of parameter samples (draws of all uncertain parameters) in a run. Replications 0 and 1 use the
+ * first sample, 2 and 3 the second, and so on cyclically. A sample's even and odd replications form its two
+ * halves. Variance between those halves is sampling error (aleatory), and any further variance between
+ * samples is parameter uncertainty (epistemic).
  */
 export const PARAMETER_SAMPLES = 100;
 
 /**
- * The total number of replication subsets ("halves"): the replications of each parameter sample are split in
- * two. This many consecutive replications put exactly one in each half.
+ * The number of subsets into which a run's replications are divided: two ("halves") for each draw of the
+ * uncertain parameters. Any `HALVES` consecutive replications include exactly one from each subset.
  */
 export const HALVES = 2 * PARAMETER_SAMPLES;
 
@@ -20,8 +20,9 @@ export function parameterSampleOf(replication: number): number {
 }
 
 /**
- * Splits the replications of each parameter sample into two halves, and returns the mean of `values` (one per
- * replication) in every half. Halves without replications are omitted.
+ * Splits the replications that share a parameter sample (one draw of all uncertain parameters) into two
+ * halves, and returns the mean of `values` in each half. `values` has one entry per replication. Empty halves
+ * are omitted.
  */
 export function byHalf(values: Float64Array): Float64Array {
   const sums = new Float64Array(HALVES);
@@ -30,16 +31,16 @@ export function byHalf(values: Float64Array): Float64Array {
 }
 
 /**
- * Returns the mean over each half of each parameter sample's replications, given the `sums` over those halves
- * and the run's total number of `replications`.
+ * Converts `sums`, one per subset of replications, to means. Each draw of the uncertain parameters has two
+ * subsets ("halves"): its even and its odd replications. `replications` is the run's total count.
  */
 export function meansOfHalves(sums: Float64Array, replications: number): Float64Array {
   return sums.subarray(0, replications).map((sum, half) => sum / Math.ceil((replications - half) / HALVES));
 }
 
 /**
- * Splits the replications of each parameter sample into two halves, and returns the indices of the rows in
- * every half. `from` holds each row's replication number.
+ * Returns the row indices grouped by parameter sample (draw of the uncertain parameters), with two groups per
+ * sample: its even and its odd replications. `from` holds each row's replication number.
  */
 export function rowsByHalf(from: Float64Array, replications: number): number[][] {
   const rows = Array.from({ length: Math.min(HALVES, replications) }, (): number[] => []);

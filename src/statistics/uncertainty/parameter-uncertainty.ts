@@ -12,15 +12,15 @@ import { byHalf } from "./parameter-samples.ts";
 import { ShrunkenMeans, sampleMeansOf } from "./shrunken-means.ts";
 
 /**
- * The minimum number of replication subsets (two halves per parameter sample) needed to estimate the
- * variation between parameter samples.
+ * The replications of each parameter sample (one draw of all uncertain parameters) are split into two halves.
+ * At least this many halves in total are needed to estimate the variation between samples.
  */
 const HALVES_MIN = 8;
 
 /**
- * The assumed maximum number of influential uncertain parameters. The estimated effect of such a parameter
- * has as much sampling error as the overall mean, so each parameter adds one sampling variance to the
- * interval.
+ * The assumed maximum number of uncertain parameters that noticeably affect a statistic. The estimated effect
+ * of such a parameter has as much sampling error as the statistic's overall mean. Each of these parameters
+ * therefore adds the sampling variance of that mean to the variance behind the confidence interval.
  */
 const MAX_INFLUENTIAL_INPUTS = 3;
 
@@ -54,9 +54,9 @@ export class ParameterUncertainty {
   }
 
   /**
-   * Widens `pooled`, an interval that assumes fixed parameters, to include parameter uncertainty. The
-   * statistic must be proportional to the mean of `values` (one non-negative value per replication). The
-   * bounds are clamped to [0, `highest`].
+   * Widens the confidence interval `pooled`, which assumes fixed parameters, to include parameter
+   * uncertainty. The interval must be for a statistic that is proportional to the mean of `values` (one
+   * non-negative value per replication). The bounds are clamped to [0, `highest`].
    */
   mean(pooled: Interval, values: Float64Array, highest = Infinity): Interval {
     return this.isNone
@@ -77,9 +77,10 @@ export class ParameterUncertainty {
   }
 
   /**
-   * Widens `pooled`, an interval that assumes fixed parameters, to include parameter uncertainty for any
-   * statistic. `halfValues` holds the statistic's value in each half of each parameter sample's replications,
-   * or NaN where it was not observed.
+   * Widens the interval `pooled`, which assumes fixed parameters, to include parameter uncertainty. It works
+   * for any statistic. The replications that share one draw of the uncertain parameters are split into two
+   * halves, and `halfValues` holds the statistic's value in every such half, or NaN where it was not
+   * observed.
    */
   fromHalves(pooled: Interval, halfValues: Float64Array): Interval {
     if (this.isNone || !Number.isFinite(pooled.estimate)) return pooled;
@@ -92,16 +93,18 @@ export class ParameterUncertainty {
   }
 
   /**
-   * Returns the interval for the mean over all parameter samples. It reflects only sampling error, so it
-   * narrows with more replications. `values` holds one value per replication.
+   * Returns a confidence interval for a statistic's mean over all samples of the uncertain parameters. It
+   * reflects only Monte Carlo error, not parameter uncertainty, so it narrows with more replications.
+   * `values` holds the statistic for each replication, and `pooled` is the interval that treats those values
+   * as one sample.
    */
   samplingError(pooled: Interval, values: Float64Array): Interval {
     return this.isNone ? pooled : samplingErrorOf(pooled, byHalf(values));
   }
 
   /**
-   * Returns each uncertain parameter's contribution to the mean of `values` (one per replication), largest
-   * first.
+   * Returns how much each uncertain parameter contributes to the uncertainty in the mean of `values` (one per
+   * replication), largest first.
    */
   contributions(pooled: Interval, values: Float64Array): ParameterContribution[] {
     if (this.isNone || values.length < HALVES_MIN || pooled.estimate === 0) return [];
@@ -135,8 +138,9 @@ export class ParameterUncertainty {
   }
 
   /**
-   * Widens bounds that reflect only parameter uncertainty to include sampling error too, by adding the two
-   * variances.
+   * Widens bounds that reflect only parameter uncertainty, so that they include sampling error too. The
+   * variances are added. The sampling variance counts once for the mean and once more for each uncertain
+   * parameter, up to `MAX_INFLUENTIAL_INPUTS` parameters.
    */
   #withSamplingError(estimate: number, [lower, upper]: [number, number], sampling: Interval): Interval {
     const times = 1 + Math.min(this.inputs.length, MAX_INFLUENTIAL_INPUTS);
@@ -155,8 +159,8 @@ export class ParameterUncertainty {
 export const NO_UNCERTAINTY = new ParameterUncertainty();
 
 /**
- * Returns the mean of `values` over each half of each parameter sample's replications, rescaled to the unit
- * of `estimate`.
+ * Returns the mean of `values` over each subset of replications, rescaled to the unit of `estimate`. Each
+ * draw of the uncertain parameters has two subsets ("halves"): its even and its odd replications.
  */
 function halvesOf({ estimate }: Interval, values: Float64Array): Float64Array {
   const factor = estimate / (momentsOf(values).mean || 1);
@@ -164,9 +168,10 @@ function halvesOf({ estimate }: Interval, values: Float64Array): Float64Array {
 }
 
 /**
- * Narrows the interval `pooled` to sampling error alone. `halves` holds the statistic for each half of each
- * parameter sample's replications. The width of `pooled` reflects all variance among these values, but only
- * the variance within each pair is sampling error.
+ * Narrows the interval `pooled` so that it reflects only Monte Carlo error, not parameter uncertainty.
+ * `halves` holds a pair of values for each sample of the uncertain parameters: the statistic in each half of
+ * that sample's replications. The width of `pooled` reflects the total variance of these values, but only the
+ * variance within pairs is Monte Carlo error.
  */
 function samplingErrorOf(pooled: Interval, halves: Float64Array): Interval {
   const { estimate, lower, upper } = pooled;

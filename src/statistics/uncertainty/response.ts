@@ -21,7 +21,10 @@ export interface ResponseSurface {
  * criterion).
  */
 const AIC_THRESHOLD = 2;
-/** The minimum number of parameter samples per selected regression term. */
+/**
+ * Limits the size of the regression on the uncertain parameters: each selected term requires at least this
+ * many draws of the parameters.
+ */
 const SAMPLES_PER_TERM = 4;
 
 /**

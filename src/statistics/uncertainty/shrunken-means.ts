@@ -12,14 +12,15 @@ import { exp, log } from "../numerics/elementary.ts";
 import { fitResponseSurface } from "./response.ts";
 
 /**
- * The relative sampling variance up to which means are analyzed on the log scale. Above it, sampling error
- * would give the logarithms a spurious tail.
+ * The means are analyzed on the log scale only if their sampling variance divided by their square is, on
+ * average, below this limit. Above it, sampling error would give the logarithms a spurious tail.
  */
 const LOG_SCALE_MAX_VARIANCE = 0.2;
 
 /**
- * The number of standard errors by which the variance of the regression residuals must exceed the sampling
- * variance. Below this margin, the residuals count as pure noise and are shrunk to zero.
+ * The means are regressed on the uncertain parameters. The residuals count as real only if their variance
+ * exceeds the sampling variance by this many standard errors. Otherwise they are treated as sampling noise
+ * and shrunk to zero.
  */
 const SIGNIFICANCE_MARGIN = 1.5;
 
@@ -45,9 +46,9 @@ export class ShrunkenMeans {
   readonly #effects: readonly Float64Array[];
 
   /**
-   * `scores` holds the uncertain parameters' draws as standard normal quantiles, indexed by parameter and
-   * then parameter sample. `halves` holds the statistic's value in both halves of each sample's replications,
-   * for at least two samples.
+   * Takes the results for at least two samples of the uncertain parameters. `scores[p][s]` is the value of
+   * parameter p in sample s, transformed to a standard normal score. `halves` holds two values of the
+   * statistic per sample, one from each half of that sample's replications.
    */
   constructor(scores: readonly Float64Array[], halves: Float64Array) {
     const { means, noises } = sampleMeansOf(halves);
@@ -72,8 +73,9 @@ export class ShrunkenMeans {
   }
 
   /**
-   * Returns a prediction interval for the true mean under a new parameter sample. It uses order statistics,
-   * widened by Student's t if there are too few samples for the requested `confidence`.
+   * Returns a prediction interval for the statistic's true mean under a new sample of the uncertain
+   * parameters. The bounds are order statistics of the per-sample estimates, widened by Student's t if there
+   * are too few samples for the requested `confidence`.
    */
   bounds(confidence: number): [number, number] {
     const sorted = this.#shrunken.toSorted();
@@ -86,8 +88,9 @@ export class ShrunkenMeans {
   }
 
   /**
-   * Returns the estimate and prediction interval if parameter `input` is fixed at its median. Returns
-   * undefined if fewer than two parameter samples are near that median.
+   * Returns the statistic's estimate and prediction interval, assuming that the uncertain parameter with the
+   * index `input` equals its median. Returns undefined if fewer than two parameter samples are near that
+   * median.
    */
   given(input: number, confidence: number): { estimate: number; bounds: [number, number] } | undefined {
     const near = this.#shrunken
@@ -98,7 +101,11 @@ export class ShrunkenMeans {
     return { estimate, bounds: this.#toBounds(...predictionInterval(near, confidence)) };
   }
 
-  /** Returns the share of the variance of the shrunken means that parameter `input` explains alone. */
+  /**
+   * Returns the fraction of the variance between parameter samples that the uncertain parameter with index
+   * `input` explains on its own. The variance is that of the samples' means, after shrinkage has removed the
+   * sampling error.
+   */
   shareOf(input: number): number {
     const explained = variance(momentsOf(this.#effects[input]));
     return explained === 0 ? 0 : Math.min(1, explained / variance(momentsOf(this.#shrunken)));

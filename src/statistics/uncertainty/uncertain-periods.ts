@@ -22,16 +22,17 @@ const SEARCH_FLOOR = 1e-10;
 const SEARCH_RATIO = 1.001;
 
 /**
- * Estimates the distribution of a single period's downtime like `Periods`, but averaged over the draws of the
- * uncertain parameters.
+ * Estimates the distribution of the downtime in one period, such as a year, for a model with uncertain
+ * parameters. The result is that of `Periods`, averaged over the sampled parameter values.
  */
 export class UncertainPeriods {
   readonly #data: PeriodData;
   readonly #highest: number;
   readonly #uncertainty: ParameterUncertainty;
   /**
-   * One estimator for each half of each parameter sample's replications. The list is empty if importance
-   * sampling found no additional downtime, in which case the simulated periods are simply counted.
+   * The estimators of downtime per period (such as a year), two for each sample of the uncertain parameters:
+   * one for each half of that sample's replications. The list is empty if importance sampling found no
+   * additional downtime, in which case the simulated periods are simply counted.
    */
   readonly #halves: readonly Periods[];
   readonly #samples: readonly Periods[];
@@ -65,8 +66,9 @@ export class UncertainPeriods {
   }
 
   /**
-   * Returns the share of periods whose downtime exceeds `level`, for each half of each parameter sample's
-   * replications.
+   * Returns the share of periods (such as years) with more than `level` seconds of downtime. There are two
+   * results per parameter sample (draw of the uncertain parameters): one from its even replications and one
+   * from its odd ones.
    */
   #above(level: number, method: "shareAt" | "shareNear" = "shareNear"): Float64Array {
     const { seen, replications } = this.#data;
@@ -79,9 +81,10 @@ export class UncertainPeriods {
   }
 
   /**
-   * Evaluates `shareOf` on each half of each parameter sample's replications, with Quenouille's jackknife
-   * bias correction. Sampling error in an outage rate inflates the share of bad years. That bias is twice as
-   * large in a half as in all of the sample's replications, so it can be subtracted.
+   * Returns a bias-corrected estimate of `shareOf`, a fraction of periods such as years, for each half of the
+   * replications of each sample of the uncertain parameters. Sampling error in an outage rate inflates the
+   * estimated fraction of years with high downtime. That bias is twice as large with half as many
+   * replications, so comparing the halves with the whole removes it (Quenouille's jackknife).
    */
   #jackknifed(shareOf: (periods: Periods) => number): Float64Array {
     const samples = this.#samples.map(shareOf);
@@ -108,7 +111,8 @@ export class UncertainPeriods {
 }
 
 /**
- * Splits the data by parameter sample if `halves` is 2, or into two subsets per parameter sample if it is 1.
+ * Splits the data into subsets of replications. The replications of each sample of the uncertain parameters
+ * form two halves, and the argument `halves` is the number of halves per subset: 1, or 2 for a whole sample.
  * The entries of `episodes` keep their original replication numbers, so a subset supports point estimates but
  * not intervals.
  */

@@ -18,8 +18,8 @@ export interface RunTable {
   /** The row count according to run.json. */
   readonly rows?: number;
   /**
-   * The total observed time of the run that produced the table. Undefined for the tables of a comparison, a
-   * sweep or a contingency analysis.
+   * The total observed time of the run that produced the table, which is needed to upgrade tables from older
+   * formats. Undefined for the tables of a comparison, a sweep or a contingency analysis.
    */
   readonly run?: RunSize;
 }

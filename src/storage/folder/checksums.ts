@@ -13,8 +13,8 @@ import { sha256 } from "../sha256.ts";
 import { entryExists, isFolder, sizeOfFile, textOfFile } from "./entries.ts";
 
 /**
- * Matches a line of SHA256SUMS. The path may include one subfolder, and cannot lead outside the results
- * folder.
+ * Matches a line of SHA256SUMS: a hash and a file path. The path may include one subfolder, and cannot lead
+ * outside the results folder.
  */
 const LINE = /^([0-9a-f]{64}) {2}((?:[^./\\][^/\\]*\/)?[\w-][\w.-]*)$/;
 

@@ -31,8 +31,8 @@ export function listedIn(folder: string): string[] {
 }
 
 /**
- * Removes the result in `folder` except for SHA256SUMS, which marks the folder as written by quorate until
- * the new result arrives.
+ * Removes the result files in `folder`, but keeps SHA256SUMS. That file identifies the folder as written by
+ * quorate until the new result is in place.
  */
 function remove(folder: string, variants: readonly string[]): void {
   rmSync(join(folder, RUN_FILE), { force: true });

@@ -60,7 +60,8 @@ function twoUnits(
 
 /**
  * Formats an availability as `99.987 %` with the interval `99.985 … 99.989 %`. If no outage was observed, it
- * gives only a lower bound such as `above 99.97 %`, never 100 %. `unit` follows a two-sided interval.
+ * gives only a lower bound such as `above 99.97 %`, never 100 %. The suffix `unit` is appended to a two-sided
+ * interval.
  */
 export function formatAvailability({ estimate, lower, upper }: Estimate, unit = " %"): Formatted {
   const decimals = decimalsFor(((upper - lower) / 2) * 100);
@@ -158,8 +159,8 @@ export function formatDurationChange(change: Estimate): Formatted {
 
 /** Formats a difference between two numbers, with signs on the estimate and on the bounds of its interval. */
 export function formatNumberChange(change: Estimate): Formatted {
-  // Round by the width of the interval alone, because the estimate may be zero except for floating-point
-  // error.
+  // Choose the number of digits from the width of the interval, not from the estimate, which may differ from
+  // zero only by floating-point error.
   const halfWidth = (change.upper - change.lower) / 2;
   const step = halfWidth > 0 ? stepFor(halfWidth, 0) : stepFor(0, change.estimate);
   return formatChange(change, (value) => rounded(value, step));
@@ -175,7 +176,7 @@ function formatChange({ estimate, lower, upper }: Estimate, text: (value: number
   return { estimate: signed(estimate), interval: range(lower, upper, signed) };
 }
 
-/** The amounts of money from which values are shown in thousands and in millions. */
+/** The smallest amounts of money that are shown in thousands (kUSD) and in millions (MUSD), respectively. */
 const THOUSANDS_FROM = 1e4;
 const MILLIONS_FROM = 1e7;
 
@@ -261,8 +262,8 @@ function percentBelow(share: number, decimals: number, direction: "down" | "up" 
 function roundedPercent(percent: number, decimals: number, direction: "down" | "up" | "nearest"): string {
   if (direction === "nearest") return percent.toFixed(decimals);
   const scale = 10 ** decimals;
-  // The tolerance of 1e-6 below keeps floating-point error from rounding an already exact value up or down by
-  // one more digit.
+  // The tolerance of 1e-6 on the next lines absorbs floating-point error. Without it, a value that needs no
+  // rounding could move by one unit in its last digit.
   const scaled = percent * scale;
   const whole = direction === "down" ? Math.floor(scaled + 1e-6) : Math.ceil(scaled - 1e-6);
   return (Math.max(0, whole) / scale).toFixed(decimals);

@@ -64,8 +64,8 @@ export function roughly({ estimate, lower, upper }: Estimate, scale: Scale, plus
 }
 
 /**
- * Returns a scale that is fixed to the estimate's unit, or undefined if a bound would be very small or very
- * large in that unit.
+ * Returns a scale that expresses every value in the unit chosen for the estimate. Returns undefined if a
+ * bound of the interval would be a very small or very large number in that unit.
  */
 function commonScale({ estimate, lower, upper }: Estimate, scale: Scale): Scale | undefined {
   const [number, unit] = scale(Math.abs(estimate));
@@ -82,9 +82,10 @@ export function roughEstimate({ estimate, lower, upper }: Estimate, scale: Scale
 }
 
 /**
- * Formats `value` rounded to the leading digit of `halfWidth`, the half-width of its confidence interval. It
- * keeps at least two significant digits while the half-width is less than 3 units of the value's first digit.
- * Decimals beyond `maxDigits` significant digits are dropped.
+ * Formats `value` with only the digits that its confidence interval supports: it is rounded to the decimal
+ * place of the first digit of `halfWidth`, the interval's half-width. At least two significant digits are
+ * kept if the half-width is less than 3 times the place value of the first digit of `value`, such as less
+ * than 30 for 47. Decimals beyond `maxDigits` significant digits are dropped.
  */
 function formatSupportedDigits(value: number, halfWidth: number, scale: Scale, maxDigits: number): string {
   const [number, unit] = scale(Math.abs(value));

@@ -63,8 +63,8 @@ export interface LogColumn {
 export interface LogOptions {
   readonly namedBy: NamedBy;
   /**
-   * The names of the columns to read. `part` selects the column with the component's name, or the label with
-   * that name in a Prometheus log.
+   * The names of the log columns to read. `part` names the column that identifies the component or, in a
+   * Prometheus log, the label that does.
    */
   readonly part?: string;
   readonly start?: string;

@@ -48,8 +48,9 @@ export interface OutageSpan<Cause> {
 }
 
 /**
- * Returns, for each group of components in the backtest, the outages that the log would record. Their times
- * are rounded down to the log's resolution, and they are sorted by start.
+ * Returns the outages in `spans` as the real outage log would have recorded them, with one list for each
+ * group of components in the backtest. Times are rounded down to the log's resolution, and each list is
+ * sorted by start time.
  */
 export function recordedOutages<Cause>(
   spans: readonly OutageSpan<Cause>[],

@@ -37,8 +37,9 @@ const ABBREVIATIONS: readonly (readonly [string, string, number, string])[] = [
 export const ZONE_EXAMPLES = "Europe/Berlin, CET, UTC or +01:00";
 
 /**
- * Returns the time zone for a whole log, or undefined if `name` is unknown. An abbreviation such as `CET`
- * includes daylight saving time here.
+ * Returns the time zone that `name` specifies for an entire log, or undefined if it is unknown. An
+ * abbreviation such as `CET` stands for the region's local time, including daylight saving time, and not for
+ * a fixed offset.
  */
 export function zoneCalled(name: string): Zone | undefined {
   const word = name.toUpperCase();

@@ -28,9 +28,9 @@ function settingsAt(path: string): Settings {
 }
 
 function keysTable(settings: Settings): string {
-  const rows = Object.entries(settings).map(([key, { meaning, fallback, isOptional, isRequired }]) => {
+  const rows = Object.entries(settings).map(([key, { meaning, otherwise, isOptional, isRequired }]) => {
     const withoutValue = isOptional ? "" : isRequired ? "required" : "varies";
-    return `| \`${key}\` | ${meaning} | ${fallback === undefined ? withoutValue : `\`${shortText(fallback.value)}\``} |`;
+    return `| \`${key}\` | ${meaning} | ${otherwise === undefined ? withoutValue : `\`${shortText(otherwise.value)}\``} |`;
   });
   return ["| Key | Description | Default |", "|---|---|---|", ...rows].join("\n");
 }

@@ -1,6 +1,6 @@
 /**
- * Adds the field `levels` to the output of `quorate field-data --json`. It repeats the field `kinds` in the
- * names and notation of release 0.1.0.
+ * Adds the field `levels` to the output of `quorate field-data --json`. That field has the same data as the
+ * field `kinds`, but with the names and notation of release 0.1.0.
  */
 
 import type { FieldData } from "../../../catalog/field-data/index.ts";

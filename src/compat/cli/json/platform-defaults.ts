@@ -20,14 +20,14 @@ export interface LegacyDefault {
 }
 
 /**
- * The effective values of a minimal scenario that is loaded to discover defaults: as rows of `quorate
- * explain`, and as data in the current scenario format.
+ * The effective values of a minimal scenario that is loaded only to find out its defaults. `values` holds
+ * them as the rows that `quorate explain` prints, and `raw` as data in the current scenario format.
  */
 type Probe = Pick<Resolved, "values" | "raw">;
 
 /**
- * A minimal scenario that is loaded to discover defaults. `when` describes its one cluster setting that
- * changes other defaults.
+ * A minimal scenario that is loaded to find out a platform's defaults. If it sets a cluster option that
+ * changes other defaults, `when` describes that option.
  */
 interface ProbeCase {
   readonly when?: string;
@@ -36,8 +36,8 @@ interface ProbeCase {
 
 const CLUSTER = "clusters.site";
 /**
- * The source to report for a default that is set explicitly when a 0.1.0 scenario is converted to the current
- * format.
+ * The text shown as the source of a default that keeps its 0.1.0 value, which conversion to the current
+ * scenario format writes out explicitly.
  */
 const UNCHANGED = "the default of 0.1.0";
 
@@ -81,8 +81,8 @@ export function defaultsOn(
 }
 
 /**
- * Maps the 0.1.0 settings that are not engine policies to their paths in the current scenario format,
- * relative to the cluster.
+ * Maps the path of a setting in release 0.1.0 to its path in the current scenario format, relative to the
+ * cluster. Engine policy parameters are not listed here.
  */
 const RENAMED: Readonly<Record<string, string>> = {
   "hosts.network": "hosts.host.network",
@@ -126,8 +126,8 @@ function policyIn(probed: ProbeCase, section: string, key: string): LegacyDefaul
 }
 
 /**
- * Returns the default, if any, at the path `below`, which is relative to the cluster. For a map or list, the
- * sources of all entries are joined.
+ * Returns the default value, if any, of the cluster setting at the relative path `below`. For a map or list,
+ * the cited sources of all entries are joined into one text.
  */
 function defaultIn(probed: ProbeCase, below: string, isList = false): LegacyDefault[] {
   const { values, raw } = probed.resolved;

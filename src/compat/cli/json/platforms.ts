@@ -1,8 +1,8 @@
 /**
  * Adds the fields `methods`, `settings` and `general`, which describe the 0.1.0 scenario format, to `quorate
- * platforms --json`. platform-settings.json lists the 0.1.0 settings. That file has `defaults` only for
- * settings that match no single current default, such as a clock speed or the threshold of a balancer that is
- * off by default.
+ * platforms --json`. platform-settings.json lists the 0.1.0 settings. Their defaults are normally taken from
+ * the current catalog. The file stores `defaults` only where the catalog has no direct equivalent, such as
+ * for a clock speed or the threshold of a balancer that is off by default.
  */
 import type { Platform } from "../../../catalog/platforms/index.ts";
 import { defaultsOn } from "./platform-defaults.ts";
@@ -14,8 +14,8 @@ interface SettingEntry {
   readonly platforms?: readonly string[];
   readonly defaults?: readonly object[];
   /**
-   * The list-valued defaults of release 0.1.0 whose current default is an empty list. They are printed after
-   * the current default and labeled with that release.
+   * Default values that release 0.1.0 had for a list-valued setting that is now empty by default. They are
+   * printed after the current default and labeled with that release.
    */
   readonly withdrawn?: readonly object[];
 }

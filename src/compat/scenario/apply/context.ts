@@ -24,7 +24,10 @@ export class ApplyContext {
   readonly compilation: Compilation;
   readonly old: OldScenario;
   readonly clusters: readonly ClusterEntry[];
-  /** The domains by name, such as `rack` or `rack-1`. */
+  /**
+   * The indexes of the failure domains that each name refers to. A name can denote a group, such as `rack`,
+   * or one domain, such as `rack-1`.
+   */
   readonly domains: Sets;
   /** The hosts by name, such as `prod`, `prod/group` or `prod/group-01`. */
   readonly hosts: Sets;
@@ -73,7 +76,10 @@ export class ApplyContext {
   }
 }
 
-/** Builds a map from names to component indexes. `namesOf[i]` lists the names that include component i. */
+/**
+ * Builds a map from each name to the indexes of the components that it covers. `namesOf[i]` lists the names
+ * that cover component i, such as the name of its group.
+ */
 export function setsOf(namesOf: readonly (readonly string[])[]): Map<string, number[]> {
   const sets = new Map<string, number[]>();
   namesOf.forEach((names, index) => {

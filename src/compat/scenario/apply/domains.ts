@@ -13,14 +13,15 @@ import type { ApplyContext } from "./context.ts";
 type DomainLoss = Pick<Requirement, "effect" | "after" | "slow">;
 
 /**
- * The position of a host or domain in a group that is distributed over domains: its `index` and the group
- * size `of`. Undefined for a single domain that has no `count`.
+ * The position of a host or domain within its group, used to distribute the group over domains such as racks.
+ * `index` is the position and `of` is the size of the group. Undefined for a single domain, which is declared
+ * without `count`.
  */
 type Position = { readonly index: number; readonly of: number } | undefined;
 
 /**
- * Sets each failure domain's level (such as rack), dependencies and effect when lost, and each host's
- * dependencies.
+ * Applies the 0.1.0 settings of each failure domain: its level (such as rack), its dependencies, and the
+ * effect of losing it. Also sets the dependencies of each host.
  */
 export function applyDomains(context: ApplyContext): void {
   const { domains } = context.compilation;
@@ -55,8 +56,8 @@ export function applyDomains(context: ApplyContext): void {
 }
 
 /**
- * Assigns hosts to failure domains. Host groups without their own scenario key `in` are distributed together,
- * as one list.
+ * Assigns hosts to failure domains. The host groups of a cluster that do not set the scenario key `in` are
+ * joined into one list, which is then spread over the cluster's domains.
  */
 function placeHosts(context: ApplyContext, losses: readonly DomainLoss[]): void {
   const { hosts, clusters } = context.compilation;

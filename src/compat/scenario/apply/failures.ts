@@ -8,8 +8,8 @@ import type { ApplyContext } from "./context.ts";
 type FailureSettings = Pick<OldCluster["hosts"], "failures" | "age">;
 
 /**
- * Amends the compiled failure processes with the 0.1.0 settings. Call this before the compiler splits common
- * causes off those processes.
+ * Applies the failure settings of a 0.1.0 scenario to the compiled failure processes. Call this before the
+ * compiler derives common-cause failures from those processes.
  */
 export function applyFailures(context: ApplyContext): void {
   for (const [name, domain] of Object.entries(context.old.domains ?? {}))
@@ -25,8 +25,9 @@ export function applyFailures(context: ApplyContext): void {
 }
 
 /**
- * Applies two 0.1.0 settings to compiled failure processes: stepwise hazard rates by calendar age, and disk
- * loss in failure modes whose effect is not `down`.
+ * Applies two 0.1.0 settings to the compiled failure processes. `ageing.steps` makes the hazard rate a step
+ * function of the component's calendar age. `diskLoss` lets a failure destroy disks even if its effect is not
+ * `down`.
  */
 function amend(
   { compilation }: ApplyContext,
@@ -52,8 +53,8 @@ function amend(
 }
 
 /**
- * Merges the failure processes of host groups that inherit the same failure mode from their cluster, so that
- * they share its common cause.
+ * Merges the lists of failure processes of several host groups that inherit the same failure mode from their
+ * cluster, so that the mode's common cause can fail hosts of all these groups together.
  */
 function join({ compilation: { processGroups } }: ApplyContext, [first, ...others]: readonly string[]): void {
   const joined = processGroups.get(first);
@@ -65,7 +66,8 @@ function join({ compilation: { processGroups } }: ApplyContext, [first, ...other
 }
 
 /**
- * Names a common cause that several host groups share after their cluster instead of after the first group.
+ * Renames each common cause that several host groups share. The compiler names it after the first group, as
+ * in "prod/esx crash ...", and the new name uses only the cluster, as in "prod crash ...".
  */
 export function renameJoinedCauses({ clusters, compilation: { commonCauses } }: ApplyContext): void {
   for (const { name, spec } of clusters) {
@@ -87,8 +89,8 @@ function inheritingGroups({ hosts }: OldCluster): string[] {
 }
 
 /**
- * Returns the failure processes of the failure mode `failure` on the components `subjects`. Reports an error
- * if no component has that mode.
+ * Returns the failure processes that implement the failure mode named `failure` on the components listed in
+ * `subjects`. Reports an error if none of those components has that mode.
  */
 export function processesNamed(
   context: ApplyContext,

@@ -29,7 +29,10 @@ const CLOCK = 2.5e9;
 /** CPU shares per vCPU. */
 const SHARES = { low: 500, normal: 1000, high: 2000 } as const;
 
-/** Returns the settings of a 0.1.0 cluster that match an engine policy field of the same name. */
+/**
+ * Returns the settings of a 0.1.0 cluster that can be copied directly, because a policy of the simulation
+ * engine has a field of the same name.
+ */
 export function policyValuesOf(spec: OldCluster): { policy: Policy; key: string; value: unknown }[] {
   const rebalancing = {
     ...strategyDefaults(spec.platform, spec.rebalancing?.strategy),

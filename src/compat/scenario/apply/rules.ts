@@ -1,4 +1,7 @@
-/** Applies 0.1.0 placement rules, which have names and can cover several groups or single instances. */
+/**
+ * Adds the placement rules of a scenario in the format of release 0.1.0 to the model. Such rules have names,
+ * and can cover several instance groups or individual instances.
+ */
 import type { Rule } from "../../../model/rules.ts";
 import type { KeyPath } from "../../../scenario/paths.ts";
 import type { OldRule } from "../grammar/clusters.ts";
@@ -61,8 +64,8 @@ function ruleOf(
 }
 
 /**
- * Removes from a spread rule the hosts that the pinning rules `pins` forbid to all of its instances, because
- * those hosts stay empty.
+ * Returns the spread rule `rule` without the hosts that none of its instances may run on under the pinning
+ * (host affinity) rules `pins`. Such hosts would always stay empty.
  */
 function withoutExcludedHosts(rule: Rule, pins: readonly Rule[]): Rule {
   const pinsOf = rule.instances.map((instance) =>
@@ -73,8 +76,8 @@ function withoutExcludedHosts(rule: Rule, pins: readonly Rule[]): Rule {
 }
 
 /**
- * Numbers from 0 the places over which a cluster's instances can be spread: its hosts, or the hosts' failure
- * domains of the level `over`.
+ * Assigns numbers, starting at 0, to the places over which a cluster's instances can be spread. The places
+ * are the cluster's hosts, or their failure domains of the kind that `over` names, such as `rack`.
  */
 export function placesOf(
   context: ApplyContext,

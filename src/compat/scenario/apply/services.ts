@@ -14,14 +14,14 @@ import { type ApplyContext, replaceAll, type Sets, setsOf } from "./context.ts";
 type TermKey = Exclude<keyof OldTerm, "atLeast">;
 
 /**
- * For each scenario key that a service requirement can use, the kind of component that the key refers to and
- * the names of those components.
+ * Maps each key of a 0.1.0 service requirement to the kind of component that it refers to, and to the name
+ * lookup table for that kind.
  */
 type Kinds = Readonly<Record<TermKey, readonly [Part["kind"], Sets]>>;
 
 /**
- * Sets the quorums and the services' requirements. `tenants` maps each tenant's service to the name of its
- * hosted control plane.
+ * Sets the quorum groups and service requirements of a 0.1.0 scenario on the model. `tenants` maps the
+ * service of each hosted cluster (tenant) to the name of its hosted control plane.
  */
 export function applyServices(context: ApplyContext, tenants: ReadonlyMap<string, string>): void {
   const { quorums = {}, services = {} } = context.old;

@@ -1,4 +1,7 @@
-/** Applies 0.1.0 datastores, which have names, so that a cluster can have several of the same product. */
+/**
+ * Adds the datastores of a 0.1.0 scenario to the model. That format names its datastores, so a cluster can
+ * have several that use the same storage product.
+ */
 import type { Datastore, ReplicatedDatastore } from "../../../model/datastores.ts";
 import { PLATFORMS, storesOf } from "../defaults.ts";
 import type { OldStore } from "../grammar/clusters.ts";

@@ -50,8 +50,8 @@ const shared = map(
 
 const process = {
   ...lifetimes,
-  // The current format expresses the hazard rate by age, and apply/failures.ts then makes that age the
-  // calendar age.
+  // This key is translated to the current format's age-dependent hazard rate. apply/failures.ts then makes
+  // the rate follow the component's calendar age, as it did in 0.1.0.
   ageing: map({ afr: list(afr), steps: hazardSteps }, { oneOf: [["afr", "steps"]] }),
   units: count(),
   mttr: duration,
@@ -77,8 +77,9 @@ const ofHost = {
 };
 
 /**
- * Returns a grammar rule that accepts a field data set's name or a map of failure modes. If the map names a
- * data set in its key `from`, its modes may be incomplete and are checked by `partial`.
+ * Returns a grammar rule that accepts either the name of a set of field data (published failure rates) or a
+ * map of failure modes. The rule `whole` checks each mode. If the map names a data set under the key `from`,
+ * its modes may be incomplete, and the rule `partial` checks them instead.
  */
 function failures<T>(
   whole: GrammarRule<T>,
@@ -131,8 +132,8 @@ const commonCause = map(
 export const commonCauses = applied(
   named(
     refined(commonCause, (cause, _, path, checked) => {
-      // Only a common cause with the key `spread` has pending failures to cancel. Without it, all components
-      // fail at once and `whenBack` is harmless.
+      // `whenBack` matters only if the key `spread` staggers the failures over time. Otherwise all components
+      // fail at once, so no failures are pending when the trigger recovers.
       if (cause.when?.whenBack === "go-on" && cause.spread !== undefined)
         checked.removed.push(
           removal(

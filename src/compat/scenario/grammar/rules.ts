@@ -55,7 +55,7 @@ interface Constraints<F, R> {
   readonly required?: readonly R[];
   /** Exactly one key of each list must be given. */
   readonly oneOf?: readonly (readonly (keyof F & string)[])[];
-  /** At most one key of each list may be given. */
+  /** Lists of mutually exclusive keys. A map in the scenario may contain at most one key from each list. */
   readonly exclusive?: readonly (readonly (keyof F & string)[])[];
 }
 
@@ -155,7 +155,10 @@ function classified<T>(rule: GrammarRule<T>): Classified<T> {
 /** Classifies a 0.1.0 key as having an equivalent in the current scenario format; see translate.ts. */
 export const translated = classified;
 
-/** Classifies a key as being set directly on the compiled model when the file is run; see apply/. */
+/**
+ * Marks a 0.1.0 scenario key as one that the code in apply/ sets directly on the compiled model when the file
+ * is run, instead of through the current scenario format.
+ */
 export function applied<T>(rule: GrammarRule<T>): Classified<T> {
   return classified((written, path, checked) => {
     checked.applied.push(path);
@@ -164,8 +167,8 @@ export function applied<T>(rule: GrammarRule<T>): Classified<T> {
 }
 
 /**
- * Classifies a 0.1.0 key as no longer simulated. The key is rejected unless `isInForce` returns false for its
- * value, meaning that the value has no effect.
+ * Marks a key of the 0.1.0 scenario format as no longer simulated. The key is rejected if `isInForce` returns
+ * true for its value. A value that has no effect is accepted.
  */
 export function removed<T>(
   rule: GrammarRule<T>,
@@ -185,8 +188,8 @@ export function removal(path: KeyPath, advice: string): Diagnostic {
 }
 
 /**
- * Returns a grammar rule for a map whose keys must each be wrapped in `translated`, `applied` or `removed`,
- * which say how the current release handles the key.
+ * Returns a grammar rule for a map in a 0.1.0 scenario. The rule of each key must be wrapped in one of the
+ * functions `translated`, `applied` or `removed`, which say how the current release handles that key.
  */
 export function section<
   F extends Readonly<Record<string, Classified<unknown>>>,

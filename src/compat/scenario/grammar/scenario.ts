@@ -66,8 +66,8 @@ const domain = section(
 );
 
 /**
- * A hosted control plane, which hosted.ts expands into instances, rules, quorums and services that are then
- * checked again.
+ * The grammar of a hosted Kubernetes control plane. This is shorthand, which hosted.ts expands into
+ * instances, rules, quorums and services. The expanded scenario is then validated again.
  */
 const hostedControlPlane = map(
   {

@@ -20,8 +20,8 @@ export class BadChanges implements Mechanism {
   private readonly failures: Failures;
   private readonly responders: Responders;
   /**
-   * The first of the timers, one per bad change, that trigger the random draw of whether a new rollout is
-   * defective.
+   * The ID of the first in a block of timers, one per bad change (a possible defect of a rollout). Each
+   * triggers the random draw of whether a new rollout has that defect.
    */
   private readonly drawTimer: number;
   private readonly noticeTimer: number;
@@ -32,15 +32,19 @@ export class BadChanges implements Mechanism {
   /** For each bad change, the incident of its latest bad rollout, or `NONE` if none is open yet. */
   private readonly incident: Int32Array;
   /**
-   * For each bad change, the failure processes that it can trigger. In this class, a "victim" is an index
-   * into the concatenation of these lists.
+   * For each bad change (a possible defect of a rollout), the list of failure processes that it can trigger.
+   * In this class, a "victim" is one of those processes, identified by its index in the concatenation of all
+   * lists.
    */
   private readonly victims: Lists;
   /**
    * For each component, its failure processes that a bad change can trigger, as indices into `victims.items`.
    */
   private readonly victimsAt: Lists;
-  /** For each entry of `victims.items`, the bad change that can trigger that failure process. */
+  /**
+   * For each failure process in `victims.items`, the index of the bad change (defective rollout) that can
+   * trigger it.
+   */
   private readonly badChangeOf: Int32Array;
   private readonly failTimer: number;
   private readonly afterStream: Int32Array;
@@ -145,9 +149,9 @@ export class BadChanges implements Mechanism {
   }
 
   /**
-   * Makes the incident of a defective rollout current, opening it if necessary. For hosts and instances, the
-   * incident is attributed to their cluster, because the first component to fail is no more at fault than the
-   * others.
+   * Attributes the following events to the incident of a defective rollout, and opens that incident on the
+   * first call. If `part` is a host or instance, the incident names its cluster as the origin, because the
+   * first component to fail is no more at fault than the others.
    */
   private enterIncident(badChange: number, part: number): void {
     const { model, engine, state, parts, events } = this.context;

@@ -30,7 +30,10 @@ export class HostStages implements Mechanism, StageRunner {
   private readonly change: Int32Array;
   /** For each change, the index of the current stage of its rollout. */
   private readonly stage: Int32Array;
-  /** For each change, the cluster on which its rollout is waiting for its turn, or `NONE`. */
+  /**
+   * For each change, the cluster for which its rollout is queued, or `NONE`. Only one rollout at a time may
+   * work on a cluster's hosts.
+   */
   private readonly awaited: Int32Array;
   /**
    * For each change, the number of hosts in the current rollout stage whose maintenance has been started or

@@ -121,8 +121,8 @@ export class Maintenance implements Mechanism {
    */
   instanceMoved(instance: number, source: number): void {
     const { departing, countOn, hostOf } = this.context.state;
-    // If all instances left on the source host are already migrating, only the last one to leave needs to
-    // trigger a check of the drain.
+    // Check again whether the source host is drained. Skip the check while all its remaining instances are
+    // migrating away, because the last one to leave will trigger it.
     if (departing[source] === 0 || departing[source] < countOn[source]) this.wakeHost(source);
     this.wakeHost(hostOf[instance]);
   }

@@ -44,16 +44,17 @@ export class OperatorErrors implements Mechanism {
   }
 
   /**
-   * Draws whether an operator error keeps the component `part` from coming back after the work. A failure
-   * without a delay runs before any event that the component's return schedules for this instant.
+   * Decides at random whether an operator error keeps the component `part` down after a rollout's work on it.
+   * If the error has no delay, its failure occurs before any event that the component's return schedules for
+   * this instant.
    */
   workDone(change: number, part: number): void {
     this.draw(change, part, "itself");
   }
 
   /**
-   * Forces the operator error `error` to occur now. Without a delay, its failure precedes all other events of
-   * this instant.
+   * Forces the operator error `error` to occur now. If the error takes effect without delay, the component
+   * fails immediately, before any other event queued for this instant.
    */
   force(error: number): void {
     const { queue } = this.context.engine;

@@ -57,7 +57,10 @@ export class RollingStages implements Mechanism, StageRunner {
   private readonly down: Int32Array;
   /** For each component, the change whose rollout is working on it, or `NONE`. */
   private readonly outFor: Int32Array;
-  /** The first of the timers, one per component, that fire when a rollout's work on the component is over. */
+  /**
+   * The ID of the first in a block of timers, one per component. Each fires when a rollout finishes its work
+   * on that component.
+   */
   private readonly backTimer: number;
 
   constructor(context: Context, deps: RollingStagesDeps) {
@@ -139,7 +142,7 @@ export class RollingStages implements Mechanism, StageRunner {
     const subject = stage.subjects[position];
     const part = parts.of({ kind: stage.kind, index: subject });
     const duration = takes === undefined ? 0 : sample(takes, engine.streams, this.stream[change]);
-    // Another change finishes its work on this component at this same instant, so complete that work first.
+    // If another rollout's work on this component is ending at this very instant, complete that work first.
     if (this.outFor[part] !== NONE && isUp(part)) this.done(part);
     if (isUp(part)) {
       events.incidentOpened(engineCause(model, isSoftwareStage(stage) ? "rollout" : "maintenance"), part);
@@ -175,8 +178,9 @@ export class RollingStages implements Mechanism, StageRunner {
 }
 
 /**
- * Returns the components that count against the `atOnce` concurrency limit of a rollout stage. For instances,
- * these are all instances of their group, so that a canary that is down holds up the rest.
+ * Returns the components that count against a rollout stage's limit (`atOnce`) on how many may be down
+ * together. For a stage of instances, these are all instances of their group, so that a canary instance that
+ * is still down from an earlier stage delays the rest.
  */
 function watchedIn({ instances }: Model, { kind, subjects }: Stage): readonly number[] {
   if (kind !== "instance") return subjects;

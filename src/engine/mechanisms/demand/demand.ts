@@ -48,8 +48,9 @@ export class Demand implements Mechanism {
    */
   private readonly isResting: Uint8Array;
   /**
-   * For each cluster and hour of the day whose demand event was skipped, the CPU demand in cores. It is
-   * reported when the cluster's hourly events resume.
+   * The CPU demand in cores, by cluster and hour of the day, for use while a cluster skips hourly demand
+   * events that would have no effect. The skipped hours are reported from these values when the events
+   * resume.
    */
   private readonly demandedAt: Float64Array;
   /**
@@ -133,10 +134,10 @@ export class Demand implements Mechanism {
   }
 
   /**
-   * Skips the coming hourly demand events of `cluster`, at most to the end of the day, while no host will be
-   * overloaded and the standard deviation of host loads stays below `deviation`. A host's load is its CPU
-   * demand times its entry in `perCore`, which is indexed by the host's position in the cluster. `count` is
-   * the number of nonzero entries.
+   * Skips the upcoming hourly CPU demand updates of `cluster`, at most until the end of the day. It skips
+   * only hours in which no host will be overloaded and the standard deviation of host loads stays below
+   * `deviation`. A host's load is its CPU demand times its entry in `perCore`, which is indexed by the host's
+   * position in the cluster. `count` is the number of nonzero entries in `perCore`.
    */
   rest(cluster: number, perCore: Float64Array, count: number, deviation: number): void {
     const { model, engine } = this.context;
@@ -187,8 +188,8 @@ export class Demand implements Mechanism {
   }
 
   /**
-   * Reports the CPU demand of each hour whose event `cluster` skipped, and marks the cluster as no longer
-   * skipping events.
+   * Catches up on the hourly demand updates that `cluster` skipped because they would have had no effect.
+   * Reports the CPU demand of each skipped hour, and marks the cluster as no longer skipping.
    */
   private catchUp(cluster: number): void {
     const { engine } = this.context;
@@ -213,8 +214,8 @@ export class Demand implements Mechanism {
     this.catchUp(cluster);
     engine.queue.schedule(this.timer + cluster, (this.forecast.steps[cluster] + 2) * STEP);
     this.recompute(cluster);
-    // Do not try to skip hours if the cluster changed in the last hour, because the lookahead would likely be
-    // wasted.
+    // Looking ahead for hourly demand updates that can be skipped takes time. Do not look ahead if the
+    // cluster changed in the last hour, because it will probably change again.
     if (!isRebalanced(spec) && this.wasWoken[cluster] === 0) this.rest(cluster, this.noLoads, 1, Infinity);
     this.wasWoken[cluster] = 0;
   }

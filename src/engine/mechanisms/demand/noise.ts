@@ -57,8 +57,8 @@ function generateFactors(noise: number, correlation: number): Float32Array {
   streams.reseed("demand", 0);
   const innovations = new Float64Array(half).map(() => streams.uniform(0) - 0.5);
   const series = new Float64Array(half);
-  // Generate the series in two passes. The first only finds a starting value for the second, so that the
-  // series joins its negated half smoothly.
+  // The second half of the series is the first half negated. To make the halves join smoothly, generate the
+  // first half twice, starting the second pass from the negated last value of the first pass.
   let x = 0;
   for (let lap = 0; lap < 2; lap++) {
     for (let hour = 0; hour < half; hour++) {

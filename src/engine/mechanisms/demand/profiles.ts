@@ -32,11 +32,13 @@ const RESOLUTION = 2 ** -40;
 
 export class Profiles {
   private readonly context: Context;
-  /** All distinct noise series, concatenated. */
+  /**
+   * The time series of random fluctuations in CPU demand, concatenated. Each distinct series is stored once.
+   */
   private readonly noise: Float32Array;
   /**
-   * For each demand profile, the offset of its series in `noise`. Instance groups with equal vCPUs and demand
-   * settings share a profile.
+   * For each CPU demand profile, the offset in the array `noise` at which its series of random fluctuations
+   * starts. Instance groups with equal vCPUs and demand settings share a profile.
    */
   private readonly seriesStart: Int32Array;
   /** For each demand profile, its vCPUs, which cap the demand. */
@@ -51,7 +53,10 @@ export class Profiles {
   private readonly stream: Int32Array;
   /** Each instance's random offset into its circular noise series at time 0. */
   private readonly offset: Int32Array;
-  /** A scratch list with the index in `noise` at which the day starts for each instance being summed. */
+  /**
+   * Scratch space for summing one day's CPU demand over several instances. It holds, for each instance, the
+   * index in `noise` of the day's first hour.
+   */
   private readonly noiseAt: Int32Array;
 
   constructor(context: Context) {
@@ -79,8 +84,8 @@ export class Profiles {
     this.stream = Int32Array.from(instances, ({ name, group }) =>
       model.groups[group].demand.noise > 0 ? engine.stream(`${name}|demand`) : NONE,
     );
-    // Allocate a journaled array, which is not copied when a rollback point is set. The offsets never change
-    // after such a point, so writes need no undo logging.
+    // Use a journaled array, because those are not copied at each savepoint. The offsets never change once a
+    // savepoint exists, so writes to them need no undo log entries.
     this.offset = engine.arrays.journal(instances.length).int32();
     this.noiseAt = new Int32Array(instances.length);
   }
@@ -141,8 +146,9 @@ export class Profiles {
   }
 
   /**
-   * Adds to `sums` a day's CPU demand of `count` instances that share the demand profile `profile` and whose
-   * noise offsets are in `noiseAt`. Keeping six hourly sums in registers halves the run time.
+   * Adds one day of hourly CPU demand to `sums` for `count` instances that share the demand profile
+   * `profile`. `noiseAt` holds each instance's offset into the random noise series. Keeping six hourly sums
+   * in registers halves the run time.
    */
   private addSameProfile(profile: number, count: number, sums: Float64Array, row: number): void {
     const { noise, baseDemand, noiseAt } = this;
@@ -179,8 +185,8 @@ export class Profiles {
 }
 
 /**
- * Returns the noise-free demand of an instance in each hour of the day, in cores. The values are rounded
- * coarsely enough that multiplying them by a noise factor is exact.
+ * Returns the noise-free CPU demand of an instance in each hour of the day, in cores. The values are rounded
+ * to so few bits that multiplying them by a noise factor causes no floating-point rounding error.
  */
 function baseDay({ cpu, demand }: InstanceGroup): number[] {
   return Array.from({ length: STEPS }, (_, step) => {

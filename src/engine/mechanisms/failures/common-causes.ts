@@ -255,8 +255,9 @@ export class CommonCauses implements Mechanism {
   }
 
   /**
-   * Fails the single failure process of a common cause that fails on demand, such as a generator that does
-   * not start. The failure joins the incident that triggered the demand.
+   * Triggers a failure on demand, such as a generator that does not start. It is modeled as the common cause
+   * `cause`, which has a single failure process. The failure is attributed to the incident that created the
+   * demand.
    */
   failOnDemand(cause: number): void {
     this.context.engine.queue.incident = this.firedIn[cause];
@@ -320,9 +321,10 @@ export class CommonCauses implements Mechanism {
   }
 
   /**
-   * Returns whether a cascading failure can hit `process`. The process's component must be up, or have gone
-   * down no earlier than the cascade fired. In the latter case the component must not itself be a trigger of
-   * the cascade, so that components do not trip each other repeatedly.
+   * Returns whether the cascading failure `cause` can trigger the failure process `process`. It can if the
+   * process's component is up. It also can if the component went down at or after the start of the cascade,
+   * unless the component is one of the cascade's triggers. That exception keeps components from failing each
+   * other in a loop.
    */
   private isInReach(process: number, cause: number, trigger: Trigger): boolean {
     const { model, state, parts } = this.context;

@@ -1,15 +1,14 @@
 /**
- * Propagates failures through the graph of failure domains. A domain is down while one of its processes has
- * failed or one of its k-of-n requirements is unmet. A host with an unmet requirement suffers that
- * requirement's effect. Each requirement counts its domains that are up, so the cost of a change is
- * proportional to the number of requirements that it touches.
- *
- * A domain whose requirements are met again, such as a switch or an array, takes its start time before its
- * dependents can use it, so recovery follows dependency order. A repair already includes the start.
- *
- * A requirement can have a ride-through time, as with a battery or a room that slowly heats up. It has no
- * effect if it is met again within that time. The duration of a full reserve is drawn separately for each
- * loss and for each host or domain.
+ * Propagates failures through the graph of failure domains. A domain is down while one of its own failures is
+ * active or one of its k-of-n requirements is unmet. A host with an unmet requirement suffers that
+ * requirement's effect, such as losing power. Each requirement counts its domains that are up, so the cost of
+ * a change is proportional to the number of requirements that it touches.
+ * When its requirements are met again, a domain such as a switch or an array needs time to start before its
+ * dependents can use it, so recovery follows dependency order. After a repair there is no such delay, because
+ * the repair time includes the start.
+ * A requirement can have a ride-through time, as with a battery or a room that slowly heats up. An outage
+ * shorter than that time has no effect. The full ride-through time (that of a fully charged battery, say) is
+ * drawn separately for each outage and for each host or domain.
  */
 
 import { type Distribution, sample } from "../../../kernel/distributions.ts";
@@ -32,7 +31,7 @@ export class Dependencies implements Mechanism {
   private readonly need: Int32Array;
   private readonly ownerIsHost: Uint8Array;
   private readonly owner: Int32Array;
-  /** For each requirement, its index among the requirements of its host or domain. */
+  /** For each k-of-n requirement, its index in the `requirements` list of the host or domain that has it. */
   private readonly position: Int32Array;
   /** For each domain and each host, the index of its first requirement. */
   private readonly firstOf: Readonly<Record<Dependent["owner"], Int32Array>>;
@@ -56,7 +55,10 @@ export class Dependencies implements Mechanism {
   private readonly isGraceful: readonly boolean[];
   /** For each requirement, the battery domains that provide its ride-through time, if any. */
   private readonly batteries: readonly (readonly number[] | undefined)[];
-  /** For each battery domain, the requirements whose ride-through time it provides. */
+  /**
+   * For each failure domain that is a battery, the requirements (such as a host's need for power) that it
+   * keeps satisfied for a while after their supply is lost.
+   */
   private readonly backedUpBy: Lists;
   /** For each domain, the number of its own processes that have failed. */
   private readonly faults: Int32Array;
@@ -67,13 +69,13 @@ export class Dependencies implements Mechanism {
   private readonly inEffect: Uint8Array;
   /** For each domain, the number of reasons for it to be down: failed processes plus unmet requirements. */
   private readonly reasons: Int32Array;
-  /** For each domain, 1 while it is starting after its last reason to be down has ended. */
+  /** For each domain, 1 during its startup delay, which begins once nothing keeps the domain down anymore. */
   private readonly isStarting: Uint8Array;
   private readonly startTimer: number;
   private readonly startStream: Int32Array;
   /**
-   * For each failure effect (such as a network partition or a storage stall) and each host, the number of
-   * reasons for the host to suffer that effect.
+   * For each failure effect (such as a network partition or a storage stall) and each host, how many causes
+   * currently impose that effect on the host.
    */
   private readonly reasonsFor: ReadonlyMap<Effect, Int32Array>;
   private readonly slowdowns: Slowdowns;
@@ -144,8 +146,9 @@ export class Dependencies implements Mechanism {
   }
 
   /**
-   * Takes `domain` down because one of its failure processes has failed. If the domain was the last working
-   * battery bridging an unmet requirement, that requirement's ride-through time ends immediately.
+   * Takes `domain` down because one of its failure processes has failed. If it is a battery that was keeping
+   * other components running through a loss of supply, and they have no other working battery, their
+   * ride-through time ends immediately.
    */
   processFailed(domain: number): void {
     this.faults[domain]++;
@@ -186,12 +189,13 @@ export class Dependencies implements Mechanism {
   }
 
   /**
-   * Removes a reason for `domain` to be down. `starts` is true if a requirement is met again, in which case
-   * the domain goes through its startup delay, and false after a repair, whose duration includes the startup.
+   * Ends one of the causes that keep `domain` down. Pass `starts` as true if a dependency such as power has
+   * returned, so that the domain goes through its startup delay. Pass false after a repair, because the
+   * repair time already includes the startup.
    */
   domainRepaired(domain: number, starts: boolean): void {
-    // Emit `domainSupplied` before removing the last reason to be down, so that a failure on power-up keeps
-    // the domain down.
+    // Emit `domainSupplied` while the domain still counts as down. If a handler makes it fail on power-up, it
+    // then stays down without coming up in between.
     if (starts && this.reasons[domain] === 1) this.context.events.domainSupplied(domain);
     if (--this.reasons[domain] > 0) return;
     const { model, engine, events } = this.context;
@@ -221,15 +225,19 @@ export class Dependencies implements Mechanism {
   }
 
   /**
-   * Adds a reason for `host` to suffer the failure effect `effect`, such as a storage stall. The reason is an
-   * unmet requirement or one of the host's own failures.
+   * Applies the failure effect `effect`, such as a storage stall, to `host`, because the host has failed or
+   * lost a dependency. Calls are counted, so the effect lasts until each has been matched by a call to
+   * `hostReleased`.
    */
   hostAffected(host: number, effect: Effect, slow?: Slowness): void {
     if (slow !== undefined) this.slowdowns.begin(host, slow);
     if (++this.reasonsOf(effect)[host] === 1) this.context.events.effectBegan(host, effect);
   }
 
-  /** Removes a reason for `host` to suffer the failure effect `effect`, such as a storage stall. */
+  /**
+   * Records that one cause of the failure effect `effect` (such as a storage stall) on `host` has ended. The
+   * effect itself ends with its last cause.
+   */
   hostReleased(host: number, effect: Effect, slow?: Slowness): void {
     if (slow !== undefined) this.slowdowns.end(host, slow);
     if (--this.reasonsOf(effect)[host] === 0) this.context.events.effectEnded(host, effect);

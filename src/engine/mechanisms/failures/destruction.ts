@@ -45,8 +45,8 @@ export class Destruction implements Mechanism {
   }
 
   /**
-   * Marks the failure of a domain's `process` as destructive, within the current incident, and destroys the
-   * disks of the hosts that the failure has taken down.
+   * Records that the domain failure `process` destroys hardware, as a fire does, and attributes this to the
+   * current incident. Destroys the disks of the hosts that the failure has taken down.
    */
   begin(process: number): void {
     const position = this.positions.get(process) as number;
@@ -63,8 +63,8 @@ export class Destruction implements Mechanism {
   }
 
   /**
-   * Destroys the disks of hosts whose ride-through reserve, such as a battery, has just run out because of a
-   * destructive failure.
+   * Called when a battery or other ride-through time runs out. If the current incident is a failure that
+   * destroys disks, the destruction spreads to the hosts that have just gone down.
    */
   reserveExhausted(): void {
     if (this.underWay[0] === 0) return;

@@ -34,8 +34,9 @@ export class Failures implements Mechanism {
   private readonly lifetime: readonly Distribution[];
   private readonly aged: readonly (Distribution | undefined)[];
   /**
-   * For each aging process, its age at time 0, in seconds, offset so that a host added later has its
-   * configured age when it joins. NaN for a process that every repair makes as good as new.
+   * For each failure process whose hazard depends on the component's age, that age at time 0, in seconds. For
+   * a host that is added later, the value is reduced so that the host has its configured age when it joins.
+   * NaN for a process that every repair makes as good as new.
    */
   private readonly age: Float64Array;
   private readonly subject: Int32Array;

@@ -23,7 +23,9 @@ export class HiddenFaults implements Mechanism {
   private readonly faults: readonly { readonly process: number; readonly part: number }[];
   private readonly needs: readonly (readonly Need[])[];
   private readonly timer: number;
-  /** A flag that is 0 only if no fault is hidden, which lets most checks return early. */
+  /**
+   * A flag that lets most checks return early: 0 means that no fault is hidden, and 1 means that some may be.
+   */
   private readonly mayHaveHidden: Uint8Array;
 
   constructor(context: Context, repairs: Repairs, isUp: IsUp, isAtWorkIn: (cluster: number) => boolean) {
@@ -61,8 +63,8 @@ export class HiddenFaults implements Mechanism {
   }
 
   /**
-   * Reveals the hidden faults that keep any of the components in `parts` down, because operators who wait for
-   * a component investigate its dependencies.
+   * Reveals the hidden (not yet noticed) faults that keep any of the components in `parts` down. This models
+   * operators who are waiting for a component and therefore check what it depends on.
    */
   inspectDependencies(parts: ReadonlySet<number>): void {
     if (this.mayHaveHidden[0] === 1) this.reveal((part) => this.isInDemand(part, parts));
@@ -114,9 +116,9 @@ export class HiddenFaults implements Mechanism {
   }
 
   /**
-   * Returns whether anyone would notice that the component `part` is down, either directly or through a
-   * component that depends on it. `awaited` holds components that operators are waiting for, whose outage is
-   * always noticed.
+   * Returns whether anyone would notice that the component `part` is down, either directly or because a
+   * component that depends on it is affected. `awaited` holds the components that operators are waiting for;
+   * they always notice if one of those is down.
    */
   private isInDemand(part: number, awaited?: ReadonlySet<number>): boolean {
     const { model, state, parts } = this.context;

@@ -1,9 +1,9 @@
 /**
- * Scripted faults that impair a failure domain without taking it down, such as a partitioned site or a slow
- * switch. A k-of-n requirement is impaired while too few of its domains are both up and unimpaired, after the
- * same ride-through time as if the domains were down. A host with an impaired requirement suffers the
- * impairment through a dedicated failure process. A domain with an impaired requirement becomes impaired in
- * turn.
+ * Simulates scripted impairments: faults that degrade a failure domain without taking it down, such as a
+ * partitioned site or a slow switch. An impairment spreads to a host or domain that needs k of n domains,
+ * once fewer than k of them are both up and unimpaired. It does so after the same ride-through time as if the
+ * domains were down. On a host, it takes effect through a dedicated failure process. A domain passes it on to
+ * its own dependents.
  */
 import { sample } from "../../../kernel/distributions.ts";
 import { NONE } from "../../../kernel/none.ts";
@@ -13,8 +13,9 @@ import type { Dependencies } from "./dependencies.ts";
 import type { Failures } from "./failures.ts";
 
 /**
- * The states of a requirement through which an impairment can spread: met, unmet but within its ride-through
- * time, or impaired.
+ * The states of a dependency during a scripted slowdown or partition. `MET`: it is unaffected. `DELAYED`: it
+ * is affected, but its ride-through time has not run out. `IMPAIRED`: it passes the effect on to the
+ * dependent component.
  */
 const MET = 0;
 const DELAYED = 1;
@@ -25,8 +26,8 @@ interface TrackedImpairment extends Impairment {
   /** The time at which the impairment ends, in seconds, or 0 while it is not active. */
   readonly end: Float64Array;
   /**
-   * The state of each requirement through which the impairment can spread (each entry of `paths`): `MET`,
-   * `DELAYED` or `IMPAIRED`.
+   * The state (`MET`, `DELAYED` or `IMPAIRED`) of each dependency in `paths`. These are the dependencies
+   * through which the impairment, such as a partition or slowdown, can spread to hosts.
    */
   readonly states: Uint8Array;
   readonly delayTimer: number;
@@ -39,7 +40,10 @@ export class Impairments implements Mechanism {
   private readonly context: Context;
   private readonly failures: Failures;
   private readonly dependencies: Dependencies;
-  /** The impairments, keyed by the index of their event in the script. */
+  /**
+   * The state of each impairment (a scripted fault that degrades a domain without taking it down, such as a
+   * slow switch), keyed by the index of its event in the script.
+   */
   private readonly tracked = new Map<number, TrackedImpairment>();
   /** The number of active impairments, in a one-element array so that snapshots include it. */
   private readonly underWay: Int32Array;
@@ -76,7 +80,10 @@ export class Impairments implements Mechanism {
     }
   }
 
-  /** Starts the impairment, if any, that the script entry with index `event` defines. */
+  /**
+   * Starts the impairment that the fault injection script defines at index `event`, if any. An impairment
+   * degrades a failure domain without taking it down, such as a slow switch.
+   */
   begin(event: number): void {
     const tracked = this.tracked.get(event);
     if (tracked === undefined) return;
@@ -147,7 +154,8 @@ export class Impairments implements Mechanism {
 }
 
 /**
- * Returns the domains that the script impairs directly, plus those to which the impairment has propagated.
+ * Returns the failure domains that a scripted impairment (such as a partition or slowdown) affects, either
+ * directly or through their dependencies.
  */
 function impairedDomains({ domains, paths, states }: TrackedImpairment): Set<number> {
   const reached = paths.filter(({ owner }, path) => owner === "domain" && states[path] === IMPAIRED);

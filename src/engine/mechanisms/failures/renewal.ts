@@ -19,8 +19,8 @@ export class Renewal implements Mechanism {
    */
   private readonly processesOf: Lists;
   /**
-   * For each change, the failure processes whose age is reset when its rollout ends, although the rollout
-   * does not work on their components.
+   * For each planned change, the failure processes whose age is reset to zero when a rollout of that change
+   * ends. It lists only processes of components that the rollout does not work on directly.
    */
   private readonly renewedByRollout: Lists;
 

@@ -33,8 +33,9 @@ export class Repairs {
    */
   private readonly queue: Int32Array;
   /**
-   * For each process, 1 if the wait for responders is reported by separate events, as for instances and
-   * services. For hardware, that wait counts as part of the repair.
+   * For each failure process, 1 if the wait for responders is reported through events of its own, as it is
+   * for failures of instances and services. For a hardware failure, the wait is reported as part of the
+   * repair.
    */
   private readonly isWaitReported: Uint8Array;
   private readonly repairStream: Int32Array;
@@ -169,8 +170,8 @@ export class Repairs {
       events.repairAwaited(process);
       engine.queue.schedule(this.beginTimer + process, from);
     }
-    // A process without a repair time of its own has an infinite `duration`, and keeps the end time that
-    // `endAt` scheduled.
+    // An infinite `duration` means that the failure process has no repair time. Keep the end time, if any,
+    // that `endAt` scheduled for the failure.
     if (duration < Infinity) engine.queue.schedule(this.endTimer + process, from + duration);
   }
 

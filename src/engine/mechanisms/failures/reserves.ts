@@ -11,18 +11,27 @@ import type { Requirement } from "../../../model/domains.ts";
 export class Reserves {
   private readonly engine: Engine;
   private readonly journal: Journal;
-  /** For each reserve, the ratio of its time to refill to its time to drain. */
+  /** For each ride-through reserve (such as a battery), its refill time divided by its drain time. */
   private readonly recharge: Float64Array;
-  /** For each reserve, the fraction that was used up when it last started or stopped draining. */
+  /**
+   * For each ride-through reserve (such as a battery), the fraction of its capacity that had been consumed
+   * when it last started or stopped draining.
+   */
   private readonly used: Float64Array;
-  /** For each reserve, the time at which it last started or stopped draining, in seconds. */
+  /**
+   * For each ride-through reserve (such as a battery), the time at which it last started or stopped draining,
+   * in seconds.
+   */
   private readonly since: Float64Array;
   /**
-   * For each ride-through reserve, how long it would last from full during the current supply outage, in
-   * seconds.
+   * For each ride-through reserve (such as a battery), how long a full charge would last in the current
+   * supply outage, in seconds.
    */
   private readonly lasts: Float64Array;
-  /** For each reserve, the time to refill from empty, in seconds. */
+  /**
+   * For each ride-through reserve (such as a battery), the time that it takes to refill from empty, in
+   * seconds.
+   */
   private readonly fills: Float64Array;
 
   constructor(engine: Engine, requirements: readonly Requirement[]) {
@@ -36,8 +45,9 @@ export class Reserves {
   }
 
   /**
-   * Starts draining the ride-through reserve of `requirement`, which would last for `lasts` seconds if it
-   * were full. Returns how long the reserve lasts from its actual level, in seconds.
+   * Starts draining the reserve (such as a battery) that bridges the loss of the dependency `requirement`.
+   * `lasts` is how long a full reserve would last. Returns how long the remaining charge lasts. Both times
+   * are in seconds.
    */
   begin(requirement: number, lasts: number): number {
     const { now } = this.engine.queue;
@@ -62,8 +72,8 @@ export class Reserves {
     if (isEmpty) this.used[requirement] = 1;
     else this.used[requirement] += (now - this.since[requirement]) / lasts;
     this.since[requirement] = now;
-    // An infinite ride-through time, as when a generator took over, says nothing about the battery's refill
-    // time, so keep the previous value.
+    // The battery's refill time is proportional to `lasts`, the time for which it can carry the load. If
+    // `lasts` is infinite, as when a generator took over, keep the previous refill time.
     if (lasts < Number.POSITIVE_INFINITY) this.fills[requirement] = this.recharge[requirement] * lasts;
   }
 }

@@ -11,7 +11,10 @@ export class Slowdowns {
   private readonly kinds: readonly Slowness[];
   /** Maps each slowdown to its index in `kinds`. */
   private readonly numberOf: ReadonlyMap<Slowness, number>;
-  /** The number of active reasons for each host to have each slowdown, as a matrix with one row per host. */
+  /**
+   * For each host and each slowdown in `kinds`, the number of causes that currently impose that slowdown on
+   * the host. It is a matrix with one row per host.
+   */
   private readonly reasons: Int32Array;
 
   constructor(context: Context) {
@@ -24,7 +27,10 @@ export class Slowdowns {
     this.reasons = context.engine.arrays.int32(hosts.length * this.kinds.length);
   }
 
-  /** Adds a reason for `host` to have the slowdown `slow`. */
+  /**
+   * Applies the slowdown `slow` to `host`. Calls are counted, so the slowdown lasts until each has been
+   * matched by a call to `end`.
+   */
   begin(host: number, slow: Slowness): void {
     this.reasons[this.cellOf(host, slow)]++;
     this.refresh(host);

@@ -84,7 +84,10 @@ export class PreCopy {
   private readonly free: StackSet;
   /** The slot of each instance's current or most recent memory copy. */
   private readonly copyOf: Int32Array;
-  /** The instance that currently uses, or last used, each copy slot. */
+  /**
+   * For each slot (an index into the arrays that describe memory copies), the instance that is using it or
+   * used it last.
+   */
   private readonly instance: Int32Array;
   /**
    * The migration stage of each memory copy, such as pre-copy or stop-and-copy. This and the following arrays
@@ -103,7 +106,9 @@ export class PreCopy {
    * `THROTTLE_TRIGGER` since the CPU throttle last increased.
    */
   private readonly dirtyRounds: Uint8Array;
-  /** For each copy, the bytes left to fetch by post-copy. */
+  /**
+   * For each migration's memory copy, the bytes that the target host must still fetch in the post-copy phase.
+   */
   private readonly postCopyBytes: Float64Array;
   /** For each copy, how long the guest was paused for the switch to post-copy, in seconds. */
   private readonly handOverPause: Float64Array;
@@ -205,8 +210,8 @@ export class PreCopy {
   }
 
   /**
-   * Advances the memory copy `copy` to its next stage when its current chunk of memory has been sent
-   * (`isSent`) or has reached its deadline.
+   * Advances a migration's memory copy to its next stage. `isSent` is true if the current chunk of memory has
+   * been sent, and false if the chunk's deadline came first.
    */
   private advance(copy: number, isSent: boolean): void {
     const stage = this.stage[copy];
@@ -238,8 +243,8 @@ export class PreCopy {
   }
 
   /**
-   * Starts a pre-copy round that sends `bytes`. If all further rounds would be identical, only the timeout
-   * can end them, so those rounds are simulated as a single event.
+   * Starts a round of live-migration pre-copy that sends `bytes`. If every further round would send the same
+   * amount, the copy can end only by timing out, so all those rounds are simulated as a single event.
    */
   private nextRound(copy: number, bytes: number): void {
     const timeout = this.timeout[copy];

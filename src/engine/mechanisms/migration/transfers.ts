@@ -11,11 +11,17 @@ import { type Links, unlimitedIfZero } from "../links.ts";
 export class Transfers {
   /** The bytes that each transfer has sent. The value remains valid just after the transfer has ended. */
   readonly sent: Float64Array;
-  /** For each transfer, the number of full or partial repetitions of chunks that were sent with `repeat`. */
+  /**
+   * For each transfer, how many times a chunk passed to `repeat` has started over. A repetition counts even
+   * if it is unfinished.
+   */
   readonly repeated: Int32Array;
   /** The size of each transfer's current chunk, in bytes. */
   readonly chunk: Float64Array;
-  /** The unsent bytes of each transfer's current chunk, as of the last `settle`. */
+  /**
+   * The bytes of each transfer's current chunk that were still unsent when the method `settle` last updated
+   * the transfer's progress.
+   */
   readonly remaining: Float64Array;
   /** The simulated time, in seconds, at which each transfer's current chunk began. */
   readonly began: Float64Array;
@@ -34,7 +40,10 @@ export class Transfers {
   private readonly settledAt: Float64Array;
   /** The time, in seconds, at which each transfer's chunk will have been sent at the current rate. */
   private readonly ends: Float64Array;
-  /** The time, in seconds, at which each transfer's chunk is interrupted if it has not been sent. */
+  /**
+   * For each transfer, the time in seconds at which it stops sending its current chunk of bytes, even if that
+   * chunk is incomplete.
+   */
   private readonly deadline: Float64Array;
   /**
    * For each host, its outgoing transfer that is due first. Only that transfer has a timer, because all
@@ -121,8 +130,8 @@ export class Transfers {
   }
 
   /**
-   * Sends a chunk of `bytes` repeatedly until `deadline`. If the rate changes, the current repetition is the
-   * last.
+   * Makes `transfer` send a chunk of `bytes` bytes over and over until the time `deadline`. If the transfer
+   * rate changes, it stops repeating after the chunk in progress.
    */
   repeat(transfer: number, bytes: number, deadline: number): void {
     this.startChunk(transfer, bytes, deadline);
@@ -196,8 +205,9 @@ export class Transfers {
   }
 
   /**
-   * Works out which repetition of a repeated chunk is in progress and how much of it remains, after `settle`
-   * has run past the chunk's end.
+   * Corrects the progress of a transfer that sends the same chunk repeatedly. `settle` subtracts all bytes
+   * sent, so `remaining` can become negative. This converts the excess into a number of repetitions and the
+   * bytes left in the current one.
    */
   private wrap(transfer: number): void {
     const bytes = this.chunk[transfer];
@@ -233,7 +243,10 @@ export class Transfers {
     );
   }
 
-  /** Computes when the current chunk of `transfer` will have been sent at the current rate. */
+  /**
+   * Updates the time at which the current chunk of `transfer` finishes sending, assuming that its rate stays
+   * the same.
+   */
   private updateEndTime(transfer: number): void {
     const { now } = this.context.engine.queue;
     this.ends[transfer] =

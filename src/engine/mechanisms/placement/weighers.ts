@@ -72,9 +72,10 @@ export class Weighers {
     if (maxOthers === 0) return this.find(this.byCapacity);
     if (isListed) return this.bestOf(this.bestByOthers(position));
     const alone = this.find(this.byCapacity, this.isAlone);
-    // `alone` is the emptiest host that has no other instance of the soft anti-affinity rules. A host that
-    // does have one scores at most 2 for capacity and loses at least 1 / maxOthers on rules, so it cannot win
-    // if `alone` exceeds this bound.
+    // The variable `alone` is the emptiest host with no instance that a soft anti-affinity rule wants to keep
+    // apart from the one being placed. A host with such an instance scores at most 2 for capacity and pays a
+    // penalty of at least 1 / maxOthers. No such host can win if the capacity score of `alone` exceeds 2 - 1
+    // / maxOthers.
     if (alone !== NONE && this.capacityWeight(alone) > 2 - 1 / maxOthers + ROUNDING) return alone;
     const shared = position === NONE ? undefined : this.hostsWithOthers(position);
     if (shared === undefined) return this.bestOfAll();
@@ -92,8 +93,8 @@ export class Weighers {
   }
 
   /**
-   * Returns the position in `rules.ofInstance` of the current instance's soft rule, or -1 unless it has
-   * exactly one.
+   * If the instance being placed has exactly one soft (non-mandatory) placement rule, returns that rule's
+   * position in `rules.ofInstance`. Otherwise returns -1.
    */
   private onlySoftRule(): number {
     const { model, state } = this.context;
@@ -108,9 +109,9 @@ export class Weighers {
   }
 
   /**
-   * Returns the hosts and migration targets (-1 for none) of all instances of the placement rule at
-   * `position`. Returns undefined if the rule separates instances by larger units than single hosts, such as
-   * racks.
+   * Returns the current host and the migration target (-1 for none) of every instance under a placement rule.
+   * `position` selects the rule in `rules.ofInstance`. Returns undefined if the rule applies to larger units
+   * than single hosts, such as racks.
    */
   private hostsWithOthers(position: number): number[] | undefined {
     const { model, state } = this.context;
@@ -120,9 +121,11 @@ export class Weighers {
   }
 
   /**
-   * Returns the hosts worth weighing under the single soft rule at `position`. The first is the candidate
-   * whose host or failure domain holds the most other instances of the rule, which fixes the normalization
-   * scale. After it comes the emptiest host for each count of other instances, if that host could win.
+   * Returns a short list that contains the best host, for an instance with exactly one soft placement rule.
+   * `position` selects the instance and rule in `rules.ofInstance`. The first entry is the eligible host
+   * whose location holds the most other instances of the rule, because the rule's weights are normalized by
+   * that count. Then, for each possible count of other instances, comes the emptiest host with that count,
+   * unless it cannot have the highest weight.
    */
   private bestByOthers(position: number): number[] {
     const { rules, freeCapacity } = this.context.state;
@@ -177,8 +180,9 @@ export class Weighers {
   }
 
   /**
-   * Returns the host in `hosts` with the highest total weight, or -1. For correct normalization, `hosts` must
-   * include the candidates with the highest and the lowest soft-rule score.
+   * Returns the host in `hosts` with the highest weighted placement score, or -1 if there is none. Scores for
+   * soft placement rules are normalized over `hosts`, so the list must include the candidates with the
+   * highest and the lowest such score.
    */
   private bestOf(hosts: readonly number[]): number {
     const { ruleWeights } = this;

@@ -64,8 +64,9 @@ export class Balance {
    */
   readonly loads: Loads;
   /**
-   * A cache for strategies, indexed by host position: the minimum load difference at which any move from that
-   * host could be worthwhile. An entry is reset to 0 when the host's load changes.
+   * A cache for the rebalancing strategies, indexed by a host's position in the cluster. It holds the
+   * smallest load difference between that host and a target host at which a migration could be worthwhile. An
+   * entry is reset to 0 when the host's load changes.
    */
   readonly minGap: Float64Array;
   private readonly isByClaims: boolean;
@@ -106,8 +107,8 @@ export class Balance {
   }
 
   /**
-   * Skips the cluster's hourly demand events until the standard deviation of its loads would reach
-   * `deviation`, or something else changes. Does nothing while migrations are pending.
+   * Saves work by skipping the cluster's hourly demand updates until the standard deviation of its host loads
+   * would reach `deviation`, or until the cluster's state changes. Does nothing while migrations are pending.
    */
   restWithin(deviation: number): void {
     const { uses, loads, cluster } = this;

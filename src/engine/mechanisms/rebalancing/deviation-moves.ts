@@ -37,8 +37,9 @@ export class DeviationMoves implements MoveFinder {
   }
 
   /**
-   * Returns whether a move from the host at position `from` could beat the best move so far. No move can do
-   * better than bringing both that host and the least loaded one, at `lowest`, to the mean load.
+   * Returns whether migrating an instance off the host `from` could beat the best move so far. At best, a
+   * move brings both that host and the least loaded host, `lowest`, to the mean load. Both are indexes among
+   * the cluster's hosts.
    */
   private mayBeBetter(from: number, lowest: number): boolean {
     const { load, mean, count } = this.balance.loads;
@@ -48,7 +49,8 @@ export class DeviationMoves implements MoveFinder {
   }
 
   /**
-   * Records the best move of `instance` if it lowers the deviation of loads more than the best move so far.
+   * Finds the target host for `instance` that most lowers the standard deviation of the hosts' loads, and
+   * records that migration if it beats the best one found so far.
    */
   private tryMove(instance: number, from: number, lowest: number): void {
     const { loads, hosts } = this.balance;

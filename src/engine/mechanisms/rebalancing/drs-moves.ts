@@ -15,8 +15,9 @@ import { ROUNDING } from "./loads.ts";
 export class DrsMoves implements MoveFinder {
   private readonly balance: Balance;
   /**
-   * A lower bound on the CPU cost of any migration in the cluster, in cores, averaged over the time for which
-   * a move's gain is assumed to last (the policy's `stability`).
+   * A lower bound on the cost of any migration in the cluster, in cores. It is the CPU time of the fastest
+   * possible migration, divided by the time for which a move is assumed to be beneficial (the policy's
+   * `stability`).
    */
   private readonly minCost: number;
   /**
@@ -25,8 +26,8 @@ export class DrsMoves implements MoveFinder {
    */
   private readonly minGap: number;
   /**
-   * The number of hosts, counted from the most loaded, that are known to have no worthwhile move in the
-   * current rebalancing run.
+   * The number of hosts that this rebalancing run can skip, starting from the most loaded, because no
+   * migration away from them is worth its cost.
    */
   private exhausted = 0;
   instance = NONE;
@@ -49,9 +50,9 @@ export class DrsMoves implements MoveFinder {
   }
 
   /**
-   * Finds the next worthwhile move, starting from the most loaded host. Hosts without a move are skipped for
-   * the rest of the run: moves only bring loads closer together, so those hosts stay the most loaded and gain
-   * no move.
+   * Finds the next worthwhile migration, starting from the most loaded host. A host that offers no such
+   * migration is skipped for the rest of this rebalancing run. Migrations only bring loads closer together,
+   * so that host stays among the most loaded and will not offer one later.
    */
   find(): boolean {
     const { loads, minGap } = this.balance;
@@ -70,8 +71,9 @@ export class DrsMoves implements MoveFinder {
   }
 
   /**
-   * Selects the instance on the host at position `from` whose move to its least loaded eligible host evens
-   * out the loads most. Returns false if no move is worthwhile.
+   * Considers moving each instance on the host with index `from` in the cluster to the least loaded host that
+   * can take it, and selects the move that evens out the host loads most. Returns false if no move is
+   * worthwhile.
    */
   private findFrom(from: number, order: Int32Array): boolean {
     const balance = this.balance;
@@ -99,7 +101,8 @@ export class DrsMoves implements MoveFinder {
   }
 
   /**
-   * Returns the position of the least loaded host with a load below `limit` that may take `instance`, or -1.
+   * Finds the least loaded host that may take `instance` and whose load is below `limit`. Returns its
+   * position in the cluster's host list, or -1 if there is none.
    */
   private targetFor(instance: number, limit: number): number {
     const { load } = this.balance.loads;

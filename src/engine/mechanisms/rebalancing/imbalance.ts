@@ -1,8 +1,8 @@
 /** The formulas of the VMware DRS model: how much load imbalance is tolerated, and how much a move gains. */
 
 /**
- * The standard deviation of loads that one level of the DRS threshold corresponds to, before dividing by
- * sqrt(hosts).
+ * The step between consecutive DRS migration thresholds: each one changes the tolerated standard deviation of
+ * host loads by STEP / sqrt(hosts).
  */
 const STEP = 0.1;
 /**
@@ -11,10 +11,12 @@ const STEP = 0.1;
 const ROUNDING = 1e-9;
 
 /**
- * Returns the standard deviation of host loads up to which DRS makes no moves. By VMware's older formula (KB
- * 1007485, as quoted on vbrownbag.com, 2010/06), a move has a priority from 1 (most urgent) to 5 of 6 -
- * ceil(deviation / 0.1 * sqrt(hosts)), which must not exceed `threshold`. Threshold 3 therefore acts above
- * 0.2 / sqrt(hosts), and threshold 1 only repairs rule violations.
+ * Returns the standard deviation of host loads up to which DRS makes no moves. VMware's older formula (KB
+ * 1007485, as quoted on vbrownbag.com, 2010/06) gives a move the priority
+ * 6 - ceil(deviation / 0.1 * sqrt(hosts)),
+ * which ranges from 1 (most urgent) to 5. DRS makes the move if that priority does not exceed `threshold`.
+ * Threshold 3 therefore acts above a deviation of 0.2 / sqrt(hosts), and threshold 1 only repairs rule
+ * violations.
  */
 export function toleratedDeviation(threshold: number, hosts: number): number {
   return threshold <= 1 ? Infinity : ((5 - threshold + ROUNDING) * STEP) / Math.sqrt(hosts);

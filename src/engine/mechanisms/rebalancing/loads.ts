@@ -73,8 +73,8 @@ export class Loads {
   }
 
   /**
-   * Returns all host positions in ascending order of load, with ties in order of position. The first `count`
-   * are the hosts that take part in rebalancing.
+   * Returns the hosts, as indexes within the cluster, in ascending order of load and then of index. The first
+   * `this.count` entries are the hosts that take part in rebalancing.
    */
   order(): Int32Array {
     if (this.isSorted[0] === 0) sortPositions(this.ranking, this.load, this.scratch);
@@ -91,8 +91,8 @@ export class Loads {
   }
 
   /**
-   * Recomputes the load of every participating host. `hosts` maps positions to hosts, and `demandOn` holds
-   * the cores demanded on each host.
+   * Recomputes the load of every host that takes part in rebalancing. `hosts` maps each position in the
+   * cluster to a host index, and `demandOn` holds each host's CPU demand in cores.
    */
   setAll(hosts: Int32Array, demandOn: Float64Array): void {
     const { load, cores } = this;
@@ -125,16 +125,17 @@ export class Loads {
   }
 
   /**
-   * Returns the change in the loads' sum of squared deviations (count * variance) if `demand` cores move from
-   * position `from` to position `to`.
+   * Returns how the sum of squared deviations of the host loads (host count * variance) would change if
+   * `demand` cores moved between two hosts. `from` and `to` are the hosts' positions in the cluster.
    */
   changeOfSpread(from: number, to: number, demand: number): number {
     return this.changeBy(from, to, demand / this.cores[from], demand / this.cores[to]);
   }
 
   /**
-   * Returns a lower bound on `changeOfSpread` for moving `demand` cores from position `from` to a host of any
-   * size that is at least as loaded as the host at position `to`.
+   * Returns a lower bound on the change in the sum of squared load deviations (`changeOfSpread`) if `demand`
+   * cores leave the host at index `from`. The bound holds for any target host, whatever its size, that is at
+   * least as loaded as the host at index `to`.
    */
   leastChangeOfSpread(from: number, to: number, demand: number): number {
     if (this.fewestCores === this.mostCores) return this.changeOfSpread(from, to, demand);

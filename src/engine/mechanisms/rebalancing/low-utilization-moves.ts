@@ -36,7 +36,8 @@ export class LowUtilizationMoves implements MoveFinder {
     const { load } = loads;
     const order = loads.order();
     if (this.receivers.size === 0 && !this.isUnderutilized(order[0])) return false;
-    // Visit the hosts in descending order of load, and hosts with equal loads in order of position.
+    // Visit the hosts in descending order of load. Hosts with equal loads are visited in their order in the
+    // cluster.
     for (let end = loads.count; end > 0 && load[order[end - 1]] > policy.above + ROUNDING; ) {
       const first = loads.countBelow(load[order[end - 1]]);
       for (let rank = first; rank < end; rank++) if (this.findFrom(order[rank])) return true;
@@ -46,7 +47,7 @@ export class LowUtilizationMoves implements MoveFinder {
   }
 
   /**
-   * Selects the lowest-priority instance on the host at position `from` that an underutilized host can take.
+   * Selects the lowest-priority instance that can move from the host `hosts[from]` to an underutilized host.
    * Returns false if there is none.
    */
   private findFrom(from: number): boolean {

@@ -35,8 +35,9 @@ export class OverloadMoves implements MoveFinder {
   }
 
   /**
-   * Selects the largest movable instance on the host at position `from` whose demand is within `excess`, the
-   * cores by which the host exceeds the mean. Returns false if there is none.
+   * Selects an instance to move off the overloaded host at position `from`: the movable one with the largest
+   * CPU demand that does not exceed `excess` and has a target host. `excess` is the host's load above the
+   * mean, in cores. Returns false if there is no such instance.
    */
   private findFrom(from: number, excess: number, above: number): boolean {
     const { state, hosts } = this.balance;

@@ -33,8 +33,8 @@ export class Detection implements Mechanism {
   /** For each cluster, its primary host, or `NONE`. */
   private readonly primary: Int32Array;
   /**
-   * For each cluster, the time from which its hosts are monitored again, in seconds, or Infinity if that is
-   * not yet known.
+   * For each cluster, the time in seconds at which failure detection resumes after an interruption, such as
+   * the loss of the primary host. It is Infinity if that time is not yet known.
    */
   private readonly monitoredFrom: Float64Array;
   /** The hosts that have stopped responding and have not yet been declared dead. */
@@ -90,7 +90,8 @@ export class Detection implements Mechanism {
     model.clusters.forEach(({ recovery }, cluster) => {
       if (recovery.detection === "none") return;
       const isByPrimary = recovery.detection === "primary";
-      // Choose the primary again, because nested hosts may not be up yet.
+      // Choose the primary host again, because hosts that are themselves VMs in another cluster may not be up
+      // yet.
       if (isByPrimary) this.primary[cluster] = this.successor(cluster);
       const isWatched = isByPrimary ? this.primary[cluster] !== NONE : this.context.state.isManaged(cluster);
       this.monitoredFrom[cluster] = isWatched ? 0 : Number.POSITIVE_INFINITY;
@@ -160,8 +161,9 @@ export class Detection implements Mechanism {
   }
 
   /**
-   * Handles the end of one reason for `host` to be disconnected. If no reason remains and the host kept
-   * running, the host is no longer scheduled to be declared dead.
+   * Handles the end of one of the faults that disconnect `host`. If the host is now connected and has lost no
+   * instances, cancels the timers that would declare it dead, unless the cluster's policy is to leave
+   * disconnected hosts alone.
    */
   hostReconnected(host: number): void {
     const { whenSilent } = this.clusterOf(host).recovery;
@@ -230,8 +232,8 @@ export class Detection implements Mechanism {
   }
 
   /**
-   * Replaces the primary of `cluster` after the host `lost` has become unavailable. Pending detections are
-   * postponed until the successor has taken over.
+   * Elects a new primary (the host that monitors the others) for `cluster` after the host `lost` has become
+   * unavailable. No host is declared dead until the new primary has taken over.
    */
   private electPrimary(cluster: number, lost: number): void {
     const { model, engine, events } = this.context;
@@ -277,8 +279,9 @@ export class Detection implements Mechanism {
   }
 
   /**
-   * Suspends detection because the management plane has been down for longer than its grace period. Pending
-   * detections start again from zero when it returns.
+   * Suspends the detection of failed hosts in `cluster`, because its management plane has been down for
+   * longer than the grace period. The detection timeouts start again from zero when the management plane
+   * returns.
    */
   private stopWatching(cluster: number): void {
     this.monitoredFrom[cluster] = Number.POSITIVE_INFINITY;
@@ -338,8 +341,8 @@ export class Detection implements Mechanism {
   }
 
   /**
-   * Reschedules the overdue decisions to declare hosts of `cluster` dead, which were postponed because too
-   * few hosts were healthy.
+   * Re-checks the unresponsive hosts of `cluster` whose timeout has expired, but which were not declared dead
+   * because too few of the cluster's hosts were healthy.
    */
   private reconsider(cluster: number): void {
     const { model, engine } = this.context;

@@ -26,8 +26,8 @@ export class HostEviction implements Mechanism {
   }
 
   /**
-   * Recreates elsewhere those instances of an evicted host that may be replaced while still running, except
-   * any that clients can still reach.
+   * Handles the eviction of a disconnected host. Each of its instances is recreated on another host if
+   * clients cannot reach it and its policy allows a replacement while the original is still running.
    */
   hostEvicted(host: number): void {
     const { state } = this.context;
@@ -45,8 +45,8 @@ export class HostEviction implements Mechanism {
   }
 
   /**
-   * Shuts down the instances of an evicted host that could not be replaced while running, once the host is
-   * connected and the management plane is up to deliver the order.
+   * Shuts down those instances on an evicted host that could not be replaced while they were running. This
+   * happens once the host is connected and the management plane is up to deliver the stop order.
    */
   hostReconnected(host: number): void {
     const { model, state } = this.context;

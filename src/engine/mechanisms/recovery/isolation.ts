@@ -21,8 +21,8 @@ export class Isolation implements Mechanism {
   private readonly powerOffTimer: number;
   private readonly streams: Int32Array;
   /**
-   * For each host, the incident of an isolation response that is deferred until there is a primary, or
-   * `NONE`.
+   * For each host that is postponing its isolation response (stopping its instances) until the cluster has a
+   * vSphere HA primary host, the incident that isolated it. Otherwise `NONE`.
    */
   private readonly deferredIncident: Int32Array;
 
@@ -81,8 +81,9 @@ export class Isolation implements Mechanism {
   }
 
   /**
-   * Starts the isolation response of `host`, or defers it if there is no primary to restart its instances. A
-   * host that has also lost its storage cannot find out whether there is a primary, so it acts immediately.
+   * Starts powering off or shutting down the instances of the isolated `host` (its HA isolation response).
+   * This is deferred while the cluster has no HA primary host to restart them. A host that has also lost its
+   * storage cannot find out whether there is a primary, so it acts immediately.
    */
   private respond(host: number): void {
     const { model, engine, state } = this.context;

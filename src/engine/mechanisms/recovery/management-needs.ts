@@ -52,8 +52,8 @@ function neededBy(model: Model, { kind, index }: Part): readonly Part[] {
     case "instance": {
       const { hosts, management } = model.clusters[model.groups[model.instances[index].group].cluster];
       const outer = hosts.flatMap((host) => instanceOf(model, host));
-      // An instance of a nested cluster can recover only when the VMs that back the cluster's hosts, and the
-      // cluster's management plane, have recovered.
+      // In a nested cluster, the hosts are themselves VMs. Its instances can recover only after those VMs and
+      // the nested cluster's management plane have recovered.
       return outer.length === 0 ? [] : [...outer, ...serviceOf(management)];
     }
     case "domain":

@@ -27,8 +27,8 @@ export class People {
   private readonly areBusy: Uint8Array;
 
   /**
-   * Creates the tracker, which calls `respond` when responders arrive for an instance, and `freed` when they
-   * have finished resetting a guest of a cluster.
+   * `respond` is called when responders (on-call staff) arrive to handle an instance. `freed` is called with
+   * the cluster when they have finished resetting one of its guests.
    */
   constructor(
     context: Context,

@@ -26,8 +26,8 @@ export class PowerOns {
   private readonly countFrom: Int32Array;
 
   /**
-   * Creates the limiter, which calls `done` whenever the preparation of a restart ends and frees its restart
-   * slots.
+   * Creates the limiter of concurrent restarts. It calls `done` whenever the preparation of a restart ends,
+   * so that another restart can begin.
    */
   constructor(context: Context, done: (cluster: number) => void) {
     this.context = context;

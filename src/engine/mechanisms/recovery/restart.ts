@@ -103,9 +103,10 @@ export class Restart implements Mechanism {
   }
 
   /**
-   * Restarts the instances on a host that is back: those powered off for the host's maintenance and, if the
-   * platform does so, those lost when the host failed. The remaining lost instances go to responders, unless
-   * the platform is about to restart them elsewhere. The response time counts from the loss.
+   * Restarts the instances on a host that is up again. This covers instances powered off for its maintenance
+   * and, on platforms that restart them automatically, those lost when it failed. Other lost instances are
+   * left to human responders, unless the platform is about to restart them elsewhere. The response time
+   * counts from when the instance was lost.
    */
   hostReturned(host: number): void {
     const { model, state } = this.context;

@@ -14,16 +14,18 @@ import type { Context } from "../context.ts";
  * queue gives the shortage common to all its instances. `OTHER` means an unknown or unclassified shortage.
  */
 export const OTHER = 0;
-/** The shortage of an instance that is waiting only for a free responder. */
+/**
+ * The code for a queued instance that is waiting only for a free responder, that is, a person to start it.
+ */
 export const PEOPLE = 1;
 /**
- * The shortage of an instance that is waiting only for a host, which may have capacity but no free restart
- * slot.
+ * The bit that marks a queued instance as waiting only for a host to restart on. A host may have enough
+ * capacity but already be at its limit of concurrent restarts.
  */
 export const HOST = 2;
 /**
- * The shortage of an instance that is waiting only for a host, and is known to be stranded: no host has
- * capacity.
+ * The flags that mark a queued instance as waiting only for a host, when it is known that no host has the
+ * capacity to start it.
  */
 export const CAPACITY = HOST | 4;
 const ANYTHING = PEOPLE | CAPACITY;
@@ -37,19 +39,20 @@ export class Shortages {
    */
   private readonly commonShortage: Uint8Array;
   /**
-   * For each cluster, the number of distinct kinds of instance (by resource needs and placement rules) that
-   * stayed in the restart queue at the last pass.
+   * For each cluster, how many kinds of instance were still waiting after the last scan of its restart queue.
+   * Instances are of the same kind if they have the same resource needs and placement rules.
    */
   private readonly kinds: Int32Array;
   /**
-   * For each cluster, its running count of host changes as of the last pass over the restart queue. If the
-   * count has changed since, `commonShortage` is stale.
+   * For each cluster, a copy of the counter `totals.hostChanges` from the last scan of the restart queue. If
+   * the counter has advanced since, the hosts have changed and `commonShortage` (what all queued instances
+   * are waiting for) is stale.
    */
   private readonly hostChanges: Int32Array;
 
   // The following fields hold the state of the current pass over a restart queue, and the still-valid results
-  // of the previous pass. For each kind of instance, `staysIn` holds the number of the last pass in which one
-  // stayed queued.
+  // of the previous pass. `staysIn` is indexed by kind of instance (same resource requirements and placement
+  // rules). It holds the number of the last pass that left an instance of that kind in the queue.
   private cluster = 0;
   private shortageBefore = OTHER;
   private kindsBefore = 0;
@@ -144,8 +147,8 @@ export class Shortages {
   }
 
   /**
-   * Returns whether the current pass can stop early, because no instance in the rest of the queue could
-   * start.
+   * Returns whether the current pass over the restart queue can stop early, because none of the remaining
+   * instances could start.
    */
   canSkipRest(arePeopleBusy: boolean): boolean {
     const before = this.shortageBefore;

@@ -70,7 +70,7 @@ export class Starts {
   private readonly canSkipRest = () => this.shortages.canSkipRest(this.people.areBusyIn(this.cluster));
   private readonly hasSlot = (host: number) => this.powerOns.mayBeginAt(host);
 
-  /** For each instance, the host that it was last lost with, or `NONE`. */
+  /** For each instance, the host that it was running on when it was last lost, or `NONE`. */
   private readonly lostOn: Int32Array;
   /** For each instance, the incident in which it was last lost. */
   private readonly incident: Int32Array;
@@ -263,8 +263,9 @@ export class Starts {
   }
 
   /**
-   * Starts a lost instance on its returning `host`, or queues it if its volume is down or the start needs a
-   * primary host or management plane that is unavailable.
+   * Restarts a lost instance on `host`, which has just come back up. The instance is queued instead if its
+   * volume is down, or if the start needs the cluster's HA primary host or management plane and that is
+   * unavailable.
    */
   resume(instance: number, host: number, cluster: number): void {
     this.shortages.changed(instance);

@@ -1,4 +1,7 @@
-/** Makes a restore depend on a working backup domain, if the model has any backup domains. */
+/**
+ * Delays a restore from backup until at least one of the failure domains that hold backups is working. If the
+ * model has no such domains, a backup is always available.
+ */
 import type { Context } from "../context.ts";
 
 /** The delay before a restore that found no working backup is retried, in seconds. */

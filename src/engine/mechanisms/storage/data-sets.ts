@@ -37,7 +37,7 @@ export interface DataSets {
   readonly tolerance: Int32Array;
   /**
    * For each data set, the number of data replicas that must be up to date and reachable to rebuild another
-   * replica. A striped data set counts hosts or failure domains instead.
+   * replica. If the data is striped across all hosts, this is a number of hosts or failure domains instead.
    */
   readonly minServing: Int32Array;
   /**
@@ -55,8 +55,9 @@ export interface DataSets {
   /** The data set of each replica or witness. */
   readonly setOf: Int32Array;
   /**
-   * For each replica or witness, the slot in which it counts toward availability: its host or failure domain
-   * if its data set is striped, and otherwise its index within the data set.
+   * For each replica or witness, the unit (slot) in which it is counted when availability is decided. In a
+   * striped data set, which spans all hosts, the replicas on one host or failure domain share a slot.
+   * Otherwise each replica has its own slot, which is its index within the data set.
    */
   readonly slotOf: Int32Array;
   readonly initialHostOf: Int32Array;

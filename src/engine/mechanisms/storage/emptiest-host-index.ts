@@ -44,8 +44,9 @@ export class EmptiestHostIndex {
   }
 
   /**
-   * Returns the host of `store` with the fewest bytes among those that pass `accepts` and whose place (the
-   * host or its failure domain) passes `isFree`, or -1. Ties go to the lowest-numbered host.
+   * Returns the eligible host of datastore `store` that holds the least data, or -1 if there is none.
+   * `accepts` must return true for the host, and `isFree` for the failure domain (or host) by which replicas
+   * are kept apart. Ties go to the lowest-numbered host.
    */
   best(store: number, isFree: (place: number) => boolean, accepts: HostFilter): number {
     const { placeOfHost } = this.model.stores[store] as ReplicatedDatastore;

@@ -12,8 +12,8 @@ export class RebuildCopies {
   /** The number of active rebuild copies that involve each host. */
   readonly countAt: Int32Array;
   /**
-   * For each host, the head of a linked list of copy endpoints, which continues in `nextAt`. A copy has one
-   * endpoint on each host that it involves.
+   * For each host, the first entry of a linked list of the rebuild copies that involve it; `nextAt` holds the
+   * links. Each entry is an endpoint: one host's end of one copy.
    */
   readonly firstAt: Int32Array;
   readonly nextAt: Int32Array;
@@ -38,8 +38,8 @@ export class RebuildCopies {
   private readonly width: Int32Array;
   private readonly incident: Int32Array;
   /**
-   * For each data set, the bytes left to copy at the time `settledAt`. Since then, the copy has run at `rate`
-   * bytes per second.
+   * For each data set (unit of replication) that is being rebuilt, the bytes that were left to copy at the
+   * time `settledAt`. Since then, the copy has run at `rate` bytes per second.
    */
   private readonly remaining: Float64Array;
   private readonly settledAt: Float64Array;
@@ -99,8 +99,8 @@ export class RebuildCopies {
     this.incident[set] = incident;
     this.remaining[set] = bytes;
     this.settledAt[set] = this.context.engine.queue.now;
-    // Claim a share of each host's network link before adding this copy to the host's list, so that the
-    // resulting rate updates affect only the other copies.
+    // Take a share of each host's network link before adding this rebuild to the host's list of rebuilds. The
+    // resulting bandwidth updates then affect only the rebuilds that were already running.
     for (let at = first; at < end; at++) {
       this.countAt[this.hostOfEnd[at]]++;
       this.links.join(this.hostOfEnd[at]);

@@ -69,7 +69,10 @@ export class Rebuilds {
     return this.copies.countAt[host];
   }
 
-  /** Marks `replica` as needing a rebuild. The caller must then call `consider` and `beginQueued`. */
+  /**
+   * Marks `replica` as needing a rebuild, without starting one. To start it, call `consider` for the
+   * replica's data set and then `beginQueued`.
+   */
   request(replica: number): void {
     this.due.set(replica, true);
   }
@@ -174,8 +177,9 @@ export class Rebuilds {
   }
 
   /**
-   * Returns a rebuild target for `replica` among the hosts with fewer than `most` active rebuilds, or -1. The
-   * host or failure domain onto which another replica of the volume is being rebuilt is excluded.
+   * Returns a host on which to rebuild `replica`, or -1 if there is none. The host must have fewer than
+   * `most` active rebuilds. It must also avoid the host or failure domain on which another replica of the
+   * same volume is being rebuilt.
    */
   private hostFor(replica: number, most: number): number {
     const set = this.sets.setOf[replica];

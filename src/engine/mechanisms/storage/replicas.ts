@@ -9,15 +9,15 @@ import type { Context } from "../context.ts";
 import type { DataSets } from "./data-sets.ts";
 import { EmptiestHostIndex } from "./emptiest-host-index.ts";
 
-/** The state of a replica that holds all writes. */
+/** The state of a replica that is up to date: it has received all writes. */
 export const CURRENT = 0;
 /** The state of a replica that missed writes while it was unreachable. */
 export const STALE = 1;
 /** The state of a replica that holds no data. */
 export const EMPTY = 2;
 /**
- * The state of a host's share of a striped data set when the other hosts hold that data instead, so that
- * nothing is missing.
+ * The state of a host's replica of striped data when the host stores none of that data, because it is all on
+ * the other hosts. Such a replica does not count as missing.
  */
 export const ABSENT = 3;
 
@@ -129,8 +129,8 @@ export class Replicas {
   }
 
   /**
-   * Returns whether the data set of `replica` would be available without that replica and without those on
-   * draining hosts.
+   * Returns whether the data set that `replica` belongs to would still be available if it lost that replica
+   * and all its replicas on hosts that are being drained.
    */
   isUpWithout(replica: number): boolean {
     this.degraded.set(replica, true);
@@ -146,8 +146,8 @@ export class Replicas {
 
   /**
    * Returns whether all data replicas of data set `set` are up to date, reachable and not on a draining host.
-   * For a striped data set, replicas in the same place (host or failure domain) as the host `beside` are
-   * ignored, because no data has two copies in one place.
+   * For a striped data set, it ignores the replicas on the host `beside`, or in that host's failure domain if
+   * replicas are spread over domains, because no data has two copies there.
    */
   isWhole(set: number, beside: number): boolean {
     const { firstReplica, firstWitness, isStriped, store } = this.sets;
@@ -167,8 +167,9 @@ export class Replicas {
   }
 
   /**
-   * Returns whether data set `set` has enough up-to-date, reachable data replicas to be rebuilt. A volume
-   * needs one replica, and a striped data set needs one host or failure domain per copy of its data.
+   * Returns whether data set `set` has enough up-to-date, reachable data replicas to be rebuilt. A single
+   * volume needs one replica. A striped data set that keeps n copies needs such replicas on n different hosts
+   * or failure domains.
    */
   couldHoldAll(set: number): boolean {
     const { firstReplica, firstWitness, slotOf, minServing } = this.sets;
@@ -183,10 +184,11 @@ export class Replicas {
   }
 
   /**
-   * Returns the reachable host with the fewest bytes that can take `replica`, or -1. The host's entry in
-   * `load` must be below `most`, and its place (the host or its failure domain) must contain neither another
-   * replica of the volume nor the host `reserved` (-1 for none). The replica's current place qualifies. A
-   * witness with a fixed location never moves.
+   * Chooses a host for `replica`: the reachable one that stores the fewest bytes, or -1 if none qualifies.
+   * The host's entry in `load` must be below `most`. The host, or its failure domain if replicas are spread
+   * over domains, must not hold another replica of the volume. It must also not be or contain the host
+   * `reserved` (-1 for none). The replica's current location is allowed. A witness with a fixed location
+   * never moves.
    */
   hostFor(replica: number, reserved: number, load: Int32Array, most: number): number {
     const { setOf, store, storeIndex, firstWitness } = this.sets;
@@ -264,9 +266,9 @@ export class Replicas {
   }
 
   /**
-   * Counts the degraded replicas of data set `set` for which `isGone` returns true. In a striped data set,
-   * replicas in the same failure domain count once. Only replicas numbered below `end` count, and `ABSENT`
-   * replicas are ignored.
+   * Counts the degraded replicas for which `isGone` returns true in the data set `set` (a volume, or a whole
+   * striped datastore). In a striped datastore, replicas in the same failure domain count once. Only replicas
+   * numbered below `end` count, and `ABSENT` replicas are ignored.
    */
   private slotsWith(set: number, end: number, isGone: ReplicaFilter): number {
     const { degraded } = this;

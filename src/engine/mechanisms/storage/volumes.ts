@@ -39,7 +39,10 @@ export class Volumes implements Mechanism {
   private readonly rebuildTimer: number;
   /** The first of the per-replica timers that fire when a returned replica has been resynchronized. */
   private readonly resyncTimer: number;
-  /** The first of the per-data-set timers that resume I/O after a pause. */
+  /**
+   * The index of the first in a block of timers, one per data set (unit of replication). Each timer resumes
+   * I/O after a pause.
+   */
   private readonly resumeTimer: number;
   /** The first of the per-data-set timers that fire when a restore from backup ends. */
   private readonly restoreTimer: number;
@@ -56,8 +59,8 @@ export class Volumes implements Mechanism {
   /** The data sets whose data is lost and has not been restored yet. */
   private readonly lost: BitSet;
   /**
-   * For each cluster, the start of the range of replica indices whose recovery host maintenance may have to
-   * wait for. The range ends just before `awaitedEnd`.
+   * Before it drains a host, maintenance may have to wait for degraded replicas to recover. For each cluster,
+   * the replicas to check have the indices from `firstAwaited` up to, but not including, `awaitedEnd`.
    */
   private readonly firstAwaited: Int32Array;
   private readonly awaitedEnd: Int32Array;
@@ -148,8 +151,8 @@ export class Volumes implements Mechanism {
   }
 
   /**
-   * Marks all replicas on `host`, which may be a witness domain, as reachable or unreachable, and handles
-   * each change.
+   * Marks all replicas on `host` as reachable or unreachable, and handles the return or loss of each. `host`
+   * may also be a failure domain that holds a witness, since such domains are numbered after the real hosts.
    */
   private setHostReachable(host: number, canBeReached: boolean): void {
     const { firstOn, nextOn } = this.replicas;
@@ -187,8 +190,8 @@ export class Volumes implements Mechanism {
   }
 
   /**
-   * Returns whether a maintenance rollout may proceed to `host`. Datastores of its cluster with the
-   * "when-whole" policy must first be fully replicated.
+   * Returns whether a maintenance rollout may proceed to `host`. It must wait while any datastore in the
+   * host's cluster has the maintenance policy "when-whole" and is not fully replicated.
    */
   areWholeFor(host: number): boolean {
     const { cluster } = this.context.model.hosts[host];
@@ -291,8 +294,8 @@ export class Volumes implements Mechanism {
   }
 
   /**
-   * Reevaluates data set `set`, starts queued rebuilds and emits `redundancyRestored`, after a replica has
-   * become current or due for a rebuild.
+   * Handles a replica that has become up to date or now needs a rebuild. Reevaluates the availability of its
+   * data set `set`, starts queued rebuilds and emits `redundancyRestored`.
    */
   private replicasChanged(set: number): void {
     this.reevaluate(set);
@@ -301,8 +304,9 @@ export class Volumes implements Mechanism {
   }
 
   /**
-   * Briefly pauses the I/O of a data set that stays available after losing `replica`. The pause is zero if
-   * the replica is a witness or its host entered maintenance.
+   * Briefly pauses the I/O of a data set (a volume, or all volumes of a striped datastore) that stays
+   * available after losing `replica`. There is no pause if the replica is a witness, which holds no data, or
+   * if its host entered maintenance.
    */
   private pause(set: number, replica: number): void {
     const { queue, streams } = this.context.engine;
@@ -351,8 +355,8 @@ export class Volumes implements Mechanism {
   }
 
   /**
-   * Marks data set `set` as available or unavailable. No replica becomes stale while it is unavailable,
-   * because nothing is written.
+   * Marks a data set (a volume, or all volumes of a striped datastore) as available or unavailable. While the
+   * data set is unavailable, nothing is written, so none of its replicas becomes stale.
    */
   private setAvailable(set: number, isUp: boolean): void {
     const { queue } = this.context.engine;
@@ -482,8 +486,8 @@ export class Volumes implements Mechanism {
   private reportChanges(set: number): void {
     const { state, events } = this.context;
     const { start, items } = this.sets.instances;
-    // All instances of a data set gain or lose I/O together and are updated in order, so all are up to date
-    // if the first and the last are.
+    // All instances that use a data set gain or lose I/O together, and the loop below updates them in order.
+    // So if the first and the last instance need no update, none does.
     if (this.isReported(set, items[start[set]]) && this.isReported(set, items[start[set + 1] - 1])) return;
     for (let i = start[set]; i < start[set + 1]; i++) {
       if (this.isReported(set, items[i])) continue;

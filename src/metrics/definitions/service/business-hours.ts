@@ -48,8 +48,9 @@ function meanDuration(source: ServiceSource, inHours: boolean) {
 }
 
 /**
- * Returns the weighted number and downtime (in seconds) per replication of the outages that start in business
- * hours, or out of them if `inHours` is false. All values are 0 if there are no business hours.
+ * Returns, for each replication, the number of outages that start in business hours and their total downtime
+ * in seconds, both with importance-sampling weights. If `inHours` is false, it counts the outages that start
+ * outside business hours instead. All values are 0 if there are no business hours.
  */
 function outagesStarting({ accumulator: { outages: log }, hours }: ServiceSource, inHours: boolean) {
   const [outages, downtimes] = [new Float64Array(log.replications), new Float64Array(log.replications)];

@@ -17,19 +17,29 @@ import type { ServiceMetrics, ServiceSource } from "./source.ts";
 /** The longest return period (mean time between occurrences) that is printed as a number, in years. */
 const RETURN_PERIOD_MAX = 1e6;
 
-/** The facts about the longest outage that metrics.arrow stores only in its `method` text. */
+/**
+ * Details of the longest outage that have no column in metrics.arrow, and are instead encoded in the text of
+ * its `method` column.
+ */
 interface LongestOutageNote {
   readonly isCensored: boolean;
-  /** How often an outage of this length occurs, in words. Undefined without importance sampling. */
+  /**
+   * How often an outage as long as the longest one occurs, as text for the user. Undefined if the run did not
+   * use importance sampling.
+   */
   readonly frequency: string | undefined;
 }
 
-// Stored results of every release are parsed with these texts, so they must not change.
+// These strings are written to stored results and matched when results of any release are read back, so they
+// must not change.
 const LONGEST = "longest seen";
 const LONGEST_CENSORED = "longest seen, cut off by the horizon";
 const RETURN_PERIOD_PREFIX = "; one as long comes ";
 
-/** Encodes a note as the `method` text of the longest outage. */
+/**
+ * Formats the `method` text of the longest-outage metric, which says whether the horizon cut the outage off
+ * and how often one that long occurs.
+ */
 function formatLongestMethod({ isCensored, frequency }: LongestOutageNote): string {
   const seen = isCensored ? LONGEST_CENSORED : LONGEST;
   return frequency === undefined ? seen : `${seen}${RETURN_PERIOD_PREFIX}${frequency}`;

@@ -21,5 +21,8 @@ export const SERVICE_METRICS = {
   ...OBJECTIVE,
 };
 
-/** The service metrics that have one value per yearly SLO or per uncertain parameter. */
+/**
+ * The service metrics that have several values: one for each SLO on the downtime of individual years, or one
+ * for each uncertain parameter.
+ */
 export const SERVICE_FAMILIES = { ...BY_OBJECTIVE, ...BY_PARAMETER };

@@ -25,8 +25,8 @@ import type { OutageLog } from "../../accumulators/outage-log.ts";
 import type { ServiceAccumulator } from "../../accumulators/service-accumulator.ts";
 
 /**
- * The estimators for a service's downtime in single periods, usually years. Each returns undefined if there
- * is too little data.
+ * Functions that estimate how a service's downtime per period, usually a year, is distributed. Each returns
+ * undefined if there is too little data.
  */
 export interface PeriodEstimators {
   /**
@@ -45,13 +45,14 @@ export interface PeriodEstimators {
 }
 
 /**
- * The number of quantiles that are plotted when the distribution of yearly downtime is synthesized rather
- * than counted from simulated years.
+ * The number of quantiles to plot for the distribution of yearly downtime when that distribution is computed
+ * from a compound Poisson model, instead of being counted from simulated years.
  */
 const YEARS_SHOWN = 1000;
 
 /**
- * Returns the estimators for single years of a service, or undefined if a replication is shorter than a year.
+ * Returns estimators for the distribution of a service's annual downtime, or undefined if a replication is
+ * shorter than a year.
  */
 export function yearsOf(
   accumulator: ServiceAccumulator,
@@ -135,8 +136,9 @@ function synthesizedPeriods(
 type CombineOutage = (amount: number, duration: number) => number;
 
 /**
- * Returns a reducer over a period's outages that gives Infinity once an outage exceeds `longest` seconds.
- * Shorter outages are summed only if there is a `downtime` limit.
+ * Returns a function that adds one outage to the running total of a period, such as a year. The total becomes
+ * Infinity if the outage lasts more than `longest` seconds. Otherwise the outage's duration is added, unless
+ * `downtime` (the limit on total downtime) is undefined.
  */
 function limitOutages(longest: number, downtime: number | undefined): CombineOutage {
   return (amount, duration) =>
@@ -144,9 +146,9 @@ function limitOutages(longest: number, downtime: number | undefined): CombineOut
 }
 
 /**
- * Splits each replication into `size` periods of `span` seconds, and reduces the outages that start in each
- * period to one amount with `combine`. Outages in importance-sampling branches are skipped, and a period
- * without outages gets 0.
+ * Splits each replication into consecutive periods of `span` seconds, and returns one value per period.
+ * `size` is the number of periods per replication. Each value starts at 0, and `combine` folds in the
+ * duration of every outage that starts in the period. Outages in importance-sampling branches are skipped.
  */
 function nominalPeriods(
   { replications, starts, durations, replicationIndexes, branches }: OutageLog,

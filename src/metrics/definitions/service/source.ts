@@ -11,8 +11,8 @@ import type { PeriodEstimators } from "./periods.ts";
 export interface ServiceSource extends ServiceObjectives, IntervalOptions {
   readonly accumulator: ServiceAccumulator;
   /**
-   * The estimators for the service's downtime in single years. Undefined if a replication is shorter than a
-   * year.
+   * The estimators for the distribution of the service's downtime in one year, such as its quantiles.
+   * Undefined if a replication is shorter than a year.
    */
   readonly years: PeriodEstimators | undefined;
   /** The share of time in which the service is down, as estimated in unavailability.ts. */

@@ -81,8 +81,9 @@ export function unavailabilitiesWithSamplingError(
 }
 
 /**
- * Estimates a service's unavailability from infrastructure failures alone, bounded by its total
- * unavailability `overall`. Returns undefined if the scenario has no other causes.
+ * Estimates the part of a service's unavailability that infrastructure failures cause, which excludes
+ * software causes. The result is capped by the total unavailability, `overall`. Returns undefined if the
+ * scenario has no software causes.
  */
 export function unavailabilityByInfrastructure(
   { model, attributed, services, uncertainty }: RunAccumulator,

@@ -77,7 +77,10 @@ export function compliantYearShare(
   return { ...share, lower: markovBound, method: `${share.method}; bounded by the mean downtime` };
 }
 
-/** Estimates the yearly availability that a share `chance` of all years does not exceed. */
+/**
+ * Estimates the `chance` quantile of the availability in a single year. For example, 0.05 gives the
+ * availability that the worst 5 % of years do not exceed.
+ */
 function yearlyQuantile({ years }: ServiceSource, chance: number): Interval | undefined {
   const downtime = years?.exceededBy(chance);
   return downtime && complementInterval(scaleInterval(downtime, 1 / YEAR));

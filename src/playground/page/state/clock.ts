@@ -11,10 +11,13 @@ import { DAY } from "../../../text/units.ts";
  * because a hidden tab gets frames only rarely.
  */
 const FRAME_MAX = 0.1;
-/** The maximum number of events of each simulation that playback may pass in one animation frame. */
+/**
+ * The maximum number of events by which playback may advance any of the displayed simulations in one
+ * animation frame.
+ */
 const EVENTS_AHEAD = 200;
 
-/** The state of a site that playback depends on. Times are in seconds. */
+/** The data that the playback clock reads from one simulated scenario (a site). Times are in seconds. */
 interface RecordedSite {
   readonly plan: { readonly model: { readonly horizon: number } };
   readonly recorded: ReadonlySignal<{ readonly until: number; readonly narrative: IncidentNarrative }>;
@@ -44,8 +47,9 @@ export class Clock {
   readonly isWaiting = computed(() => this.time.value > this.until.value);
 
   /**
-   * The start time, in seconds, of the current incident: the one that playback is following, or else the one
-   * that is about to begin or had the latest event.
+   * The start time of the current incident, in seconds. This is the incident that playback is following, if
+   * any. Otherwise it is the incident with the most recent event, where an event that is about to happen also
+   * counts.
    */
   readonly #currentStart = computed(() => {
     const [time, watched] = [this.time.value, this.#watched.value];
@@ -156,7 +160,8 @@ export class Clock {
   }
 
   /**
-   * Returns the nonlinear playback time scale around `time`, covering only as many events as a frame needs.
+   * Returns the nonlinear scale that paces playback near `time`. It is built only from the events that the
+   * next animation frame can reach.
    */
   #timeScaleAround(time: number): TimeScale {
     const near = this.#sites.value.flatMap(({ recorded, eventCount }) =>

@@ -24,8 +24,8 @@ import type { LongRun } from "./long-run.ts";
 /** The wall-clock time per recording request, in seconds. It is short so that the worker stays responsive. */
 const RECORD_BUDGET = 0.15;
 /**
- * The number of component failures to forecast per worker request, for each size of topology diagram. Each
- * request then takes about `RECORD_BUDGET` seconds.
+ * The number of components per worker request for which to simulate what their loss would take down, by
+ * display mode of the topology diagram. Each request then takes about `RECORD_BUDGET` seconds.
  */
 const FORECASTS_PER_REQUEST = { rows: 40, tiles: 16, folded: 6 };
 /** Recording pauses when it is this many state changes or events ahead of the playback clock. */
@@ -43,8 +43,9 @@ export class Site {
   readonly recorded = signal({ until: 0, narrative: new IncidentNarrative([]) });
   readonly unfolded = signal<ReadonlySet<Box>>(new Set());
   /**
-   * The blast radii (service outages caused by each component's loss) at time 0. They are computed only for
-   * components whose loss now causes an outage, to show which radii have grown.
+   * The blast radius (the service outages that a component's loss would cause) of components at time 0, used
+   * to show which radii have grown since. It covers only the components whose loss would cause an outage at
+   * the playback time.
    */
   readonly initialBlastRadii = signal(NO_BLAST_RADII);
   readonly #forecast = signal({ time: Number.NaN, blastRadii: NO_BLAST_RADII });
@@ -61,7 +62,10 @@ export class Site {
   readonly eventCount = computed(() =>
     countUpTo(this.recorded.value.narrative.events, this.#clock.time.value, ({ time }) => time),
   );
-  /** The blast radii at the playback time, for the components whose failure has been forecast so far. */
+  /**
+   * The blast radius of each component if it failed at the current playback time. It covers only the
+   * components whose failure has been simulated so far.
+   */
   readonly blastRadii = computed(() =>
     this.#forecast.value.time === this.#clock.time.value ? this.#forecast.value.blastRadii : NO_BLAST_RADII,
   );
@@ -76,7 +80,10 @@ export class Site {
     this.recorded.peek().narrative.add(begun.events);
   }
 
-  /** Keeps the worker busy with the most urgent job until the signal `ended` is aborted. */
+  /**
+   * Gives the simulation worker thread one job at a time, the most urgent first, until the AbortSignal
+   * `ended` fires.
+   */
   work(ended: AbortSignal): void {
     const stop = effect(() => {
       const job = this.#isBusy.value ? undefined : this.#nextJob();
@@ -151,7 +158,10 @@ export class Site {
     });
   }
 
-  /** Forecasts the blast radii of the first few components in `open` and returns them merged with `known`. */
+  /**
+   * Forecasts which services the failure of a component at `time` would take down (its blast radius), for the
+   * first few components listed in `open`. Returns these forecasts merged with the earlier ones in `known`.
+   */
   async #forecastBatch(known: BlastRadii, time: number, open: readonly number[]): Promise<BlastRadii> {
     const parts = open.slice(0, FORECASTS_PER_REQUEST[this.plan.scale]);
     return new Map([

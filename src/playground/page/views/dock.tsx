@@ -98,7 +98,7 @@ function IncidentCloseUp() {
   const courses = segments.flatMap((segment, i) =>
     segment === undefined ? [] : { ...segment, name: sites.length > 1 ? nameOf(sites[i]) : undefined },
   );
-  // Memoize the view, because ongoing recording rarely adds anything to the current incident.
+  // Memoize the view, because newly recorded events rarely belong to the incident on display.
   return useMemo(() => {
     if (courses.length === 0)
       return <p class="at-hand quiet">No failure yet. Playback slows down when one occurs.</p>;

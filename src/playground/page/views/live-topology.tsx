@@ -37,7 +37,8 @@ export function LiveTopology({
     );
   };
   const choose = ({ target }: MouseEvent) => {
-    // A tap on one of many identical instances usually means its host, whose dialog lists the instance.
+    // A tap on one of many identical instances selects their host, because that is usually what the user
+    // means and the host's dialog lists the instances.
     const part = (target as Element).closest<HTMLElement>("button, .rows :is(.voter, .single, .nest)")
       ?.dataset.part;
     if (part === undefined) return;

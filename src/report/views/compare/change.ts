@@ -4,7 +4,7 @@ import type { Estimate } from "../../../text/format/format.ts";
 import { roughChance, roughly, type Scale } from "../../../text/format/rough.ts";
 import type { Cell } from "../../document/document.ts";
 
-/** The wording of the verdict on a difference, for every output. */
+/** The wording of each verdict on a difference between variants, in all output formats. */
 export const DIFFERENCE_VERDICTS = {
   better: { estimate: "better", interval: "", tone: "good" },
   worse: { estimate: "worse", interval: "", tone: "bad" },

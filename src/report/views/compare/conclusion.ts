@@ -132,7 +132,7 @@ function confidenceText({ confidence }: Difference): string {
   return `with ${formatExactPercent(confidence)} confidence`;
 }
 
-/** Describes the `open` variants, none of which is significantly better than another. */
+/** Describes the variants listed in `open`, none of which is significantly better than another. */
 function openSentences(pairwise: VariantPairs, open: readonly string[]): string[] {
   if (open.length < 2) return [];
   const pairs = open.flatMap((a, i) => open.slice(i + 1).map((b) => pairwise.between(a, b)));

@@ -47,8 +47,8 @@ function priceOf({ run }: Result): number {
 }
 
 /**
- * Returns a sentence for each variant whose price differs from the baseline's. If downtime has no price, the
- * sentence gives the cost per hour of `service` downtime at which the more expensive of the two breaks even.
+ * Returns a sentence for each variant priced differently from the baseline. If downtime has no price, it says
+ * what an hour of `service` downtime must cost for the more expensive of the two to pay off.
  */
 export function breakEvenLines(
   runs: readonly Result[],
@@ -84,8 +84,8 @@ export function breakEvenLines(
 }
 
 /**
- * Compares a variant's `extra` price with the `avoided` downtime cost. `chance` is the probability that it
- * pays off, or NaN without uncertain parameters.
+ * Says whether the `avoided` downtime cost justifies a variant's `extra` price. `chance` is the probability
+ * of that, or NaN if no parameter is uncertain.
  */
 function breakEvenPrice(extra: number, avoided: Estimate, chance: number, scale: Scale): string {
   if (avoided.estimate <= 0) return " and does not reduce the cost of downtime.";

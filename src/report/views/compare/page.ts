@@ -12,7 +12,7 @@ import { differencesFigure, differencesSection } from "./differences.ts";
 import { sideBySideSection } from "./side-by-side.ts";
 import { areScripts, comparisonSummary, fittingServices, headline, serviceNames } from "./summary.ts";
 
-/** The most names in the title, rows in the first chart and table, and charts of yearly downtime. */
+/** The limits on names in the title, on rows in the first chart and table, and on yearly downtime charts. */
 const NAMES_MAX = 3;
 const ROWS_MAX = 24;
 const YEAR_CHARTS_MAX = 3;

@@ -26,9 +26,9 @@ export interface Compared {
 }
 
 interface SummaryOptions {
-  /** The most table rows that the services may take. The first service is always shown. */
+  /** The row limit of the table of services. The first service is always shown. */
   readonly rows: number;
-  /** A phrase that says where to find the services that do not fit. */
+  /** Tells the reader where to find services left out of the table. */
   readonly elsewhere: string;
   readonly warnings?: readonly Line[];
   readonly closing?: readonly Line[];
@@ -81,7 +81,7 @@ export function serviceNames(runs: readonly Result[]): string[] {
   return [...new Set([...withSlo, ...services].map(({ name }) => name))];
 }
 
-/** Returns the first services whose variants fit into `rows` table rows, and always at least one. */
+/** Returns the names of as many services as fit in a table of `rows` rows, but at least one. */
 export function fittingServices(runs: readonly Result[], rows: number): string[] {
   return serviceNames(runs).slice(0, Math.max(1, Math.floor(rows / (runs.length + 1))));
 }

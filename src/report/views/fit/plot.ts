@@ -133,7 +133,7 @@ function steps(axis: Axis): Tick[] {
   return ticks;
 }
 
-/** Returns ticks at the powers of ten of each time unit, from the start of the axis onward. */
+/** Returns ticks at 1, 10, 100, ... of each time unit, omitting those before the start of the axis. */
 function decades(axis: Axis): Tick[] {
   const ticks: Tick[] = [];
   for (const [i, [unit, seconds]] of DURATIONS.entries()) {

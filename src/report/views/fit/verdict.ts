@@ -1,4 +1,4 @@
-/** The conclusion of a fit in sentences, for the terminal and for JSON. */
+/** States the conclusion of a distribution fit, for the terminal and for JSON. */
 import {
   type Analysis,
   FAILURES_TO_COMPARE,

@@ -15,7 +15,7 @@ import { uncertaintySection } from "./uncertainty.ts";
 import { worstSection } from "./worst.tsx";
 import { yearsSection } from "./years.ts";
 
-/** Builds a run's sections, omitting what `baseline` shows. `prefix` keeps ids unique among variants. */
+/** Builds a run's sections, without repeating details of `baseline`. `prefix` makes the HTML ids unique. */
 export function runSections({ run, commands }: ReportedRun, prefix: string, baseline?: RunData): Blocks {
   const { result, shown, inputs } = run;
   const hasRates = result.run.happened === undefined;

@@ -119,7 +119,7 @@ function availabilityTable(result: Result, services: readonly ServiceResult[]): 
   ]);
 }
 
-/** Formats an availability without its interval, keeping at most two digits of the unavailability. */
+/** Formats an availability without its interval, with at most two significant digits of unavailability. */
 function infrastructureText(availability: Estimate): string {
   const margin = (1 - availability.estimate) / 10;
   const upper = Math.max(availability.upper, availability.lower + 2 * margin);

@@ -10,7 +10,7 @@ import { inBrackets } from "../../../text/format/rough.ts";
 import { groupedTable, numeric, type Section, section } from "../../document/document.ts";
 import { leadingServices, withCi } from "../services.ts";
 
-/** Advises which uncertain parameters to measure, each with a service whose uncertainty it dominates. */
+/** Advises measuring each uncertain parameter that is the main source of a service's uncertainty. */
 export function measureFirstLines({ run }: Result, services: readonly ServiceResult[]): string[] {
   const byParameter = grouped(services.filter(hasParameterUncertainty), ({ each }) => each.doubt_share[0].of);
   return byParameter.map(([path, [{ name, each }]]) => {
@@ -44,7 +44,7 @@ export function uncertaintySection(result: Result, most: number, prefix = ""): S
   );
 }
 
-/** The scenario keys that only introduce a named item, and are dropped from short parameter names. */
+/** The section keys in a parameter's path. Short names omit them and keep the item name that follows. */
 const SECTIONS = ["domains", "clusters", "hosts", "instances", "services", "changes", "people", "failures"];
 
 /** Shortens `domains.array.failures.outage.mtbf` to `array outage mtbf`. */

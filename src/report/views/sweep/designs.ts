@@ -36,7 +36,7 @@ import { CHART_VERDICTS, VERDICTS } from "../verdict.ts";
 import { costsDiffer, ranked, type SweepAnswer } from "./answer.ts";
 import { parameterNames } from "./names.ts";
 
-/** The most services that a view lists, and the most designs or parameters that it lists for each. */
+/** The maximum number of services in a view, and of designs or parameters per service. */
 export interface SweepLimits {
   readonly services: number;
   readonly rows: number;
@@ -172,8 +172,7 @@ function designTable(
 }
 
 /**
- * Formats a design's SLO verdict, except in a sweep that selects the cheapest design and so tests SLOs
- * itself.
+ * Formats a design's SLO verdict. Returns undefined in a cheapest-design search, which has its own SLO test.
  */
 function verdictCell({ run }: SweepData, design: DesignResult, { slo }: DesignService): Cell | undefined {
   if (slo === undefined || run.selection?.goal === "cheapest") return undefined;

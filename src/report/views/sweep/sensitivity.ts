@@ -155,8 +155,7 @@ export function sensitivityFigure(data: SweepData, ranking: Ranking): Figure {
 }
 
 /**
- * Tabulates the parameter sensitivities. One without a confidence interval gets no bar, as it may be sampling
- * error.
+ * Tabulates each parameter's effect. An effect without a confidence interval may be noise, so it gets no bar.
  */
 function effectTable(data: SweepData, ranking: Ranking, limit: number): TableBlock | undefined {
   const { service, measure, heading, second, effects } = ranking;
