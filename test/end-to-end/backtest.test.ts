@@ -59,28 +59,31 @@ provedTest(
   },
 );
 
-test("with many subjects, one screen shows those with an alarm and suggests only a lower bound for an MTBF without failures", async () => {
-  const services = Array.from({ length: 6 }, (_, i) => `  one-${i + 1}: {needs: esx-0${i + 1}}\n`).join("");
-  writeScenario(inFolder("site.yaml"), plainSite("1y", services));
-  writeFileSync(inFolder("log.csv"), "host,start,end\nesx-01,2025-03-01 10:00,2025-03-01 11:00\n");
-  const options = [
-    "--from",
-    "2025-01-01",
-    "--until",
-    "2026-01-01",
-    "--of",
-    "hosts,services",
-    "-n",
-    "200",
-    "-q",
-  ];
-  const { stdout } = await quorate(["backtest", "site.yaml", "log.csv", ...options], inFolder());
-  expect(stdout).toMatch(
-    /^host failures\n +count .* !.*\n[\s\S]*^all outages\n +count .* !.*\n[\s\S]*^7 more groups/m,
-  );
-  expect(stdout.trimEnd().split("\n").length).toBeLessThanOrEqual(24);
-  expect(stdout.replaceAll(/\s+/g, " ")).toContain("suggests an MTBF above 4.2y");
-});
+provedTest(
+  "with many subjects, one screen shows those with an alarm and suggests only a lower bound for an MTBF without failures",
+  async () => {
+    const services = Array.from({ length: 6 }, (_, i) => `  one-${i + 1}: {needs: esx-0${i + 1}}\n`).join("");
+    writeScenario(inFolder("site.yaml"), plainSite("1y", services));
+    writeFileSync(inFolder("log.csv"), "host,start,end\nesx-01,2025-03-01 10:00,2025-03-01 11:00\n");
+    const options = [
+      "--from",
+      "2025-01-01",
+      "--until",
+      "2026-01-01",
+      "--of",
+      "hosts,services",
+      "-n",
+      "200",
+      "-q",
+    ];
+    const { stdout } = await quorate(["backtest", "site.yaml", "log.csv", ...options], inFolder());
+    expect(stdout).toMatch(
+      /^host failures\n +count .* !.*\n[\s\S]*^all outages\n +count .* !.*\n[\s\S]*^7 more groups/m,
+    );
+    expect(stdout.trimEnd().split("\n").length).toBeLessThanOrEqual(24);
+    expect(stdout.replaceAll(/\s+/g, " ")).toContain("suggests an MTBF above 4.2y");
+  },
+);
 
 test.each<[string[], RegExp]>([
   [[EXAMPLE[0], "none.csv"], /^none\.csv:1:1 there is no such file/],

@@ -86,7 +86,7 @@ provedTest("tables have the same rows in Arrow, Parquet, CSV and JSON", async ()
   expect(services).toEqual(new Set(["two-of-three", "any", ...SERVICES]));
 });
 
-test("the metadata of Arrow and Parquet tables identifies their run", async () => {
+provedTest("the metadata of Arrow and Parquet tables identifies their run", async () => {
   const run = copyRun(inFolder("run"));
   await exportAs(run, "parquet");
   const { quorate: version, scenario } = JSON.parse(readFileSync(join(run, "run.json"), "utf8"));

@@ -65,34 +65,37 @@ function expectStoredEstimates(folder: string): void {
   expect(tableIn(pageIn(folder), "#designs-content")).toMatchObject(expected);
 }
 
-test("a grid's report names the cheapest design first and shows the estimates of sweep.arrow", async () => {
-  const { stdout } = await sweep(`--set ${COUNT}=3,2,1 -n 30`);
-  expect(stdout).toMatch(/\nHTML report: out\/report\.html\n$/);
-  const page = pageIn("out");
-  expect([...page.querySelectorAll("h2")].map(({ id }) => id)).toEqual([
-    "answer",
-    "designs",
-    "sensitivity",
-    "reproduce",
-  ]);
-  const sentence =
-    "The cheapest that meets every SLO is design 1 (host.count=2). It costs 10 kEUR over 1 year.";
-  expect(textsOf(page, "#answer ~ p")).toContain(sentence);
-  expect(spaced(stdout)).toContain(sentence);
-  expectStoredEstimates("out");
-  expect(tableIn(page, "#designs-content")).toMatchObject([
-    { "host.count": "3", cost: "15 kEUR", "SLO verdict": "met" },
-    { "host.count": "2", cost: "10 kEUR", "SLO verdict": "met" },
-    { "host.count": "1", cost: "5,000 EUR", "SLO verdict": "not met" },
-  ]);
-  const labels = textsOf(page, "#answer ~ figure svg:first-of-type text");
-  expect(labels.filter((label) => label.startsWith("Design "))).toEqual([
-    "Design 2: 1",
-    "Design 1 (best): 2",
-    "Design 0: 3",
-  ]);
-  expect(labels).toContain("error budget 3 d 16 h");
-});
+provedTest(
+  "a grid's report names the cheapest design first and shows the estimates of sweep.arrow",
+  async () => {
+    const { stdout } = await sweep(`--set ${COUNT}=3,2,1 -n 30`);
+    expect(stdout).toMatch(/\nHTML report: out\/report\.html\n$/);
+    const page = pageIn("out");
+    expect([...page.querySelectorAll("h2")].map(({ id }) => id)).toEqual([
+      "answer",
+      "designs",
+      "sensitivity",
+      "reproduce",
+    ]);
+    const sentence =
+      "The cheapest that meets every SLO is design 1 (host.count=2). It costs 10 kEUR over 1 year.";
+    expect(textsOf(page, "#answer ~ p")).toContain(sentence);
+    expect(spaced(stdout)).toContain(sentence);
+    expectStoredEstimates("out");
+    expect(tableIn(page, "#designs-content")).toMatchObject([
+      { "host.count": "3", cost: "15 kEUR", "SLO verdict": "met" },
+      { "host.count": "2", cost: "10 kEUR", "SLO verdict": "met" },
+      { "host.count": "1", cost: "5,000 EUR", "SLO verdict": "not met" },
+    ]);
+    const labels = textsOf(page, "#answer ~ figure svg:first-of-type text");
+    expect(labels.filter((label) => label.startsWith("Design "))).toEqual([
+      "Design 2: 1",
+      "Design 1 (best): 2",
+      "Design 0: 3",
+    ]);
+    expect(labels).toContain("error budget 3 d 16 h");
+  },
+);
 
 provedTest("a one-at-a-time sweep charts the changes of sensitivity.arrow, largest first", async () => {
   await sweep(`--one-at-a-time --set ${MTTR}=15h,60h -n 20`);

@@ -176,7 +176,7 @@ describe("an irregular export still yields a scenario, with a note where needed,
     ]);
   });
 
-  test("if the vHost sheet lacks memory and clusters, or is missing", async () => {
+  provedTest("if the vHost sheet lacks memory and clusters, or is missing", async () => {
     const partial = await imported(
       asWorkbook({ vInfo: SHEETS.vInfo, vHost: without(SHEETS.vHost, "# Memory", "Cluster") }),
     );
@@ -267,7 +267,7 @@ describe("an irregular export still yields a scenario, with a note where needed,
     ]);
   });
 
-  test("if it has vSAN fault domains", async () => {
+  provedTest("if it has vSAN fault domains", async () => {
     const sheets = siteSheets(siteVms().map((vm) => ({ ...vm, datastore: "hci" })));
     const vHost = sheets.vHost.map((row, i) => [
       ...row,

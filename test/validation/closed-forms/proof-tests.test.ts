@@ -111,10 +111,13 @@ function hippsAt(time: number): number {
   );
 }
 
-test("the HIPPS example matches the published 0.0016209 at 8,760 h, and the exact mean over that year", () => {
-  expect(hippsAt(8760)).toBeCloseTo(0.0016209, 7);
+provedTest("the HIPPS example matches the published 0.0016209 at 8,760 h", () => {
   const atTheEnd = unavailability(simulateBranches(hipps("horizon: 8761h\nwarmUp: 8759h"), cases(30)));
   expectMean(atTheEnd, 0.0016209);
   reportMeasurement(`HIPPS: ${mean(atTheEnd).toPrecision(4)}, published 0.0016209`);
+});
+
+test("the HIPPS example matches the exact mean over its first year", () => {
+  expect(hippsAt(8760)).toBeCloseTo(0.0016209, 7);
   expectMean(unavailability(simulate(hipps(""), cases(8000))), meanOver(8760, hippsAt));
 });

@@ -72,21 +72,26 @@ function withMore(site: Site, what: "host" | "instances" | "cluster" | "policies
   };
 }
 
-test.each([
+const CHANGES = [
   ["another host", "host"],
   ["more instances", "instances"],
   ["another cluster", "cluster"],
   ["other policies", "policies"],
-] as const)("with %s, the existing components fail at the same times", (_, what) => {
-  fc.assert(
-    fc.property(scenario, (site) => {
-      const base = withoutCoupling(site);
-      const before = failures(base);
-      const after = failures(withMore(base, what));
-      const kept = after.all.filter((line) => before.names.has(line.split(": ")[0]));
-      expect(kept.toSorted()).toEqual(before.all.toSorted());
-      expect(before.all.length).toBeLessThanOrEqual(after.all.length);
-    }),
-    SETTINGS,
-  );
-});
+] as const;
+
+test.each(CHANGES.slice(0, cases(1)))(
+  "with %s, the existing components fail at the same times",
+  (_, what) => {
+    fc.assert(
+      fc.property(scenario, (site) => {
+        const base = withoutCoupling(site);
+        const before = failures(base);
+        const after = failures(withMore(base, what));
+        const kept = after.all.filter((line) => before.names.has(line.split(": ")[0]));
+        expect(kept.toSorted()).toEqual(before.all.toSorted());
+        expect(before.all.length).toBeLessThanOrEqual(after.all.length);
+      }),
+      SETTINGS,
+    );
+  },
+);

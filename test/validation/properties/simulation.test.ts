@@ -3,7 +3,7 @@
  * event.
  */
 import fc from "fast-check";
-import { describe, expect, test } from "vitest";
+import { describe, expect } from "vitest";
 import { Simulation } from "../../../src/engine/simulation.ts";
 import { modelOf } from "../../behaviour/timelines/scenario-builders.ts";
 import { cases, provedTest } from "../../support/cases.ts";
@@ -171,24 +171,27 @@ describe("in random scenarios", () => {
     );
   });
 
-  test("a simulation that is restored from a snapshot gives the same rows as an uninterrupted one", () => {
-    fc.assert(
-      fc.property(withAllCauses, fc.double({ min: 0, max: 1, noNaN: true }), (site, share) => {
-        const straight = simulation(site);
-        straight.run(SEED, 0);
-        const expected = rows(rowsOf(straight), 0);
-        const interrupted = simulation(site);
-        const { horizon } = interrupted.context.model;
-        interrupted.begin(SEED, 0);
-        const before = interrupted.advance(share * horizon);
-        const snapshot = interrupted.snapshot();
-        interrupted.advance(share * horizon + (1 - share) * horizon * 0.7);
-        interrupted.restore(snapshot);
-        const events = before + interrupted.advance(horizon);
-        interrupted.end(events);
-        expect(rows(rowsOf(interrupted), 0)).toBe(expected);
-      }),
-      SETTINGS,
-    );
-  });
+  provedTest(
+    "a simulation that is restored from a snapshot gives the same rows as an uninterrupted one",
+    () => {
+      fc.assert(
+        fc.property(withAllCauses, fc.double({ min: 0, max: 1, noNaN: true }), (site, share) => {
+          const straight = simulation(site);
+          straight.run(SEED, 0);
+          const expected = rows(rowsOf(straight), 0);
+          const interrupted = simulation(site);
+          const { horizon } = interrupted.context.model;
+          interrupted.begin(SEED, 0);
+          const before = interrupted.advance(share * horizon);
+          const snapshot = interrupted.snapshot();
+          interrupted.advance(share * horizon + (1 - share) * horizon * 0.7);
+          interrupted.restore(snapshot);
+          const events = before + interrupted.advance(horizon);
+          interrupted.end(events);
+          expect(rows(rowsOf(interrupted), 0)).toBe(expected);
+        }),
+        SETTINGS,
+      );
+    },
+  );
 });

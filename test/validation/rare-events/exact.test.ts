@@ -179,7 +179,7 @@ provedTest("the long-run unavailability depends only on the mean of the lifetime
   });
 });
 
-test("two of three hosts are estimated precisely among three hundred irrelevant hosts", () => {
+provedTest("two of three hosts are estimated precisely among three hundred irrelevant hosts", () => {
   const hosts = `{voter: {count: 3, failures: ${breakdown(1e6)}}, other: {count: 300, failures: ${breakdown(1e6)}}}`;
   const result = simulateBranches(site(hosts, "2 of shop/voter"), REPLICATIONS);
   expectMean(unavailability(result), kOfN({ n: 3, need: 2, ...rates(1e6) }), 0.03);
