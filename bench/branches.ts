@@ -66,8 +66,8 @@ const CASES: readonly BenchmarkCase[] = [
 ];
 
 /**
- * Returns how many times slower this machine is than the standard one that `REFERENCE_YEAR_CPU` defines,
- * measured after JIT warm-up.
+ * Returns how many times slower this machine is than the reference machine, which needs `REFERENCE_YEAR_CPU`
+ * CPU seconds to simulate a year of the reference scenario. It is measured after JIT warm-up.
  */
 function slowness(): number {
   const simulation = simulationOf(REFERENCE);

@@ -4,8 +4,8 @@ import { PilotPlanner } from "../src/engine/rare-events/pilot-planner.ts";
 import type { Model } from "../src/model/model.ts";
 
 /**
- * Runs the importance-sampling pilot for `model` in the current thread and returns the resulting sampling
- * plan.
+ * Runs trial replications of `model` in the current thread, and returns the resulting importance-sampling
+ * plan: how often to inject each kind of failure.
  */
 export function learn(simulation: BranchingSimulation, model: Model): BranchPlan {
   const learning = new PilotPlanner(model);

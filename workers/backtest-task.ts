@@ -42,11 +42,14 @@ export interface BacktestSetup {
 /** The statistics of the outage log that one simulated replication would produce. */
 export interface SimulatedLog {
   /**
-   * The statistics of all subjects (tested groups of components), concatenated, each in the order of
-   * `MEASURES`.
+   * The outage statistics of every tested group of components, in one flat array, group after group. Within a
+   * group, they follow the order of `MEASURES`.
    */
   readonly figures: Float64Array;
-  /** The cause of each failure, grouped by subject (a tested group of components). */
+  /**
+   * For each group of components that the backtest compares with the outage log, the cause of each simulated
+   * failure.
+   */
   readonly causes: readonly (readonly string[])[];
   readonly events: number;
 }

@@ -33,7 +33,10 @@ export interface ContingencyTask {
   readonly sets: Int32Array<ArrayBuffer>;
 }
 
-/** The effect code for a service that a failure set never takes down. */
+/**
+ * The code for the outcome in which a service stays up throughout a test that fails a set of components
+ * together.
+ */
 export const UNAFFECTED = 0;
 /**
  * The code for the outcome in which a service goes down, but recovers while the components under test are
@@ -56,7 +59,7 @@ export interface ContingencyBatch extends ContingencyTask {
    * and then by service.
    */
   readonly effects: Uint8Array<ArrayBuffer>;
-  /** The total downtime in seconds, indexed like `effects`. */
+  /** The total downtime in seconds, indexed by set of failed components and then by service. */
   readonly seconds: Float64Array<ArrayBuffer>;
   readonly events: number;
   /** The wall time that the task took in its thread, in seconds. */
@@ -132,8 +135,9 @@ export class ContingencySimulator {
   }
 
   /**
-   * Ends the simulation, and writes each service's effect code and downtime to `effects` and `seconds` from
-   * index `first` on.
+   * Ends the simulation and records how each service fared. `effects` receives whether it was unaffected,
+   * interrupted or still down at the end, and `seconds` receives its downtime. Service i is written at index
+   * `first + i`.
    */
   #collectEffects(effects: Uint8Array, seconds: Float64Array, first: number): void {
     this.#simulation.end(0);

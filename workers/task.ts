@@ -82,7 +82,10 @@ export type TaskResult =
 export interface DesignCheckpoints {
   /** Returns the first saved replication at or after `replication`, or Infinity if there is none. */
   firstFrom(replication: number): number;
-  /** Reads the saved replication `from` and possibly some that follow it, up to `end` (exclusive). */
+  /**
+   * Reads consecutive replications from a checkpoint, starting at number `from`. It stops before number
+   * `end`, and may stop earlier.
+   */
   read(from: number, end: number): ReplicationBatch;
   /** Saves `batch`, and returns it with only the tables and rows that were saved. */
   save(batch: ReplicationBatch): ReplicationBatch;

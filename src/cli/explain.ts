@@ -1,4 +1,4 @@
-/** `quorate explain`: prints every value of a scenario with its origin and source. */
+/** `quorate explain`: prints every value of a scenario, including defaults, and where it comes from. */
 import type { Command } from "commander";
 import { jsonText } from "../report/json/text.ts";
 import { appearanceOf } from "../report/terminal/appearance.ts";

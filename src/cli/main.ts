@@ -17,7 +17,8 @@ process.on("exit", () => {
   process.exitCode ||= INVALID_INPUT;
 });
 
-// Node aborts at exit if it cannot reset a terminal that has disappeared, unless the descriptor is closed.
+// On exit, close any standard stream whose terminal has disappeared. Otherwise, Node tries to reset that
+// terminal, fails and aborts.
 const terminals = [0, 1, 2].filter(isatty);
 process.on("exit", () => {
   for (const descriptor of terminals) if (!isatty(descriptor)) closeSync(descriptor);

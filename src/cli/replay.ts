@@ -122,15 +122,18 @@ function checkOptions({ replication, branch, worst, from, to }: ReplayArguments)
     throw new UsageError("--from is later than --to; swap the two times");
 }
 
-/** The replication or importance-sampling branch to replay, and the reason why it was selected. */
+/**
+ * What to replay, and why it was selected: a replication, or a copy of one in which importance sampling
+ * injected failures.
+ */
 interface ReplayTarget {
   readonly samplePath: SamplePath;
   readonly why: readonly string[];
   /** The time window to show, in seconds. By default, the whole replication is shown. */
   readonly within?: { readonly from: number; readonly to: number };
   /**
-   * True if the installed engine cannot reproduce the stored importance-sampling branch, so that the
-   * replication that it split from is replayed instead.
+   * True if the requested outage occurred in a branch (a copy of a replication with an extra failure
+   * injected) that the installed engine cannot reproduce. The original replication is then replayed instead.
    */
   readonly isSubstitute?: boolean;
 }
@@ -204,9 +207,9 @@ async function worstBranch(run: StoredRun, service: string): Promise<ReplayTarge
   if (samplePath === undefined)
     return { samplePath: { seed: run.seed, replication }, why: [], isSubstitute: true };
   const why = [returnPeriodText(service, duration, apart)];
-  // If the outage is in the replication itself and not in an importance-sampling branch, show only its time
-  // span. The replication's other outages may be absent from the results, where branches can stand in for
-  // them.
+  // Importance sampling runs branches, copies of the simulation with an extra failure injected. If the outage
+  // is not in a branch, show only its time span. The replication's other outages may be missing from the
+  // results, because the branches' outages can be counted instead.
   return branch === undefined
     ? { samplePath, why, within: { from: start, to: start + duration } }
     : { samplePath, why };

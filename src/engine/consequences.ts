@@ -176,7 +176,8 @@ export function consequences(
 
     effectEnded(host, effect) {
       if (effect === "down") {
-        // First draw whether the host fails as its power returns, so that such a failure keeps the host down.
+        // A host can fail to start when its power returns. Decide that first, so that the next call leaves
+        // such a host down.
         failures.powerReturned(host);
         hosts.repaired(host, true);
       }

@@ -1,8 +1,8 @@
 /**
  * Interactive fault injection into a running simulation, and previews of a fault's impact. An injected fault
- * has the same outcome as an entry in the scenario's script at that moment. The simulation needs the
- * `conditions` option and a model from `withInjectionPoints`. A `part` parameter is the index of a host,
- * instance or failure domain, numbered as in `Parts`.
+ * has the same outcome as one that the scenario scripts for that moment. Create the simulation with the
+ * `conditions` option and a model from `withInjectionPoints`. A `part` parameter is a component index: hosts,
+ * instances and failure domains share one numbering.
  */
 import { isInService } from "../model/moment.ts";
 import type { Simulation } from "./simulation.ts";
@@ -10,9 +10,15 @@ import type { Simulation } from "./simulation.ts";
 /** The predicted impact on one service of a user action, such as injecting a failure. */
 export interface Interruption {
   readonly service: number;
-  /** The downtime that the action adds to what the service would have had anyway, in seconds. */
+  /**
+   * The downtime that a user action, such as injecting a failure, adds to what the service would have had
+   * anyway, in seconds.
+   */
   readonly down: number;
-  /** Whether the service is still down at the end of the look-ahead period. */
+  /**
+   * Whether the service is still down at the end of the period that was simulated to predict the action's
+   * impact.
+   */
   readonly lasts: boolean;
 }
 

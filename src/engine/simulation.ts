@@ -73,11 +73,14 @@ export class Simulation {
   private readonly timeline: Timeline | undefined;
   private readonly conditions: Conditions | undefined;
   /**
-   * An event dispatcher that notifies only the recording listeners, so no mechanism reacts. It is used to
-   * report the components that are already down at time 0.
+   * An event dispatcher that notifies only the listeners that record results, so the simulated system does
+   * not react. It is used to report the components that are already down at time 0.
    */
   readonly recordOnly = new Events();
-  /** The number of incidents opened so far in this replication. */
+  /**
+   * The number of incidents so far in this replication, in a one-element array. An incident is an initiating
+   * event, such as a failure or maintenance, together with its consequences.
+   */
   private readonly incidents: Int32Array;
   private readonly initialState: Pick<SimulationSnapshot, "arrays" | "counts">;
   private readonly hooks: LoopHooks | undefined;
@@ -110,8 +113,9 @@ export class Simulation {
   }
 
   /**
-   * Attaches the event listeners in their fixed order: the one that numbers incidents, those that record
-   * results, `others`, and finally those that make the mechanisms react (consequences.ts).
+   * Attaches the event listeners in the order in which they must be called. The first gives each new incident
+   * a number. Next come those that record results, and then `others`. The last ones simulate the consequences
+   * of each event (consequences.ts).
    */
   private connect(others: readonly Subscriber[]): void {
     const incidentNumbering: EventHandlers = {
@@ -261,8 +265,8 @@ export class Simulation {
   }
 
   /**
-   * Returns and clears the changes in the components' conditions since the previous call. Requires the
-   * `conditions` option.
+   * Returns how the components' conditions (such as up or down) have changed since the previous call. The
+   * simulation must have been created with the `conditions` option.
    */
   takeChanges(): MomentChanges {
     return this.requireConditions().take();

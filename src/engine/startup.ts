@@ -11,8 +11,8 @@ import type { Events } from "./mechanisms/events.ts";
 import { LOST } from "./state/state.ts";
 
 /**
- * Brings all components up. Any that are down from the start are reported only to the dispatcher
- * `recordOnly`, so that they are recorded but no mechanism reacts.
+ * Starts all components at the beginning of a simulation. Any that cannot start are reported only through
+ * `recordOnly`, which records them as down without triggering the platform's reaction to a failure.
  */
 export function bringUp(context: Context, mechanisms: Mechanisms, recordOnly: Events): void {
   const { model, parts, events } = context;
@@ -58,8 +58,8 @@ function bringUpInstance({ instances, nesting, volumes }: Mechanisms, instance: 
 }
 
 /**
- * Queues the instances that the initial placement found no capacity for, with one incident for each affected
- * cluster.
+ * Queues for a later start the instances that fit on no host when the simulation begins. Opens one incident
+ * per affected cluster, with the cause "not yet started".
  */
 function queueUnplaced(
   { model, state, parts, events }: Context,

@@ -192,7 +192,10 @@ function withoutCurrentHosts(group: RawMap): RawMap {
   return { ...group, in: scalarOrList([group.in ?? []].flat().filter((place) => !isMap(place))) };
 }
 
-/** Describes the VMs that moved to another host, in the groups whose initial hosts are specified. */
+/**
+ * Describes the VMs that are on a different host in `now` than in `before`. Only instances for which the
+ * scenario names a starting host are compared.
+ */
 function moves(before: Model, now: Model): string[] {
   const [old, current] = [before, now].map(({ instances, groups, hosts }) => {
     const placements = instances.flatMap(({ group, beginsOn = [] }) =>

@@ -35,8 +35,8 @@ export interface InventoryCluster {
    */
   relaxations: number;
   /**
-   * The export files that would supply the missing sizes of hosts and of VMs. Each is named by a phrase that
-   * follows the word "Add" in a message to the user.
+   * Tells the user what to add to the export if the sizes of hosts or VMs are missing. Each text completes a
+   * sentence that starts with "Add", such as `the columns "# Cores" and "# Memory" to the vHost sheet`.
    */
   readonly sizesIn?: { readonly hosts?: string; readonly vms?: string };
 }
@@ -164,10 +164,9 @@ export interface NodeRole {
 export interface Note {
   readonly kind: "check" | "left out" | "rounded" | "assumed";
   /**
-   * Returns the note's text as complete sentences. The text may contain names from the exports only by
-   * including `subject`. That argument holds the number of items and, unless the import is anonymized, their
-   * names: "2 hosts (esx1, esx2)". If the note has no noun for its items (the field `word`), `subject` is
-   * only " (esx1, esx2)".
+   * Returns the note's text as complete sentences. `subject` describes the affected items, as in "2 hosts
+   * (esx1, esx2)", or just " (esx1, esx2)" if the field `word` is unset. An anonymized import omits the names
+   * from `subject`, so the text must not take names from anywhere else.
    */
   readonly text: (subject: string) => string;
   /** The singular noun for the items that the note is about, such as "host". */
@@ -224,8 +223,8 @@ export function findOrAddHost({ hosts }: InventoryCluster, name: string): Invent
 }
 
 /**
- * Adds a note about `items`, unless that list is empty. `word` is the singular noun for an item, such as
- * "host".
+ * Adds a note for the user that names the imported `items` it applies to. Does nothing if `items` is empty.
+ * `word` is the singular noun for an item, such as "host".
  */
 export function addNote(
   { notes }: Pick<Inventory, "notes">,

@@ -27,8 +27,8 @@ interface Undoable {
 
 export class StateArrays {
   /**
-   * The arena for small arrays. Each `mark` call (a savepoint) copies the whole arena into a reusable buffer
-   * in `copies`.
+   * The memory pool for small arrays. Each savepoint (a call to `mark`) copies the whole pool into a reusable
+   * buffer in `copies`.
    */
   private readonly short = new Arena();
   private readonly copies: ArenaSnapshot[] = [];
@@ -79,8 +79,9 @@ export class StateArrays {
   }
 
   /**
-   * Allocates `n` doubles filled with `blank`, of which a savepoint (`mark`) saves only the first `used()`.
-   * If the caller keeps the unused entries equal to `blank`, those entries are also `blank` after `rollBack`.
+   * Allocates an array of `n` doubles, filled with `blank`, that is cheap to save and roll back. Saving
+   * (`mark`) copies only the first `used()` entries. The caller must keep the other entries equal to `blank`
+   * for `rollBack` to restore them correctly.
    */
   partlyUsed(n: number, blank: number, used: () => number): Float64Array {
     const array = this.long.float64(n).fill(blank);

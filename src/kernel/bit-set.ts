@@ -55,7 +55,8 @@ export class BitSet {
   }
 
   /**
-   * Returns the members that occur in `run`, a list of consecutive integers such as the hosts of a cluster.
+   * Returns the numbers in `run` that are in this set. `run` must be consecutive integers, such as the host
+   * indexes of a cluster.
    */
   among(run: readonly number[]): number[] {
     return run.length === 0 ? [] : this.between(run[0], run[0] + run.length);

@@ -10,8 +10,8 @@ import { Timers } from "./timers.ts";
 export class Engine {
   readonly arrays = new StateArrays();
   /**
-   * Arrays for accumulated statistics. Unlike the state in `arrays`, the statistics are kept when an
-   * importance-sampling branch is rolled back.
+   * Arrays for accumulated statistics. Importance sampling injects a failure, simulates its consequences and
+   * then rolls the simulation back. That rollback restores `arrays`, but leaves these statistics unchanged.
    */
   readonly counts = new StateArrays();
   readonly timers = new Timers();

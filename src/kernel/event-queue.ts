@@ -55,39 +55,39 @@ const TAG_MAX = Number.MAX_SAFE_INTEGER;
 const NOW = 0;
 const NEXT_TAG = 1;
 /**
- * The index in `clock` of a timestamp: the latest time at which `orderTies` sorted simultaneous events into
- * the order in which they were scheduled.
+ * The index at which the `clock` array stores the last time that simultaneous events were sorted into the
+ * order in which they were scheduled.
  */
 const ORDERED = 2;
 /**
- * The index in `clock` of the boundary time. Entries due after that time are kept in the unsorted `FarEvents`
- * list, not in the heap.
+ * The index in the array `clock` of the cutoff time between near and distant events. Events due after the
+ * cutoff wait in the unsorted `FarEvents` list, which keeps the heap small.
  */
 const BOUNDARY = 3;
 
 // The index in `counts` of the number of heap entries. The following constants also index `counts`.
 const LENGTH = 0;
 /**
- * The index in `counts` of the value that tells whether `pop` has left the heap's root empty: `NO_HOLE`,
- * `PLAIN_HOLE` or `TIED_HOLE`.
+ * `counts[HOLE]` records whether the root of the heap is vacant. `pop` leaves it vacant, so that the next
+ * event to be scheduled can often be inserted there directly.
  */
 const HOLE = 1;
 const DEAD = 2;
 const INCIDENT = 3;
 /**
- * The slot of the array `counts` that holds a size limit for the heap. When the heap outgrows that limit, its
- * latest events move to the unsorted `FarEvents` list.
+ * The index in `counts` at which the heap's size limit is stored. When the heap outgrows that limit, the
+ * events furthest in the future move to an unsorted list (`FarEvents`).
  */
 const SPLIT_AT = 4;
 
 /**
- * The placeholder for unused elements of `tags`, including the root of the heap before any event is
- * scheduled. NaN never equals the tag (identifier) of a real event.
+ * Marks an entry of the heap that holds no event, such as the root before anything is scheduled. It is NaN so
+ * that it never equals the identifier of a real event.
  */
 const NO_TAG = Number.NaN;
 
-// These are the values of `counts[HOLE]`. A hole is the vacant root that `pop` leaves in the heap, and is
-// included in `counts[LENGTH]`.
+// `pop` leaves the root of the heap vacant, and this "hole" still counts toward the heap's length. These
+// constants, stored in `counts[HOLE]`, say whether there is such a hole.
 const NO_HOLE = 0;
 const PLAIN_HOLE = 1;
 /**
@@ -97,7 +97,8 @@ const PLAIN_HOLE = 1;
 const TIED_HOLE = 2;
 
 /**
- * A lookup table from the outcomes of the six comparisons in `sink` to the earliest of four sibling nodes.
+ * A lookup table that finds the earliest of four sibling events in the heap. The index has one bit for each
+ * of their six pairwise comparisons, and the value is the earliest sibling's position, from 0 to 3.
  */
 const EARLIEST = Uint8Array.from({ length: 64 }, (_, outcomes) => {
   const [t1LtT0, t3LtT2, t2LtT0, t2LtT1, t3LtT0, t3LtT1] = [0, 1, 2, 3, 4, 5].map(
@@ -150,8 +151,8 @@ export class EventQueue {
     this.clock = arrays.float64(4);
     this.counts = arrays.int32(5);
     this.times = arrays.partlyUsed(capacity, Infinity, () => this.counts[LENGTH]);
-    // The root's tag is read even when the heap is empty, so a savepoint must always save at least that
-    // element.
+    // The entry at the heap's root is read from `tags` even when the heap is empty, so a snapshot for
+    // rollback must always include that entry.
     this.tags = arrays.partlyUsed(capacity, NO_TAG, () => Math.max(1, this.counts[LENGTH]));
     this.journal = arrays.journal(timers);
     this.live = this.journal.float64();
@@ -193,10 +194,11 @@ export class EventQueue {
   }
 
   /**
-   * Schedules or reschedules `timer` to fire at `time`, after all events already scheduled for that time. The
-   * timer inherits the current incident. A time of Infinity cancels the timer. Throws a RangeError and
-   * changes nothing if `time` is NaN or in the past, if the timer does not exist, or if the tags run out
-   * (after about 2^53 / timers calls).
+   * Schedules or reschedules `timer` to fire at `time`, after all events already scheduled for that time. A
+   * time of Infinity cancels the timer. The new event is attributed to the same incident (a failure and its
+   * consequences) as the current event. Throws a RangeError and changes nothing if `time` is NaN or in the
+   * past, if the timer does not exist, or if the event sequence numbers run out (after about 2^53 / timers
+   * calls).
    */
   schedule(timer: number, time: number): void {
     const clock = this.clock;
@@ -247,8 +249,8 @@ export class EventQueue {
   popUntil(horizon: number): number {
     const times = this.times;
     const tags = this.tags;
-    // A root that `pop` has vacated still holds the stale tag of the popped timer, so this check for a
-    // canceled entry detects a vacant root too.
+    // `pop` leaves the popped event at the heap's root, marked as no longer pending. This one check therefore
+    // catches both a canceled event and one that was already popped.
     if (this.live[tags[0] & this.mask] !== tags[0] && !this.surface()) return NONE;
     const time = times[0];
     if (time > horizon) return NONE;
@@ -363,7 +365,8 @@ export class EventQueue {
   }
 
   /**
-   * Sifts the entry at node `from` down, comparing times and breaking ties by tag, which is scheduling order.
+   * Sifts the heap entry at node `from` down. Among events with equal times, the one that was scheduled first
+   * stays on top.
    */
   private sinkInOrder(from: number): void {
     const times = this.times;

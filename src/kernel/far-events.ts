@@ -52,8 +52,8 @@ export class FarEvents {
   }
 
   /**
-   * Returns a time that covers roughly the earliest eighth of the entries, or `least` entries if that is
-   * more. Returns Infinity if there are at most 2 * `least` entries.
+   * Returns a cutoff time by which roughly the earliest eighth of the stored events are due, or the earliest
+   * `least` events if that is more. Returns Infinity if there are at most 2 * `least` events.
    */
   boundaryFor(least: number): number {
     const { count } = this;
@@ -61,8 +61,8 @@ export class FarEvents {
   }
 
   /**
-   * Moves the entries due at or before `boundary` to the start of `times` and `tags`, and returns their
-   * number.
+   * Removes the events due at or before the time `boundary` from this list, and returns their number. Their
+   * times and identifying tags are written to the output arrays `times` and `tags`, from index 0.
    */
   extractUpTo(boundary: number, times: Float64Array, tags: Float64Array): number {
     const { times: farTimes, tags: farTags } = this;

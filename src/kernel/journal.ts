@@ -37,14 +37,14 @@ export class Journal {
     this.width = width;
   }
 
-  /** Allocates a zeroed array of doubles that this journal covers. */
+  /** Allocates a zeroed array of doubles whose changes this undo log can roll back. */
   float64(): Float64Array {
     const array = this.arena.float64(this.savedAtDepth.length * this.width);
     this.arrays.push(array);
     return array;
   }
 
-  /** Allocates a zeroed array of 32-bit signed integers that this journal covers. */
+  /** Allocates a zeroed array of 32-bit signed integers whose changes this undo log can roll back. */
   int32(): Int32Array {
     const array = this.arena.int32(this.savedAtDepth.length * this.width);
     this.arrays.push(array);

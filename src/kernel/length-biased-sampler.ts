@@ -9,10 +9,16 @@ import { type Distribution, mean, valueAt } from "./distributions.ts";
 
 /** The number of probability bins on each side of the median. They narrow geometrically toward the tails. */
 const BINS_PER_SIDE = 64;
-/** The outermost bins have a probability of exp(-DEPTH) / 2, which is about 1e-9. */
+/**
+ * Sets how far the sampler's bins reach into the distribution's tails. The outermost bins each have a
+ * probability of exp(-DEPTH) / 2, which is about 1e-9.
+ */
 const DEPTH = 20;
 
-/** The edges of the bins, as cumulative probabilities from 0 to 1. */
+/**
+ * The edges of the bins into which the sampler divides a distribution of durations, as cumulative
+ * probabilities from 0 to 1.
+ */
 const EDGES = Float64Array.of(
   0,
   ...Array.from(
@@ -25,21 +31,28 @@ const EDGES = Float64Array.of(
 
 export class LengthBiasedSampler {
   private readonly distribution: Distribution;
-  /** For each probability bin, the total sampling probability of all earlier bins. */
+  /**
+   * The cumulative distribution used to pick a bin, where each bin is a range of quantiles of the duration.
+   * Entry i is the probability of picking a bin before bin i.
+   */
   private readonly below = new Float64Array(EDGES.length);
   /** The likelihood ratio of each bin: its true probability divided by the probability of sampling it. */
   private readonly ratio = new Float64Array(EDGES.length - 1);
   /** The most recently drawn duration, in seconds, or NaN if the distribution cannot be inverted (gamma). */
   duration = Number.NaN;
-  /** The likelihood ratio of the most recently drawn duration. */
+  /**
+   * The importance-sampling weight of the most recently drawn duration: its true probability divided by the
+   * probability of sampling it.
+   */
   weight = 1;
 
   constructor(distribution: Distribution) {
     this.distribution = distribution;
     const expected = mean(distribution);
     const bins = this.ratio.length;
-    // The duration at a bin's midpoint only approximates the bin's mean. That adds no bias, because each
-    // likelihood ratio is exact for whatever sampling probabilities result.
+    // Favor bins with long durations, judging each bin by the duration at its midpoint. That only
+    // approximates the bin's mean, but adds no bias, because the likelihood ratios use the actual sampling
+    // probabilities.
     const chances = Float64Array.from({ length: bins }, (_, i) => {
       const width = EDGES[i + 1] - EDGES[i];
       const value = valueAt(distribution, (EDGES[i] + EDGES[i + 1]) / 2);

@@ -7,7 +7,7 @@ import { BitSet } from "./bit-set.ts";
 import { NONE } from "./none.ts";
 
 export class QueueSet {
-  /** For each owner (queue index), the first member of its queue, or -1 if the queue is empty. */
+  /** For each queue, its first member, or -1 if the queue is empty. */
   readonly first: Int32Array;
   /** For each queued member, the member behind it, or -1 at the end of the queue. */
   readonly next: Int32Array;
@@ -36,7 +36,7 @@ export class QueueSet {
     return this.ownerOf[member] !== NONE;
   }
 
-  /** Appends `member`, which must not be in any queue, to the queue of `owner`. */
+  /** Appends the item `member` to queue number `owner`. The item must not already be in any queue. */
   add(member: number, owner: number): void {
     const last = this.last[owner];
     this.ownerOf[member] = owner;

@@ -5,17 +5,21 @@
 import { InputError } from "../input-error.ts";
 
 /**
- * The base number of events between two progress checks. `PER_TIMER` more are allowed for each timer, so that
- * the total exceeds the largest burst of simultaneous events in a large model.
+ * The number of events between two checks that simulated time is still advancing. Each timer in the model
+ * adds `PER_TIMER` to it, so that the total exceeds the largest burst of simultaneous events in a large
+ * model.
  */
 const BETWEEN_CHECKS = 1_000_000;
 const PER_TIMER = 10;
 /**
- * The maximum number of events in one replication, as a multiple of the interval (in events) at which the
- * simulation is checked for running away.
+ * Limits the number of events in one replication. The limit is this number times the number of events between
+ * two checks that simulated time is still advancing.
  */
 const CHECKS_MAX = 40;
-/** The minimum simulated time that must pass between two progress checks, in seconds. */
+/**
+ * The simulated time, in seconds, by which the clock must advance between two periodic checks for a runaway
+ * simulation.
+ */
 const MIN_ADVANCE = 60;
 
 /** The error for a scenario that needs too many events to simulate. It indicates bad input, not a bug. */
@@ -31,7 +35,7 @@ export function eventsBetweenChecks(timers: number): number {
 interface Pace {
   readonly events: number;
   readonly checks: number;
-  /** The simulated time since the previous check. */
+  /** The simulated seconds since the event loop last checked that time is still advancing. */
   readonly sinceLastCheck: number;
   /** The simulated time since the event loop started. */
   readonly passed: number;

@@ -26,7 +26,7 @@ export class ShortLists {
     return this.counts[owner];
   }
 
-  /** Returns the smallest member in the list of `owner`, or -1 if the list is empty. */
+  /** Returns the smallest member of the list with the index `owner`, or -1 if that list is empty. */
   first(owner: number): number {
     return this.heads[owner];
   }
@@ -36,14 +36,16 @@ export class ShortLists {
     return this.links[member];
   }
 
-  /** Returns a copy of the list of `owner`, which is safe to iterate over while the list changes. */
+  /**
+   * Returns a copy of the list with index `owner`. The copy is safe to iterate over while the list changes.
+   */
   toArray(owner: number): number[] {
     const members: number[] = [];
     for (let member = this.heads[owner]; member !== NONE; member = this.links[member]) members.push(member);
     return members;
   }
 
-  /** Inserts `member`, which must not be in any list, into the list of `owner`. */
+  /** Inserts `member` into the sorted list with the index `owner`. The member must not be in any list yet. */
   add(owner: number, member: number): void {
     const before = this.before(owner, member);
     this.links[member] = before === NONE ? this.heads[owner] : this.links[before];

@@ -13,8 +13,8 @@ export class StackSet {
   private readonly below: Int32Array;
 
   /**
-   * Creates empty stacks, one for each owner (an integer key below `owners`). The stacks hold integers below
-   * `members`, and each such integer may only ever be pushed onto one owner's stack.
+   * Creates `owners` empty stacks, numbered from 0. They hold integers below `members`. A given integer must
+   * always be pushed onto the same stack.
    */
   constructor(arrays: StateArrays, owners: number, members: number) {
     this.top = arrays.int32(owners).fill(NONE);
@@ -27,7 +27,10 @@ export class StackSet {
     this.top[owner] = member;
   }
 
-  /** Removes and returns the top member of the stack of `owner`, or returns -1 if it is empty. */
+  /**
+   * Removes and returns the top item of the stack with the index `owner`, or returns -1 if that stack is
+   * empty.
+   */
   pop(owner: number): number {
     const member = this.top[owner];
     if (member === NONE) return NONE;

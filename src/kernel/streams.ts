@@ -20,8 +20,8 @@ import type { Journal } from "./journal.ts";
 /** The number of 32-bit words in the state of a Tyche-i generator. */
 const WORDS = 4;
 /**
- * The offset of a counter in each random stream's record, right after the generator's state words. The
- * counter identifies the `reseed` call for which the stream was last seeded.
+ * The offset, in each random stream's record, of the number of the `reseed` call for which the stream was
+ * last seeded. An old number means that the stream still needs reseeding.
  */
 const SEEDED = 4;
 const WIDTH = 5;
@@ -52,7 +52,10 @@ export class Streams {
    * it was last seeded.
    */
   private readonly words: Int32Array;
-  /** The four key words of the current replication, followed by a counter that each `reseed` increments. */
+  /**
+   * Four 32-bit words that identify the current replication and are used to seed its random streams. A fifth
+   * word counts the calls to `reseed`.
+   */
   private readonly replication: Int32Array;
   private readonly journal: Journal;
 

@@ -4,7 +4,10 @@
  * created once all blocks are known.
  */
 
-/** The callback of a timer. `subject` is the zero-based index of the fired timer within its block. */
+/**
+ * The callback of a timer. Timers are registered in blocks, such as one timer per host. `subject` is the
+ * fired timer's zero-based index in its block, such as the host's index.
+ */
 export type TimerHandler = (subject: number) => void;
 
 const KINDS_MAX = 256;
@@ -23,8 +26,8 @@ export class Timers {
   }
 
   /**
-   * The handler of each block of timers (timers registered together with one handler), indexed by the block's
-   * event kind.
+   * The callbacks of all timers, indexed by event kind. Timers that were registered together share one
+   * callback and one event kind.
    */
   get handlers(): readonly TimerHandler[] {
     return this.byKind;
@@ -48,8 +51,8 @@ export class Timers {
   }
 
   /**
-   * For each timer, its index within the block that it was registered in. No timers can be registered after
-   * this property is read.
+   * For each timer, the index of the item that it belongs to. For example, if one timer is registered per
+   * host, this is the host's index. No timers can be registered after this property is read.
    */
   get subjects(): Int32Array {
     this.subjectOf ??= this.perTimer(new Int32Array(this.registered), (_kind, subject) => subject);

@@ -45,8 +45,9 @@ export interface Stage {
    */
   readonly subjects: readonly number[];
   /**
-   * For each entry of `subjects`, the failure process that keeps that component down during the work. Present
-   * only for failure domains and services that the work takes out of service.
+   * Planned downtime is modeled as a failure. For each component that the rollout works on (`subjects`), this
+   * is the index of the failure mode that keeps it down during the work. Present only if the work takes
+   * failure domains or services out of service.
    */
   readonly work?: readonly number[];
 }
@@ -55,7 +56,7 @@ export interface Stage {
  * A defect that a rollout may carry, such as a bad patch, which makes the components that receive it fail.
  */
 export interface BadChange {
-  /** A unique name, from which the random streams of the bad change are derived. */
+  /** The unique name of this defect, which seeds its random number streams. */
   readonly name: string;
   /** The change whose rollouts can be bad, as an index into `Model.changes`. */
   readonly change: number;
@@ -64,8 +65,8 @@ export interface BadChange {
   /** The cause to which the failures are attributed, as an index into `Model.causes`. */
   readonly cause: number;
   /**
-   * The failure processes that the defective change can trigger, as indices into `Model.processes`. There is
-   * one for each component that receives the change.
+   * The failures that the defective change can trigger, one for each component that receives the change, as
+   * indices into `Model.processes`.
    */
   readonly processes: readonly number[];
   /**
@@ -76,8 +77,8 @@ export interface BadChange {
   /** The delay between the first failure and the moment when the rollout is stopped, in seconds. */
   readonly noticed: Distribution;
   /**
-   * The duration of the single rollback that restores all failed components, in seconds. Hosts are the
-   * exception: each is repaired individually.
+   * How long it takes to roll back a defective change, in seconds. One rollback restores all components that
+   * the change broke, except for hosts, which are repaired one by one.
    */
   readonly rollback: Distribution;
   /** The crew that performs the rollback, as an index into `Model.crews`, or -1 if it starts immediately. */
@@ -91,24 +92,29 @@ export interface OperatorError {
   /** The change during which the error can be made, as an index into `Model.changes`. */
   readonly change: number;
   /**
-   * The kind of component that is being worked on. `subject` is the component's index among those of that
-   * kind.
+   * The kind of component that the operator is working on, such as a host. The next field, `subject`, says
+   * which one, by its index among the components of that kind.
    */
   readonly owner: Owner;
   readonly subject: number;
   /** The probability of this operator error each time a planned change works on the component. */
   readonly probability: number;
   /**
-   * The delay between the work and the resulting failure, in seconds. By default, the failure is immediate.
+   * The delay, in seconds, between the planned work in which an operator makes the error and the resulting
+   * failure. By default, the failure is immediate.
    */
   readonly after?: Distribution;
   /** The cause to which the failure is attributed, as an index into `Model.causes`. */
   readonly cause: number;
   /**
-   * The victim of the operator error. With "itself", the component that was worked on, or its service, fails
-   * when the work ends. With "another", one of `processes`, chosen uniformly, fails when the work begins.
+   * Which component the operator error breaks. With "itself", the component that was worked on, or its
+   * service, fails when the work ends. With "another", one of the failures listed in `processes` is chosen
+   * uniformly at random and occurs when the work begins.
    */
   readonly of: "itself" | "another";
-  /** The failure processes that the error can trigger, as indices into `Model.processes`. */
+  /**
+   * The failures that the operator error can trigger, as indices into `Model.processes`. Each is one failure
+   * mode of one component.
+   */
   readonly processes: readonly number[];
 }

@@ -27,8 +27,9 @@ export interface Cluster {
   readonly management: number;
   readonly recovery: RecoveryPolicy;
   /**
-   * Whether the first repair crew also starts the instances that do not restart automatically. If not, a
-   * separate operator starts them, with the response time `recovery.operator`.
+   * Whether the scenario's first repair crew (a team of responders) also starts, by hand, the instances that
+   * do not restart automatically. If not, a separate operator starts them, with the response time
+   * `recovery.operator`.
    */
   readonly isStartedByCrew: boolean;
   readonly admission: AdmissionPolicy;

@@ -2,7 +2,8 @@
 import type { Distribution } from "../kernel/distributions.ts";
 
 /**
- * An event that can trigger several failure processes, either spontaneously or when another component fails.
+ * An event that can fail several components together. It occurs spontaneously or when another component
+ * fails.
  */
 export interface CommonCause {
   readonly name: string;
@@ -11,15 +12,15 @@ export interface CommonCause {
   /** The time between spontaneous events, in seconds. It is infinite if only a `trigger` causes them. */
   readonly interval: Distribution;
   /**
-   * The failure processes that the common-cause event can trigger. Each is triggered independently with
-   * `probability`, unless `jointFailure` is set.
+   * The failures that the common-cause event can trigger, as indices into `Model.processes`. Each occurs
+   * independently with `probability`, unless `jointFailure` is set.
    */
   readonly processes: readonly number[];
   readonly probability: number;
   readonly jointFailure?: JointFailure;
   /**
-   * The delay between the event and the failure of each process, in seconds. By default, all fail
-   * immediately.
+   * The delay between the common-cause event and each failure that it triggers, in seconds. By default, all
+   * failures occur immediately.
    */
   readonly spread?: Distribution;
   readonly trigger?: Trigger;
@@ -38,13 +39,13 @@ export function isOnDemand({ trigger, processes, spread }: CommonCause): boolean
  */
 export interface JointFailure {
   /**
-   * The relative probabilities that exactly 1, 2, ... of the common cause's failure processes fail. That many
-   * processes are then chosen uniformly at random.
+   * The relative probabilities that one shared failure hits exactly 1, 2, ... of the components exposed to
+   * it. That many components are then chosen uniformly at random.
    */
   readonly weights: readonly number[];
   /** The delay until the failure is noticed, in seconds. By default, it is noticed immediately. */
   readonly noticed?: Distribution;
-  /** The duration of the single repair that restores all failed processes, in seconds. */
+  /** The duration of the single repair that fixes all the failures from this common cause, in seconds. */
   readonly repair: Distribution;
 }
 

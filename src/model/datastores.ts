@@ -43,7 +43,7 @@ export interface ReplicatedDatastore {
    * place is the host itself or its failure domain, and a volume's replicas go to different places.
    */
   readonly placeOfHost: Int32Array;
-  /** The number of distinct places (hosts or failure domains) in `placeOfHost`. */
+  /** The number of hosts or failure domains across which the datastore can spread a volume's replicas. */
   readonly places: number;
   /** The time for which a volume's I/O pauses when it loses a replica, in seconds. */
   readonly pause: Distribution;

@@ -35,10 +35,10 @@ export function dependentsOf(domains: readonly Domain[], hosts: readonly Host[])
 }
 
 /**
- * Returns whether a failure of the domain `failed` passes its own effect (such as loss of power) on through a
- * dependency on `affected`, which is either `failed` itself or a domain that the effect has already reached.
- * The effect of a failed location, such as a room, stays inside that location: a host elsewhere that needs a
- * storage array there only loses the array.
+ * Returns whether the effect of the failure of `failed` (such as loss of power) spreads to something that
+ * depends on `affected`. `affected` is `failed` itself or a domain that the effect has already reached. The
+ * effect of a failed location stays inside it. For example, if a room loses power, a host elsewhere that
+ * needs a storage array in that room loses only its storage.
  */
 export function passesEffect(failed: Domain, affected: Domain, { isIn }: Requirement): boolean {
   return failed.isPlace !== true || affected.isPlace === true || isIn === true;

@@ -10,7 +10,10 @@ export interface Requirement {
   readonly effect: Effect;
   readonly need: number;
   readonly domains: readonly number[];
-  /** Set if the dependent component is located in the domain, rather than merely depending on it. */
+  /**
+   * Set if the component that has this dependency is located in the failure domain, as a host is in a rack.
+   * Unset if it merely depends on the domain, as on a power feed.
+   */
   readonly isIn?: true;
   /**
    * The ride-through time, such as a UPS provides: how long the requirement may be unmet before the dependent
@@ -18,13 +21,13 @@ export interface Requirement {
    */
   readonly after?: Distribution;
   /**
-   * The batteries, each modeled as a failure domain, that keep the dependent component running while this
-   * requirement is unmet. The ride-through time ends early if all of them have failed.
+   * The batteries, as indexes of failure domains, that keep a component running for a while after it loses
+   * this dependency, such as power. That time ends early if all of them have failed.
    */
   readonly batteries?: readonly number[];
   /**
-   * Set if a dependent host shuts its instances down gracefully before it is affected by the unmet
-   * requirement.
+   * Set if a host that loses this dependency, such as its power supply, first shuts its instances down
+   * gracefully.
    */
   readonly inOrder?: true;
   /**

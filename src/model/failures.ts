@@ -84,7 +84,10 @@ export interface FailureProcess {
   readonly warning?: FailureWarning;
 }
 
-/** Returns whether a failure of the process can stay unnoticed for some time. */
+/**
+ * Returns whether a failure of this kind can stay unnoticed for some time, for example until a periodic test
+ * finds it.
+ */
 export function isNoticedLate({ noticed, tested }: FailureProcess): boolean {
   return noticed !== undefined || tested !== undefined;
 }

@@ -11,8 +11,8 @@ import { engineCause } from "./parts.ts";
 const NEVER = fixed(Number.POSITIVE_INFINITY);
 
 /**
- * Returns whether a stage of a rollout works on instances or services. Downtime from such work has the cause
- * "rollout", whereas work on hosts and failure domains has the cause "maintenance".
+ * Returns whether a step of a rollout works on instances or services. Downtime from such work is reported
+ * under the cause "rollout", and downtime from work on hosts or failure domains under "maintenance".
  */
 export function isSoftwareStage({ kind }: Stage): boolean {
   return kind === "instance" || kind === "service";

@@ -7,15 +7,15 @@ import type { Model } from "./model.ts";
 export interface Levels {
   readonly names: readonly string[];
   /**
-   * For each component, numbered as in the class `Parts`, the index of its level (such as host or rack) in
-   * `names`.
+   * For each component index, the position in `names` of that component's category, such as "host", "rack" or
+   * "service".
    */
   readonly of: Int32Array;
 }
 
 /**
- * Returns the level of every component. A failure domain has its own level, such as "rack" or "feed". The
- * level of any other component is its kind: host, instance, quorum, service, common cause or cluster.
+ * Returns a category label (its level) for every component. For a failure domain, this is its type, such as
+ * "rack" or "feed". For any other component it is host, instance, quorum, service, common cause or cluster.
  */
 export function levelsOf(model: Model): Levels {
   const kinds: readonly string[] = [

@@ -21,8 +21,8 @@ export const CONDITIONS = [
   "absent",
   "cut-off",
   "stalled",
-  // These conditions apply only to instances. In order: powered off deliberately, lost and not yet acted on,
-  // queued for restart, waiting for a host, waiting for a responder, and starting.
+  // These conditions apply only to instances. In order: powered off deliberately, failed and not yet acted
+  // on, queued for restart, waiting for a host, waiting for a person to intervene, and starting.
   "off",
   "lost",
   "queued",
@@ -35,11 +35,14 @@ export type Condition = (typeof CONDITIONS)[number];
 
 /** The condition (such as up or down) of every component, and the host of every instance, at one moment. */
 export interface Moment {
-  /** For each component, numbered as in the class `Parts`, its condition as an index into `CONDITIONS`. */
+  /**
+   * The condition of each component, such as up or down, as an index into `CONDITIONS`. The array is indexed
+   * by the component numbers that `Parts` assigns.
+   */
   readonly conditions: Uint8Array;
   /**
-   * The current or most recent host of each instance, indexed by the component numbers of the class `Parts`.
-   * The entry is -1 for an instance that has never run and for all other kinds of component.
+   * The current or most recent host of each instance. Like `conditions`, the array has one entry per
+   * component of any kind. The entry is -1 if the component is not an instance or has never run.
    */
   readonly hosts: Int32Array;
 }

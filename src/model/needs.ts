@@ -12,8 +12,8 @@ export interface Need {
   readonly need: number;
   readonly parts: readonly number[];
   /**
-   * The component that goes down if this k-of-n requirement is unmet. It is `NONE` if the requirement belongs
-   * to hosts or to the volumes of a datastore.
+   * The component that goes down if fewer than `need` of `parts` are up. It is `NONE` if what depends on them
+   * is hosts or the volumes of a datastore.
    */
   readonly dependent: number;
 }

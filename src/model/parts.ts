@@ -35,7 +35,11 @@ export class Parts {
     this.firstCluster = this.firstCommonCause + model.commonCauses.length;
   }
 
-  /** Returns the global number of the component that a failure process belongs to. */
+  /**
+   * Returns the number of the component that a failure mode belongs to, in the numbering that spans all kinds
+   * of components. `owner` is the component's kind, such as host, and `subject` is its index within that
+   * kind.
+   */
   ownerOf({ owner, subject }: Pick<FailureProcess, "owner" | "subject">): number {
     return this.of({ kind: owner, index: subject });
   }
@@ -88,7 +92,10 @@ export function causeNames(model: Model): string[] {
   return [...model.causes, ...ENGINE_CAUSES];
 }
 
-/** Returns the index in `causeNames` of one of the engine's built-in causes. */
+/**
+ * Returns the index in `causeNames` of a cause of downtime that is built into the simulator, such as
+ * "maintenance" or "rollout".
+ */
 export function engineCause(model: Model, cause: (typeof ENGINE_CAUSES)[number]): number {
   return model.causes.length + ENGINE_CAUSES.indexOf(cause);
 }

@@ -8,11 +8,11 @@ export interface ScriptedEvent {
   readonly at: number;
   /** The cause of the incident, as an index into `Model.causes`. */
   readonly cause: number;
-  /** The component or cluster to which the incident is attributed. */
+  /** The component or cluster that the results name as the place where this scripted event occurred. */
   readonly part: Part | { readonly kind: "cluster"; readonly index: number };
   /**
-   * The failure processes that the scripted event triggers. These processes exist only for this event, and
-   * their repair time is the event's duration.
+   * The failure processes (each one failure mode of one component) that the scripted event triggers. They
+   * exist only for this event, and their repair time is the event's duration.
    */
   readonly processes: readonly number[];
   /** The instances whose guests crash. */
@@ -30,14 +30,18 @@ export interface Impairment {
   readonly domains: readonly number[];
   /** The duration of the impairment, in seconds. */
   readonly duration: number;
-  /** The dependencies of hosts and failure domains through which the impairment can propagate. */
+  /**
+   * The dependencies along which this scripted fault, such as a partition or slowdown, can spread to hosts
+   * and other failure domains.
+   */
   readonly paths: readonly ImpairmentPath[];
 }
 
 export interface ImpairmentPath extends Dependent {
   /**
-   * If the dependent component is a host, the index of the failure process that models the effect on it. The
-   * process stays failed for as long as this dependency is impaired, and needs no repair crew.
+   * If this dependency belongs to a host, the index in `Model.processes` of the host failure that a scripted
+   * fault, such as a partition, causes through it. That failure lasts as long as the dependency is affected,
+   * and needs no repair crew.
    */
   readonly process?: number;
 }

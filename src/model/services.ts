@@ -33,7 +33,7 @@ export interface Service extends ServiceObjectives {
   readonly name: string;
   /** The k-of-n requirements that must all hold for the service to be up. */
   readonly terms: readonly Term[];
-  /** Set if the service has failure processes of its own, besides depending on other components. */
+  /** Set if the service can fail by itself, even while all the components that it depends on are up. */
   readonly failsItself?: true;
   /** Set for a standby service, whose downtime goes unnoticed until the service is needed. */
   readonly isStandby?: true;

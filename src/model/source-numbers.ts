@@ -1,8 +1,8 @@
 /**
- * Gives every source of random failures a number in one shared sequence. Failure processes and common causes
- * fail at random times. The other sources fail with some probability on a specific occasion: disks are lost
- * when a failure occurs, a rollout is defective, an operator makes an error, or a component fails when it is
- * needed (one such source per common cause).
+ * Assigns a unique number to everything that can fail at random. Failure modes of single components and
+ * common causes (events that hit several components) occur at random times. The rest occur with some
+ * probability on a specific occasion: a failure destroys disks, a rollout is defective, an operator makes an
+ * error, or a component fails when it is needed.
  */
 import type { Model } from "./model.ts";
 
@@ -25,8 +25,9 @@ export class SourceNumbers {
 }
 
 /**
- * Returns the name of each failure source, indexed by source number. The names identify the same source
- * across the models of different variants.
+ * Returns a name for everything that can start a failure, such as a component's failure mode, a common cause
+ * or an operator error, in the order of `SourceNumbers`. Unlike the numbers, the names match across variants
+ * of a scenario.
  */
 export function sourceNames({ processes, commonCauses, badChanges, operatorErrors }: Model): string[] {
   return [

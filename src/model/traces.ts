@@ -10,7 +10,10 @@ export interface Trace {
   readonly cause: number;
   /** The length of the period that the log covers, in seconds. */
   readonly length: number;
-  /** The block length of the bootstrap, in seconds, or Infinity to replay the log as recorded. */
+  /**
+   * The length in seconds of the pieces of the outage log that are resampled at random (a block bootstrap),
+   * or Infinity to replay the log as recorded.
+   */
   readonly block: number;
   /** The start of each outage, in seconds from the beginning of the log. */
   readonly starts: Float64Array;

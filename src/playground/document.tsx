@@ -19,8 +19,8 @@ Code derived from fdlibm, (c) Sun Microsystems, Inc.: permission to use, copy, m
 freely granted, provided that this notice is preserved.`;
 
 /**
- * Returns the playground page as HTML. `still` is the static view of the first entry in `openings`. The same
- * input always produces the same bytes.
+ * Returns the playground page as HTML. `openings` are the views in which the page can start, and `still` is a
+ * static snapshot of the first. The same input always produces the same bytes.
  */
 export function playPage(openings: readonly InitialView[], still: SiteSnapshot, version: string): string {
   const style = THEME + readBundle("main.css");

@@ -40,8 +40,8 @@ export function needsOf(plan: SitePlan, service: number): KOfN[] {
 }
 
 /**
- * Returns the k-of-n condition with the least redundancy left at `moment`. `have` counts its healthy
- * components.
+ * Returns the k-of-n condition in `needs` that can afford the fewest further failures in the system state
+ * `moment`. The added field `have` is the number of its components that are in service.
  */
 export function marginOf(needs: readonly KOfN[], moment: Moment): (KOfN & { have: number }) | undefined {
   return needs

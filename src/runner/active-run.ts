@@ -157,10 +157,10 @@ export class ActiveRun {
 }
 
 /**
- * Simulates `runs` in stages. Each stage extends the runs, one after another, to the largest number of
- * replications that any of them plans. Stages continue while any run misses its target precision or has fewer
- * than `minimum` replications. Returns the runs that started, which are all of them unless the first stage
- * was interrupted.
+ * Simulates `runs` in rounds, so that they reach the same number of replications. Each round extends the
+ * runs, one after another, to the largest number that any of them plans. Rounds continue while any run misses
+ * its target precision or has fewer than `minimum` replications. Returns the runs that started, which are all
+ * of them unless the first round was interrupted.
  */
 export async function simulateInStages(
   runs: readonly ActiveRun[],

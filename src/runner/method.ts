@@ -22,11 +22,14 @@ export interface SamplingSetup {
    */
   readonly runner: ReplicationRunner;
   /**
-   * The mean CPU cost of a replication, in units of one simulated event of a small model. Undefined if no
-   * pilot was run.
+   * The mean CPU cost of a replication, where 1 is the cost of simulating one event in a small model.
+   * Undefined if no trial (pilot) replications were run to measure it.
    */
   readonly events?: number;
-  /** The last round of pilot replications. Present only if importance sampling is used. */
+  /**
+   * The results of the last round of trial replications that tuned importance sampling. Present only if
+   * importance sampling is used.
+   */
   readonly pilot?: RunAccumulator;
   /** The reason for falling back to plain Monte Carlo although importance sampling was requested. */
   readonly plainBecause?: string;
@@ -43,13 +46,17 @@ interface MethodOptions {
   readonly method?: Method;
   readonly seed: string;
   readonly signal?: AbortSignal;
-  /** Called with the progress of the pilot and the index of the model that it belongs to. */
+  /**
+   * Called with the progress of the trial replications that choose the sampling method, and the index of the
+   * model being simulated.
+   */
   readonly onProgress?: (progress: Progress, model: number) => void;
 }
 
 /**
- * Chooses the sampling method for all `models` together, so that the same failures are forced in each.
- * Returns undefined if `signal` aborted the pilot.
+ * Chooses between plain Monte Carlo and importance sampling, using trial replications. It decides for all
+ * `models` together, so that the same failures are injected in each. Returns undefined if `signal` aborted
+ * the trial.
  */
 export async function chooseSampling(
   runners: readonly ReplicationRunner[],
@@ -95,21 +102,22 @@ export async function chooseSampling(
 }
 
 /**
- * The target for the relative variance (variance / mean^2) of one replication's downtime when the scenario
- * has uncertain parameters. If the pilot run shows a lower variance, the number of importance-sampling
- * branches is reduced in proportion.
+ * How precise one replication's downtime needs to be when the scenario has uncertain parameters, as a
+ * relative variance (variance / mean^2). If the pilot run shows a lower variance, importance sampling injects
+ * proportionally fewer failures.
  */
 const VARIANCE_PER_SAMPLE = 0.02;
 /**
- * The smallest fraction of the planned importance-sampling branches that a run with uncertain parameters
- * keeps.
+ * The lower limit on the share of planned importance-sampling failures that are still injected if the
+ * scenario has uncertain parameters. Such a run needs many replications anyway, so each can inject fewer
+ * failures.
  */
 const BRANCH_FRACTION_MIN = 1 / 8;
 
 /**
- * Returns the fraction of the planned importance-sampling branches to keep if the scenario has uncertain
- * parameters. Such a run needs many replications anyway to try enough parameter values, so each replication
- * can be less precise.
+ * Returns the factor by which to scale down failure injection (importance sampling) if the scenario has
+ * uncertain parameters. Such a run needs many replications anyway to try enough parameter values, so each
+ * replication can be less precise.
  */
 function branchFractionWithUncertainty(pilots: readonly RunAccumulator[]): number {
   const variances = pilots.flatMap(({ services }) => services.map(relativeVariance)).filter(Number.isFinite);

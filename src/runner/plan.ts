@@ -18,8 +18,8 @@ import {
 type PlanOptions = Omit<RunnerOptions, "workers" | "folder" | "migrations" | "version">;
 
 /**
- * Returns the initial size of a run, running a pilot if necessary. Returns undefined if the pilot was
- * aborted.
+ * Returns how many replications a run should start with. If necessary, it estimates the number from a short
+ * trial run (the pilot). Returns undefined if the pilot was aborted.
  */
 export async function initialPlan(
   sampling: SamplingSetup,
@@ -54,9 +54,9 @@ function goalOf(
 }
 
 /**
- * Plans a run with uncertain parameters so that every parameter sample is simulated equally often. The first
- * pass over the samples doubles as the pilot and always runs in full, unless the user has set a lower
- * maximum.
+ * Plans a run with uncertain parameters so that every sampled set of parameter values is simulated equally
+ * often. The first pass over the sets also serves as the pilot run, which estimates how many replications are
+ * needed. That pass runs in full unless the user has set a lower maximum.
  */
 function planOverAllSamples(goal: PrecisionGoal, { services }: Model): Plan {
   const maximum =

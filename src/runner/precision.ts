@@ -18,7 +18,10 @@ export interface PrecisionGoal {
    * run.
    */
   readonly byService?: readonly (number | undefined)[];
-  /** The maximum number of replications. The pilot may use up to a quarter of this number. */
+  /**
+   * The maximum number of replications. The pilot run, which estimates how many are needed, may use up to a
+   * quarter of this number.
+   */
   readonly maximum: number;
   /**
    * The limit on computing effort, where one unit is the cost of simulating one event of a small model. The

@@ -13,8 +13,9 @@ import { designOf } from "./run-tables.ts";
 import type { StoredRun } from "./stored/stored-run.ts";
 
 /**
- * Copies the replications of a stored run into `checkpoints`. `designIndex` is the run's position among the
- * designs that are run together. Rejects with a ResultsError if a table is damaged.
+ * Copies the replications of a stored run into `checkpoints`, so that they need not be simulated again.
+ * `designIndex` is the position of the run's scenario among those simulated together. Rejects with a
+ * ResultsError if a table is damaged.
  */
 export async function checkpointStoredRun(
   checkpoints: CheckpointStore,
@@ -45,9 +46,9 @@ function duplicateFlags(names: readonly string[]): boolean[] {
 }
 
 /**
- * Returns the names of the failed components that estimates depend on, as columns of dictionary codes. The
- * columns are the first component of each causal chain, and the `part` columns of the outages and parts
- * tables.
+ * Returns the columns of the stored results that name failed components: the root of each causal chain, and
+ * the `part` (component) columns of the outages and parts tables. The values are indexes into a dictionary of
+ * names.
  */
 function failedParts(batches: readonly ColumnBatch[]): Int32Array[] {
   const { part, step } = rowsOf(batches, CHAINS).columns;

@@ -6,8 +6,8 @@ import { replicate } from "./pool/replicate.ts";
 import { RunSession } from "./session.ts";
 
 /**
- * Simulates one shard of each design's replications into checkpoints, skipping those that are already saved.
- * Returns whether the shard is complete.
+ * Simulates one shard (a subrange of the replications) of each scenario in `designs`, and saves the results
+ * as checkpoints. Skips replications that are already saved. Returns whether the shard is complete.
  */
 export async function runShard(
   command: "run" | "compare",

@@ -22,14 +22,15 @@ import type { Design } from "./checkpoints/checkpoint-store.ts";
 import { incidentsWithoutRoutine } from "./routine-incidents.ts";
 
 /**
- * Returns the design for `model`: the model, the result tables to write and any filter on their rows.
- * `number` is its index among the models that are run together.
+ * Returns what a run must store for `model`: the result tables to write and any filter on their rows.
+ * `number` is the model's index among those that are run together.
  */
 export function designOf(model: Model, number: number, migrations: boolean): Omit<Design, "plan"> {
   const tables: Table[] = [REPLICATIONS, ACTIVITY, OUTAGES, CHAINS, PARTS, VIOLATIONS, INCIDENTS];
   // Rows of the migrations table refer to their incidents, so keep routine incidents such as rebalancing too.
   if (migrations) return { number, model, tables: [...tables, MIGRATIONS] };
-  // For a scenario in the 0.1.0 format, keep routine incidents too, as version 0.1.0 did.
+  // For a scenario in the 0.1.0 format, keep routine activity such as rebalancing in the incidents table, as
+  // version 0.1.0 did.
   if (model.legacy !== undefined) return { number, model, tables };
   const thinned = (batches: readonly ColumnBatch[]) =>
     batches.map((batch) =>

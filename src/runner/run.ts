@@ -33,7 +33,8 @@ export async function executeRun(
     await session.reuseSavedWork();
     const pool = session.startWorkers();
 
-    // After an interruption, `tuned` or `plan` is undefined and the run ends without replications.
+    // If the user interrupts the pilot run, `tuned` or `plan` is undefined, and the run ends without any
+    // replications.
     const [tuned] = await session.tuneSampling(pool);
     const plan = tuned && (await initialPlan(tuned, model, options));
     const pilot = secondsSince(start);

@@ -72,8 +72,9 @@ export class RunSession {
 
   /**
    * Chooses between plain Monte Carlo and importance sampling by running pilot replications on `pool`.
-   * Returns one setup for each simulated scenario or variant, or an empty list if the pilot was interrupted.
-   * Each setup's runner reads and saves the job's checkpoints, if there are any.
+   * Returns the choice for each scenario or variant, with a runner for its replications, or an empty list if
+   * the pilot was interrupted. If results are written to a folder, the runners read and save checkpoints
+   * there.
    */
   async tuneSampling(pool: ReplicationPool): Promise<SamplingSetup[]> {
     const { migrations } = this.#options;
@@ -87,7 +88,10 @@ export class RunSession {
     }));
   }
 
-  /** Returns a run for `planned`. Its tables are discarded if the session closes before they are written. */
+  /**
+   * Creates and returns the run that `planned` describes. Closing the session discards the run's result
+   * tables if they are unfinished.
+   */
   addRun(planned: PlannedRun): ActiveRun {
     const run = new ActiveRun(planned);
     this.#runs.push(run);

@@ -41,11 +41,11 @@ export interface BestResult {
 
 export interface BestDesign {
   /**
-   * The design's status in the selection. `alike` means that the design was dropped because another design
-   * has identical observations.
+   * Whether the design is still a candidate for the best ("standing"), has been ruled out ("eliminated"), or
+   * was dropped because another design has identical observations ("alike").
    */
   readonly status: BestStatus;
-  /** The number of observations on which the design was judged. */
+  /** The number of simulation results used to compare this candidate design with the others. */
   readonly observations: number;
   /**
    * The mean of the observations used in the latest decision on this design, or NaN before the first
@@ -63,7 +63,7 @@ export type BestStatus = "standing" | "eliminated" | "alike";
 interface Pair {
   readonly first: number;
   readonly second: number;
-  /** The mean of the first design's observations minus the second's. */
+  /** The mean difference between the observations of two designs (`first` minus `second`). */
   readonly mean: number;
   readonly variance: number;
   /** The largest absolute difference between the two designs in any one replication. */

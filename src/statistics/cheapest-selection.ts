@@ -24,8 +24,8 @@ export interface CheapestSelectionOptions {
    */
   readonly limit: number;
   /**
-   * The half-width of the zone around `limit` in which either verdict is acceptable. It is positive, in the
-   * unit of the observations.
+   * How close a design's true mean may be to `limit` for both "meets the limit" and "misses the limit" to
+   * count as correct (the indifference zone). It is positive, in the unit of the observations.
    */
   readonly tolerance: number;
   /** The required probability, in (0, 1), that the selected design is the cheapest that meets the limit. */
@@ -95,7 +95,10 @@ export class CheapestSelection implements Selection {
   readonly #maximum: number;
   /** The index of the design under test. It equals the number of designs once testing has finished. */
   #current = 0;
-  /** The largest absolute observation that any decision has used so far. */
+  /**
+   * The largest absolute value among the replication results used so far to decide whether a design meets the
+   * limit.
+   */
   #largest = 0;
 
   /** Creates the selection procedure. Throws a RangeError if an option is out of range. */

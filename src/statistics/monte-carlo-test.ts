@@ -14,8 +14,8 @@ export interface TestStatistic {
    */
   readonly values: Float64Array;
   /**
-   * Returns whether this statistic would be tested if `values[row]` were the observed value. This applies the
-   * same selection rule to the simulated samples as to the real observation.
+   * Returns whether the sample behind `values[row]` qualifies for a test of this statistic. Simulated samples
+   * must pass the same check as the real observation, so that they are comparable with it.
    */
   readonly isTested: (row: number) => boolean;
 }

@@ -8,7 +8,9 @@ import { studentQuantile } from "./distributions.ts";
 import { checkConfidence, clampInterval, type Interval } from "./interval.ts";
 
 export interface PairSums {
-  /** The number of replications in which the ratio's denominator, `whole`, is positive. */
+  /**
+   * The number of replications that contribute to the ratio, that is, those whose denominator is positive.
+   */
   count: number;
   part: number;
   whole: number;

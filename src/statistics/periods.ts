@@ -19,8 +19,8 @@ import { logistic } from "./share.ts";
 /** The simulated data from which the distribution of a single period's downtime is estimated. */
 export interface PeriodData {
   /**
-   * The downtime in each period (such as a year) of the main simulation path, which excludes
-   * importance-sampling branches. Values are grouped by replication, and all replications have the same
+   * The downtime in each simulated period (such as a year), excluding the outages that importance sampling
+   * produces by injecting failures. Values are grouped by replication, and all replications have the same
    * number of periods.
    */
   readonly seen: Float64Array;
@@ -29,15 +29,16 @@ export interface PeriodData {
   /** The length of one replication in periods, including any fractional period at its end. */
   readonly length: number;
   /**
-   * The downtime found in importance-sampling branches, as weighted stretches of downtime (episodes). It adds
-   * to the downtime that occurred without forced failures, which is in `seen`.
+   * The stretches of downtime found by injecting extra failures into copies of the simulation, each with its
+   * importance-sampling weight. They add to `seen`, the downtime that occurred without injected failures.
    */
   readonly episodes: Episodes;
 }
 
 /**
- * The downtime episodes found in importance-sampling branches, as parallel arrays: each episode's amount of
- * downtime, its expected number of occurrences per replication, and the replication that found it.
+ * The periods of downtime that importance sampling found in copies of the simulation with injected failures.
+ * Parallel arrays hold each one's amount of downtime, its expected number of occurrences per replication, and
+ * the replication that found it.
  */
 export interface Episodes {
   readonly amounts: Float64Array;
@@ -46,9 +47,9 @@ export interface Episodes {
 }
 
 /**
- * Two cumulative distribution functions of the downtime in one period, tabulated on the same grid from 0 to a
- * maximum downtime. `total` covers all downtime, and `episodes` only the downtime found in
- * importance-sampling branches.
+ * Two cumulative distribution functions of the downtime in one period, such as a year, tabulated on the same
+ * grid from 0 to a maximum downtime. `total` covers all downtime. `episodes` covers only the downtime that
+ * importance sampling found by injecting extra failures.
  */
 interface PeriodCdfs {
   readonly total: Float64Array;

@@ -9,9 +9,9 @@ import { momentsOf, skewness, variance } from "./moments.ts";
 import { smallestThat } from "./replications-needed.ts";
 
 /**
- * The cap on the predicted number of replications, as a multiple of the number run so far. For comparison, a
- * sample mean exactly at the threshold being tested needs 61 times as many at 95 % confidence, and 240 times
- * at 99.99 %.
+ * The cap on the predicted number of replications, as a multiple of the number run so far. It is generous:
+ * even if the sample mean equals the limit that it is tested against, deciding takes only 61 times as many at
+ * 95 % confidence, and 240 times at 99.99 %.
  */
 const GROWTH_MAX = 10_000;
 

@@ -23,19 +23,22 @@ export interface Selection {
 }
 
 export interface ObservationRequest {
-  /** The index of the design to observe. */
+  /** The index of the design (candidate configuration) that needs more observations. */
   readonly design: number;
-  /** The number of additional observations needed. */
+  /** The number of additional replications to simulate for this design. */
   readonly count: number;
 }
 
 /** The number of observations of each design before the first decision. */
 const firstStage = 100;
-/** The minimum number of observations between two decisions, chosen to keep a worker pool busy. */
+/**
+ * The minimum number of observations to add per design before the designs are compared again. It is large
+ * enough to keep a worker pool busy.
+ */
 const stageMin = 50;
 /**
- * The fraction by which the sample grows between two decisions. It always grows by at least `stageMin`
- * observations.
+ * The fraction by which the sample grows between two checks of whether a best design can be chosen. It always
+ * grows by at least `stageMin` observations.
  */
 const growth = 0.1;
 
@@ -43,8 +46,8 @@ const growth = 0.1;
 export const defaultMaximum = 100_000;
 
 /**
- * Returns the number of observations per design at which the sequential selection makes its next decision, at
- * most `maximum`. `observations` is the number at the previous decision, or 0 at the start.
+ * Returns how many observations each design must have before the designs are next compared, at most
+ * `maximum`. `observations` is the number at the previous comparison, or 0 at the start.
  */
 export function nextStage(observations: number, maximum: number): number {
   if (observations === 0) return Math.min(firstStage, maximum);
@@ -58,11 +61,14 @@ export function nextStage(observations: number, maximum: number): number {
 const unseenObservations = 3;
 
 /**
- * The number of non-zero observations that a design needs before any decision on it, unless it already has
- * `patience` observations in total.
+ * The number of non-zero observations needed before a candidate configuration can be accepted or ruled out.
+ * The requirement is waived once it has `patience` observations in total.
  */
 const nonZeroMin = 10;
-/** The number of observations after which a design is judged even if few of them are non-zero. */
+/**
+ * The number of observations after which a design (one candidate configuration) can be accepted or rejected
+ * even if few of them are non-zero.
+ */
 const patience = 1000;
 
 /**
@@ -80,7 +86,7 @@ export interface Evidence {
   readonly observations: number;
   /** The sample variance of the observations. */
   readonly variance: number;
-  /** The largest absolute observation so far, including those of other designs. */
+  /** The largest absolute value observed so far in any of the designs (alternatives) being compared. */
   readonly largest: number;
 }
 

@@ -50,7 +50,10 @@ function countNulls(column: Column, values: ColumnArray): number {
   return count;
 }
 
-/** Translates indexes of the original list of names into indexes of the deduplicated dictionary. */
+/**
+ * Converts a column's string indexes, `codes`, from positions in a list that may repeat names to positions in
+ * the Arrow dictionary, which has each name once. A null (-1) stays -1.
+ */
 function deduplicatedCodes(codes: ColumnArray, { vector, indexes }: NameDictionary): ColumnArray {
   checkCodes(codes, indexes.length);
   if (vector.length === indexes.length) return codes;

@@ -20,7 +20,10 @@ export const SCENARIO_FILE = "scenario.yaml";
 export const FILES_FILE = "files.json";
 /** The file with the importance sampling plan. Absent for plain Monte Carlo. */
 export const BRANCHES_FILE = "branches.json";
-/** The file with every effective input value and its origin, and with the model's services and rules. */
+/**
+ * The file that lists every input value that the run used and where it came from, such as the scenario file
+ * or a default. It also lists the services and placement rules.
+ */
 export const RESOLVED_FILE = "resolved.json";
 /** The file with the timeline of the worst replication, which the report displays. */
 export const WORST_FILE = "worst.json";

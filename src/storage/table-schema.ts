@@ -31,7 +31,10 @@ export interface TableSchema {
  */
 export interface NameDictionary {
   readonly vector: Vector<Utf8>;
-  /** For each name in the list before deduplication, its index in `vector`. */
+  /**
+   * Maps each index in the original list of names, which may contain duplicates, to the index of that name in
+   * `vector`.
+   */
   readonly indexes: Int32Array;
 }
 

@@ -6,7 +6,10 @@
 
 /** A node in a trie of DNS labels, which holds the names that begin with the same labels. */
 interface LabelNode {
-  /** `here` lists the names that end at this node, and `below` lists those that have more labels. */
+  /**
+   * `here` lists the host names that consist of exactly the labels leading to this node, such as `esx07`.
+   * `below` lists those that continue, such as `esx07.example.com`.
+   */
   readonly here: string[];
   readonly below: string[];
   readonly next: Map<string, LabelNode>;

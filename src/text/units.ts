@@ -192,7 +192,10 @@ function parseCompoundDuration(first: string, rest: string): ParsedUnitValue {
   return { problem: `${quote(rest)} has no valid unit; did you mean ${instead}?`, instead };
 }
 
-/** Returns the problem with a number that lacks its required unit, including a suggested correction. */
+/**
+ * Returns the error message for a number that lacks its required unit, with a suggested correction, such as
+ * "99.9%" for 0.999.
+ */
 export function bareNumber(value: number, dimension: Dimension, usualUnit?: string): UnitProblem {
   const { name, usualUnit: usual, example } = DIMENSIONS[dimension];
   if (!Number.isFinite(value)) return { problem: `${value} is not ${name}: ${example}` };

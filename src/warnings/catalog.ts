@@ -12,7 +12,8 @@ interface WarningDefinition {
   /** The meaning of the warning code, as the reference manual states it. */
   readonly description: string;
   /**
-   * Formats the warning's message. The type of its `figures` parameter defines what the check must supply.
+   * Formats the warning's message from the names concerned (`parts`) and the values to quote (`figures`).
+   * Each warning declares its own type for `figures`, which the code that raises it must supply.
    */
   readonly message: (parts: WarningParts, figures: never) => string;
 }
@@ -228,8 +229,9 @@ const STATISTICS = {
 } satisfies WarningDefinitions;
 
 /**
- * The warnings about single points of failure. In each warning's list of names (`parts`), the first
- * `figures.points` names are the single points of failure, and the rest are the affected quorums or services.
+ * The warnings about single points of failure. Each message receives one list of names: first the components
+ * that are single points of failure (`figures.points` of them), then the quorums or services that they take
+ * down.
  */
 const SINGLE_POINTS = {
   "single-point-of-failure": {
@@ -337,7 +339,7 @@ export type WarningFinding<Code extends WarningCode = WarningCode> = {
   [Each in Code]: { readonly code: Each; readonly parts: WarningParts } & FiguresOf<Each>;
 }[Code];
 
-/** Formats the message of a finding. */
+/** Returns the text of a warning, built from its code and the names and numbers that it reports. */
 export function messageOf({ code, parts, figures }: WarningFinding): string {
   const { message }: WarningDefinition = ENTRIES[code];
   return message(parts, figures as never);

@@ -38,9 +38,9 @@ export function singlePointWarnings(model: Model): Warning[] {
 }
 
 /**
- * Converts single points of failure (hosts or domains) to the findings that warnings report. Redundant
- * quorums and services that lose the same number of components to one point of failure are merged first.
- * Points of failure that have the same effect are then merged too.
+ * Describes single points of failure (hosts or domains) in as few warnings as possible. Quorums and services
+ * that lose the same number of components to one such point share a warning. So do points that have the same
+ * effect.
  */
 function lossFindings(losses: readonly FatalLoss[], points: SinglePoints): WarningFinding[] {
   const effects = losses.map((loss) => {
@@ -58,9 +58,9 @@ function lossFindings(losses: readonly FatalLoss[], points: SinglePoints): Warni
 }
 
 /**
- * Returns the findings about storage arrays that are single points of failure, one finding per location. An
- * array can be in several nested locations, such as a rack and its room. It is then listed under one that is
- * already reported as a single point of failure, if there is one.
+ * Returns warnings about storage arrays that are single points of failure, one warning per location. An array
+ * can be in nested locations, such as a rack and its room. A location that is already reported as a single
+ * point of failure is then preferred.
  */
 function arrayFindings(
   redundant: readonly RedundantGroup[],
@@ -98,8 +98,8 @@ export interface SinglePointOfFailure {
   /** The loss in words, such as "2 of 3 quorum members of etcd". */
   readonly loss: string;
   /**
-   * True if the scenario specifies the initial host of every component in the redundant group, so the single
-   * point of failure is not an artifact of the simulator's placement.
+   * True if the scenario itself says on which host each of the redundant components starts. The single point
+   * of failure then does not stem from where the simulator happened to place them.
    */
   readonly isKnown: boolean;
 }

@@ -56,8 +56,9 @@ export interface Observation {
   /** The observed outages of each subject (group of components). */
   readonly outages: readonly (readonly OutageSpan<string>[])[];
   /**
-   * For each tested group of components, the logged outages that mark the start or end of the observation
-   * period, if the period was inferred from the log. The test takes them as given instead of as random.
+   * For each group of components in the backtest, the logged outages from which the start or end of the
+   * observation period was inferred. The period contains them by construction, so the test treats them as
+   * fixed rather than random.
    */
   readonly given: readonly (readonly OutageSpan<string>[])[];
   /** The log entries that name one of the scenario's planned changes, such as a deployment. */

@@ -151,7 +151,7 @@ function verdictOf(lower: number, upper: number, otherwise: Difference["verdict"
   return lower > 0 ? "worse" : otherwise;
 }
 
-/** Returns the differences in service metrics, omitting those in total cost. */
+/** Keeps only the comparison rows that are about a service's metrics, and drops the rows about total cost. */
 export function serviceDifferencesOf(
   differences: readonly Difference[],
 ): (Difference & { metric: ComparedMetric })[] {

@@ -29,8 +29,9 @@ export interface ServiceCosts {
 }
 
 /**
- * Returns the cost per nine of every service that occurs in at least two scenarios with costs. All costs must
- * use the same currency and period.
+ * Returns what each extra nine of availability (such as 99.9 % to 99.99 %) costs, relative to the cheapest
+ * scenario. It covers every service that occurs in at least two scenarios with costs. All costs must use the
+ * same currency and period.
  */
 export function costsPerNine(scenarios: readonly Pick<Result, "run" | "services">[]): ServiceCosts[] {
   const names = new Set(scenarios.flatMap(({ services }) => services.map(({ name }) => name)));

@@ -29,7 +29,10 @@ export const SETS_MAX = 2_000_000;
 const TASKS_PER_WORKER = 4;
 
 export interface ContingencyOptions extends ContingencyTimes {
-  /** The maximum number of components in a failure set. */
+  /**
+   * The maximum number of components that fail together in one tested combination, such as 2 for an N-2
+   * analysis.
+   */
   readonly size: number;
   readonly kinds: readonly CandidateKind[];
   readonly seed: string;

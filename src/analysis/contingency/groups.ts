@@ -63,8 +63,9 @@ export function groupSets<Set extends PartSet>(
 }
 
 /**
- * Maps each component in `sets`, in ascending order, to the lowest-numbered component with which it is
- * interchangeable.
+ * Maps each component in `sets` to the lowest-numbered one that is interchangeable with it. Two components
+ * are interchangeable if they have the same `familyOf` and swapping them leaves the collection of sets
+ * unchanged. The keys are in ascending order.
  */
 function interchangeable(
   sets: readonly PartSet[],
@@ -82,8 +83,9 @@ function interchangeable(
     }
   }
   /**
-   * Returns whether the component `other` can stand in for `original`: replacing `original` with `other` in
-   * any listed failure set gives another listed set. Sets that contain both are skipped.
+   * Returns whether the component `other` can stand in for `original` in the given sets of components that
+   * fail together. It can if swapping it in turns each set into another of those sets. Sets that contain both
+   * are skipped.
    */
   const canSubstitute = (original: number, other: number) =>
     (setsWith.get(original) ?? []).every((parts) => {

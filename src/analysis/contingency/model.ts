@@ -39,9 +39,10 @@ export interface ContingencyTimes {
 const NEVER = Number.POSITIVE_INFINITY;
 
 /**
- * Returns the components that may fail and a model whose script has one failure event for each of them, in
- * the same order. These events never fire unless triggered. Services are observed from the first failure
- * until `duration` after the last failure of a set of `size` components.
+ * Prepares a model for testing what happens when `size` components fail. Returns the components that may fail
+ * (`candidates`), and a model with one scripted failure for each, in the same order. These failures occur
+ * only when the caller triggers them. Services are observed from the first failure until `duration` after the
+ * last.
  */
 export function contingencyModel(
   model: Model,
@@ -118,8 +119,9 @@ export function contingencyModel(
 }
 
 /**
- * Returns whether a common cause makes a generator or battery fail at random. Such causes are removed,
- * because the analysis instead tests a failure of standby power explicitly, as the second failure of a pair.
+ * Returns whether a common-cause failure (one event that fails other components) hits a generator or battery
+ * at random. The analysis removes these from the model, because it tests standby power explicitly, by failing
+ * it after another component.
  */
 function isRandomStandbyFailure(
   { processes, domains }: Model,

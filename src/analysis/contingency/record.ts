@@ -20,8 +20,9 @@ export interface Contingency {
 }
 
 /**
- * The numbers of failure sets of one size, by outcome. For sequential failures, each set is classified by its
- * worst ordering.
+ * Counts the combinations of `size` failed components: how many there are (`sets`), how many interrupt the
+ * service (`interrupted`), and how many leave it down (`lost`). If the components fail one after another, the
+ * worst order counts.
  */
 export interface SizeCounts {
   readonly size: number;
@@ -142,9 +143,9 @@ export class ContingencyRecord {
   }
 
   /**
-   * Partitions failure sets into groups of equal size that differ only by interchangeable components.
-   * Single-component sets must also have the same component type, such as hosts of one cluster. Without that
-   * condition, all single-component sets would form one group.
+   * Groups the sets of components that fail together, so that similar cases are reported once. The sets in a
+   * group have the same size and differ only by interchangeable components. Sets of one component are grouped
+   * by type, such as the hosts of one cluster, because they would otherwise all form one group.
    */
   #groups(sets: readonly WorstCase[]): SetGroup<WorstCase>[] {
     const sizes = [...new Set(sets.map(({ parts }) => parts.length))].sort((a, b) => a - b);

@@ -72,7 +72,7 @@ export interface Analysis {
   readonly data: Lifetimes | undefined;
   /** The fitted families in order of increasing AIC. */
   readonly fits: readonly TestedFit[];
-  /** The families whose parameters could not be estimated. */
+  /** The distribution families, such as Weibull, whose parameters could not be estimated. */
   readonly failed: readonly FamilyName[];
   readonly verdict: FitVerdict;
   /**
@@ -111,8 +111,9 @@ const BEYOND_EXPONENTIAL = 3;
 const FEW_DISTINCT = 0.5;
 
 /**
- * The approximate total number of durations in all bootstrap samples of a family. The number of samples is
- * clamped between `SIMULATIONS_MIN` and `SIMULATIONS_MAX`.
+ * Limits the work of testing the fit of one distribution family, such as Weibull: all its bootstrap samples
+ * together contain about this many durations. The number of samples stays between `SIMULATIONS_MIN` and
+ * `SIMULATIONS_MAX`.
  */
 const SIMULATED_DURATIONS = 2e6;
 const SIMULATIONS_MIN = 39;

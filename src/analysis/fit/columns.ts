@@ -59,8 +59,8 @@ const UNIT_NAMES: Readonly<Record<string, string>> = {
 };
 
 /**
- * Returns the column for `role`: the one with the specified name or, if none was specified, one with a common
- * name. Returns undefined if there is no such column.
+ * Finds the input column that serves the purpose `role`, such as holding the durations. It uses the name that
+ * the user specified or, without one, tries common names. Returns undefined if there is no such column.
  */
 export function columnOf(
   names: readonly string[],

@@ -12,7 +12,10 @@ import type { Analysis } from "./analysis.ts";
  * The significant digits of a parameter, enough to make rounding negligible next to any confidence interval.
  */
 const DIGITS = 4;
-/** The significant digits for a narrow lognormal, whose median and p95 differ only in later digits. */
+/**
+ * The number of significant digits written for a lognormal distribution with a small sigma, whose median and
+ * 95th percentile differ only in later digits.
+ */
 const DIGITS_NARROW = 8;
 /** The sigma below which a lognormal distribution counts as narrow. */
 const NARROW = 0.2;

@@ -94,8 +94,8 @@ const UNKNOWN_AGE =
   "The time to each component's first failure is excluded because its start is unknown. Use --from to specify when the components entered service. To count components that never failed, also add --population or --scenario.";
 
 /**
- * Returns a function that identifies the component behind a name in the log: by host index if there is a
- * scenario, and otherwise by the canonical spelling of the name.
+ * Returns a function that maps a name in the outage log to a component ID, so that different spellings count
+ * as one component. The ID is the host index if a scenario is given, and otherwise the canonical spelling.
  */
 function partOf(log: Log, { hosts }: Fleet): (name: string) => string | number | undefined {
   if (hosts !== undefined) return partFinder(hosts.map(({ name }) => name));

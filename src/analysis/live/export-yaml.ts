@@ -12,8 +12,8 @@ export interface ExportedYaml {
   /** The whole scenario with the user's edits and the new script, but without comments and variants. */
   readonly scenario: string;
   /**
-   * Whether the injected faults replaced a file of recorded outages, because the scenario key `script` holds
-   * either a list of entries or such a file.
+   * Whether the export dropped the scenario's reference to a file of recorded outages. The scenario key
+   * `script` can hold either such a file or a list of faults, so the injected faults replace the file.
    */
   readonly replacesRecordedOutages: boolean;
 }

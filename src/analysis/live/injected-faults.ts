@@ -94,7 +94,10 @@ export function withFault(faults: readonly InjectedFault[], fault: InjectedFault
   return [...faults.filter((existing) => !isReplaced(existing)), fault];
 }
 
-/** Returns the interventions that carry out `faults`, including repairs, in chronological order. */
+/**
+ * Converts the injected `faults` into timed commands for the simulator, in chronological order: one to start
+ * each fault, and one for its repair if it has one.
+ */
 export function interventionsOf(faults: readonly InjectedFault[]): Intervention[] {
   return faults
     .flatMap((fault): Intervention[] => {

@@ -41,8 +41,9 @@ export function onPlatform(
 }
 
 /**
- * If `path` is or lies within a platform-dependent setting, such as a cluster's `recovery`, returns that
- * setting's path as a one-element list. Otherwise returns an empty list.
+ * Finds the scenario key at or above `path` whose allowed values depend on the platform. For example, any
+ * path under `clusters.prod.recovery` gives `["clusters.prod.recovery"]`. Returns an empty list if there is
+ * no such key.
  */
 function choiceAt(path: string): string[] {
   if (!path.startsWith("clusters.")) return [];

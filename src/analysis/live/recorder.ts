@@ -53,8 +53,8 @@ const MILESTONES = 12;
 const RECENT = 3;
 
 /**
- * The causes of routine incidents, such as maintenance. Such incidents occur thousands of times, so they are
- * not reported in detail.
+ * The causes of routine activity, such as maintenance. It occurs thousands of times, so it is not reported in
+ * detail.
  */
 const ROUTINE = ["maintenance", "rollout", "rebalancing", "warning"];
 
@@ -146,7 +146,8 @@ export class Recorder {
       this.#recent = [this.#takeSnapshot(), ...others].slice(0, RECENT);
       this.#simulation.restore(nearest.snapshot);
     }
-    // Advance in slices and discard the output, so that unwanted changes and events do not accumulate.
+    // Fast-forward in short steps and discard the state changes and timeline events after each, so that they
+    // do not pile up in memory.
     do {
       this.#advance(Math.min(time, this.#now + this.#model.horizon / 100));
       this.#simulation.takeChanges();

@@ -11,9 +11,9 @@ import { engineNotice } from "../../storage/provenance.ts";
 import { OUTAGES } from "../../tables/tables.ts";
 
 /**
- * Returns whether the `outages` of a replayed sample path match the rows stored for that path in
- * outages.arrow. Returns undefined if the run does not include the replication, or was copied without that
- * table. Rejects with a ResultsError if the table cannot be read.
+ * Checks that a replay reproduced the original run: returns whether the replayed `outages` match the rows
+ * stored for the same simulation in outages.arrow. Returns undefined if the run does not include the
+ * replication, or was copied without that table. Rejects with a ResultsError if the table cannot be read.
  */
 export async function matchesStoredOutages(
   run: StoredRun,
@@ -34,8 +34,8 @@ export async function matchesStoredOutages(
     }
     if (to > replication) break;
   }
-  // With importance sampling, the replay may have more outages than were stored. A replication stores no row
-  // for an outage that is already estimated by its branches (copies of the simulation with forced failures).
+  // With importance sampling, the counts may differ. The run does not store an outage that it already
+  // estimates from copies of the simulation with injected failures, but the replay still shows that outage.
   return run.plan !== undefined || stored === outages.length;
 }
 

@@ -34,8 +34,8 @@ export interface IncidentEvents {
 
 export interface ReplaySelection {
   /**
-   * The user's event filters. When an importance-sampling branch is replayed and the user gave no time or
-   * incident, a filter for the branch's time span is added.
+   * The user's event filters. When replaying a branch (a copy of the simulation with an extra failure
+   * injected), they default to the branch's time span unless the user gave a time or incident.
    */
   readonly query: Query;
   readonly samplePath: SamplePath;
@@ -76,7 +76,10 @@ export const JSON_LIMITS: IncidentLimits = { incidents: Infinity, contributing: 
 /** Times in a query are rounded to this many seconds. */
 const TIME_RESOLUTION = 0.1;
 
-/** Simulates the replication again to collect its events. Throws a UsageError for an invalid query. */
+/**
+ * Returns the outages, incidents and events that match the filters of `quorate replay`, simulating the
+ * replication again to collect the events. Throws a UsageError if the filters are invalid.
+ */
 export function select(
   model: Model,
   samplePath: SamplePath,

@@ -1,6 +1,6 @@
 /**
- * Plans which failures importance sampling forces, and how often, for all design points of a sweep. The plan
- * is based on pilot runs at a few of the points.
+ * Plans importance sampling for a sweep: which extra failures to inject, and how often. One plan serves all
+ * design points (combinations of parameter values), and is based on pilot runs at a few of them.
  */
 import type { ReplicationRunner } from "../../../workers/task.ts";
 import { type BranchPlan, scalePlan, sharedPlan } from "../../engine/rare-events/branch-plan.ts";
@@ -20,14 +20,15 @@ import type { SweepOptions } from "./outcome.ts";
 const PILOT_POINTS = 3;
 
 /**
- * The number of importance-sampling branches for each design point of a sweep, as a fraction of the number
- * that a standalone run would use. A sweep has many points, and each needs less precision.
+ * Scales down importance sampling in a sweep. Each configuration simulates this fraction of the injected
+ * failures that a standalone run would. A sweep has many configurations, and each needs less precision.
  */
 const BRANCH_FRACTION = 0.4;
 
 /**
- * Runs pilot simulations at a few design points of a sweep, and returns the importance-sampling plans learned
- * from them. The list is empty if plain Monte Carlo is to be used.
+ * Tunes importance sampling for a parameter sweep by running trial simulations at a few of its parameter
+ * combinations. Returns plans that say how often to inject each kind of rare failure, or an empty list if
+ * plain Monte Carlo is to be used.
  */
 export async function learnBranchPlans(
   points: number,
@@ -55,8 +56,9 @@ export async function learnBranchPlans(
 export type PointRunner = (runner: ReplicationRunner, model: Model, point: number) => ReplicationRunner;
 
 /**
- * Returns a `PointRunner` that applies the `learned` importance sampling plans and reuses the replications
- * that `job` has already checkpointed.
+ * Returns a function that adds checkpoints and importance sampling to the simulation of each design in a
+ * sweep. Replications that `job` has already saved are reused. `learned` holds the tuned plans for how often
+ * to inject failures. If it is empty, importance sampling is off.
  */
 export function pointRunner(learned: readonly BranchPlan[], job: Job): PointRunner {
   return (runner, model, number) => {

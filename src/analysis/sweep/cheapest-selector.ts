@@ -38,8 +38,8 @@ export class CheapestSelector implements Selector {
   /** The position in `#order` of the cheapest design point that has not been eliminated. */
   #candidate = 0;
   /**
-   * The number of services whose SLO the cheapest remaining design point has been shown to meet. Services are
-   * tested one at a time.
+   * The number of services that have been shown to meet their SLO in the cheapest design that is not yet
+   * eliminated. Services are tested one at a time.
    */
   #met = 0;
   #service = 0;
@@ -102,8 +102,9 @@ export class CheapestSelector implements Selector {
   }
 
   /**
-   * Concludes the test that finds the cheapest design point that meets the current service's SLO. Eliminates
-   * all cheaper design points, and starts the test for the next service if necessary.
+   * Applies the result of the statistical test for one service, which found the cheapest candidate
+   * configuration that meets the service's SLO. Eliminates all cheaper configurations. Unless the search is
+   * over, starts the test for the next service.
    */
   #finishTest(): void {
     const { selected, designs } = this.#test.result();
@@ -124,8 +125,8 @@ export class CheapestSelector implements Selector {
   }
 
   /**
-   * Starts a sequential test of the current service's SLO on the remaining design points, reusing their
-   * observations so far.
+   * Starts a sequential test to find the cheapest remaining design (combination of sweep parameter values)
+   * that meets the current service's SLO. It reuses the observations collected so far.
    */
   #startTest(): CheapestSelection {
     const points = this.#order.slice(this.#candidate);

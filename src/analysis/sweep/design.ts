@@ -25,8 +25,8 @@ export type SweepPlan =
 export type DesignPoint = readonly (Value | undefined)[];
 
 /**
- * The combinations of parameter values (rows) that a sweep plan generates, and the distinct design points to
- * which the rows map.
+ * The combinations of parameter values that a sweep simulates. A sampling plan may generate the same
+ * combination more than once, so each of its `rows` refers to one of the distinct `points`.
  */
 export interface DesignMatrix {
   readonly plan: SweepPlan;

@@ -39,7 +39,10 @@ export class LeastDowntimeSelector implements Selector {
    */
   #selection: BestSelection | undefined;
 
-  /** Creates a selector for the first service that has an SLO, or for the first service if none has one. */
+  /**
+   * Prepares to select the design with the least downtime. Designs are ranked on the first service that has
+   * an SLO, or on the first service if none has one.
+   */
   constructor(
     services: readonly string[],
     objectives: readonly (readonly number[])[],

@@ -49,8 +49,9 @@ export interface SweepOptions {
   readonly folder: string;
   readonly version: string;
   /**
-   * If set, the sweep selects a design point and spends replications where they affect the decision.
-   * `indifference` is in seconds of downtime per year.
+   * If set, the sweep picks the best combination of parameter values, and spends replications where they
+   * affect that choice. `indifference` is the difference in downtime that is too small to matter, in seconds
+   * per year.
    */
   readonly select?: { readonly indifference?: number };
   /**

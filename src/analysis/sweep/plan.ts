@@ -30,7 +30,7 @@ export interface SweepRequest {
   readonly set: readonly string[];
   readonly plan: SweepPlan;
   readonly seed: string;
-  /** Whether the sweep is to select one of its design points. */
+  /** Whether the sweep should pick the best of the parameter combinations that it simulates. */
   readonly selects: boolean;
 }
 

@@ -24,7 +24,10 @@ export function createSelector(
     : new LeastDowntimeSelector(watched, objectives, options);
 }
 
-/** Returns the SLOs as availabilities, indexed by design point and reported service. */
+/**
+ * Returns the availability targets of a parameter sweep, indexed first by combination of parameter values and
+ * then by service. `watched` names the services.
+ */
 function objectivesByPoint(candidates: readonly SweepCandidate[], watched: readonly string[]): number[][] {
   return candidates.map((candidate) => watchedServices(candidate, watched).map(({ objective }) => objective));
 }

@@ -1,7 +1,10 @@
 /** Defines the interface and result of the sequential procedures that select one design point of a sweep. */
 import type { ObservationRequest } from "../../statistics/selection.ts";
 
-/** The default indifference zone, as a fraction of the error budget or of the lowest downtime. */
+/**
+ * The default for the smallest difference in downtime that a sweep must detect (the indifference zone). It is
+ * a fraction of the error budget, or of the lowest downtime among the compared designs.
+ */
 export const TOLERANCE_SHARE = 0.1;
 
 /**

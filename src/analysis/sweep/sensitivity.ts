@@ -41,9 +41,9 @@ const UNITS: Readonly<Record<SensitivityMeasure, string>> = {
 export const SENSITIVITY_REPLICATIONS_MIN = 10;
 
 /**
- * Returns the sensitivity measures for `service`, using only the design points flagged in `isComplete`. The
- * list is empty if too few are complete, or if the plan supports no measure. `uniform` supplies random
- * numbers for the bootstrap.
+ * Returns how strongly each swept parameter affects `service`, using only the parameter combinations flagged
+ * in `isComplete`. The list is empty if too few are complete, or if the sweep's sampling method supports no
+ * sensitivity measure. `uniform` supplies random numbers for the bootstrap.
  */
 export function sensitivityOf(
   service: string,

@@ -70,8 +70,9 @@ export async function simulatePoints(
 }
 
 /**
- * Simulates one shard of a sweep: a contiguous range of all replications, ordered by design point. Results
- * are not returned, so the replication runners must save them.
+ * Simulates one shard of a parameter sweep. The replications of all parameter combinations are numbered
+ * consecutively, and a shard is a contiguous range of them. Nothing is returned, so the code that runs the
+ * replications must save their results.
  */
 export function simulateShard(
   shard: Shard,

@@ -1,6 +1,7 @@
 /**
- * Field data on server hardware repairs at Microsoft. Disks cause 78% of the total rate of -ln(1 - 0.08) per
- * year, which is an AFR of 6.3%. The remainder is an AFR of 1.82%.
+ * Field data on server hardware repairs at Microsoft. An annualized failure rate (AFR) of 8% is a rate of
+ * -ln(1 - 0.08) per year. Disks cause 78% of that rate, which is an AFR of 6.3%. The remainder is an AFR of
+ * 1.82%.
  */
 
 import { assumed } from "../sourced-default.ts";

@@ -1,7 +1,8 @@
 /**
- * The types that describe a virtualization platform. A platform has defaults in scenario syntax, each with
- * its source, for a cluster's keys and for the engine policies that it enables. It also offers choices of
- * recovery, rebalancing and storage, each with further defaults and a few settings.
+ * The types that describe a virtualization platform, such as vSphere. A platform supplies defaults for a
+ * cluster's keys and for the simulated policies that it enables, such as live migration. Each default is in
+ * scenario syntax and cites where it comes from. A platform also lists the recovery, rebalancing and storage
+ * methods that a scenario can select, each with its own defaults and options.
  */
 
 import type { ReplicatedDatastore } from "../../model/datastores.ts";
@@ -33,7 +34,10 @@ type PartialPolicies<T> = {
   readonly [P in keyof EnginePolicies]?: { readonly [K in keyof EnginePolicies[P]]?: T };
 };
 
-/** Defaults for a subset of the engine's policy parameters, each with its source. */
+/**
+ * Default values for some of the parameters that control the simulated platform's behavior. Each value cites
+ * where it comes from.
+ */
 export type Policies = PartialPolicies<SourcedDefault>;
 
 /** A product option that a scenario can set, under the name that the product uses for it. */
@@ -47,8 +51,8 @@ export interface Option {
   /** The allowed values, if the option is an enumeration. */
   readonly words?: readonly string[];
   /**
-   * Returns the policy parameters that the option's `value` implies. `tuned` holds the values of the
-   * platform's options by name. Quantities are in SI units.
+   * Translates this platform option's `value` into the platform-independent parameters that the simulator
+   * uses. `tuned` holds the values of the platform's options by name. Quantities are in SI units.
    */
   readonly sets: (value: never, tuned: Readonly<Record<string, number>>) => PartialPolicies<DefaultValue>;
 }
@@ -57,7 +61,7 @@ export type Options = Readonly<Record<string, Option>>;
 
 /** A recovery or rebalancing method that a scenario can select, with the engine policies that it implies. */
 export interface Choice extends Policies {
-  /** A one-sentence description of the method's behavior. */
+  /** One sentence that describes what this recovery or rebalancing method does. */
   readonly does: string;
   readonly settings?: Options;
 }

@@ -6,7 +6,8 @@ import { readReferencedText } from "../../scenario/load/files.ts";
 import { readScenario } from "../../scenario/load/load.ts";
 
 /**
- * Returns the parser and compiler functions for scenarios that are treated as if they were stored in `file`.
+ * Returns the functions with which the converter of 0.1.0 scenarios parses and compiles scenario text. They
+ * treat the text as if it were stored in `file`.
  */
 export function languageFor(file: string): Language {
   const ownName = scenarioNameOf(file);

@@ -65,8 +65,8 @@ export async function readOpening(
 }
 
 /**
- * Finds the worst case of a stored run, unless `replication` is given. Also returns a warning if the
- * installed engine may not reproduce the stored results.
+ * Finds the worst simulated timeline of a stored run, unless the user chose a `replication`. Also returns a
+ * warning if the installed simulation engine may not reproduce the stored results.
  */
 async function selectFromRun(
   run: StoredRun,

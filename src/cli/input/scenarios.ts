@@ -91,8 +91,8 @@ export function checkNames(scenarios: readonly ReadScenario[]): void {
 }
 
 /**
- * Returns the override `{name}` with the run's scenario name if `file` is the scenario copy in a results
- * folder, and otherwise `{}`.
+ * Keeps a scenario's original name when it is loaded from the copy in a results folder. Returns `{name}` from
+ * that folder's run.json, or `{}` for any other file.
  */
 function nameInRun(file: string): { readonly name?: string } {
   if (basename(file) !== SCENARIO_FILE) return {};

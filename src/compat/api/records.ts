@@ -6,7 +6,10 @@ import type { ServiceAccumulator } from "../../metrics/accumulators/service-accu
 
 const RECORDS = new WeakMap<object, ServiceAccumulator>();
 
-/** Remembers the `record` from which the result `service` was estimated, and returns that result. */
+/**
+ * Links a service's result, `service`, to the accumulated raw data from which it was estimated, `record`, so
+ * that `recordOf` can find the data later. Returns `service`.
+ */
 export function withRecord<Service extends object>(record: ServiceAccumulator, service: Service): Service {
   RECORDS.set(service, record);
   return service;
@@ -19,8 +22,8 @@ export function recordOf(service: object): ServiceAccumulator {
 }
 
 /**
- * Drops the links from the results `services` to their raw accumulators. Accumulators are large, and a
- * program may keep many results.
+ * Lets the raw simulation data behind the per-service results `services` be garbage-collected. That data is
+ * large, and a program may keep many results.
  */
 export function releaseRecords(services: readonly object[]): void {
   for (const service of services) RECORDS.delete(service);

@@ -86,8 +86,8 @@ function finiteOrNull(value: number): number | null {
 }
 
 /**
- * Adds `fields` to `target` in place, so that a result's `services` and `sets` keep referring to the same
- * service objects.
+ * Adds `fields` to `target` in place. A result refers to each service object from two lists, `services` and
+ * `sets`, and a copy would update only one of them.
  */
 function addFields<Target extends object, Fields extends object>(
   target: Target,

@@ -70,8 +70,8 @@ function yearsOf(metrics: Metrics, { yearly }: ServiceAccumulator): YearlyEstima
     const availability = metrics[`availability_${name}`];
     if (availability === undefined) return [];
     const downtime = scaleInterval(complementInterval(availability), YEAR);
-    // A metric without a finite bound has no confidence level, so use the confidence level of the
-    // availability metric.
+    // Take the confidence level from the service's overall availability, because the estimate for a single
+    // year lacks one if it has no finite bound.
     return { name, downtime: { ...downtime, confidence: metrics.availability.confidence } };
   });
   const { years, replications } = yearly;

@@ -8,16 +8,17 @@ import type { Model } from "../../model/model.ts";
 const LEGACY = "(in the language of 0.1.0)\n";
 
 /**
- * Returns the content of source.txt, which records the owner of a results folder: the `source` lines that
- * name the scenario files, plus a marker if they are in the 0.1.0 format.
+ * Returns the content of source.txt, which records the scenario files that a results folder was written for.
+ * It is `source`, the lines that name those files, plus a marker if any of them is in the 0.1.0 format.
  */
 export function markOf(source: string, models: readonly Model[]): string {
   return models.some(({ legacy }) => legacy !== undefined) ? source + LEGACY : source;
 }
 
 /**
- * Returns whether a run may replace the results in a default folder. `mark` is the source.txt that the run
- * would write, and `found` is the folder's existing one.
+ * Returns whether a new run may overwrite the results in a default output folder. A folder's source.txt
+ * records where its results came from. `found` is the existing text of that file, and `mark` is the text that
+ * the new run would write.
  */
 export function mayReplaceResults(found: string, mark: string): boolean {
   const isSameSource = found.replace(LEGACY, "") === mark.replace(LEGACY, "");

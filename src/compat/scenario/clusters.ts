@@ -128,8 +128,8 @@ function netBandwidth(network: unknown, share: unknown, platform: unknown): unkn
 }
 
 /**
- * Returns `failures` without the failure mode `name` if that mode's `lifetime` is `never`, which means that
- * it occurs only when triggered. Otherwise the mode is kept.
+ * Returns a copy of the map `failures` that omits the failure mode `name` if it has `lifetime: never` (it
+ * occurs only when triggered).
  */
 function without(failures: unknown, name: string): unknown {
   return isMap(failures)
@@ -253,7 +253,10 @@ function recoveryOf({ platform, recovery }: Old): unknown {
   return method === "operator" ? "people" : method;
 }
 
-/** The current name of each platform's rebalancer. Platforms that are not listed use the descheduler. */
+/**
+ * Maps each platform to the name of its VM rebalancer in the current scenario format, such as `drs` for
+ * vSphere. Platforms that are not listed use the Kubernetes descheduler.
+ */
 const REBALANCING: Old = {
   vsphere: "drs",
   openstack: "watcher",

@@ -14,8 +14,9 @@ interface Field {
 }
 
 /**
- * Returns those editable settings in `fields` that the 0.1.0 scenario file writes as a single value or as a
- * recovery method. Their paths are changed to the paths in that file.
+ * Adapts editable settings to a scenario file in the 0.1.0 format by replacing each setting's path with its
+ * path in that file. Keeps only the settings that the file writes as a single value, and those that choose a
+ * recovery method.
  */
 export function withOldPaths<T extends Field>(
   fields: readonly T[],

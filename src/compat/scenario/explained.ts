@@ -31,9 +31,10 @@ const FAMILIES = [
 ];
 
 /**
- * Returns the effective settings of a 0.1.0 scenario. `translated` holds those that were converted to the
- * current format, and this function adds those that are applied directly to the compiled model. The added
- * settings keep their 0.1.0 paths, except for engine policies.
+ * Returns the value in effect for each key of a scenario in the 0.1.0 format. `translated` holds the values
+ * that were converted to the current format. This function adds those that skip conversion and are applied
+ * directly to the compiled model. Added values keep their 0.1.0 key paths, except for the simulation engine's
+ * policies.
  */
 export function effectiveValues(
   legacy: Legacy,
@@ -113,8 +114,8 @@ function isPlaceholder([section, , key, , inside]: readonly string[]): boolean {
 }
 
 /**
- * Returns the scenario paths of the platform options, such as `recovery.ha.isolation`, that determine any of
- * the engine's policy parameters listed in `set`.
+ * Finds the platform options that control any of the engine parameters in `set`. Returns the options' paths
+ * in the scenario, such as `recovery.ha.isolation`.
  */
 function optionsFor(
   cluster: Scenario["clusters"][string],

@@ -21,8 +21,8 @@ export function timeOf(value: unknown): unknown {
 }
 
 /**
- * Keeps only the 0.1.0 parameters of a lognormal distribution that has both the old and the current ones, as
- * `quorate fit --json` prints it.
+ * Removes the duplicate parameters from a lognormal distribution pasted from `quorate fit --json`, which
+ * prints them both at the top level and under the key `lognormal`. Keeps the latter, the 0.1.0 form.
  */
 export function withoutRepetition(distribution: Old): Old {
   const { lognormal, ...parameters } = distribution;
@@ -61,7 +61,10 @@ function mixtureOf(parts: readonly Old[]): Old {
   return byShare(parts.map(({ weight, ...part }) => [Number(weight) / total, timeOf(part)]));
 }
 
-/** Builds a map keyed by percentage. Equal shares get trailing zeros to stay distinct: `50%`, `50.0%`. */
+/**
+ * Turns (fraction, value) pairs into a scenario map such as `{ 90%: 1h, 10%: 8h }`. Repeated percentages get
+ * trailing zeros so that the keys stay distinct: `50%`, `50.0%`.
+ */
 export function byShare(parts: readonly (readonly [number, unknown])[]): Old {
   const result: Record<string, unknown> = {};
   for (const [share, value] of parts) {

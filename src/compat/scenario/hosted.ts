@@ -8,7 +8,10 @@ import { compact, entriesOf, mapOf, type Old } from "./old.ts";
 export interface Expansion {
   readonly expanded: Old;
   readonly errors: readonly Diagnostic[];
-  /** Maps a key path in `expanded` to the path in the original file from which that key was generated. */
+  /**
+   * Maps a key path in the scenario with its hosted control planes expanded (`expanded`) to the path in the
+   * user's file that produced that key.
+   */
   readonly writtenAt: (path: KeyPath) => KeyPath;
   /**
    * Returns whether a scenario path belongs to a hosted control plane tenant other than the first. Those

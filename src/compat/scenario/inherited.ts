@@ -73,7 +73,10 @@ export function quorumDefaults(name: string): Defaults<Omit<Quorum, "name" | "me
   return { values: quorum[name].times, explained: byKey(rows, 2) };
 }
 
-/** Returns a map of `rows`, keyed by segment number `depth` (from 0) of each row's scenario path. */
+/**
+ * Indexes `rows` by one segment of their dotted paths. For example, with `depth` 2, the row at `a.b.c` gets
+ * the key `c`.
+ */
 function byKey(rows: readonly ExplainedValue[], depth: number): Map<string, ExplainedValue> {
   return new Map(rows.map((row) => [parsePath(row.path)[depth], row]));
 }

@@ -57,8 +57,9 @@ function setOf(values: readonly unknown[]): string[] {
 }
 
 /**
- * Returns, as a set, a component's own requirements (`direct`) plus the requirements of the domains that
- * those name and of all domains that enclose them.
+ * Returns a component's direct and inherited dependencies as sorted, unique strings, so that two models can
+ * be compared. The component inherits the dependencies of each failure domain in `direct` and of the domains
+ * that enclose it.
  */
 function needsOf({ domains }: Model, direct: readonly Requirement[]): string[] {
   const outer = direct
@@ -74,7 +75,10 @@ function needsOf({ domains }: Model, direct: readonly Requirement[]): string[] {
   );
 }
 
-/** Returns what a failure process does once triggered: its target, its repair and its effect. */
+/**
+ * Returns the consequences of one failure mode of one component (`process`): which component fails, with what
+ * effect, and how it is repaired.
+ */
 function impactOf({ processes }: Model, process: number): unknown {
   const { owner, subject, repair, crew, effect = "down", slow, diskLoss } = processes[process];
   return [owner, subject, repair, crew, effect, slow, diskLoss];
@@ -87,8 +91,9 @@ function agesOf({ processes }: Model, owner: string, subject: number): number[] 
 }
 
 /**
- * Returns the properties of a component's failure modes (aging and disk loss) that are compared to detect
- * what the conversion from the 0.1.0 format lost. Modes that occur only when triggered are omitted.
+ * Returns the aging and disk loss properties of a component's failure modes. They are compared before and
+ * after conversion from the 0.1.0 format, to detect what was lost. Modes that occur only when another event
+ * triggers them are omitted.
  */
 function failureAspects(path: KeyPath, owner: string, failures: object = {}): Aspect[] {
   return Object.keys(failures).flatMap((name): Aspect[] => {

@@ -32,14 +32,20 @@ export interface Legacy {
   readonly expansion: Expansion;
   readonly settings: OldScenario;
   readonly applied: readonly KeyPath[];
-  /** The settings that are no longer simulated. Empty unless the scenario is loaded for conversion. */
+  /**
+   * The errors for those keys of the 0.1.0 file that can no longer be simulated. Empty unless the file is
+   * loaded to convert it to the current format.
+   */
   readonly refused: readonly Diagnostic[];
-  /** The warnings about the 0.1.0 file. `Opened.source` maps their paths to positions in the file. */
+  /**
+   * The warnings about a scenario file in the 0.1.0 format. Each has a key path, which `Opened.source`
+   * converts to a position in the file.
+   */
   readonly warnings: readonly Diagnostic[];
   readonly recordings: ReadonlyMap<string, Recording>;
   /**
-   * The settings that the current scenario format can express, in that format, for the current loader to
-   * read.
+   * The 0.1.0 scenario translated into the current format, ready for the loader. It omits whatever the
+   * current format cannot express.
    */
   readonly translation: RawMap;
 }

@@ -9,8 +9,8 @@ import { dependOnAge, effectOf, type FailureOwner, failuresOf, timeOf } from "./
 import { compact, entriesOf, mapOf, type Old, oneOrList } from "./old.ts";
 
 /**
- * Maps the 0.1.0 domain levels that were renamed to their current kinds. For an unknown level, `OTHERWISE`
- * chooses the kind by the effect of losing the domain.
+ * Maps the domain types that were renamed after release 0.1.0 to their current names, such as `hall` to
+ * `room`. For an unknown type, `OTHERWISE` chooses a current one by what losing the domain does.
  */
 const KINDS: Old = {
   region: "site",
@@ -51,8 +51,8 @@ export function kindOf({ level, effect }: Old): string {
  */
 export interface HostDependencies {
   /**
-   * The domains to list under the scenario key `in`: the hosts' locations, and any other group of domains
-   * over which the hosts are spread.
+   * The failure domains to list under the scenario key `in`. They are the hosts' locations, such as racks,
+   * and any other set of domains among which the hosts are divided.
    */
   readonly in: readonly string[];
   readonly needs: readonly string[];
@@ -66,7 +66,10 @@ export interface HostDependencies {
 
 export class DomainTranslator {
   readonly #domains: Old;
-  /** For each location, the dependencies that all of its hosts share. */
+  /**
+   * Maps a location, such as a rack, to the names of the failure domains that its hosts depend on. It has an
+   * entry only if all hosts there have the same dependencies.
+   */
   readonly #needs = new Map<string, readonly string[]>();
 
   /** `memberships` holds the failure domains of each host group, as listed by the 0.1.0 scenario key `in`. */
@@ -91,9 +94,9 @@ export class DomainTranslator {
     const inside = entries.filter((entry) => typeof entry === "string");
     const kinds = new Map(inside.map((name) => [name, kindOf(this.#declared(name) ?? {})]));
     const places = inside.filter((name) => PLACES.includes(kinds.get(name) ?? ""));
-    // In the current format, hosts can depend on a domain that has the key `count` (a set of numbered copies)
-    // only if that domain is inside their location. If it is elsewhere, distribute the hosts over its copies
-    // instead.
+    // In the current format, hosts can depend on a numbered set of domains (one declared with `count`) only
+    // if the set lies inside their own location, such as their rack. For a set elsewhere, distribute the
+    // hosts over its domains instead.
     const isNear = (name: string) =>
       this.#declared(name)?.count === undefined ||
       [mapOf(this.#declared(name)).in]
@@ -113,9 +116,9 @@ export class DomainTranslator {
   }
 
   /**
-   * Translates a 0.1.0 level of failure domains into a name in the current scenario format. This is normally
-   * the kind of those domains, such as `rack`. If other levels share that kind and `level` has only one
-   * domain entry, returns the name of that entry instead.
+   * Translates a `level`, the label by which release 0.1.0 groups failure domains, into the current scenario
+   * format. The result is normally the kind of those domains, such as `rack`. If that kind would also match
+   * domains of other levels, and only one declaration has this level, the result is that declaration's name.
    */
   called(level: unknown): unknown {
     const names = domainsOfLevel(this.#domains, level);

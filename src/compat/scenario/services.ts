@@ -53,8 +53,9 @@ function groupNamed({ instances, hosts }: Old, names: NameTranslator, isCounted:
 }
 
 /**
- * Returns whether the service requirement `term` is redundant. It is if it needs at least one member of a
- * group whose quorum the service also requires.
+ * Returns whether the service requirement `term` is redundant: it asks for at least one member of a group,
+ * and the service already requires a quorum of that group. `groups` names the groups whose quorum is
+ * required.
  */
 function isImplied(term: Old, groups: readonly string[], names: NameTranslator): boolean {
   return term.atLeast === 1 && groupNamed(term, names, true).some((name) => groups.includes(name));
@@ -68,9 +69,10 @@ function needOf(term: Old, names: NameTranslator): string[] {
 }
 
 /**
- * Merges the separate services of a hosted control plane's tenants into one service with a `count`, whose
- * instance groups are repeated for each tenant by the scenario key `per`. Does nothing if the tenants differ,
- * if the name `etcd` or `api` is taken, or if tenants of another control plane come later in the scenario.
+ * Merges the services of a hosted control plane's tenants (`NAME-1`, `NAME-2`, ...) into one service with a
+ * `count`. The scenario key `per` then repeats its instance groups for each tenant. Does nothing if the
+ * tenants differ, if the name `etcd` or `api` is taken, or if tenants of another control plane come later in
+ * the scenario.
  */
 export function foldTenants(scenario: Old, name: string, { count, cluster }: Old): void {
   const instances = mapOf(mapOf(mapOf(scenario.clusters)[String(cluster)]).instances) as Record<

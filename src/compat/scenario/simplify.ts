@@ -33,8 +33,8 @@ export function simplify(
     Object.assign(parent, before);
     if (isMap(value)) for (const child of Object.keys(value)) tryReset(value as Tree, child, mapOf(other));
   };
-  // Try removing the key `management` first: once the platform's default management plane applies, related
-  // settings may become redundant.
+  // Try removing each cluster's `management` key first. The platform's default management plane then applies,
+  // which may make related scenario keys redundant.
   for (const [name, cluster] of Object.entries(mapOf(result.clusters)))
     tryReset(cluster as Tree, "management", mapOf(mapOf(base.clusters)[name]));
   for (const key of Object.keys(result)) tryReset(result, key, base);

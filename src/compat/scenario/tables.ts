@@ -48,7 +48,10 @@ export function withObservations(old: Old, textAt: TextAt, errors: Diagnostic[])
   return visit(old, []) as Old;
 }
 
-/** Reads the outages of `trace`. The result is meaningless if anything was added to `errors`. */
+/**
+ * Reads the outage log that a 0.1.0 scenario describes in `trace`. Problems are added to `errors`, and the
+ * result is then meaningless.
+ */
 export function readTrace(trace: OldTrace, path: KeyPath, textAt: TextAt, errors: Diagnostic[]): Recording {
   const { file, component, start, end, duration, unit } = trace;
   const before = errors.length;

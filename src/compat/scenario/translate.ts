@@ -19,9 +19,9 @@ interface TranslateOptions {
   readonly base?: Old;
   readonly recordings?: ReadonlyMap<string, Recording>;
   /**
-   * Whether the scenario is translated in order to simulate it, rather than for `quorate convert`. For a
-   * simulation, the code in apply/ sets the effect of losing each failure domain, and needs the domain kinds
-   * under their 0.1.0 names (levels).
+   * True if the translated scenario will be simulated, and false if it is for `quorate convert`. When true,
+   * each failure domain keeps its 0.1.0 name for its kind (its level). The code in apply/ needs that name to
+   * set the effect of losing the domain.
    */
   readonly isForRun?: boolean;
 }
@@ -82,7 +82,8 @@ function scriptOf(script: unknown, traces: unknown, recordings: TranslateOptions
   const [from, until] = [trace[1].from, trace[1].until].map((time) =>
     typeof time === "number" ? `${time}${unit}` : time,
   );
-  // Drop name mappings that the outage trace never uses, because the current format rejects them.
+  // Drop the entries of `map` for component names that never occur in the outage log, because the current
+  // format rejects them.
   const outages = recordings?.get(trace[0])?.outages;
   const used = new Set(outages?.map(({ component }) => component));
   const names = Object.entries(mapOf(map)).filter(([name]) => outages === undefined || used.has(name));

@@ -6,8 +6,8 @@ import { timeOf } from "./failures.ts";
 import { compact, entriesOf, isMap, mapOf, type Old } from "./old.ts";
 
 /**
- * Adds to `scenario`, the translation of the 0.1.0 scenario `old`, the triggered failures that the current
- * format can express.
+ * Translates failures that another event triggers, such as a common cause or maintenance, from the 0.1.0
+ * scenario `old` and adds them to `scenario`. Skips those that the current format cannot express.
  */
 export function addTriggeredFailures(old: Old, scenario: Old): void {
   for (const [name, cause] of entriesOf(old.commonCauses)) {
@@ -34,11 +34,11 @@ export function addTriggeredFailures(old: Old, scenario: Old): void {
 }
 
 /**
- * Adds the settings in `change` to the failure mode named `failure` of every component in `owners`. Does
- * nothing unless each of them specifies a repair for that mode.
- * If `change` is a triggered failure (it has the key `chance`), it becomes a separate mode called `name`, or
- * replaces the original mode if that has `lifetime: never`. If `change` is a common-cause shock (it has the
- * key `hits`), it is added to the original mode.
+ * Applies `change` to the failure mode named `failure` of each component in `owners`, provided that all of
+ * them specify a repair for that mode.
+ * - A `change` with the key `chance` is a failure that an event triggers. It is added as a new mode called
+ *   `name`, or replaces the original mode if that has `lifetime: never`.
+ * - Otherwise `change` is a common-cause failure, and its key `hits` is added to the original mode.
  */
 function changeFailure(owners: readonly Old[], failure: string, name: string, change: Old): void {
   const known = owners.map(({ failures }) => mapOf(failures)[failure]);

@@ -33,9 +33,9 @@ function changesBetween(before: Old, after: Old, full: Old, path: readonly strin
 }
 
 /**
- * Returns whether a variant should replace a map as a whole rather than key by key. It should if the map is
- * new, or if the map has several keys and all of them change. A replacement that adds no keys but omits some
- * is excluded.
+ * Returns whether a scenario variant should replace the YAML map `from` with `to` as a whole, instead of
+ * listing each changed key. It should if the map is new, or if it has several keys and all of them change. It
+ * must not if `to` drops keys and adds none, because the loader rejects that as a likely mistake.
  */
 function isReplaced(from: unknown, to: Old, full: unknown): boolean {
   if (!isMap(from ?? full)) return true;

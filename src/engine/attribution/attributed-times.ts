@@ -1,6 +1,7 @@
 /**
- * Accumulates the service downtime that is attributed to each component, in seconds. Time is first added to
- * the ongoing outage, and moves to the replication's weighted totals when that outage ends.
+ * Accumulates how many seconds of service downtime are attributed to each component. Time is collected for
+ * the ongoing outage first. When the outage ends, that time is added to the replication's totals, scaled by
+ * the importance-sampling weight.
  */
 import type { Journal } from "../../kernel/journal.ts";
 import { NONE } from "../../kernel/none.ts";
@@ -18,30 +19,30 @@ export const CONTRIBUTING = 0;
  */
 export const CRITICAL = 1;
 /**
- * Selects one of the three kinds of service downtime attributed to a component: downtime that would not have
- * occurred without its failure (`CRITICAL`), counted only until the component itself recovered.
+ * The index of a component's total of direct downtime: service downtime that would not have occurred without
+ * the component's failure, counted only until the component itself recovered.
  */
 export const DIRECT = 2;
 const TIMES = 3;
 /**
- * The number of values stored per component and service during an outage: the three attributed times, then a
- * link to the previous entry of that outage (or -1).
+ * The number of values stored per component and service during an outage. The first three are totals of
+ * downtime attributed to the component (`CONTRIBUTING`, `CRITICAL` and `DIRECT`). The last links to the
+ * outage's previous entry, or is -1.
  */
 const WIDTH = TIMES + 1;
 
 export class AttributedTimes {
   /**
-   * The components that can initiate an incident, and to which a service's downtime can therefore be
-   * attributed. An instance is included only if it has a failure process, is the target of a planned change,
-   * or appears in the fault injection script.
+   * The components that can be the root cause of a service's downtime. An instance is included only if it can
+   * fail by itself, is the target of a planned change, or appears in the fault injection script.
    */
   readonly parts: readonly number[];
   private readonly positionOf: Int32Array;
   private readonly journal: Journal;
   private readonly outage: Float64Array;
   /**
-   * For each service, the head of a linked list of entries in `outage`. The list has one entry for each
-   * component to which part of the service's ongoing outage has been attributed.
+   * For each service, the head of a linked list, stored in `outage`, of the components that are blamed for
+   * the service's ongoing outage. Each entry holds the downtime attributed to one component.
    */
   private readonly last: Int32Array;
   private readonly totals: Float64Array;
@@ -102,8 +103,11 @@ export class AttributedTimes {
   }
 
   /**
-   * Returns the importance-weighted seconds of downtime attributed to the component `part` over all finished
-   * outages of `service`. `time` is `CONTRIBUTING`, `CRITICAL` or `DIRECT`.
+   * Returns the downtime of `service` that is attributed to the component `part`, in seconds, summed over
+   * finished outages with their importance-sampling weights. `time` selects which downtime counts:
+   * - `CONTRIBUTING`: the component's failure was among the causes.
+   * - `CRITICAL`: it would not have occurred without that failure.
+   * - `DIRECT`: like `CRITICAL`, but only until the component recovered.
    */
   total(time: number, service: number, part: number): number {
     return this.totals[TIMES * this.accountOf(service, part) + time];

@@ -17,10 +17,16 @@ export const CHAINS_MAX = 32;
 export class CausalChains {
   /** The number of causal chains stored for each service. */
   private readonly counts: Int32Array;
-  /** The root incident of each chain, indexed by service and then chain. */
+  /**
+   * The incident at the root of each causal chain (the dependency path from a down service to a failed
+   * component). The index is `service * CHAINS_MAX + chain`.
+   */
   private readonly incident: Int32Array;
   private readonly length: Int32Array;
-  /** The components of each chain, ordered from the service down to the root cause. */
+  /**
+   * The component indices of each causal chain. A chain explains a service's outage by following its
+   * dependencies, in order from the service down to the root cause.
+   */
   private readonly parts: Int32Array;
   private readonly journal: Journal;
   private service = 0;
@@ -33,15 +39,19 @@ export class CausalChains {
     this.parts = this.journal.int32();
   }
 
-  /** Clears the causal chains of `service` and makes it the target of subsequent `keep` calls. */
+  /**
+   * Starts recording why `service` is down. Clears its stored causal chains (dependency paths from the
+   * service to a failed component), so that later `keep` calls add new ones.
+   */
   begin(service: number): void {
     this.service = service;
     this.counts[service] = 0;
   }
 
   /**
-   * Stores the causal chain that leads to `incident`, which is `parts.slice(first, first + depth)`. Does
-   * nothing if the incident already has a chain, or if the service already has `CHAINS_MAX` chains.
+   * Stores the chain of components that links the current service's outage to `incident`. The chain is
+   * `parts.slice(first, first + depth)`. Does nothing if the incident already has a chain, or if the service
+   * already has `CHAINS_MAX` chains.
    */
   keep(incident: number, parts: readonly number[], first: number, depth: number): void {
     const service = this.service;
@@ -56,8 +66,9 @@ export class CausalChains {
   }
 
   /**
-   * Ensures that `trigger`, the incident that started the outage, has a causal chain. If `CHAINS_MAX` chains
-   * are already stored, the new chain replaces the last one.
+   * Ensures that `trigger`, the incident that started the outage, has a causal chain: the list of components
+   * through which it took the service down. A missing chain is stored as just the service's own component
+   * number, `servicePart`. If the service already has the maximum number of chains, it replaces the last one.
    */
   end(trigger: number, servicePart: number): void {
     const service = this.service;
@@ -78,7 +89,10 @@ export class CausalChains {
     return this.length[service * CHAINS_MAX + chain];
   }
 
-  /** Returns the component at `position` in a causal chain. Position 0 is the service itself. */
+  /**
+   * Returns the component at `position` in a causal chain, the list of components that links a service's
+   * outage to its root cause. Position 0 is the service itself.
+   */
   partAt(service: number, chain: number, position: number): number {
     return this.parts[(service * CHAINS_MAX + chain) * DEPTH_MAX + position];
   }

@@ -44,7 +44,10 @@ export class Conditions {
   readonly listener: EventHandlers;
   private readonly context: Context;
   private readonly reasons: Reasons;
-  /** The display status and host of each component as last recorded, against which changes are detected. */
+  /**
+   * The last recorded host and displayed status of each component. Comparing them with the current state
+   * reveals what has changed.
+   */
   private readonly recorded: Moment;
   /**
    * Holds 1 for each instance that is migrating. Time spent queued before the migration starts does not
@@ -125,7 +128,10 @@ export class Conditions {
     this.touched.clear();
   }
 
-  /** Returns and clears the changes in display status recorded since the previous call. */
+  /**
+   * Returns and clears the changes in the components' displayed status, such as from "booting" to "up",
+   * recorded since the previous call.
+   */
   take(): MomentChanges {
     const rows = this.rows;
     this.rows = [];

@@ -23,25 +23,25 @@ export class Counterfactual {
   private readonly terms: Terms;
   private readonly partOf: (incident: number) => number;
   /**
-   * For each component, the sequence number of the last query ("would this be up without that failure?") that
-   * found the component to be up.
+   * Caches the answers to queries of the form "would this component be up without that failure?". For each
+   * component, it holds the sequence number of the last query that answered yes.
    */
   private readonly upIn: Float64Array;
   /**
-   * For each component, the sequence number of the last evaluation that visited it. A component counts as
-   * down while it is being evaluated, which breaks dependency cycles.
+   * For each component, the number of the last pass that visited it to decide whether it would be up without
+   * a given failure. A component counts as down until that is decided, which breaks dependency cycles.
    */
   private readonly evaluatedIn: Float64Array;
   private query = 0;
   private pass = 0;
   /**
-   * For each component, the number of the last pass of the counterfactual evaluation that provisionally
-   * assumed the component to be down.
+   * For each component, the number of the last evaluation pass that assumed it to be down in order to break a
+   * dependency cycle. If that pass then finds the component up, it must be repeated.
    */
   private readonly takenAsDown: Float64Array;
   /**
-   * True if the current evaluation pass assumed that a component was down and later found it to be up. The
-   * pass must then be repeated.
+   * True if the evaluation of what would be up without certain failures must be repeated, because it
+   * provisionally assumed that a component was down and later found it to be up.
    */
   private wasWrong = false;
   /**
@@ -50,12 +50,16 @@ export class Counterfactual {
   private readonly excluded: Uint8Array;
   private readonly excludedParts: number[] = [];
   /**
-   * For each cluster, the evaluation pass in which `hasMoreCapacity` cached its result in `capacityAnswer`.
+   * For each cluster, the number of the what-if evaluation that last cached an answer in `capacityAnswer`.
+   * The answer is valid only during that evaluation.
    */
   private readonly capacityPass: Float64Array;
   private readonly capacityAnswer: Uint8Array;
 
-  /** Creates the evaluator. `partOf` returns the component whose failure initiated an incident. */
+  /**
+   * Prepares to evaluate what would be up if a failure had not happened. `partOf` maps an incident (a failure
+   * and its consequences) to the component that failed first.
+   */
   constructor(
     model: Model,
     parts: Parts,
@@ -176,8 +180,8 @@ export class Counterfactual {
   }
 
   /**
-   * Returns whether at least `count` of a requirement's components (`members`) that are now down would be up,
-   * had the components marked in the field `excluded` never failed.
+   * Returns whether at least `count` of the components in `members` that are now down would be up in a
+   * what-if case: that the components flagged in `this.excluded` had never failed.
    */
   private areBack(members: Members, count: number): boolean {
     if (count <= 0) return true;
@@ -257,8 +261,8 @@ export class Counterfactual {
     const reason = this.reasons.ofRunningInstance(instance);
     switch (reason) {
       case "fault":
-        // The instance is down because of its own failures. `isInstanceUp` has already checked that this
-        // evaluation assumes that none of them happened, so the instance would be up.
+        // Only the instance's own failures keep it down. `isInstanceUp` has already checked that this what-if
+        // evaluation leaves them out, so the instance would be up.
         return true;
       case "host":
         return this.isUp(host);
@@ -274,10 +278,10 @@ export class Counterfactual {
   }
 
   /**
-   * Returns whether an instance's unavailable volume would be available in the counterfactual, where the
-   * excluded components never failed. It is assumed to be enough that its storage backend, or any one down
-   * holder of a replica or witness, would be up. The reason is that a volume goes down at the first loss
-   * beyond what it tolerates.
+   * Returns whether an instance's unavailable volume would be available if the excluded components had never
+   * failed. It assumes that one recovery is enough: that of the storage backend, or of any down component
+   * that holds a replica or witness. This is because a volume goes down as soon as it has one more loss than
+   * it tolerates.
    */
   private wouldVolumeRecover(instance: number): boolean {
     const backend = this.reasons.backendOf(instance);
@@ -291,8 +295,8 @@ export class Counterfactual {
   }
 
   /**
-   * Returns whether one more host of the instance's cluster would be up with working storage in the
-   * counterfactual. One host is assumed to have enough capacity for the instance.
+   * Returns whether the instance's cluster would have one more host up, with working storage, if the excluded
+   * components had never failed. One host is assumed to have enough capacity for the instance.
    */
   private hasMoreCapacity(instance: number): boolean {
     const cluster = this.state.clusterOf(instance);
@@ -333,9 +337,9 @@ export class Counterfactual {
   }
 
   /**
-   * Returns whether `host` would suffer none of the failure `effects`, such as storage loss, if the
-   * components marked in `excluded` had never failed. `processes` lists each host's failure processes that
-   * have one of those effects.
+   * Returns whether `host` would suffer none of `effects`, such as storage loss, if the components marked in
+   * `excluded` had never failed. `processes` lists, for each host, its own failure modes that have one of
+   * those effects.
    */
   private areReasonsGone(host: number, processes: Lists, effects: ReadonlySet<Effect>): boolean {
     if (!this.areFailuresExcluded(processes, host)) return false;

@@ -23,8 +23,8 @@ export class DirtyParts {
   }
 
   /**
-   * Returns whether `addAll` was called since the previous call, and clears that flag. The first call returns
-   * true.
+   * Returns whether all components have been marked as changed (by `addAll`) since the previous call, and
+   * clears that mark. The first call returns true.
    */
   takeAll(): boolean {
     const isAllDirty = this.isAllDirty;

@@ -46,7 +46,7 @@ export type LostInstanceReason =
   | "volume"
   /** The instance needs its cluster's management plane, which is down. */
   | "management"
-  /** The instance needs both the management plane and its original host. */
+  /** The instance is waiting for both its cluster's management plane and its original host to return. */
   | "management-and-host"
   /** The instance needs both the management plane and free capacity. */
   | "management-and-capacity";

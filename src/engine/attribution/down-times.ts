@@ -13,8 +13,8 @@ export interface DownTime {
   readonly start: number;
   end: number;
   /**
-   * The cause of the responsible incident as an index into `causeNames`, or undefined if there is no
-   * incident.
+   * The cause of the incident that took the component down, as an index into `causeNames`. It is undefined if
+   * no incident is responsible.
    */
   readonly cause: number | undefined;
 }

@@ -19,8 +19,9 @@ import type { Terms } from "./terms.ts";
 export const DEPTH_MAX = 32;
 
 /**
- * Receives each incident found in a fault tree. The first `depth` entries of `chain` are the components that
- * lead to it, starting with the service. The same incident may be reported more than once.
+ * A callback for each incident (a failure and its consequences) found while tracing why a service is down.
+ * The first `depth` entries of `chain` are the components on the path from the service to that failure. The
+ * same incident may be reported more than once.
  */
 export type IncidentVisitor = (incident: number, chain: Int32Array, depth: number) => void;
 
@@ -55,9 +56,9 @@ export class FaultTree {
 
   /**
    * Walks the dependencies of `service` and calls `onIncident` for every incident that keeps the service
-   * down. If `onSoleCause` is given, the walk stops at each component that is down because of a single known
-   * incident, and passes the component that initiated that incident to `onSoleCause`. The reported causal
-   * chains are then incomplete.
+   * down. `onSoleCause` enables a shortcut: at a component that only one known incident keeps down, the walk
+   * goes no deeper, and reports the component whose failure began that incident. The reported dependency
+   * paths are then incomplete.
    */
   visit(service: number, onIncident: IncidentVisitor, onSoleCause?: (origin: number) => void): void {
     this.stamp++;
@@ -142,8 +143,9 @@ export class FaultTree {
   }
 
   /**
-   * Reports the incident that cost a quorum group its leader while the group kept its majority. If a member
-   * that the incident took down is still down, the reported chain of causes includes that member.
+   * Reports the root cause of downtime during a leader election: the incident that cost the quorum group its
+   * leader but not its majority. If a member that the incident took down is still down, the reported chain of
+   * causes includes that member.
    */
   private reportElection(quorum: number, depth: number): void {
     const { firstMember, memberPart, downIncident } = this.reasons;
@@ -163,8 +165,8 @@ export class FaultTree {
   private enterLostInstance(instance: number, depth: number): void {
     const host = this.reasons.instanceHost[instance];
     const reason = this.reasons.ofLostInstance(instance);
-    // If the instance is waiting for its host, visit that host before anything else. Only the first causal
-    // chain found for each incident is kept, and it should be the one through the host.
+    // If the instance is waiting for its host, visit that host first. The search keeps only the first chain
+    // of causes that it finds from an incident to the outage, and that chain should go through the host.
     if (host !== NONE && (reason === "host" || reason === "management-and-host"))
       this.enterIfDown(host, depth);
     this.reportThroughHost(host, this.reasons.instanceIncident[instance], depth);
@@ -234,7 +236,10 @@ export class FaultTree {
     }
   }
 
-  /** Walks the storage backend and the replica holders of the instance's volume that are down. */
+  /**
+   * Continues the search for an outage's causes in the storage of `instance`. Visits whichever of these are
+   * down: its volume's storage backend and the components that hold the volume's replicas.
+   */
   private enterVolume(instance: number, depth: number): void {
     const backend = this.reasons.backendOf(instance);
     if (backend !== NONE) this.enterIfDown(backend, depth);
@@ -269,7 +274,10 @@ export class FaultTree {
     }
   }
 
-  /** Walks the causes of storage loss on a host that is otherwise up. */
+  /**
+   * Follows the fault tree from a host that is up but has lost its storage, and reports the incidents that
+   * caused the loss.
+   */
   private enterStalledHost(host: number, depth: number): void {
     if (this.stallEntered[host] === this.stamp || depth === DEPTH_MAX) return;
     this.stallEntered[host] = this.stamp;
@@ -278,7 +286,10 @@ export class FaultTree {
     this.reportFailed(this.reasons.stalledBy, host, depth + 1);
   }
 
-  /** Reports the incident behind each active failure of the component `owner`. */
+  /**
+   * Reports the incidents behind the current failures of the component with index `owner`, as causes of the
+   * outage. The first argument lists the failure modes to check for each component.
+   */
   private reportFailed({ start, items }: Lists, owner: number, depth: number): void {
     for (let i = start[owner]; i < start[owner + 1]; i++)
       this.report(this.reasons.processIncident[items[i]], depth);
@@ -306,8 +317,9 @@ export class FaultTree {
   }
 
   /**
-   * Reports `incident`, in which an instance was lost. If the same incident still keeps the instance's `host`
-   * down, the reported causal chain includes that host.
+   * Reports `incident`, which took down an instance, as a cause of the outage. If the same incident still
+   * keeps the instance's `host` down, the host is added to the reported chain of components that leads from
+   * the service to the cause.
    */
   private reportThroughHost(host: number, incident: number, depth: number): void {
     const isForChains = this.onSoleCause === undefined && host !== NONE;
@@ -355,8 +367,9 @@ export class FaultTree {
   }
 
   /**
-   * Searches the dependencies of the host or domain `part` for `incident`, following only domains that are
-   * down.
+   * Returns whether `incident` (an initial failure and its consequences) is a reason why the host or failure
+   * domain with index `part` lacks something that it needs, such as power. The search follows only needed
+   * domains that are down.
    */
   private seekBehind(part: number, incident: number, depth: number): boolean {
     return this.reasons.shortfallOf(part).domains.some((domain) => this.seek(domain, incident, depth));
@@ -367,7 +380,8 @@ export class FaultTree {
   }
 
   /**
-   * Reports `incident` with `part` appended to the causal chain, without walking that component's subtree.
+   * Reports `incident` as a cause of the outage. The reported chain of components, from the service to the
+   * cause, ends at the component `part`. Its own dependencies are not searched.
    */
   private reportAt(part: number, incident: number, depth: number): void {
     if (depth === DEPTH_MAX) return;

@@ -1,8 +1,8 @@
 /**
- * Tracks the components (members) that one k-of-n requirement of a service counts, and why each down member
- * is down. Most have a sole cause: one incident without which they would be up. Those are only counted, by
- * the incident's initiating component and by recovery phase. Members with several causes are grouped into
- * equivalence classes, and one representative per class is analyzed.
+ * Tracks which components in one k-of-n requirement of a service are down, and why. Most are down because of
+ * a single incident, without which they would be up. For those, it only keeps counts by the component whose
+ * failure started the incident and by recovery phase, such as restart or repair. Components with several
+ * causes are grouped into equivalence classes, so that only one per class must be analyzed.
  */
 import { BitSet } from "../../kernel/bit-set.ts";
 import { NONE } from "../../kernel/none.ts";
@@ -13,12 +13,15 @@ import { NO_PHASE, PHASES, type Phase } from "./phases.ts";
  * keep components down.
  */
 export const UP = -1;
-/** The cause code of a down component for which no single incident is known to be the only cause. */
+/**
+ * Stands in for an incident number when a component is down but no single incident is known to be the only
+ * cause.
+ */
 export const MULTI_CAUSE = -2;
 
 /**
- * A count of the components in a k-of-n requirement that are each down for a single reason: an incident that
- * began at the component `part`.
+ * Counts how many members of a k-of-n requirement are down solely because the component `part` failed, such
+ * as the replicas on one failed host.
  */
 interface SoleCauseCount {
   readonly part: number;
@@ -26,8 +29,9 @@ interface SoleCauseCount {
 }
 
 /**
- * A group of components in a k-of-n requirement that are all down for the same combination of causes. It
- * stores their number and the position of one of them, which is analyzed on behalf of all.
+ * Members of a k-of-n requirement that are all down for the same combination of causes, so that only one of
+ * them needs to be analyzed. `count` is their number, and `position` is the index of that one among the
+ * requirement's members.
  */
 export interface EquivalenceClass {
   readonly key: number;
@@ -40,8 +44,8 @@ const NO_CAUSE_COUNT: SoleCauseCount = { part: NONE, count: 0 };
 export class Members {
   readonly parts: Int32Array;
   /**
-   * For each recovery phase (boot, repair and so on), the number of components in that phase that are down
-   * because of a single incident.
+   * For each recovery phase (boot, repair and so on), the number of this group's components that are down and
+   * in that phase. A component is not counted if more than one incident keeps it down.
    */
   readonly inPhase = PHASES.map(() => 0);
   /**
@@ -51,19 +55,23 @@ export class Members {
   readonly bySoleCause = new Map<number, SoleCauseCount>();
   private readonly downParts: BitSet;
   private readonly classes = new Map<number, EquivalenceClass>();
-  /** The values of `classes` as a cached array. It is invalidated when a class is added or removed. */
+  /**
+   * A cached array of the values of `classes`, which groups equivalent components. It is undefined after a
+   * group is added or removed.
+   */
   private classList: EquivalenceClass[] | undefined = [];
   /**
-   * The cause code of each of the requirement's components, by position: the number of the incident that
-   * keeps it down, `UP` or `MULTI_CAUSE`.
+   * For each entry of `parts`, why that component is down: the number of the one incident (root-cause
+   * failure) responsible, or `MULTI_CAUSE` if there is no single cause. It is `UP` if the component is not
+   * down.
    */
   private readonly cause: Int32Array;
   private readonly phase: Uint8Array;
   private readonly causeCount: SoleCauseCount[];
   private readonly classOf: (EquivalenceClass | undefined)[];
   /**
-   * A cache of the most recently used counter in the map `bySoleCause`, which counts down components by root
-   * cause. Consecutive components are usually down for the same cause.
+   * The counter last used in `bySoleCause`, the map from a root cause to the number of components that it
+   * keeps down. Caching it saves lookups, because consecutive components are usually down for the same cause.
    */
   private lastCauseCount = NO_CAUSE_COUNT;
 
@@ -100,16 +108,20 @@ export class Members {
     return parts;
   }
 
-  /** The components that are down for more than one cause, grouped into classes with identical causes. */
+  /**
+   * The components that several incidents keep down at once. Those with identical causes are grouped, so that
+   * only one per group needs to be analyzed.
+   */
   get multiCause(): readonly EquivalenceClass[] {
     this.classList ??= [...this.classes.values()];
     return this.classList;
   }
 
   /**
-   * Sets the state of the requirement's component at `position`. `cause` is `UP`, `MULTI_CAUSE` or the only
-   * incident that keeps the component down. `origin` is the component that initiated that incident, and
-   * `phase` is the recovery step that the down component waits for.
+   * Records whether one component of a k-of-n requirement is down, and why. `position` is its index in the
+   * requirement. `cause` is the incident that alone keeps it down, `MULTI_CAUSE` if no single incident does,
+   * or `UP` if it is up. `origin` is the component where that incident began. `phase` is the recovery step
+   * that the down component is waiting for.
    */
   set(position: number, cause: number, origin: number, phase: Phase): void {
     const before = this.cause[position];
@@ -124,8 +136,9 @@ export class Members {
   }
 
   /**
-   * Marks the component at index `position` of the requirement as down for several causes. Components with
-   * the same `key` are down for the same causes, so only one of them needs to be analyzed.
+   * Records that a component of this k-of-n requirement is down for several causes. `position` is its index
+   * among the n components. Components with the same `key` are down for the same causes, so only one of them
+   * needs to be analyzed.
    */
   setMultiCause(position: number, key: number): void {
     this.set(position, MULTI_CAUSE, NONE, NO_PHASE);

@@ -48,7 +48,10 @@ export class OutageAttribution {
   private readonly isDown: Uint8Array;
   /** The services that are down, stored as the only list (index 0) of a `ShortLists`. */
   private readonly down: ShortLists;
-  /** Holds 1 for each service whose current outage has not had its causal chains found yet. */
+  /**
+   * Holds 1 for each service that has gone down but whose outage has not yet been traced back to the failures
+   * that caused it.
+   */
   private readonly isNew: Uint8Array;
   /** The incident that triggered each service's current outage. */
   private readonly trigger: Int32Array;
@@ -62,7 +65,10 @@ export class OutageAttribution {
   private readonly found: Int32Array;
   private foundCount = 0;
   private readonly marked: Uint8Array;
-  /** The incident through which each component in `found` was reached, indexed by component. */
+  /**
+   * For each component found responsible for the outage, the incident (a failure and its consequences) that
+   * it started. Indexed by component.
+   */
   private readonly incidentFound: Int32Array;
   /**
    * The causal chains found so far, concatenated. Each consists of its incident, its length and its
@@ -120,8 +126,8 @@ export class OutageAttribution {
   }
 
   /**
-   * Attributes the downtime since the previous call. It must be called before any change to the reasons why
-   * components are down.
+   * Attributes the service downtime since the previous call to the component failures that caused it. Call
+   * this before anything changes which components are down or why.
    */
   settle(): void {
     if (this.down.first(0) !== NONE && this.engine.queue.now > this.attributedUntil[0]) this.attributeAll();
@@ -150,8 +156,8 @@ export class OutageAttribution {
   }
 
   /**
-   * Ends a service's outage, on recovery or at the horizon, and adds its attributed downtime to the totals
-   * with the importance-sampling weight of the current sample path.
+   * Ends a service's outage, on recovery or at the end of the simulation. Adds its downtime to the totals of
+   * the components that caused it, multiplied by the current importance-sampling weight.
    */
   serviceUp(service: number): void {
     if (this.isDown[service] === 0) return;
@@ -160,7 +166,10 @@ export class OutageAttribution {
     this.times.close(service, this.path.weight);
   }
 
-  /** Returns the number of incidents that were needed to start the service's latest outage. */
+  /**
+   * Returns how many incidents (separate initial failures, each with its consequences) combined to start the
+   * service's latest outage.
+   */
   contributors(service: number): number {
     return this.causalChains.count(service);
   }

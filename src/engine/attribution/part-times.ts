@@ -1,8 +1,8 @@
 /**
  * Measures how long each component was itself failed, from failure to repair, even if its dependents recover
- * later. A common cause or cluster counts as failed while any failure that it caused is active. Only the time
- * from the end of the warm-up to the horizon counts, with the importance-sampling weight of the sample path
- * on which the repair happens.
+ * later. A common cause (one event that fails several components) or a cluster counts as failed while any
+ * failure that it caused is active. Only time between the warm-up and the end of the replication counts. With
+ * importance sampling, a duration gets the weight that the simulation has at the repair.
  */
 
 import type { Engine } from "../../kernel/engine.ts";
@@ -21,8 +21,8 @@ export class PartTimes {
   /** The time at which each failed component's first active failure began, in seconds. */
   private readonly since: Times;
   /**
-   * The total time for which each component was failed up to its latest repair, in importance-weighted
-   * seconds.
+   * The total time that each component has spent failed, in seconds, excluding any ongoing failure. Under
+   * importance sampling, the time is weighted by the likelihood ratio.
    */
   private readonly time: Float64Array;
 

@@ -33,8 +33,8 @@ export class PhaseResolver {
   private readonly reasons: Reasons;
   private readonly terms: Terms;
   /**
-   * The cluster passed to the latest `nearestHostPhase` call. That call's result is cached in `nearest`, and
-   * is reused while `cluster` and `moment` are unchanged.
+   * The cluster for which `nearestHostPhase` last computed its result. That result is cached in `nearest` and
+   * reused until the cluster or `moment` changes.
    */
   private cluster = NONE;
   private moment = NONE;
@@ -121,8 +121,9 @@ export class PhaseResolver {
   }
 
   /**
-   * Returns the recovery phase of the quorum member whose return would complete its group's majority,
-   * assuming that members return in phase order.
+   * Returns the recovery phase (such as repair or boot) in which a group without a majority is waiting.
+   * Members are assumed to return in the numeric order of their phases, and the result is the phase of the
+   * member that would complete the majority.
    */
   private phaseOfMissingVoters(quorum: number): Phase {
     const { firstMember, memberPart, diskIncident } = this.reasons;
@@ -161,7 +162,8 @@ export class PhaseResolver {
   private phaseOfLostInstance(instance: number): Phase {
     const phase = this.reasons.instancePhase[instance];
     const host = this.reasons.instanceHost[instance];
-    // While no host of the cluster is serving, the instance cannot start even if its loss is detected.
+    // While no host of the cluster is in service, the instance cannot restart even if its loss is detected.
+    // So report the recovery phase of the host nearest to returning, if that phase is further from recovery.
     const cluster = this.state.clusterOf(instance);
     if (phase > BOOT && phase <= DETECTION && !this.reasons.isAnyHostServing(cluster)) {
       const nearest = this.nearestHostPhase(cluster);
@@ -170,8 +172,8 @@ export class PhaseResolver {
     const reason = this.reasons.ofLostInstance(instance);
     switch (reason) {
       case "restart":
-        // The lost instance may recover sooner if its host returns and restarts it before the loss is
-        // detected, so use whichever phase is nearer to recovery.
+        // If the failed host returns before its failure is detected, it may restart the instance itself. So
+        // report whichever is nearer to recovery: the wait for detection or the host's own progress.
         return phase === DETECTION && this.reasons.mayResume(instance)
           ? Math.min(phase, this.phaseOfHost(host))
           : phase;

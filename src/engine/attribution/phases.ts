@@ -6,7 +6,7 @@
 export const PHASES = [
   /** A quorum group has its majority and waits for a leader election. */
   "election",
-  /** An instance waits for the pause of its live migration to end. */
+  /** An instance is paused for the switchover of its live migration. */
   "migration",
   /** A host is powering on, or an instance is starting. */
   "boot",

@@ -32,13 +32,16 @@ export class ReasonRecorder extends Listener {
   private readonly engine: Engine;
   private readonly state: ClusterState;
   private readonly parts: Parts;
-  /** The component that each failure process belongs to. */
+  /**
+   * For each failure mode in `model.processes`, such as one host's crashes, the index of the component that
+   * fails.
+   */
   private readonly ownerOf: Int32Array;
   /** Holds 1 for each service that is the management plane of a cluster. */
   private readonly isManagement: Uint8Array;
   /**
-   * The recovery phase in which each failure process starts: `MAINTENANCE` if it models planned work,
-   * otherwise `REPAIR`.
+   * For each way in which a component can go down, what its downtime is first attributed to: `MAINTENANCE`
+   * for planned work, otherwise `REPAIR`.
    */
   private readonly firstPhase: Uint8Array;
 
@@ -88,8 +91,7 @@ export class ReasonRecorder extends Listener {
     this.reasons.processIncident[process] = NONE;
     const part = this.ownerOf[process];
     this.markChanged(part);
-    // A failed instance may have been migrated since it became unavailable, so refresh the record of its
-    // host.
+    // A failed instance may have been migrated while it was down, so record the host that it is on now.
     const instance = part - this.parts.firstInstance;
     if (instance >= 0 && part < this.parts.firstDomain && this.reasons.instancePhase[instance] === NO_PHASE)
       this.reasons.instanceHost[instance] = this.state.hostOf[instance];

@@ -51,18 +51,30 @@ export interface VolumeHolders {
 export class Reasons {
   /** Holds 1 for each component that is available. */
   readonly up: Uint8Array;
-  /** For each component, the incident during whose handling it last became unavailable. */
+  /**
+   * For each component, the incident that the simulation was processing when the component last became
+   * unavailable.
+   */
   readonly downIncident: Int32Array;
-  /** The incident in which each failure process failed, or -1 while the process is not failed. */
+  /**
+   * For each failure process (one way in which a component can fail), the number of the incident that its
+   * ongoing failure belongs to, or -1 if it has no ongoing failure.
+   */
   readonly processIncident: Int32Array;
-  /** The recovery phase of each failure process while it is failed. */
+  /**
+   * For each failure process (one failure mode of one component), the phase of recovery, such as repair, that
+   * it is in while failed.
+   */
   readonly processPhase: Uint8Array;
   /**
-   * The recovery phase of each host that is out of service (`BOOT`, `MAINTENANCE` or `REPAIR`), otherwise
-   * `NO_PHASE`.
+   * For each host that is out of service, what it is waiting for: `BOOT`, `MAINTENANCE` or `REPAIR`. Other
+   * hosts have `NO_PHASE`.
    */
   readonly hostPhase: Uint8Array;
-  /** The recovery phase of each instance that is not running, or `NO_PHASE` while it runs. */
+  /**
+   * For each instance, the step of recovery that it is in, such as waiting for its failure to be detected,
+   * waiting for capacity, or restarting. It is `NO_PHASE` while the instance runs.
+   */
   readonly instancePhase: Uint8Array;
   /** The incident in which each instance was last lost. */
   readonly instanceIncident: Int32Array;
@@ -86,11 +98,11 @@ export class Reasons {
   readonly shortfalls: ShortfallCache;
   /** The component index of the VM that backs each nested host, or -1 for a physical host. */
   readonly outerOf: Int32Array;
-  /** The failure processes of each host. */
+  /** For each host, the ways in which it can fail (its failure modes), as indexes into `Model.processes`. */
   readonly processesOfHost: Lists;
-  /** The failure processes of each host that make it unreachable. */
+  /** For each host, its ways of failing that make it unreachable, as indexes into `model.processes`. */
   readonly unreachableBy: Lists;
-  /** The failure processes of each host that take its storage away. */
+  /** For each host, the indexes of the failure modes that cut off its access to storage. */
   readonly stalledBy: Lists;
   readonly processesOfDomain: Lists;
   readonly processesOfInstance: Lists;
@@ -164,9 +176,9 @@ export class Reasons {
   }
 
   /**
-   * Returns the least advanced recovery phase (such as repair rather than boot) among the ongoing failures of
-   * the component `owner`, or `otherwise` if it has none. The first argument lists each component's failure
-   * processes.
+   * Returns how far the component `owner` is from recovery. Of its ongoing failures, the one furthest from
+   * recovery determines the phase: for example, repair rather than boot. Returns `otherwise` if there is no
+   * ongoing failure. The first argument lists each component's failure modes.
    */
   phaseOfFaults({ start, items }: Lists, owner: number, otherwise: Phase): Phase {
     let farthest = NONE;
@@ -273,10 +285,7 @@ export class Reasons {
     return this.isAnyFailed(this.processesOfService, service) ? "fault" : "terms";
   }
 
-  /**
-   * Returns whether an instance is not running and the incident that stopped it is recorded in
-   * `instanceIncident`.
-   */
+  /** Returns whether `instance` is down and it is known which incident stopped it. */
   isLostInIncident(instance: number): boolean {
     return this.instancePhase[instance] !== NO_PHASE && this.instanceIncident[instance] !== NONE;
   }
@@ -292,17 +301,26 @@ export class Reasons {
     return missing;
   }
 
-  /** Returns whether one of the instance's own failure processes is failed, whatever else keeps it down. */
+  /**
+   * Returns whether the instance itself has an unrepaired failure, regardless of anything else that keeps it
+   * down, such as its host.
+   */
   hasFault(instance: number): boolean {
     return this.isAnyFailed(this.processesOfInstance, instance);
   }
 
-  /** Returns the currently unmet requirements of the host or domain `part`. */
+  /**
+   * Returns the dependencies, such as power, network or storage, that the host or failure domain `part`
+   * currently lacks.
+   */
   shortfallOf(part: number): RequirementShortfall {
     return this.shortfalls.of(part, this.moment);
   }
 
-  /** Returns whether any of the listed failure processes of `owner` is failed. */
+  /**
+   * Returns whether the component `owner` is currently failed in any of the failure modes that the first
+   * argument lists for it.
+   */
   isAnyFailed({ start, items }: Lists, owner: number): boolean {
     for (let i = start[owner]; i < start[owner + 1]; i++) {
       if (this.processIncident[items[i]] !== NONE) return true;
@@ -346,7 +364,10 @@ export class Reasons {
     return this.stalledIn[cluster] > 0;
   }
 
-  /** Returns whether a lost instance's host is down and would restart the instance on its return. */
+  /**
+   * Returns whether a stopped instance can recover on its own host: the host is down, and the recovery policy
+   * restarts the instance when the host returns.
+   */
   mayResume(instance: number): boolean {
     const host = this.instanceHost[instance];
     return this.state.recoveryOf(instance).restartOnReturn && host !== NONE && this.up[host] === 0;
@@ -354,8 +375,9 @@ export class Reasons {
 }
 
 /**
- * Returns the failure processes of each of the `count` components of kind `owner`. If `effects` is given,
- * includes only the processes whose failure has one of those effects, such as "down" or "stall".
+ * Lists the failure modes of each component of one kind, as indexes into `Model.processes`. `owner` is the
+ * kind, such as "host", and `count` is the number of such components. If `effects` is given, only failure
+ * modes with one of those effects, such as "down" or "stall", are listed.
  */
 function processesOf(
   model: Model,

@@ -15,7 +15,10 @@ export const STALLED: ReadonlySet<Effect> = new Set<Effect>(["stall"]);
 /** The unmet requirements of a host or domain, and the down domains that are responsible. */
 export interface RequirementShortfall {
   readonly requirements: readonly Requirement[];
-  /** The failure domains that are down and leave a requirement unmet, as component indices. */
+  /**
+   * The component indices of the failure domains that are down and so deprive a host or domain of something
+   * that it needs, such as power.
+   */
   readonly domains: readonly number[];
   /** The failure domains, among those listed in `domains`, whose outage makes a host unreachable. */
   readonly unreachable: readonly number[];
@@ -28,7 +31,10 @@ const NO_SHORTFALL: RequirementShortfall = { requirements: [], domains: [], unre
 /** The cache entry shared by all hosts and domains that have identical requirements. */
 interface RequirementGroup {
   readonly requirements: readonly Requirement[];
-  /** The index that the first entry of `requirements` has in the array `isInEffect`. */
+  /**
+   * Where this entry's flags start in `isInEffect`, which has one flag per requirement (such as power) that
+   * tells whether it has been unmet long enough to affect the component.
+   */
   readonly first: number;
   moment: number;
   shortfall: RequirementShortfall;
@@ -38,20 +44,21 @@ export class ShortfallCache {
   private readonly firstDomain: number;
   private readonly up: Uint8Array;
   /**
-   * For each host and domain, by component index, the cache entry that it shares with all components that
-   * have identical requirements.
+   * For each host and failure domain, by component index, the cache entry that tells which of its
+   * dependencies (such as power or network) are unmet. Components with identical dependencies share one
+   * entry.
    */
   private readonly groupOf: RequirementGroup[];
   /**
-   * Holds 1 for each requirement (a dependency on failure domains) that has been unmet long enough to affect
-   * the component, as when the batteries run out. These flags are never shared between components, because a
-   * component with such a delay has its own `RequirementGroup`.
+   * Holds 1 for each dependency on failure domains that has been unmet long enough to take effect, as when
+   * power is lost and the batteries run out. A component with such a delay has its own cache entry, so it
+   * never shares these flags.
    */
   private readonly isInEffect: Uint8Array;
 
   /**
-   * Creates the cache of unmet host and domain requirements. `up` holds 1 for each available component, and
-   * the caller keeps it up to date.
+   * Creates the cache of which hosts and failure domains lack something that they depend on, such as power.
+   * `up` holds 1 for each available component, and the caller keeps it up to date.
    */
   constructor({ model, engine, parts }: Context, up: Uint8Array) {
     this.firstDomain = parts.firstDomain;
@@ -75,16 +82,17 @@ export class ShortfallCache {
   }
 
   /**
-   * Records whether a requirement whose loss takes effect only after a delay, such as cooling, has now been
-   * unmet for that long. `position` is the requirement's index among those of the host or domain `part`.
+   * Records whether the grace period of a lost dependency has run out, such as the time that a host survives
+   * without cooling. `part` is the host or domain, and `position` is the index in its list of dependencies.
    */
   setInEffect(part: number, position: number, isInEffect: boolean): void {
     this.isInEffect[this.groupOf[part].first + position] = isInEffect ? 1 : 0;
   }
 
   /**
-   * Returns the unmet requirements of the host or domain `part`. `moment` is a cache generation number, so
-   * the caller must pass a new value after any state change.
+   * Returns the dependencies, such as power, network or storage, that the host or failure domain `part`
+   * lacks. The result is cached until `moment` changes, so the caller must pass a new number after any state
+   * change.
    */
   of(part: number, moment: number): RequirementShortfall {
     const group = this.groupOf[part];

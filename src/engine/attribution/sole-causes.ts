@@ -24,7 +24,10 @@ export class SoleCauses {
    * up but has lost its storage, it holds the incident that caused that loss.
    */
   private readonly answer: Int32Array;
-  /** For each entry of `answer`, the cache generation (`Reasons.moment`) in which it was computed. */
+  /**
+   * For each cached result in `answer`, the value of the counter `Reasons.moment` when it was computed. The
+   * result is stale if the counter has advanced since.
+   */
   private readonly moment: Float64Array;
   /**
    * A number greater than any cluster or volume index. `equivalenceKeyOf` uses it as the radix for packing
@@ -46,9 +49,9 @@ export class SoleCauses {
   }
 
   /**
-   * Returns the incident that is the sole reason why the component `part` is down. Returns `MULTI_CAUSE` if
-   * there are several incidents, or if the answer depends on more than the component, its host and their
-   * failure domains.
+   * Returns the one incident (an initial failure and its consequences) that explains why the component with
+   * index `part` is down. Returns `MULTI_CAUSE` if there are several, or if finding out takes more than
+   * looking at the component, its host and their failure domains.
    */
   of(part: number): number {
     const { firstInstance, firstDomain } = this.parts;
@@ -57,10 +60,10 @@ export class SoleCauses {
   }
 
   /**
-   * Returns a key for grouping components that are down for the same combination of reasons, rather than
-   * because of a single incident. Instances share a key if the same incident took them down and they wait for
-   * the same thing: their cluster's free capacity, its management plane, or a shared volume. Every other
-   * component gets a unique negative key.
+   * Returns a key that is equal for components that are down for the same reasons, so that only one of them
+   * needs to be analyzed. Instances share a key if the same incident took them down and they wait for the
+   * same thing: free capacity, the management plane or a shared volume. Every other component gets a unique
+   * negative key.
    */
   equivalenceKeyOf(part: number): number {
     const { reasons, parts } = this;
@@ -93,8 +96,9 @@ export class SoleCauses {
   }
 
   /**
-   * Returns the ID of the shared volume that a lost instance is waiting for, or of its cluster if it is
-   * waiting for capacity or the management plane. Returns -1 otherwise.
+   * Identifies what keeps a failed instance from restarting. Returns the ID of the shared volume that it is
+   * waiting for, or the index of its cluster if it is waiting for capacity or the management plane. Returns
+   * -1 otherwise.
    */
   private awaitedByLost(instance: number): number {
     const reason = this.reasons.ofLostInstance(instance);
@@ -159,8 +163,8 @@ export class SoleCauses {
   }
 
   /**
-   * Returns the only incident that keeps a host or domain down, computing it at most once per cache
-   * generation (`Reasons.moment`).
+   * Returns the incident that alone keeps the host or failure domain `part` down. The answer is cached until
+   * the counter `Reasons.moment` changes.
    */
   private cachedCause(part: number): number {
     if (this.moment[part] !== this.reasons.moment) {
@@ -208,9 +212,9 @@ export class SoleCauses {
   }
 
   /**
-   * Returns the single incident that caused both the active failures of the component `owner` and the outages
-   * of the failure domains in `lacking` (component indices). Returns -1 if no incident is involved, and
-   * `MULTI_CAUSE` if several are.
+   * Finds the one incident that explains why a component is down. It considers the active failures of the
+   * component with index `owner`, and the outages of the failure domains in `lacking` (component indices).
+   * Returns -1 if no incident is involved, and `MULTI_CAUSE` if several are.
    */
   private causeAmong({ start, items }: Lists, owner: number, lacking: readonly number[]): number {
     const { processIncident } = this.reasons;
@@ -228,7 +232,8 @@ function orMultiCause(incident: number): number {
 }
 
 /**
- * Merges the cause found so far (`first`, or -1 if none) with another. Different causes give `MULTI_CAUSE`.
+ * Combines two causes of an outage into one. Returns `second` if `first` is -1 (no cause yet) or the same
+ * cause, and otherwise the marker for several causes, `MULTI_CAUSE`.
  */
 function mergeCauses(first: number, second: number): number {
   return first === NONE || first === second ? second : MULTI_CAUSE;

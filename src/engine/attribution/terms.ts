@@ -24,11 +24,14 @@ export interface TermState {
 
 /** Callbacks that explain why a component is down. */
 export interface Explainer {
-  /** Returns the only incident that keeps `part` down, or `MULTI_CAUSE`. */
+  /**
+   * Returns the incident that keeps the component `part` down, or `MULTI_CAUSE` if no single incident is
+   * responsible.
+   */
   soleCauseOf(part: number): number;
   /**
-   * For a component that is down for several causes, returns a key that it shares only with components that
-   * are down for identical reasons.
+   * Returns a key for grouping components that are down for several causes at once. Two such components get
+   * the same key only if their causes are identical.
    */
   equivalenceKeyOf(part: number): number;
   /** Returns the component whose failure initiated `incident`. */
@@ -44,8 +47,8 @@ export class Terms {
   private readonly ofCluster: readonly TermState[];
   private readonly members: Members[] = [];
   /**
-   * 1 for each cached group of components (those of a k-of-n requirement, or a cluster's hosts) whose up/down
-   * state is being kept current. The cache of any other group is rebuilt on its next use.
+   * A validity flag for the cached up/down state of each group of components: those of a k-of-n requirement,
+   * or a cluster's hosts. 1 means that the cache is kept current, and 0 that it is rebuilt on its next use.
    */
   private readonly isCurrent: Uint8Array;
   /**
@@ -53,11 +56,14 @@ export class Terms {
    * index of a set of required components, and the component's position in that set.
    */
   private readonly occurrences: Lists;
-  /** For each host, the down instances (as component indices) whose cached cause depends on that host. */
+  /**
+   * For each host, the component indices of the down instances whose cached reason for being down must be
+   * recomputed when that host changes.
+   */
   private readonly dependents: number[][];
   /**
-   * For each component, the host whose `dependents` list most recently received the component, or -1 if that
-   * list has since been cleared.
+   * Avoids adding an instance to a host's `dependents` list twice in a row. For each component, it holds the
+   * host in whose list it was last put, or -1 if there is none or that list has since been cleared.
    */
   private readonly listedAt: Int32Array;
 

@@ -18,8 +18,8 @@ export interface Context {
   readonly parts: Parts;
   readonly sources: SourceNumbers;
   /**
-   * The sample path that is being simulated (the main run or an importance-sampling branch of it), and its
-   * statistical weight.
+   * The identity and statistical weight of the history being simulated. It is either the main run or a copy
+   * of it in which importance sampling has injected an extra failure.
    */
   readonly path: Path;
   /** The event dispatcher, through which a mechanism announces what has happened. */

@@ -20,25 +20,31 @@ export class Events {
    */
   incidentOpened(_cause: number, _part: number): void {}
 
-  /** A random failure source, numbered as in `SourceNumbers`, is about to fail. */
+  /**
+   * A random failure is about to occur. `_source` identifies it, such as the crash of one particular host.
+   * `SourceNumbers` defines the numbering.
+   */
   sourceFailing(_source: number): void {}
   /**
-   * An on-demand failure source, numbered as in `SourceNumbers`, has had a chance to fail (such as a
-   * generator start) but did not fail.
+   * Something that can fail when it is needed, such as a generator that must start, has worked this time.
+   * `_source` is its number in `SourceNumbers`.
    */
   sourceSpared(_source: number): void {}
 
-  /** A failure process (one failure mode of a component) has failed, within the current incident. */
+  /**
+   * A component has failed in one of its failure modes, such as a host crash. `_process` is the number of
+   * that (component, mode) pair.
+   */
   processFailed(_process: number): void {}
   /** A failure process (one failure mode of a component) has been repaired. */
   processRepaired(_process: number): void {}
-  /** A failure process has failed, and nobody has noticed the fault yet. */
+  /** A component has failed in the failure mode `_process`, and nobody has noticed the fault yet. */
   faultHidden(_process: number): void {}
   /** A failure that was hidden has been noticed. */
   faultNoticed(_process: number): void {}
-  /** The repair of an instance or service is waiting for responders to arrive. */
+  /** The repair of a failed instance or service is waiting for the repair crew to arrive. */
   repairAwaited(_process: number): void {}
-  /** Responders have arrived for the repair of an instance or service that was waiting for them. */
+  /** The people who repair a failed instance or service have arrived, so the repair begins. */
   repairBegan(_process: number): void {}
   /** A host has issued a warning that it is going to fail. */
   hostDegraded(_host: number, _isSevere: boolean): void {}
@@ -66,8 +72,9 @@ export class Events {
   instanceDiskLost(_instance: number): void {}
 
   /**
-   * An unmet requirement (such as power) of a host or domain has outlasted its ride-through time and taken
-   * effect, or is met again. `position` is the index of the requirement among those of that host or domain.
+   * A host or domain has begun or ceased to suffer from a lost dependency, such as power. It begins to suffer
+   * only once any backup, such as a battery, has run out. `position` is the index of that dependency among
+   * the requirements of the host or domain.
    */
   requirementEffectChanged(_part: number, _position: number, _isInEffect: boolean): void {}
   /**
@@ -118,7 +125,10 @@ export class Events {
   /** An unresponsive host has been fenced by the platform or by its own watchdog, and is about to reboot. */
   hostFenced(_host: number): void {}
 
-  /** A cluster has a new primary host, or no longer has any. */
+  /**
+   * The election of a cluster's primary host, which monitors the other hosts for failures, has ended. The
+   * cluster now has a new primary host, or none.
+   */
   primaryElected(_cluster: number): void {}
   /**
    * A host has been declared dead, or has powered off its instances after being isolated, so its instances
@@ -127,8 +137,8 @@ export class Events {
   hostDeclaredDead(_host: number): void {}
 
   /**
-   * A host is due to be declared dead, but too few hosts are healthy, so its instances are left to
-   * responders.
+   * A host is due to be declared dead, but the platform holds back because too few hosts are healthy. The
+   * host's instances must be restarted manually.
    */
   verdictWithheld(_host: number): void {}
 
@@ -237,7 +247,9 @@ export class Events {
    * The I/O of an instance's volume has stopped, either for an outage or for a brief pause, or has resumed.
    */
   volumeChanged(_instance: number): void {}
-  /** Volumes in a cluster have regained replicas, so they may now be able to spare a host for maintenance. */
+  /**
+   * Volumes in a cluster have regained replicas, so it may now be safe to take a host down for maintenance.
+   */
   redundancyRestored(_cluster: number): void {}
 
   /** A quorum group has elected a new leader after an interruption. */

@@ -1,8 +1,8 @@
 /**
- * The life cycle of a host. A host is up until one of its processes fails or it loses power, and returns when
- * no such reason remains. After a power loss it first boots, whereas a repair already includes the reboot.
- * Maintenance takes a host out of service and puts it back, unless a failure in the meantime keeps it down. A
- * host that is added later is absent until then, which does not count as a failure.
+ * The life cycle of a host. A host is up until one of its failure modes strikes or it loses power, and
+ * returns when no such reason remains. After a power loss it first boots, whereas a repair already includes
+ * the reboot. Maintenance takes a host out of service and puts it back, unless a failure in the meantime
+ * keeps it down. A host that is added later is absent until then, which does not count as a failure.
  */
 
 import { sample } from "../../kernel/distributions.ts";
@@ -16,8 +16,8 @@ export class Hosts implements Mechanism {
   private readonly joinTimer: number;
   private readonly bootStream: Int32Array;
   /**
-   * For each host, the number of reasons for it to be down: failed processes, lost power, and not having
-   * joined yet.
+   * For each host, the number of reasons for it to be down. The reasons are each of its active failures, lost
+   * power, and not yet having joined its cluster.
    */
   private readonly reasons: Int32Array;
 
@@ -41,7 +41,7 @@ export class Hosts implements Mechanism {
     });
   }
 
-  /** Adds a reason for `host` to be down, and takes the host down if it had no other reason. */
+  /** Counts one more fault that keeps `host` down. If it is the only one, takes the host down. */
   fault(host: number): void {
     if (++this.reasons[host] > 1) return;
     const { state, engine, events } = this.context;
@@ -89,7 +89,7 @@ export class Hosts implements Mechanism {
     this.context.events.hostStaysDown(host);
   }
 
-  /** Recomputes whether `host` is up and reachable, and emits `partChanged` if that has changed. */
+  /** Recomputes whether `host` is up and reachable, and notifies listeners if that has changed. */
   refresh(host: number): void {
     const { state, events } = this.context;
     const isAvailable = state.hostPhase[host] === HOST_UP && !state.isCutOff(host);

@@ -65,8 +65,8 @@ export class Instances implements Mechanism {
   }
 
   /**
-   * Records the failure or repair of one of the instance's own processes. Such a failure persists across
-   * restarts.
+   * Records that a fault in the instance itself, rather than in its host, has begun or been repaired. Such a
+   * fault persists across restarts.
    */
   faultChanged(instance: number, isFailed: boolean): void {
     this.context.state.faults[instance] += isFailed ? 1 : -1;
@@ -88,7 +88,10 @@ export class Instances implements Mechanism {
       this.refresh(instance);
   }
 
-  /** Recomputes whether `instance` is available, and emits `partChanged` if that has changed. */
+  /**
+   * Recomputes whether `instance` is available, and notifies listeners (the `partChanged` event) if that has
+   * changed.
+   */
   refresh(instance: number): void {
     const { state, parts, events } = this.context;
     const host = state.hostOf[instance];

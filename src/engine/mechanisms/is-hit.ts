@@ -1,9 +1,9 @@
 import type { Context } from "./context.ts";
 
 /**
- * Returns whether the on-demand failure source `source` fails now, given its `probability` and a
- * `uniformDraw` between 0 and 1. Emits the outcome as an event, so that importance sampling learns of it
- * before the caller acts on the failure.
+ * Returns whether an action that can fail on demand, such as a generator start, fails this time. `source`
+ * identifies that failure, and `uniformDraw` is a random number between 0 and 1. Emits the outcome as an
+ * event, so that importance sampling learns of it before the caller acts on the failure.
  */
 export function isHit(
   { events }: Context,

@@ -1,7 +1,8 @@
 import type { Context } from "./context.ts";
 
 /**
- * Returns whether a component of any kind is available, consistent with its most recent `partChanged` event.
+ * Returns whether a component (a host, instance, failure domain, quorum group or service) is up. The answer
+ * agrees with the last `partChanged` event, which announces that the component went up or down.
  */
 export type IsUp = (part: number) => boolean;
 

@@ -49,7 +49,10 @@ export class Links implements Mechanism {
     this.count(source, target, -1);
   }
 
-  /** Returns the bandwidth of one registered flow at `host`, in bytes per second. */
+  /**
+   * Returns the bandwidth that each migration or volume rebuild gets on the network link of `host`, in bytes
+   * per second. They share the link equally.
+   */
   share(host: number): number {
     return this.capacity(host) / Math.max(1, this.flows[host]);
   }

@@ -23,7 +23,10 @@ export class Nesting implements Mechanism {
   readonly hasUnfinishedWork = false;
   private readonly context: Context;
   private readonly quorums: QuorumGroups;
-  /** For each instance, the nested host that it backs, or -1. */
+  /**
+   * For each instance, the index of the host that it acts as in a nested cluster (such as a VM that is a
+   * Kubernetes node), or -1.
+   */
   private readonly innerHost: Int32Array;
   /**
    * For each nested host, the effect (none, cut off or down) that the state of its backing VM currently has
@@ -44,8 +47,9 @@ export class Nesting implements Mechanism {
   }
 
   /**
-   * Updates the nested host of a running instance whose availability has changed. For an instance that has
-   * stopped running, `instanceChanged` is called later instead.
+   * Passes a change in the availability of a running instance on to the nested host that the instance acts
+   * as, such as a Kubernetes node that is a VM. If the instance has stopped, `instanceChanged` does this
+   * later.
    */
   availabilityChanged(instance: number): void {
     if (this.context.state.phase[instance] === RUNNING) this.instanceChanged(instance);

@@ -50,7 +50,10 @@ export class Proactive implements Mechanism {
   private readonly isSevere: Uint8Array;
   /** For each host, the incident that its current quarantine or drain belongs to. */
   private readonly incident: Int32Array;
-  /** For each cluster, the hosts for which a quarantine or drain is due or in effect. */
+  /**
+   * For each cluster, the hosts that proactive HA has quarantined or drained because they warned of a
+   * failure, or is about to.
+   */
   private readonly busy: ShortLists;
 
   // The instance that is being placed. It is a field so that `keepsSoftRules` needs no closure per call.
@@ -86,13 +89,14 @@ export class Proactive implements Mechanism {
     if (isSevere) this.isSevere[host] = 1;
     const { queue, streams } = engine;
     const time = queue.now + sample(delay, streams, this.delayStream[host]);
-    // If two failure warnings overlap, the quarantine or drain that is already scheduled covers both.
+    // If a host gives two overlapping warnings that it is about to fail, the quarantine or drain that is
+    // already scheduled covers both.
     if (!queue.isPending(this.delayTimer + host)) queue.schedule(this.delayTimer + host, time);
   }
 
   /**
-   * Ends the quarantine or drain of a host that is back in service, unless another failure that it warned of
-   * is still to come.
+   * Ends the quarantine or drain that a failure warning caused, now that `host` is back in service. Does
+   * nothing if another failure of the host has been predicted and has not happened yet.
    */
   hostReturned(host: number): void {
     const { model, state, engine } = this.context;
@@ -105,7 +109,7 @@ export class Proactive implements Mechanism {
     this.enter(host, NO_REACTION);
   }
 
-  /** Schedules a retry if `instance` failed to migrate off a host that has a warning. */
+  /** Schedules a retry if `instance` failed to migrate off a host that is predicted to fail. */
   migrationFailed(instance: number): void {
     const { model, state, engine } = this.context;
     const host = state.hostOf[instance];
@@ -115,8 +119,8 @@ export class Proactive implements Mechanism {
   }
 
   /**
-   * Schedules another attempt to evacuate the warned hosts of `cluster`, after a change in its capacity,
-   * hosts, management plane or migrations.
+   * Schedules another attempt to evacuate the hosts of `cluster` that have warned of a coming failure. It is
+   * called after a change in the cluster's capacity, hosts, management plane or migrations.
    */
   capacityFreed(cluster: number): void {
     const { queue } = this.context.engine;

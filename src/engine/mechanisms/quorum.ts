@@ -39,7 +39,10 @@ export class QuorumGroups implements Mechanism {
    * groups.
    */
   private readonly groupOf: Int32Array;
-  /** For each group, the number of its first member. A final entry holds the total number of members. */
+  /**
+   * For each quorum group, the index of its first member. Members are numbered consecutively across all
+   * groups. A final entry holds the total number of members.
+   */
   private readonly firstMember: Int32Array;
   /** For each quorum member, the component index of its host or instance. */
   private readonly memberPart: Int32Array;
@@ -55,11 +58,14 @@ export class QuorumGroups implements Mechanism {
   private readonly hasDisk: Uint8Array;
   /** For each member, 1 if its replacement is ready but cannot join until the group has a leader. */
   private readonly isReplacementDue: Uint8Array;
-  /** For each group, the member that leads it, or -1. */
+  /** For each quorum group, such as an etcd cluster, the member that is its leader, or -1 if it has none. */
   private readonly leader: Int32Array;
   /** For each group, the member that will win the current election. */
   private readonly winner: Int32Array;
-  /** For each group, 1 from the loss of most of its disks until it is restored from backup. */
+  /**
+   * For each quorum group (such as an etcd cluster), 1 from when most of its members lose their disks until
+   * it is restored from backup.
+   */
   private readonly isDataLost: Uint8Array;
   /** For each group, 1 while operators are rebuilding it. */
   private readonly isRebuilding: Uint8Array;
@@ -69,8 +75,8 @@ export class QuorumGroups implements Mechanism {
    */
   private readonly awaitsMember: Uint8Array;
   /**
-   * For each group, 1 if all members have been down together since it last served, which makes a cold start
-   * necessary.
+   * For each quorum group (such as an etcd cluster), 1 if it needs a cold start because all its members have
+   * been down at once since it was last available.
    */
   private readonly isCold: Uint8Array;
   /**

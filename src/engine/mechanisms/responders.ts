@@ -16,7 +16,10 @@ const AT_ONCE = fixed(0);
 /** A team of responders who are alerted, and arrive, together. */
 interface ResponderTeam extends Pick<Crew, "name" | "hours" | "onCall"> {
   readonly response: Distribution;
-  /** The repair crew whose monitoring service alerts this team, or `NONE`. */
+  /**
+   * The index of the repair crew whose monitoring service also alerts this team of responders, or `NONE` if
+   * there is no such crew.
+   */
   readonly crew: number;
 }
 
@@ -99,8 +102,8 @@ export class Responders implements Mechanism {
   }
 
   /**
-   * Returns the time, in seconds, at which the responders for `instance` arrive for an incident that could be
-   * noticed from the time `since`. The result may be in the past.
+   * Returns when the people who restart `instance` by hand start work on the failure `incident`, which could
+   * first be noticed at `since`. Times are in seconds. The result may be in the past.
    */
   startFrom(instance: number, incident: number, since: number): number {
     const { crews, clusters, groups, instances } = this.context.model;

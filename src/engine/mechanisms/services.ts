@@ -62,8 +62,8 @@ export class Services implements Mechanism {
   }
 
   /**
-   * Records the failure or repair of one of the service's own failure processes. A failure counts as one more
-   * unmet requirement.
+   * Records that `service` itself, rather than a dependency, has failed or been repaired. Each such failure
+   * keeps the service down, just as an unmet dependency does.
    */
   faultChanged(service: number, isFailed: boolean): void {
     if (isFailed) this.termUnmet(service);

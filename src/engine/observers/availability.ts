@@ -1,7 +1,8 @@
 /**
  * Records each service's downtime, and every outage with the incident that caused it. Only the time from the
  * end of the warm-up to the horizon is observed, so an outage that began during the warm-up is truncated.
- * Each outage takes the importance-sampling weight of the sample path on which it ends.
+ * Importance sampling makes weighted copies of the simulation. Each outage takes the weight of the copy in
+ * which it ends.
  */
 
 import type { Engine } from "../../kernel/engine.ts";
@@ -85,8 +86,8 @@ export class Availability extends Listener {
   }
 
   /**
-   * Returns the importance-weighted totals of the outages that have ended: the downtime of every service,
-   * then the outage count of every service, then the infrastructure downtime of every service. The array is
+   * Returns totals over the outages that have ended, scaled by their importance-sampling weights. The array
+   * has three blocks with one entry per service: downtime, outage count and infrastructure downtime. It is
    * not a copy.
    */
   counted(): Float64Array {

@@ -37,12 +37,18 @@ export class Incidents extends Listener {
    * yet.
    */
   private open = new Int32Array(256);
-  /** The incident in which each failure process failed, or NONE while the process is not failed. */
+  /**
+   * For each failure process (one failure mode of one component), the number of the incident that its ongoing
+   * failure belongs to, or NONE if it is not failed.
+   */
   private readonly processFailedBy: Int32Array;
   /** The incident in which each host was lost, or NONE while the host is not lost. */
   private readonly hostLostBy: Int32Array;
   private readonly hostCutOffBy: Int32Array;
-  /** The incident in which each instance was lost, or NONE while the instance is not lost. */
+  /**
+   * For each instance, the number of the incident (a failure and its consequences) that took it down, or NONE
+   * if no failure currently has it down.
+   */
   private readonly instanceLostBy: Int32Array;
   private readonly instanceLostAt: Times;
   private readonly isStranded: Uint8Array;
@@ -92,8 +98,9 @@ export class Incidents extends Listener {
   }
 
   /**
-   * Starts recording an importance-sampling branch. `endBranch` undoes the branch's changes to existing rows,
-   * but keeps the incidents that opened in the branch.
+   * Starts recording a branch, a temporary copy of the simulation in which an extra failure is injected.
+   * `endBranch` undoes the branch's changes to earlier incidents, but keeps the incidents that opened in the
+   * branch.
    */
   beginBranch(): void {
     this.undoLog.begin(this.rows.length);
@@ -101,9 +108,9 @@ export class Incidents extends Listener {
 
   endBranch(): void {
     const { weight, branch } = this.rows.columns;
-    // An importance-sampling branch oversamples long durations (length-biased sampling). An incident's
-    // outcome depends on every duration drawn that way in its branch, so the incident's weight must include
-    // the likelihood ratio of all those draws.
+    // A branch (a copy of the simulation with an injected failure) draws long repair times and other delays
+    // more often than they really occur. Any of those draws can affect any incident in the branch, so correct
+    // each incident's weight by the likelihood ratio of all of them.
     for (let row = this.undoLog.first; row < this.rows.length; row++) {
       if (branch[row] === this.path.branch) weight[row] *= this.path.ratio;
     }
@@ -215,7 +222,7 @@ export class Incidents extends Listener {
     }
   }
 
-  /** Fills in the incident number of each row of the finished replication. */
+  /** Fills in the `incident` column when a replication ends, numbering that replication's rows from 0. */
   end(): void {
     const { columns } = this.rows;
     for (let row = this.firstRow; row < this.rows.length; row++) columns.incident[row] = row - this.firstRow;
@@ -237,10 +244,10 @@ export class Incidents extends Listener {
   }
 
   /**
-   * Returns the component whose failed time the incidents table counts while `process` is failed. This is the
-   * component that initiated the process's incident, provided that it owns the process or is a common cause
-   * or cluster (which own no processes). Otherwise returns -1, because the process failed only as a
-   * consequence of another failure.
+   * Returns the component whose time spent failed grows while the failure mode `process` (such as one host's
+   * crash) is active. That is the origin of the failure: the failing component itself, or a common-cause
+   * event or cluster that made it fail. Returns -1 if the failure only followed from that of another
+   * component.
    */
   private failedPartOf(process: number): number {
     const part = this.partOf(this.processFailedBy[process]);
@@ -256,8 +263,9 @@ export class Incidents extends Listener {
   }
 
   /**
-   * Returns the row of `incident` for updating, after saving the row's values so that they can be restored
-   * when the current importance-sampling branch ends.
+   * Returns the table row of `incident` so that the caller can change it. The old values are saved first,
+   * because a branch (a temporary copy of the simulation with an extra failure injected) must undo its
+   * changes when it ends.
    */
   private rowForUpdate(incident: number): number {
     const row = this.firstRow + incident;

@@ -35,20 +35,26 @@ export class Observers {
   private readonly violations: RuleViolations;
   private readonly logs: readonly ColumnLog<Table>[];
   /**
-   * The logs that record only the main simulation run. Rows added to them in an importance-sampling branch
-   * are discarded.
+   * The logs that record only the main simulation. They discard rows from importance-sampling branches, the
+   * temporary copies of the simulation in which an extra failure is injected.
    */
   private readonly nominalLogs: readonly ColumnLog<Table>[];
   /**
-   * For each active importance-sampling branch, the number of rows that each log in `nominalLogs` had when
-   * the branch began. Rows added since then are discarded when the branch ends.
+   * The row counts to which the logs in `nominalLogs` are cut back when a branch (a copy of the simulation
+   * with an injected failure) ends. Branches nest, so this is a stack with one entry per active branch.
    */
   private readonly marks: number[][] = [];
   private replication = 0;
-  /** For each log, the index of its first row in the current replication. */
+  /**
+   * For each table of results being recorded, the index of the first row that belongs to the current
+   * replication.
+   */
   private firstRows: readonly number[] = [];
 
-  /** Creates the observers. If `withMigrations` is true, they also record one row per live migration. */
+  /**
+   * Creates the observers, which listen to simulation events and record the results. If `withMigrations` is
+   * true, they also record one row per live migration.
+   */
   constructor(context: Context, holders: VolumeHolders, withMigrations: boolean) {
     this.partTimes = new PartTimes(context);
     const reasons = new Reasons(context, holders);
@@ -102,15 +108,19 @@ export class Observers {
     this.violations.begin();
   }
 
-  /** Notifies the observers that the following events happen in an importance-sampling branch. */
+  /**
+   * Notifies the observers that the following events happen in a branch, a temporary copy of the simulation
+   * in which importance sampling injects an extra failure.
+   */
   beginBranch(): void {
     this.incidents.beginBranch();
     this.marks.push(this.nominalLogs.map(({ length }) => length));
   }
 
   /**
-   * Ends the current importance-sampling branch. Its outages and incidents are kept, but its migrations and
-   * rule violations are discarded.
+   * Ends the current branch, a copy of the simulation in which importance sampling injected an extra failure.
+   * The outages and incidents recorded in it are kept, but its migrations and placement rule violations are
+   * discarded.
    */
   endBranch(): void {
     this.reasons.changes.addAll();
@@ -149,8 +159,8 @@ export class Observers {
   }
 
   /**
-   * Returns the replication's importance-weighted totals so far: the downtime of every service, then the
-   * outage count of every service, then the infrastructure downtime of every service.
+   * Returns the replication's totals so far, weighted for importance sampling. The array holds three blocks
+   * with one value per service: downtime, outage count, and downtime caused by infrastructure.
    */
   counted(): Float64Array {
     return this.availability.counted();

@@ -1,14 +1,19 @@
 /**
- * An undo log that restores the table rows changed in an importance-sampling branch. Branches may be nested.
+ * An undo log for table rows. Importance sampling runs branches, temporary copies of the simulation with an
+ * extra failure injected. When a branch ends, this log restores the rows that it changed. Branches may be
+ * nested.
  */
 import type { ColumnArray } from "../../tables/table.ts";
 
 interface UndoFrame {
-  /** The index of the first row added since the importance-sampling branch began. */
+  /**
+   * The table's row count at the start of the branch, a temporary copy of the simulation in which importance
+   * sampling injects an extra failure.
+   */
   readonly first: number;
   /**
-   * The original values of the preexisting rows that the importance-sampling branch has changed, keyed by row
-   * index.
+   * The original values of the rows that have been overwritten, keyed by row index. They are restored when
+   * the simulation rolls back a branch, a detour in which importance sampling injects an extra failure.
    */
   readonly before: Map<number, readonly number[]>;
 }
@@ -25,19 +30,26 @@ export class RowUndoLog {
     this.columns = columns;
   }
 
-  /** Starts logging changes for a new importance-sampling branch. `rows` is the table's current row count. */
+  /**
+   * Starts logging changes to the table, so that they can be undone when a branch (a copy of the simulation
+   * with an extra injected failure) ends. `rows` is the table's current row count.
+   */
   begin(rows: number): void {
     this.branches.push({ first: rows, before: new Map() });
   }
 
-  /** The index of the first row added in the innermost active importance-sampling branch. */
+  /**
+   * The index of the first row added in the current branch, a temporary copy of the simulation with an
+   * injected failure. If branches are nested, this refers to the innermost one.
+   */
   get first(): number {
     return this.branches[this.branches.length - 1].first;
   }
 
   /**
-   * Saves a row's values before its first change in the current importance-sampling branch. Does nothing
-   * outside a branch.
+   * Saves a row's values before their first change in the current importance-sampling branch (a what-if
+   * continuation with an injected failure), so that they can be restored when it ends. Does nothing outside a
+   * branch.
    */
   save(row: number): void {
     if (this.branches.length === 0) return;
@@ -50,7 +62,8 @@ export class RowUndoLog {
   }
 
   /**
-   * Ends the innermost importance-sampling branch and restores the preexisting rows that the branch changed.
+   * Undoes the changes that the innermost branch made to rows that existed before it began. A branch is a
+   * temporary copy of the simulation in which importance sampling injects a failure.
    */
   end(): void {
     const columns = this.columns();

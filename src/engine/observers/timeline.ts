@@ -63,8 +63,9 @@ class SpanTracker {
   }
 
   /**
-   * Returns the incident that started the condition numbered `index`, such as a host being down. If the
-   * condition is not active, returns the current incident.
+   * Returns the ID of the incident (an initial event and its consequences) that caused an ongoing condition,
+   * such as a host being down. If the condition numbered `index` is not ongoing, returns the incident of the
+   * event being handled.
    */
   incidentOf(index: number): number {
     return this.isOpen(index) ? this.incident[index] : this.engine.queue.incident;
@@ -126,7 +127,10 @@ export class Timeline extends Listener {
    * row.
    */
   private readonly isStranded: Uint8Array;
-  /** The guest failure that the next "instance lost" row will give as its reason. */
+  /**
+   * How a guest OS has just failed. It is kept until the timeline records the loss of that instance, with
+   * this value as the reason.
+   */
   private guestFailure: "hung" | "stuck" | "crashed" | undefined;
   /** The time at which each instance last entered the running state, in seconds. */
   private readonly ranAt: Float64Array;
@@ -170,7 +174,10 @@ export class Timeline extends Listener {
     return this.rows.take();
   }
 
-  /** Returns a snapshot of the incident causes, the only state kept outside the engine's state arrays. */
+  /**
+   * Returns a copy of each incident's cause, for `restore`. The engine's snapshots already cover the rest of
+   * the timeline's state.
+   */
   copy(): readonly number[] {
     return this.causes.slice();
   }
@@ -442,8 +449,9 @@ export class Timeline extends Listener {
   }
 
   /**
-   * Adds a timeline row for the end of a state of component `part`, with the time that the state lasted, and
-   * returns the row's index. Also closes the state's time span, which is entry `index` of `spans`.
+   * Records in the timeline that component `part` has left a state, such as being down, and how long the
+   * state lasted. Returns the new row's index. Entry `index` of `spans` has been timing the state, and is
+   * stopped.
    */
   private addEnd(event: number, part: number, spans: SpanTracker, index: number): number {
     const row = this.add(event, part, spans.incidentOf(index));

@@ -1,17 +1,19 @@
 /**
- * Schedules the forced failures of importance sampling with splitting, by stratified systematic sampling. It
- * decides when the next branch splits off the current sample path, and which source fails in it. Each class
- * of failure sources has a separate schedule and random numbers, so its branches do not depend on what else
- * can fail, and variants are compared under the same failures (common random numbers).
+ * Decides when importance sampling creates the next branch, and what fails in it. A branch is a copy of the
+ * simulation in which an extra failure is injected. The method is splitting with stratified systematic
+ * sampling. Each class (group of similar failures) has its own schedule and random numbers. Its branches
+ * therefore do not depend on what else can fail, and variants are compared under the same failures (common
+ * random numbers).
  *
- * A failure on demand has no timer. Each demand instead represents the class's mean time between failures
- * multiplied by the odds of failing. A branch splits off at a demand that did not fail naturally, and also
- * represents the demands that did.
+ * A failure on demand, such as a generator that fails to start, has no timer. Each demand instead counts as a
+ * span of time: the class's mean time between failures multiplied by the odds of failing. A branch splits off
+ * at a demand that did not fail by chance, and also represents the demands that did.
  *
- * Branches of the same class and stratum start with the same weight (likelihood ratio). They split off at the
- * natural failure rate multiplied by the ratio of the path's weight to theirs. If such a failure occurs
- * naturally, the path follows it with weight 0, because the branches already represent it. If branches would
- * be much rarer than natural failures, the class is not forced and its natural failures count as usual.
+ * Branches of the same class and stratum (category of system state) start with the same weight (likelihood
+ * ratio). They split off at the rate: natural failure rate * parent's weight / branch's weight. If such a
+ * failure occurs by chance, the parent follows it with weight 0, because the branches already represent it.
+ * If branches would be much rarer than chance failures, none are created for the class, and its chance
+ * failures count as usual.
  */
 import { NONE } from "../../kernel/none.ts";
 import type { Context } from "../mechanisms/context.ts";
@@ -23,56 +25,68 @@ import type { Sources } from "./sources.ts";
 import { IN_MAINTENANCE, stratumAfter, stratumCount, UNDISTURBED } from "./strata.ts";
 
 /**
- * The limit on the weight of an importance-sampling branch, as a multiple of the weight of the path that it
- * splits off from. A class of failures whose branches would reach the limit is frequent enough to occur
- * naturally, and is not forced. The limit exceeds 1 because forced failures are spread more evenly over time
- * than natural ones.
+ * Importance sampling copies the simulation and injects a failure into the copy. This limits the copy's
+ * statistical weight, as a multiple of the original's. Failures whose copies would reach the limit are
+ * frequent enough to occur naturally, and are not injected. The limit exceeds 1 because injected failures are
+ * spread more evenly over time than natural ones.
  */
 const MAX_WEIGHT_RATIO = 2;
 
 /**
- * A failure is ignored when choosing the sampling stratum (the category of system state) if failures of its
- * class are this many times more frequent than those of the rarest class that has an ongoing failure.
+ * Keeps routine failures from hiding rare ones when importance sampling categorizes the system state by its
+ * ongoing failures. An ongoing failure is ignored if its kind is this many times more frequent than the
+ * rarest kind that is also ongoing.
  */
 const BACKGROUND_RATE_RATIO = 10;
 
 /**
- * Within an importance-sampling branch, each class of failures splits off sub-branches at a planned
- * frequency. That frequency halves each time the expected number of sub-branches grows by this much, because
- * the plan cannot know how long the branch will last. Halving on the actual number would happen at a random
- * time, and no sub-branch would represent the period right after that time.
+ * A branch is a copy of the simulation in which an extra failure is injected, and it can have sub-branches.
+ * Its length is not known in advance, so the rate of sub-branches for a class of failures halves each time
+ * their expected number grows by this much. Halving on the actual number would happen at a random time, and
+ * no sub-branch would represent the period right after that time.
  */
 const BRANCHES_PER_HALVING = 8;
 
 /**
- * The maximum number of importance-sampling branches that split off at one opportunity to fail on demand,
- * such as a generator start. Their number grows with the weight of the sample path that they split off, and
- * that weight is not known when the branching is planned.
+ * Limits how many branches start each time something can fail on demand, such as a generator start. A branch
+ * is a copy of the simulation in which that failure is injected. A limit is needed because their number grows
+ * with the importance-sampling weight of the simulation being copied, which is not known in advance.
  */
 const MAX_BRANCHES_PER_DEMAND = 4;
 
-/** The forced failure with which an importance-sampling branch starts. */
+/**
+ * Describes the failure that starts a branch: a copy of the simulation in which importance sampling injects
+ * an extra failure.
+ */
 export interface BranchStart {
-  /** The index of the class of the failure source that is forced to fail. */
+  /**
+   * Which kind of failure is injected, as an index into the list of source classes (groups of similar failure
+   * sources).
+   */
   readonly sourceClass: number;
   /**
-   * The number of importance-sampling branches that have already split off this branch's parent sample path
-   * to force a failure of the same class.
+   * The position of this branch (a copy of the simulation with an injected failure) among its siblings: the
+   * number of earlier branches that the same parent created for the same kind of failure.
    */
   readonly count: number;
   /**
-   * The sampling stratum (category of system state, such as healthy or in maintenance) of the parent path
-   * when the branch splits off.
+   * The category of system state, such as healthy or in maintenance, at the moment when the simulation is
+   * copied to inject an extra failure. Importance sampling is stratified by this category.
    */
   readonly stratum: number;
   /**
-   * The importance-sampling weight (likelihood ratio) of the branch, assuming that the failure source's
-   * current hazard rate equals its mean rate.
+   * The importance-sampling weight (likelihood ratio) of the branch, a copy of the simulation with an
+   * injected failure. It assumes that this failure's current hazard rate equals its mean rate.
    */
   readonly weight: number;
-  /** The number of the failure source that is forced to fail. */
+  /**
+   * Which failure importance sampling injects, as an index into the list of all failures that it can inject.
+   */
   readonly source: number;
-  /** A uniform variate in [0, 1) that determines the repair time of the forced failure. */
+  /**
+   * A uniform random number in [0, 1) that determines the repair time of the failure that importance sampling
+   * injects.
+   */
   readonly repair: number;
 }
 
@@ -83,48 +97,51 @@ export class BranchClock extends Listener {
   private readonly timer: number;
   private readonly sequence: LowDiscrepancySequence;
   /**
-   * For each class of failure sources, a countdown to its next importance-sampling branch. It starts at no
-   * more than 1 and falls at the class's branching rate (`rates`). The branch splits off when it reaches 0.
+   * For each group of similar failures, a countdown until importance sampling next copies the simulation to
+   * inject such a failure. It starts at no more than 1 and falls by the group's entry in `rates` per second.
+   * The copy is made when it reaches 0.
    */
   private readonly untilNext: Float64Array;
   /**
-   * For each class of failure sources, the current rate at which importance-sampling branches split off, per
-   * second.
+   * For each class of similar failures, how many times per second the simulation is currently copied to
+   * inject such a failure into the copy (importance sampling).
    */
   private readonly rates: Float64Array;
   /**
-   * For each class of failure sources (things that fail alike), the number of importance-sampling branches so
-   * far that split off the current sample path to force a failure of that class.
+   * For each class of similar failures, how many copies of the current simulated timeline have been made so
+   * far to inject such a failure (importance sampling).
    */
   private readonly counts: Int32Array;
   /**
-   * For each class of failure sources, how many more importance-sampling branches are expected to split off
-   * before the rate of splitting is halved. Outside a branch, the rate is never halved and this is Infinity.
+   * Slows the nesting of branches (copies of the simulation with an injected failure). For each class of
+   * similar failures, it holds the expected number of further branches before their rate is halved. It is
+   * Infinity in the main simulation, where the rate is never halved.
    */
   private readonly untilHalved: Float64Array;
   /**
-   * For each class of similar failure sources, the factor (1, 1/2, 1/4, ...) that currently scales the
-   * planned rate at which importance-sampling branches split off to force such a failure.
+   * For each group of similar failures, a factor (1, 1/2, 1/4, ...) that reduces how often importance
+   * sampling copies the simulation to inject such a failure. It multiplies the planned rate.
    */
   private readonly frequencyScales: Float64Array;
   /**
-   * For each class of failure sources, the starting value of the low-discrepancy sequence that chooses which
-   * source of the class is forced to fail.
+   * For each class of similar failures (such as host crashes), the starting value of the low-discrepancy
+   * sequence that chooses which of them importance sampling injects.
    */
   private readonly memberOffsets: Float64Array;
   /**
-   * For each class of failure sources, the starting value of the low-discrepancy sequence that chooses the
-   * repair time of a forced failure.
+   * For each group of like failure sources, the starting value of the quasi-random sequence that picks repair
+   * times for the failures that importance sampling injects.
    */
   private readonly repairOffsets: Float64Array;
   /**
-   * For each class of failure sources that fail on demand (such as generators that may not start), the number
-   * of seconds of exposure to failure that one demand counts as. It is 0 for classes that can fail at any
+   * Converts demands, such as attempts to start a generator, into time at risk of failure. For each group of
+   * similar failures, it holds the seconds that one demand counts as, or 0 if those failures can occur at any
    * time.
    */
   private readonly secondsPerDemand: Float64Array;
   /**
-   * The class of the failure source that the next scheduled importance-sampling branch will force to fail.
+   * The index of the group of similar failures (such as host crashes in one cluster) from which importance
+   * sampling will inject its next failure.
    */
   private readonly nextClass: Int32Array;
   /**
@@ -133,7 +150,10 @@ export class BranchClock extends Listener {
    */
   private readonly since: Float64Array;
   private readonly stratum: Int32Array;
-  /** The importance-sampling weight of the current sample path during the period that began at `since`. */
+  /**
+   * The importance-sampling weight (likelihood ratio) of the history being simulated, in effect from the
+   * simulation time `since`.
+   */
   private readonly weight: Float64Array;
   /**
    * The time at risk, in seconds: the time during which failures could occur, multiplied by the sample path's
@@ -142,14 +162,13 @@ export class BranchClock extends Listener {
    */
   readonly exposure: Float64Array;
   /**
-   * The number of failures on the current sample path that determine its stratum (the category by which
-   * importance sampling sets branching frequencies). A failure is not counted if its kind is much more
-   * frequent than the rarest ongoing failure.
+   * The number of overlapping failures, which helps decide how often importance sampling injects further
+   * ones. A failure is not counted if its kind is much more frequent than the rarest ongoing failure.
    */
   private readonly failures: Int32Array;
   /**
-   * The class of failure sources, such as the crashes of similar hosts, of the first failure counted in
-   * `failures`.
+   * The kind of the first failure counted on the current sample path, such as a crash of one of several
+   * similar hosts, as an index into `sources.classes`.
    */
   private readonly firstClass: Int32Array;
   /**
@@ -161,18 +180,18 @@ export class BranchClock extends Listener {
   private readonly hostsInMaintenance: Int32Array;
   private plan: BranchPlan;
   /**
-   * The importance-sampling branches that must split off now. The simulation loop pauses while this list is
-   * not empty.
+   * The branches (copies of the simulation, each with an extra injected failure) that must start now. The
+   * simulation loop pauses while this list is not empty.
    */
   private due: BranchStart[] = [];
   /**
-   * Whether the system has fully recovered in the current importance-sampling branch, which ends the branch
-   * and stops the simulation loop.
+   * Whether the system has fully recovered in the current branch, a copy of the simulation in which
+   * importance sampling injected an extra failure. If so, the simulation loop stops and the branch ends.
    */
   isBranchOver = false;
   /**
-   * Whether the replication has used up its budget of simulation events, so that no more importance-sampling
-   * branches split off.
+   * Whether the replication has used up its budget of simulation events. If so, importance sampling makes no
+   * more copies of the simulation to inject failures into.
    */
   isBudgetSpent = false;
 
@@ -207,8 +226,9 @@ export class BranchClock extends Listener {
   }
 
   /**
-   * Starts scheduling importance-sampling branches for a new replication. The low-discrepancy sequence must
-   * already be seeded.
+   * Starts scheduling the times at which importance sampling copies the simulation of a new replication to
+   * inject a failure. Seed `this.sequence` first, because it supplies the quasi-random numbers that set those
+   * times.
    */
   begin(plan: BranchPlan): void {
     this.plan = plan;
@@ -219,9 +239,9 @@ export class BranchClock extends Listener {
   }
 
   /**
-   * Draws the random starting points of systematic sampling for a new sample path. The importance-sampling
-   * branches of each failure class are evenly spaced, and the first falls at a uniformly random position
-   * within one spacing.
+   * Draws the random offsets of systematic sampling for a new sample path. For each group of similar
+   * failures, importance sampling copies the simulation at evenly spaced points and injects a failure into
+   * each copy. The first point falls at a uniformly random position within one spacing.
    */
   private drawOffsets(): void {
     for (let sourceClass = 0; sourceClass < this.untilNext.length; sourceClass++) {
@@ -236,8 +256,8 @@ export class BranchClock extends Listener {
 
   /**
    * The time in seconds at which the current sample path's importance-sampling weight became 0, or Infinity
-   * while the weight is positive. The weight becomes 0 at a random failure that the branches with forced
-   * failures already account for, so that it is not counted twice.
+   * while it is positive. Importance sampling injects failures into copies of the simulation. If such a
+   * failure also occurs by chance, the weight becomes 0, so that the failure is not counted twice.
    */
   get zeroWeightSince(): number {
     return this.zeroWeightFrom[0];
@@ -253,7 +273,10 @@ export class BranchClock extends Listener {
     return this.due.length > 0;
   }
 
-  /** Returns and clears the list of importance-sampling branches that must split off now. */
+  /**
+   * Returns and clears the list of branches that are due to start now. A branch is a copy of the simulation
+   * into which importance sampling injects an extra failure.
+   */
   takeDue(): readonly BranchStart[] {
     const due = this.due;
     this.due = [];
@@ -261,10 +284,10 @@ export class BranchClock extends Listener {
   }
 
   /**
-   * Handles the timer of importance sampling. Usually it queues the next branch, a side simulation with a
-   * forced failure. If a class of failure sources has first reached its quota of expected branches, it halves
-   * that class's branching frequency instead. A branch is due each time the expected number of failures grows
-   * by the number that one branch represents.
+   * Queues the next branch, a copy of the simulation in which importance sampling injects a failure. One is
+   * due each time the expected number of failures grows by the number that one branch represents. The timer
+   * also fires when a group of similar failures has used up its quota of branches. That group's branching
+   * rate is then halved instead.
    */
   private onTimer(): void {
     this.settle();
@@ -296,9 +319,10 @@ export class BranchClock extends Listener {
   }
 
   /**
-   * Called when `source` could have failed on demand but did not, as when a generator starts successfully.
-   * Importance-sampling branches in which it does fail split off immediately, before any other event; see
-   * `secondsPerDemand`.
+   * Called when something that can fail on demand did not, as when a generator starts successfully. `source`
+   * identifies that possible failure. Importance sampling may now make branches, copies of the simulation in
+   * which it does fail, before any other event runs. `secondsPerDemand` converts the demand into an
+   * equivalent time at risk.
    */
   override sourceSpared(source: number): void {
     const sourceClass = this.sources.classOf[source];
@@ -316,9 +340,10 @@ export class BranchClock extends Listener {
   }
 
   /**
-   * Starts an importance-sampling branch with the given `weight`, in which a failure source of the class
-   * `sourceClass` fails. The caller must first seed the low-discrepancy sequence (`sequence`) for this
-   * branch.
+   * Starts a branch, a copy of the simulation in which an extra failure is injected. `sourceClass` is the
+   * group of similar failure sources that the failure comes from, and `weight` is the branch's
+   * importance-sampling weight. First seed `sequence`, the quasi-random numbers that time further injected
+   * failures.
    */
   beginBranch(sourceClass: number, weight: number): void {
     this.settle();
@@ -327,8 +352,9 @@ export class BranchClock extends Listener {
   }
 
   /**
-   * Records that a failure source of `sourceClass` fails on the current sample path, and sets the path's
-   * importance-sampling weight to `weight`.
+   * Records a failure in the current simulated history, and sets that history's importance-sampling weight to
+   * `weight`. `sourceClass` is the group of similar failures that it belongs to, such as host crashes in one
+   * cluster.
    */
   private recordFailure(sourceClass: number, weight: number): void {
     this.settle();
@@ -341,9 +367,9 @@ export class BranchClock extends Listener {
   }
 
   /**
-   * Counts a failure toward the sampling stratum (category of system state) of the current sample path. A
-   * failure that is much more frequent than the rarest ongoing failure is ignored, because it is routine and
-   * says little about what may follow.
+   * Updates the count of overlapping failures with a new one of the kind `sourceClass`. The count helps
+   * decide how often importance sampling injects further failures. A kind that is much more frequent than the
+   * rarest ongoing failure is ignored, because it is routine and says little about what may follow.
    */
   private countFailure(sourceClass: number): void {
     const { classes } = this.sources;
@@ -356,8 +382,8 @@ export class BranchClock extends Listener {
   }
 
   /**
-   * Clears the pending importance-sampling branches and `isBranchOver`, because a rollback of the engine
-   * state resets neither.
+   * Discards the branches (copies of the simulation with an extra injected failure) that are waiting to
+   * start, and resets `isBranchOver`. Rolling back the simulation state does neither.
    */
   clearPending(): void {
     this.due = [];
@@ -365,9 +391,9 @@ export class BranchClock extends Listener {
   }
 
   /**
-   * Stops importance sampling from forcing failures, so that failures that occur at random count from now on.
-   * Call this again whenever a branch ends and its parent path resumes, because the rollback restores the
-   * parent's timer for the next forced failure.
+   * Stops injecting extra failures into copies of the simulation (branches). The estimates count naturally
+   * occurring failures instead from now on. Call this again after each branch ends, because rolling back the
+   * branch restores the timer for the next injection.
    */
   stopBranching(): void {
     this.isBudgetSpent = true;
@@ -382,26 +408,27 @@ export class BranchClock extends Listener {
   }
 
   /**
-   * Returns whether failures of `sourceClass` are currently estimated by forcing them in importance-sampling
-   * branches, rather than by counting those that occur naturally. `weight` is the importance-sampling weight
-   * of the current sample path.
+   * Returns whether importance sampling currently accounts for the failures in `sourceClass`, a group of
+   * similar failures, by injecting them into copies of the simulation. If not, the failures that occur
+   * naturally are counted. `weight` is the likelihood ratio of the current sample path.
    */
   private areForced(sourceClass: number, weight: number): boolean {
     return !this.isBudgetSpent && this.weightOf(sourceClass) < MAX_WEIGHT_RATIO * weight;
   }
 
   /**
-   * Returns the current weight (likelihood ratio) of an importance-sampling branch that forces a failure of
-   * `sourceClass`.
+   * Returns the statistical weight of a branch, a copy of the simulation in which a failure of the kind
+   * `sourceClass` is injected. The weight is the natural rate of such failures divided by the rate at which
+   * they are currently injected.
    */
   private weightOf(sourceClass: number): number {
     return this.sources.classes[sourceClass].rate / this.frequencyOf(sourceClass);
   }
 
   /**
-   * Returns the rate, per simulated second, at which importance-sampling branches split off to force a
-   * failure of the class `sourceClass`. The rate applies to a sample path with a weight (likelihood ratio) of
-   * 1.
+   * Returns how often, per simulated second, importance sampling copies the simulation to inject a failure
+   * from the group of similar failures `sourceClass`. The rate applies to a sample path with a weight
+   * (likelihood ratio) of 1.
    */
   private frequencyOf(sourceClass: number): number {
     return this.frequencyScales[sourceClass] * frequencyOf(this.plan, this.stratum[0], sourceClass);
@@ -416,8 +443,9 @@ export class BranchClock extends Listener {
   }
 
   /**
-   * Handles the moment when the system has fully recovered from all failures. An importance-sampling branch
-   * ends here, whereas the main simulation run continues with its weight reset to 1.
+   * Handles the moment when the system has fully recovered from all failures. A branch (a copy of the
+   * simulation in which an extra failure was injected) ends here. The main simulation continues, with its
+   * importance-sampling weight reset to 1.
    */
   private endEpisode(): void {
     const { path } = this.context;
@@ -433,8 +461,9 @@ export class BranchClock extends Listener {
   }
 
   /**
-   * Brings two running totals of the current sample path up to the present: the time during which failures
-   * could occur, and the expected number of importance-sampling branches.
+   * Updates the clock that decides when importance sampling injects an extra failure into a copy of the
+   * simulation. The time since the last update is added to the time at risk of failure, and the countdowns to
+   * the next injection advance.
    */
   settle(): void {
     const { now } = this.context.engine.queue;
@@ -452,8 +481,8 @@ export class BranchClock extends Listener {
   }
 
   /**
-   * Reschedules the next importance-sampling branch after the sample path's weight or sampling stratum may
-   * have changed.
+   * Reschedules the next failure that importance sampling injects. The injection rate depends on the
+   * simulation's statistical weight and on the system state, so call this when either may have changed.
    */
   private reschedule(): void {
     this.settle();

@@ -10,44 +10,58 @@ import { Simulation, type SimulationOptions } from "../simulation.ts";
 import { Sources } from "./sources.ts";
 
 /**
- * The point at which an importance-sampling branch splits off its parent path, and the failure forced there.
+ * The point at which importance sampling copies the simulation and injects an extra failure into the copy (a
+ * branch), with the details of that failure.
  */
 export interface BranchPoint {
-  /** The simulation time of the forced failure, in seconds. */
+  /** The simulation time at which importance sampling injects the failure, in seconds. */
   readonly time: number;
   readonly branch: number;
-  /** The name of the class of the failure source that is forced to fail. */
+  /**
+   * The name of the group of similar failures from which importance sampling picked the failure to inject.
+   */
   readonly className: string;
   /**
-   * The zero-based index of this importance-sampling branch among those that split off the same parent path
-   * and force the same class of failure.
+   * How many earlier branches split off the same parent simulation to inject the same kind of failure. A
+   * branch is a copy of the simulation in which importance sampling injects an extra failure.
    */
   readonly count: number;
-  /** The number of the failure source that is forced to fail. */
+  /**
+   * Identifies what importance sampling makes fail at this point. It is an index among all the ways in which
+   * the model can fail, such as one failure mode of one host.
+   */
   readonly source: number;
-  /** The uniform variate in [0, 1) that determines the repair time of the forced failure. */
+  /**
+   * The uniform random number in [0, 1) that determines the repair time of the failure that importance
+   * sampling injects.
+   */
   readonly repair: number;
 }
 
-/** The sequence of forced failures that leads to one importance-sampling branch, sufficient to replay it. */
+/**
+ * The data needed to replay one branch, a copy of the simulation into which importance sampling injected
+ * extra failures.
+ */
 export interface BranchPath {
   readonly number: number;
   /**
-   * The forced failures that lead from the main simulation run to the importance-sampling branch, outermost
-   * first. The last one starts the branch itself.
+   * The injected failures that lead from the main simulation to this branch (a copy of the simulation with an
+   * extra failure), in order. Branches can nest, so the last failure starts this branch and earlier ones
+   * start its ancestors.
    */
   readonly branchPoints: readonly BranchPoint[];
   /**
-   * The time at which the importance-sampling branch ends, in seconds. It ends when everything has recovered,
-   * at the simulation horizon, or just before an unforced failure that is already accounted for by branches
-   * that force it.
+   * The time in seconds at which the branch (a copy of the simulation with an injected failure) ends. That is
+   * when everything has recovered, or at the simulation horizon. A branch also ends just before a random
+   * failure that other branches inject, so that it is not counted twice.
    */
   readonly end: number;
 }
 
 /**
- * Switches the simulation into the importance-sampling branch that starts at the last of `branchPoints`, and
- * reseeds the random streams for that branch.
+ * Switches the simulation into a branch, a temporary continuation in which importance sampling injects an
+ * extra failure, and gives the branch its own random numbers. `branchPoints` lists the injected failures that
+ * lead to the branch, ending with its own.
  */
 export function enterBranch(
   { path, engine }: Context,
@@ -61,8 +75,8 @@ export function enterBranch(
 }
 
 /**
- * Starts a simulation that replays the forced failures leading to one importance-sampling branch. All results
- * are recorded with weight 1, however unlikely the branch is.
+ * Starts a simulation that replays one importance-sampling branch: a copy of a replication into which extra
+ * failures were injected. All results are recorded with weight 1, however unlikely those failures are.
  */
 export function beginBranchReplay(
   model: Model,

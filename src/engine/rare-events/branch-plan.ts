@@ -1,11 +1,12 @@
 /**
- * Plans the branching frequencies of importance sampling by optimal (Neyman) allocation over strata and
- * source classes. A branch's weight follows from its frequency: it is the number of natural failures per
- * forced failure.
+ * Decides how often importance sampling starts a branch, a copy of the simulation into which an extra failure
+ * is injected. It uses optimal (Neyman) allocation over cells. A cell combines a stratum (a system state,
+ * such as healthy or in maintenance) with a class of similar failures. A branch's weight is the number of
+ * natural failures per injected failure.
  *
- * For a fixed number of events, the variance is smallest when the number of branches is proportional to A
- * sqrt(V / E). A is the expected number of failures, V the mean squared outcome of a branch, and E the events
- * that a branch costs. A "cell" in this file is one combination of stratum and source class.
+ * For a fixed number of events, the variance is smallest when a cell's number of branches is proportional to
+ * A sqrt(V / E). A is the expected number of failures, V the mean squared outcome of a branch, and E the
+ * events that a branch costs.
  */
 
 import type { Model } from "../../model/model.ts";
@@ -15,13 +16,16 @@ import { type SourceClass, sourceClasses } from "./source-classes.ts";
 import { IN_MAINTENANCE, stratumAfter, stratumCount, translateStratum, UNDISTURBED } from "./strata.ts";
 
 export interface BranchPlan {
-  /** The names of the failure source classes that the plan covers. */
+  /**
+   * The names of the groups of similar failures for which the plan sets an injection rate, in the order that
+   * `frequencies` uses.
+   */
   readonly classes: readonly string[];
   /**
-   * The rate, per second, at which importance sampling forces failures on a sample path of weight 1. Each
-   * forced failure starts a branch. The array is indexed by stratum (category of system state, such as
-   * healthy or in maintenance) and then by class of similar failure sources. A value of 0 means that those
-   * failures are not forced.
+   * How often importance sampling copies the simulation and injects an extra failure into the copy, per
+   * simulated second. The rates apply to a simulation of statistical weight 1. The array is indexed by
+   * category of system state (such as healthy or in maintenance), and then by group of similar failures, as
+   * listed in `classes`. A rate of 0 means that those failures are never injected.
    */
   readonly frequencies: Float64Array;
 }
@@ -34,24 +38,27 @@ export function frequencyOf(
   return frequencies[stratum * classes.length + sourceClass];
 }
 
-/** Returns a copy of `plan` with every branching frequency multiplied by `factor`. */
+/**
+ * Returns a copy of the importance sampling `plan` that injects every kind of failure `factor` times as
+ * often.
+ */
 export function scalePlan(plan: BranchPlan, factor: number): BranchPlan {
   return { ...plan, frequencies: plan.frequencies.map((frequency) => factor * frequency) };
 }
 
 /**
- * The number of importance-sampling branches per replication in the initial plan, before any pilot run has
- * provided data.
+ * How many branches a replication starts before any pilot run has provided data. A branch is a copy of the
+ * simulation in which importance sampling injects an extra failure.
  */
 const INITIAL_BRANCHES = 300;
 /**
- * The assumed number of simulation events per importance-sampling branch, for a class of failure sources that
- * no pilot run has measured.
+ * The assumed number of events needed to simulate the consequences of one failure that importance sampling
+ * injects. It is used for types of failure that no pilot run has measured.
  */
 const DEFAULT_BRANCH_EVENTS = 100;
 /**
- * The cost of copying the simulation state for an importance-sampling branch and rolling it back, expressed
- * as a number of simulation events.
+ * The cost of saving the simulation state before importance sampling injects a failure, and of restoring it
+ * afterward. The unit is the time needed to simulate one event.
  */
 export const COPY_COST_IN_EVENTS = 10;
 /**
@@ -61,21 +68,21 @@ export const COPY_COST_IN_EVENTS = 10;
  */
 const HOSTS_PER_COST_UNIT = 100;
 /**
- * The number of hourly CPU demand values (one per instance and hour) that take as long to compute as one
- * simulation event in a small model.
+ * Converts the cost of modeling CPU demand into simulation events. Computing this many demand values (one per
+ * instance and hour) takes as long as one event in a small model.
  */
 const DEMAND_STEPS_PER_EVENT = 1000;
 /**
- * The weight of a prior, as an equivalent number of observed importance-sampling branches. For each class of
- * failure sources, the prior shrinks the mean measured in one sampling stratum (category of system state)
- * toward the mean over all strata.
+ * Importance sampling measures the mean impact of each kind of injected failure separately in each category
+ * of system state. Each such mean is shrunk toward the mean over all categories, which counts as this many
+ * extra observations.
  */
 const PRIOR_BRANCHES = 20;
 
 /**
- * Part of the importance-sampling budget is spread evenly over all failure classes and strata. That part may
- * force a failure at most this many times as often as it occurs naturally. Without this limit, the rarest
- * failures would be forced in large bursts.
+ * Importance sampling spreads some of its budget evenly over all kinds of failure and system states. That
+ * share may inject a failure at most this many times as often as it occurs naturally. Without this limit, the
+ * rarest failures would be injected in large bursts.
  */
 const MAX_OVERSAMPLING = 1e6;
 
@@ -97,9 +104,10 @@ export function demandCostInEvents(model: Model): number {
 }
 
 /**
- * Returns the initial branching plan, used before any pilot run. The plan gives every class of failure
- * sources the same number of importance-sampling branches while the system is healthy, and forces no further
- * failures after the first.
+ * Returns the initial plan for how often to inject failures, used until a pilot run has measured better
+ * rates. Each failure is injected in a branch, a copy of the simulation. Every group of similar failure
+ * sources gets the same number of branches. Failures are injected only while the system is healthy, never on
+ * top of another.
  */
 export function firstPlan(sources: readonly SourceClass[], horizon: number): BranchPlan {
   const exposure = new Float64Array(stratumCount(sources.length) * sources.length);
@@ -109,10 +117,10 @@ export function firstPlan(sources: readonly SourceClass[], horizon: number): Bra
 }
 
 /**
- * Returns the importance-sampling plan for one of several models that are compared under common random
- * numbers. Each failure is forced at the highest frequency that any of `plans` gives it, so that all models
- * force the same failures. For a failure class or stratum (system state) that none of them covers, the
- * default frequency from `firstPlan` applies.
+ * Merges the importance-sampling `plans` of several models, so that a comparison under common random numbers
+ * injects the same failures into each model. A plan gives an injection rate for each kind of failure in each
+ * system state, such as healthy or in maintenance. The result takes the highest rate among `plans`, or the
+ * default from `firstPlan` if none gives one.
  */
 export function sharedPlan(
   plans: readonly BranchPlan[],
@@ -136,9 +144,10 @@ export function sharedPlan(
 }
 
 /**
- * Adapts the importance-sampling plan of `model` to `sample`, a copy of the model with random values for its
- * uncertain parameters. Failure classes are matched by the failure sources that they contain, not by name,
- * because a class name can include a probability that differs between the two models.
+ * Adapts `plan`, the rates at which importance sampling injects failures in `model`, to `sample`, a copy of
+ * the model with random values for its uncertain parameters. Each rate applies to a group of similar
+ * failures. Groups are matched by their members, because a group's name can include a probability that
+ * differs between the two models.
  */
 export function planForParameterSample(plan: BranchPlan, model: Model, sample: Model): BranchPlan {
   if (sample === model) return plan;
@@ -151,9 +160,9 @@ export function planForParameterSample(plan: BranchPlan, model: Model, sample: M
 }
 
 /**
- * Returns the importance sampling plan that forces `branches[i]` failures per replication, given
- * `exposure[i]` seconds at risk. The index i runs over strata (categories of system state) and, within each,
- * over classes of failure sources.
+ * Returns an importance-sampling plan: the rates at which to inject extra failures. Rate i is `branches[i] /
+ * exposure[i]`, the injections wanted per replication over the seconds at risk. Each i is one group of
+ * similar failures in one category of system state, such as healthy or in maintenance.
  */
 function planFor(
   sources: readonly SourceClass[],
@@ -165,19 +174,20 @@ function planFor(
 }
 
 /**
- * First failures (those in a healthy system) get at least as many importance-sampling branches as if this
- * share of the budget were allocated among them alone. Otherwise a frequent, harmless failure that was once
- * seen during a very long outage would attract the whole budget.
+ * Reserves part of the importance-sampling budget for failures injected into a healthy system. They are
+ * injected at least as often as if this share of the budget were spent on them alone. Otherwise a frequent,
+ * harmless failure that was once seen during a very long outage would attract the whole budget.
  */
 const FIRST_FAILURE_SHARE = 0.3;
 
 /**
- * Returns the best allocation of importance-sampling branches, given the statistics of a `pilot` run.
- * `events` is the number of simulation events that the branches of one replication may use. The fraction
- * `evenShare` of this budget is spread evenly over all system states and failure classes, whatever the pilot
- * found. In addition, each failure class gets at least `evenShare` times as many branches during maintenance
- * as in a healthy system. A failure during maintenance can be a hundred times as harmful, but only while
- * particular hosts are out of service, and too few branches would miss those moments.
+ * Decides how often importance sampling should inject each kind of failure in each system state, given the
+ * statistics of a `pilot` run. Each injection is simulated in a branch, a copy of the simulation. `events` is
+ * the number of simulation events that the branches of one replication may use. The fraction `evenShare` of
+ * this budget is spread evenly over all states and kinds of failure, whatever the pilot found. Each kind also
+ * gets at least `evenShare` times as many branches during maintenance as in a healthy system. A failure
+ * during maintenance can be a hundred times as harmful, but only while particular hosts are out of service,
+ * and too few branches would miss those moments.
  */
 export function nextPlan(
   sources: readonly SourceClass[],
@@ -215,17 +225,17 @@ export function nextPlan(
 }
 
 /**
- * A limit on how much failures may overlap and still be forced by importance sampling. It is the maximum
- * expected number of unforced failures during one branch, summed over all failure classes that importance
- * sampling forces.
+ * Limits importance sampling to failures that seldom overlap. Each injected failure is followed in a
+ * temporary copy of the simulation. This is the maximum expected number of further failures that occur by
+ * chance in one such copy, summed over all kinds of failure that are injected.
  */
 const MAX_OVERLAP = 0.7;
 
 /**
- * Returns the combinations of stratum (system state) and failure class whose failures should not be forced,
- * because they are so frequent that the next one usually begins before the last is over. If they were forced,
- * each importance-sampling branch would soon be replaced by its sub-branches, and so on recursively. The
- * estimate would stay unbiased, but nearly every run would fall far short of the true value.
+ * Returns the pairs of system state and kind of failure for which importance sampling should not inject
+ * failures. These failures are so frequent that the next usually begins before the last is over. Each
+ * injected failure runs in a copy of the simulation, so every copy would soon be replaced by further copies,
+ * recursively. The estimate would stay unbiased, but nearly every run would fall far short of the true value.
  */
 function overlappingCells(
   sources: readonly SourceClass[],
@@ -244,16 +254,17 @@ function overlappingCells(
 }
 
 /**
- * The number of iterations in which the allocation of importance-sampling branches is shifted toward the
- * least precisely estimated statistics.
+ * The number of iterations used to divide the importance-sampling budget. Each iteration shifts injected
+ * failures toward those that improve the least precise estimates.
  */
 const REWEIGHTING_ROUNDS = 30;
 
 /**
- * Returns the number of importance-sampling branches per cell (pair of sampling stratum and failure class)
- * that minimizes the largest relative variance of any estimated statistic, for a budget of `events`. `values`
- * holds the mean squared contribution of a branch to each statistic, divided by the square of the statistic,
- * and is indexed by statistic and then cell.
+ * Divides a budget of `events` simulation events so as to minimize the largest relative variance of any
+ * estimated statistic. Returns how many branches (copies of the simulation with an injected failure) to run
+ * for each cell. A cell pairs a category of system state, such as in maintenance, with a group of similar
+ * failures. `values[statistic][cell]` is a branch's mean squared contribution to the statistic, divided by
+ * the square of the statistic.
  */
 function minimaxAllocation(
   expected: Float64Array,
@@ -284,10 +295,11 @@ function minimaxAllocation(
 }
 
 /**
- * Returns the relative variance of one estimated statistic, such as a service's downtime. Each array has one
- * entry per pair of sampling stratum (category of system state) and failure class. `meanSquares` holds the
- * mean squared contribution of an importance-sampling branch, `expected` the expected number of failures, and
- * `branches` the number of branches.
+ * Returns the relative variance of an importance-sampling estimate, such as a service's downtime. The
+ * estimate comes from branches, copies of the simulation in which an extra failure is injected. Each array
+ * has one entry per combination of system state and failure class. `meanSquares` holds a branch's mean
+ * squared contribution to the estimate, `expected` the expected number of failures, and `branches` the number
+ * of branches.
  */
 function varianceOf(meanSquares: Float64Array, expected: Float64Array, branches: Float64Array): number {
   return meanSquares.reduce(
@@ -297,8 +309,9 @@ function varianceOf(meanSquares: Float64Array, expected: Float64Array, branches:
 }
 
 /**
- * Returns, for each estimated statistic, the relative variance per replication that importance-sampling
- * branches contribute under the given plan.
+ * Returns, for each estimated statistic, the relative variance per replication that comes from branches:
+ * copies of the simulation in which importance sampling injects an extra failure. `frequencies` gives how
+ * often branches are started.
  */
 export function branchingVariances(
   sources: readonly SourceClass[],
@@ -312,9 +325,9 @@ export function branchingVariances(
 }
 
 /**
- * Returns the mean squared contribution of an importance-sampling branch of weight 1 to each statistic,
- * divided by the square of the statistic's mean. The result is indexed by statistic, and then by sampling
- * stratum and class of failure sources.
+ * Measures how much variance one injected failure of importance sampling adds to each statistic. Returns the
+ * mean square of its contribution at weight 1, divided by the square of the statistic's mean. The result is
+ * indexed by statistic, and then by category of system state and kind of failure.
  */
 function relativeMeanSquares({
   classes,
@@ -337,9 +350,9 @@ function costsOf({ classes, branches, branchEvents }: PilotStatistics): Float64A
 }
 
 /**
- * Returns the mean `sums / counts` for each pair of a stratum (category of system state) and a class of
- * failure sources. To reduce noise, each mean is shrunk toward the mean of its class over similar strata:
- * either all strata in which nothing has failed yet, or all in which something has.
+ * Returns the means `sums / counts` of a table with one row per category of system state and one column per
+ * group of similar failure modes. To reduce noise, each mean is shrunk toward its column's mean over similar
+ * rows: either all states in which nothing has failed yet, or all in which something has.
  */
 function shrunkenMeans(sums: Float64Array, counts: Float64Array, classes: number): Float64Array {
   const groupOf = (cell: number) => {

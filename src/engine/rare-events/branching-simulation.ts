@@ -20,10 +20,10 @@ import { Sources } from "./sources.ts";
 const JUST_BEFORE = 1e-6;
 
 /**
- * The limit on the simulation events of one replication, including its importance-sampling branches. The
- * limit is `base` plus `perNominalEvent` for each event simulated outside branches, which allows ten times
- * the planned effort. Without a limit, branches would multiply endlessly in models where something is nearly
- * always failed.
+ * The limit on simulated events per replication, including those in branches (copies of the simulation with
+ * an injected failure). It is `base`, plus `perNominalEvent` for each event outside branches, which allows
+ * ten times the planned effort. Without a limit, branches would multiply endlessly in models where something
+ * is nearly always failed.
  */
 const EVENT_BUDGET = { base: 500_000, perNominalEvent: 10 };
 
@@ -34,8 +34,8 @@ export class BranchingSimulation {
   private readonly sequence: LowDiscrepancySequence;
   private readonly clock: BranchClock;
   /**
-   * The importance sampling plan of the current replication, which sets how often each class of failures is
-   * forced.
+   * The importance sampling plan of the current replication. It sets how often the simulation is copied to
+   * inject each kind of failure.
    */
   private plan: BranchPlan;
   private seed = "";
@@ -44,24 +44,32 @@ export class BranchingSimulation {
   private events = 0;
   private nominalEvents = 0;
   private statistics: PilotStatistics;
-  /** The points at which the active, nested importance-sampling branches split off, outermost first. */
+  /**
+   * Where each active branch split off from its parent, outermost first. A branch is a copy of the simulation
+   * in which importance sampling injects an extra failure, and it can have branches of its own.
+   */
   private readonly branchPoints: BranchPoint[] = [];
-  /** The number of the importance-sampling branch that `findBranchPath` is searching for, or NONE. */
+  /**
+   * The number of the branch (a copy of the simulation with an injected failure) that `findBranchPath` is
+   * searching for, or NONE outside a search.
+   */
   private wantedBranch = NONE;
   /**
-   * The sequence of forced failures that leads to the importance-sampling branch `wantedBranch`, set when
-   * that branch ends.
+   * The result of `findBranchPath`: the sequence of injected failures that reproduces branch number
+   * `wantedBranch`. A branch is a copy of the simulation in which an extra failure is injected. The result is
+   * set when that branch ends.
    */
   private wantedPath: BranchPath | undefined;
   /**
-   * A sum of squares for each active sample path and each statistic: every importance-sampling branch that
-   * split off the path adds the square of its contribution to the statistic. Indexed by the path's nesting
-   * depth and then by statistic.
+   * The sums of the squared contributions of branches to each statistic. A branch is a copy of the simulation
+   * in which importance sampling injects an extra failure, and it can have branches of its own. Indexed by
+   * the nesting depth of the simulation that was copied, and then by statistic.
    */
   private readonly squares: Float64Array[] = [];
   /**
-   * The replication's running totals at the start of each unfinished importance-sampling branch, indexed by
-   * nesting depth and then statistic.
+   * The replication's running totals when each unfinished branch began. A branch is a copy of the simulation
+   * in which an extra failure is injected, and branches can nest. Indexed by nesting depth and then by
+   * statistic.
    */
   private readonly before: Float64Array[] = [];
 
@@ -84,8 +92,9 @@ export class BranchingSimulation {
   }
 
   /**
-   * Simulates one replication with its importance-sampling branches, and returns the total number of events.
-   * `plan` sets how often branches split off, and defaults to `firstPlan`.
+   * Simulates one replication and its branches, which are copies of the simulation in which an extra failure
+   * is injected for importance sampling. `plan` sets how often branches start; by default the rates are
+   * derived from the model. Returns the total number of events simulated.
    */
   run(seed: string, replication: number, plan?: BranchPlan): number {
     this.plan = plan ?? firstPlan(this.sources.classes, this.model.horizon);
@@ -113,8 +122,9 @@ export class BranchingSimulation {
   }
 
   /**
-   * Simulates a replication again and returns the forced failures that lead to its importance-sampling branch
-   * number `branch`, or undefined if there is no such branch.
+   * Simulates a replication again to find one of its branches (copies of the simulation with an injected
+   * failure). Returns the injected failures that lead to the branch numbered `branch`, or undefined if there
+   * is no such branch.
    */
   findBranchPath(
     branch: number,
@@ -134,21 +144,24 @@ export class BranchingSimulation {
     return this.simulation.take();
   }
 
-  /** Returns and resets the branching statistics of all replications since the previous call. */
+  /**
+   * Returns the statistics that are used to tune importance sampling, and resets them. They cover all
+   * replications since the previous call.
+   */
   takePilotStatistics(): PilotStatistics {
     const statistics = this.statistics;
     this.statistics = emptyPilotStatistics(this.model.services.length, this.sources.classes.length);
     return statistics;
   }
 
-  /** The classes of failure sources that can be forced to fail. */
+  /** The classes of similar failures that importance sampling can inject. */
   get classes(): Sources["classes"] {
     return this.sources.classes;
   }
 
   /**
-   * Simulates the current sample path to its end, including all importance-sampling branches that split off
-   * it. Returns the number of events, excluding those in the branches.
+   * Simulates the current timeline to its end, along with its branches: copies of it in which an extra
+   * failure is injected. Returns the number of events, excluding those in the branches.
    */
   private follow(depth: number): number {
     let events = 0;
@@ -211,10 +224,11 @@ export class BranchingSimulation {
   }
 
   /**
-   * Adds a finished importance-sampling branch to the statistics of the pilot run. For each measured
-   * quantity, such as a service's downtime, it records the square of the branch's value minus the squares of
-   * its sub-branches' values. This difference is an unbiased estimate of the square that the branch would
-   * have with infinitely many sub-branches.
+   * Records the cost and variability of a finished branch, a copy of the simulation in which an extra failure
+   * was injected, for the pilot run that tunes the injection rates. For each quantity, such as a service's
+   * downtime, it records the square of the branch's value minus the squared values of the branches copied
+   * from it. This is an unbiased estimate of the square that the branch would have with infinitely many such
+   * copies.
    */
   private recordBranch(
     depth: number,

@@ -20,8 +20,8 @@ export type IsSettled = () => boolean;
 const INCIDENTS_MAX = 16;
 
 /**
- * The delay until `isSettled` is polled again, as a fraction of the time since the failure that started the
- * episode.
+ * How long to wait before checking again whether the site has recovered from a failure, as a fraction of the
+ * time since that failure.
  */
 const POLL_FRACTION = 0.1;
 /** The minimum delay until `isSettled` is polled again, in seconds. */
@@ -34,8 +34,8 @@ export class Episode extends Listener {
   private readonly timer: number;
   private readonly isActive: Uint8Array;
   /**
-   * The incidents that must be resolved before the current failure episode ends. Only the first `count`
-   * entries are valid.
+   * The incidents that must be resolved before the system counts as recovered from the current failure. Only
+   * the first `count` entries are valid.
    */
   private readonly incidents: Int32Array;
   private readonly count: Int32Array;
@@ -45,18 +45,22 @@ export class Episode extends Listener {
    */
   private readonly claimsNextIncident: Uint8Array;
   /**
-   * The causes whose incidents open after a delay: defective rollouts and operator errors. If such an
-   * incident opens during a failure episode (the time from a failure until full recovery), it joins that
-   * episode.
+   * The incident causes that take effect after a delay: defective rollouts and operator errors. If such an
+   * incident begins while the system is still recovering from a failure, it counts as part of that failure's
+   * consequences.
    */
   private readonly lateCauses: ReadonlySet<number>;
   private readonly since: Float64Array;
   /**
-   * One flag per component, followed by one per failure process. A flag is 1 if an incident of the current
-   * episode took that component or process down and it has not recovered yet.
+   * Flags what must still recover before the current episode (the time from a failure to full recovery) can
+   * end. There is one flag per component, followed by one per (component, failure mode) pair. A flag is 1
+   * while its entry is down because of a failure in this episode.
    */
   private readonly isAffected: Uint8Array;
-  /** The number of entries of `isAffected` that are 1. */
+  /**
+   * The number of components and failure modes that are still down because of the incidents being tracked, in
+   * a one-element array. It counts the flags set in `isAffected`.
+   */
   private readonly affectedCount: Int32Array;
 
   constructor(context: Context, isSettled: IsSettled, onEnd: () => void) {
@@ -77,8 +81,8 @@ export class Episode extends Listener {
   }
 
   /**
-   * Adds the next incident to the current failure episode (the time from a failure to full recovery),
-   * starting a new episode if none is active.
+   * Makes the next incident that opens part of the current episode, the period from a failure until
+   * everything has recovered. Starts an episode if none is active.
    */
   join(): void {
     const { queue } = this.context.engine;

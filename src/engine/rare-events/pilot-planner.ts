@@ -1,7 +1,7 @@
 /**
- * Adaptive importance sampling: learns the branching plan (how often to force each class of failure) in
- * rounds of a few pilot replications, each round using the plan derived from all earlier ones. Round sizes
- * are fixed, so the plan depends only on the model and the seed.
+ * Adaptive importance sampling: learns how often to inject each type of failure into a copy of the
+ * simulation. It runs rounds of a few pilot replications, and each round uses the rates learned from all
+ * earlier ones. Round sizes are fixed, so the result depends only on the model and the seed.
  */
 import type { Model } from "../../model/model.ts";
 import { momentsOf, variance } from "../../statistics/moments.ts";
@@ -23,42 +23,44 @@ import {
 import { type SourceClass, sourceClasses } from "./source-classes.ts";
 
 /**
- * The number of replications in each pilot round. The last round uses an almost final plan, so it also serves
- * to estimate how many replications the run needs.
+ * The number of replications in each round of the pilot run, which tunes how often importance sampling
+ * injects failures. The last round uses almost final rates, so it also serves to estimate how many
+ * replications the real run needs.
  */
 const ROUNDS: readonly number[] = [2, 4, 12];
 
 /**
- * The minimum budget, in simulated events, for the importance-sampling branches of one replication. If the
- * replication itself, without branches, has more events, the budget equals that number. Systematic sampling
- * spreads branches so evenly that many in one replication are more informative than the same number over
- * several.
+ * The minimum number of simulated events that a replication may spend on branches, the copies of the
+ * simulation in which importance sampling injects an extra failure. If the replication has more events of its
+ * own, that number is the budget. Systematic sampling spreads branches so evenly that many in one replication
+ * are more informative than the same number over several.
  */
 const MIN_BRANCH_EVENTS = 50_000;
 
 /**
- * During the pilot run, the fraction of importance sampling's budget of simulated events that is divided
- * equally among all combinations of failure class and stratum (category of system state).
+ * The fraction of the importance-sampling effort, in simulated events, that the pilot run spreads evenly.
+ * Each combination of a kind of failure and a system state (such as healthy or in maintenance) gets an equal
+ * share.
  */
 const PILOT_EVEN_SHARE = 0.5;
 /**
- * The share of the importance-sampling event budget that is spread evenly over all classes of failure sources
- * and all strata once the pilot has finished.
+ * After the pilot run, the fraction of importance sampling's budget of simulated events that is divided
+ * equally among all combinations of failure type and system state (such as healthy or in maintenance).
  */
 const FINAL_EVEN_SHARE = 0.1;
 
 /**
- * The settings of an optional, wider round of pilot replications before the last round. Failures may leave
- * instances in a worse placement in only one replication in ten, which a dozen replications can miss. This
- * round therefore runs more `replications`, each with only a `fraction` of the planned importance-sampling
- * branches. It is skipped if it would cost more than `maxCost` regular replications.
+ * Configures an optional extra round of the trial run that tunes importance sampling, before its last round.
+ * Failures may leave instances in a worse placement in only one replication in ten, which a dozen
+ * replications can miss. This round therefore runs more `replications`, each injecting only a `fraction` of
+ * the planned failures. It is skipped if it would cost more than `maxCost` regular replications.
  */
 const SURVEY = { replications: 48, fraction: 1 / 32, maxCost: 6 };
 
 /**
- * The result of an earlier pilot run on a similar model. `plan` is its importance-sampling plan.
- * `branchFraction` is the effort that proved worth spending on importance-sampling branches, as a fraction of
- * the default number of simulation events allowed for them.
+ * The result of an earlier pilot run (a short run that tunes importance sampling) on a similar model. `plan`
+ * says how often to start a branch, a copy of the simulation with an injected failure. `branchFraction` is
+ * the fraction of the default budget of simulation events that proved worth spending on branches.
  */
 export interface PriorPilot {
   readonly plan: BranchPlan;
@@ -71,17 +73,21 @@ export class PilotPlanner {
   private readonly statistics: PilotStatistics;
   private mayReduceBranches: boolean;
   /**
-   * The factor by which to scale the default budget of simulation events for importance-sampling branches. It
-   * is below 1 if the full budget is not worth spending.
+   * Scales the effort spent on importance sampling, measured in events simulated after injected failures. 1
+   * is the default budget. The value is lower if the full budget is not worth spending.
    */
   branchFraction: number;
-  /** The number of replications in each remaining pilot round. */
+  /**
+   * The number of replications in each remaining round of the pilot, the trial runs that tune importance
+   * sampling.
+   */
   roundsLeft: readonly number[];
   plan: BranchPlan;
 
   /**
-   * Creates a planner for `model`. Given the `prior` outcome for a similar model, only the last pilot round
-   * runs.
+   * Creates a planner that uses rounds of trial replications to tune how often importance sampling injects
+   * failures into `model`. Given `prior`, the tuning result for a similar model, it starts from that result
+   * and runs only the last round.
    */
   constructor(model: Model, prior?: PriorPilot) {
     this.model = model;
@@ -97,7 +103,10 @@ export class PilotPlanner {
     return isMostlyBroken(this.statistics, this.model.horizon);
   }
 
-  /** Adds the statistics of a finished pilot round, one entry per replication, and updates the plan. */
+  /**
+   * Updates the plan of how often importance sampling injects each kind of failure, after a round of trial
+   * (pilot) replications. `round` holds the statistics of each of those replications.
+   */
   add(round: readonly PilotStatistics[]): void {
     for (const pilot of round) addPilotStatistics(this.statistics, pilot);
     const wasSurvey = this.roundsLeft[0] === SURVEY.replications;
@@ -131,9 +140,9 @@ export class PilotPlanner {
   }
 
   /**
-   * Reduces `branchFraction`, the fraction of the planned importance-sampling branches that are simulated, if
-   * more replications with fewer branches each would be more efficient. In that case, it schedules one last
-   * round of pilot replications with the reduced fraction.
+   * Trades branches (copies of the simulation with an injected failure) for more replications if that is more
+   * efficient. In that case, it lowers `branchFraction`, the fraction of planned branches that are simulated,
+   * and schedules one last round of tuning replications.
    */
   private reduceBranches(round: readonly PilotStatistics[], nominalEvents: number, events: number): void {
     const variances = (plan: BranchPlan) => branchingVariances(this.sources, this.statistics, plan);
@@ -152,20 +161,20 @@ export class PilotPlanner {
 }
 
 /**
- * The number of candidate factors by which `bestBranchFraction` may scale the planned number of
- * importance-sampling branches. The candidates are 1, 1/2 and so on down to 1/32.
+ * How many scale factors (1, 1/2 and so on down to 1/32) are tried when deciding whether importance sampling
+ * should inject fewer failures than planned.
  */
 const CANDIDATE_FRACTIONS = 6;
 
 /**
- * Returns the fraction (1, 1/2, 1/4, ...) of the planned importance-sampling branches that is worth
- * simulating. The fraction minimizes variance times simulation effort for the least precise statistic, such
- * as one service's downtime. Fewer branches can be better, because branches cannot reduce the variance that
- * comes from lasting effects of unforced failures, such as a quorum member that was replaced in another
- * member's rack.
+ * Returns the fraction (1, 1/2, 1/4, ...) of the planned branches that is worth simulating. A branch is a
+ * copy of the simulation in which importance sampling injects an extra failure. The fraction minimizes
+ * variance times simulation effort for the least precise statistic, such as one service's downtime. Fewer
+ * branches can be better, because they cannot reduce the variance from lasting effects of naturally occurring
+ * failures, such as a quorum member that was replaced in another member's rack.
  *
  * `round` holds the statistics of individual pilot replications. `observed` holds each statistic's relative
- * variance due to branching in those replications, and `planned` holds the same under the full plan.
+ * variance due to branching in those replications, and `planned` holds the same if all planned branches run.
  * `nominalEvents` is the event count of one replication without branches, and `branchEvents` is that of its
  * planned branches.
  */

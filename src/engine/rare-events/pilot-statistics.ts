@@ -1,6 +1,6 @@
 /**
- * The statistics that importance-sampling branches collect, as plain data. They are summed over pilot
- * replications to compute the next branching plan.
+ * The statistics collected from branches (copies of the simulation with an injected failure), as plain data.
+ * They are summed over short trial replications to decide how often to inject each kind of failure.
  */
 
 import { STATISTICS_PER_SERVICE } from "../observers/availability.ts";
@@ -9,9 +9,15 @@ import { IN_MAINTENANCE, stratumCount, UNDISTURBED } from "./strata.ts";
 export interface PilotStatistics {
   readonly classes: number;
   replications: number;
-  /** The number of events simulated outside importance-sampling branches. */
+  /**
+   * The number of events in the main simulation. It excludes the copies of the simulation into which
+   * importance sampling injects extra failures.
+   */
   nominalEvents: number;
-  /** The total number of events simulated, including those in importance-sampling branches. */
+  /**
+   * The total number of events simulated, including those in the copies of the simulation into which
+   * importance sampling injects extra failures.
+   */
   events: number;
   /**
    * The statistics being estimated, summed over replications: all services' downtimes, then their outage
@@ -20,31 +26,32 @@ export interface PilotStatistics {
   readonly totals: Float64Array;
   /**
    * The time in seconds during which failures could occur, multiplied by the importance-sampling weight.
-   * There is one entry for each stratum (category of system state, such as healthy or in maintenance) and,
-   * within it, each class of failure sources.
+   * There is one entry for each system state (such as healthy or in maintenance) and, within it, each class
+   * of similar failures.
    */
   readonly exposure: Float64Array;
   /**
-   * The number of importance-sampling branches for each stratum (category of system state) and, within it,
-   * each class of failure sources.
+   * The number of branches, which are copies of the simulation with an extra failure injected. Indexed by the
+   * system's state (such as healthy or in maintenance) and then by the class of that failure.
    */
   readonly branches: Float64Array;
   /**
-   * The number of events simulated in importance-sampling branches, excluding their sub-branches. Indexed by
-   * sampling stratum (the category of system state, such as healthy or in maintenance) and then by class of
-   * failure sources.
+   * The cost of importance sampling: the number of events simulated in branches (copies of the simulation
+   * with an injected failure), excluding copies of those copies. Indexed by the system's state at the
+   * injection, such as healthy or in maintenance, and then by the kind of failure injected.
    */
   readonly branchEvents: Float64Array;
   /**
-   * The total simulated time of the importance-sampling branches, in seconds. It is indexed by stratum (the
-   * system's state when a failure is forced) and then by the class of the forced failure.
+   * The total seconds simulated in branches, the copies of the simulation in which a failure is injected.
+   * Indexed by the category of system state (such as healthy or in maintenance), and then by the type of the
+   * injected failure.
    */
   readonly branchSeconds: Float64Array;
   /**
-   * For each statistic in `totals`, the sum over importance-sampling branches of the squared amount that a
-   * branch adds to the statistic. That amount includes sub-branches and is scaled as if the branch had weight
-   * 1. Each array is indexed by stratum (the system's state when a failure is forced) and then by the class
-   * of the forced failure.
+   * Sums of squares for estimating the variance of each statistic in `totals`. The sum is over branches, the
+   * copies of the simulation in which a failure is injected. Each term is the square of what a branch and its
+   * sub-branches add to the statistic, scaled as if the branch had weight 1. Each array is indexed by the
+   * category of system state at the injection, and then by the type of the injected failure.
    */
   readonly squares: readonly Float64Array[];
 }
@@ -67,8 +74,8 @@ export function emptyPilotStatistics(services: number, classes: number): PilotSt
 }
 
 /**
- * Returns whether at least one failure was in progress for more than half of the pilot's simulated time.
- * `horizon` is the length of one replication in seconds.
+ * Returns whether at least one failure was in progress for more than half of the simulated time of the pilot,
+ * the trial run that tunes importance sampling. `horizon` is the length of one replication in seconds.
  */
 export function isMostlyBroken(
   { classes, exposure, replications }: PilotStatistics,

@@ -1,6 +1,7 @@
 /**
- * Groups the failure sources with known rates into classes for importance sampling. The sources of a class
- * are similar, and are expected to have similar consequences.
+ * Groups similar sources of failure, such as the crashes of a cluster's hosts, into classes for importance
+ * sampling. Only sources with known rates are included. The sources in one class are expected to have similar
+ * consequences.
  */
 import { isNever, mean } from "../../kernel/distributions.ts";
 import { hasHazard } from "../../kernel/hazard.ts";
@@ -11,18 +12,18 @@ import type { Model } from "../../model/model.ts";
 export interface SourceClass {
   readonly name: string;
   readonly members: readonly number[];
-  /** The mean failure rate of each failure source in the class, per second. */
+  /** The mean rate, per second, of each possible failure in this group, in the order of `members`. */
   readonly rates: readonly number[];
-  /** The total mean failure rate of the class, per second. */
+  /** The sum of the mean failure rates of all failure sources in this group, per second. */
   readonly rate: number;
   /**
-   * The odds p / (1 - p), where p is the probability of failing at each demand. Present only for sources that
-   * fail on demand, such as a standby generator.
+   * The odds p / (1 - p), where p is the probability of failing when called upon. Present only for failures
+   * on demand, such as a standby generator that does not start.
    */
   readonly odds?: number;
   /**
-   * The approximate time in seconds for which an unforced failure of this class lasts. No importance-sampling
-   * branch splits off during that time.
+   * The approximate duration, in seconds, of a naturally occurring failure of this kind. Importance sampling
+   * injects no failures during that time.
    */
   readonly lasts: number;
 }
@@ -47,11 +48,11 @@ export function sourceClasses(model: Model): SourceClass[] {
 }
 
 /**
- * Returns an upper bound on the fraction by which an importance-sampling run may overestimate downtime. While
- * a natural (unforced) failure lasts, the sample path has weight 0, because branches with forced failures
- * represent that time. This is unbiased on average, but a run that happens to contain no natural failure
- * counts the time twice. The error matters for failures that last for months, such as hidden faults.
- * `horizon` is in seconds.
+ * Returns an upper bound on the fraction by which importance sampling may overestimate downtime. Time spent
+ * with a naturally occurring failure gets weight 0, because copies of the simulation with injected failures
+ * already represent that time. This is unbiased on average, but a run that happens to contain no natural
+ * failure counts the time twice. The error matters for failures that last for months, such as undetected
+ * faults. `horizon` is the length of a replication, in seconds.
  */
 export function unseenShare(classes: readonly SourceClass[], horizon: number, replications: number): number {
   // By the rule of three, a failure expected three times or more is seen at least once with 95 % probability.
@@ -66,20 +67,23 @@ export function unseenShare(classes: readonly SourceClass[], horizon: number, re
   );
 }
 
-/** Replaces the digits in a name with "#", so that sources that differ only in their number share a class. */
+/**
+ * Replaces each number in a name with "#", so that importance sampling groups the failures of `rack1` and
+ * `rack2` together.
+ */
 const withoutNumbers = (name: string) => name.replace(/\d+/g, "#");
 
 /**
- * Hosts that form a quorum or that a service requires get a separate class of failure sources if they make up
- * less than this share of their cluster. Otherwise two of those hosts would hardly ever be forced to fail
- * together.
+ * Importance sampling picks the failures to inject from groups of similar hosts. Hosts that form a quorum, or
+ * that a service requires, get their own group if they make up less than this share of their cluster.
+ * Otherwise two of them would hardly ever be picked to fail together.
  */
 const SMALL_GROUP_SHARE = 1 / 6;
 
 /**
- * Returns a label for each host. Importance sampling puts the same failure mode of hosts with the same label
- * into one class. The hosts of a cluster share a label, except that hosts in a small group that forms a
- * quorum, or that a service requires, get a separate one.
+ * Labels each host so that importance sampling can treat hosts with the same label as similar. The label is
+ * the cluster's name without numbers. Hosts in a small group that forms a quorum, or that a service requires,
+ * get the suffix " (few)", so their failures are sampled separately.
  */
 function kindsOfHosts({ clusters, hosts, quorums, services }: Model): string[] {
   const kinds = hosts.map(({ cluster }) => withoutNumbers(clusters[cluster].name));
@@ -94,15 +98,18 @@ function kindsOfHosts({ clusters, hosts, quorums, services }: Model): string[] {
   return kinds;
 }
 
-/** Returns all failure sources of the model, in the order defined by ../../model/source-numbers.ts. */
+/**
+ * Lists everything that can fail at random in the model, such as a host crash, a defective rollout or an
+ * operator error. The order is defined by ../../model/source-numbers.ts.
+ */
 function sourcesOf(model: Model): FailureSource[] {
   const { processes, commonCauses, causes, changes, badChanges, operatorErrors } = model;
   const kinds = kindsOfHosts(model);
   const clocked = processes.map(
     ({ name, owner, subject, cause, lifetime, warning, aged, tested = 0, repair }) => ({
       name: owner === "host" ? `${kinds[subject]} ${causes[cause]}` : withoutNumbers(name),
-      // Failures that follow a warning or software aging get rate 0 and are never forced, because the warning
-      // or the aging would have had to start earlier.
+      // Importance sampling never injects a failure that follows a warning or software aging, because the
+      // warning or the aging would have had to start earlier. Such failures get rate 0.
       rate: warning === undefined && aged === undefined ? rateOf(lifetime) : 0,
       lasts: tested / 2 + (isNever(repair) ? 0 : mean(repair)),
     }),
@@ -134,9 +141,10 @@ function sourcesOf(model: Model): FailureSource[] {
 }
 
 /**
- * Importance sampling forces a rollout to fail only if its failure probability is at most this value. The
- * yearly statistics treat forced failures as a Poisson process, which turns a probability p into 1 - exp(-p),
- * and that is accurate only for small p. Likelier failures are left to occur naturally.
+ * The highest failure probability per rollout at which importance sampling injects extra rollout failures.
+ * Likelier failures are left to occur naturally. The limit exists because the yearly statistics treat
+ * injected failures as a Poisson process. That turns a probability p into 1 - exp(-p), which is close to p
+ * only for small p.
  */
 const MAX_FORCED_PROBABILITY = 0.1;
 
@@ -154,9 +162,9 @@ function rateOf(lifetime: Model["processes"][number]["lifetime"]): number {
 }
 
 /**
- * Returns a failure source that fails with `probability` each time it is needed, which happens `demandRate`
- * times per second. If the probability is 1, the source's rate is set to 0, because importance sampling need
- * not force a failure that always occurs.
+ * Describes a failure on demand for importance sampling. An action is attempted `demandRate` times per
+ * second, and each attempt fails with `probability`. If the probability is 1, the returned rate is 0, because
+ * a failure that always occurs need not be injected.
  */
 function onDemandSource(name: string, probability: number, demandRate: number): FailureSource {
   const rate = probability < 1 ? probability * demandRate : 0;

@@ -1,6 +1,6 @@
 /**
- * Chooses which source of failure (a failure mode, common cause, bad change or operator error) starts an
- * importance-sampling branch, and forces it to fail.
+ * Chooses and triggers the extra failure that importance sampling injects into a copy of the simulation. It
+ * can come from a component's failure mode, a common cause, a bad change or an operator error.
  */
 import type { Distribution } from "../../kernel/distributions.ts";
 import { LengthBiasedSampler } from "../../kernel/length-biased-sampler.ts";
@@ -13,11 +13,17 @@ type FailureMechanisms = Pick<Mechanisms, "failures" | "commonCauses" | "badChan
 
 export class Sources {
   readonly classes: readonly SourceClass[];
-  /** The class index of each failure source, or -1 for a source that is never forced to fail. */
+  /**
+   * For each source of failure (such as one host's crashes), the index of its group of similar sources in
+   * `classes`. It is -1 if importance sampling never injects that failure.
+   */
   readonly classOf: Int32Array;
   private readonly numbers: SourceNumbers;
   private readonly mechanisms: FailureMechanisms;
-  /** The mean failure rate of each source, per second. */
+  /**
+   * The mean rate, per second, of each source of failure: a failure mode, common cause, bad change or
+   * operator error.
+   */
   private readonly rates: Float64Array;
   private readonly repairs: readonly (LengthBiasedSampler | undefined)[];
 
@@ -43,8 +49,9 @@ export class Sources {
   }
 
   /**
-   * Returns a failure source of `sourceClass`, chosen in proportion to its mean failure rate by the variate
-   * `uniform` in [0, 1).
+   * Picks which failure to inject from `sourceClass`, a group of similar failures such as the crashes of a
+   * cluster's hosts. Each is chosen in proportion to its mean rate, using the random number `uniform` in [0,
+   * 1).
    */
   memberAt(sourceClass: number, uniform: number): number {
     const { members, rates, rate } = this.classes[sourceClass];
@@ -58,8 +65,8 @@ export class Sources {
   }
 
   /**
-   * Returns the ratio of a source's current hazard to its mean failure rate. It is 0 while the source is
-   * failed.
+   * Returns the current hazard rate of the failure numbered `source`, such as the crash of one host, divided
+   * by its mean rate. It is 0 while that failure is ongoing.
    */
   hazardRatio(source: number): number {
     const { failures, commonCauses } = this.mechanisms;
@@ -71,8 +78,9 @@ export class Sources {
   }
 
   /**
-   * Draws a length-biased repair time for `source` from the variate `uniform` in [0, 1), and stores it for
-   * `fail`. Returns the likelihood ratio of the draw.
+   * Draws the repair time of a failure that importance sampling will inject, and stores it for `fail`.
+   * `source` identifies what will fail, and `uniform` is a random number in [0, 1). The draw favors long
+   * repairs (it is length-biased). Returns the likelihood ratio that corrects for this.
    */
   drawRepair(source: number, uniform: number): number {
     const lengths = this.repairs[source];
@@ -81,7 +89,10 @@ export class Sources {
     return lengths.weight;
   }
 
-  /** Forces `source` to fail now, with the repair time from the latest `drawRepair` call. */
+  /**
+   * Injects the failure numbered `source` now, such as a host crash or an operator error. A failure of a
+   * single component uses the repair time from the latest `drawRepair` call.
+   */
   fail(source: number): void {
     const { failures, commonCauses, badChanges, operatorErrors } = this.mechanisms;
     const { firstCommonCause, firstDiskLoss, firstBadChange, firstOperatorError, firstOnDemand } =

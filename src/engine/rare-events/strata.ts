@@ -1,7 +1,7 @@
 /**
- * The stratum in which nothing is failed or in maintenance. Importance sampling forces failures separately in
- * each stratum (category of system state), because the harm of a failure depends on that state. The other
- * strata are: maintenance in progress, one failure in progress (one stratum per class of failure sources),
+ * The stratum (category of system state) in which nothing is failed or in maintenance. Importance sampling
+ * injects failures separately in each stratum, because the harm of a failure depends on what else is down.
+ * The other strata are: maintenance in progress, one failure in progress (one stratum per kind of failure),
  * and several failures in progress.
  */
 export const UNDISTURBED = 0;
@@ -12,8 +12,8 @@ export const UNDISTURBED = 0;
 export const IN_MAINTENANCE = 1;
 const AFTER_FIRST = 2;
 /**
- * System states with at least this many failures all fall into one stratum (category of states for importance
- * sampling).
+ * Importance sampling groups system states into strata by the failures in progress. All states with at least
+ * this many simultaneous failures share the last stratum.
  */
 const MAX_FAILURES = 4;
 
@@ -22,10 +22,10 @@ export function stratumCount(classes: number): number {
 }
 
 /**
- * Translates the number of a stratum (category of system state for importance sampling) from this model to
- * another model. `classes` is the other model's number of failure classes. `classIndices` maps this model's
- * classes to the other's, with -1 for a missing class. Returns undefined if the stratum refers to a missing
- * class.
+ * Converts the number of a stratum (category of system state for importance sampling) from one model's
+ * numbering to another's. The numbers differ because each kind of failure has its own stratum. `classes` is
+ * the number of kinds in the other model. `classIndices` gives each kind's index there, or -1 if it is
+ * missing. Returns undefined for the stratum of a missing kind.
  */
 export function translateStratum(
   stratum: number,
@@ -39,9 +39,9 @@ export function translateStratum(
 }
 
 /**
- * Returns the sampling stratum (category of system state) after the given number of `failures`. The argument
- * `first` is the class of failure sources that caused the first of them, and `classes` is the number of such
- * classes in the model.
+ * Returns the stratum (the category of system state that importance sampling distinguishes) for one or more
+ * `failures` in progress. A single failure has one stratum per kind of failure: `first` is the index of its
+ * kind, and `classes` is the number of kinds. With several failures, only their number matters.
  */
 export function stratumAfter(failures: number, first: number, classes: number): number {
   return failures === 1 ? AFTER_FIRST + first : AFTER_FIRST + classes + Math.min(failures, MAX_FAILURES) - 2;

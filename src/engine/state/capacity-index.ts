@@ -35,7 +35,10 @@ function minFreeFor(reservation: number): number {
   return reservation - ROUNDING - ROUNDING_SHARE * reservation;
 }
 
-/** The free capacity and score that exclude a host from all searches. */
+/**
+ * A sentinel that is stored as a host's free capacity and score, so that no search for capacity returns that
+ * host.
+ */
 export const EXCLUDED = Number.NEGATIVE_INFINITY;
 
 export type HostFilter = (host: number) => boolean;
@@ -83,14 +86,17 @@ export class CapacityIndex {
   }
 }
 
-/** A collection of capacity indexes over possibly overlapping sets of hosts, which are updated together. */
+/**
+ * Search trees for finding a host with enough free CPU and memory, one per set of hosts. The sets may
+ * overlap, so a change to a host updates every tree that contains it.
+ */
 export class CapacityIndexes {
   private readonly arrays: StateArrays;
   private readonly known = new Map<string, CapacityIndex>();
   /**
-   * For each host, the head of a linked list with one entry per capacity index that contains the host. For
-   * each entry, `index` holds the capacity index, `position` the host's position in it, and `next` the
-   * following entry or -1.
+   * Finds the capacity indexes (search trees over the free capacity of hosts) that contain a host. For each
+   * host, it holds the first entry of a linked list with one entry per tree. For each entry, `index` holds
+   * the tree, `position` the host's position in it, and `next` the following entry or -1.
    */
   private readonly first: Int32Array;
   private readonly index: CapacityIndex[] = [];
@@ -121,7 +127,8 @@ export class CapacityIndexes {
   }
 
   /**
-   * Sets the free cores, free bytes and score of `host` in every index. Pass `EXCLUDED` to exclude the host.
+   * Records the free cores, free memory (bytes) and placement score of `host` in every search index that
+   * contains it. Pass `EXCLUDED` to keep searches from finding the host.
    */
   update(host: number, cpu: number, memory: number, score: number): void {
     for (let entry = this.first[host]; entry !== NONE; entry = this.next[entry])
@@ -130,7 +137,8 @@ export class CapacityIndexes {
 }
 
 export class HostSearch {
-  // These fields hold the arguments and the best result so far of the current `best` call.
+  // The state of the current host search (`best`): its arguments, and the highest-scoring host so far with
+  // its score.
   private cpu = 0;
   private memory = 0;
   private accepts: HostFilter = () => true;

@@ -1,8 +1,8 @@
 /**
- * Chooses the capacity indexes that a placement search has to cover. Each cluster has one index over all its
- * hosts, but searching it is slow if placement rules reject nearly every host. Large clusters therefore have
- * more indexes: one per place (host or failure domain) of each rule that can forbid most places, and one over
- * the allowed hosts of each narrow pin (host affinity) rule.
+ * Speeds up the search for a host with free capacity by choosing which search indexes to use. Each cluster
+ * has one index over all its hosts, but searching it is slow if placement rules reject nearly every host.
+ * Large clusters therefore have more indexes. A rule that can forbid most hosts or failure domains gets one
+ * index for each of them. A host affinity rule that allows few hosts gets one index over those hosts.
  */
 import type { StateArrays } from "../../kernel/arrays.ts";
 import { NONE } from "../../kernel/none.ts";
@@ -12,7 +12,9 @@ import type { Rule } from "../../model/rules.ts";
 import { type CapacityIndex, CapacityIndexes } from "./capacity-index.ts";
 import { FEW_HOSTS, hostsOf, type Rules } from "./rules.ts";
 
-/** A list of capacity indexes over disjoint sets of hosts. */
+/**
+ * Search trees that each find a host with enough free CPU and memory. No host is in more than one of them.
+ */
 export type DisjointIndexes = readonly CapacityIndex[];
 
 /**
@@ -29,15 +31,19 @@ const MAX_PLACE_SHARE = 1 / 8;
 
 export class FreeCapacity {
   readonly indexes: CapacityIndexes;
-  /** For each cluster, a list with the single capacity index that covers all its hosts. */
+  /**
+   * For each cluster, the search structure that finds a host with free capacity among all the cluster's
+   * hosts. It is wrapped in a one-element list to have the same type as the structures that placement rules
+   * split by failure domain.
+   */
   readonly whole: readonly DisjointIndexes[];
   private readonly model: Model;
   private readonly rules: Rules;
   /**
-   * For each placement rule, any extra indexes for finding hosts with free capacity. A host affinity rule
-   * that allows at most half the hosts has one index over those hosts. A rule tracked in `Rules.byCount` has
-   * one index for each failure domain (or host) that it spreads over, and a last one for the hosts outside
-   * all of those.
+   * For each placement rule, any extra search indexes for finding hosts with free capacity. A host affinity
+   * rule that allows at most half the hosts has one index over those hosts. In a large cluster, a spreading
+   * rule that can forbid most locations has one index per failure domain (or host) that it spreads over, and
+   * a last one for all other hosts.
    */
   private readonly ofRule: readonly (DisjointIndexes | undefined)[];
 
@@ -47,8 +53,8 @@ export class FreeCapacity {
     this.indexes = new CapacityIndexes(arrays, model.hosts.length);
     const indexOf = (hosts: readonly number[]) => this.indexes.of(hosts);
     this.whole = model.clusters.map(({ hosts }) => [indexOf(hosts)]);
-    // Thousands of rules may group the hosts in the same way, so the capacity indexes of each grouping are
-    // cached.
+    // Thousands of placement rules may group the hosts in the same way, such as by rack. They share one set
+    // of indexes for finding hosts with free capacity.
     const known = new Map<Int32Array | Uint8Array, DisjointIndexes | undefined>();
     this.ofRule = model.rules.map((rule, number) => {
       const hosts = hostsOf(model, rule);
@@ -62,9 +68,9 @@ export class FreeCapacity {
   }
 
   /**
-   * Returns capacity indexes that cover every host that the enforced rules allow for `instance`, using the
-   * most restrictive rule. Returns undefined if no rule narrows the search to at most `most` places (hosts or
-   * failure domains) and a small share of the cluster.
+   * Narrows the search for a host for `instance`. Returns search trees over the hosts allowed by its most
+   * restrictive enforced placement rule. Returns undefined if no rule leaves only a small share of the
+   * cluster, in at most `most` hosts or failure domains.
    */
   confining(instance: number, isEnforced: RuleFilter, most = Infinity): DisjointIndexes | undefined {
     const { start, items } = this.rules.ofInstance;
@@ -83,11 +89,11 @@ export class FreeCapacity {
   }
 
   /**
-   * Finds the hosts or failure domains that hold at least `least` and fewer than `limit` instances of a
-   * placement rule, and returns the search index of free host capacity for each. `position` selects the rule
-   * and the instance being placed in `rules.ofInstance`, and that instance is not counted. The rule must be
-   * tracked in `rules.byCount`. Returns undefined if there are more than `most` matches, or if they are
-   * numerous relative to the cluster's hosts.
+   * Narrows the search for a host under a placement rule, such as anti-affinity. Finds the hosts or failure
+   * domains that hold at least `least` and fewer than `limit` of the rule's instances, not counting the one
+   * being placed. Returns a search tree of free host capacity for each. `position` identifies the rule and
+   * that instance, as an index into `rules.ofInstance`. The rule must be tracked in `rules.byCount`. Returns
+   * undefined if the matches exceed `most` or a fixed fraction of the cluster's host count.
    */
   withOthers(position: number, least: number, limit: number, most = Infinity): DisjointIndexes | undefined {
     const rule = this.rules.ofInstance.items[position];
@@ -102,10 +108,12 @@ export class FreeCapacity {
   }
 
   /**
-   * Returns whether any failure domain (or host) that a placement rule spreads over passes two checks. It
-   * must hold at least `least` and fewer than `limit` of the rule's instances, excluding the one being
-   * placed, and `test` must return true for its index of free capacity. `position` identifies the instance
-   * and the rule in `rules.ofInstance`. Domains in which no host accepts new instances are skipped.
+   * Searches the failure domains (or hosts) over which a placement rule spreads its instances, and returns
+   * whether one suits the instance being placed. A domain suits it if all of these hold:
+   * - It has at least `least` and fewer than `limit` of the rule's other instances.
+   * - One of its hosts accepts new instances.
+   * - `test` returns true for the search tree of its hosts' free capacity.
+   * `position` is the entry in `rules.ofInstance` that pairs the instance with the rule.
    */
   isAnyWithOthers(
     position: number,
@@ -130,8 +138,8 @@ export class FreeCapacity {
         if (place !== at && place !== to && passes(place)) return true;
       }
     }
-    // The instance's current place (host or failure domain) and the place that it is migrating to are tested
-    // separately, because the instance counts of those two places include the instance itself.
+    // Test the instance's current host or failure domain, and the one it is migrating to, separately. Their
+    // instance counts include the instance itself.
     return (
       (at !== NONE && passes(at)) || (to !== at && to !== NONE && passes(to)) || passes(indexes.length - 1)
     );
@@ -149,8 +157,8 @@ function hostsByPlace({ places, placeOfHost }: Rule, hosts: readonly number[]): 
 }
 
 /**
- * Returns `[allowedHosts]`, where the single inner list holds those of `hosts` that a host affinity rule
- * allows. Returns undefined if the rule allows more than half of `hosts`.
+ * Returns those of `hosts` that a host affinity rule allows, wrapped in a one-element array. Returns
+ * undefined if the rule allows more than half of them, and so narrows the choice too little.
  */
 function narrowPinHosts({ allowed }: Rule, hosts: readonly number[]): number[][] | undefined {
   const allowedHosts = hosts.filter((host) => allowed[host] === 1);

@@ -1,8 +1,8 @@
 /**
- * Tracks the sample path being simulated and its importance-sampling weight (likelihood ratio). The path is
- * either the nominal (unforced) path of a replication or a branch that starts with a forced failure. An
- * outage is counted with the weight of the path on which it ends. That weight is 1 on the nominal path, small
- * in a branch, and 0 during an unforced failure that branches already represent.
+ * Tracks which copy of the simulation is running, and its importance-sampling weight (likelihood ratio). It
+ * is either the original replication or a branch, a copy in which an extra failure is injected. An outage
+ * counts with the weight in effect when it ends. The weight is 1 in the original and small in a branch. It is
+ * 0 during a natural failure that branches already account for, which avoids counting it twice.
  */
 import type { StateArrays } from "../../kernel/arrays.ts";
 import { type Distribution, sample } from "../../kernel/distributions.ts";
@@ -37,8 +37,9 @@ export class Path {
   }
 
   /**
-   * The importance-sampling weight of the current sample path: how many times per replication the history
-   * that it stands for is expected to occur.
+   * The importance-sampling weight of the sequence of events now being simulated. A sequence with injected
+   * failures is simulated more often than it would really occur, so its results are multiplied by this
+   * weight: its expected number of occurrences per replication.
    */
   get weight(): number {
     return this.weightNow[0];
@@ -49,9 +50,9 @@ export class Path {
   }
 
   /**
-   * Draws a duration that determines how long components stay down, such as a repair time. In an
-   * importance-sampling branch, the first few draws are biased toward long durations. Each biased draw
-   * multiplies the sample path's weight by its likelihood ratio to compensate.
+   * Draws a duration that determines how long components stay down, such as a repair time. In a branch (a
+   * copy of the simulation with an extra injected failure), the first few draws favor long durations. To
+   * compensate, each such draw multiplies the branch's statistical weight by the draw's likelihood ratio.
    */
   duration(distribution: Distribution, streams: Streams, stream: number): number {
     if (this.branch === NONE || this.branchDraws[0]++ >= MAX_BIASED_DRAWS)
@@ -70,8 +71,8 @@ export class Path {
   }
 
   /**
-   * The zero-based index of the current importance-sampling branch within its replication, or -1 outside any
-   * branch.
+   * The zero-based index, within its replication, of the current branch (a copy of the simulation with an
+   * injected failure). It is -1 in the main simulation.
    */
   get branch(): number {
     return this.branchNow[0];
@@ -83,9 +84,9 @@ export class Path {
   }
 
   /**
-   * The likelihood ratio that corrects for length-biased sampling, which draws long durations more often than
-   * they naturally occur. It is the product over all such draws since the current importance-sampling branch
-   * began.
+   * The weight (likelihood ratio) that corrects for deliberately drawing long durations more often than they
+   * naturally occur. It is the product over all such draws since the current branch began. A branch is a copy
+   * of the simulation with an injected failure.
    */
   get ratio(): number {
     return this.ratioNow[0];

@@ -17,8 +17,8 @@ import type { Rule } from "../../model/rules.ts";
 import { Tallies } from "./tallies.ts";
 
 /**
- * The pseudo-place under which a host affinity (pin) rule counts its violations, that is, all instances on
- * hosts that the rule forbids. Instances on allowed hosts are not counted.
+ * Placement rules count their instances per location. A rule that pins instances to certain hosts treats all
+ * other hosts as one location with this index, so the count there is its number of violations.
  */
 const FORBIDDEN = 0;
 
@@ -29,14 +29,14 @@ export class Rules {
   /** The placement rules that will be violated once all pending migrations have finished. */
   readonly broken: BitSet;
   /**
-   * For each rule, its places (hosts or failure domains) grouped by how many of the rule's instances are
-   * there or migrating there. Defined only for rules that can forbid most places, in clusters with more than
-   * `FEW_HOSTS` hosts.
+   * For each placement rule, the hosts or failure domains grouped by how many of the rule's instances they
+   * contain, including those migrating in. This speeds up the search for a host. It exists only for rules
+   * that can exclude most hosts, in clusters with more than `FEW_HOSTS` hosts.
    */
   readonly byCount: readonly (QueueSet | undefined)[];
   /**
-   * The placement rules of each instance. A `position` argument in this class is an index into
-   * `ofInstance.items`, and so identifies an instance together with one of its rules.
+   * The placement rules of each instance, with all the lists stored end to end in `ofInstance.items`. A
+   * `position` argument in this class is an index into that array, so it identifies one rule of one instance.
    */
   readonly ofInstance: Lists;
   private readonly rules: readonly Rule[];
@@ -60,19 +60,19 @@ export class Rules {
    */
   private readonly atBoth: Tallies;
   /**
-   * For each (instance, rule) pair in `ofInstance`, the host or failure domain where the rule currently
-   * counts the instance, or -1.
+   * The host or failure domain that an instance currently occupies for the purposes of a placement rule, or
+   * -1 for none. There is one entry for each (instance, rule) pair in `ofInstance`.
    */
   readonly at: Int32Array;
   /**
-   * For each (instance, rule) pair in `ofInstance`, the host or failure domain where the rule will count the
-   * instance once any pending migration has finished.
+   * The host or failure domain in which a placement rule will count an instance once any pending migration
+   * has finished. There is one entry per (instance, rule) pair in `ofInstance`.
    */
   readonly to: Int32Array;
   /**
-   * Tracks hosts that join a cluster late, for each distinct `Rule.placeOfHost` array. `isThere` flags the
-   * failure domains (or single hosts) in which a host has already joined, and `rules` lists the rules to
-   * update when another one is flagged.
+   * Tracks which failure domains have a host yet, because hosts can join a cluster late and topology spread
+   * ignores domains without one. The key is a mapping from host to domain. `isThere` flags the domains in
+   * which a host has joined, and `rules` lists the placement rules to update when another domain is flagged.
    */
   private readonly awaiting = new Map<
     Int32Array,
@@ -179,7 +179,8 @@ export class Rules {
 
   /**
    * Returns whether a placement rule allows an instance on `host`, regardless of where the instance is now.
-   * `position` is the index of the (instance, rule) pair in `ofInstance`.
+   * `position` identifies both the instance and the rule: it is an index into `ofInstance.items`, which lists
+   * the rules of each instance in turn.
    */
   allows(position: number, host: number): boolean {
     const rule = this.ofInstance.items[position];
@@ -188,9 +189,9 @@ export class Rules {
   }
 
   /**
-   * Returns how crowded a place (host or failure domain) may be for an instance under a placement rule: the
-   * place must hold fewer of the rule's other instances than the result. `position` is the index in
-   * `ofInstance.items` that identifies the instance and the rule.
+   * Returns a placement rule's limit for one instance: the instance may use a host or failure domain only if
+   * fewer than this many of the rule's other instances are there. For example, 1 means that it must be alone.
+   * `position` identifies the instance and the rule, as an index into `ofInstance.items`.
    */
   limitFor(position: number): number {
     const rule = this.ofInstance.items[position];
@@ -215,9 +216,9 @@ export class Rules {
   }
 
   /**
-   * Returns, in ascending order, all values that `othersAt(position, host)` can take for any host, and
-   * possibly more. Each is a count of a placement rule's other instances on one host or in one failure
-   * domain. Requires `byCount` to be defined for the rule.
+   * For one instance under one placement rule, lists how many of the rule's other instances it could share a
+   * host or failure domain with. `position` identifies that pair of instance and rule. The list is ascending
+   * and may include counts that no host has. The rule must have an entry in `byCount`.
    */
   possibleOtherCounts(position: number): number[] {
     const rule = this.ofInstance.items[position];
@@ -229,8 +230,9 @@ export class Rules {
   }
 
   /**
-   * Returns the number of places (hosts or failure domains) that hold n of the instances under placement rule
-   * `rule`, where `least` <= n < `limit`. Requires `byCount[rule]` to be defined.
+   * Counts the hosts or failure domains that hold at least `least` and fewer than `limit` of the instances
+   * covered by the placement rule `rule`. The rule must have an entry in `byCount`, which groups them by
+   * instance count.
    */
   placesBetween(rule: number, least: number, limit: number): number {
     const places = this.byCount[rule] as QueueSet;

@@ -356,7 +356,10 @@ export class ClusterState {
     this.hostChanged(host);
   }
 
-  /** Adds a request to drain `host`. Requests are counted, because maintenance and warnings can overlap. */
+  /**
+   * Adds a request to drain `host`. Requests are counted, because a host can be drained for maintenance and
+   * for a predicted failure at the same time.
+   */
   beginDraining(host: number): void {
     this.draining[host]++;
     this.drainingChanged(host);
@@ -448,8 +451,8 @@ export class ClusterState {
   }
 
   /**
-   * Updates the cluster totals and capacity indexes after the lifecycle phase, active faults, draining or
-   * quarantine of `host` have changed.
+   * Updates the cluster's totals and the search trees of free capacity after the state of `host` has changed,
+   * for example because it failed, booted, began draining or was quarantined.
    */
   private hostChanged(host: number): void {
     this.totals.setConnected(host, this.isConnected(host));

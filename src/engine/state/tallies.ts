@@ -17,38 +17,41 @@ const SPARSE_ITEMS_MAX = 32;
 export interface TallySize {
   readonly places: number;
   /**
-   * An exclusive upper bound on the number of items, such as instances, that the tally counts over all its
-   * places together.
+   * An exclusive upper bound on the sum of all counts in the tally. For example, a tally of 3 instances per
+   * rack needs at least 4.
    */
   readonly things: number;
   /**
-   * Whether the minimum item count over all hosts or failure domains must be tracked. If so, empty ones need
-   * a counter too, so sparse storage cannot be used.
+   * Whether to track the lowest number of items, such as instances, on any one host or failure domain. If so,
+   * those with no items need a counter too, which rules out sparse storage.
    */
   readonly hasFewest: boolean;
 }
 
 export class Tallies {
   /**
-   * For each tally, the lowest number of items (such as instances) at any one place (host or failure domain).
-   * Only places registered with the method `open` are considered.
+   * The minimum of each tally, a count of items (such as instances) per host or failure domain. Only hosts
+   * and domains registered with the method `open` are considered.
    */
   readonly fewest: Int32Array;
-  /** For each tally, the maximum item count at any place (host or failure domain). */
+  /**
+   * For each tally (a count of items, such as instances, per host or failure domain), the highest count on
+   * any one host or domain.
+   */
   readonly most: Int32Array;
   /**
-   * One array that stores all tallies. Each tally has two sections. The first, at `firstPlace`, holds the
-   * number of items at each place (host or failure domain). The second, at `firstLevel`, is a histogram of
-   * how many places hold 0, 1, 2, ... items.
+   * The storage for all tallies, each of which counts items per host or failure domain. A tally has two
+   * sections. The first, at the offset `firstPlace`, holds the count for each host or domain. The second, at
+   * `firstLevel`, is a histogram of how many of them hold 0, 1, 2, ... items.
    */
   private readonly counts: Int32Array;
   private readonly journal: Journal;
   private readonly firstPlace: Int32Array;
   private readonly firstLevel: Int32Array;
   /**
-   * 1 for each tally (a count of items per host or failure domain) that uses sparse storage. Such a tally has
-   * one (count, place) slot per possible item instead of a counter for every place. A slot with count 0 is
-   * unused.
+   * 1 for each tally (a count of items per host or failure domain) that is stored sparsely. Instead of a
+   * counter for every host or domain, it has one (count, host or domain) pair per possible item. A pair with
+   * count 0 is unused.
    */
   private readonly isSparse: Uint8Array;
 
@@ -75,8 +78,8 @@ export class Tallies {
   }
 
   /**
-   * Includes one more place (host or failure domain) in the minimum count `fewest[tally]`, which therefore
-   * becomes 0. The place must never have held an item.
+   * Adds an empty host or failure domain to those compared by the set of counters `tally`, so their minimum
+   * count (`fewest`) becomes 0. Nothing may have been counted in that host or domain before.
    */
   open(tally: number): void {
     this.add(this.firstLevel[tally], 1);
@@ -106,9 +109,9 @@ export class Tallies {
   }
 
   /**
-   * Returns the index in `counts` of the counter that `tally` keeps for `place` (a host or failure domain). A
-   * sparse tally stores (count, place) pairs for occupied places only. If it has none for `place`, the result
-   * is the index of an unused pair.
+   * Returns the index in `counts` that holds how many items of `tally` (a set of counted items, such as
+   * instances) are in `place` (a host or failure domain). A sparse tally stores (count, place) pairs for
+   * occupied places only, so for an empty place the result is the index of an unused pair.
    */
   private indexOf(tally: number, place: number): number {
     if (this.isSparse[tally] === 0) return this.firstPlace[tally] + place;

@@ -19,13 +19,13 @@ interface HostState {
 export class Totals {
   private readonly model: Model;
   /**
-   * The reservation class ("claim") of each instance group. Groups in one cluster with equal CPU and memory
-   * reservations share a class.
+   * For each instance group, an ID for the resources that each of its instances reserves. Groups in the same
+   * cluster with equal CPU and memory reservations have the same ID.
    */
   readonly claimOf: Int32Array;
   /**
-   * `byClaim` counts the instances in each lifecycle phase for each class of instances with equal resource
-   * reservations (see `claimOf`). `byCluster` counts them in each phase for each cluster.
+   * The number of instances in each lifecycle phase. `byClaim` counts per set of instances in one cluster
+   * with equal CPU and memory reservations. `byCluster` counts per cluster.
    */
   private readonly byClaim: Int32Array;
   private readonly byCluster: Int32Array;
@@ -39,7 +39,10 @@ export class Totals {
   readonly sizeOf: Int32Array;
   /** For each host size class (see `sizeOf`), the number of hosts that are up and not draining. */
   readonly ofSize: Int32Array;
-  /** For each cluster, the number of hosts that have joined it. */
+  /**
+   * For each cluster, the number of hosts that have been added to it so far. A host can join partway through
+   * the simulation.
+   */
   readonly joined: Int32Array;
   /** For each cluster, the number of hosts that are up and connected to the others. */
   readonly connected: Int32Array;
@@ -75,8 +78,9 @@ export class Totals {
   }
 
   /**
-   * Returns the number of instances in the lifecycle phase `phase`, among those in the class `claim`. A class
-   * consists of the instances of one cluster that have equal CPU and memory reservations (see `claimOf`).
+   * Returns how many instances are in the lifecycle phase `phase`, such as `RUNNING`, among the instances of
+   * one cluster that reserve the same CPU and memory. `claim` is the index of that set of instances (see
+   * `claimOf`).
    */
   ofClaim(claim: number, phase: number): number {
     return this.byClaim[PHASES * claim + phase];

@@ -63,7 +63,10 @@ interface ListedHost {
 class RvtoolsExport {
   readonly #tables: readonly InputTable[];
   readonly #inventory: Inventory;
-  /** The clusters of this export, each with the values of its `CLUSTER_KEY` columns where they are known. */
+  /**
+   * Maps each cluster of this export to what identifies it: its cluster, datacenter and server names, each
+   * undefined if unknown.
+   */
   readonly #clusters = new Map<InventoryCluster, (string | undefined)[]>();
   readonly #hosts: ListedHost[];
   readonly #named: Map<string, ListedHost[]>;

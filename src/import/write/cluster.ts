@@ -21,8 +21,8 @@ export interface WrittenCluster {
 }
 
 /**
- * Generates the YAML of one cluster. `isFirst` is true for a vSphere cluster if no earlier cluster runs
- * vCenter. This cluster then runs vCenter, unless its hosts are too small.
+ * Generates the YAML of one cluster. `isFirst` tells a vSphere cluster that no earlier cluster runs vCenter.
+ * vCenter is then placed in this cluster, unless its hosts are too small.
  */
 export function writeCluster(context: ClusterWriteContext, isFirst: boolean): WrittenCluster {
   const { cluster, names } = context;
@@ -61,10 +61,10 @@ export function writeCluster(context: ClusterWriteContext, isFirst: boolean): Wr
 }
 
 /**
- * Returns the host groups that can run instances (`open`). Some platforms keep instances off their controller
- * hosts, so the controller groups are left out there. If no imported host is marked as a controller (the
- * platform then picks three), or a controller runs VMs in the imported data, all groups are returned and
- * `hasControllers` is true.
+ * Returns, in the field `open`, the host groups that can run instances. Controller hosts are left out on
+ * platforms that keep instances off them. There are two exceptions: no imported host is marked as a
+ * controller (the platform then picks three), or a controller runs VMs in the imported data. In those cases,
+ * `open` holds all groups and `hasControllers` is true.
  */
 function eligibleHosts({ cluster }: ClusterWriteContext, hostGroupList: readonly HostGroup[]) {
   const others = hostGroupList.filter(({ hosts }) => !hosts[0].isController);

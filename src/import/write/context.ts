@@ -9,7 +9,7 @@ export interface ClusterWriteContext {
   readonly domains: EstateDomains;
   /** The names that all clusters, hosts and failure domains have in estate.yaml. */
   readonly names: EstateNames;
-  /** The namespace for the host groups and instance groups of this cluster. */
+  /** Assigns names to the host groups and instance groups that the import generates for this cluster. */
   readonly groupNames: EstateNames;
   /**
    * Returns the prefix for the names of the groups and services that are generated for a node's Kubernetes
@@ -19,7 +19,10 @@ export interface ClusterWriteContext {
   readonly notes: Note[];
 }
 
-/** A named group of hosts or instances, with the keys that estate.yaml gives it. */
+/**
+ * A named group of hosts or instances, with the YAML keys and values to write for it in the generated
+ * estate.yaml.
+ */
 export interface WrittenGroup {
   readonly name: string;
   readonly written: RawMap;

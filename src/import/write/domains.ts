@@ -12,7 +12,7 @@ import { type EstateNames, sortByName, toNameRanges } from "./names.ts";
 
 interface InventoryDomain {
   readonly kind: Level | Supply;
-  /** The name of the domain in the exports. */
+  /** The failure domain's original name in the imported inventory files. */
   readonly called: string;
   readonly within: InventoryDomain | undefined;
 }
@@ -25,9 +25,9 @@ export class EstateDomains {
   readonly #supplies = new Map<InventoryHost, InventoryDomain[]>();
   readonly #all: InventoryDomain[];
   /**
-   * The kinds of supply (switch, power feed) that need not be listed for each host. For these kinds, the
-   * shorthand `1 of switch` or `1 of feed` on each rack gives every host the same connections as in the
-   * inventory.
+   * The kinds of connection (switch, power feed) that the generated scenario need not list for each host.
+   * Writing `1 of switch` or `1 of feed` on each rack already gives every host the connections that the
+   * inventory shows.
    */
   readonly #nearest: readonly Supply[];
 
@@ -115,8 +115,8 @@ export class EstateDomains {
         within === undefined ? NO_PLACE : this.#names.of(within),
         toNameRanges(siblings.map((domain) => this.#names.of(domain))),
       ]);
-      // A zone fails like a room by default. If real rooms or sites are known, the zone is only a label and
-      // never fails.
+      // By default, an availability zone has the failures of a server room. If the inventory has real rooms
+      // or sites, the zone is only a label and never fails.
       const isLabelOnly = kind === "zone" && (this.has("room") || this.has("site"));
       return [
         kind,

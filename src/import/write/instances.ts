@@ -24,8 +24,8 @@ export interface ClusterResources {
   /** The host groups that can run instances. */
   readonly open: readonly HostGroup[];
   /**
-   * True if the host groups that can run instances (`open`) include hosts that the platform would by default
-   * reserve for its control plane.
+   * True if some of the hosts that run the imported VMs are hosts that the platform would by default reserve
+   * for its control plane.
    */
   readonly hasControllers: boolean;
   readonly storage: ClusterDiskStorage;
@@ -227,8 +227,8 @@ function settingsOf(context: ClusterWriteContext, members: readonly ClassifiedVm
 }
 
 /**
- * Returns a group name such as `control-plane`, `worker-8x32` or `vm-2x8-high`, or the name of the group's
- * rule.
+ * Returns the name for the instance group of an imported VM, such as `control-plane`, `worker-8x32` or
+ * `vm-2x8-high`. A group whose VMs share a placement rule may be named after that rule.
  */
 function nameOf(
   { groupNames }: ClusterWriteContext,

@@ -8,7 +8,8 @@ import type { WrittenInstanceGroup } from "./instances.ts";
 import { roundToThreeDigits } from "./lines.ts";
 
 /**
- * The factors applied to the overcommit limits, indexed by the number of failed attempts to place all VMs.
+ * If the imported VMs do not all fit on the hosts, the import retries with higher overcommit limits. Entry i
+ * is the factor applied to the limits after i failed attempts.
  */
 export const RELAXATION_FACTORS = [1, 1.05, 1.2, 2];
 
@@ -31,8 +32,8 @@ export function limitsOf(
   const raised = (["cpu", "memory"] as const).flatMap((kind) => {
     const usual = defaultsOf(cluster.platform).overcommit[kind];
     const used = overcommitRatio(cluster, hosts, instances, kind);
-    // No export contains the overcommit limits. If the actual ratio exceeds the platform's default limit, the
-    // real limit must be higher.
+    // The imported inventory files do not contain the overcommit limits. If the actual ratio exceeds the
+    // platform's default limit, the real limit must be higher.
     const limit =
       (used <= usual ? usual : (RATIOS.find((ratio) => ratio >= HEADROOM * used) ?? Infinity)) *
       RELAXATION_FACTORS[cluster.relaxations];

@@ -63,8 +63,8 @@ export function constraintsOf(context: ClusterWriteContext): Map<Vm, VmConstrain
 }
 
 /**
- * Adds an import note that lists the anti-affinity rules whose VMs did not all end up in one instance group.
- * `sizes` maps each rule to the number of VMs in the instance group that received the rule.
+ * Tells the user which imported anti-affinity rules apply to only some of their VMs, because the VMs ended up
+ * in different instance groups. `sizes` maps each rule to the number of VMs that it still applies to.
  */
 export function noteSplitRules(
   context: ClusterWriteContext,

@@ -110,8 +110,8 @@ export class Breakdown {
   }
 
   /**
-   * Returns the code of each category with its per-replication totals, padded with zeros to `count`
-   * replications.
+   * Returns one pair per category of downtime: the category's numeric code, and its seconds of downtime in
+   * each replication. Each array is padded with zeros to `count` replications.
    */
   entries(count: number): [code: number, seconds: Float64Array][] {
     return [...this.#byCode].map(([code, numbers]) => {

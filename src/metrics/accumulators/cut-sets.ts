@@ -1,11 +1,14 @@
 /**
- * Collects the observed minimal cut sets of a service. Each outage contributes the set of failures that
- * caused it together. A set that contains another observed set is counted with that subset.
+ * Collects a service's observed minimal cut sets: the smallest combinations of failures that took it down.
+ * For example, if A alone has caused an outage, an outage caused by A and B together is counted under A.
  */
 import type { ColumnsOf } from "../../tables/table.ts";
 import type { CHAINS } from "../../tables/tables.ts";
 
-/** The maximum number of distinct sets stored per service. Sets first observed after that are dropped. */
+/**
+ * The maximum number of distinct cut sets (combinations of failures that caused an outage) stored per
+ * service. Once it is reached, new combinations are dropped.
+ */
 const SETS_MAX = 20_000;
 /**
  * The maximum number of failures in a cut set whose subsets are compared with the known minimal cut sets. A
@@ -19,7 +22,10 @@ export interface CutSetTotals {
    * The number of outages in all replications, weighted by their likelihood ratios under importance sampling.
    */
   readonly outages: number;
-  /** The weighted downtime of the set's outages, in seconds. */
+  /**
+   * The total duration, in seconds, of the outages that this combination of failures caused. Under importance
+   * sampling, each outage is weighted by its likelihood ratio.
+   */
   readonly downtime: number;
 }
 
@@ -65,7 +71,10 @@ export class CutSets {
     }
   }
 
-  /** Returns the observed sets that have no observed proper subset, sorted by downtime, highest first. */
+  /**
+   * Returns the minimal cut sets, highest downtime first. These are the combinations of failures that caused
+   * an outage and contain no smaller combination that also caused one.
+   */
   minimal(): CutSetTotals[] {
     const bySize = [...this.#seen.values()].sort((a, b) => a.failures.length - b.failures.length);
     const minimal = new Map<string, ObservedSet>();
@@ -84,7 +93,10 @@ export class CutSets {
   }
 }
 
-/** Returns the smallest subset of `failures`, possibly the whole set, that is in `minimal`. */
+/**
+ * Returns the smallest known minimal cut set (failures that together suffice to cause an outage) contained in
+ * `failures`, or undefined if there is none. `minimal` holds the known sets.
+ */
 function minimalSubsetOf(
   failures: readonly CutSetFailure[],
   minimal: ReadonlyMap<string, ObservedSet>,

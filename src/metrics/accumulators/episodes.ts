@@ -1,6 +1,6 @@
 /**
- * Groups a service's outages into episodes for importance sampling. All outages of one branch (the simulation
- * that follows a forced failure) form one episode, and each outage outside a branch is a separate episode.
+ * Groups a service's related outages into episodes. Importance sampling injects a failure into a copy of the
+ * simulation, and all outages in one such copy form one episode. Every other outage is an episode of its own.
  */
 import { NONE } from "../../kernel/none.ts";
 import type { Episodes } from "../../statistics/periods.ts";
@@ -8,8 +8,9 @@ import { NumberList } from "./number-list.ts";
 import type { OutageLog } from "./outage-log.ts";
 
 /**
- * Returns the weighted downtime of each episode in seconds. An episode is all outages of one
- * importance-sampling branch, or a single outage outside any branch.
+ * Returns the downtime of each outage in seconds, multiplied by its importance-sampling weight. Outages that
+ * follow the same injected failure are summed into one entry, called an episode. Any other outage is an
+ * episode by itself.
  */
 export function episodeDowntimes(outages: OutageLog): Float64Array {
   const downtimes = new NumberList();
@@ -28,14 +29,14 @@ export function episodeDowntimes(outages: OutageLog): Float64Array {
 }
 
 /**
- * Groups outages by importance-sampling branch into "episodes", each with a total such as its downtime.
- * `combine` computes an episode's new total from the previous total (initially 0) and the next outage's
- * duration in seconds.
+ * Totals the outages of each branch, a copy of the simulation in which importance sampling injected a
+ * failure. Each total, such as the branch's downtime, is called an episode. `combine` computes the new total
+ * from the previous one (initially 0) and the next outage's duration in seconds.
  *
- * The outages of one branch can have different weights, because the branch's weight changes whenever a
+ * The outages of one branch can have different statistical weights, because the weight changes whenever a
  * duration is drawn with a bias toward long values. Each outage therefore produces two entries: the total
- * after the outage, with the outage's weight, and the total before it, with the negated weight. Weighted sums
- * over the entries then equal weighted sums over outages.
+ * after it, with its weight, and the total before it, with the negated weight. Weighted sums over the entries
+ * then equal weighted sums over outages.
  */
 export function branchEpisodes(
   outages: OutageLog,
@@ -68,8 +69,9 @@ export function branchEpisodes(
 }
 
 /**
- * Calls `visit` for each outage in order. `byBranch` is a scratch map for the visitor, keyed by
- * importance-sampling branch and reset for each replication.
+ * Calls `visit` for each outage in order, with the number of its branch (a copy of the simulation with an
+ * extra failure injected). `visit` can keep one value per branch in the map `byBranch`, which starts empty in
+ * each replication.
  */
 function eachOutage(
   { branches, replicationIndexes }: OutageLog,

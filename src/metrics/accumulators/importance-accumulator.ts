@@ -32,9 +32,9 @@ export interface PartSums {
   directCritical: number;
   directDown: number;
   /**
-   * The service's downtime that would not have occurred without this component's failures. Each sample of the
-   * uncertain parameters has two sums: one over its even replications and one over its odd replications.
-   * Present only if the model has uncertain parameters.
+   * The service's downtime that would not have occurred without this component's failures. Present only if
+   * the model has uncertain parameters, whose values are drawn at random. For each draw, the array holds two
+   * sums: one over the even-numbered replications that use those values, and one over the odd-numbered ones.
    */
   criticalByHalf?: Float64Array;
 }
@@ -56,7 +56,10 @@ export class ImportanceAccumulator {
     this.services = Array.from({ length: services }, () => ({ count: 0, down: 0, downSquares: 0 }));
   }
 
-  /** Returns each component that has failed, with its sums for each service. */
+  /**
+   * Returns the index of each component that has failed, with the per-service sums from which its effect on
+   * downtime is estimated.
+   */
   parts(): Iterable<[part: number, sums: readonly PartSums[]]> {
     return this.#parts;
   }

@@ -21,8 +21,9 @@ export class OutageLog {
   /** The weight of each outage: its expected occurrences per replication, which is 1 in plain Monte Carlo. */
   readonly weights = new NumberList();
   /**
-   * The number of each outage's importance-sampling branch within its replication, or -1 for an outage
-   * outside any branch.
+   * For each outage, the number of the branch in which it occurred, or -1 for the main run. A branch is a
+   * copy of the simulation in which importance sampling injects an extra failure. Branches are numbered
+   * within each replication.
    */
   readonly branches = new NumberList();
   readonly warmUp: number;

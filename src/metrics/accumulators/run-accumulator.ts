@@ -1,5 +1,6 @@
 /**
- * Accumulates the rows of finished replications, in order of their numbers, as the input of all estimates.
+ * Collects the result rows of finished replications, in replication order. All estimates are computed from
+ * them.
  */
 
 import { PHASES } from "../../engine/attribution/phases.ts";
@@ -105,7 +106,10 @@ export class RunAccumulator {
   readonly model: ModelSummary;
   /** The model's uncertain parameters, with the values that the replications sampled. */
   readonly uncertainty: ParameterUncertainty;
-  /** The accumulator of each service. `attributed` and `cutSets` are also indexed by service. */
+  /**
+   * The accumulated results of each service, by service index. The arrays `attributed` and `cutSets` use the
+   * same index.
+   */
   readonly services: readonly ServiceAccumulator[];
   readonly attributed: readonly AttributedDowntime[];
   readonly cutSets: readonly CutSets[];

@@ -20,8 +20,8 @@ export class ServiceAccumulator {
   /** The observed time of one replication, in seconds. */
   readonly observed: number;
   /**
-   * The downtime per year. Outages in importance-sampling branches are excluded, because no branch covers a
-   * whole year.
+   * The downtime per year. It excludes outages in importance-sampling branches (short copies of the
+   * simulation with an injected failure), because none of them covers a whole year.
    */
   readonly yearly: YearlyDowntime;
   readonly outages: OutageLog;
@@ -29,7 +29,10 @@ export class ServiceAccumulator {
   longest = 0;
   longestCensored = false;
   longestWeight = 1;
-  /** Whether any outage of the service occurred in an importance sampling branch. */
+  /**
+   * Whether any outage of the service occurred in a branch, a copy of the simulation in which importance
+   * sampling injects an extra failure.
+   */
   hasBranches = false;
 
   /**
@@ -47,9 +50,9 @@ export class ServiceAccumulator {
   }
 
   /**
-   * Adds a finished replication, whose outages must be added before the next replication. `downtime` is in
-   * seconds. `rows` is the number of `addOutage` calls to follow, which differs from the weighted count
-   * `outages` only with importance sampling.
+   * Adds the totals of a finished replication: `downtime` in seconds, and the number of `outages`. Call
+   * `addOutage` exactly `rows` times before adding the next replication. `rows` differs from `outages` only
+   * with importance sampling, where `outages` is a sum of weights.
    */
   addReplication(downtime: number, outages: number, rows = outages): void {
     this.yearly.addReplication();

@@ -9,7 +9,7 @@ import { ServiceAccumulator } from "./service-accumulator.ts";
 /** The properties of a model that are needed to accumulate and estimate the downtime of its services. */
 export interface ObservedModel {
   readonly services: readonly { readonly terms?: Service["terms"] }[];
-  /** The classes of failure sources that importance sampling forces. */
+  /** The classes of similar failures that importance sampling injects. */
   readonly sources?: readonly SourceClass[];
   /** The time at which observation begins in each replication, in seconds. */
   readonly warmUp: number;
@@ -17,7 +17,9 @@ export interface ObservedModel {
 }
 
 export class ServiceAccumulators {
-  /** The accumulators by service index, with undefined for services that are not tracked. */
+  /**
+   * The running statistics of each service, by service index. Undefined for services that are not tracked.
+   */
   readonly #byNumber: readonly (ServiceAccumulator | undefined)[];
 
   /**

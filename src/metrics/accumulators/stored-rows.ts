@@ -25,7 +25,7 @@ export interface RowsOfRun {
   };
   /** The number of completed replications in the run. */
   readonly finished: number;
-  /** True while this process is still writing the results folder, which therefore has no checksums yet. */
+  /** True while the results folder is still being written, and therefore has no checksums yet. */
   readonly isStaged?: boolean;
 }
 

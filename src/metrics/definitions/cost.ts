@@ -25,7 +25,10 @@ export function costTotals({ items }: Cost): CostTotals {
   return { least: most - optionalTotal, most };
 }
 
-/** The metric family with one value for each cost item. */
+/**
+ * Defines the metric that is reported separately for each cost item in the scenario: the item's cost over the
+ * period.
+ */
 export const COST_ITEMS = {
   cost_period: {
     unit: CURRENCY,

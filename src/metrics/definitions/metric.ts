@@ -12,11 +12,14 @@ export interface Metric<Source> {
   readonly description: string;
   /**
    * The row label or column heading, which must make sense alone. A metric without a label is stored in the
-   * result files but not displayed. Every service metric with a label and no `detail` is also a column of
-   * sweep.arrow.
+   * result files but not displayed. A labeled service metric is also a column of sweep.arrow, unless `detail`
+   * restricts it to certain views.
    */
   readonly label?: string;
-  /** Replaces `label` if the meaning of the metric depends on the length of a replication. */
+  /**
+   * Returns the label to show instead of `label`. It is defined for metrics whose meaning depends on the
+   * simulated duration of a replication.
+   */
   readonly labelOf?: (service: LabelContext) => string;
   /**
    * Restricts where the metric is displayed. "alone" means the HTML report and views that show a single
@@ -59,7 +62,7 @@ export interface MetricFamily<Source> {
   readonly unit: string;
   readonly description: string;
   /**
-   * The placeholder that the documentation shows after the family's name, such as "CAUSE" in
+   * The placeholder for the category in the documented name of a per-category metric, such as "CAUSE" in
    * `downtime_share/CAUSE`.
    */
   readonly each: string;
@@ -156,7 +159,10 @@ export function labeledMetrics<Metrics extends MetricCatalog<never>>(
   });
 }
 
-/** Returns the values of all metric `families`, looking each family up by name with `valuesFor`. */
+/**
+ * Returns an object that maps each name in `families` to `valuesFor(name)`. A family is a metric with several
+ * values, such as the share of downtime per root cause.
+ */
 export function familiesBy<Families extends Readonly<Record<string, MetricFamily<never>>>>(
   families: Families,
   valuesFor: (name: keyof Families & string) => readonly FamilyValue[],

@@ -169,8 +169,8 @@ function riskAchievement(
   const { critical, direct, failed, down } = sums;
   const weight = failed > 0 ? time / (failed * down) : Number.NaN;
   const worth = 1 - critical / down + weight * direct;
-  // a, b, c and d are the partial derivatives of `worth` with respect to `critical`, `direct`, `failed` and
-  // `down`.
+  // a, b, c and d are the partial derivatives of the risk achievement worth with respect to D, F, T and S in
+  // the formula above, in that order.
   const a = -1 / down;
   const b = weight;
   const c = (-weight * direct) / failed;

@@ -46,7 +46,10 @@ const METHOD = z.discriminatedUnion("kind", [
     kind: z.literal("precision"),
     precision: z.number(),
     maximum: z.number(),
-    /** The limit on simulated events. Present only if the run used the default precision. */
+    /**
+     * The budget of simulated events, which caps the number of replications. Present only if the user did not
+     * specify a target precision.
+     */
     events: z.number().optional(),
     pilot_replications: z.number(),
     decided_by: z.string().nullable(),
@@ -103,8 +106,8 @@ export const RUN = z.object({
       availability: z.number().optional(),
       longest_s: z.number().optional(),
       /**
-       * The share of years that must meet `availability` and `longest_s`. Absent for a long-run availability
-       * SLO.
+       * The fraction of years in which the service must meet both its availability target and its limit on
+       * the longest outage. Absent if the SLO applies to long-run availability.
        */
       years: z.number().optional(),
       verdict: z.enum(["met", "missed", "undecided"]),
@@ -124,8 +127,8 @@ export const RUN = z.object({
     )
     .optional(),
   /**
-   * The messages of the warnings about statistical reliability. If all failures are scripted, these warnings
-   * appear here but not in `diagnostics`.
+   * The messages of the warnings about statistical reliability. They are normally repeated in `diagnostics`,
+   * but not if the scenario has only scripted failures and no random ones.
    */
   warnings: z.array(z.string()),
   /** All warnings, the most important first. */

@@ -17,7 +17,8 @@ export type MetricRow = RowOf<typeof METRICS>;
 
 /**
  * Returns the rows of metrics.arrow: first for services, then for sets of identical services, and then for
- * the platform, placement rules and costs, whose `subject` column names the scenario.
+ * the platform, placement rules and costs. Rows of the last three kinds have the scenario's name in their
+ * `subject` column.
  */
 export function metricRows(
   { services, sets, platform, rules, cost: costs }: Estimates,
@@ -97,14 +98,17 @@ export class MetricLookup {
     }
   }
 
-  /** Returns the value of `metric` for `subject`, or undefined if the run has none. */
+  /**
+   * Returns the estimate of `metric` for `subject` (the name of a service, a set of services or the
+   * scenario), or undefined if the run has none.
+   */
   find(subject: string, metric: string): Interval | undefined {
     return this.#subjects.get(subject)?.get(metric);
   }
 
   /**
-   * Returns all values of a metric family. For `downtime_share`, these are rows such as `downtime_share/host
-   * crash`.
+   * Returns the metrics of `subject`, such as a service, whose names start with `family` and a slash. For
+   * example, the family `downtime_share` includes `downtime_share/host crash`.
    */
   each(subject: string, family: string): FamilyValue[] {
     const prefix = `${family}/`;

@@ -56,8 +56,8 @@ export interface ServiceEstimates {
   /** The estimates, named as in metrics.arrow. */
   readonly metrics: ValuesOf<typeof SERVICE_METRICS>;
   /**
-   * The metrics that have several values: one for each SLO on the downtime of individual years, or one for
-   * each uncertain parameter.
+   * The metrics that have a list of values instead of one: a value per yearly downtime SLO, or a value per
+   * uncertain input parameter.
    */
   readonly each: FamilyValuesOf<typeof SERVICE_FAMILIES>;
 }
@@ -79,7 +79,7 @@ export interface ServiceResult extends ServiceEstimates {
 export interface SetResult {
   readonly name: string;
   readonly services: readonly ServiceResult[];
-  /** The metrics averaged over the services of the set. */
+  /** The metrics averaged over `services`. */
   readonly metrics: ValuesOf<typeof SET_METRICS>;
 }
 

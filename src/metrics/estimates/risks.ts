@@ -21,7 +21,10 @@ export type Risk = RowOf<typeof RISKS>;
  */
 const AFFECTED_RATIO = 0.1;
 
-/** Returns one risk per root cause, sorted by cost and then by downtime, highest first. */
+/**
+ * Returns a summary of the yearly cost and downtime due to each root cause of outages. The list is sorted by
+ * cost and then by downtime, highest first.
+ */
 export function risksOf(accumulator: RunAccumulator, confidence: number): Risk[] {
   const causes = new Set(accumulator.attributed.flatMap(({ byCause }) => byCause.codes));
   return [...causes]

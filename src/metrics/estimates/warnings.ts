@@ -23,13 +23,13 @@ const REPLICATIONS_WITH_OUTAGES_MIN = 10;
  */
 const HALF_OF_DOWNTIME_IN = 10;
 /**
- * With importance sampling, the largest share of the total downtime that the outages after one forced failure
- * may contribute without a warning.
+ * Importance sampling injects extra failures. The run warns if the outages after a single injected failure
+ * make up more than this share of the total downtime.
  */
 const LARGEST_SHARE_MAX = 0.05;
 /**
- * With importance sampling, the minimum effective sample size that avoids a warning. The outages after one
- * forced failure count as a single observation.
+ * Under importance sampling, a warning is issued if a service's effective number of outages is below this.
+ * All outages that follow the same injected failure count as one.
  */
 const EPISODES_MIN = 100;
 
@@ -72,8 +72,8 @@ function findingOf(accumulator: ServiceAccumulator, service: string): SampleFind
 }
 
 /**
- * Returns a warning if a few heavily weighted importance-sampling branches dominate an estimate. Such an
- * estimate is as unreliable as one that rests on a few long outages.
+ * Returns a warning if most of a service's estimated downtime comes from a few of the failures that
+ * importance sampling injected. Such an estimate is as unreliable as one that rests on a few long outages.
  */
 function forcedFailureFinding(
   { replications, outages }: ServiceAccumulator,

@@ -1,6 +1,6 @@
 /**
- * The entry point of the playground page. It replaces the static rendering with the live page once the
- * simulation has reached the opening time.
+ * The entry point of the playground page. It replaces the prerendered HTML with the interactive page once the
+ * simulation has reached the time at which playback starts.
  */
 import { effect } from "@preact/signals";
 import { render } from "preact";

@@ -10,7 +10,7 @@ export interface RowText {
   readonly group?: string;
   /** The formatted value of the row, such as "52 min/year". */
   readonly value?: string;
-  /** Secondary text, such as a confidence interval, that only the wide drawing shows. */
+  /** Secondary text, such as a confidence interval, that only the chart's wide layout shows. */
   readonly detail?: string;
 }
 

@@ -70,7 +70,7 @@ const LANDMARKS = [
   ...[0.1, 0.01, 1e-3, 100 * DAY, 100 * YEAR],
 ];
 
-/** Returns about `count` ticks for a logarithmic axis: `LANDMARKS` first, then other round durations. */
+/** Returns about `count` round durations as ticks for a log axis, preferring 1 s, 1 min, 1 h, etc. */
 export function logTicks(scale: AxisScale, count: number): number[] {
   const [from, to] = scale.domain();
   const [left, right] = scale.range();

@@ -58,7 +58,7 @@ function Headings({ columns }: { readonly columns: readonly ColumnHead[] }): VNo
   );
 }
 
-/** Renders a cell. With `isStacked`, it also shows its column's title, hidden from screen readers. */
+/** Renders a table cell. `isStacked` adds its column's title, for sighted readers only. */
 function cellView(cell: Cell, column: ColumnHead, isFirst: boolean, isStacked = false): VNode {
   const { estimate, interval, tone, bar } = cell;
   if (estimate === "") return <td />;

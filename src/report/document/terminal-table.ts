@@ -55,10 +55,7 @@ function measuredColumns({ columns, groups }: TableBlock): Measured[] {
   });
 }
 
-/**
- * Measures a column's width in each layout, from unwrapped to narrowest. No word of the heading `span` is
- * cut.
- */
+/** Measures a column's width at each degree of wrapping. Words of `span`, a shared heading, are never cut. */
 function measured(column: ColumnHead, cells: readonly Cell[], indent: number, span = ""): Measured {
   const longest = (texts: readonly string[]): number =>
     texts.reduce((most, { length }) => Math.max(most, length), 1);

@@ -12,7 +12,7 @@ export function renderTerminal({ title, blocks }: Document, style: Appearance): 
   return finished([...titleLines(title, style), ...blockLines(blocks, style)]);
 }
 
-/** Renders blocks without a title. Returns an empty string if there are none. */
+/** Renders untitled content as terminal text, or "" if there is no content. */
 export function renderBlocks(blocks: Blocks, style: Appearance): string {
   return finished(blockLines(blocks, style));
 }

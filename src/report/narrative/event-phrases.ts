@@ -33,7 +33,7 @@ const INSTANCE = 5;
 const QUORUM = 6;
 export const SERVICE = 7;
 
-/** Returns a function that creates event phrases with the settings in `common`. */
+/** Returns a factory for event descriptions that share the fields in `common`. */
 function phrasesAbout(
   common: Omit<EventPhrase, "singular" | "plural">,
 ): (singular: string, plural: string, overrides?: Partial<EventPhrase>) => EventPhrase {

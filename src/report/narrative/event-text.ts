@@ -23,7 +23,7 @@ export interface EventLine {
 /** An event together with the phrase that describes it. */
 interface PhrasedEvent {
   readonly phrase: EventPhrase;
-  /** The key of the event's phrase. Events with the same `kind` and `note` share a line. */
+  /** Selects the wording. Events with the same `kind` and `note` share a line. */
   readonly kind: PhraseKey;
   readonly note: string;
   readonly event: ReplayedEvent;
@@ -39,7 +39,7 @@ interface LineDraft {
 /** The default for the longest gap between two events that share a line, in seconds. */
 const GAP_MAX = 300;
 
-/** The most component names on one line. `REPEATED_NAMES_MAX` applies to instances named on earlier lines. */
+/** The most component names on one line. The next limit is for instances that earlier lines already named. */
 const NAMES_MAX = 6;
 const REPEATED_NAMES_MAX = 4;
 
@@ -109,7 +109,7 @@ class Instant {
     return [...new Set(causes)].join(", ");
   }
 
-  /** Groups the events by kind and note, omitting implied events and putting causes before effects. */
+  /** Groups the events that share a line of text, omitting implied ones. Causes come before effects. */
   groups(): PhrasedEvent[][] {
     const phrased = this.events.flatMap((event) => (isImplied(event, this) ? [] : withPhrase(event, this)));
     const groups = grouped(phrased, ({ kind, note }) => `${kind}\n${note}`).map(([, group]) => group);
@@ -265,7 +265,7 @@ function pluralSentence(phrased: readonly PhrasedEvent[], lost: number): string 
   return `${count} ${what}${names === "" ? "" : ` (${names})`}`;
 }
 
-/** Lists the affected components. Instances named by earlier lines are repeated only if there are few. */
+/** Lists the affected components. Instances that were already named are repeated only if there are few. */
 function namesOfMany({ phrase, kind }: PhrasedEvent, events: readonly ReplayedEvent[]): string {
   const names = namesOf(events);
   const isFirst = phrase.noun !== "instances" || FIRST_MENTIONS.includes(kind);

@@ -17,7 +17,7 @@ export interface DownSpan {
 
 export interface TimeSegment {
   readonly cause: string;
-  /** The components whose failures started this timeline segment; empty for events outside any incident. */
+  /** The components whose failures began this stretch of the timeline. Empty if it is not an incident. */
   readonly parts: string[];
   /** The times of the segment's first and last events, in seconds. */
   readonly start: number;
@@ -84,7 +84,7 @@ export class IncidentNarrative {
 
 const NAMES_MAX = 3;
 
-/** Returns the heading of a segment, such as "rack-4: rack outage" or "Injected failure of rack-2". */
+/** Returns a heading naming what failed, such as "rack-4: rack outage" or "Injected failure of rack-2". */
 export function headingOf({ cause, parts }: TimeSegment): string {
   const names = nameList(parts, NAMES_MAX);
   if (cause === INJECTED_CAUSE) return `Injected failure of ${names}`;

@@ -22,9 +22,7 @@ export interface ShownService extends ServiceResult {
   /** The number of outages in the survival curve, and how many were cut off by the end of a replication. */
   readonly outages: number;
   readonly censored: number;
-  /**
-   * The downtime in seconds of each year, simulated or synthesized. Empty if replications last under a year.
-   */
+  /** The downtime of each sampled year, in seconds. Empty if replications last under a year. */
   readonly years: Float64Array;
 }
 

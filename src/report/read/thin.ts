@@ -1,6 +1,6 @@
 import type { StepPoint } from "../charts/index.ts";
 
-/** The resolution of a thinned curve, in steps per axis. Steps along x are logarithmic. */
+/** The grid steps per axis for dropping close points of a curve. Steps in x are logarithmic. */
 const STEPS = 140;
 
 /**

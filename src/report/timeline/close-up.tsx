@@ -28,7 +28,7 @@ export function timeScaleOf(tracks: readonly SiteTrack[]): TimeScale {
 interface CloseUpProps {
   readonly scale: TimeScale;
   readonly tracks: readonly SiteTrack[];
-  /** The maximum chart rows per simulation for services (`outages`) and failed components (`faults`). */
+  /** The most chart rows per simulation for service outages and for component failures (`faults`). */
   readonly lanes: { readonly outages: number; readonly faults: number };
 }
 

@@ -11,7 +11,7 @@ export interface OverviewRow {
 /** The horizontal resolution of the chart. Every outage or fault is drawn at least three steps wide. */
 const STEPS = 1000;
 
-/** Draws `rows` on an axis of `horizon` seconds, of which the first `until` have been simulated. */
+/** Draws outages and faults on a `horizon`-second axis, up to the simulated time `until`. */
 export function Overview({
   rows,
   horizon,

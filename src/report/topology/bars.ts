@@ -10,8 +10,8 @@ import { type BoxNesting, SITE } from "./nesting.ts";
 type BarDependency = Omit<Bar, "hosts">;
 
 /**
- * Adds a bar to `boxes` for each shared dependency, such as a feed. Returns each host's dedicated domains,
- * which get none.
+ * Draws each shared dependency, such as a power feed, as a bar. Returns each host's unshared domains, which
+ * get no bar.
  */
 export function addBars(model: Model, nesting: BoxNesting, boxes: ReadonlyMap<number, Box>): number[][] {
   const site = boxes.get(SITE)!;

@@ -17,7 +17,7 @@ export const LOOK_AHEAD = 3600;
 const MIN_DOWNTIME = 10;
 const NAMES_MAX = 5;
 
-/** Returns one fault injection for each of `parts`. */
+/** Returns a "fail" action for each component in `parts`. */
 export function faultsFor({ fullNames }: SitePlan, parts: readonly number[]): UserAction[] {
   return parts.map((part) => ({ verb: "fail", part: fullNames[part] }));
 }
@@ -31,7 +31,7 @@ export function blastRadiiOf(parts: readonly number[], outcomes: readonly Interr
 }
 
 /**
- * Returns the interruptions in `now` that were absent in `before`, or were temporary and are now sustained.
+ * Returns, per component, the outages that its failure causes `now` but not `before`, or only temporarily.
  */
 export function worseThan(before: BlastRadii, now: BlastRadii): BlastRadii {
   const wasBetter = (part: number, { service, lasts }: Interruption) =>

@@ -7,13 +7,13 @@ import { type BoxNesting, chainOf, SITE } from "./nesting.ts";
 
 export interface Bar {
   readonly domains: readonly number[];
-  /** How many of the bar's failure domains must be up. */
+  /** How many of `domains`, such as power feeds, must be up. */
   readonly need: number;
   /** Whether the hosts survive the loss of any single one of `domains`. */
   readonly isRedundant: boolean;
   /** Whether this dependency is drawn below the hosts, as storage and what storage depends on are. */
   readonly isBelow: boolean;
-  /** The hosts in this box that depend on the bar's failure domains. Empty if none does, as for a witness. */
+  /** The hosts in this box that depend on any of `domains`. Empty if none does, as for a storage witness. */
   readonly hosts: readonly number[];
 }
 
@@ -54,7 +54,7 @@ export function boxesOf(
   return boxes;
 }
 
-/** Splits the hosts of a large `box` into collapsible bundles, each from a single cluster. */
+/** Splits a diagram box with many hosts into collapsible sub-boxes, each from one cluster. */
 export function bundle({ hosts }: Model, box: Box): void {
   if (box.hosts.length <= BUNDLE) return;
   for (const [, clusterHosts] of grouped(box.hosts.splice(0), (host) => hosts[host].cluster)) {

@@ -11,11 +11,9 @@ import type { Model } from "../../model/model.ts";
 export const SITE = -1;
 
 export interface BoxNesting {
-  /** For each failure domain, the domain whose box encloses it in the picture, or `SITE`. */
+  /** For each failure domain, the domain whose box is drawn around it, or `SITE` if none. */
   readonly parentOfDomain: readonly number[];
-  /**
-   * For each host, the domain whose box encloses it, or `SITE`. A nested host is drawn in the VM it runs in.
-   */
+  /** For each host, the domain drawn around it, or `SITE` if none. A nested host is drawn in its VM. */
   readonly domainOfHost: readonly number[];
 }
 

@@ -77,7 +77,7 @@ function Place({ view, guests, box }: BoxProps) {
   );
 }
 
-/** Draws the summary that stands in for the hosts of a collapsed box. */
+/** Draws a collapsed group of hosts as one label, such as "12 hosts". */
 function Fold({ view: { moment, live }, guests, box }: BoxProps) {
   const isOut = (part: number) => !isInService(moment, part);
   const out = box.hosts.filter(isOut).length;

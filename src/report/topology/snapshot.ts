@@ -13,9 +13,7 @@ export interface SiteSnapshot {
   readonly blastRadii: BlastRadii;
 }
 
-/**
- * On a very large site, the maximum number of components whose loss is simulated. Enclosing domains go first.
- */
+/** How many components of a very large site have their loss simulated. Outer failure domains go first. */
 const TRIED_MAX = 24;
 
 /**

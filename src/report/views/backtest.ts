@@ -24,7 +24,7 @@ import {
   warn,
 } from "../document/document.ts";
 
-/** How many table rows and alarm sentences fit on one screen. Each alarm takes `ALARM_LINES` lines. */
+/** How many table rows and log-versus-model mismatch warnings fit on one screen. */
 const ONE_SCREEN = { rows: 11, alarms: 2 };
 const ALARM_LINES = 3;
 
@@ -98,8 +98,8 @@ function titleOf({ name, kind }: TestedSubject): string {
 }
 
 /**
- * Describes only the first statistic of `subject` that contradicts the model, as the others usually follow
- * from it.
+ * Describes the first statistic of a service or component group that contradicts the model. The rest usually
+ * follow.
  */
 function alarmOf(subject: TestedSubject): Line[] {
   const statistic = subject.figures.find(({ isAlarm }) => isAlarm);

@@ -66,7 +66,7 @@ export function dataSetView({ name, title, citation, says, leavesOut, kinds }: F
   };
 }
 
-/** Returns a section for each choice of a platform setting. The first choice is marked as the default. */
+/** Returns a section per alternative, such as each recovery method. The first is marked as the default. */
 function choiceSections(choices: Choices): Blocks {
   return Object.entries(choices).map(([name, { does, settings = {}, ...policies }], i) =>
     section(

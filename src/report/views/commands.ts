@@ -14,7 +14,7 @@ export function commandsForRun(run: RunData): ShellCommand[] {
   ];
 }
 
-/** Returns the replay and explain commands for a run whose folder is `folder` or lies below it. */
+/** Returns `quorate replay` and `quorate explain` commands for `run`, with paths relative to `folder`. */
 export function commandsForVariant(run: RunData, folder: string): ShellCommand[] {
   const path = relative(folder, run.folder);
   const [service] = run.inputs.services;
@@ -45,9 +45,7 @@ export function commandsForSeveral(
   );
 }
 
-/**
- * Returns `command` with the options that repeat `runs`, or nothing if a run overrides more than the horizon.
- */
+/** Adds options to `command` to repeat `runs`. Empty if they override scenario keys other than `horizon`. */
 function repeatCommand(purpose: string, command: string, runs: readonly RunData[]): ShellCommand[] {
   const { seed, confidence, replications, failures, plain_because, scenario } = runs[0].result.run;
   const { horizon, ...others } = scenario.changes ?? {};

@@ -53,7 +53,7 @@ function valuesSection(
   return section({ title: heading }, values, text(...newNotes));
 }
 
-/** Returns a value's source or meaning. Internal parameters get both, as no reference page lists them. */
+/** Returns a value's citation, or else its meaning. Undocumented internal parameters get both. */
 function noteOf({ origin, source, meaning, standsFor }: ExplainedValue, isInternal: boolean): string {
   const label = origin === "assumption" ? "Assumption" : "Source";
   const description = isInternal && source && meaning ? `${meaning}. ${label}: ${source}` : source || meaning;

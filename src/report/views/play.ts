@@ -35,7 +35,7 @@ export function impactLines({ plan, blastRadii }: SiteSnapshot): Line[] {
   }));
 }
 
-/** Returns a note if the blast radii are incomplete or all empty, and otherwise undefined. */
+/** Returns a note if some single failures were not tested or none adds downtime, else undefined. */
 export function impactRemark(snapshot: SiteSnapshot): string | undefined {
   const none = "No single failure of a host or failure domain adds 10 s or more of downtime within 1 h.";
   return untestedNote(snapshot) || (impactLines(snapshot).length === 0 ? none : undefined);

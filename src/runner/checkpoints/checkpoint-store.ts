@@ -75,7 +75,8 @@ export class CheckpointStore {
 
   of(design: Design): DesignCheckpoints {
     const { number, plan, tables, thinned = (batches) => batches } = design;
-    // The name includes a hash of the importance sampling plan, because another plan produces different rows.
+    // The name includes a hash of the importance-sampling plan (which failures to inject, and how often),
+    // because results saved under one plan cannot be reused under another.
     const name = `${number} ${plan ? sha256([String(plan.classes), String(plan.frequencies)]).slice(0, 16) : "plain"}`;
     const blocksFrom = (first: number) => (this.#stored.get(name) ?? []).filter(({ to }) => to > first);
     return {
@@ -141,15 +142,16 @@ function readBlock(
   );
   if (!isValid) throw damagedCheckpoint(block.path);
   const batches = tables.map((table, i) => rowsBetween(stored[i], table, from, to));
-  // Divide a checkpoint block's event count among its replications in whole numbers, which add up to the
-  // total however the block is split.
+  // A checkpoint stores only the total event count of its replications. Divide it evenly among them in whole
+  // numbers, so that the counts of any split add up to that total.
   const eventsBefore = (end: number) =>
     Math.floor((block.events * (end - block.from)) / (block.to - block.from));
   return { from, to, batches, events: eventsBefore(to) - eventsBefore(from), pilotStatistics: [], busy: 0 };
 }
 
 /**
- * Merges consecutive checkpoint blocks that belong to the same design and have contiguous replication ranges.
+ * Merges neighboring blocks of saved results wherever one block's range of replications ends where the next
+ * one's begins. All blocks must come from the same simulated scenario.
  */
 function mergeContiguous(blocks: readonly CheckpointBlock[]): CheckpointBlock[] {
   const starts = blocks.flatMap(({ from }, i) => (blocks[i - 1]?.to === from ? [] : i));

@@ -52,12 +52,13 @@ export interface JobOptions {
 export class Job {
   readonly checkpoints: CheckpointStore;
   /**
-   * The number of replications per design in the result that is being resumed. Undefined if there is none.
+   * The number of replications that the result being resumed holds for each simulated scenario. Undefined if
+   * there is no such result.
    */
   readonly earlierReplications: number | undefined;
   /**
-   * True if the resumed result's replications can be reused, because the same engine stored them in the same
-   * format.
+   * True if the replications of the stored run that is being resumed can be reused. They can if the engine
+   * version and the file format are unchanged.
    */
   readonly reusesResult: boolean;
   readonly #output: Output;
@@ -110,8 +111,8 @@ export class Job {
   }
 
   /**
-   * Returns a runner that saves checkpoints for `design`, and reads saved replications instead of simulating
-   * them.
+   * Returns a copy of `runner` that saves finished replications to checkpoint files and reuses those already
+   * saved. `design` identifies the simulated configuration that they belong to.
    */
   withCheckpoints(runner: ReplicationRunner, design: Omit<Design, "plan">): ReplicationRunner {
     return { ...runner, checkpoints: this.checkpoints.of({ ...design, plan: runner.plan }) };
@@ -175,9 +176,9 @@ export function shardRange({ number, of }: Shard, total: number): { first: numbe
 }
 
 /**
- * Removes the checkpoints that this job cannot use: those of the result being replaced, and those that
- * another engine version wrote for the same request. Throws a ResultsError if checkpoints belong to a
- * different request, because they are the only copy of its replications.
+ * Deletes the checkpoints that the simulation about to start cannot use: those of the result being replaced,
+ * and those that another engine version wrote for the same inputs (`request`). Throws a ResultsError if
+ * checkpoints belong to a run with other inputs, because they are the only copy of its replications.
  */
 function dropStaleCheckpoints(output: Output, request: Request, { part }: JobOptions): void {
   const { folder, unfinished } = output;

@@ -99,8 +99,8 @@ export function keyOf(request: Request): string {
 }
 
 /**
- * Returns the reason why the installed quorate cannot reuse the replications of a stored request, or
- * undefined if it can.
+ * Returns a message that explains why this version of quorate cannot reuse a stored run's replications, or
+ * undefined if it can. `request` describes that run, including its engine version and storage format.
  */
 export function whyNotReusable(request: Request): string | undefined {
   if (request.engine === ENGINE_VERSION && request.format === STORED_FORMAT) return undefined;
@@ -120,8 +120,8 @@ export function requestIn(folder: string): Request {
 }
 
 /**
- * Returns the request of the unfinished run in `folder`, or undefined if there is none. Throws a ResultsError
- * if the request is damaged.
+ * Returns the saved description of what the unfinished run in `folder` was asked to do, which is needed to
+ * resume it. Returns undefined if there is none, and throws a ResultsError if the file is damaged.
  */
 export function unfinishedRequest(folder: string): Request | undefined {
   const path = join(folder, UNFINISHED, REQUEST_FILE);
@@ -156,7 +156,10 @@ const SIZE = z.object({
   replications: z.object({ finished: z.int().nonnegative(), per_point: COUNT.optional() }),
 });
 
-/** The request and size of the result that a folder already contains. */
+/**
+ * Describes a result that a folder already contains: what run was requested, and how many replications have
+ * finished.
+ */
 export interface EarlierResult {
   readonly request: Request;
   /** The number of finished replications per design. */

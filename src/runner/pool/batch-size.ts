@@ -4,7 +4,7 @@
  * depend on the batch size.
  */
 
-/** The target duration of a task, in seconds. */
+/** How long a worker thread should take for one batch of replications, in seconds. */
 const TARGET_SECONDS = 0.25;
 /**
  * The maximum size of the rows that a task should return, in bytes. Several tasks per thread are held in

@@ -12,32 +12,39 @@ import type { Model } from "../../model/model.ts";
 import { type ReplicateOptions, replicate } from "./replicate.ts";
 
 /**
- * The number of the first replication that tunes importance sampling. Runs, and the pilots that determine
- * their size, use lower numbers.
+ * The trial replications that tune importance sampling are numbered from this value up. This keeps them apart
+ * from the replications that produce results or estimate how many are needed, which use lower numbers.
  */
 const FIRST_TUNING_REPLICATION = 2_000_000_000;
 
-/** A tuned importance sampling plan, with the measurements of the pilot that produced it. */
+/**
+ * The tuned plan for injecting extra failures in importance sampling, with the measurements from the trial
+ * run that tuned it.
+ */
 export interface BranchTuning extends PriorPilot {
-  /** True if some failure is in progress most of the time. */
+  /** True if, for most of the simulated time, at least one failure is in progress. */
   readonly isMostlyBroken: boolean;
-  /** The replications of the last pilot round, which used nearly the final importance sampling plan. */
+  /**
+   * The replications of the last round of the pilot run that tunes importance sampling. That round injected
+   * failures at nearly the final rates.
+   */
   readonly last: readonly ReplicationBatch[];
   /**
-   * The mean CPU cost of a replication including its importance-sampling branches, in units of one simulated
-   * event of a small model.
+   * The mean CPU time of a replication, including the copies of it in which importance sampling injects
+   * failures. The unit is the time that a small model takes to simulate one event.
    */
   readonly events: number;
   /**
-   * The mean CPU time of a replication, excluding its importance-sampling branches. The unit is the time that
-   * a small model takes to simulate one event.
+   * The mean CPU time of a replication, excluding the copies of the simulation in which importance sampling
+   * injects extra failures. The unit is the time that a small model takes to simulate one event.
    */
   readonly nominalEvents: number;
 }
 
 interface TuningOptions extends ReplicateOptions {
   /**
-   * An importance sampling plan already tuned for similar models. With it, only the last pilot round is run.
+   * The result of tuning importance sampling (how often to inject each kind of failure) for similar models.
+   * If it is given, only the last round of trial replications is run.
    */
   readonly known?: PriorPilot;
   /** Called with the numbers of finished and planned pilot replications. */
@@ -45,8 +52,8 @@ interface TuningOptions extends ReplicateOptions {
 }
 
 /**
- * Runs the pilot that tunes importance sampling. The plan does not depend on the number of workers. Returns
- * undefined if aborted.
+ * Tunes importance sampling by running trial (pilot) replications. The result does not depend on the number
+ * of workers. Returns undefined if aborted.
  */
 export async function tuneBranches(
   runner: ReplicationRunner,

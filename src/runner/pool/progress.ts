@@ -10,7 +10,10 @@ export interface Progress {
   readonly phase: "learn" | "pilot" | "run" | "sets";
   /** The number of replications or failure combinations completed in the current `phase`. */
   readonly done: number;
-  /** The total planned for the current `phase`. It can grow while the run approaches a target precision. */
+  /**
+   * The number of replications or failure combinations planned for the current `phase`. It can grow while the
+   * run approaches a target precision.
+   */
   readonly of: number;
   /** The wall time since the current `phase` began, in seconds. */
   readonly elapsed: number;

@@ -117,8 +117,9 @@ export function overviewOf(
 }
 
 /**
- * Simulates a sample path up to the time `until` and returns at most `limit` events that pass the filter. If
- * more events match, `cutAt` is the time from which they are missing. Times are in seconds.
+ * Replays one simulated history (`samplePath`) up to the time `until`, and returns at most `limit` events
+ * that pass `isKept`. If more events match, `cutAt` is the time from which they are missing. Times are in
+ * seconds.
  */
 export function eventsOf(
   model: Model,
@@ -145,7 +146,10 @@ export function eventsOf(
   return { events, cutAt };
 }
 
-/** Simulates a sample path slice by slice, until it ends or `onEvents` returns false. */
+/**
+ * Replays `samplePath`, one simulated history, in equal steps of time, and passes the events of each step to
+ * `onEvents`. Stops early if `onEvents` returns false.
+ */
 function simulate(
   model: Model,
   samplePath: SamplePath,

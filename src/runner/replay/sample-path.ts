@@ -17,22 +17,22 @@ export interface SamplePath {
   readonly seed: string;
   readonly replication: number;
   /**
-   * The forced failures that lead to an importance-sampling branch. If undefined, the sample path is the
-   * replication itself, with no forced failures.
+   * The extra failures that importance sampling injected into the replication to produce this history. If
+   * undefined, the replication is replayed without any.
    */
   readonly branch?: BranchPath & {
     /**
-     * The names of the failure sources that importance sampling forced to fail, one for each point at which
-     * the path branched. With names instead of indexes, the same failures can be forced in an edited model
-     * that still has those sources.
+     * The names of the failures that importance sampling injected, in order. Unlike indexes, names allow the
+     * same failures to be injected into an edited model that still defines them.
      */
     readonly sources: readonly string[];
   };
 }
 
 /**
- * Returns the sample path of a replication or, if `number` is specified, of the replication's
- * importance-sampling branch with that number. Returns undefined if there is no such branch.
+ * Returns what is needed to replay one replication. With `number`, returns the same for that branch of it, a
+ * copy of the simulation in which importance sampling injected an extra failure. Returns undefined if there
+ * is no such branch.
  */
 export function samplePathOf(
   { model, seed, plan }: Pick<StoredRun, "model" | "seed" | "plan">,
@@ -44,8 +44,8 @@ export function samplePathOf(
   if (plan === undefined) return undefined;
   const simulation = new BranchingSimulation(sampled);
   const sampledPlan = planForParameterSample(plan, model, sampled);
-  // A different engine version may have grouped the failure sources into different classes, which invalidates
-  // the stored importance-sampling plan.
+  // The stored importance-sampling plan has injection rates for each group of similar failures. Another
+  // version of the simulator may have formed different groups, which makes the plan unusable.
   const classes = simulation.classes.length;
   if (sampledPlan.frequencies.length !== stratumCount(classes) * classes) return undefined;
   const branch = simulation.findBranchPath(number, seed, replication, sampledPlan);
@@ -59,8 +59,8 @@ export function samplePathOf(
 }
 
 /**
- * Returns the time in seconds at which a sample path ends: the horizon or, for an importance-sampling branch,
- * the end of the recovery from its forced failures.
+ * Returns the time in seconds at which a sample path ends. That is normally the simulation horizon. A path on
+ * which importance sampling injected failures has its own end, usually when the system has recovered.
  */
 export function endOf({ horizon }: Model, { branch }: SamplePath): number {
   return branch?.end ?? horizon;

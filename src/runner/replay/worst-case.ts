@@ -36,8 +36,8 @@ export interface WorstSamplePath extends SamplePath {
   /** The downtime of the service in this sample path, in seconds. */
   readonly downtime: number;
   /**
-   * The return period of the outage `longest`: the expected time in seconds between outages at least that
-   * long. Set only under importance sampling.
+   * The return period of the outage shown (`longest`): the expected time in seconds between outages at least
+   * that long. Set only if the run used importance sampling.
    */
   readonly apart?: number;
   readonly overview: ReplayOverview;
@@ -57,9 +57,10 @@ type ReplayedRun = Pick<StoredRun, "folder" | "model" | "seed" | "finished" | "p
   Pick<RowsOfRun, "isStaged">;
 
 /**
- * Finds the worst sample path for `service` in a run's tables and replays it. Returns undefined if the
- * service was never down, or if the replay disagrees with the tables, as it may for a run made by another
- * version. Rejects with a ResultsError if a table cannot be read.
+ * Replays the worst case for `service` in a stored run: its worst replication or, under importance sampling,
+ * its worst outage. Returns undefined if the service was never down, or if the replay disagrees with the
+ * stored results, as it may for a run made by another version. Rejects with a ResultsError if a table cannot
+ * be read.
  */
 export async function worstSamplePath(
   run: ReplayedRun,
@@ -102,7 +103,7 @@ async function replayWorstReplication(
 
 /**
  * Replays the worst outage of `service` in an importance-sampling run, with the events that led to it.
- * "Worst" means the outage whose length is reached about once per target return period; see worst-outage.ts.
+ * "Worst" normally means an outage so long that it occurs about once in 1,000 years; see worst-outage.ts.
  */
 async function replayWorstOutage(run: ReplayedRun, service: string): Promise<WorstSamplePath | undefined> {
   const worst = await worstOutage(run, service);

@@ -1,6 +1,7 @@
 /**
- * Selects the representative worst outage of an importance-sampling run: the one with a return period of
- * 1,000 years. The longest forced outage is unsuitable, because it may occur only once in a million years.
+ * Selects the outage to show as the worst case of an importance-sampling run: one whose length is reached
+ * once in 1,000 years on average. The longest simulated outage is unsuitable, because injected failures can
+ * produce outages that occur only once in a million years.
  */
 import { NONE } from "../../kernel/none.ts";
 import { rowsOf } from "../../metrics/accumulators/columns.ts";
@@ -14,22 +15,22 @@ import { YEAR } from "../../text/units.ts";
  */
 const RETURN_PERIOD = 1000 * YEAR;
 /**
- * The minimum return period, as a multiple of the service's mean time between outages. Without it, the
- * "worst" outage of a service that rarely fails would be merely a typical one.
+ * The "worst" outage is one so long that it is expected at most once in this many outages of the service.
+ * Without this limit, the worst outage of a service that rarely fails would be merely a typical one.
  */
 const OUTAGES_LEAST = 10;
 
 /**
- * The number of outages after which the outage table is no longer read. The replications read so far then
- * represent the whole run.
+ * The search for the worst outage stops reading results after this many outages. The replications read so far
+ * then stand in for the whole run.
  */
 const OUTAGES_ENOUGH = 200_000;
 
 export interface WorstOutage {
   readonly replication: number;
   /**
-   * The number of the importance-sampling branch, or undefined if the outage occurred in the replication
-   * itself, with no forced failures.
+   * The number of the branch (a copy of the replication with an injected failure) in which the outage
+   * occurred, or undefined if it occurred in the replication itself.
    */
   readonly branch: number | undefined;
   /** The start time in seconds. */
@@ -42,9 +43,10 @@ export interface WorstOutage {
 }
 
 /**
- * Finds the worst outage of `service` that is still plausible: the longest one in a run's outage table whose
- * duration is expected to be reached at least once per `RETURN_PERIOD` (see also `OUTAGES_LEAST`). Returns
- * undefined if the service was never down. Rejects with a ResultsError if the table cannot be read.
+ * Finds the worst outage of `service` that is still plausible: the longest recorded one whose duration is
+ * reached at least once per 1,000 years on average. For a service that rarely fails, it is enough that a
+ * tenth of its outages last that long. Returns undefined if the service was never down. Rejects with a
+ * ResultsError if the outage table cannot be read.
  */
 export async function worstOutage(run: RowsOfRun, service: string): Promise<WorstOutage | undefined> {
   const { outages, replications } = await outagesOf(run, service);

@@ -41,7 +41,10 @@ export interface WorstTimeline
 
 const OUTAGES_MAX = 10_000;
 
-/** Extracts the data that the report shows from a replayed worst sample path. */
+/**
+ * Extracts the outages and events that the report shows for the replication in which a service had the most
+ * downtime.
+ */
 export function timelineOf(worst: WorstSamplePath, model: Model): WorstTimeline {
   const { service, seed, replication, of, downtime, apart, longest, overview, events } = worst;
   const outages = overview.outages

@@ -27,7 +27,10 @@ export interface RunScenario {
   readonly files: FileTexts;
   /** The hexadecimal SHA-256 hash of `text` and `files`. */
   readonly sha256: string;
-  /** Every effective value of the scenario, with its origin. */
+  /**
+   * Every value that the scenario uses, including defaults, each with its key path and where the value came
+   * from.
+   */
   readonly values: readonly ExplainedValue[];
   /** The failure rates that the scenario leaves at their defaults. */
   readonly defaultRates: readonly DefaultRate[];

@@ -44,8 +44,8 @@ export interface StoredRun {
   readonly model: Model;
   readonly seed: string;
   /**
-   * The quorate version that produced the run. In contrast, the installed version compiles `resolved` and
-   * `model`.
+   * The quorate version that produced the run. It can differ from the installed version, which reloaded the
+   * stored scenario to build `resolved` and `model`.
    */
   readonly provenance: Provenance;
   /** The number of completed replications. */

@@ -15,8 +15,8 @@ import { groupsOf } from "./groups.ts";
 const ROLLOUTS_MAX = 1e6;
 
 /**
- * Compiles all planned changes. Call this after every component that a change can target has its name and its
- * failure processes.
+ * Compiles all planned changes, such as rollouts. Call this after the components that a change can target
+ * have been given their names and failure modes.
  */
 export function compileChanges(
   compilation: Compilation,
@@ -80,9 +80,9 @@ function stagesOf(compilation: Compilation, { to, atOnce }: ChangeSpec): Stage[]
 }
 
 /**
- * Returns the rollout stages for one entry of a change's scenario key `to`. Identical services form stages of
- * `atOnce` services each. An instance group that is replicated per service (key `per`) forms one stage for
- * each service.
+ * Splits one target of a rollout (a name under the scenario key `to`) into stages: groups of components that
+ * are updated one group after another. A set of identical services is split into stages of `atOnce` services.
+ * An instance group with one copy per service (key `per`) gets one stage per copy.
  */
 function stagesForName({ names, scenario }: Compilation, name: Name, atOnce: number): Stage[] {
   const perService = Object.keys(scenario.clusters).flatMap((cluster) =>
@@ -169,9 +169,10 @@ function operatorErrorsOf(
 }
 
 /**
- * Selects which of the failure processes in `candidates` a change to the component `workedOn` triggers. A
- * single candidate is always selected. Among several, it selects the process of the service that owns the
- * instance `workedOn`. Returns undefined if the candidates are not failure processes of services.
+ * Selects the service failure that a planned change to the component `workedOn` triggers. Each of the
+ * `candidates` is one failure mode of one service. If there are several, it selects the one whose service the
+ * instance `workedOn` belongs to. Returns undefined if the candidates are failure modes of something other
+ * than services.
  */
 function serviceProcessFor(
   { processes, services }: Compilation,

@@ -24,8 +24,8 @@ interface CommonCauseGroup {
 }
 
 /**
- * Adds the common causes of all failure modes that have the scenario key `hits`. Call this after their
- * failure processes have been added.
+ * Adds common-cause failures for each failure mode with the scenario key `hits`, which makes several
+ * components fail together. Call this after the failure modes of the individual components have been added.
  */
 export function addCommonCauses(compilation: Compilation): void {
   for (const processGroup of compilation.processGroups.values()) {
@@ -135,9 +135,9 @@ function choose(n: number, k: number): number {
 }
 
 /**
- * Adds a copy of the failure process `process` that only the common cause `cause` can trigger, and returns
- * the copy's index. The copy has no repair time of its own, because all components that a common cause fails
- * together share one repair.
+ * Lets the common cause `cause` trigger the failure mode `process`, such as one host's crash. It adds a copy
+ * of the failure mode that only this cause can trigger, and returns the copy's index. The copy has no repair
+ * time of its own, because all components that a common cause fails together share one repair.
  */
 function addCommon(compilation: Compilation, process: number, cause: number, path: KeyPath): number {
   const { name, owner, subject, effect, slow, diskLoss, noticed, tested, resetBy, crew } =
@@ -185,9 +185,9 @@ function addShocks(
 }
 
 /**
- * Returns a name for the components to which the failure mode at the scenario path `path` applies. It is the
- * name of the domain entry ("rack") or cluster ("prod"). For an instance group, or one of several host groups
- * in a cluster, it includes the group ("prod/esx").
+ * Returns a label for the components affected by the failure mode defined at `path` in the scenario. The
+ * label is "rack" for the failure domains declared under that name, or "prod" for the hosts of that cluster.
+ * It includes the group, as in "prod/esx", for an instance group or one of several host groups.
  */
 export function ownersOf({ scenario }: Compilation, path: KeyPath): string {
   const [top, name, section, group] = path.map(String);

@@ -64,8 +64,9 @@ export class Compilation {
   /** The domains that belong to a single host, such as its power supplies, by `hostKey`. */
   readonly perHostDomains = new Map<string, readonly number[]>();
   /**
-   * Caches, for a list of domains and a location, the listed domains that are inside the location. It is
-   * undefined until all domains have their final locations and dependencies.
+   * Caches which failure domains of a list lie inside a location, such as the power feeds in one room. It is
+   * keyed by the list and then by the location. It is undefined until all domains have their final locations
+   * and dependencies.
    */
   domainsWithin: WeakMap<readonly number[], Map<number, readonly number[]>> | undefined;
   readonly hosts: Host[] = [];
@@ -79,7 +80,8 @@ export class Compilation {
   readonly processes: FailureProcess[] = [];
   readonly commonCauses: CommonCause[] = [];
   /**
-   * The groups of failure processes, keyed by the dotted scenario path of the failure mode that created them.
+   * For each failure mode in the scenario, keyed by its dotted path, the failure processes compiled from it.
+   * A process simulates that mode on one component.
    */
   readonly processGroups = new Map<string, ProcessGroup>();
   readonly causes: string[] = [];
@@ -121,19 +123,22 @@ export class Compilation {
   }
 
   /**
-   * Records what the name at `path` resolves to, for `quorate explain`. Set `isNearest` if each component
-   * resolves the name separately, to the closest match in the topology.
+   * Records which components the name at the scenario key `path` refers to, for `quorate explain`. Set
+   * `isNearest` if the answer differs by component, as when `feed` means the power feed closest to each one.
    */
   recordResolution(path: KeyPath, names: () => readonly string[], isNearest = false): void {
     const resolutions = isNearest ? this.#nearestResolutions : this.#resolutions;
     const key = pathText(path);
     const known = resolutions.get(key) ?? new Set();
-    // A name such as `feed` can resolve to a different, nearest domain for each component. Keep only three
-    // examples, which are enough to show that.
+    // A name in the scenario, such as the power domain `feed`, can refer to a different domain for each
+    // component: the nearest one. Three examples are enough to show the user that it varies.
     if (known.size < (isNearest ? 3 : 1)) resolutions.set(key, known.add(namesText(names())));
   }
 
-  /** Returns a description of what each name in the scenario resolves to, keyed by its dotted path. */
+  /**
+   * Returns a map from the dotted path of each name that the scenario refers to, to a description of the
+   * components that the name matches.
+   */
   resolvedNames(): Map<string, string> {
     const entries = [...this.#resolutions, ...this.#nearestResolutions].map(
       ([path, [first, ...others]]): [string, string] => [
@@ -170,7 +175,10 @@ export class Compilation {
     this.report(path, `${message}; ${suggestName(name, written, path, candidates)}`);
   }
 
-  /** Returns the index of the cause called `name`, adding the cause if it is new. */
+  /**
+   * Returns the index of `name` in `causes`, the root causes to which incidents are attributed. Adds the name
+   * if it is new.
+   */
   cause(name: string): number {
     const index = this.#causes.get(name) ?? this.causes.push(name) - 1;
     this.#causes.set(name, index);
@@ -230,8 +238,9 @@ export class Compilation {
   }
 
   /**
-   * Returns the index of the team that repairs a failure, or -1 if no team is needed. If the scenario key
-   * `by` is absent, the first team repairs everything except failure domains.
+   * Returns the index of the team that repairs a failure, or -1 if no team is needed. `owner` is the kind of
+   * thing that fails, and `by` is the team that the scenario names. By default, the first team repairs
+   * everything except failure domains.
    */
   crewOf(owner: Owner | "change", by: Name | undefined): number {
     if (by === undefined) return owner !== "domain" && this.#people.length > 0 ? 0 : -1;

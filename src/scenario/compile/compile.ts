@@ -194,8 +194,8 @@ function addCluster(compilation: Compilation, name: string, spec: ClusterSpec): 
     pools: Object.keys(spec.pools ?? {}).map((pool) => ({ name: pool })),
     management: services.indexOf(management),
     ...policies,
-    // Lost instances are started by the first repair crew if that crew has a response time. A measured
-    // recovery time in the scenario (`recovery.takes`) takes precedence.
+    // If the scenario gives the default repair crew (crew 0) a response time, that crew restarts lost
+    // instances. A measured recovery time (`recovery.takes`) takes precedence.
     isStartedByCrew: compilation.hasResponse(0) && spec.recovery.values.takes === undefined,
   });
 }

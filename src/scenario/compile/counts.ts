@@ -34,7 +34,7 @@ export type Counted = Partial<Pick<HostGroupSpec, "count" | "in" | "per">>;
  */
 export function countOf(scenario: Scenario, entry: Counted, visiting: readonly Counted[] = []): number {
   const { count = 1, in: places, per } = entry;
-  // The count is not rounded, because a responder team can have a fractional size.
+  // The count is not rounded, because a repair team can have a fractional size.
   if (per === undefined)
     return (
       places?.explicit?.reduce(

@@ -12,8 +12,8 @@ import { withWords } from "./name-suggestions.ts";
 import type { NameMatch } from "./names.ts";
 
 /**
- * How much a dependency on one specific domain counts toward the model size limit. In a k-of-n requirement,
- * which components share, each domain counts as 1.
+ * The size that a dependency on one specific failure domain adds to the model, which has a size limit. A
+ * dependency on k of n domains is shared between components, so it adds only 1 per domain.
  */
 const REQUIREMENT_COST = 10;
 
@@ -28,9 +28,10 @@ export function effectOf({ kind, failures }: DomainSpec): Pick<Requirement, "eff
 }
 
 /**
- * Returns the locations, such as a rack, that directly contain one member of a group of hosts or domains.
- * `isCounted` is false if the group is a single domain, which cannot be spread over several locations.
- * `suits` selects the domains that an error message may suggest.
+ * Returns the indexes of the locations, such as a rack, in which one host or failure domain is placed.
+ * `places` is the placement that the scenario gives for its whole group. Pass false for `isCounted` if the
+ * domain is declared singly; naming a group of locations is then an error. `suits` selects the domains that
+ * an error message may suggest.
  */
 export function placesOf(
   compilation: Compilation,
@@ -56,17 +57,17 @@ export function placesOf(
       );
       return [];
     }
-    // The group's hosts or domains are assigned in blocks: the first ones go to the first location, and so
-    // on.
+    // Split the group's hosts or domains into consecutive blocks, one per location. With 4 hosts and 2 racks,
+    // the first two hosts go in the first rack.
     return [found[Math.floor((index * found.length) / of)]];
   });
 }
 
 /**
- * Resolves the names under a component's scenario key `needs` into requirements on failure domains. If a name
- * matches any of the host's dedicated domains (`perHost`), it resolves to those. Otherwise it resolves to the
- * matching domains nearest to the component, whose locations `places` lists, nearest first. An error message
- * suggests only domains that pass `suits`.
+ * Looks up the failure domains that a component depends on, from the names under its scenario key `needs`.
+ * Domains dedicated to this one host (`perHost`) take precedence. Otherwise the nearest matching domains are
+ * used: `places` lists the component's locations, nearest first. `suits` filters the domains that an error
+ * message may suggest.
  */
 export function needsOf(
   compilation: Compilation,
@@ -122,8 +123,9 @@ export function needsOf(
 }
 
 /**
- * Returns the requirements under the key `needs` of each domain in `places` that is a location, such as a
- * rack or room. `places` must be ordered from nearest to farthest.
+ * Returns the dependencies inherited from enclosing locations, such as a rack or room, which list them under
+ * the scenario key `needs`. `places` holds the enclosing domains, nearest first. Those that are not locations
+ * are skipped.
  */
 export function needsOfPlaces(compilation: Compilation, places: readonly number[]): Requirement[] {
   return places.flatMap((place, i) => {
@@ -258,9 +260,9 @@ export function checkPlaced(
 }
 
 /**
- * Returns the kinds of failure domain, such as `rack`, for which every component is in a domain of that kind.
- * `enclosing` lists the domains of each component. If `isSingle` is true, every component must be in exactly
- * one domain of the kind.
+ * Returns the kinds of failure domain that cover all the given components. For example, the result includes
+ * `rack` if each component is in some rack. `enclosing` lists the domains of each component. With `isSingle`,
+ * each component must be in exactly one domain of the kind.
  */
 export function sharedKinds(
   { domains }: Compilation,

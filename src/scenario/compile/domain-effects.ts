@@ -1,6 +1,7 @@
 /**
- * Works out how a scripted failure acts on the domains that it names if it specifies an `effect` on hosts,
- * such as a partition or slowdown.
+ * A scenario's script can fail a domain, such as a rack, with an `effect` such as a partition or slowdown.
+ * This module works out which domains then fail outright, and which stay up and pass the effect on to their
+ * hosts.
  */
 import { type Dependent, dependentsOf, passesEffect } from "../../model/dependents.ts";
 import type { Effect } from "../../model/effects.ts";
@@ -15,8 +16,8 @@ const UNREACHABLE: readonly (Effect | undefined)[] = ["cut-off", "partition"];
 
 export interface DomainEffects {
   /**
-   * The domains for which the scripted failure is an ordinary failure, with the effect that losing the domain
-   * always has. The script line either has no `effect` key or asks for nothing beyond that effect.
+   * The failure domains that simply fail when this line of the scenario's script runs. This applies if the
+   * line has no `effect` key, or if losing the domain already has the requested effect.
    */
   readonly failed: readonly number[];
   /**
@@ -30,8 +31,8 @@ export interface DomainEffects {
    */
   readonly inside: readonly Dependent[];
   /**
-   * If the script makes a location (such as a room) unreachable, the dependencies of hosts outside that
-   * location on domains inside it. Otherwise empty.
+   * The dependencies that cross into a location, such as a room, that a scripted failure makes unreachable:
+   * those of hosts outside it on domains inside it. Empty for other scripted failures.
    */
   readonly outside: readonly Dependent[];
 }
@@ -110,7 +111,7 @@ function isUsualFailure(
 ): boolean {
   const usual = effectOf(compilation.domainSpecs[domain]);
   if (effect === usual.effect) return JSON.stringify(slow) === JSON.stringify(usual.slow);
-  // A failure with the scenario effect `destroyed` (down, with disks lost) affects the hosts inside a
-  // location, even if an ordinary failure of that location leaves them running.
+  // Destroying a location (down, with disks lost) takes down the hosts inside it, even if an ordinary failure
+  // of that location leaves them running.
   return effect === "down" && !(diskLoss > 0 && compilation.domains[domain].isPlace);
 }

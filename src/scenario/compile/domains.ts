@@ -26,15 +26,18 @@ interface DeclaredDomains {
   readonly name: string;
   readonly spec: DomainSpec;
   /**
-   * The hosts that each get their own copies of this domain, because the scenario key `per` names them. Empty
-   * if `per` names no hosts.
+   * The hosts that each get their own copies of this failure domain, such as power supplies declared `per`
+   * host. Empty if the scenario key `per` names no hosts.
    */
   readonly hosts: readonly DeclaredHost[];
   readonly members: readonly Member[];
   readonly indices: readonly number[];
 }
 
-/** Adds all domains of the scenario, with their locations, dependencies and failure processes. */
+/**
+ * Adds the scenario's failure domains, such as racks, to the model, with their locations, dependencies and
+ * failure modes.
+ */
 export function addDomains(compilation: Compilation): void {
   const { domains, names, scenario } = compilation;
   const declared = Object.entries(scenario.domains ?? {}).map(([name, spec]) =>
@@ -173,8 +176,9 @@ function addNeeds(compilation: Compilation, { name, spec, hosts, indices }: Decl
 }
 
 /**
- * Returns whether `domain` could contain or supply the domains declared by `spec`: it must be declared
- * elsewhere, and its loss must have one of `effects`. Error messages suggest only such domains.
+ * Returns whether an error message may suggest `domain` as a location or dependency for the scenario entry
+ * `spec`. The domain must not come from that same entry, and the effect of losing it must be one of
+ * `effects`.
  */
 function canDependOn(
   { domainSpecs }: Compilation,

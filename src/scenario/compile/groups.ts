@@ -1,6 +1,6 @@
 /**
- * Expands the instance groups of a cluster. A group with the scenario key `per` is copied once for each
- * service that `per` names.
+ * Expands the instance groups of a cluster. For example, a group with `per: tenant` in the scenario is copied
+ * once for each of the `tenant` services.
  */
 import type { InstanceGroupSpec } from "../schema/instances.ts";
 import type { Scenario } from "../schema/scenario.ts";

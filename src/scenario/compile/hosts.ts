@@ -72,9 +72,9 @@ export function addHosts(
 }
 
 /**
- * Returns the requirements of one host: its locations, their dependencies, the cluster's storage array and
- * the domains under the host's scenario key `needs`. `perHost` lists the domains that belong to this host
- * alone, such as power supplies.
+ * Returns what one host depends on: the locations that contain it (such as its rack), their own dependencies,
+ * the cluster's storage array and the domains listed under the scenario key `needs`. `perHost` lists the
+ * domains that belong to this host alone, such as power supplies.
  */
 function requirementsOf(
   compilation: Compilation,

@@ -36,7 +36,8 @@ interface ClusterScope {
 }
 
 /**
- * Adds the instances of the cluster with the given `hosts`, registers their names and returns their indices.
+ * Adds the instances of the cluster `name` to the model being compiled, registers their names and returns
+ * their indices. `hosts` holds the indices of the cluster's hosts.
  */
 export function addInstances(
   compilation: Compilation,
@@ -81,8 +82,9 @@ export function addInstances(
 }
 
 /**
- * Adds the failure processes of a group's instances, except startup failures, which the model stores with the
- * instance group. The platform does not reset crashed guests in a group that has the scenario key `recovery`.
+ * Adds the failure modes of each instance in a group to the model. Startup failures are skipped, because the
+ * model stores them with the instance group. If the group has the scenario key `recovery`, the platform does
+ * not reset its crashed guests.
  */
 function addFailures(
   compilation: Compilation,

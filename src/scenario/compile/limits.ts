@@ -22,8 +22,9 @@ export const MODEL_LIMITS = {
   /** The maximum number of links from a component to a dependency, a placement rule or a common cause. */
   ties: 10_000_000,
   /**
-   * The maximum total number of failure domains examined while resolving dependencies such as `1 of switch`
-   * to the matching domains in the nearest enclosing location.
+   * The maximum number of failure domains that the compiler examines in total to resolve dependencies. For
+   * example, resolving a host's `1 of switch` means searching for switches in its rack, then in each larger
+   * enclosing location.
    */
   searches: 30_000_000,
   "failures in a history": 10_000_000,
@@ -56,8 +57,8 @@ export class SizeLimits {
   readonly #taken = new Map<keyof typeof MODEL_LIMITS, number>();
 
   /**
-   * Adds `count` to the total of `what`, for the scenario entry at `path`. Throws a ModelTooLargeError above
-   * the limit.
+   * Counts `count` more items of the kind `what` toward the model's size limit. If the limit is exceeded,
+   * throws a ModelTooLargeError that points to the scenario entry at `path`.
    */
   take(what: keyof typeof MODEL_LIMITS, count: number, path: KeyPath): void {
     const total = (this.#taken.get(what) ?? 0) + count;

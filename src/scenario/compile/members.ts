@@ -8,8 +8,9 @@ import type { Name } from "../schema/reference.ts";
 export interface Member {
   readonly name: string;
   /**
-   * The position of this host or domain, from 0, among the members of its group that are spread over
-   * locations such as racks. The field `of` is the number of those members.
+   * The position of this host or domain in its group, from 0, which decides the location (such as a rack)
+   * that it is placed in. It counts only the group's members that are spread over locations, and `of` is
+   * their number.
    */
   readonly index: number;
   readonly of: number;
@@ -18,9 +19,9 @@ export interface Member {
 }
 
 /**
- * Returns the individual hosts or domains of a group. `nameOf` names each by its number, counted from 1. If
- * `places` gives a count or a list of names for each location, that determines the group's size and can
- * supply the names.
+ * Expands a group of `count` hosts or domains into its members. `nameOf` names a member by its number,
+ * counted from 1. If `places` gives a count or a list of names for each location (such as a rack), those
+ * override `count`, and listed names override `nameOf`.
  */
 export function membersOf(
   count: number,

@@ -16,15 +16,18 @@ export interface Candidates {
    * group, such as `rack-1`, are omitted.
    */
   readonly all: readonly string[];
-  /** The entries of `all` that the scenario key accepts as written, with nothing added to the name. */
+  /**
+   * The component and group names that are valid on their own at this scenario key, with nothing added such
+   * as a member number or `1 of`. A subset of `all`.
+   */
   readonly names: readonly string[];
   /**
    * Returns the names of the individual components that `name` refers to, or no names if it does not resolve.
    */
   membersOf(name: string): readonly string[];
   /**
-   * Returns whether `names` are valid together at the scenario key. `hasAmount` is true if an amount such as
-   * `1 of` precedes them.
+   * Returns whether `names` together would be a valid value for the scenario key that is getting a
+   * suggestion. `hasAmount` is true if an amount such as `1 of` precedes them.
    */
   accepts(names: readonly string[], hasAmount: boolean): boolean;
   /** Returns whether the components that `name` refers to can be members of a quorum. */
@@ -63,8 +66,8 @@ const MEMBER_KEYS = ["in", "fail", "maintain", "witness", "storage"];
 const MEMBERS_MAX = 5;
 
 /**
- * Returns a suggestion for the unknown `name` at `path`. If the name is only part of a value, `written` is
- * the whole value.
+ * Returns advice for an error message about the unknown `name` at the scenario key `path`. `written` is the
+ * whole value that contains the name, such as `1 of rack`.
  */
 export function suggestName(name: string, written: string, path: KeyPath, candidates: Candidates): string {
   const phrase = phraseOf(name) && phraseOf(written);

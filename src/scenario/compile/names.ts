@@ -21,7 +21,10 @@ export interface NameMatch {
 
 /** The context in which a name is looked up. */
 interface LookupOptions {
-  /** The service that refers to the name. A service's reference never resolves to that service itself. */
+  /**
+   * The name of the service whose definition contains the name being looked up. That service is excluded from
+   * the matches, so that it cannot depend on itself.
+   */
   readonly referrer?: string;
   /** The whole dependency expression in which the name occurs, such as `1 of feed + battery`. */
   readonly reference?: Reference;
@@ -54,7 +57,10 @@ interface LookupReporter {
 /** The name table of a scenario. It reports unknown and ambiguous names. */
 export class Names {
   readonly #reporter: LookupReporter;
-  /** The matches of each name, keyed by its normalized spelling. */
+  /**
+   * Maps each name, in normalized spelling, to the components that it can refer to. An ambiguous name has
+   * several entries.
+   */
   readonly #matches = new Map<string, NameMatch[]>();
   /** The name of each individual component, keyed by its kind and index. */
   readonly #componentNames = new Map<string, string>();
@@ -131,7 +137,10 @@ export class Names {
     return undefined;
   }
 
-  /** Returns what `name` can refer to. The name resolves only if there is exactly one match. */
+  /**
+   * Returns the candidate meanings of `name`: a service, a quorum, or groups of components. More than one
+   * means that the name is ambiguous.
+   */
   #meanings(
     name: string,
     kinds: readonly PartKind[],
@@ -239,8 +248,8 @@ export class Names {
   }
 
   /**
-   * Returns how many of `total` components a reference such as `2 of feed` requires, and reports an amount
-   * that exceeds the total.
+   * Returns how many of the `total` matching components must be up, such as 2 for the scenario text `2 of
+   * feed`. Reports an error if more are required than exist.
    */
   needOf({ amount, path }: Reference, total: number): number {
     if (amount === undefined) return total;

@@ -1,4 +1,7 @@
-/** Compiles the failure modes of a host, instance, domain or service into failure processes. */
+/**
+ * Compiles the failure modes that a scenario lists for a host, instance, domain or service. Each becomes a
+ * failure process: the model's description of how that one component fails in that way and is repaired.
+ */
 import {
   cumulativeHazard,
   type Distribution,

@@ -1,5 +1,6 @@
 /**
- * Compiles an outage log into a trace, with one failure process for each component that occurs in the log.
+ * Compiles a log of real outages into a trace, a list of failures that the simulation replays. Each component
+ * named in the log gets its own source of failures in the model.
  */
 
 import type { Trace } from "../../model/traces.ts";
@@ -16,8 +17,8 @@ const FILE = ["script", "file"];
 const NAME_MAX = 500;
 
 /**
- * Returns the trace for the scenario's outage log, if it has one. Call this after all hosts and domains have
- * been added.
+ * Converts the scenario's outage log, if it has one, to the host and domain outages that the simulation
+ * replays. Call this after all hosts and domains have been added.
  */
 export function compileOutages(compilation: Compilation, record: OutageRecord | undefined): Trace[] {
   if (record === undefined) return [];

@@ -23,7 +23,10 @@ const NOWHERE = -1;
 
 type RuleSetting = "apart" | "spread" | "in";
 
-/** Returns the name of the rule that `setting` creates for the instance group with the full name `group`. */
+/**
+ * Returns the name of a placement rule: the instance group's full name, a hyphen and the scenario key that
+ * creates the rule, as in `web-apart`.
+ */
 export function ruleName(group: string, setting: RuleSetting): string {
   return `${group}-${setting}`;
 }
@@ -71,7 +74,8 @@ export function compileRules(
   if (allowed !== undefined) {
     add("in", { kind: "pin", must: true, ...placesOver("host", path) }, allowed);
   }
-  // Toward the model size limit, each pair of a rule and a host counts as a tenth of a dependency.
+  // Count these placement rules toward the limit on the number of dependencies in a model. Each pair of a
+  // rule and a host counts as a tenth of a dependency.
   compilation.limits.take("ties", (rules.length * compilation.hosts.length) / 10, path);
   return rules;
 }
@@ -184,7 +188,10 @@ export function addInitialPlacement(
   }
 }
 
-/** Returns the cluster's hosts at `place`, and reports an error if there are none. */
+/**
+ * Returns the cluster's hosts that match `place`, the name of a host or failure domain. Reports an error if
+ * there are none.
+ */
 function requireHostsAt(compilation: Compilation, scope: RuleScope, place: Name): number[] {
   const matched = hostsAt(compilation, scope, place)?.hosts;
   if (matched?.length === 0)
@@ -201,9 +208,9 @@ function hostsByDomain({ domainsOfHost }: Compilation, hosts: readonly number[])
 }
 
 /**
- * Resolves `place`, the name of a host, host group or failure domain. Returns the cluster's hosts that it
- * covers, and the matching domains if it names any. If the name is unknown, reports an error and returns
- * undefined. The error suggests only names whose host count and domain count pass `suits`.
+ * Returns the cluster's hosts that belong to `place`, the name of a host, host group or failure domain. Also
+ * returns any domains with that name. For an unknown name, it returns undefined and reports an error that
+ * suggests other names. `suits` filters those suggestions by how many hosts and domains each one covers.
  */
 export function hostsAt(
   compilation: Compilation,

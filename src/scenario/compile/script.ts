@@ -1,6 +1,6 @@
 /**
- * Compiles the fault injection script into timed events, with a failure process for each component that an
- * event fails.
+ * Compiles the fault injection script into timed events. Each component that an event fails gets a failure
+ * process, the model's record of one way in which a component can fail.
  */
 import { fixed } from "../../kernel/distributions.ts";
 import type { Dependent } from "../../model/dependents.ts";
@@ -14,7 +14,10 @@ import type { Compilation } from "./compilation.ts";
 import { type DomainEffects, domainEffects } from "./domain-effects.ts";
 import type { NameMatch, PartKind } from "./names.ts";
 
-/** The maximum number of names in the cause of a scripted event. A longer list ends with "N others". */
+/**
+ * The maximum number of component names in the label that results show as the cause of a scripted event. A
+ * longer list ends with "N others".
+ */
 const NAMES_IN_CAUSE = 3;
 
 /**
@@ -110,10 +113,10 @@ export function compileScript(compilation: Compilation): ScriptedEvent[] {
 }
 
 /**
- * Returns the dependencies along which the effect of a scripted failure, such as a slowdown, spreads. Adds
- * one failure process for each host and effect. The hosts in `namedHosts` are skipped, because the script
- * affects them directly. If the failure makes a location unreachable, hosts outside it that depend on a
- * domain inside it are affected as if that domain had failed.
+ * Returns the dependencies along which the effect of a scripted failure, such as a slowdown, spreads. For
+ * each host and effect, it adds a failure mode that applies the effect to the host. The hosts in `namedHosts`
+ * are skipped, because the script affects them directly. If a location becomes unreachable, its failure
+ * domains count as failed for the hosts outside it that depend on them.
  */
 function pathsOf(
   { inside, outside }: DomainEffects,

@@ -18,8 +18,8 @@ interface ExpandedService {
   readonly key: string;
   readonly spec: ServiceSpec;
   /**
-   * The prefix, such as "tenant-1-", of the names of this service's own instance groups. The scenario key
-   * `per` creates a copy of an instance group for each such service.
+   * The service's name plus a hyphen, such as "tenant-1-". An instance group that the scenario repeats per
+   * service (key `per`) has this prefix on this service's copy.
    */
   readonly prefix: string;
 }
@@ -65,7 +65,8 @@ export function addServices(compilation: Compilation): void {
     );
     if (new Set(members.map(({ kind, index }) => `${kind} ${index}`)).size < members.length)
       compilation.report(path, "a member is listed twice");
-    // The quorum of a built-in management plane must not shadow a component that the user gave the same name.
+    // A quorum is normally registered under its name so that the scenario can refer to it. Skip this for a
+    // built-in management plane if the user gave that name to a host, instance or domain.
     if (!managementPlanes.has(service.key) || !names.has(name, ["host", "instance", "domain"]))
       names.add("quorum", name, [i]);
     const { rebuild } = service.spec;
@@ -120,8 +121,8 @@ export function addServices(compilation: Compilation): void {
 }
 
 /**
- * Returns the services of the model, marking those that have failure processes. Call this after all processes
- * have been added.
+ * Returns the services of the model, with `failsItself` set on those that have failure modes of their own.
+ * Call this after all failure modes have been compiled.
  */
 export function finishedServices({ services, processes }: Compilation): Service[] {
   const failing = new Set(processes.filter(({ owner }) => owner === "service").map(({ subject }) => subject));

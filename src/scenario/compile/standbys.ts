@@ -8,8 +8,8 @@ import type { Requirement } from "../../model/domains.ts";
 import { type Compilation, NEVER } from "./compilation.ts";
 
 /**
- * Adds the start delays of generators and the on-demand failures of generators and batteries. Call this after
- * hosts and services have been added.
+ * Models backup power: the time that generators take to start, and the chance that a generator or battery
+ * fails when it is needed. Call this after hosts and services have been added.
  */
 export function addStandbys(compilation: Compilation): void {
   const { domains, hosts, services, domainSpecs } = compilation;
@@ -34,8 +34,9 @@ export function addStandbys(compilation: Compilation): void {
 }
 
 /**
- * Makes a generator or battery (`domain`) risk a startup failure (scenario key `chance`) whenever a supply
- * that it backs up is lost, instead of when its own power returns. `subjects` lists those supplies.
+ * Models a generator or battery (`domain`) that may fail to start when needed. Its startup failure (scenario
+ * key `chance`) is drawn whenever one of the supplies that it backs up (`subjects`) is lost, instead of when
+ * its own power returns.
  */
 function addDemands(compilation: Compilation, domain: number, subjects: readonly number[]): void {
   compilation.processes.forEach((original, process) => {

@@ -50,8 +50,9 @@ export function reportUnknownStorage(
 }
 
 /**
- * Returns the value to suggest for the scenario key `needs` given a phrase such as `1 of array` or `array-a
- * or array-b`, or undefined if the phrase does not describe redundant storage arrays.
+ * Turns a phrase that describes redundant storage arrays, such as `1 of array` or `array-a or array-b`, into
+ * a valid value for the scenario key `needs`. The value is suggested in an error message. Returns undefined
+ * for any other phrase.
  */
 function redundantArrays(written: string, arrays: () => Candidates): string | undefined {
   const phrase = phraseOf(written);
@@ -64,8 +65,8 @@ function redundantArrays(written: string, arrays: () => Candidates): string | un
 }
 
 /**
- * Returns the distinct datastores that a cluster's instance groups use. The cluster's array is not among
- * them, because it is modeled as a dependency of every host.
+ * Returns the distinct datastores that a cluster's instance groups use. If the cluster's default storage is a
+ * storage array, that array is left out, because it is modeled as a dependency of every host.
  */
 export function storesOf({ storage, instances = {} }: ClusterSpec, names: Names): StorageSpec[] {
   const used = Object.values(instances).map((group) => group.storage ?? storage);
@@ -110,8 +111,8 @@ export function witnessOf(
 }
 
 /**
- * Compiles one datastore of a cluster. `scope` holds the cluster's hosts, and `witnessAt` is the result of
- * `witnessOf`.
+ * Compiles one datastore of a cluster. `scope` holds the cluster's hosts. `witnessAt` is the host or failure
+ * domain of the datastore's tie-breaking witness, if the scenario names one.
  */
 export function compileStore(
   compilation: Compilation,

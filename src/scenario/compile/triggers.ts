@@ -12,9 +12,10 @@ import type { NameMatch, PartKind } from "./names.ts";
 import { positionsBy } from "./positions-by.ts";
 
 /**
- * Adds a triggered common cause for each failure mode whose scenario key `when` names a component. If `when`
- * names a planned change, the failure is an operator error and is compiled with that change. Call this after
- * the failure processes have been added.
+ * Makes one component's failure trigger others, for each failure mode whose scenario key `when` names a
+ * component. Each such link is compiled as a common-cause event. If `when` names a planned change, the
+ * failure is an operator error and is compiled with that change instead. Call this after all failure modes
+ * have been compiled.
  */
 export function addTriggers(compilation: Compilation): void {
   for (const { path, cause, processes, spec } of compilation.processGroups.values()) {
@@ -42,7 +43,8 @@ export function addTriggers(compilation: Compilation): void {
         ? triggeringDomains(compilation, process, found.indices, path)
         : [...found.indices, ...serviceInstances[i]],
     );
-    // Failure processes that are triggered by the same components share one common cause.
+    // Group the failure modes by the components that trigger them. Each group becomes one common cause, a
+    // single event that can set off all of the group's failures.
     const groups = [...positionsBy(subjectsOf, String).values()];
     for (const group of groups) {
       const subjects = subjectsOf[group[0]];
@@ -79,9 +81,9 @@ function resolveTrigger(compilation: Compilation, when: Name): NameMatch | undef
 }
 
 /**
- * The scenario key `per` gives each service its own copy of an instance group. Returns the instances in the
- * copy of the group `name` whose service has the failure process `process`. Returns none if the process does
- * not belong to a service.
+ * Returns a service's own instances of the group `name`, which the scenario key `per` repeats for each
+ * service. The service is the one that fails in `Model.processes[process]`. Returns an empty list if that
+ * entry is not a failure of a service.
  */
 function perService(
   { names, processes, services }: Compilation,
@@ -93,9 +95,10 @@ function perService(
 }
 
 /**
- * Returns the `candidates` whose failure triggers `process`: the domains that the process's component is in
- * or depends on or, if there are none, the nearest candidates. If the component is itself a candidate, it is
- * included, so that domains that trigger each other form one group.
+ * Returns the failure domains among `candidates` whose failure triggers `process`, one failure mode of one
+ * component. These are the domains that the component is in or depends on or, if there are none, the nearest
+ * candidates. A component that is itself a candidate is included, so that domains that trigger each other
+ * form one group.
  */
 function triggeringDomains(
   compilation: Compilation,

@@ -40,7 +40,10 @@ export interface Resolved {
   readonly written: RawMap;
   /** The effective values in scenario syntax, including defaults. */
   readonly raw: RawMap;
-  /** Every effective value with its origin. */
+  /**
+   * Every value that the scenario uses, and where it came from, such as the user's file, field data or a
+   * platform default.
+   */
   readonly values: readonly ExplainedValue[];
   /** The uncertain parameters. `scenario` and `raw` hold one concrete value for each. */
   readonly ranges: readonly WrittenRange[];
@@ -50,7 +53,7 @@ export interface Resolved {
    */
   readonly asWritten: WrittenScenario;
   readonly source: Source;
-  /** The outage log that the script replays, if it names one. */
+  /** The log of real outages that the scenario replays as scripted events, if it names one. */
   readonly record?: OutageRecord;
   /** The contents of the other files that were read, keyed by the file names as written in the scenario. */
   readonly files: FileTexts;
@@ -73,7 +76,10 @@ interface ReadOptions {
    * the file.
    */
   readonly textOf?: (name: string, source: Source, path: KeyPath) => string;
-  /** Returns the quantile to use for each uncertain parameter. The default is the median. */
+  /**
+   * Returns the quantile, from 0 to 1, at which to fix a parameter that the scenario gives as an uncertain
+   * range. The default is 0.5, the median.
+   */
   readonly levelOf?: LevelOf;
   /**
    * If true, a file in the 0.1.0 scenario format is read even if it has settings that cannot be simulated.
@@ -95,7 +101,8 @@ export function readScenario(
   const isOld = isLegacy(main.data);
   const { file, data } = isOld ? main : resolveInclude(main, textAt);
   const { base, variants, diagnostics: variantErrors } = variantsIn({ file, data }, ownName, overrides);
-  // The selected variant still applies if an override removes it from the list of variants.
+  // Fall back on the variants as written in the file, so that the selected variant still applies if a
+  // caller's override has removed it from `variants`.
   const changes =
     variant === undefined ? {} : (variants.get(variant) ?? takeVariants(data, ownName).variants.get(variant));
   if (changes === undefined)
@@ -177,8 +184,8 @@ export function resolveInclude(main: Parsed, textOf: NonNullable<ReadOptions["te
 }
 
 /**
- * Returns a copy of the `quorate explain` row `explained` that shows its uncertain value as the user wrote
- * it, such as a range. The median moves to the field `standsFor`.
+ * Returns a copy of a row of `quorate explain` output in which an uncertain value appears as the user wrote
+ * it, such as `5y..20y`. The median, which the row showed before, moves to the field `standsFor`.
  */
 function withRanges(explained: ExplainedValue, written: RawMap): ExplainedValue {
   const value = shortText(valueAt(written, parsePath(explained.path)));

@@ -4,7 +4,10 @@
  */
 import type { Resolved } from "./load.ts";
 
-/** Returns the notes on a baseline scenario and its variants, one sentence each. */
+/**
+ * Returns one-sentence notes about defaults that the user may have overlooked in a scenario and its variants,
+ * such as default instance sizes.
+ */
 export function notesOn(base: Resolved, variants: readonly Resolved[]): string[] {
   return [...defaultSizeNotes(base), ...variants.flatMap((variant) => lostRecovery(base, variant))];
 }

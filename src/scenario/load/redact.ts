@@ -13,15 +13,22 @@ const WORD = /[\p{L}\p{N}_](?:[\p{L}\p{N}_.%-]*[\p{L}\p{N}_%])?/gu;
 const IN_QUOTES = /"(?:[^"\\]|\\.)+?(?:"( is missing)?|\\?\.\.\.)/g;
 /** The minimum length of a word to redact. Shorter words, such as "of" or "2", can occur in any message. */
 const REDACTED_LENGTH_MIN = 4;
-/** The maximum number of keys and values to scan near a problem. A message is too short to quote more. */
+/**
+ * The maximum number of YAML keys and values near an error to scan for words to redact from its message. A
+ * message is too short to quote more.
+ */
 const NEAR_MAX = 200;
 
-/** Caches the words of each document, because one file can have thousands of problems. */
+/**
+ * The words in the values of each YAML document, which are redacted from error messages. They are cached
+ * because one file can have thousands of errors.
+ */
 const VALUES = new WeakMap<Document, ReadonlySet<string>>();
 
 /**
- * Returns `message` with an ellipsis in place of anything that could reveal an included file: quoted text,
- * words from any value in `document`, and words from the keys in `nodes`.
+ * Redacts an error message so that it cannot leak the contents of a file that the scenario includes. An
+ * ellipsis replaces quoted text, words from any value in that file (`document`), and words from the keys in
+ * `nodes`.
  */
 export function redact(message: string, document: Document, nodes: readonly unknown[]): string {
   const [values, near] = [valuesOf(document), wordsIn(nodes)];

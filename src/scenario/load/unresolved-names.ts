@@ -27,8 +27,8 @@ export function unresolvedNamesIn({ names, raw }: ReadContext, written: RawMap):
 }
 
 /**
- * Returns all defined names without their trailing numbers, including the names that a platform adds and the
- * kinds of the domains.
+ * Returns the names that a scenario defines, without trailing numbers. They include names that its
+ * virtualization platform adds, and kinds of failure domains such as "rack".
  */
 function definedNames({ people, domains, clusters, changes, services }: RawMap): string[] {
   const below = (entries: unknown, key: string) =>
@@ -42,8 +42,8 @@ function definedNames({ people, domains, clusters, changes, services }: RawMap):
 }
 
 /**
- * Returns all keys at any depth of `value`, and the component names listed under the scenario key `in`, each
- * without its trailing number.
+ * Returns the names that the scenario data `value` may define: its keys at any depth, and the components
+ * listed under the key `in`. Trailing numbers are removed, so `rack-2` becomes `rack`.
  */
 function keysIn(value: unknown): string[] {
   if (Array.isArray(value)) return value.flatMap(keysIn);

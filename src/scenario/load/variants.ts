@@ -100,7 +100,10 @@ function checkChange(key: string, value: unknown, base: RawMap, isOld: boolean):
   return isSection || isPartialCopy(value, current) ? byPath(changed) : undefined;
 }
 
-/** Returns whether `key`, such as `recovery`, is a key of clusters and not a top-level key. */
+/**
+ * Returns whether the scenario key `key` is valid inside a cluster but not at the top level, as `recovery`
+ * is.
+ */
 function isClusterKey(key: string): boolean {
   const { [key]: top, clusters } = scenario.settings ?? {};
   return top === undefined && clusters?.type.each?.settings?.[key] !== undefined;

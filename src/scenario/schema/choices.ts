@@ -55,14 +55,14 @@ export interface SelectedChoice {
   /** The settings of the selected platform, recovery method or rebalancer, in SI units. */
   readonly values: RawMap;
   /**
-   * Returns the engine's policy parameters for the selected platform, recovery method or rebalancer. `tuned`
-   * holds the values of the platform's options, and `storage` holds the policy parameters that the datastore
-   * overrides.
+   * Translates the selected platform, recovery method or rebalancer into the parameters that the simulation
+   * engine uses. `tuned` holds the values of the platform's product options, by name. `storage` holds the
+   * parameters that the datastore overrides.
    */
   readonly policies: (tuned: RawMap, storage?: DefaultTree) => DefaultTree;
 }
 
-/** Maps common synonyms to the names that scenarios use for alternatives such as recovery methods. */
+/** Maps words that a user might write for an option to the option's real name, such as `off` to `none`. */
 const SYNONYMS: Readonly<Record<string, string>> = {
   off: "none",
   no: "none",
@@ -124,7 +124,10 @@ const TAKES = optional(
   "measured time from a host failure to the first instance restart; replaces the platform's timings",
 );
 
-/** Returns the schema type that accepts one of `choices` with its settings. */
+/**
+ * Returns the schema type of a scenario key that selects one named alternative from `choices`, optionally
+ * with values for that alternative's parameters.
+ */
 export function choiceOf(choices: Choices): Type<SelectedChoice> {
   const types = mapValues(choices, ({ settings, recovery }) =>
     map({ ...settingsOf(settings), ...(recovery?.by && { takes: TAKES }) }),
@@ -186,9 +189,9 @@ function typeOf(example: DefaultValue): Type<unknown> {
 }
 
 /**
- * Translates a product's options, such as those of vSphere HA, into the engine's policy settings. Each
- * setting records its origin: the source of the option's default, or the option's name if the user set the
- * option.
+ * Translates a product's options, such as those of vSphere HA, into the policy values that the simulation
+ * engine uses. Each value is labeled with where it came from: the citation for the option's default, or
+ * "<option>, set by you".
  */
 function policiesOf(options: Options, values: RawMap, written: RawMap, tuned: RawMap): DefaultTree {
   return Object.entries(options).reduce((merged: DefaultTree, [name, { otherwise, sets }]) => {
@@ -240,8 +243,8 @@ export interface StorageSpec {
   readonly name: string;
   readonly path: KeyPath;
   /**
-   * True if the user wrote only a name, without settings. If both a storage array and a replicated datastore
-   * have that name, it then means the array.
+   * True if the user wrote `storage` as a plain name and not as a map of options. A plain name that matches
+   * both a storage array and a replicated datastore means the array.
    */
   readonly isName: boolean;
   /** The settings of a datastore that is replicated on the hosts; absent for other storage. */
@@ -274,8 +277,8 @@ const REPLICATED: PlatformDatastore = {
 };
 
 /**
- * Returns the schema type of the `storage` key on a platform with the given datastores: `array-1`, `local`,
- * `vsan` or `{ceph: {copies: 3, apart: rack}}`.
+ * Returns the parser and schema for the scenario key `storage`, given the datastores that the platform
+ * offers. Example values are `array-1`, `local`, `vsan` and `{ceph: {copies: 3, apart: rack}}`.
  */
 export function storageOn(platformStores: Readonly<Record<string, PlatformDatastore>>): Type<StorageSpec> {
   const stores: Readonly<Record<string, PlatformDatastore>> = { ...platformStores, replicated: REPLICATED };

@@ -12,7 +12,9 @@ import { POLICY_TYPES, withSource } from "./policies.ts";
 
 export type ClusterPolicies = Omit<EnginePolicies, "store">;
 
-/** The settings of a cluster that affect its policies. */
+/**
+ * The scenario values that determine how a cluster behaves, such as how it restarts and migrates instances.
+ */
 interface PolicySettings {
   readonly platform: SelectedChoice;
   readonly recovery: SelectedChoice;
@@ -31,8 +33,9 @@ interface PolicySettings {
 const SLOW_NETWORK_LIMIT = 1.25e9;
 
 /**
- * Returns the engine policies of the cluster at `node`, whose platform is `on` and whose parsed settings are
- * `keys`.
+ * Returns the policies, such as recovery and migration, that the simulation applies to a cluster. `node` is
+ * the cluster's entry in the scenario, `keys` holds that entry's parsed values, and `on` is the platform that
+ * supplies defaults.
  */
 export function clusterPolicies(node: ConfigNode, on: Platform, keys: PolicySettings): ClusterPolicies {
   const { platform, recovery, rebalancing, storage, hosts, spare, migration, diskTimeout, proactive } = keys;
@@ -55,8 +58,8 @@ export function clusterPolicies(node: ConfigNode, on: Platform, keys: PolicySett
       { source: "" },
     ),
   );
-  // Read the defaults as if they were under the key `policies`, so that the origin of each value is recorded
-  // at that path. Scenarios cannot set this key.
+  // Nest the defaults under the key `policies`, so that each value is recorded as a platform default at that
+  // path. Scenarios cannot set this key.
   const policies = node
     .withValue(undefined)
     .withDefaults({ policies: defaults }, "platform default")
@@ -68,8 +71,8 @@ export function clusterPolicies(node: ConfigNode, on: Platform, keys: PolicySett
 }
 
 /**
- * Returns the recovery policy that results from merging `layers`, without recording the origins of its
- * values.
+ * Merges `layers` of policy settings, later ones overriding earlier ones, and returns the recovery policy. It
+ * does not record where each value came from.
  */
 export function recoveryBy(...layers: readonly (Policies | undefined)[]): EnginePolicies["recovery"] {
   return new ConfigNode(new ReadContext(), [], undefined, mergeLayers(...layers))

@@ -36,7 +36,10 @@ const models = map({
 });
 
 export interface CommonCauseModelSpec extends Omit<ValueOf<typeof models>, "among"> {
-  /** The name or kind of the domains that group the components, or "all" for a single group. */
+  /**
+   * Which components can fail together. A kind or name of failure domain, such as `rack`, groups the
+   * components by domain. "all" puts them in a single group.
+   */
   readonly among: string;
 }
 

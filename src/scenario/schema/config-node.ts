@@ -53,7 +53,7 @@ export interface ExplainedValue {
   readonly value: string;
   readonly origin: Origin;
   readonly source?: string;
-  /** The description of the setting. */
+  /** The help text that describes this scenario key. */
   readonly meaning?: string;
   /**
    * A note on what the value means in this scenario: the components that a name refers to, or the median of
@@ -65,7 +65,10 @@ export interface ExplainedValue {
 /** Collects the diagnostics, references and effective values while one scenario is read. */
 export class ReadContext {
   readonly diagnostics: Diagnostic[] = [];
-  /** The names that the user's values refer to, each with the path of the reference. */
+  /**
+   * Each name that the scenario refers to, such as a host or service, with the key path at which the
+   * reference appears.
+   */
   readonly names: { readonly name: string; readonly path: KeyPath }[] = [];
   /**
    * True if the value is parsed only to test whether it would be valid. The errors from such a trial are
@@ -84,7 +87,10 @@ export class ReadContext {
     this.isTrial = isTrial;
   }
 
-  /** Stores an effective `value` at `path` in `raw`, creating maps as needed. */
+  /**
+   * Records the value that finally applies to the scenario key at `path`, whether written by the user or a
+   * default. It is stored in the tree `raw`, where missing parent maps are created.
+   */
   setEffective(path: KeyPath, value: unknown): void {
     let parent = this.raw;
     for (const key of path.slice(0, -1)) {
@@ -116,7 +122,10 @@ export class ConfigNode {
   readonly written: unknown;
   readonly defaults: SourcedDefault | DefaultTree | undefined;
   readonly #context: ReadContext;
-  /** The origin that `quorate explain` reports for values taken from `defaults`. */
+  /**
+   * The label, such as "platform default", with which `quorate explain` says where a value in `defaults` came
+   * from.
+   */
   readonly #origin: Origin;
   readonly #meaning: string | undefined;
 
@@ -142,7 +151,10 @@ export class ConfigNode {
     return this.#context.root;
   }
 
-  /** The value that the user wrote here, or else the default if that is a single value. */
+  /**
+   * The value that the user wrote for this key, or else the key's default. Defaults of nested keys are not
+   * included.
+   */
   get value(): unknown {
     return this.written ?? (isSourcedDefault(this.defaults) ? this.defaults.value : undefined);
   }
@@ -176,8 +188,8 @@ export class ConfigNode {
   }
 
   /**
-   * Returns the child node at `key`. `fallback` is its default if this node's defaults have no entry for the
-   * key.
+   * Returns the child node at `key`. The child's default value comes from this node's tree of defaults, or
+   * from `fallback` if that tree has no entry for `key`.
    */
   at(key: string | number, meaning = this.#meaning, fallback?: SourcedDefault): ConfigNode {
     const defaults = this.#defaultsAt(key);
@@ -236,7 +248,9 @@ export class ConfigNode {
     this.#context.diagnostics.push({ path: [...this.path, ...below], message, atKey, isOld });
   }
 
-  /** Records that the user's value at this node refers to `name`. */
+  /**
+   * Records that this scenario key refers to something called `name`, provided that the user wrote the key.
+   */
   recordReference(name: string): void {
     if (this.written !== undefined) this.#context.names.push({ name, path: this.path });
   }
@@ -253,11 +267,14 @@ export class ConfigNode {
       );
   }
 
-  /** Records this node's effective value, formatted as `value`, and its origin for `quorate explain`. */
+  /**
+   * Records, for `quorate explain`, the value in effect for this scenario key and where it came from, such as
+   * the user or a default. `value` is the text to display.
+   */
   recordValue(value: string): void {
     const isFromUser = this.written !== undefined || !isSourcedDefault(this.defaults);
     const { source, isAssumed } = isFromUser ? {} : (this.defaults as Partial<SourcedDefault>);
-    // A default with an empty source citation does not affect the simulation, so `quorate explain` does not
+    // An empty citation marks a default that does not affect the simulation, so `quorate explain` does not
     // list it.
     if (source === "") return;
     this.#context.setEffective(this.path, this.value);

@@ -53,7 +53,10 @@ export interface FailureSpec extends EffectSpec {
   readonly atStart?: Chance;
   readonly trigger?: Chance & {
     readonly when: Name;
-    /** For an operator error, true if it fails a peer instead of the component being changed. */
+    /**
+     * True if an operator's mistake takes down a peer of the component being worked on, as when the wrong
+     * host is rebooted.
+     */
     readonly hitsAnother: boolean;
   };
   readonly noticed?: Distribution;

@@ -171,8 +171,8 @@ function asChoice(node: ConfigNode, key: string, settings: Settings): string | u
       { [option]: {} },
       { [chosen]: { ...(inside as RawMap), [option]: written } },
     ];
-    // Skip a setting that also accepts the nonsense key "?". Such a setting accepts any key, so there is no
-    // reason to think that the user meant to put `key` there.
+    // Find a way to write `key` that the schema accepts. Reject it if the nonsense key "?" is accepted in the
+    // same position. Any key is then valid there, so nothing suggests that the user meant to put `key` there.
     const accepted = possible(key).find(
       (candidate, i) => at.accepts(type, candidate) && !at.accepts(type, possible("?")[i]),
     );
@@ -345,9 +345,9 @@ export function suggestMap(node: ConfigNode, type: Type<unknown>): string | unde
   const keys = Object.keys(settings)
     .filter(takes(node.written))
     .filter((key) => !takes("?")(key));
-  // The user wrote a single value instead of a map. Suggest it for every key of the same type as the first
-  // key that accepts it, since `overcommit: 2` means both CPU and memory. For durations suggest only one key,
-  // because different duration keys mean different things.
+  // The user wrote a single value where a map is expected. Suggest a map with the first key that accepts the
+  // value and all other keys of that type, since `overcommit: 2` means both CPU and memory. For a duration
+  // suggest only one key, because duration keys mean different things.
   const sameType = keys.filter(
     (key, i) =>
       i === 0 || (settings[key].type === settings[keys[0]].type && settings[key].type.schema.$ref !== TIME),

@@ -10,7 +10,10 @@ import { isMap, mapValues, type RawMap, valueAt } from "../paths.ts";
 
 const NAME = "management-plane";
 
-/** Returns the top-level defaults that define the management planes for the clusters of a raw scenario. */
+/**
+ * Returns the default scenario entries, such as a `management-plane` service, that model each cluster's
+ * management plane. The argument is the parsed but unvalidated scenario.
+ */
 export function managementDefaults({ clusters, services }: RawMap): DefaultTree {
   const shared = new Map<string, string>();
   let defaults: DefaultTree = {};
@@ -26,8 +29,9 @@ export function managementDefaults({ clusters, services }: RawMap): DefaultTree 
       : { quorum: mapValues(quorum, (source) => sourced(members, source)) };
     const known = shared.get(platform.name);
     const management = known ?? (Object.hasOwn(defaults, "services") ? `${cluster}-${NAME}` : NAME);
-    // A cluster whose `management` key spells out the default service name still gets the built-in management
-    // plane, unless the scenario defines its own service with that name.
+    // If a cluster's `management` key names the very service that it would get by default, the cluster still
+    // gets the built-in management plane. The exception is a scenario that defines its own service with that
+    // name.
     const isDefined = ["needs", "quorum"].some((key) => valueAt(services, [management, key]) !== undefined);
     if (written.management !== undefined && (written.management !== management || isDefined)) continue;
     if (isShared) shared.set(platform.name, management);

@@ -276,7 +276,7 @@ export const POLICY_SETTINGS: PolicySettings = {
   },
 };
 
-/** The schema type of each policy, built from its settings. */
+/** For each policy, the schema that parses and validates its map of keys in a scenario. */
 export const POLICY_TYPES = mapValues(POLICY_SETTINGS, (settings) => map(settings)) as unknown as {
   readonly [P in keyof EnginePolicies]: Type<EnginePolicies[P]>;
 };

@@ -121,7 +121,10 @@ function insteadOfMap(node: ConfigNode, written: RawMap): string | undefined {
   return `expected a name, not a map; write ${isBare ? terms.join(", ") : `[${terms.join(", ")}]`}`;
 }
 
-/** Returns the names that a raw scenario declares, and the kinds of its domains. */
+/**
+ * Returns the names that an unvalidated scenario declares for domains, clusters, host groups, instance
+ * groups, services and quorums, plus the kinds of its domains, such as `rack`.
+ */
 function declaredIn({ domains, clusters, services }: RawMap): Set<string> {
   const keys = (entries: unknown) => Object.keys(isMap(entries) ? entries : {});
   const below = (entries: unknown, key: string) =>
@@ -179,8 +182,8 @@ export function isAmount(text: string): boolean {
  */
 export interface Phrase {
   /**
-   * The required count at the start of the phrase, such as "9" in `9 worker`, or "majority". Names joined by
-   * "or" imply "1".
+   * How many of the named components are required, as the user wrote it: "9" in `9 worker`, or a word such as
+   * "majority". It is "1" for `feed or battery`.
    */
   readonly amount?: string;
   readonly names: readonly string[];

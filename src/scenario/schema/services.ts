@@ -83,7 +83,10 @@ const GALERA: DefaultTree = {
  */
 const manualGalera = (source: string): DefaultTree => ({ ...GALERA, coldStart: sourced("people", source) });
 
-/** The kinds of quorum that are known to differ from etcd. All other quorums use etcd's parameters. */
+/**
+ * The default parameters of each kind of quorum system that is known to differ from etcd. All other kinds use
+ * etcd's parameters.
+ */
 const QUORUMS: Readonly<Record<string, DefaultTree>> = {
   galera: GALERA,
   kolla: manualGalera("kolla-ansible, roles/mariadb, recover_cluster.yml: the playbook is run manually"),

@@ -17,18 +17,23 @@ export interface Type<T> extends Reader<T> {
   readonly schema: JsonSchema;
   /** A typical value as one line of YAML, for a type whose JSON Schema does not imply an example. */
   readonly example?: string;
-  /** True if the value names something that the scenario defines, so that no general example is valid. */
+  /**
+   * True if the value is a name that the scenario defines, such as a cluster's, so that no example value is
+   * valid in every scenario.
+   */
   readonly isName?: true;
   /**
    * The settings that a value of this type can contain, by key. Present only if the type is a map with a
    * fixed set of keys.
    */
   readonly settings?: Settings;
-  /** The type of each entry in a map of named entries. */
+  /**
+   * The type of every value in a map whose keys are names chosen by the user, such as the map of clusters.
+   */
   readonly each?: Type<unknown>;
   /**
-   * Example values for the keys that a map of this type always needs. An error message that suggests one key
-   * adds these, so that the suggested map is valid.
+   * Example values for the required keys of this type. When an error message suggests a YAML map with some
+   * other key, it includes these too, so that the suggestion is valid.
    */
   readonly besides?: Readonly<Record<string, string>>;
 }
@@ -53,7 +58,7 @@ export type Values<S extends Settings> = {
 
 export type ValueOf<T> = T extends Reader<infer V> ? V : never;
 
-/** Returns the setting for a key that the user must set. */
+/** Defines a scenario key that the user must set. */
 export function required<T>(type: Type<T>, meaning: string): Setting<T> {
   return { type, meaning, isRequired: true };
 }

@@ -105,8 +105,8 @@ function fitterFor(dimension: Dimension | undefined, path: KeyPath): QuantileFit
 }
 
 /**
- * Returns a fitter that applies `fitter` on another scale. `forward` is an increasing transformation, and
- * `back` is its inverse.
+ * Adapts `fitter`, which fits a distribution to a range, to work on another scale, such as odds instead of
+ * probabilities. The increasing function `forward` converts to that scale, and `back` is its inverse.
  */
 function transformed(
   fitter: QuantileFitter,

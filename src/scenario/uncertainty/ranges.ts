@@ -22,8 +22,8 @@ export type LevelOf = (input: string) => number;
 const AS_KEY = /^unknown\s+(.*\.\..*)$/;
 
 /**
- * The scenario keys whose children are user-chosen names. A child called `unknown` can be an ordinary name
- * there, rather than an uncertain parameter.
+ * The scenario keys whose children are user-chosen names. Elsewhere, the key `unknown` marks an uncertain
+ * parameter, as in `{unknown: 5y..20y}`. Under these keys, it can be an ordinary name.
  */
 const BY_NAME = ["failures", "domains", "hosts", "instances", "people", "services", "quorum", "in", "cost"];
 

@@ -82,8 +82,8 @@ function segmentIntegral(survival: number, origin: number, from: number, to: num
 }
 
 /**
- * Returns the integral of 1 / (s^2 (s - origin)) ds from `from` to infinity. This is `segmentIntegral` with
- * `survival` = 0 and no upper limit.
+ * Returns the integral of 1 / (s^2 (s - origin)) ds from `from` to infinity. It is the part of the
+ * Anderson-Darling statistic in which the empirical survival function is 0.
  */
 function tailIntegral(origin: number, from: number): number {
   return -(Math.log1p(-origin / from) / origin + 1 / from) / origin;

@@ -7,7 +7,10 @@
 import { studentQuantile } from "../distributions.ts";
 import { checkConfidence, type Interval } from "../interval.ts";
 
-/** The mean of one simulation output in each group of replications. */
+/**
+ * The means of one simulation output, such as downtime. The replications are divided into independent groups,
+ * and each group has one entry.
+ */
 export type GroupMeans = Float64Array;
 
 /** The number of bootstrap resamples per standard error, which gives an accuracy of about 3 %. */
@@ -58,8 +61,9 @@ export function overallMean(means: GroupMeans, weights: Float64Array): number {
 }
 
 /**
- * Computes sensitivity measures, indexed as `[parameter][measure]`, from the bootstrap weights of the design
- * samples and of the replication groups.
+ * A function that computes how strongly each parameter affects the output in one bootstrap resample.
+ * `samples` holds the resample's weight for each sample of parameter values, and `groups` its weight for each
+ * group of replications. The result is indexed as `[parameter][measure]`.
  */
 export type Measures = (samples: Float64Array, groups: Float64Array) => number[][];
 

@@ -159,8 +159,8 @@ export class ParameterUncertainty {
 export const NO_UNCERTAINTY = new ParameterUncertainty();
 
 /**
- * Returns the mean of `values` over each subset of replications, rescaled to the unit of `estimate`. Each
- * draw of the uncertain parameters has two subsets ("halves"): its even and its odd replications.
+ * Returns two means of `values` for each draw of the uncertain parameters: one over the draw's even
+ * replications and one over its odd replications. The means are rescaled to the unit of `estimate`.
  */
 function halvesOf({ estimate }: Interval, values: Float64Array): Float64Array {
   const factor = estimate / (momentsOf(values).mean || 1);

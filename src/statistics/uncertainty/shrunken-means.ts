@@ -38,8 +38,8 @@ export class ShrunkenMeans {
    */
   readonly #sign: number;
   /**
-   * The estimated true mean under each parameter sample, after empirical Bayes shrinkage. It is on the log
-   * scale unless `#sign` is 0.
+   * The estimated true mean for each sample of the uncertain parameters, after empirical Bayes shrinkage has
+   * reduced the simulation noise. Stored as the logarithm of its magnitude, unless `#sign` is 0.
    */
   readonly #shrunken: Float64Array;
   /** The fitted effect of each parameter on the mean, indexed by parameter and then parameter sample. */
@@ -102,9 +102,9 @@ export class ShrunkenMeans {
   }
 
   /**
-   * Returns the fraction of the variance between parameter samples that the uncertain parameter with index
-   * `input` explains on its own. The variance is that of the samples' means, after shrinkage has removed the
-   * sampling error.
+   * Returns the fraction of the variance in the result that the uncertain parameter with index `input`
+   * explains on its own. Each random draw of the parameters gives one mean result. The variance is taken over
+   * those means, after shrinkage has removed their sampling error.
    */
   shareOf(input: number): number {
     const explained = variance(momentsOf(this.#effects[input]));

@@ -1,8 +1,8 @@
 /**
- * Estimates the distribution of a single year's downtime under parameter uncertainty, with Quenouille's
- * jackknife. A failure rate that is drawn high stays high all year, so bad years are more frequent than at
- * the mean rate. The distribution is therefore computed separately for each half of each parameter sample's
- * replications, and the results are averaged.
+ * Estimates the distribution of a single year's downtime when parameters are uncertain. A failure rate that
+ * is drawn high stays high all year, so bad years are more frequent than at the mean rate. The distribution
+ * is therefore computed separately for each draw of the parameters, and the results are averaged. Each draw's
+ * replications are split into two halves for Quenouille's jackknife.
  */
 import { availabilityInterval } from "../availability.ts";
 import { countsUpTo } from "../clustered.ts";
@@ -23,16 +23,18 @@ const SEARCH_RATIO = 1.001;
 
 /**
  * Estimates the distribution of the downtime in one period, such as a year, for a model with uncertain
- * parameters. The result is that of `Periods`, averaged over the sampled parameter values.
+ * parameters. It estimates the distribution for each sampled set of parameter values, and averages the
+ * results.
  */
 export class UncertainPeriods {
   readonly #data: PeriodData;
   readonly #highest: number;
   readonly #uncertainty: ParameterUncertainty;
   /**
-   * The estimators of downtime per period (such as a year), two for each sample of the uncertain parameters:
-   * one for each half of that sample's replications. The list is empty if importance sampling found no
-   * additional downtime, in which case the simulated periods are simply counted.
+   * Estimators of the distribution of downtime per period, such as a year. The replications that share one
+   * draw of the uncertain parameters are split in half, and each half gets an estimator. The list is empty if
+   * importance sampling found no additional downtime. The distribution then comes directly from the simulated
+   * periods.
    */
   readonly #halves: readonly Periods[];
   readonly #samples: readonly Periods[];
@@ -111,10 +113,9 @@ export class UncertainPeriods {
 }
 
 /**
- * Splits the data into subsets of replications. The replications of each sample of the uncertain parameters
- * form two halves, and the argument `halves` is the number of halves per subset: 1, or 2 for a whole sample.
- * The entries of `episodes` keep their original replication numbers, so a subset supports point estimates but
- * not intervals.
+ * Splits the data into subsets of replications. All replications that ran with the same draw of the uncertain
+ * parameters form one subset if `halves` is 2, or two subsets if it is 1. Replications are not renumbered in
+ * a subset's `episodes`, so a subset supports point estimates but not confidence intervals.
  */
 function splitByHalves({ seen, replications, length, episodes }: PeriodData, halves: number): PeriodData[] {
   const size = seen.length / replications;

@@ -82,7 +82,8 @@ export function verifiedPath(folder: string, name: string): string {
 }
 
 /**
- * Returns the folder of a variant, after verifying that it holds the run with which the comparison was made.
+ * Returns the subfolder with the results of `variant` in the comparison stored in `folder`. Checksums first
+ * verify that it still holds the run that was compared.
  */
 export function verifiedVariantFolder(folder: string, variant: string): string {
   return dirname(verifiedPath(folder, `${variant}/${CHECKSUMS_FILE}`));

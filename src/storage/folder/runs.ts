@@ -19,8 +19,8 @@ export function runSubfolders(folder: string): string[] | undefined {
     throw new ResultsError(`${folder} is not a folder; specify the results folder of a run`);
   const entries = onDisk(folder, "read", () => readdirSync(folder));
   const runs = entries.filter((name) => isFolder(join(folder, name)) && holdsRun(name));
-  // If `folder` has its own SHA256SUMS, the runs in its subfolders are the remains of an incomplete
-  // comparison and are not returned.
+  // Return the runs in the subfolders only if `folder` has no SHA256SUMS file that lists files of its own. If
+  // it does, those runs are left over from an incomplete comparison.
   if (runs.length > 0 && listedIn(folder).length === 0) return runs.sort();
   throw new ResultsError(
     `${folder} contains no run (${RUN_FILE} is missing); specify a folder written by quorate run`,

@@ -43,9 +43,9 @@ export function rough(value: number, scale: Scale, digits = 2): string {
 }
 
 /**
- * Formats an estimate as `4.1 h` and its interval as `3.9 … 4.2`. The bounds have units only if the
- * estimate's unit does not suit them. The interval is empty unless both bounds exist. `plus` precedes
- * positive values.
+ * Formats an estimate as `4.1 h` and its confidence interval as `3.9 … 4.2`. The bounds get their own units
+ * if they would be very large or small in the estimate's unit. The interval text is empty if a bound is
+ * missing. `plus` is a prefix for positive values, such as "+".
  */
 export function roughly({ estimate, lower, upper }: Estimate, scale: Scale, plus = ""): Formatted {
   const halfWidth = (upper - lower) / 2;

@@ -47,8 +47,8 @@ const USUAL_NAMES: Readonly<Record<LogColumnRole, readonly string[]>> = {
 };
 
 /**
- * The maximum number of columns used for one role. Jira repeats a column for each value of a field, but no
- * real log has more than this.
+ * The maximum number of columns read for one field of an outage, such as its service or cause. Jira repeats a
+ * column for each value of a field, but no real log has more than this.
  */
 const COLUMNS_MAX = 50;
 

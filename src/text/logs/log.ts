@@ -57,14 +57,14 @@ export interface LogColumn {
 }
 
 /**
- * The user's options for reading a log. Everything except `namedBy` is optional and is detected or has a
- * default.
+ * The options for reading an outage log. `namedBy` says whether the log's path came from the command line or
+ * a scenario. The other options are detected or have a default if omitted.
  */
 export interface LogOptions {
   readonly namedBy: NamedBy;
   /**
-   * The names of the log columns to read. `part` names the column that identifies the component or, in a
-   * Prometheus log, the label that does.
+   * The name of the log column (or Prometheus label) that identifies the component. `start`, `end` and
+   * `cause` name the other columns to read.
    */
   readonly part?: string;
   readonly start?: string;

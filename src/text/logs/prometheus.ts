@@ -79,7 +79,10 @@ export function readPrometheus(
   };
 }
 
-/** Keeps the series that indicate outages: only Ready among node conditions, and only firing alerts. */
+/**
+ * Keeps the Prometheus series that can show outages. Drops node conditions other than `Ready`, and alerts
+ * that are only pending.
+ */
 function relevantSeries(result: readonly JsonFields[]): JsonFields[] {
   const labelsOf = ({ metric }: JsonFields) => fieldsOf(metric);
   const isReady = ({ condition, status }: JsonFields) => condition === "Ready" && status === "true";

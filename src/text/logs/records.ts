@@ -54,7 +54,8 @@ function outageOfStatusPage(incident: JsonFields): JsonFields[] {
   const down = affected.filter(({ new_status }) => DOWN.includes(textOf(new_status)));
   const isOutage = affected.length > 0 ? down.length > 0 : impact !== "none" && impact !== "maintenance";
   if (!isOutage) return [];
-  // Prefer the incident's own component names, because updates prefix them with the name of their group.
+  // Take component names from the status page incident itself where possible. Its status updates prefix each
+  // name with that of the component's group.
   const componentsById = new Map(
     itemsOf(components).map((component) => [fieldsOf(component).id ?? component, component]),
   );

@@ -27,8 +27,9 @@ export interface LogCoverage {
    */
   readonly subjects: number;
   /**
-   * Maps each component to the index of the group that it is counted in (`subject`), and to the period in
-   * which its outages must start to be counted.
+   * Says how to count each component's outages, keyed by component index. `subject` is the index of the group
+   * that they count toward, such as the hosts of one cluster. Only outages that start within the given period
+   * count.
    */
   readonly parts: ReadonlyMap<number, Period & { readonly subject: number }>;
   /** The end of the observation period, in seconds. Outages that last beyond it are truncated. */
@@ -82,8 +83,8 @@ export function failuresAmong<Cause>(spans: readonly OutageSpan<Cause>[]): Outag
 }
 
 /**
- * Returns the statistics listed in `MEASURES` for the outages of one group of components. `spans` must be
- * sorted by start. Without outages, the median is NaN.
+ * Summarizes the outages of one group of components, in the order of `MEASURES`: failure count, median and
+ * total duration, and so on. `spans` must be sorted by start. Without outages, the median is NaN.
  */
 export function outageStatistics(spans: readonly OutageSpan<unknown>[]): number[] {
   const failures = failuresAmong(spans);

@@ -5,8 +5,8 @@ export interface SvgBlock {
   readonly width: number;
   readonly height: number;
   /**
-   * Returns the SVG of the block at (`x`, `y`). Frames stretch to `width`, which is at least the block's own
-   * width.
+   * Returns the SVG that draws this block at (`x`, `y`). If the block is a frame, it stretches to `width`,
+   * which is at least the block's own width.
    */
   readonly draw: (x: number, y: number, width: number) => string;
 }

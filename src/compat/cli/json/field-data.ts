@@ -12,7 +12,10 @@ function levelOf(kind: string): string {
   return kind === "feed" ? "power-feed" : kind;
 }
 
-/** Adds the 0.1.0 field `levels` to an entry in the list of data sets. */
+/**
+ * Adds `levels` to the JSON summary of a built-in failure data set. The field lists the kinds of components
+ * that the data covers, under their 0.1.0 names (`power-feed` for `feed`).
+ */
 export function withLevelNames(entry: { readonly kinds: readonly string[] }): object {
   return { ...entry, levels: entry.kinds.map(levelOf) };
 }

@@ -36,8 +36,8 @@ interface ProbeCase {
 
 const CLUSTER = "clusters.site";
 /**
- * The text shown as the source of a default that keeps its 0.1.0 value, which conversion to the current
- * scenario format writes out explicitly.
+ * The text shown as the origin of a default value that is kept from quorate 0.1.0. Converting a 0.1.0
+ * scenario to the current format writes such values out explicitly.
  */
 const UNCHANGED = "the default of 0.1.0";
 
@@ -112,8 +112,8 @@ function methodIn(probed: ProbeCase): LegacyDefault[] {
 }
 
 /**
- * Returns the default of an engine policy setting: the platform's value or, if it sets none, the engine's
- * fallback.
+ * Returns the platform's default for the simulation parameter `policies.<section>.<key>`. If the platform has
+ * none, returns the simulator's general default.
  */
 function policyIn(probed: ProbeCase, section: string, key: string): LegacyDefault[] {
   const settings: Readonly<Record<string, Settings>> = POLICY_SETTINGS;

@@ -10,12 +10,12 @@ import catalog from "./platform-settings.json" with { type: "json" };
 
 interface SettingEntry {
   readonly path: string;
-  /** The platforms that have this setting; absent if all of them do. */
+  /** The platforms that support this configuration key. Absent if all of them do. */
   readonly platforms?: readonly string[];
   readonly defaults?: readonly object[];
   /**
-   * Default values that release 0.1.0 had for a list-valued setting that is now empty by default. They are
-   * printed after the current default and labeled with that release.
+   * The items that this option's default list had in release 0.1.0, if the list is now empty by default. They
+   * are printed after the current default and labeled with that release.
    */
   readonly withdrawn?: readonly object[];
 }

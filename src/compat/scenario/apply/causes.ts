@@ -70,8 +70,8 @@ function subjectsOf(
 }
 
 /**
- * Returns the index of the entry in `changes` (planned rollouts) that represents a cluster's host
- * maintenance, or -1 if there is none.
+ * Returns the index in `changes`, a list of planned rollouts, of the one that performs maintenance on the
+ * given cluster's hosts, or -1 if there is none.
  */
 function changeOf(context: ApplyContext, changes: readonly Change[], { index }: ClusterEntry): number {
   return changes.findIndex(

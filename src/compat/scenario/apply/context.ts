@@ -1,4 +1,7 @@
-/** The state shared by the steps that apply a 0.1.0 scenario: old component names and error reporting. */
+/**
+ * The state shared by the steps that add the contents of a 0.1.0 scenario to the compiled model. It resolves
+ * 0.1.0 component names and reports errors.
+ */
 import type { Compilation } from "../../../scenario/compile/compilation.ts";
 import type { KeyPath } from "../../../scenario/paths.ts";
 import { suggestion } from "../../../text/nearest.ts";
@@ -29,9 +32,15 @@ export class ApplyContext {
    * or one domain, such as `rack-1`.
    */
   readonly domains: Sets;
-  /** The hosts by name, such as `prod`, `prod/group` or `prod/group-01`. */
+  /**
+   * Maps a name to the indexes of the hosts that it refers to. The name can be a cluster (`prod`), a host
+   * group (`prod/group`) or one host (`prod/group-01`).
+   */
   readonly hosts: Sets;
-  /** The instances by name, such as `prod/group` or `prod/group-1`. */
+  /**
+   * Maps a name to the indexes of the instances that it refers to. A name can denote an instance group, such
+   * as `prod/group`, or one instance, such as `prod/group-1`.
+   */
   readonly instances: Sets;
 
   constructor(compilation: Compilation, old: OldScenario) {

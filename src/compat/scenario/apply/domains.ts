@@ -95,8 +95,8 @@ function requirementsOf(
         at,
         `"${entry}" refers to ${set.length} domains; name one (${entry}-1), or write {of: [${entry}], atLeast: 1}`,
       );
-    // Distribute the hosts or domains in contiguous blocks: the first ones go in the first enclosing domain,
-    // and so on.
+    // Split the hosts or domains into consecutive blocks, one per enclosing domain. With 4 hosts and 2 racks,
+    // the first two hosts go in the first rack.
     const domain = set[position === undefined ? 0 : Math.floor((position.index * set.length) / position.of)];
     if (domain === undefined) return [];
     const { isPlace } = context.compilation.domains[domain];
@@ -132,8 +132,9 @@ function redundancyOf(
 }
 
 /**
- * Replaces each domain's 0.1.0 level name with its current kind, which results use. The old names are needed
- * only to resolve the file's placement rules and datastores.
+ * Renames each failure domain's level from the name used in a 0.1.0 scenario file to the current kind, such
+ * as "rack", which results show. Until then, the old names are needed to resolve the file's placement rules
+ * and datastores.
  */
 export function restoreKinds({ compilation: { domains, domainSpecs } }: ApplyContext): void {
   domains.forEach((domain, i) => {

@@ -53,8 +53,9 @@ function amend(
 }
 
 /**
- * Merges the lists of failure processes of several host groups that inherit the same failure mode from their
- * cluster, so that the mode's common cause can fail hosts of all these groups together.
+ * Lets one common-cause failure hit hosts in several host groups that inherit the same failure mode from
+ * their cluster. Each group starts with its own list of the failures that can be triggered, and this merges
+ * those lists into the first.
  */
 function join({ compilation: { processGroups } }: ApplyContext, [first, ...others]: readonly string[]): void {
   const joined = processGroups.get(first);

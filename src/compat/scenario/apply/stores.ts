@@ -73,7 +73,10 @@ function storeOf(context: ApplyContext, cluster: ClusterEntry, name: string, spe
 
 type StoreMaintenance = ReplicatedDatastore["maintenance"];
 
-/** Converts a cluster's 0.1.0 `keepsVolumes` setting to the maintenance policy of a datastore. */
+/**
+ * Returns the policy for when a datastore's hosts may enter maintenance. `keepsVolumes`, from the 0.1.0
+ * scenario format, tells whether volumes must stay available during maintenance.
+ */
 export function maintenanceOf(
   byDefault: StoreMaintenance,
   keepsVolumes: boolean | undefined,

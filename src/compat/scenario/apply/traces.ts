@@ -39,8 +39,8 @@ function traceOf(context: ApplyContext, name: string, spec: OldTrace, { length, 
     const part = partOf(context, spec, component, line, path);
     byComponent.set(component, -1);
     if (part === undefined) continue;
-    // Two names in the outage trace may map to the same component, in which case they share one failure
-    // process.
+    // Two names in the outage trace may refer to the same component. Their outages then replay through one
+    // failure mode of that component.
     const called = `${compilation.nameOf(part.owner, part.subject)} trace ${name}`;
     const process =
       byPart.get(called) ?? compilation.addProcess(asOld(path), { name: called, ...part, cause });

@@ -77,9 +77,9 @@ const ofHost = {
 };
 
 /**
- * Returns a grammar rule that accepts either the name of a set of field data (published failure rates) or a
- * map of failure modes. The rule `whole` checks each mode. If the map names a data set under the key `from`,
- * its modes may be incomplete, and the rule `partial` checks them instead.
+ * Returns a validator for a component's failures in a 0.1.0 scenario. It accepts the name of a data set of
+ * published failure rates, or a map of failure modes, each checked by `whole`. A map that extends a data set
+ * (key `from`) may have incomplete modes, so `partial` checks those instead.
  */
 function failures<T>(
   whole: GrammarRule<T>,
@@ -132,8 +132,8 @@ const commonCause = map(
 export const commonCauses = applied(
   named(
     refined(commonCause, (cause, _, path, checked) => {
-      // `whenBack` matters only if the key `spread` staggers the failures over time. Otherwise all components
-      // fail at once, so no failures are pending when the trigger recovers.
+      // `whenBack` says whether a cascading failure continues after its trigger recovers. That matters only
+      // if the key `spread` staggers the failures over time. Otherwise all components fail at once.
       if (cause.when?.whenBack === "go-on" && cause.spread !== undefined)
         checked.removed.push(
           removal(

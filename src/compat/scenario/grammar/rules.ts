@@ -134,7 +134,10 @@ export function either<A, B>(
   return (written, path, checked) => (isFirst(written) ? first : second)(written, path, checked);
 }
 
-/** Returns a rule that passes the result of `rule` to `next`, unless `rule` reported an error. */
+/**
+ * Adds a second step to `rule`, a function that parses a scenario value. The returned rule passes the parsed
+ * value to `next` for further checks or conversion, unless `rule` reported an error.
+ */
 export function refined<A, B>(
   rule: GrammarRule<A>,
   next: (value: A, written: unknown, path: KeyPath, checked: Checked) => B,
@@ -156,8 +159,8 @@ function classified<T>(rule: GrammarRule<T>): Classified<T> {
 export const translated = classified;
 
 /**
- * Marks a 0.1.0 scenario key as one that the code in apply/ sets directly on the compiled model when the file
- * is run, instead of through the current scenario format.
+ * Marks a 0.1.0 scenario key that is not translated to the current format. Instead, the code in apply/ writes
+ * its value directly into the compiled model when the file is run.
  */
 export function applied<T>(rule: GrammarRule<T>): Classified<T> {
   return classified((written, path, checked) => {

@@ -27,23 +27,27 @@ export class BadChanges implements Mechanism {
   private readonly noticeTimer: number;
   private readonly rolloutStream: Int32Array;
   private readonly noticeStream: Int32Array;
-  /** For each bad change (a possible defect of a rollout), 1 while the current rollout has that defect. */
+  /** For each defect that a rollout can have, 1 while the current rollout has it. */
   private readonly isBad: Uint8Array;
-  /** For each bad change, the incident of its latest bad rollout, or `NONE` if none is open yet. */
+  /**
+   * For each possible defect of a rollout, the incident opened for the latest rollout that had the defect, or
+   * `NONE` if none has been opened yet.
+   */
   private readonly incident: Int32Array;
   /**
-   * For each bad change (a possible defect of a rollout), the list of failure processes that it can trigger.
-   * In this class, a "victim" is one of those processes, identified by its index in the concatenation of all
-   * lists.
+   * For each possible defect of a rollout, the failures that it can trigger, each being one failure mode of
+   * one component. This class calls such a failure a "victim", and identifies it by its index in the
+   * concatenation of all lists.
    */
   private readonly victims: Lists;
   /**
-   * For each component, its failure processes that a bad change can trigger, as indices into `victims.items`.
+   * For each component, the ways in which a defective rollout can make it fail, as indices into the list of
+   * all such failures, `victims.items`.
    */
   private readonly victimsAt: Lists;
   /**
-   * For each failure process in `victims.items`, the index of the bad change (defective rollout) that can
-   * trigger it.
+   * For each entry of `victims.items` (a failure that a defective rollout can trigger), the index of that
+   * rollout defect in `Model.badChanges`.
    */
   private readonly badChangeOf: Int32Array;
   private readonly failTimer: number;
@@ -75,7 +79,8 @@ export class BadChanges implements Mechanism {
 
   /**
    * Schedules the random draws that decide whether the new rollout of `change` is defective. Each draw is a
-   * separate event, so that an importance-sampling branch can split off right after it.
+   * separate event, so that importance sampling can copy the simulation right after it and force a defect in
+   * the copy.
    */
   rolloutBegan(change: number): void {
     const { model, engine } = this.context;
@@ -149,9 +154,9 @@ export class BadChanges implements Mechanism {
   }
 
   /**
-   * Attributes the following events to the incident of a defective rollout, and opens that incident on the
-   * first call. If `part` is a host or instance, the incident names its cluster as the origin, because the
-   * first component to fail is no more at fault than the others.
+   * Attributes the events that follow to a defective rollout. The first call opens an incident (a failure and
+   * its consequences) that starts at the failed component `part`. For a host or instance, it starts at the
+   * cluster instead, because the first component to fail is no more at fault than the others.
    */
   private enterIncident(badChange: number, part: number): void {
     const { model, engine, state, parts, events } = this.context;

@@ -1,10 +1,10 @@
 /**
- * Runs the rollout stages that update hosts, by handing each host in turn to `Maintenance`. No drain starts
- * outside the change's maintenance window, or while the management plane is down, the cluster is degraded,
- * admission control cannot spare the host, or the datastore is waiting for replicas. A cluster runs one stage
- * at a time, and other changes wait.
- * Event handlers here only schedule a timer for the same instant, so this class never acts in the middle of
- * another mechanism's update, and it handles simultaneous events in one pass.
+ * Runs the steps of a rollout that update hosts, by handing each host in turn to `Maintenance`. No drain
+ * starts outside the change's maintenance window, or while the management plane is down, the cluster is
+ * degraded, admission control cannot spare the host, or the datastore is waiting for replicas. A cluster runs
+ * one such step at a time, and other changes wait.
+ * Event handlers here only schedule a timer for the same instant. This class therefore never acts in the
+ * middle of another module's update, and it handles simultaneous events in one pass.
  */
 import { NONE } from "../../../kernel/none.ts";
 import { nextOpen } from "../../../model/hours.ts";
@@ -31,13 +31,13 @@ export class HostStages implements Mechanism, StageRunner {
   /** For each change, the index of the current stage of its rollout. */
   private readonly stage: Int32Array;
   /**
-   * For each change, the cluster for which its rollout is queued, or `NONE`. Only one rollout at a time may
-   * work on a cluster's hosts.
+   * For each planned change, such as a host upgrade, the cluster that its rollout is waiting for, or `NONE`.
+   * Only one rollout at a time may work on a cluster's hosts.
    */
   private readonly awaited: Int32Array;
   /**
-   * For each change, the number of hosts in the current rollout stage whose maintenance has been started or
-   * skipped.
+   * For each planned change, how many hosts in the batch now being rolled out have had their maintenance
+   * started or skipped.
    */
   private readonly begun: Int32Array;
 
@@ -62,8 +62,8 @@ export class HostStages implements Mechanism, StageRunner {
   }
 
   /**
-   * Stops the current rollout stage of `change`. Hosts that are already out of service finish their
-   * maintenance, and hosts that are draining stay in service.
+   * Stops the rollout `change` from working on any more of its current group of hosts. Hosts that are already
+   * out of service finish their maintenance, and hosts that are draining stay in service.
    */
   stopStage(change: number): void {
     const hosts = this.hostsOf(change);
@@ -77,7 +77,7 @@ export class HostStages implements Mechanism, StageRunner {
 
   /**
    * Handles a host that could not be drained. On some platforms, a rollout that updates one host at a time
-   * then skips the remaining hosts of its current stage.
+   * then skips the remaining hosts in the current step of its plan.
    */
   hostSkipped(host: number): void {
     const { hosts, clusters, changes } = this.context.model;
@@ -118,8 +118,8 @@ export class HostStages implements Mechanism, StageRunner {
   }
 
   /**
-   * Starts draining as many hosts of `cluster` as are allowed now, and ends the rollout stage once its last
-   * host is done.
+   * Continues rolling maintenance in `cluster` by draining as many further hosts as are allowed now. After
+   * the last host is done, ends this step of the rollout.
    */
   private next(cluster: number): void {
     const change = this.change[cluster];

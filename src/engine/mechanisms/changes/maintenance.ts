@@ -50,13 +50,19 @@ export class Maintenance implements Mechanism {
   private readonly busy: Int32Array;
   /** For each cluster, the hosts that are draining. */
   private readonly draining: ShortLists;
-  /** For each host in maintenance, the change that the maintenance belongs to, or `NONE`. */
+  /**
+   * For each host in maintenance, the index of the planned change (such as a patch rollout) that requested
+   * the maintenance, or `NONE`.
+   */
   private readonly change: Int32Array;
   /** For each host, its maintenance stage: `IDLE`, `DRAINING` or `WORK`. */
   private readonly stage: Uint8Array;
   /** For each host, the number of times that its current drain has been retried. */
   private readonly retries: Int32Array;
-  /** For each host, the incident of its current maintenance. */
+  /**
+   * For each host under maintenance, the number of the incident record to which the consequences of that
+   * maintenance are attributed.
+   */
   private readonly incident: Int32Array;
 
   constructor(context: Context, deps: MaintenanceDeps) {
@@ -80,8 +86,9 @@ export class Maintenance implements Mechanism {
   }
 
   /**
-   * Starts draining `host`, unless it is down, disconnected or already in maintenance. Outside a rollout,
-   * `change` defaults to the model's first change that updates hosts of the same cluster.
+   * Starts draining `host` for maintenance, unless it is down, disconnected or already in maintenance.
+   * `change` is the index of the planned work to do, such as patching. It defaults to the first planned work
+   * that updates hosts of this cluster.
    */
   maintain(host: number, change = this.defaultChange(host)): void {
     if (this.stage[host] !== IDLE || !this.context.state.isOpen(host)) return;
@@ -310,8 +317,8 @@ export class Maintenance implements Mechanism {
   }
 
   /**
-   * Schedules `timer` so that its event belongs to the incident of the host's maintenance, regardless of the
-   * current incident.
+   * Schedules `timer`, and attributes its event to the maintenance of `host` rather than to the incident that
+   * is currently being handled.
    */
   private scheduleFor(host: number, timer: number, time: number): void {
     const { queue } = this.context.engine;

@@ -20,7 +20,10 @@ export class OperatorErrors implements Mechanism {
   private readonly timer: number;
   /** For each operator error, the random stream that decides whether it occurs, and after what delay. */
   private readonly stream: Int32Array;
-  /** For each operator error, the random stream that chooses the wrong component to hit. */
+  /**
+   * For each kind of operator error, the random stream that chooses which component the operator takes down
+   * by mistake.
+   */
   private readonly hitStream: Int32Array;
 
   constructor(context: Context, failures: Failures, isUp: IsUp) {
@@ -44,9 +47,9 @@ export class OperatorErrors implements Mechanism {
   }
 
   /**
-   * Decides at random whether an operator error keeps the component `part` down after a rollout's work on it.
-   * If the error has no delay, its failure occurs before any event that the component's return schedules for
-   * this instant.
+   * Decides at random whether an operator error keeps the component `part` down after a rollout has worked on
+   * it. An error with no delay fails the component before any simultaneous event that its return to service
+   * triggers.
    */
   workDone(change: number, part: number): void {
     this.draw(change, part, "itself");
@@ -101,8 +104,9 @@ export class OperatorErrors implements Mechanism {
   }
 
   /**
-   * Chooses the component that an operator hits by accident, uniformly among the other candidates that are
-   * up. Returns its failure process, or `NONE` if there is no such component.
+   * Chooses the component that an operator takes down by accident, uniformly among the candidates that are
+   * up, except the intended one. Returns the index in `model.processes` of the failure to inject, or `NONE`
+   * if no candidate qualifies.
    */
   private chooseWrongTarget(error: number): number {
     const { model, engine, parts } = this.context;

@@ -33,14 +33,14 @@ export class RollingStages implements Mechanism, StageRunner {
   private readonly nextTimer: number;
   private readonly openTimer: number;
   /**
-   * For each change and rollout stage, the components that count against the `atOnce` concurrency limit while
-   * they are down.
+   * For each change, such as an upgrade, and each step of its rollout, the components that count while they
+   * are down against `atOnce`, the limit on how many may be out of service at once.
    */
   private readonly partsOf: readonly (readonly ReadonlySet<number>[])[];
   private readonly stream: Int32Array;
   /**
-   * For each change, the index of its current rollout stage, or `NONE` unless this class is running that
-   * stage.
+   * For each change, the index of the rollout step that is now updating instances, failure domains or
+   * services in place, or `NONE` if no such step is running.
    */
   private readonly stage: Int32Array;
   /**
@@ -53,7 +53,9 @@ export class RollingStages implements Mechanism, StageRunner {
    * yet.
    */
   private readonly busy: Int32Array;
-  /** For each change, the number of components in `partsOf` that are down, for any reason. */
+  /**
+   * For each planned change, how many of the components that it targets are currently down, for any reason.
+   */
   private readonly down: Int32Array;
   /** For each component, the change whose rollout is working on it, or `NONE`. */
   private readonly outFor: Int32Array;
@@ -111,8 +113,9 @@ export class RollingStages implements Mechanism, StageRunner {
   }
 
   /**
-   * Starts updating the next component of the rollout stage if allowed, or ends the stage. Only one update
-   * starts per event, so that each has a separate chance of an operator error.
+   * Starts updating the next component in the rollout's current batch if allowed, or ends the batch once all
+   * are done. Only one update starts per simulation event, so that each has a separate chance of an operator
+   * error.
    */
   private next(change: number): void {
     const stage = this.stage[change];

@@ -8,11 +8,15 @@ import { nextOpen } from "../../../model/hours.ts";
 import type { Context, Mechanism } from "../context.ts";
 
 /**
- * Runs one stage of a rollout, and emits `stageEnded` when it is done. Changes and stages are given by index.
+ * Applies a planned change to the components in one step (stage) of its rollout, and emits `stageEnded` when
+ * it is done. Changes and stages are given by index.
  */
 export interface StageRunner {
   beginStage(change: number, stage: number): void;
-  /** Stops a rollout stage from starting work on further components. Work in progress is completed. */
+  /**
+   * Stops one stage of a rollout (a group of components that are changed together) from starting on further
+   * components. Work in progress is completed.
+   */
   stopStage(change: number, stage: number): void;
 }
 
@@ -31,7 +35,7 @@ export class Rollouts implements Mechanism {
   private readonly stage: Int32Array;
   /** For each change, 1 if a rollout is due and has not started yet. */
   private readonly isDue: Uint8Array;
-  /** For each change, 1 if its current rollout has been stopped. */
+  /** For each planned change (such as an upgrade), 1 if its current rollout has been stopped. */
   private readonly isStopped: Uint8Array;
 
   constructor(context: Context, onHosts: StageRunner, onOthers: StageRunner) {
@@ -93,8 +97,8 @@ export class Rollouts implements Mechanism {
     this.isStopped[change] = 0;
     this.stage[change] = 0;
     events.rolloutBegan(change);
-    // Start the first rollout stage from a timer, so that it runs after the random draws that decide whether
-    // this rollout is defective.
+    // Start the rollout's first step from a zero-delay timer, so that it runs after the random draws that
+    // decide whether this rollout is defective.
     queue.schedule(this.stageTimer + change, queue.now);
   }
 

@@ -55,7 +55,8 @@ export class Demand implements Mechanism {
   private readonly demandedAt: Float64Array;
   /**
    * 1 for each cluster in which something other than CPU demand has changed since its last hourly demand
-   * update.
+   * update. Such a cluster will probably change again, so searching ahead for updates to skip would waste
+   * time.
    */
   private readonly wasWoken: Uint8Array;
   private readonly noLoads: Float64Array;
@@ -134,10 +135,10 @@ export class Demand implements Mechanism {
   }
 
   /**
-   * Skips the upcoming hourly CPU demand updates of `cluster`, at most until the end of the day. It skips
-   * only hours in which no host will be overloaded and the standard deviation of host loads stays below
-   * `deviation`. A host's load is its CPU demand times its entry in `perCore`, which is indexed by the host's
-   * position in the cluster. `count` is the number of nonzero entries in `perCore`.
+   * Saves simulation time by skipping the hourly CPU demand updates of `cluster`, at most until the end of
+   * the day. An hour is skipped only if no host will be overloaded and the standard deviation of host loads
+   * stays below `deviation`. `perCore` holds the load that one core of demand adds to each host, by position
+   * in the cluster. `count` is the number of its nonzero entries.
    */
   rest(cluster: number, perCore: Float64Array, count: number, deviation: number): void {
     const { model, engine } = this.context;
@@ -204,8 +205,8 @@ export class Demand implements Mechanism {
 
   private step(cluster: number): void {
     const { model, engine, path } = this.context;
-    // Unmet CPU demand is not recorded in an importance-sampling branch, so a branch needs hourly updates
-    // only if the cluster has a rebalancer.
+    // A branch (a copy of the simulation with an injected failure) does not record unmet CPU demand. It
+    // therefore needs hourly demand updates only if the cluster has a rebalancer.
     const spec = model.clusters[cluster];
     if (path.branch !== NONE && !isRebalanced(spec)) {
       this.isResting[cluster] = 0;
@@ -214,8 +215,8 @@ export class Demand implements Mechanism {
     this.catchUp(cluster);
     engine.queue.schedule(this.timer + cluster, (this.forecast.steps[cluster] + 2) * STEP);
     this.recompute(cluster);
-    // Looking ahead for hourly demand updates that can be skipped takes time. Do not look ahead if the
-    // cluster changed in the last hour, because it will probably change again.
+    // Do not search for upcoming hourly demand updates to skip if the cluster changed in the last hour. The
+    // search takes time, and the cluster will probably change again.
     if (!isRebalanced(spec) && this.wasWoken[cluster] === 0) this.rest(cluster, this.noLoads, 1, Infinity);
     this.wasWoken[cluster] = 0;
   }

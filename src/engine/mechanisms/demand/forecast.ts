@@ -1,14 +1,17 @@
 /**
- * Precomputes the total CPU demand on each host for every hour of the current day. Events change only where
- * an instance runs, never what it demands (profiles.ts), so a move transfers the instance's remaining hours
- * from one host to the other.
+ * Precomputes the total CPU demand on each host for every hour of the current day. An instance's demand does
+ * not depend on simulated events (see profiles.ts). When an instance moves, its demand for the rest of the
+ * day is therefore subtracted from the old host and added to the new one.
  */
 import type { Journal } from "../../../kernel/journal.ts";
 import { NONE } from "../../../kernel/none.ts";
 import type { Context } from "../context.ts";
 import { Profiles, STEPS_PER_DAY } from "./profiles.ts";
 
-/** The undo journal saves the hourly demand in blocks of 2^ROW_SHIFT hosts. */
+/**
+ * The hourly CPU demand of hosts is backed up before it changes, so that the simulation can be rewound. Each
+ * backup covers a block of 2^ROW_SHIFT hosts.
+ */
 const ROW_SHIFT = 2;
 
 export class Forecast {
@@ -114,8 +117,8 @@ export class Forecast {
   }
 
   /**
-   * Saves the demand row of `host` for rollback before it is changed, and returns the row's offset in
-   * `hourly`.
+   * Returns the offset in `hourly` of the CPU demand values of `host`, for writing. It first backs them up,
+   * so that the simulation can be rewound.
    */
   private writableRow(host: number): number {
     this.journal.changing(host >> ROW_SHIFT);

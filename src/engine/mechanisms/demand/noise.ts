@@ -23,7 +23,10 @@ export const SERIES_HOURS = 1 << 16;
 export const NOISE_RESOLUTION = 2 ** -14;
 
 export interface NoiseSeries {
-  /** The factor by which CPU demand is multiplied in each hour of the circular series. */
+  /**
+   * The random factor by which CPU demand is multiplied in each hour. After the last hour, the series
+   * repeats.
+   */
   readonly factors: Float32Array;
   readonly maxFactor: number;
 }

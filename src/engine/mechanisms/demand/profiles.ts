@@ -64,7 +64,8 @@ export class Profiles {
     const { model, engine } = context;
     const { instances } = model;
     const profileOf = denseIds(model.groups.map(({ cpu, demand }) => JSON.stringify([cpu, demand])));
-    // Pick one representative instance group per profile.
+    // Instance groups with equal vCPUs and demand settings share a demand profile. Pick one group to
+    // represent each profile.
     const groups = [...new Map(model.groups.map((group, index) => [profileOf[index], group])).values()];
     const seriesByProfile = groups.map(({ demand }) => noiseSeriesOf(demand));
     const distinct = [...new Set(seriesByProfile)];
@@ -84,13 +85,17 @@ export class Profiles {
     this.stream = Int32Array.from(instances, ({ name, group }) =>
       model.groups[group].demand.noise > 0 ? engine.stream(`${name}|demand`) : NONE,
     );
-    // Use a journaled array, because those are not copied at each savepoint. The offsets never change once a
-    // savepoint exists, so writes to them need no undo log entries.
+    // Keep the offsets out of simulation snapshots by using a journaled array, which is restored from an undo
+    // log instead of being copied. The offsets never change once a snapshot exists, so writes to them need no
+    // log entries.
     this.offset = engine.arrays.journal(instances.length).int32();
     this.noiseAt = new Int32Array(instances.length);
   }
 
-  /** Draws each instance's random offset into its noise series for a new replication. */
+  /**
+   * Prepares a new replication. Each instance reads the noise in its CPU demand from an hourly series, and
+   * this picks a random hour of that series to start from.
+   */
   start(): void {
     const { streams } = this.context.engine;
     this.stream.forEach((stream, instance) => {
@@ -122,10 +127,10 @@ export class Profiles {
   }
 
   /**
-   * Sets the 24 hourly values that start at index `row` of `sums` to the total demand of the first `count`
-   * entries of `instances`, for the day that begins at hour `step`. Overwrites `instances`. This method
-   * dominates the run time of an uneventful year, so instances with the same demand profile, which differ
-   * only in their noise, have their noise factors summed first.
+   * Computes one day of total hourly demand for the first `count` entries of `instances`, starting at hour
+   * `step`. Writes the 24 totals to `sums` from index `row`, and overwrites `instances`. This method
+   * dominates the run time of an uneventful year. To save time, it sums the noise factors of instances that
+   * have the same demand profile, and applies the profile once.
    */
   sumDay(instances: Int32Array, count: number, step: number, sums: Float64Array, row: number): void {
     const { profile, noiseAt } = this;

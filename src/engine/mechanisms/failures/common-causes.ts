@@ -39,36 +39,39 @@ export class CommonCauses implements Mechanism {
   private readonly streams: Int32Array;
   private readonly repairStreams: Int32Array;
   /**
-   * The random streams that decide which failure processes a common cause hits. There is one stream per cause
-   * and process, so that adding a host does not change the draws of the other hosts.
+   * The random number streams that decide which components a common cause fails. Each cause has one stream
+   * per component failure mode that it can trigger, so that adding a host does not change the draws of the
+   * other hosts.
    */
   private readonly hitStreams: readonly Int32Array[];
   private readonly spreadStreams: readonly Int32Array[];
   /**
-   * For each joint failure (a common cause that hits a random subset of its failure processes), the random
-   * stream that draws the size of the subset.
+   * For each common cause that fails a random subset of its components together, the random stream that draws
+   * the size of the subset.
    */
   private readonly hitCountStream: Int32Array;
   /**
-   * Scratch space for each common cause that hits a random subset of its failure processes: one uniform draw
-   * per process. `sorted` holds the same draws in order.
+   * Scratch space for choosing which of its possible failures a common cause triggers. For each cause that
+   * triggers a random subset, it holds one uniform draw per possible failure. `sorted` holds the same draws
+   * in order.
    */
   private readonly drawn: readonly Float64Array[];
   private readonly sorted: readonly Float64Array[];
   /**
-   * For each common cause, the index of its first delayed hit. A cause with a delay has one delayed hit (a
-   * scheduled failure) per failure process, and hits are numbered consecutively across all causes.
+   * A common cause is one event that fails several components, possibly after a delay. A cause with a delay
+   * has one entry (a hit) in `hitCause` and `hitTime` for each failure that it can schedule. This array holds
+   * the index of each cause's first entry.
    */
   private readonly firstHit: Int32Array;
   private readonly hitCause: Int32Array;
   /**
-   * For each delayed hit (a failure that a common cause has scheduled), the time at which it is due, in
-   * seconds.
+   * For each failure that a common cause has scheduled to occur after a delay, the time at which it is due,
+   * in seconds.
    */
   private readonly hitTime: Float64Array;
   /**
-   * For each trigger (a component whose loss starts a cascading failure), the common cause that it sets off.
-   * Triggers are numbered consecutively across all causes.
+   * A trigger is a component whose loss starts a cascading failure. For each trigger, this holds the index of
+   * the cascade (a common-cause failure) that it starts. The triggers of all cascades share one numbering.
    */
   private readonly triggerCause: Int32Array;
   /** For each trigger of a cascading failure, 1 while the triggering component is down. */
@@ -81,7 +84,7 @@ export class CommonCauses implements Mechanism {
   private readonly wentDownAt: Float64Array;
   /** For each common cause, the time at which it last occurred, in seconds. */
   private readonly firedAt: Float64Array;
-  /** For each common cause, the incident in which it last occurred. */
+  /** For each common cause of failures, the ID of the incident to which its latest occurrence belongs. */
   private readonly firedIn: Int32Array;
   /** For each common cause, the number of its triggering components that are down. */
   private readonly triggersDown: Int32Array;
@@ -179,7 +182,10 @@ export class CommonCauses implements Mechanism {
     return hazard(model.commonCauses[cause].interval, engine.queue.now - this.occurredAt[cause]);
   }
 
-  /** Starts a spontaneous event of `cause` now, as a new incident, and restarts the cause's clock. */
+  /**
+   * Triggers the common cause `cause`, an event that can fail several components together. It starts a new
+   * incident instead of cascading from another failure. Also schedules its next occurrence.
+   */
   occur(cause: number): void {
     const { model, parts, events } = this.context;
     this.schedule(cause);
@@ -224,7 +230,7 @@ export class CommonCauses implements Mechanism {
   }
 
   /**
-   * Draws which failure processes an occurrence of `cause` hits, and fails those processes. Every process
+   * Draws which of its possible failures the common cause `cause` triggers this time, and triggers them. Each
    * gets a draw even if the outcome cannot matter, so that all scenario variants see the same draws (common
    * random numbers).
    */
@@ -264,7 +270,10 @@ export class CommonCauses implements Mechanism {
     this.fail(cause, this.context.model.commonCauses[cause].processes[0]);
   }
 
-  /** Fails a random subset of the cause's processes, which then share one repair. */
+  /**
+   * Triggers a random subset of the failures that the common cause `cause` can produce. They share one
+   * repair, so they all take equally long to fix.
+   */
   private failJointly(cause: number, { weights, noticed, repair }: JointFailure): void {
     const { model, engine } = this.context;
     const { processes } = model.commonCauses[cause];
@@ -280,9 +289,9 @@ export class CommonCauses implements Mechanism {
   }
 
   /**
-   * Chooses the subset of failure processes that a common cause hits. Draws the subset's size from `weights`
-   * and a uniform number for each process, and returns a threshold: a process is hit if its number is at most
-   * the threshold.
+   * Chooses which of its possible failures a common cause triggers this time. It draws their count from
+   * `weights`, and a uniform random number for each possible failure. Returns a threshold: the failures whose
+   * number is at most the threshold occur.
    */
   private drawThreshold(cause: number, weights: readonly number[]): number {
     const { streams } = this.context.engine;
@@ -300,8 +309,9 @@ export class CommonCauses implements Mechanism {
   }
 
   /**
-   * Schedules the delayed common-cause failure `hit` for `time`, in seconds, unless an earlier one is pending
-   * for the same failure process.
+   * Schedules one delayed failure from a common cause for `time`, in seconds. `hit` identifies the cause
+   * together with the affected failure mode of one component. If that failure is already scheduled, the
+   * earlier time wins.
    */
   private hitLater(hit: number, time: number): void {
     const { queue } = this.context.engine;
@@ -321,10 +331,10 @@ export class CommonCauses implements Mechanism {
   }
 
   /**
-   * Returns whether the cascading failure `cause` can trigger the failure process `process`. It can if the
-   * process's component is up. It also can if the component went down at or after the start of the cascade,
-   * unless the component is one of the cascade's triggers. That exception keeps components from failing each
-   * other in a loop.
+   * Returns whether the cascading failure `cause` may trigger `process`, one failure mode of one component.
+   * It may if that component is up. It also may if the component has gone down since the cascade began,
+   * unless it is one of the components that can start the cascade. That exception keeps components from
+   * failing each other in a loop.
    */
   private isInReach(process: number, cause: number, trigger: Trigger): boolean {
     const { model, state, parts } = this.context;

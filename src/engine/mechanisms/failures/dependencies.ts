@@ -33,13 +33,22 @@ export class Dependencies implements Mechanism {
   private readonly owner: Int32Array;
   /** For each k-of-n requirement, its index in the `requirements` list of the host or domain that has it. */
   private readonly position: Int32Array;
-  /** For each domain and each host, the index of its first requirement. */
+  /**
+   * For each failure domain and each host, the index of its first requirement (a need for k of n domains to
+   * be up) in the arrays that describe all requirements.
+   */
   private readonly firstOf: Readonly<Record<Dependent["owner"], Int32Array>>;
   private readonly effects: readonly Effect[];
   private readonly slow: readonly (Slowness | undefined)[];
-  /** For each domain, the requirements that refer to it. */
+  /**
+   * For each failure domain, the indexes of the dependencies on it, such as a host's need for one of two
+   * power feeds.
+   */
   private readonly requirementsOn: Lists;
-  /** For each requirement, the number of its domains that are up. */
+  /**
+   * For each dependency on a set of failure domains, such as "1 of these 2 power feeds", the number of those
+   * domains that are up.
+   */
   private readonly up: Int32Array;
   /**
    * For each requirement, its ride-through time: how long it may be unmet before its host or domain is
@@ -49,25 +58,35 @@ export class Dependencies implements Mechanism {
   private readonly afterTimer: number;
   private readonly afterStream: Int32Array;
   /**
-   * For each requirement of a host, whether the host's instances are shut down gracefully before the unmet
-   * requirement affects the host.
+   * For each dependency of a host, such as its power supply, whether the host's instances are shut down
+   * gracefully before the loss of that dependency affects the host.
    */
   private readonly isGraceful: readonly boolean[];
-  /** For each requirement, the battery domains that provide its ride-through time, if any. */
+  /**
+   * For each requirement, such as a host's need for power, the batteries that keep it satisfied for a while
+   * after its supply is lost. The batteries are given as failure domain indexes.
+   */
   private readonly batteries: readonly (readonly number[] | undefined)[];
   /**
    * For each failure domain that is a battery, the requirements (such as a host's need for power) that it
    * keeps satisfied for a while after their supply is lost.
    */
   private readonly backedUpBy: Lists;
-  /** For each domain, the number of its own processes that have failed. */
+  /**
+   * For each failure domain, the number of its own unrepaired failures. Failures of the domains that it
+   * depends on do not count.
+   */
   private readonly faults: Int32Array;
   private readonly reserves: Reserves;
   /**
-   * For each requirement, 1 while it is unmet and, after any ride-through time, affects its host or domain.
+   * For each dependency of a host or failure domain, such as its need for power, 1 while it is unmet and any
+   * grace period (such as battery time) has run out.
    */
   private readonly inEffect: Uint8Array;
-  /** For each domain, the number of reasons for it to be down: failed processes plus unmet requirements. */
+  /**
+   * For each failure domain, the number of reasons for it to be down: its own ongoing failures plus its unmet
+   * dependencies, such as lost power.
+   */
   private readonly reasons: Int32Array;
   /** For each domain, 1 during its startup delay, which begins once nothing keeps the domain down anymore. */
   private readonly isStarting: Uint8Array;
@@ -138,17 +157,17 @@ export class Dependencies implements Mechanism {
   }
 
   /**
-   * Returns whether the given requirement is unmet and, after any ride-through time, currently affects its
-   * host or domain.
+   * Returns whether a host or failure domain is currently affected by the loss of the given dependency, such
+   * as power or cooling. It is not yet affected during a grace period, such as a battery's runtime.
    */
   isInEffect({ owner, subject, position }: Dependent): boolean {
     return this.inEffect[this.firstOf[owner][subject] + position] === 1;
   }
 
   /**
-   * Takes `domain` down because one of its failure processes has failed. If it is a battery that was keeping
-   * other components running through a loss of supply, and they have no other working battery, their
-   * ride-through time ends immediately.
+   * Takes the failure domain `domain` down because it has failed itself, rather than lost a dependency. If it
+   * is a battery that is bridging a power loss, the components that it feeds lose power at once, unless they
+   * have another working battery.
    */
   processFailed(domain: number): void {
     this.faults[domain]++;
@@ -172,7 +191,10 @@ export class Dependencies implements Mechanism {
     return this.batteries[requirement]?.every((battery) => this.faults[battery] > 0) ?? false;
   }
 
-  /** Adds a reason for `domain` to be down: a failed process or an unmet requirement. */
+  /**
+   * Counts one more reason for the failure domain to be down: a failure of its own, or the loss of something
+   * that it depends on. The first reason takes it down.
+   */
   domainFault(domain: number): void {
     if (++this.reasons[domain] > 1) return;
     if (this.isStarting[domain] === 1) {
@@ -194,8 +216,8 @@ export class Dependencies implements Mechanism {
    * repair time already includes the startup.
    */
   domainRepaired(domain: number, starts: boolean): void {
-    // Emit `domainSupplied` while the domain still counts as down. If a handler makes it fail on power-up, it
-    // then stays down without coming up in between.
+    // Announce that the domain's dependencies, such as power, are back while it still counts as down. If a
+    // listener makes it fail on power-up, it then stays down without coming up in between.
     if (starts && this.reasons[domain] === 1) this.context.events.domainSupplied(domain);
     if (--this.reasons[domain] > 0) return;
     const { model, engine, events } = this.context;

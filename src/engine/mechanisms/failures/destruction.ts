@@ -12,12 +12,18 @@ export class Destruction implements Mechanism {
   readonly hasUnfinishedWork = false;
   private readonly context: Context;
   private readonly dependencies: Dependencies;
-  /** The failure processes of domains that can destroy disks. */
+  /**
+   * The failure modes of failure domains that can destroy the disks of hosts, as indices into
+   * `Model.processes`.
+   */
   private readonly processes: readonly number[];
-  /** Maps each destructive process to its index in `processes`. */
+  /** Maps the model-wide index of each failure mode that can destroy disks to its position in `processes`. */
   private readonly positions: ReadonlyMap<number, number>;
   private readonly dependents: readonly (readonly Dependent[])[];
-  /** For each entry of `processes`, the incident of its ongoing destructive failure, or `NONE`. */
+  /**
+   * For each failure mode that can destroy disks (each entry of `processes`), the incident of its ongoing
+   * failure, or `NONE`.
+   */
   private readonly incident: Int32Array;
   /** The number of ongoing destructive failures, in a one-element array so that snapshots include it. */
   private readonly underWay: Int32Array;
@@ -45,8 +51,9 @@ export class Destruction implements Mechanism {
   }
 
   /**
-   * Records that the domain failure `process` destroys hardware, as a fire does, and attributes this to the
-   * current incident. Destroys the disks of the hosts that the failure has taken down.
+   * Starts a failure that destroys the hardware in a failure domain, such as a fire. `process` is the index
+   * of that failure in `Model.processes`. Destroys the disks of the hosts that it has taken down, and
+   * attributes the damage to the current incident.
    */
   begin(process: number): void {
     const position = this.positions.get(process) as number;
@@ -63,8 +70,8 @@ export class Destruction implements Mechanism {
   }
 
   /**
-   * Called when a battery or other ride-through time runs out. If the current incident is a failure that
-   * destroys disks, the destruction spreads to the hosts that have just gone down.
+   * Spreads a failure that destroys disks to the hosts that it takes down only after a delay, such as when a
+   * battery runs out. Called when such a delay ends. Does nothing unless the current incident destroys disks.
    */
   reserveExhausted(): void {
     if (this.underWay[0] === 0) return;

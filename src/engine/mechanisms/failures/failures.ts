@@ -40,24 +40,31 @@ export class Failures implements Mechanism {
    */
   private readonly age: Float64Array;
   private readonly subject: Int32Array;
-  /** For each failure process, the index of the component that it belongs to. */
+  /** For each failure process (one failure mode of one component), the index of that component. */
   private readonly owner: Int32Array;
   private readonly ofPart: Lists;
   private readonly isOfHost: Uint8Array;
   private readonly lifetimeStream: Int32Array;
   private readonly diskStream: Int32Array;
   private readonly warningStream: Int32Array;
-  /** For each component, the failure processes that may fail when its power returns. */
+  /**
+   * For each component, its failure modes that can occur when its power returns, as indexes into
+   * `model.processes`.
+   */
   private readonly atStart: Lists;
   private readonly startStream: Int32Array;
   private readonly failed: Uint8Array;
   /** For each failure process, 1 between an advance warning and the failure that the warning announces. */
   private readonly isAnnounced: Uint8Array;
   /**
-   * For each process that was failed for a fixed duration, the time at which that failure ends, in seconds.
+   * For each failure process (one way in which one component can fail), the time at which its current failure
+   * ends, in seconds. It applies only to failures that were given a fixed duration.
    */
   private readonly fixedEnd: Times;
-  /** For each process, the start of its current lifetime, in seconds, or NaN while its clock is stopped. */
+  /**
+   * For each way in which a component can fail, the time in seconds from which the current time to failure is
+   * counted. It is NaN while that count is stopped.
+   */
   private readonly lifetimeStart: Times;
 
   constructor(context: Context, responders: Responders) {
@@ -111,9 +118,9 @@ export class Failures implements Mechanism {
   }
 
   /**
-   * Draws the failures that the return of power causes in the host or domain `part`. Every failure process
-   * makes all its random draws whatever the outcome, to keep the random streams aligned across scenario
-   * variants.
+   * Decides at random which power-up failures occur when power returns to the host or domain `part`. Each
+   * failure mode draws the same random numbers whether or not it occurs, to keep the random streams aligned
+   * across scenario variants.
    */
   powerReturned(part: number): void {
     const { model, engine } = this.context;
@@ -154,8 +161,9 @@ export class Failures implements Mechanism {
   }
 
   /**
-   * Fails `process` as if its lifetime had ended, opening a new incident, unless it has already failed. The
-   * repair takes `repair` seconds, or a random time if that is NaN.
+   * Triggers `process`, one failure mode of one component, as if it had occurred naturally. It counts as a
+   * new root cause. Does nothing if that failure is already ongoing. The repair takes `repair` seconds, or a
+   * random time if that is NaN.
    */
   failNow(process: number, repair: number): void {
     if (this.failed[process] === 1) return;
@@ -166,8 +174,9 @@ export class Failures implements Mechanism {
   }
 
   /**
-   * Fails `process` immediately, within the current incident. Does nothing if the process has already failed
-   * or cannot fail at present, as when its host has not joined yet.
+   * Triggers `process`, one failure mode of one component, immediately. The failure counts as a consequence
+   * of the incident being handled. Does nothing if that mode has already failed or cannot fail now, as when
+   * its host has not joined yet.
    */
   inject(process: number): void {
     if (this.failed[process] === 1 || !this.canFail(process)) return;
@@ -178,17 +187,18 @@ export class Failures implements Mechanism {
   }
 
   /**
-   * Fails `process` for `duration` seconds, within the current incident. The process must not have a repair
-   * time of its own. If it has already failed, it stays failed until the later of the old and new end times.
+   * Triggers `process`, one failure mode of a component, for `duration` seconds as part of the current
+   * incident. The failure mode must not have a repair time of its own. If it is already active, it ends at
+   * the later of the old and new end times.
    */
   injectFor(process: number, duration: number): void {
     this.injectUntil(process, this.context.engine.queue.now + duration);
   }
 
   /**
-   * Fails `process` until the time `end`, in seconds, within the current incident. The process must not have
-   * a repair time of its own. If it has already failed, it stays failed until the later of the old and new
-   * end times.
+   * Triggers `process` (one failure mode of one component) and keeps it failed until the time `end`, in
+   * seconds. The failure counts as part of the incident being handled. The failure mode must not have a
+   * repair time of its own. If it has already failed, the later of the two end times applies.
    */
   injectUntil(process: number, end: number): void {
     if (this.failed[process] === 1 && end <= this.fixedEnd.of(process)) return;
@@ -212,7 +222,8 @@ export class Failures implements Mechanism {
   }
 
   /**
-   * Ends the failure of `process` at the current instant. The process must not have a repair time of its own.
+   * Repairs the failure mode `process`, such as one host's crash, at the current instant. Use it only for
+   * failure modes that have no repair time of their own.
    */
   repairNow(process: number): void {
     if (this.failed[process] === 0) return;
@@ -222,8 +233,8 @@ export class Failures implements Mechanism {
   }
 
   /**
-   * Stops the lifetime clock of `process`, so that the process cannot fail spontaneously until `renew` is
-   * called.
+   * Cancels the next random failure of `process`, which is one failure mode of one component, and any advance
+   * warning of it. No new failure is scheduled until `renew` is called.
    */
   stopClock(process: number): void {
     const { queue } = this.context.engine;
@@ -233,7 +244,10 @@ export class Failures implements Mechanism {
     this.endWarning(process);
   }
 
-  /** Starts a new lifetime for `process`: now, or after its repair if it has failed. */
+  /**
+   * Resets the age of `process` (one failure mode of one component) to zero and schedules its next failure.
+   * If it is currently failed, the new lifetime starts after the repair.
+   */
   renew(process: number): void {
     this.stopClock(process);
     this.lifetimeStart.set(process, this.context.engine.queue.now);
@@ -245,8 +259,8 @@ export class Failures implements Mechanism {
   }
 
   /**
-   * Returns whether `process` can fail now. It cannot if its host has not joined the cluster yet, or if it
-   * models the crash of a guest that is not running.
+   * Returns whether `process`, one failure mode of one component, can occur now. A host cannot fail before it
+   * joins the cluster, and a guest cannot crash while it is not running.
    */
   private canFail(process: number): boolean {
     const { model, state } = this.context;
@@ -300,8 +314,8 @@ export class Failures implements Mechanism {
   }
 
   /**
-   * Clears the outstanding failure warning of `process`, if any, because the process has failed or its
-   * lifetime clock was stopped.
+   * Withdraws the advance warning that a host is about to fail, if the failure mode `process` has issued one.
+   * Called when the failure occurs or its countdown is stopped.
    */
   private endWarning(process: number): void {
     if (this.isAnnounced[process] === 0) return;
@@ -342,8 +356,8 @@ export class Failures implements Mechanism {
   }
 
   /**
-   * Makes the ongoing failure of `process` destroy the disks of its host, or of the hosts that its domain
-   * takes down.
+   * Destroys disks as part of an ongoing failure. `process` identifies one failure mode of one host or
+   * failure domain. A host loses its own disks, and a domain destroys those of the hosts that it takes down.
    */
   loseDisks(process: number): void {
     const { engine, events } = this.context;

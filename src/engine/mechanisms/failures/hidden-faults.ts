@@ -1,8 +1,8 @@
 /**
- * Reveals hidden faults on demand, before a periodic proof test (repairs.ts) would find them. A fault is
- * revealed when a host, a volume or a non-standby service is down or on battery because the faulty component
- * is missing. A host's failure is also revealed if the host had instances, if an instance finds no capacity,
- * or when maintenance of the host's cluster begins.
+ * Reveals an unnoticed failure as soon as the failed component is needed, before a periodic test (repairs.ts)
+ * would find it. It is needed when its absence leaves a host, a volume or a non-standby service down or on
+ * battery. A host's failure is also revealed if the host had instances, if an instance finds no capacity, or
+ * when maintenance of the host's cluster begins.
  */
 import { NONE } from "../../../kernel/none.ts";
 import { type Need, needsByPart } from "../../../model/needs.ts";
@@ -17,14 +17,15 @@ export class HiddenFaults implements Mechanism {
   private readonly isUp: IsUp;
   private readonly isAtWorkIn: (cluster: number) => boolean;
   /**
-   * The failure processes whose faults can stay hidden until a periodic proof test, each with the component
-   * that it belongs to.
+   * The failure modes that can go unnoticed until a periodic test finds them. `process` is the index of the
+   * failure mode, and `part` is the index of its component.
    */
   private readonly faults: readonly { readonly process: number; readonly part: number }[];
   private readonly needs: readonly (readonly Need[])[];
   private readonly timer: number;
   /**
-   * A flag that lets most checks return early: 0 means that no fault is hidden, and 1 means that some may be.
+   * 0 if there are no hidden faults (failures that nobody has noticed yet), and 1 if there may be some. It
+   * lets most checks return early.
    */
   private readonly mayHaveHidden: Uint8Array;
 
@@ -49,8 +50,8 @@ export class HiddenFaults implements Mechanism {
   }
 
   /**
-   * Schedules a check for hidden faults that the loss of a component reveals. The check runs after the other
-   * events of this instant.
+   * Call this when a component is lost, because the loss can reveal faults that nobody has noticed yet.
+   * Schedules a check for them after the other events of this instant.
    */
   partLost(): void {
     const { queue } = this.context.engine;
@@ -70,7 +71,10 @@ export class HiddenFaults implements Mechanism {
     if (this.mayHaveHidden[0] === 1) this.reveal((part) => this.isInDemand(part, parts));
   }
 
-  /** Reveals the hidden faults of all hosts of `cluster`. */
+  /**
+   * Makes the platform or its operators notice any host failures in `cluster` that have gone undetected so
+   * far.
+   */
   inspectHosts(cluster: number): void {
     if (this.mayHaveHidden[0] === 1)
       this.reveal((part) => this.context.model.hosts[part]?.cluster === cluster);
@@ -88,7 +92,7 @@ export class HiddenFaults implements Mechanism {
     if (store.witnessAt !== undefined) this.inspect(parts.of(store.witnessAt));
   }
 
-  /** Reveals the hidden faults of all backup domains. */
+  /** Reveals the faults that nobody has noticed yet in every failure domain of the kind "backup". */
   inspectBackups(): void {
     const { model, parts } = this.context;
     this.reveal((part) => model.domains[part - parts.firstDomain]?.level === "backup");

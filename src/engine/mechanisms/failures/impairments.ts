@@ -1,9 +1,9 @@
 /**
  * Simulates scripted impairments: faults that degrade a failure domain without taking it down, such as a
- * partitioned site or a slow switch. An impairment spreads to a host or domain that needs k of n domains,
- * once fewer than k of them are both up and unimpaired. It does so after the same ride-through time as if the
- * domains were down. On a host, it takes effect through a dedicated failure process. A domain passes it on to
- * its own dependents.
+ * partitioned site or a slow switch. A host or domain that needs k of n domains becomes impaired once fewer
+ * than k of them are both up and unimpaired. This happens after the same delay as if those domains were down,
+ * such as a battery's runtime. Each affected host has a separate failure mode for the impairment. An impaired
+ * domain passes the impairment on to whatever depends on it.
  */
 import { sample } from "../../../kernel/distributions.ts";
 import { NONE } from "../../../kernel/none.ts";
@@ -13,9 +13,10 @@ import type { Dependencies } from "./dependencies.ts";
 import type { Failures } from "./failures.ts";
 
 /**
- * The states of a dependency during a scripted slowdown or partition. `MET`: it is unaffected. `DELAYED`: it
- * is affected, but its ride-through time has not run out. `IMPAIRED`: it passes the effect on to the
- * dependent component.
+ * How a scripted slowdown or network partition affects one dependency, such as a host's need for a switch.
+ * - `MET`: the dependency is unaffected.
+ * - `DELAYED`: it is affected, but the dependent component can still tolerate that for a while.
+ * - `IMPAIRED`: that time has run out, so the dependent component is affected too.
  */
 const MET = 0;
 const DELAYED = 1;
@@ -26,8 +27,8 @@ interface TrackedImpairment extends Impairment {
   /** The time at which the impairment ends, in seconds, or 0 while it is not active. */
   readonly end: Float64Array;
   /**
-   * The state (`MET`, `DELAYED` or `IMPAIRED`) of each dependency in `paths`. These are the dependencies
-   * through which the impairment, such as a partition or slowdown, can spread to hosts.
+   * For each dependency in `paths`, whether this impairment, such as a partition or slowdown, has spread
+   * through it: no (`MET`), not until a delay ends (`DELAYED`), or yes (`IMPAIRED`).
    */
   readonly states: Uint8Array;
   readonly delayTimer: number;
@@ -94,7 +95,10 @@ export class Impairments implements Mechanism {
     this.update();
   }
 
-  /** Recomputes which requirements and hosts the active impairments affect, given the domains that are up. */
+  /**
+   * Recomputes which hosts and dependencies are affected by the scripted partitions, slowdowns and similar
+   * faults that are in progress. The result depends on which failure domains are up.
+   */
   update(): void {
     if (this.underWay[0] === 0) return;
     this.isStale = true;
@@ -112,7 +116,8 @@ export class Impairments implements Mechanism {
   }
 
   /**
-   * Ends an impairment. The failures that it caused on hosts are already scheduled to end at this instant.
+   * Ends a scripted fault such as a partition or slowdown. The failures that it caused on hosts are already
+   * scheduled to end at this instant.
    */
   private finish({ end, states, delayTimer }: TrackedImpairment): void {
     for (const path of states.keys()) this.context.engine.queue.cancel(delayTimer + path);

@@ -1,8 +1,8 @@
 /**
- * Software rejuvenation: resets the time to failure of aging software. If a restart resets a failure process,
- * the process is stopped while its component is not running, and draws a new lifetime whenever the component
- * starts. Some processes are also reset by a live migration, and others only by the rollout of one particular
- * change. Stopping a crashed guest also clears its crash.
+ * Software rejuvenation: resets the time to failure of aging software. A failure mode that a restart resets,
+ * such as a memory leak, is inactive while its component is not running, and draws a new time to failure at
+ * each start. Some failure modes are also reset by a live migration, and others only by the rollout of one
+ * particular change. Stopping a crashed guest also clears its crash.
  */
 import { NONE } from "../../../kernel/none.ts";
 import { type Lists, listsBy } from "../../../model/lists.ts";
@@ -19,8 +19,9 @@ export class Renewal implements Mechanism {
    */
   private readonly processesOf: Lists;
   /**
-   * For each planned change, the failure processes whose age is reset to zero when a rollout of that change
-   * ends. It lists only processes of components that the rollout does not work on directly.
+   * For each planned change, such as an upgrade, the failure modes (indices into `model.processes`) whose age
+   * is reset to zero when its rollout ends. It covers only components that the rollout does not work on
+   * directly.
    */
   private readonly renewedByRollout: Lists;
 
@@ -61,8 +62,9 @@ export class Renewal implements Mechanism {
   }
 
   /**
-   * Resets the age of those failure processes of the component `part` that `by` rejuvenates. `by` is a
-   * restart, a live migration, or the index of a change that was applied.
+   * Makes the component `part` as good as new for each failure mode that the action `by` resets, so that the
+   * mode's age starts again at 0. `by` is a restart, a live migration, or the index of a planned change that
+   * was applied.
    */
   renew(part: number, by: "restart" | "migration" | number): void {
     const { start, items } = this.processesOf;

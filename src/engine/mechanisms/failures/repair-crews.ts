@@ -23,8 +23,8 @@ export class RepairCrews {
   }
 
   /**
-   * Assigns a repairer from `crew` to the failed `process` and returns true, or queues the process and
-   * returns false if all repairers are busy.
+   * Assigns a repairer from `crew` to a failure and returns true. If all repairers are busy, queues the
+   * failure and returns false. `process` identifies what failed, as an index into `Model.processes`.
    */
   take(crew: number, process: number): boolean {
     if (this.busy[crew] < this.model.crews[crew].size) {
@@ -39,7 +39,8 @@ export class RepairCrews {
   }
 
   /**
-   * Releases a member of `crew` after a repair. Returns the queued process whose repair begins next, or -1.
+   * Releases a member of `crew` after a repair. Returns the queued failure to repair next, as an index into
+   * `model.processes`, or -1.
    */
   free(crew: number): number {
     const process = this.first[crew];

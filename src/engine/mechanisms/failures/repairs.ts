@@ -1,7 +1,7 @@
 /**
- * Takes a failed process through its repair. The failure is noticed (immediately, after a delay, or at the
- * next proof test), waits until a member of its crew is free and has arrived, and then takes its repair time.
- * Failed services and shared repairs bypass the crew's queue.
+ * Simulates the repair of a failed component. The failure is noticed immediately, after a delay, or at the
+ * next periodic test. The repair starts once a member of the repair crew is free and has arrived. Failed
+ * services, and repairs that fix several failures at once, bypass the crew's queue.
  */
 
 import { type Distribution, isNever, sample } from "../../../kernel/distributions.ts";
@@ -13,9 +13,12 @@ import type { Responders } from "../responders.ts";
 import { RepairCrews } from "./repair-crews.ts";
 
 export class Repairs {
-  /** For each process, the incident in which it last failed. */
+  /** For each failure process (one failure mode of one component), the incident in which it last failed. */
   readonly incident: Int32Array;
-  /** For each process, a preset duration of its next repair, in seconds, or NaN to draw one. */
+  /**
+   * For each failure process (one way in which a component can fail), the duration of its next repair in
+   * seconds, or NaN to draw it at random.
+   */
   readonly presetDuration: Times;
   private readonly context: Context;
   private readonly responders: Responders;
@@ -25,23 +28,23 @@ export class Repairs {
   private readonly beginTimer: number;
   private readonly endTimer: number;
   private readonly repair: readonly Distribution[];
-  /** For each process, the crew that repairs it, or `NONE`. */
+  /** For each failure process (one failure mode of one component), the crew that repairs it, or `NONE`. */
   private readonly crew: Int32Array;
   /**
-   * For each failure process, the repair crew in whose queue its repairs wait, or `NONE` if they bypass the
-   * queues.
+   * For each failure process (one way in which a component can fail), the crew for which its repairs must
+   * queue, or `NONE` if they do not queue.
    */
   private readonly queue: Int32Array;
   /**
-   * For each failure process, 1 if the wait for responders is reported through events of its own, as it is
-   * for failures of instances and services. For a hardware failure, the wait is reported as part of the
+   * For each failure mode of each component, 1 if waiting for the repair staff is reported as a separate
+   * event. That is the case for instances and services. For hardware, the wait is reported as part of the
    * repair.
    */
   private readonly isWaitReported: Uint8Array;
   private readonly repairStream: Int32Array;
   /**
-   * For each process, the random stream for the delay until a failure is noticed, or `NONE` if there is no
-   * delay.
+   * For each failure process (one way in which a component can fail), the random number stream that draws how
+   * long a failure goes unnoticed. It is `NONE` if failures are noticed at once.
    */
   private readonly noticeStream: Int32Array;
   private readonly unnoticed: Uint8Array;
@@ -80,7 +83,10 @@ export class Repairs {
     this.unnoticed = arrays.uint8(count);
   }
 
-  /** Requests the repair of a process that has just failed. */
+  /**
+   * Requests the repair of a failure that has just occurred. `process` identifies what failed, as an index
+   * into `Model.processes`. A hidden failure is passed to a repair crew only once it is noticed.
+   */
   request(process: number): void {
     if (this.noticeStream[process] === NONE) this.assignToCrew(process);
     else this.hide(process);
@@ -91,8 +97,8 @@ export class Repairs {
   }
 
   /**
-   * Schedules a hidden failure of `process` to be noticed after `delay` seconds, or at the next proof test if
-   * that is sooner.
+   * Schedules a hidden failure to be noticed after `delay` seconds, or at the next periodic test if that is
+   * sooner. `process` is the index of the failure mode of one component.
    */
   noticeAfter(process: number, delay: number): void {
     const { queue } = this.context.engine;
@@ -101,23 +107,29 @@ export class Repairs {
     queue.schedule(this.noticeTimer + process, Math.min(queue.now + delay, test));
   }
 
-  /** Marks a hidden failure of `process` as noticed and hands it to its crew. */
+  /**
+   * Marks an undetected failure as noticed and hands it to its repair crew. `process` identifies the
+   * component and its failure mode.
+   */
   notice(process: number): void {
     this.reveal(process);
     this.assignToCrew(process);
   }
 
   /**
-   * Marks a hidden failure of `process` as noticed and ends the failure by rolling back the bad change. The
-   * rollback starts at the time `from` and takes `duration`, both in seconds. The process must not have a
-   * repair time of its own.
+   * Schedules the rollback that ends a failure caused by a bad change, and marks the failure as noticed.
+   * `process` identifies the component and failure mode, which must not have a repair time of its own. The
+   * rollback starts at `from` and takes `duration`, both in seconds.
    */
   rollBack(process: number, from: number, duration: number): void {
     this.reveal(process);
     this.schedule(process, from, duration);
   }
 
-  /** Schedules the failure of `process` to end at `time`, in seconds, without involving a crew. */
+  /**
+   * Schedules a failure to end at `time`, in seconds, without a repair crew. `process` is the index of the
+   * failure mode of one component, such as the crash of one host.
+   */
   endAt(process: number, time: number): void {
     const { queue } = this.context.engine;
     const { incident } = queue;

@@ -14,13 +14,13 @@ export class Reserves {
   /** For each ride-through reserve (such as a battery), its refill time divided by its drain time. */
   private readonly recharge: Float64Array;
   /**
-   * For each ride-through reserve (such as a battery), the fraction of its capacity that had been consumed
-   * when it last started or stopped draining.
+   * For each backup supply (such as a battery), the fraction of its capacity that had been consumed when it
+   * last started or stopped draining.
    */
   private readonly used: Float64Array;
   /**
-   * For each ride-through reserve (such as a battery), the time at which it last started or stopped draining,
-   * in seconds.
+   * For each backup supply (such as a battery), the time at which it last started or stopped draining, in
+   * seconds.
    */
   private readonly since: Float64Array;
   /**
@@ -62,8 +62,8 @@ export class Reserves {
   }
 
   /**
-   * Starts refilling the reserve of `requirement`, which is met again. `isEmpty` is true if the reserve had
-   * run out.
+   * Starts recharging the backup, such as a battery, that bridged the loss of the dependency `requirement`,
+   * which is now restored. `isEmpty` is true if the backup had run out.
    */
   end(requirement: number, isEmpty: boolean): void {
     const { now } = this.engine.queue;

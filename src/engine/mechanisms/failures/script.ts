@@ -1,7 +1,7 @@
 /**
  * Runs the scenario's script, which fails components, crashes guests and starts host maintenance at fixed
- * times. Each entry is one incident. Each scripted failure has a dedicated process whose repair time is its
- * duration, so a component that several entries take down stays down until the last of them ends.
+ * times. Each entry is one incident. Each scripted failure is tracked and repaired separately, so a component
+ * that several entries take down stays down until the last of them ends.
  */
 import { STARTING } from "../../state/state.ts";
 import type { Maintenance } from "../changes/maintenance.ts";
@@ -37,7 +37,8 @@ export class Script implements Mechanism {
   run(event: number): void {
     const { model, parts, state, events } = this.context;
     const { cause, part, processes, instances, maintenance } = model.script[event];
-    // The maintenance of each host opens its own incident, so none is opened for this entry.
+    // Each host's maintenance opens its own incident, so a scripted maintenance event needs no incident for
+    // itself.
     for (const host of maintenance) this.maintenance.maintain(host);
     if (maintenance.length > 0) return;
     events.incidentOpened(cause, part.kind === "cluster" ? parts.firstCluster + part.index : parts.of(part));

@@ -7,7 +7,10 @@ import type { Context } from "../context.ts";
 
 export class Slowdowns {
   private readonly context: Context;
-  /** The distinct slowdowns that the model defines. */
+  /**
+   * The distinct degrees of host slowdown (reduced performance rather than an outage) that the model's
+   * failure modes and dependencies can cause.
+   */
   private readonly kinds: readonly Slowness[];
   /** Maps each slowdown to its index in `kinds`. */
   private readonly numberOf: ReadonlyMap<Slowness, number>;

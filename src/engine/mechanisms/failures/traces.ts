@@ -17,11 +17,11 @@ export class Traces implements Mechanism {
   private readonly outageTimer: number;
   private readonly blockTimer: number;
   private readonly streams: Int32Array;
-  /** For each trace, the index of its next outage. */
+  /** For each recorded outage log that is being replayed, the index of the next outage to inject. */
   private readonly next: Int32Array;
   /**
-   * For each outage trace, the simulated time that corresponds to the start of its log in the current
-   * bootstrap block, in seconds.
+   * For each replayed outage log, the offset in seconds that converts a time in the log to simulated time. It
+   * changes whenever resampling jumps to a new random position in the log.
    */
   private readonly origin: Float64Array;
 
@@ -49,7 +49,10 @@ export class Traces implements Mechanism {
     });
   }
 
-  /** Starts a bootstrap block at a uniformly random position in the log. */
+  /**
+   * Starts replaying a fixed-length stretch of the outage log `trace` from a uniformly random position (block
+   * bootstrap).
+   */
   private beginBlock(trace: number): void {
     const { model, engine } = this.context;
     const { length, block, starts } = model.traces[trace];
@@ -64,8 +67,9 @@ export class Traces implements Mechanism {
   }
 
   /**
-   * Schedules the next outage of `trace`. If the current bootstrap block ends sooner, the next block
-   * reschedules the timer.
+   * Schedules the next outage of `trace`, a recorded outage history. A trace can be replayed in randomly
+   * chosen blocks (block bootstrap). If the current block ends before the outage, the next block reschedules
+   * the timer.
    */
   private schedule(trace: number): void {
     const { model, engine } = this.context;
@@ -77,7 +81,7 @@ export class Traces implements Mechanism {
       this.origin[trace] += length;
     }
     const { queue } = engine;
-    // Rounding errors in `origin` must not move the outage into the past.
+    // Rounding errors in the trace's time offset (`origin`) must not move the outage into the past.
     const time = Math.max(queue.now, this.origin[trace] + starts[this.next[trace]]);
     queue.schedule(this.outageTimer + trace, time);
   }

@@ -82,35 +82,48 @@ export class PreCopy {
    * instance.
    */
   private readonly free: StackSet;
-  /** The slot of each instance's current or most recent memory copy. */
+  /**
+   * For each instance, the index of its current or most recent live-migration memory copy in the arrays that
+   * describe such copies.
+   */
   private readonly copyOf: Int32Array;
   /**
-   * For each slot (an index into the arrays that describe memory copies), the instance that is using it or
-   * used it last.
+   * The instance whose memory each live-migration copy transfers. Array entries are reused, so a finished
+   * copy's entry keeps its instance until the next copy replaces it.
    */
   private readonly instance: Int32Array;
   /**
-   * The migration stage of each memory copy, such as pre-copy or stop-and-copy. This and the following arrays
-   * are indexed by copy slot.
+   * The current step of each migration's memory copy, such as pre-copy or stop-and-copy. A memory copy has
+   * the same index in this and the following arrays.
    */
   private readonly stage: Uint8Array;
   private readonly rounds: Int32Array;
   /** The simulated time, in seconds, at which each memory copy times out. */
   private readonly timeout: Float64Array;
-  /** 1 for each copy whose guest has been slowed because pre-copy was not converging. */
+  /**
+   * For each live migration, 1 if its guest has been slowed because the pre-copy of its memory was not
+   * converging.
+   */
   private readonly slowed: Uint8Array;
-  /** The percentage of CPU time that auto-converge takes from the guest of each copy. */
+  /**
+   * For each live migration's memory copy, the percentage of CPU time that is taken from the guest so that it
+   * dirties memory more slowly (QEMU's auto-converge).
+   */
   private readonly throttle: Uint8Array;
   /**
-   * For each memory copy, the number of pre-copy rounds whose ratio of dirtied to sent bytes has exceeded
-   * `THROTTLE_TRIGGER` since the CPU throttle last increased.
+   * For each live migration, the number of pre-copy rounds in which the guest dirtied memory too fast,
+   * counted since its CPU throttle last increased. Too fast means more than `THROTTLE_TRIGGER` bytes dirtied
+   * per byte sent.
    */
   private readonly dirtyRounds: Uint8Array;
   /**
    * For each migration's memory copy, the bytes that the target host must still fetch in the post-copy phase.
    */
   private readonly postCopyBytes: Float64Array;
-  /** For each copy, how long the guest was paused for the switch to post-copy, in seconds. */
+  /**
+   * For each live migration, how long the guest was paused, in seconds, to switch to post-copy (running on
+   * the target host while the remaining memory is fetched).
+   */
   private readonly handOverPause: Float64Array;
 
   constructor(context: Context, links: Links, listener: CopyListener) {
@@ -133,7 +146,11 @@ export class PreCopy {
     this.handOverPause = arrays.float64(copies);
   }
 
-  /** Starts copying the memory of `instance`. All resulting events belong to the current incident. */
+  /**
+   * Starts copying the memory of `instance` from host `source` to host `target` for a live migration. The
+   * resulting events are attributed to the incident (a failure or maintenance, with its consequences) that is
+   * being handled.
+   */
   begin(instance: number, source: number, target: number): void {
     const copy = this.free.pop(0);
     this.copyOf[instance] = copy;
@@ -164,7 +181,7 @@ export class PreCopy {
     return this.rounds[copy] + this.transfers.repeated[copy];
   }
 
-  /** Returns the bytes sent by the active or just-ended copy of `instance`. */
+  /** Returns the number of bytes of memory sent in the current or just-ended live migration of `instance`. */
   transferredBy(instance: number): number {
     return this.transfers.sent[this.copyOf[instance]];
   }

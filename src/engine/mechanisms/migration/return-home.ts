@@ -22,7 +22,8 @@ export class ReturnHome implements Mechanism {
   private readonly checkTimer: number;
   private readonly home: Int32Array;
   /**
-   * 1 for each instance that last ran on a host other than its home. `away` lists these instances by cluster.
+   * 1 for each instance that last ran away from its home host: the host where it was first placed, or to
+   * which rebalancing or a placement rule last moved it. `away` lists these instances by cluster.
    */
   private readonly isAway: Uint8Array;
   private readonly away: ShortLists;
@@ -62,8 +63,8 @@ export class ReturnHome implements Mechanism {
   }
 
   /**
-   * Records where a migrated instance is. A move for rebalancing or a placement rule makes the new host its
-   * home.
+   * Notes whether a migrated instance is now away from its home, the host to which it should return. A move
+   * for rebalancing or for a placement rule makes the new host its home.
    */
   instanceMoved(instance: number): void {
     if (!this.returnsHome(instance)) return;

@@ -12,18 +12,21 @@ export class Transfers {
   /** The bytes that each transfer has sent. The value remains valid just after the transfer has ended. */
   readonly sent: Float64Array;
   /**
-   * For each transfer, how many times a chunk passed to `repeat` has started over. A repetition counts even
-   * if it is unfinished.
+   * For each transfer that sends the same chunk of bytes over and over (see `repeat`), how many times it has
+   * started that chunk again. An unfinished repetition counts too.
    */
   readonly repeated: Int32Array;
-  /** The size of each transfer's current chunk, in bytes. */
+  /** The size, in bytes, of the block of data that each migration's network transfer is currently sending. */
   readonly chunk: Float64Array;
   /**
    * The bytes of each transfer's current chunk that were still unsent when the method `settle` last updated
    * the transfer's progress.
    */
   readonly remaining: Float64Array;
-  /** The simulated time, in seconds, at which each transfer's current chunk began. */
+  /**
+   * For each migration's network transfer, the simulated time in seconds at which it began to send its
+   * current batch of bytes.
+   */
   readonly began: Float64Array;
   /** The current rate of each transfer, in bytes per second. */
   readonly rate: Float64Array;
@@ -38,7 +41,10 @@ export class Transfers {
   private readonly maxRate: Float64Array;
   private readonly repeats: Uint8Array;
   private readonly settledAt: Float64Array;
-  /** The time, in seconds, at which each transfer's chunk will have been sent at the current rate. */
+  /**
+   * For each migration transfer, the time in seconds at which it will finish sending its current chunk of
+   * memory if its rate does not change.
+   */
   private readonly ends: Float64Array;
   /**
    * For each transfer, the time in seconds at which it stops sending its current chunk of bytes, even if that
@@ -59,8 +65,8 @@ export class Transfers {
   private readonly next: Int32Array;
 
   /**
-   * Allocates `count` transfer slots, numbered from 0. `due` is called when a chunk has been sent, or when it
-   * reaches its deadline unsent.
+   * Allocates the state for `count` concurrent network transfers, numbered from 0. `due` is called when a
+   * transfer has sent its current chunk of data, or has reached its deadline without doing so.
    */
   constructor(
     context: Context,
@@ -95,8 +101,9 @@ export class Transfers {
   }
 
   /**
-   * Starts a transfer with a first chunk of `bytes`, at up to `maxRate` bytes per second (0 for no limit),
-   * until the time `deadline` in seconds. All resulting events belong to the current incident.
+   * Starts a network transfer with a first chunk of `bytes`, at up to `maxRate` bytes per second (0 for no
+   * limit), until the time `deadline` in seconds. Its events are attributed to the same root cause as the
+   * event being handled.
    */
   begin(
     transfer: number,

@@ -22,7 +22,10 @@ export class AdmissionControl implements Mechanism {
    */
   private readonly cpu: Float64Array;
   private readonly memory: Float64Array;
-  /** For each cluster, one representative instance group per distinct reservation size. */
+  /**
+   * For each cluster, the index of one instance group for each distinct combination of cores and memory
+   * reserved per instance.
+   */
   private readonly groups: readonly (readonly number[])[];
   /** The hosts of each cluster in descending order of cores. `byMemory` orders them by memory. */
   private readonly byCores: readonly (readonly number[])[];
@@ -160,8 +163,8 @@ export class AdmissionControl implements Mechanism {
   }
 
   /**
-   * Returns the number of powered-on instances with the same reservations as the instance group `group`. The
-   * instance `extra` is also counted if it has those reservations and is not powered on yet.
+   * Counts the powered-on instances that reserve the same resources as an instance of `group`. `extra` is an
+   * instance to count as if it were already powered on, or -1 for none.
    */
   private countPoweredOn(group: number, extra: number): number {
     const { model, state } = this.context;

@@ -47,7 +47,10 @@ function bestOf(placement: Placement, instance: number, hosts: readonly number[]
     : NONE;
 }
 
-/** Marks the nested hosts of `cluster` as down if the outer instances that back them could not be placed. */
+/**
+ * Marks a host of `cluster` as down if it is itself a VM (such as a Kubernetes node) and the initial
+ * placement found no room for that VM.
+ */
 function markUnplacedHostsDown({ model, state }: Context, cluster: number): void {
   for (const host of model.clusters[cluster].hosts) {
     const { nestedIn } = model.hosts[host];

@@ -157,8 +157,8 @@ export class Placement implements Mechanism {
   }
 
   /**
-   * Returns the host indexes (search structures ordered by free capacity) that the current search must cover,
-   * narrowed by placement rules where possible.
+   * Returns the sets of hosts to search for the instance being placed, each indexed by free capacity. They
+   * cover the whole cluster, unless a placement rule confines the instance to fewer hosts.
    */
   private indexesFor({ cluster }: InstanceGroup): DisjointIndexes {
     const { freeCapacity } = this.context.state;

@@ -53,8 +53,9 @@ export class Weighers {
   }
 
   /**
-   * Returns the highest-weighted host for `instance` among those in `indexes` that have enough free capacity
-   * and pass `accepts`, or -1.
+   * Chooses the host with the best scheduler score for `instance`, or returns -1 if none qualifies. The
+   * candidates are the hosts in the search trees `indexes` that have enough free capacity and pass the filter
+   * `accepts`.
    */
   best(instance: number, indexes: DisjointIndexes, accepts: HostFilter): number {
     const { rules } = this.context.state;
@@ -109,9 +110,9 @@ export class Weighers {
   }
 
   /**
-   * Returns the current host and the migration target (-1 for none) of every instance under a placement rule.
-   * `position` selects the rule in `rules.ofInstance`. Returns undefined if the rule applies to larger units
-   * than single hosts, such as racks.
+   * Returns the hosts that the instances under a placement rule occupy: each instance's current host and
+   * migration target (-1 for none). The rule is `rules.ofInstance.items[position]`. Returns undefined if the
+   * rule applies to units larger than a host, such as racks.
    */
   private hostsWithOthers(position: number): number[] | undefined {
     const { model, state } = this.context;
@@ -121,11 +122,11 @@ export class Weighers {
   }
 
   /**
-   * Returns a short list that contains the best host, for an instance with exactly one soft placement rule.
-   * `position` selects the instance and rule in `rules.ofInstance`. The first entry is the eligible host
-   * whose location holds the most other instances of the rule, because the rule's weights are normalized by
-   * that count. Then, for each possible count of other instances, comes the emptiest host with that count,
-   * unless it cannot have the highest weight.
+   * Shortlists hosts for an instance with exactly one soft placement rule, so that not every host has to be
+   * scored. `position` is the index of that instance and rule in `rules.ofInstance`. The rule scores a host
+   * by its peer count: how many of the rule's other instances share the host or its failure domain. The first
+   * entry is the eligible host with the highest peer count, because scores are normalized by that count. Then
+   * comes the emptiest host for each peer count, unless it cannot score highest.
    */
   private bestByOthers(position: number): number[] {
     const { rules, freeCapacity } = this.context.state;
@@ -216,7 +217,10 @@ export class Weighers {
     return this.context.model.hosts[host].memory - this.context.state.reservedMemory[host];
   }
 
-  /** Returns the score that the current instance's soft rules give `host`, before normalization. */
+  /**
+   * Scores `host` by the soft placement rules of the instance being placed, before normalization. A rule that
+   * prefers the host adds 1, and each anti-affinity conflict subtracts 1.
+   */
   private byRules(host: number): number {
     const { instance } = this;
     const { model, state } = this.context;
@@ -230,8 +234,8 @@ export class Weighers {
   }
 
   /**
-   * Returns an upper bound on the number of other instances with which the current instance could share a
-   * host or failure domain, summed over its soft anti-affinity rules. Returns Infinity if the instance has
+   * Returns an upper bound on the soft anti-affinity violations of the instance being placed. Each other
+   * instance of a rule in the same host or failure domain counts as one. Returns Infinity if the instance has
    * any other kind of soft rule.
    */
   private mostOthers(): number {

@@ -37,9 +37,9 @@ export class DeviationMoves implements MoveFinder {
   }
 
   /**
-   * Returns whether migrating an instance off the host `from` could beat the best move so far. At best, a
-   * move brings both that host and the least loaded host, `lowest`, to the mean load. Both are indexes among
-   * the cluster's hosts.
+   * Returns whether migrating an instance off the host `from` could even out the load more than the best
+   * migration found so far. It assumes the ideal case, in which both `from` and the least loaded host,
+   * `lowest`, end up at the mean load. Both are indexes among the cluster's hosts.
    */
   private mayBeBetter(from: number, lowest: number): boolean {
     const { load, mean, count } = this.balance.loads;

@@ -1,11 +1,11 @@
 /**
- * The `drs` rebalancing strategy, modeled on VMware DRS. While the load imbalance exceeds the threshold, it
- * moves an instance from the most loaded host that has a move worth its cost to the least loaded host that
- * may take it.
+ * The `drs` rebalancing strategy, modeled on VMware DRS. It migrates instances while the load imbalance
+ * exceeds the threshold. The source is the most loaded host that has a migration worth its cost. The target
+ * is the least loaded host that may take the instance.
  *
- * By `gainOf`, moving d cores at a cost of c cores pays only if the two loads differ by more than d/2 (1/Cs +
- * 1/Ct) + c/d, where Cs and Ct are the cores of the source and target. Evaluated for the largest host and the
- * fastest migration, this gap rules out most hosts without a search.
+ * Moving a demand of d cores at a cost of c cores pays only if the two hosts' loads differ by more than d/2
+ * (1/Cs + 1/Ct) + c/d, where Cs and Ct are the cores of the source and target (see `gainOf`). Evaluated for
+ * the largest host and the fastest migration, this minimum difference rules out most hosts without a search.
  */
 import { NONE } from "../../../kernel/none.ts";
 import type { Balance, MoveFinder } from "./balance.ts";

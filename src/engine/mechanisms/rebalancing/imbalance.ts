@@ -6,7 +6,8 @@
  */
 const STEP = 0.1;
 /**
- * A tolerance that keeps a deviation exactly at a threshold level from being rounded up to the next level.
+ * A tolerance for rounding errors, so that a load imbalance exactly at the limit of a DRS migration threshold
+ * does not trigger a migration.
  */
 const ROUNDING = 1e-9;
 

@@ -24,22 +24,25 @@ export class Loads {
   readonly mostCores: number;
   readonly load: Float64Array;
   /**
-   * The load that one core of demand adds to each host, or 0 for a host that does not take part in
-   * rebalancing.
+   * For each host, the factor that converts CPU demand in cores to the host's load. It is 0 for a host that
+   * does not take part in rebalancing.
    */
   readonly perCore: Float64Array;
   /** The number of hosts that take part in rebalancing, in a one-element array. */
   private readonly members: Int32Array;
   /**
-   * Three sums over the participating hosts: of their loads, their squared loads, and their loads times
-   * cores.
+   * Three sums over the hosts that take part in rebalancing: of load, of load squared, and of load times the
+   * host's number of cores.
    */
   private readonly sums: Float64Array;
   private readonly ranking: Int32Array;
   private readonly isSorted: Uint8Array;
   private readonly scratch: Int32Array;
 
-  /** Creates the loads of hosts with the given numbers of `cores`. Initially no host takes part. */
+  /**
+   * Creates a tracker of host CPU loads. `cores` holds each host's number of cores. Initially no host takes
+   * part in rebalancing.
+   */
   constructor(arrays: StateArrays, cores: readonly number[]) {
     this.cores = Float64Array.from(cores);
     this.fewestCores = cores.reduce((a, b) => Math.min(a, b), Infinity);

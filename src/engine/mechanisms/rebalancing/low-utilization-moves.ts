@@ -70,7 +70,10 @@ export class LowUtilizationMoves implements MoveFinder {
     return true;
   }
 
-  /** Returns the position of the least loaded underutilized host that may take `instance`, or -1. */
+  /**
+   * Returns the least loaded underutilized host that may take `instance`, as an index into the cluster's host
+   * list, or -1.
+   */
   private targetFor(instance: number): number {
     const { loads, policy } = this.balance;
     for (const to of this.balance.targetsFor(instance, policy.below + 2 * ROUNDING)) {

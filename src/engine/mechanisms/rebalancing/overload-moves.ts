@@ -56,8 +56,8 @@ export class OverloadMoves implements MoveFinder {
   }
 
   /**
-   * Returns the position of the least loaded host that may take `instance` and whose load would then stay
-   * below the threshold `above`, or -1.
+   * Returns the least loaded host that may take `instance` and whose CPU load would then stay below the
+   * threshold `above`. The result is an index among the cluster's hosts, or -1 if there is none.
    */
   private targetFor(instance: number, demand: number, above: number): number {
     const { loads } = this.balance;

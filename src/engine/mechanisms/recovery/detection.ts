@@ -30,7 +30,10 @@ export class Detection implements Mechanism {
   private readonly graceTimer: number;
   private readonly streams: Int32Array;
   private readonly managementStreams: Int32Array;
-  /** For each cluster, its primary host, or `NONE`. */
+  /**
+   * For each cluster, the primary host, which monitors the other hosts for failures, or `NONE` if there is
+   * none.
+   */
   private readonly primary: Int32Array;
   /**
    * For each cluster, the time in seconds at which failure detection resumes after an interruption, such as
@@ -40,8 +43,8 @@ export class Detection implements Mechanism {
   /** The hosts that have stopped responding and have not yet been declared dead. */
   private readonly suspected: BitSet;
   /**
-   * For each host, 1 from the loss of its instances until the host is declared dead, even if the host is back
-   * up meanwhile.
+   * For each host, 1 if it has lost its instances but has not yet been declared dead. The flag stays set even
+   * if the host comes back up meanwhile.
    */
   private readonly hasLostInstances: Uint8Array;
   /**
@@ -49,7 +52,10 @@ export class Detection implements Mechanism {
    * the detection, fencing and restart preparation times.
    */
   private readonly totalDelay: Float64Array;
-  /** For each unresponsive host, the portion of `totalDelay` that follows fencing, in seconds. */
+  /**
+   * For each unresponsive host, the time from fencing the host until its instances can be restarted, in
+   * seconds. It is included in `totalDelay`.
+   */
   private readonly afterFencing: Float64Array;
   /** For each unresponsive host, the time at which its detection timers expire, in seconds. */
   private readonly due: Float64Array;
@@ -90,8 +96,8 @@ export class Detection implements Mechanism {
     model.clusters.forEach(({ recovery }, cluster) => {
       if (recovery.detection === "none") return;
       const isByPrimary = recovery.detection === "primary";
-      // Choose the primary host again, because hosts that are themselves VMs in another cluster may not be up
-      // yet.
+      // Choose again which host monitors the others (the primary host). Hosts that are themselves VMs in
+      // another cluster may not be up yet.
       if (isByPrimary) this.primary[cluster] = this.successor(cluster);
       const isWatched = isByPrimary ? this.primary[cluster] !== NONE : this.context.state.isManaged(cluster);
       this.monitoredFrom[cluster] = isWatched ? 0 : Number.POSITIVE_INFINITY;
@@ -111,7 +117,7 @@ export class Detection implements Mechanism {
     );
   }
 
-  /** Returns whether `host` is scheduled to be declared dead. */
+  /** Returns whether the timer after which the platform declares `host` dead is running. */
   isDeciding(host: number): boolean {
     return this.context.engine.queue.isPending(this.verdictTimer + host);
   }
@@ -143,7 +149,10 @@ export class Detection implements Mechanism {
     this.reconsider(cluster);
   }
 
-  /** Hands over the primary role, without delay, if the host that is leaving for maintenance holds it. */
+  /**
+   * Handles `host` leaving for maintenance. If it is the cluster's primary host, which monitors the others
+   * for failures, another host takes over that role without delay.
+   */
   hostTakenOut(host: number): void {
     const { cluster } = this.context.model.hosts[host];
     if (host !== this.primary[cluster]) return;
@@ -161,9 +170,9 @@ export class Detection implements Mechanism {
   }
 
   /**
-   * Handles the end of one of the faults that disconnect `host`. If the host is now connected and has lost no
-   * instances, cancels the timers that would declare it dead, unless the cluster's policy is to leave
-   * disconnected hosts alone.
+   * Handles the end of a fault that disconnected `host`. Cancels the timers that would declare the host dead,
+   * if it is now connected and all its instances kept running. This does not apply to a cluster whose policy
+   * is to ignore disconnected hosts.
    */
   hostReconnected(host: number): void {
     const { whenSilent } = this.clusterOf(host).recovery;

@@ -45,8 +45,9 @@ export class Isolation implements Mechanism {
   }
 
   /**
-   * Schedules the isolation response of a running host that has lost its management network. A further
-   * network fault on the same host does not restart the timer.
+   * Schedules a running host that has lost its management network to stop its instances, if its cluster is
+   * configured for that (the isolation response in vSphere HA). A further network fault on the same host does
+   * not restart the timer.
    */
   hostCutOff(host: number, wasPrimary: boolean): void {
     const { model, engine, state } = this.context;
@@ -59,13 +60,17 @@ export class Isolation implements Mechanism {
     engine.queue.schedule(this.responseTimer + host, response);
   }
 
-  /** Cancels the pending isolation response of `host` if its last reason to be isolated has ended. */
+  /**
+   * Once `host` is no longer isolated from the network for any reason, cancels its pending reaction to the
+   * isolation, such as powering off its VMs.
+   */
   hostReconnected(host: number): void {
     if (this.context.state.isolated[host] === 0) this.cancel(host);
   }
 
   /**
-   * Schedules the deferred isolation responses of `cluster` for the time at which its new primary takes over.
+   * Handles the election of a new primary host in `cluster`. Isolated hosts that were waiting for a primary
+   * before stopping their instances are scheduled to do so when it takes over.
    */
   primaryElected(cluster: number): void {
     if (this.detection.primaryOf(cluster) === NONE) return;

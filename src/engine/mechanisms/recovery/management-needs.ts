@@ -1,7 +1,7 @@
 /**
- * Finds the circular dependencies of management planes: the instances of a cluster that the cluster's own
- * management plane needs, through services and quorum groups. If the loss of such instances takes the
- * management plane down, only a responder can restart them.
+ * Finds the instances of a cluster that its own management plane depends on, directly or through services and
+ * quorum groups, such as a vCenter VM. If losing them takes the management plane down, only a person can
+ * restart them.
  */
 
 import type { Model } from "../../../model/model.ts";

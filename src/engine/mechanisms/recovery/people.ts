@@ -21,7 +21,7 @@ export class People {
   private readonly resetStream: Int32Array;
   /** For each instance, the state of its manual restart: `UNASSIGNED`, `NOTIFIED` or `AT_WORK`. */
   private readonly task: Uint8Array;
-  /** For each cluster, the number of instances that responders are working on. */
+  /** For each cluster, the number of instances that human operators are working to restart. */
   private readonly tasks: Int32Array;
   /** For each cluster, 1 while responders are resetting one of its guests. */
   private readonly areBusy: Uint8Array;
@@ -66,13 +66,16 @@ export class People {
     engine.queue.schedule(this.responseTimer + instance, Math.max(engine.queue.now, time));
   }
 
-  /** Records that responders are working on `instance`, from now until it starts. */
+  /** Records that human operators are working to restart `instance`, from now until it starts. */
   beginWork(instance: number): void {
     this.task[instance] = AT_WORK;
     this.tasks[this.context.state.clusterOf(instance)]++;
   }
 
-  /** Releases responders from `instance`, because it is starting or the platform will restart it. */
+  /**
+   * Ends the human operators' work on `instance`, or cancels the call to them, because it is starting or the
+   * platform will restart it.
+   */
   release(instance: number): void {
     if (this.task[instance] === AT_WORK) this.tasks[this.context.state.clusterOf(instance)]--;
     this.task[instance] = UNASSIGNED;
@@ -98,9 +101,9 @@ export class People {
   }
 
   /**
-   * Starts a manual reset of `instance`, which occupies the cluster's responders, and returns the reset's
-   * duration in seconds. `stuckBy` is the index of the start-failure mode on which the guest got stuck, which
-   * has its own repair time, or `NONE` for a hung guest.
+   * Starts a manual reset of `instance`, which keeps the cluster's operators busy, and returns its duration
+   * in seconds. If the guest failed to start, `stuckBy` is the index of the cause in `startFailures`, whose
+   * repair time is used. For a guest that hung while running, it is `NONE`.
    */
   beginReset(instance: number, stuckBy: number): number {
     const { model, state, engine } = this.context;

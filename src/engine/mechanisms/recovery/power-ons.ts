@@ -43,13 +43,19 @@ export class PowerOns {
     this.countTo = engine.arrays.int32(model.hosts.length);
     this.countFrom = engine.arrays.int32(model.hosts.length);
   }
-  /** Returns whether `host` has a free slot for another restart onto it. */
+  /**
+   * Returns whether `host` is below its limit of concurrent restarts, so that another instance can begin
+   * restarting on it.
+   */
   mayBeginAt(host: number): boolean {
     const { clusters, hosts } = this.context.model;
     return this.countTo[host] < clusters[hosts[host].cluster].recovery.concurrencyPerHost;
   }
 
-  /** Returns whether the failed host `lostOn` has a free slot for another restart of one of its instances. */
+  /**
+   * Returns whether another instance from the failed host `lostOn` may begin to restart, given the limit on
+   * concurrent restarts per failed host.
+   */
   mayLeave(lostOn: number): boolean {
     const { clusters, hosts } = this.context.model;
     if (lostOn === NONE) return true;
@@ -74,8 +80,8 @@ export class PowerOns {
   }
 
   /**
-   * Frees the restart slots of an instance that has been powered on or lost again. Returns false if the
-   * instance held no slots.
+   * Stops counting `instance` toward the per-host limits on concurrent restarts, because it has been powered
+   * on or has failed again. Returns false if it was not being counted.
    */
   end(instance: number): boolean {
     const to = this.to[instance];

@@ -92,7 +92,8 @@ export class Restart implements Mechanism {
   }
 
   /**
-   * Notifies responders about the lost instances of a failed host that the platform declines to declare dead.
+   * Calls human operators to restart the instances of a failed host, because the platform refuses to declare
+   * the host dead.
    */
   verdictWithheld(host: number): void {
     const { state, engine } = this.context;
@@ -211,14 +212,17 @@ export class Restart implements Mechanism {
     this.starts.neverStarted(instance);
   }
 
-  /** Retries the waiting starts of `cluster` after a change that may have unblocked them. */
+  /**
+   * Retries the instances of `cluster` that are waiting to start, after a change that may allow them to, such
+   * as freed capacity.
+   */
   capacityFreed(cluster: number): void {
     this.starts.capacityFreed(cluster);
   }
 
   /**
-   * Puts the responders who have just arrived to work on `instance`, unless the platform is about to restart
-   * it.
+   * Has the operators who have just arrived start recovering `instance` by hand, unless the platform is about
+   * to restart it.
    */
   private respondersArrived(instance: number): void {
     const { state } = this.context;

@@ -10,8 +10,8 @@ import { denseIds } from "../../../model/lists.ts";
 import type { Context } from "../context.ts";
 
 /**
- * A shortage is a bit set that describes what a queued instance is waiting for, so the bitwise AND over a
- * queue gives the shortage common to all its instances. `OTHER` means an unknown or unclassified shortage.
+ * The code for an instance that is queued to start and is waiting for something unknown or unclassified. The
+ * codes are bit sets, so the bitwise AND over a queue gives what all its instances are waiting for.
  */
 export const OTHER = 0;
 /**
@@ -24,8 +24,8 @@ export const PEOPLE = 1;
  */
 export const HOST = 2;
 /**
- * The flags that mark a queued instance as waiting only for a host, when it is known that no host has the
- * capacity to start it.
+ * The bit mask for an instance that waits in the restart queue only because no host has enough free capacity
+ * for it. It includes the more general `HOST` bit, which means waiting for a host.
  */
 export const CAPACITY = HOST | 4;
 const ANYTHING = PEOPLE | CAPACITY;
@@ -34,8 +34,9 @@ export class Shortages {
   private readonly context: Context;
   private readonly kindOf: Int32Array;
   /**
-   * For each cluster, what all instances in its restart queue were waiting for at the last pass over the
-   * queue, as a bit set (`PEOPLE`, `HOST`, `CAPACITY` or `OTHER`).
+   * For each cluster, what all instances in its restart queue were waiting for at the last scan. The value is
+   * a bit set: a person to start them (`PEOPLE`), a host (`HOST`), a host with enough capacity (`CAPACITY`),
+   * or nothing known in common (`OTHER`).
    */
   private readonly commonShortage: Uint8Array;
   /**
@@ -44,23 +45,25 @@ export class Shortages {
    */
   private readonly kinds: Int32Array;
   /**
-   * For each cluster, a copy of the counter `totals.hostChanges` from the last scan of the restart queue. If
-   * the counter has advanced since, the hosts have changed and `commonShortage` (what all queued instances
-   * are waiting for) is stale.
+   * Detects when the cached reason why a cluster's instances cannot restart (`commonShortage`) is stale. For
+   * each cluster, it holds the count of changes to the hosts as of the last scan of the restart queue. The
+   * reason is stale if `totals.hostChanges` has advanced since.
    */
   private readonly hostChanges: Int32Array;
 
-  // The following fields hold the state of the current pass over a restart queue, and the still-valid results
-  // of the previous pass. `staysIn` is indexed by kind of instance (same resource requirements and placement
-  // rules). It holds the number of the last pass that left an instance of that kind in the queue.
+  // The following fields describe the current scan ("pass") of a cluster's restart queue, and keep the
+  // results of the previous scan that are still valid. Instances with the same resource needs and placement
+  // rules are of one kind. For each kind, `staysIn` holds the number of the last scan that left such an
+  // instance in the queue.
   private cluster = 0;
   private shortageBefore = OTHER;
   private kindsBefore = 0;
   private pass = 0;
   private readonly staysIn: Float64Array;
-  // The following fields cache placement failures. `epoch` advances whenever an instance leaves the restart
-  // queue, which invalidates the cache. For each kind of instance, `failedAfter` holds the epoch in which it
-  // last found no host, and `found` holds what it lacked.
+  // The following fields cache failed searches for a host. `epoch` is a counter that invalidates the cache by
+  // advancing whenever an instance leaves the restart queue. Instances with the same resource needs and
+  // placement rules share an entry. `failedAfter` holds the epoch of their last failed search, and `found`
+  // tells whether they lacked a host or capacity.
   private epoch = 0;
   private failed = 0;
   private isAnyStranded = false;
@@ -110,7 +113,10 @@ export class Shortages {
     this.left();
   }
 
-  /** Records that an instance has left the queue, which invalidates the placement failures cached so far. */
+  /**
+   * Records that an instance has left the restart queue. This discards the cached record of instances for
+   * which no host was found.
+   */
   left(): void {
     this.epoch++;
     this.failed = 0;
@@ -118,8 +124,8 @@ export class Shortages {
   }
 
   /**
-   * Records that `instance` stays in the restart queue. `shortage` is what it is waiting for: `PEOPLE`,
-   * `HOST`, `CAPACITY` or `OTHER`.
+   * Records that `instance` stays in the restart queue. `shortage` tells what it is waiting for: a person to
+   * start it (`PEOPLE`), any host (`HOST`), free capacity on a host (`CAPACITY`) or something else (`OTHER`).
    */
   stays(instance: number, shortage: number): void {
     const kind = this.kindOf[instance];
@@ -128,7 +134,10 @@ export class Shortages {
     this.staysIn[kind] = this.pass;
   }
 
-  /** Records that `instance` found no host. `shortage` is `HOST` or `CAPACITY`. */
+  /**
+   * Records that no host could restart `instance`. `shortage` is `CAPACITY` if no host has room for it, or
+   * `HOST` if one may have room but be busy with other restarts.
+   */
   foundNone(instance: number, shortage: number): void {
     const kind = this.kindOf[instance];
     this.failedAfter[kind] = this.epoch;
@@ -138,8 +147,9 @@ export class Shortages {
   }
 
   /**
-   * Returns why an instance with the same resource needs and placement rules has just found no host (`HOST`
-   * or `CAPACITY`), or `OTHER` if no such failure is cached.
+   * Returns the cached reason why an instance with the same resource needs and placement rules as `instance`
+   * has just failed to be placed: no suitable host (`HOST`) or no free capacity (`CAPACITY`). Returns `OTHER`
+   * if nothing is cached.
    */
   cachedShortageOf(instance: number): number {
     const kind = this.kindOf[instance];

@@ -22,7 +22,7 @@ import { PowerOns } from "./power-ons.ts";
 import { CAPACITY, HOST, OTHER, PEOPLE, Shortages } from "./shortages.ts";
 import { WaitingList } from "./waiting-list.ts";
 
-/** The mechanisms that `Starts` calls directly. */
+/** The other parts of the simulation that are called when restarting lost instances. */
 export interface StartsDeps {
   readonly instances: Instances;
   readonly placement: Placement;
@@ -56,7 +56,10 @@ export class Starts {
   private isAllowed = false;
   /** Whether all running hosts of the cluster that is being processed have lost their storage. */
   private isStorageLost = false;
-  /** What the most recently attempted start was waiting for, as one of the constants of shortages.ts. */
+  /**
+   * What the most recent attempt to start an instance had to wait for, such as a host (`HOST`) or a person to
+   * start it (`PEOPLE`). `OTHER` means that the reason is unknown.
+   */
   private shortage = OTHER;
   private readonly leaves = (instance: number) => {
     this.shortage = OTHER;
@@ -80,7 +83,10 @@ export class Starts {
   private readonly isNew: Uint8Array;
   /** For each instance, 1 while its guest needs a reset on its current host. */
   private readonly hung: Uint8Array;
-  /** For each instance, the index of the start-failure mode on which its last start got stuck, or `NONE`. */
+  /**
+   * For each instance, why its last start got stuck, as an index into the configured ways in which a start
+   * can fail. It is `NONE` if the start did not get stuck.
+   */
   private readonly stuckBy: Int32Array;
   /** For each instance, 1 if it was shut down gracefully, in which case its next start cannot get stuck. */
   private readonly wasShutDown: Uint8Array;
@@ -182,16 +188,16 @@ export class Starts {
   }
 
   /**
-   * Returns whether the management plane that would restart `instance` itself depends on that instance, in
-   * which case the instance may need a manual start.
+   * Returns whether `instance` helps run the management plane that would have to restart it. Such an instance
+   * may need a manual start.
    */
   carriesManagement(instance: number): boolean {
     return this.backsManagement[instance] === 1;
   }
 
   /**
-   * Notifies responders about `instance`, whose loss they could have noticed from the time `since`, in
-   * seconds.
+   * Alerts human operators that `instance` needs their help. `since` is the earliest time at which they could
+   * have noticed its loss, in seconds.
    */
   notifyResponders(instance: number, since: number): void {
     this.shortages.changed(instance);
@@ -276,8 +282,8 @@ export class Starts {
   }
 
   /**
-   * Returns whether the platform may start instances in `cluster`: its hosts are being monitored, and the
-   * management plane is up if restarts need it.
+   * Returns whether the platform may start instances in `cluster`. Its detection of host failures must be
+   * working, and the management plane must be up if restarts need it.
    */
   mayStart(cluster: number): boolean {
     return this.deps.detection.isWatching(cluster) && this.isManaged(cluster);
@@ -306,7 +312,7 @@ export class Starts {
 
   /**
    * Tries to start `instance`. Returns true if the instance leaves the restart queue, because it has started,
-   * is scheduled for a later retry, or is left to responders.
+   * will be retried later, or must be restarted manually.
    */
   private attempt(instance: number, cluster: number): boolean {
     const { state, engine } = this.context;
@@ -373,9 +379,9 @@ export class Starts {
   }
 
   /**
-   * Handles an instance that cannot start for lack of storage. The instance waits for the storage if
-   * responders are present or the platform has no retry schedule. Otherwise the start is retried on that
-   * schedule, and then left to responders. Returns true if the instance leaves the restart queue.
+   * Handles an instance that cannot start because its storage is unavailable. It waits for the storage if
+   * human operators are present or the platform has no retry schedule. Otherwise the start is retried on that
+   * schedule, and then left to the operators. Returns true if the instance leaves the restart queue.
    */
   private attemptWithoutStorage(instance: number, cluster: number): boolean {
     const { model, engine, events } = this.context;
@@ -399,8 +405,9 @@ export class Starts {
   }
 
   /**
-   * Returns whether responders can start `instance` now. Responders need no failure detection, and need no
-   * management plane if the plane itself depends on this instance.
+   * Returns whether human operators can start `instance` now. They must already be working on it, but need
+   * not wait for failure detection. They need the management plane to be up, unless it depends on this
+   * instance.
    */
   private mayPeopleStart(instance: number, cluster: number): boolean {
     if (!this.people.areWorkingOn(instance)) return false;
@@ -419,8 +426,8 @@ export class Starts {
   }
 
   /**
-   * Returns whether the disks of `instance` allow a start on another host, and the platform or responders
-   * would start it there.
+   * Returns whether `instance` can be restarted on another host. Its disks must allow that, and either the
+   * platform or an operator must be there to do it.
    */
   mayStartElsewhere(instance: number): boolean {
     const { state } = this.context;

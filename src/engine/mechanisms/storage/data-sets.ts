@@ -22,11 +22,17 @@ export interface DataSets {
    */
   readonly store: readonly ReplicatedDatastore[];
   readonly storeIndex: Int32Array;
-  /** 1 for each data set that is striped, which means spread over every host of its datastore. */
+  /**
+   * For each data set (data that fails and is rebuilt as a unit), 1 if it is striped across every host of its
+   * datastore, and 0 if it is a single volume.
+   */
   readonly isStriped: Uint8Array;
   /** The name of each data set, which seeds its random streams. */
   readonly name: readonly string[];
-  /** For each data set, the bytes of one replica, or of all replicas together if it is striped. */
+  /**
+   * For each data set (a unit of replicated storage), the size of one replica in bytes. If the data is
+   * striped over all hosts of its datastore, this is the size of all replicas together.
+   */
   readonly bytes: Float64Array;
   /** For each data set, the number of copies of its data. */
   readonly copies: Int32Array;
@@ -36,8 +42,9 @@ export interface DataSets {
    */
   readonly tolerance: Int32Array;
   /**
-   * For each data set, the number of data replicas that must be up to date and reachable to rebuild another
-   * replica. If the data is striped across all hosts, this is a number of hosts or failure domains instead.
+   * For each unit of replicated storage (data set), how many data replicas must be up to date and reachable
+   * before a lost one can be rebuilt. If the data is striped across all hosts, this is a number of hosts or
+   * failure domains instead.
    */
   readonly minServing: Int32Array;
   /**
@@ -50,14 +57,14 @@ export interface DataSets {
    * vote but hold no data.
    */
   readonly firstWitness: Int32Array;
-  /** For each data set, the instances whose volumes it contains. */
+  /** For each data set (data that is replicated as one unit), the instances whose volumes it contains. */
   readonly instances: Lists;
-  /** The data set of each replica or witness. */
+  /** For each replica or witness, the index of the volume or striped datastore that it belongs to. */
   readonly setOf: Int32Array;
   /**
-   * For each replica or witness, the unit (slot) in which it is counted when availability is decided. In a
-   * striped data set, which spans all hosts, the replicas on one host or failure domain share a slot.
-   * Otherwise each replica has its own slot, which is its index within the data set.
+   * For each replica or witness, a slot number. Those that share a slot count as one when deciding whether
+   * the data is available. If the data is striped over all hosts, the replicas on one host or failure domain
+   * share a slot. Otherwise, the slot is the replica's index within its data set.
    */
   readonly slotOf: Int32Array;
   readonly initialHostOf: Int32Array;

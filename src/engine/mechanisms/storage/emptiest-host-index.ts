@@ -12,8 +12,9 @@ import {
 import { FEW_HOSTS } from "../../state/rules.ts";
 
 /**
- * A large datastore with at most this many failure domains gets one index per domain. A volume's replicas
- * then occupy a large share of the domains, and a search can skip each occupied domain as a whole.
+ * A large datastore with at most this many failure domains gets a separate search tree of hosts for each
+ * domain. With so few domains, a volume already has replicas in many of them, and the search for a new
+ * replica's host can skip those trees entirely.
  */
 const FEW_PLACES = 8;
 
@@ -25,7 +26,8 @@ export class EmptiestHostIndex {
 
   constructor(model: Model, arrays: StateArrays) {
     this.model = model;
-    // A failure domain can act as a witness, so domains are numbered as pseudo-hosts after the real hosts.
+    // A failure domain can be the witness (tie-breaker) of replicated data, so domains are numbered as extra
+    // hosts after the real ones.
     this.indexes = new CapacityIndexes(arrays, model.hosts.length + model.domains.length);
     this.ofStore = model.stores.map((store) => {
       if (store.kind !== "replicated" || store.layout === "spread") return [];

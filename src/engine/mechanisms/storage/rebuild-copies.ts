@@ -12,8 +12,8 @@ export class RebuildCopies {
   /** The number of active rebuild copies that involve each host. */
   readonly countAt: Int32Array;
   /**
-   * For each host, the first entry of a linked list of the rebuild copies that involve it; `nextAt` holds the
-   * links. Each entry is an endpoint: one host's end of one copy.
+   * For each host, the head of a linked list of the replica rebuilds that copy data from or to it. `nextAt`
+   * holds the links. A rebuild has a separate list entry for each host that it involves.
    */
   readonly firstAt: Int32Array;
   readonly nextAt: Int32Array;
@@ -25,8 +25,8 @@ export class RebuildCopies {
   private readonly sets: DataSets;
   private readonly timer: number;
   /**
-   * For each data set, the index of the first endpoint of its rebuild copy. The copy has `ends[set]`
-   * consecutive endpoints, one per host involved.
+   * For each data set (unit of replication), where its entries start in `hostOfEnd`, the flat list of hosts
+   * that take part in rebuilding lost replicas. The data set has `ends[set]` consecutive entries.
    */
   private readonly firstEnd: Int32Array;
   private readonly ends: Int32Array;
@@ -83,14 +83,18 @@ export class RebuildCopies {
     links.subscribe((host) => this.shareChanged(host));
   }
 
-  /** Adds `host` to the hosts that the next copy of data set `set` involves. Call this before `begin`. */
+  /**
+   * Registers `host` as a participant in the next rebuild copy of the replicated data numbered `set`. Call
+   * this for each participating host before `begin` starts the copy.
+   */
   addHost(set: number, host: number): void {
     this.hostOfEnd[this.firstEnd[set] + this.ends[set]++] = host;
   }
 
   /**
-   * Starts copying `bytes` of data set `set` over the hosts added with `addHost`. If `inParts` is true, each
-   * host reads and writes an equal share in parallel. Otherwise all bytes pass through every host.
+   * Starts a storage rebuild that copies `bytes` over the hosts added with `addHost`. `set` is the index of
+   * the volume or striped datastore to rebuild. If `inParts` is true, each host reads and writes an equal
+   * share in parallel. Otherwise all bytes pass through every host.
    */
   begin(set: number, bytes: number, inParts: boolean, incident: number): void {
     const first = this.firstEnd[set];
@@ -115,7 +119,10 @@ export class RebuildCopies {
     return this.ends[set] > 0;
   }
 
-  /** Stops the active copy of data set `set`, and returns the bytes that were left to copy. */
+  /**
+   * Stops the copy that is rebuilding a replica of the data set with index `set`. Returns the number of bytes
+   * that were left to copy.
+   */
   stop(set: number): number {
     this.settle(set);
     this.context.engine.queue.cancel(this.timer + set);
@@ -131,7 +138,8 @@ export class RebuildCopies {
   }
 
   /**
-   * Recomputes the rate of every copy at `host`, after accounting for what each has copied at its old rate.
+   * Recomputes the transfer rate of every storage rebuild that uses `host`, after crediting the bytes that
+   * each has copied at its old rate.
    */
   private shareChanged(host: number): void {
     for (let end = this.firstAt[host]; end !== NONE; end = this.nextAt[end]) {

@@ -70,8 +70,8 @@ export class Rebuilds {
   }
 
   /**
-   * Marks `replica` as needing a rebuild, without starting one. To start it, call `consider` for the
-   * replica's data set and then `beginQueued`.
+   * Marks `replica` as needing a rebuild, without starting one. To start it, call `consider` for the data
+   * that the replica is a copy of, and then `beginQueued`.
    */
   request(replica: number): void {
     this.due.set(replica, true);
@@ -156,7 +156,10 @@ export class Rebuilds {
     for (let set = this.nextDue(0); set !== NONE; set = this.nextDue(set + 1)) this.consider(set);
   }
 
-  /** Returns the first data set numbered `from` or higher that has a replica to rebuild, or -1. */
+  /**
+   * Returns the first data set (data that is replicated as one unit) with index `from` or higher that has a
+   * replica to rebuild, or -1.
+   */
   private nextDue(from: number): number {
     const replica = this.due.next(this.sets.firstReplica[from]);
     return replica === NONE ? NONE : this.sets.setOf[replica];
@@ -254,8 +257,9 @@ export class Rebuilds {
   }
 
   /**
-   * Starts the rebuild of data set `set`, which is first in the queue of the host `source`, or dequeues the
-   * rebuild if no target host is left. Returns false if the rebuild has to keep waiting.
+   * Tries to start rebuilding a lost replica of the replicated data `set` by copying from the host `source`,
+   * in whose queue it is first. If no host can take the new replica, the rebuild leaves the queue. Returns
+   * false if it has to keep waiting.
    */
   private beginAt(source: number, set: number): boolean {
     const { countAt } = this.copies;

@@ -29,9 +29,15 @@ export class Replicas {
   /** The state of each replica or witness: `CURRENT`, `STALE`, `EMPTY` or `ABSENT`. */
   readonly state: Uint8Array;
   readonly hostOf: Int32Array;
-  /** The replicas and witnesses that are not current, or whose host is unreachable or draining. */
+  /**
+   * The replicas and witnesses (tie-breaking voters without data) that are out of date, empty or missing, or
+   * whose host is unreachable or being drained.
+   */
   readonly degraded: BitSet;
-  /** 1 for each host, or witness domain, whose replicas are reachable. */
+  /**
+   * For each host, 1 if its storage replicas are reachable. Failure domains that hold a witness (a vote
+   * without data) have entries too.
+   */
   readonly isReachable: Uint8Array;
   /** The bytes of volume replicas on each host, including those being rebuilt onto it. */
   readonly bytesOn: Float64Array;
@@ -93,8 +99,8 @@ export class Replicas {
   }
 
   /**
-   * Returns the bytes to copy to rebuild `replica`, which is 0 for a witness. A striped data set is divided
-   * equally among its replicas that are not `ABSENT`.
+   * Returns the number of bytes to copy to rebuild `replica`. This is 0 for a witness, which votes but holds
+   * no data. Data that is striped across hosts is divided equally among the hosts that store any of it.
    */
   bytesOf(replica: number): number {
     const { setOf, isStriped, bytes, firstReplica, firstWitness } = this.sets;
@@ -139,15 +145,19 @@ export class Replicas {
     return isUp;
   }
 
-  /** Returns whether all data of data set `set` can be read from current, reachable replicas. */
+  /**
+   * Returns whether a rebuild has something to copy from: all data of the data set with index `set` can be
+   * read from up-to-date, reachable replicas.
+   */
   hasSource(set: number): boolean {
     return this.slotsWith(set, this.sets.firstWitness[set], this.isMissing) < this.sets.copies[set];
   }
 
   /**
-   * Returns whether all data replicas of data set `set` are up to date, reachable and not on a draining host.
-   * For a striped data set, it ignores the replicas on the host `beside`, or in that host's failure domain if
-   * replicas are spread over domains, because no data has two copies there.
+   * Returns whether all data replicas of `set` (a volume, or a whole striped datastore) are up to date,
+   * reachable and not on a draining host. A striped datastore never keeps two copies of the same data on one
+   * host, so its replicas on the host `beside` are ignored. If copies are spread over failure domains, that
+   * host's whole domain is ignored.
    */
   isWhole(set: number, beside: number): boolean {
     const { firstReplica, firstWitness, isStriped, store } = this.sets;
@@ -184,11 +194,11 @@ export class Replicas {
   }
 
   /**
-   * Chooses a host for `replica`: the reachable one that stores the fewest bytes, or -1 if none qualifies.
-   * The host's entry in `load` must be below `most`. The host, or its failure domain if replicas are spread
-   * over domains, must not hold another replica of the volume. It must also not be or contain the host
-   * `reserved` (-1 for none). The replica's current location is allowed. A witness with a fixed location
-   * never moves.
+   * Chooses the host on which to rebuild `replica`: the reachable one that stores the fewest bytes, or -1 if
+   * none qualifies. A host qualifies if its number of active copies (`load`) is below `most` and it holds no
+   * other replica of the volume. It must also differ from `reserved`, the target of another rebuild (-1 for
+   * none). If replicas are spread over failure domains, the last two rules apply to the host's whole domain.
+   * The replica's current location is allowed. A witness with a fixed location never moves.
    */
   hostFor(replica: number, reserved: number, load: Int32Array, most: number): number {
     const { setOf, store, storeIndex, firstWitness } = this.sets;
@@ -266,9 +276,9 @@ export class Replicas {
   }
 
   /**
-   * Counts the degraded replicas for which `isGone` returns true in the data set `set` (a volume, or a whole
-   * striped datastore). In a striped datastore, replicas in the same failure domain count once. Only replicas
-   * numbered below `end` count, and `ABSENT` replicas are ignored.
+   * Counts the replicas that a data set (a volume, or a whole striped datastore) has lost, as judged by
+   * `isGone`. It checks only degraded replicas that are in use and numbered below `end`, which lets callers
+   * exclude witnesses. In a striped datastore, replicas in the same failure domain count once.
    */
   private slotsWith(set: number, end: number, isGone: ReplicaFilter): number {
     const { degraded } = this;

@@ -8,8 +8,8 @@ export function checkVolumes(context: Context, volumes: Volumes): void {
   const { replicas, rebuilds, isPaused } = volumes;
   const { model, state, engine } = context;
   const { sets } = replicas;
-  // Replicas lost at the same instant miss no writes in between, so check staleness only after that instant's
-  // last event.
+  // Replicas that fail at the same simulated time miss no writes in between. So check for out-of-date
+  // replicas only after the last event at that time.
   const isSettled = engine.queue.peekTime() > engine.queue.now;
   for (let set = 0; set < sets.count; set++) {
     const name = sets.name[set];

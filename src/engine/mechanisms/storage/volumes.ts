@@ -23,8 +23,8 @@ export class Volumes implements Mechanism {
   readonly replicas: Replicas;
   readonly rebuilds: Rebuilds;
   /**
-   * 1 for each data set whose I/O is briefly paused after the loss of a replica, although enough replicas
-   * remain.
+   * For each volume or striped datastore, 1 while its I/O is briefly paused after the loss of a replica,
+   * although enough replicas remain.
    */
   readonly isPaused: Uint8Array;
 
@@ -33,18 +33,24 @@ export class Volumes implements Mechanism {
   private readonly sets: DataSets;
   private readonly setOfInstance: Int32Array;
   /**
-   * The first of the per-replica timers that request a rebuild when a missing replica has not returned in
-   * time.
+   * The index of the first in a block of timers, one per replica. Each timer requests a rebuild when its
+   * replica has been missing for too long.
    */
   private readonly rebuildTimer: number;
-  /** The first of the per-replica timers that fire when a returned replica has been resynchronized. */
+  /**
+   * The index of the first in a block of timers, one per replica. Each fires when its replica has caught up
+   * after being unreachable.
+   */
   private readonly resyncTimer: number;
   /**
    * The index of the first in a block of timers, one per data set (unit of replication). Each timer resumes
    * I/O after a pause.
    */
   private readonly resumeTimer: number;
-  /** The first of the per-data-set timers that fire when a restore from backup ends. */
+  /**
+   * The index of the first in a block of timers, one per data set (unit of replication). Each fires when a
+   * restore from backup ends.
+   */
   private readonly restoreTimer: number;
   private readonly pauseStream: Int32Array;
   private readonly resyncStream: Int32Array;
@@ -54,9 +60,12 @@ export class Volumes implements Mechanism {
   private readonly incident: Int32Array;
   /** 1 for each data set that has enough current, reachable replicas to be available. */
   private readonly isUp: Uint8Array;
-  /** For each data set, the simulated time at which its paused I/O resumes, in seconds. */
+  /**
+   * For each data set (one volume, or all volumes of a striped datastore), the simulated time at which its
+   * paused I/O resumes, in seconds.
+   */
   private readonly resumesAt: Float64Array;
-  /** The data sets whose data is lost and has not been restored yet. */
+  /** The data sets (units of storage replication) whose data is lost and has not been restored yet. */
   private readonly lost: BitSet;
   /**
    * Before it drains a host, maintenance may have to wait for degraded replicas to recover. For each cluster,
@@ -224,7 +233,8 @@ export class Volumes implements Mechanism {
     const delay = this.isInMaintenance(replica) ? Math.max(rebuildAfter, rebuildAfterWork) : rebuildAfter;
     queue.schedule(this.rebuildTimer + replica, queue.now + delay);
     this.reevaluate(set);
-    // An unavailable data set has no I/O to pause. Its I/O resumes when it becomes available again.
+    // Losing an up-to-date replica briefly pauses I/O, but only if the data is still available. Otherwise I/O
+    // has already stopped, and resumes when the data is available again.
     if (state === CURRENT && this.isUp[set] === 1) this.pause(set, replica);
   }
 
@@ -261,8 +271,8 @@ export class Volumes implements Mechanism {
   }
 
   /**
-   * Marks a returned replica as current when its resynchronization ends, provided that a source is still
-   * available.
+   * Marks `replica` as up to date when it finishes catching up on the writes that it missed while offline. It
+   * stays stale if the data that it copies from is no longer available.
    */
   private resynced(replica: number): void {
     const set = this.sets.setOf[replica];
@@ -271,7 +281,8 @@ export class Volumes implements Mechanism {
   }
 
   /**
-   * Returns the data set that holds the volume of `instance`, or -1 if it is not on a replicated datastore.
+   * Returns the index of the data set (the unit of data that is replicated together) that holds the volume of
+   * `instance`, or -1 if the volume is not on a replicated datastore.
    */
   dataSetOf(instance: number): number {
     return this.setOfInstance[instance];
@@ -294,8 +305,9 @@ export class Volumes implements Mechanism {
   }
 
   /**
-   * Handles a replica that has become up to date or now needs a rebuild. Reevaluates the availability of its
-   * data set `set`, starts queued rebuilds and emits `redundancyRestored`.
+   * Reacts when a replica has become up to date or now needs a rebuild. `set` is the replicated data: one
+   * volume, or all volumes of a striped datastore. Checks whether that data is available, starts queued
+   * rebuilds and emits `redundancyRestored`.
    */
   private replicasChanged(set: number): void {
     this.reevaluate(set);
@@ -322,7 +334,10 @@ export class Volumes implements Mechanism {
     return this.context.state.hostPhase[this.replicas.hostOf[replica]] === HOST_IN_MAINTENANCE;
   }
 
-  /** Resumes the I/O of data set `set`, which makes its unreachable replicas stale. */
+  /**
+   * Resumes I/O to the replicated data `set`. Replicas on unreachable hosts miss the new writes, so they
+   * become stale.
+   */
   private resume(set: number): void {
     const { state, hostOf, isReachable } = this.replicas;
     this.isPaused[set] = 0;
@@ -417,8 +432,8 @@ export class Volumes implements Mechanism {
   }
 
   /**
-   * Restores data set `set` from backup onto reachable hosts. If there are too few, the data set stays lost
-   * until a host returns.
+   * Restores the data set `set` (one or more volumes that are replicated as a unit) from backup onto
+   * reachable hosts. If there are too few hosts, the data stays lost until one returns.
    */
   private restore(set: number): void {
     const { firstReplica, isStriped } = this.sets;
@@ -486,8 +501,8 @@ export class Volumes implements Mechanism {
   private reportChanges(set: number): void {
     const { state, events } = this.context;
     const { start, items } = this.sets.instances;
-    // All instances that use a data set gain or lose I/O together, and the loop below updates them in order.
-    // So if the first and the last instance need no update, none does.
+    // Instances that share the same stored data gain or lose I/O together, and the loop below updates them in
+    // order. So if the first and the last instance are up to date, all of them are.
     if (this.isReported(set, items[start[set]]) && this.isReported(set, items[start[set + 1] - 1])) return;
     for (let i = start[set]; i < start[set + 1]; i++) {
       if (this.isReported(set, items[i])) continue;

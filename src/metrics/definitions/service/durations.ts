@@ -45,7 +45,10 @@ function formatLongestMethod({ isCensored, frequency }: LongestOutageNote): stri
   return frequency === undefined ? seen : `${seen}${RETURN_PERIOD_PREFIX}${frequency}`;
 }
 
-/** Decodes a `method` text that `formatLongestMethod` wrote. */
+/**
+ * Parses the `method` note of the longest-outage metric into whether that outage was censored and how often
+ * such an outage occurs. It is the inverse of `formatLongestMethod`.
+ */
 function parseLongestMethod(method: string): LongestOutageNote {
   return {
     isCensored: method.startsWith(LONGEST_CENSORED),

@@ -1,8 +1,8 @@
 /**
  * Estimates the distribution of a service's downtime over single years, or over whole replications if those
  * are shorter than a year. Plain Monte Carlo counts the simulated periods directly. With importance sampling
- * or uncertain parameters, periods are synthesized by combining the outages that occurred unforced with those
- * from importance-sampling branches.
+ * or uncertain parameters, synthetic periods are assembled from the outages that occurred naturally and those
+ * caused by injected failures.
  */
 
 import { NONE } from "../../../kernel/none.ts";
@@ -30,7 +30,8 @@ import type { ServiceAccumulator } from "../../accumulators/service-accumulator.
  */
 export interface PeriodEstimators {
   /**
-   * Returns downtimes in seconds for plotting: those of all simulated periods, or evenly spaced quantiles.
+   * Returns a service's downtime per period (usually a year) in seconds, for plotting. The values are either
+   * those of all simulated periods or evenly spaced quantiles of them.
    */
   readonly downtimes: () => Float64Array;
   /** Estimates the share of periods with at most `downtime` seconds of downtime. */
@@ -45,8 +46,8 @@ export interface PeriodEstimators {
 }
 
 /**
- * The number of quantiles to plot for the distribution of yearly downtime when that distribution is computed
- * from a compound Poisson model, instead of being counted from simulated years.
+ * The number of quantiles to plot for yearly downtime when its distribution comes from a compound Poisson
+ * model instead of from simulated years.
  */
 const YEARS_SHOWN = 1000;
 
@@ -132,13 +133,16 @@ function synthesizedPeriods(
   };
 }
 
-/** Folds an outage of `duration` seconds into the running `amount` of a period, which starts at 0. */
+/**
+ * Returns the running total of a period, such as its downtime in a year, after one more outage of `duration`
+ * seconds. `amount` is the total so far and starts at 0.
+ */
 type CombineOutage = (amount: number, duration: number) => number;
 
 /**
- * Returns a function that adds one outage to the running total of a period, such as a year. The total becomes
- * Infinity if the outage lasts more than `longest` seconds. Otherwise the outage's duration is added, unless
- * `downtime` (the limit on total downtime) is undefined.
+ * Returns a function that totals the outages of a period, such as a year, for a check against two limits. An
+ * outage of more than `longest` seconds makes the total Infinity, so that the period fails the check. Other
+ * outages add their duration, or nothing if there is no limit `downtime` on the total.
  */
 function limitOutages(longest: number, downtime: number | undefined): CombineOutage {
   return (amount, duration) =>
@@ -146,9 +150,9 @@ function limitOutages(longest: number, downtime: number | undefined): CombineOut
 }
 
 /**
- * Splits each replication into consecutive periods of `span` seconds, and returns one value per period.
- * `size` is the number of periods per replication. Each value starts at 0, and `combine` folds in the
- * duration of every outage that starts in the period. Outages in importance-sampling branches are skipped.
+ * Splits each replication into `size` consecutive periods of `span` seconds, and returns one value per
+ * period. Each value starts at 0, and `combine` folds in the duration of every outage that starts in the
+ * period. Skips outages from the copies of the simulation into which importance sampling injected failures.
  */
 function nominalPeriods(
   { replications, starts, durations, replicationIndexes, branches }: OutageLog,

@@ -160,8 +160,8 @@ export class Clock {
   }
 
   /**
-   * Returns the nonlinear scale that paces playback near `time`. It is built only from the events that the
-   * next animation frame can reach.
+   * Returns the nonlinear mapping between playback time and simulated time near `time`. It is built only from
+   * the events that the next animation frame can reach.
    */
   #timeScaleAround(time: number): TimeScale {
     const near = this.#sites.value.flatMap(({ recorded, eventCount }) =>

@@ -13,7 +13,10 @@ import { startThread } from "./thread.ts";
 /** The number of workers for an estimate. Two cores are left for the page and for recording the timeline. */
 const THREADS = Math.max(1, Math.min(4, navigator.hardwareConcurrency - 2));
 
-/** Whether the estimate pauses while an incident is playing, which is necessary with at most two cores. */
+/**
+ * Whether the background availability estimate pauses during the playback of an incident. A machine with at
+ * most two cores cannot run both.
+ */
 const YIELDS_TO_PLAYBACK = navigator.hardwareConcurrency <= 2;
 
 export class LongRun {

@@ -31,7 +31,7 @@ export interface SessionChoices {
   readonly beside: Pick<PlaygroundDesign, "platform" | "variant"> | undefined;
 }
 
-/** Returns the initial choices for a scenario embedded in the page, before any edits. */
+/** Returns the playground's state for a built-in scenario before the user has edited anything. */
 export function choicesOf(opening: InitialView): SessionChoices {
   return {
     opening,
@@ -58,7 +58,10 @@ export class Session {
   #shown = new AbortController();
   #coming: AbortController | undefined;
 
-  /** The long-run estimate of the unedited scenario, if one has been created. */
+  /**
+   * The background estimate of long-term availability for the scenario without the user's edits, if one has
+   * been created.
+   */
   get originalLongRun(): LongRun | undefined {
     const choices = choicesOf(this.choices.value.opening);
     return this.#longRuns.get(keyOf(designOf(choices), choices));

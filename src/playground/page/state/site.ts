@@ -24,8 +24,8 @@ import type { LongRun } from "./long-run.ts";
 /** The wall-clock time per recording request, in seconds. It is short so that the worker stays responsive. */
 const RECORD_BUDGET = 0.15;
 /**
- * The number of components per worker request for which to simulate what their loss would take down, by
- * display mode of the topology diagram. Each request then takes about `RECORD_BUDGET` seconds.
+ * For how many components one worker request simulates what their loss would take down. The keys are the
+ * display modes of the topology diagram. The values make a request take about `RECORD_BUDGET` seconds.
  */
 const FORECASTS_PER_REQUEST = { rows: 40, tiles: 16, folded: 6 };
 /** Recording pauses when it is this many state changes or events ahead of the playback clock. */
@@ -102,8 +102,8 @@ export class Site {
   }
 
   /**
-   * Replaces the injected faults, and discards the affected end of the recording so that it is simulated
-   * again.
+   * Replaces the injected faults. Events recorded after the first time at which the old and new faults differ
+   * are discarded, so that they are simulated again.
    */
   setFaults(faults: readonly InjectedFault[]): void {
     const { until: before, narrative } = this.recorded.peek();
@@ -118,7 +118,10 @@ export class Site {
     };
   }
 
-  /** Starts the most urgent job, if there is one. The job resolves to a function that stores its result. */
+  /**
+   * Starts the most urgent background job, if any: simulating more of the timeline or, while playback is
+   * paused, forecasting from the playback time. The promise resolves to a function that stores the result.
+   */
   #nextJob(): Promise<() => void> | undefined {
     const { until, narrative } = this.recorded.value;
     const time = this.#clock.time.value;

@@ -159,7 +159,7 @@ interface PlayheadProps {
   readonly label: string;
   /** Converts a time in seconds to a fraction of the strip's width. */
   readonly shareOf: (time: number) => number;
-  /** Moves playback to the time at the fraction `share` of the strip's width. */
+  /** Moves playback to a position on the timeline, from 0 (left edge) to 1 (right edge). */
   readonly go: (share: number) => void;
 }
 

@@ -18,7 +18,7 @@ import { Dialog, useAsyncResult } from "./dialog.tsx";
 const durationInput = signal("4h");
 const PRESET_DURATIONS = ["10m", "4h", "1d", ""];
 
-/** How far a forecast extends beyond the repair, in seconds. */
+/** How long the preview of a fault's effects continues after the fault is repaired, in seconds. */
 const FORECAST_AFTER_REPAIR = DAY;
 /** The maximum length of a forecast, in seconds. */
 const FORECAST_MAX = 8 * DAY;

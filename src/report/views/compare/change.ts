@@ -59,10 +59,7 @@ export function chanceOfBetter(pairs: readonly Difference[], name: string): stri
   return chanceText(change.chance_better);
 }
 
-/**
- * Formats a probability in whole percent, because the uncertain-parameter samples cannot resolve less than 1
- * %.
- */
+/** Formats a probability in whole percent, since too few parameter values are sampled to resolve less. */
 export function chanceText(chance: number): string {
   return chance < 0.01 ? "< 1 %" : roughChance(Math.round(100 * chance) / 100);
 }

@@ -114,7 +114,7 @@ function largestShare([largest]: readonly FamilyValue[]): Cell | undefined {
   return { estimate: of, interval: isVague ? "insufficient data" : formatShareOfTotal(value).estimate };
 }
 
-/** Returns the platform activity of a run, omitting events that happened in none of the `runs`. */
+/** Returns a run's rows of platform metrics, such as restarts, omitting any that are 0 in all `runs`. */
 function activityRows({ platform }: Result, runs: readonly Result[]): MetricLine[] {
   return labeledMetrics(PLATFORM_METRICS, "beside")
     .filter(({ name }) => runs.some((run) => (run.platform[name]?.estimate ?? 0) > 0))

@@ -39,7 +39,7 @@ export interface FitViewOptions {
 
 const COLUMN_ROLES: Readonly<Record<string, string>> = { column: "duration", part: "component" };
 
-/** The indentation of a code block inside a section. */
+/** The plot's indentation, in characters. */
 const PLOT_INDENT = 4;
 
 /** An estimate or bound of at least this many seconds is treated as unbounded. */

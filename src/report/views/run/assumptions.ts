@@ -14,7 +14,7 @@ const ORIGINS: readonly (readonly [origin: ExplainedValue["origin"], title: stri
   ["default", "Other defaults"],
 ];
 
-/** Lists the inputs of a run by origin. With a `baseline`, it lists only the values that differ. */
+/** Lists a run's inputs by where they came from. Omits those that the `baseline` run shares. */
 export function assumptionsSection(run: RunData, prefix: string, baseline?: RunData): Section | undefined {
   const summary = "Every input and its source";
   const heading = {

@@ -44,7 +44,7 @@ export function uncertaintySection(result: Result, most: number, prefix = ""): S
   );
 }
 
-/** The section keys in a parameter's path. Short names omit them and keep the item name that follows. */
+/** The keys that are dropped to shorten a parameter's path, such as `domains` in `domains.array`. */
 const SECTIONS = ["domains", "clusters", "hosts", "instances", "services", "changes", "people", "failures"];
 
 /** Shortens `domains.array.failures.outage.mtbf` to `array outage mtbf`. */

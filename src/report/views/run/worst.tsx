@@ -57,7 +57,7 @@ export function worstSection(run: RunPage, prefix: string): Section | undefined 
   );
 }
 
-/** Says which replication the worst timeline comes from. `observed` is its length in seconds. */
+/** Says which replication had the worst outages. `observed` is the time simulated, in seconds. */
 function origin(timeline: WorstTimeline, observed: number): string {
   const { service, replication, seed, branch, of, downtime, apart, longest } = timeline;
   const place = `${branch === undefined ? "" : `branch ${branch} of `}replication ${replication}, seed ${seed}`;

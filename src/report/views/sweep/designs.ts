@@ -36,7 +36,7 @@ import { CHART_VERDICTS, VERDICTS } from "../verdict.ts";
 import { costsDiffer, ranked, type SweepAnswer } from "./answer.ts";
 import { parameterNames } from "./names.ts";
 
-/** The maximum number of services in a view, and of designs or parameters per service. */
+/** How many services a sweep report shows, and how many table rows for each. */
 export interface SweepLimits {
   readonly services: number;
   readonly rows: number;

@@ -29,7 +29,7 @@ const CHARTS_MAX = 3;
 export function sweepSummary(data: SweepData, folder: string, replaced: boolean): Document {
   const { scenario, design, replications, timing } = data.run;
   const answer = answerOf(data);
-  // Morris and Sobol designs are only sample points for the sensitivity estimates, so are not listed.
+  // Morris and Sobol sweeps only sample points to estimate sensitivity, so the points are not listed.
   const listsDesigns = design.kind !== "morris" && design.kind !== "sobol";
   const blocks = [
     text(quiet(setupText(data))),
