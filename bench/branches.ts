@@ -1,9 +1,9 @@
 /**
- * Benchmarks importance sampling. For each scenario, it reports the CPU time, including the pilot run, needed
- * to estimate every service's downtime to a target precision at 95 % confidence. Times are scaled to a
- * standard machine, on which plain Monte Carlo simulates a year of the reference scenario in 7.5 ms. It also
- * reports how many times more events plain Monte Carlo would need, with the variance taken from the
- * importance-weighted outages because plain runs miss the tail.
+ * Benchmarks importance sampling. For each scenario, it reports the CPU time needed to estimate every
+ * service's downtime to a target precision at 95 % confidence. Times include the pilot run and are scaled to
+ * a baseline machine (see `REFERENCE_YEAR_CPU`). It also reports how many times more events plain Monte Carlo
+ * would need. That ratio requires the variance of downtime under plain Monte Carlo. The variance is estimated
+ * from the importance sampling run, because a plain run would miss the rare, long outages.
  */
 import { parse } from "yaml";
 import { BranchingSimulation } from "../src/engine/rare-events/branching-simulation.ts";
@@ -17,9 +17,9 @@ import { cpuSecondsOf, printTable } from "./measure.ts";
 import { modelOf, REFERENCE, scenario, simulationOf } from "./sites.ts";
 
 /**
- * The CPU time, in seconds, to simulate one year of the reference scenario on a baseline machine. All
- * measured times are scaled to that machine. The speed targets were set when this took 20 ms, or 2.7 times as
- * long.
+ * The CPU time, in seconds, to simulate one year of the reference scenario on a baseline machine. Measured
+ * times are scaled to that machine and then compared with the time limits in `CASES`. Those limits date from
+ * when a year took 0.02 s, so they are easier to meet now.
  */
 const REFERENCE_YEAR_CPU = 0.0075;
 /** The number of events to simulate per scenario for estimating variances. */

@@ -1,6 +1,6 @@
 /**
- * Measures the best speed that this machine can reach by building and running the C benchmark in bench/limit,
- * if a C compiler is installed.
+ * Builds and runs the C benchmark in bench/limit, if a C compiler is installed. The benchmark shows how fast
+ * the simulator's inner loops could run at best on this machine.
  */
 import { execFileSync } from "node:child_process";
 import { mkdtempSync, rmSync } from "node:fs";

@@ -1,6 +1,7 @@
 /**
- * Runs the worker tasks of a backtest. It simulates plain Monte Carlo replications and computes the
- * statistics that an outage log of each would show.
+ * Runs the worker tasks of a backtest, which compares the model with a real outage log. Each replication is
+ * simulated without importance sampling. Its outages are then summarized with the same statistics as the real
+ * log.
  */
 
 import { DownTimes } from "../src/engine/attribution/down-times.ts";
@@ -32,9 +33,9 @@ export interface BacktestSetup {
    */
   readonly unnoticed: number;
   /**
-   * For each tested group of components, the logged outages from which the start or end of the observation
-   * period was inferred. They are added to every replication, because a period chosen in this way is certain
-   * to contain them.
+   * Real outages to add to every simulated log, with one list per tested group of components. If the
+   * observation period was inferred from the real log's first or last outage, that log is certain to have an
+   * outage at the period's edge. The simulated logs need the same outage for a fair comparison.
    */
   readonly given: readonly (readonly OutageSpan<unknown>[])[];
 }
@@ -47,8 +48,8 @@ export interface SimulatedLog {
    */
   readonly figures: Float64Array;
   /**
-   * For each group of components that the backtest compares with the outage log, the cause of each simulated
-   * failure.
+   * The names of the causes of the simulated failures. There is one list per tested group of components. Each
+   * list has one name per failure with a known cause, so names can repeat.
    */
   readonly causes: readonly (readonly string[])[];
   readonly events: number;

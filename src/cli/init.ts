@@ -94,7 +94,8 @@ async function missingPlatformMessage(known: readonly Platform[], path: string |
     code(`quorate init${file} --platform ${known[0].name}`),
     text("To start from an example scenario instead, run: quorate init --example"),
   ];
-  // Error messages are escaped when they are printed, so they cannot contain color codes.
+  // This text becomes an error message. Turn colors off, because `printError` would show the color codes as
+  // literal text.
   return renderBlocks(blocks, { colors: pc.createColors(false), width: widthOf(process.stderr) }).trimEnd();
 }
 

@@ -123,8 +123,8 @@ function checkOptions({ replication, branch, worst, from, to }: ReplayArguments)
 }
 
 /**
- * What to replay, and why it was selected: a replication, or a copy of one in which importance sampling
- * injected failures.
+ * The simulation to replay. It is either a replication or a copy of one in which importance sampling injected
+ * failures. `why` tells the user why it was selected.
  */
 interface ReplayTarget {
   readonly samplePath: SamplePath;
@@ -194,8 +194,9 @@ async function worstReplication(
 }
 
 /**
- * Finds the worst case for `service` in a run that used importance sampling: an outage of a length that is
- * expected about once in 1,000 years.
+ * Picks the outage of `service` to replay as its worst case, in a run that used importance sampling. Such a
+ * run can contain absurdly unlikely outages, so this picks one whose length is reached about once in 1,000
+ * years.
  */
 async function worstBranch(run: StoredRun, service: string): Promise<ReplayTarget> {
   const { worstOutage } = await import("../runner/replay/worst-outage.ts");
@@ -207,9 +208,9 @@ async function worstBranch(run: StoredRun, service: string): Promise<ReplayTarge
   if (samplePath === undefined)
     return { samplePath: { seed: run.seed, replication }, why: [], isSubstitute: true };
   const why = [returnPeriodText(service, duration, apart)];
-  // Importance sampling runs branches, copies of the simulation with an extra failure injected. If the outage
-  // is not in a branch, show only its time span. The replication's other outages may be missing from the
-  // results, because the branches' outages can be counted instead.
+  // A branch is a copy of a replication in which importance sampling injected a failure. For an outage
+  // outside a branch, show only its time span. Showing the whole replication could reveal other outages that
+  // the stored results do not list.
   return branch === undefined
     ? { samplePath, why, within: { from: start, to: start + duration } }
     : { samplePath, why };

@@ -176,8 +176,8 @@ export function consequences(
 
     effectEnded(host, effect) {
       if (effect === "down") {
-        // A host can fail to start when its power returns. Decide that first, so that the next call leaves
-        // such a host down.
+        // A host can fail to start when its power returns. `powerReturned` decides that at random. It must
+        // run before `hosts.repaired`, which would otherwise start the host.
         failures.powerReturned(host);
         hosts.repaired(host, true);
       }

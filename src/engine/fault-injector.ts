@@ -1,8 +1,12 @@
 /**
- * Interactive fault injection into a running simulation, and previews of a fault's impact. An injected fault
- * has the same outcome as one that the scenario scripts for that moment. Create the simulation with the
- * `conditions` option and a model from `withInjectionPoints`. A `part` parameter is a component index: hosts,
- * instances and failure domains share one numbering.
+ * Injects faults into a running simulation, and previews their impact. An injected fault has the same outcome
+ * as one that the scenario scripts for that moment.
+ *
+ * The simulation needs two things:
+ * - A model from `withInjectionPoints`, which lets any host, instance or failure domain be failed on demand.
+ * - The option `conditions: true`, which records the status changes that a preview reads.
+ *
+ * Parameters named `part` are component indices.
  */
 import { isInService } from "../model/moment.ts";
 import type { Simulation } from "./simulation.ts";
@@ -70,10 +74,11 @@ export class FaultInjector {
   }
 
   /**
-   * Tries each of `actions` separately at the current time, and predicts which services it would interrupt
-   * within the next `within` seconds if no new faults occur. The prediction may run beyond the simulation
-   * horizon. `repairs` must be sorted by time. The simulation state is restored afterward, but any changes
-   * not yet fetched with `takeChanges` are lost.
+   * Previews which services each of `actions` would interrupt in the next `within` seconds, assuming no new
+   * faults. An action is a callback that, for example, fails a host. Each action is tried separately, and the
+   * simulation is then rolled back. `repairs` lists the repairs already planned, sorted by time, and every
+   * trial carries them out. A trial may run past the simulation horizon. Call `takeChanges` first, because
+   * this method discards unread changes.
    */
   lookAhead(
     actions: readonly (() => void)[],

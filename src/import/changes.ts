@@ -137,8 +137,9 @@ function hostChanges(before: Model, now: Model): string[] {
 }
 
 /**
- * The instance group settings that the import derives from the number and sizes of the group's VMs. They are
- * left out when the changes to a group since the previous import are listed.
+ * The instance group settings to ignore when listing what changed since the previous import. They only
+ * reflect the number and sizes of the group's VMs. A change in the number of VMs is reported per cluster
+ * instead.
  */
 const SIZE_KEYS = ["count", "cpu", "memory", "reserved", "disk"];
 

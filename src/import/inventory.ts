@@ -164,9 +164,9 @@ export interface NodeRole {
 export interface Note {
   readonly kind: "check" | "left out" | "rounded" | "assumed";
   /**
-   * Returns the note's text as complete sentences. `subject` describes the affected items, as in "2 hosts
-   * (esx1, esx2)", or just " (esx1, esx2)" if the field `word` is unset. An anonymized import omits the names
-   * from `subject`, so the text must not take names from anywhere else.
+   * Builds the note's text, as complete sentences. `subject` describes the affected items, as in "2 hosts
+   * (esx1, esx2)". If the field `word` is unset, `subject` has only the names, as in " (esx1, esx2)". Take
+   * names only from `subject`, because an anonymized import removes them there.
    */
   readonly text: (subject: string) => string;
   /** The singular noun for the items that the note is about, such as "host". */

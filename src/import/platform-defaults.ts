@@ -3,8 +3,8 @@ import { parseScenario, type Scenario } from "../scenario/index.ts";
 const cache = new Map<string, Scenario["clusters"][string]>();
 
 /**
- * Returns a cluster that has only the defaults of `platform`, which apply unless estate.yaml overrides them.
- * The cluster's single host group is named `any`.
+ * Returns the default cluster settings of `platform`, which apply unless estate.yaml overrides them. They
+ * come from parsing a minimal cluster, so the result also has a placeholder host group named `any`.
  */
 export function defaultsOf(platform: string): Scenario["clusters"][string] {
   const text = `clusters: {any: {platform: ${platform}, hosts: {any: 3}}}`;

@@ -1,6 +1,7 @@
 /**
- * An arena allocator that packs typed arrays into a few large blocks, so that all of them can be copied in
- * bulk, at roughly 30 microseconds per megabyte.
+ * This module provides an arena allocator for the typed arrays that hold simulation state (`StateArray`). It
+ * packs them into a few large blocks, so that all of them can be copied in bulk, at roughly 30 microseconds
+ * per megabyte.
  */
 
 type StateArray = Float64Array<ArrayBuffer> | Int32Array<ArrayBuffer> | Uint8Array<ArrayBuffer>;

@@ -33,8 +33,8 @@ export class StateArrays {
   private readonly short = new Arena();
   private readonly copies: ArenaSnapshot[] = [];
   /**
-   * The arena for large arrays. Setting a savepoint with `mark` does not copy this arena. Instead, the
-   * objects in `undoables` undo the changes to its arrays on rollback.
+   * The memory pool for arrays that are too large to copy at every savepoint. A rollback restores them by
+   * undoing their changes instead.
    */
   private readonly long = new Arena();
   private readonly undoables: Undoable[] = [];

@@ -1,22 +1,31 @@
 /**
- * The event queue, a 4-ary min-heap with lazy deletion that decides which preallocated timer fires next.
+ * The event queue, which decides which preallocated timer fires next. It is a 4-ary min-heap.
  *
- * The heap is stored in two parallel arrays, times and tags. A tag is sequence * 2^k + timer, so it
- * identifies the timer and sorts in the order of the `schedule` calls. Heap positions are not tracked,
- * because that costs a random write per move and is slower above about 10,000 pending events. Instead, each
- * timer stores the tag of its live entry. An entry with any other tag is dead, and is dropped when it reaches
- * the root. The heap is compacted when dead entries outnumber live ones, so it stays within twice the number
- * of pending events. If it grows large, entries in the distant future move to `FarEvents`.
+ * Each heap entry is a time and a tag, stored in two parallel arrays. The tag is sequence * 2^k + timer.
+ * Here, sequence numbers the `schedule` calls, and k is the number of bits in a timer index. A tag thus
+ * identifies its timer, and tags sort in scheduling order.
  *
- * With n pending events, `schedule` takes amortized O(log n) time (a push alone takes O(1) on average), `pop`
- * takes O(log n), and `cancel` and `isPending` take O(1). Most events pop and then schedule, which sifts only
- * once, because `pop` leaves a hole at the root for the next `schedule` to fill.
+ * Canceled entries are deleted lazily. Each timer stores the tag of its current entry. An entry with any
+ * other tag is dead, and is dropped when it reaches the root. The heap is compacted when dead entries
+ * outnumber live ones. Deleting at once would require tracking heap positions. That costs a random write per
+ * move and is slower above about 10,000 pending events.
  *
- * Sifting compares only times. It makes all six comparisons among four siblings and looks the winner up in a
- * table, because one mispredicted branch costs more than all six. Simultaneous events are ordered by tag when
- * the first of them is popped.
+ * If the heap grows large, entries in the distant future move to an unsorted list, `FarEvents`.
  *
- * bench/event-queue.ts measures these nanoseconds per operation of the hold model (Node 20, two cores):
+ * With n pending events, the costs are:
+ * - `schedule`: amortized O(log n). A push alone takes O(1) on average.
+ * - `pop`: O(log n).
+ * - `cancel` and `isPending`: O(1).
+ *
+ * These choices make it fast:
+ * - `pop` leaves the root vacant for the next `schedule` to fill, so the two calls together sift only once.
+ * - Sifting compares only times. Simultaneous events are ordered by tag when the first of them is popped.
+ * - The earliest of four siblings is found by making all six comparisons and looking the result up in a
+ *   table. One mispredicted branch would cost more than all six.
+ * - `schedule`, `popUntil` and `sink` are small enough for the JIT compiler to inline, which saves 3 to 10 ns
+ *   per operation. Rare cases are in separate methods for that reason.
+ *
+ * bench/event-queue.ts measures the nanoseconds to pop one event and schedule another (Node 20, two cores):
  *
  *   pending events               10     100    1,000   10,000   100,000
  *   this queue                 24.5    32.1     43.2     74.8     118.4
@@ -24,12 +33,8 @@
  *   flatqueue 3.1.0, typed     27.1    41.7     46.7     73.5     114.9
  *   heap of objects            50.8    98.8    137.1    253.0     570.6
  *
- * flatqueue supports neither tie-breaking nor cancellation. It uses 12 to 16 bytes per event where this queue
- * uses 28, and memory use dominates above 10,000 events.
- *
- * The hot path (`schedule`, `popUntil` and `sink`) has little enough bytecode for the JIT compiler to inline
- * all of it into a loop, which saves 3 to 10 ns per operation. Rare cases are in separate methods for that
- * reason.
+ * The flatqueue package supports neither tie-breaking nor cancellation. It uses 12 to 16 bytes per event
+ * where this queue uses 28, and memory use dominates above 10,000 events.
  */
 
 import type { StateArrays } from "./arrays.ts";
@@ -43,8 +48,8 @@ const DEAD_SLACK = 64;
 /** The heap size above which the entries that are due latest move to the unsorted `FarEvents` list. */
 const NEAR_MAX = 16_384;
 /**
- * The minimum number of entries that an empty heap takes back from `FarEvents`, the unsorted list of distant
- * events.
+ * The minimum number of events with which the event queue refills its heap once the heap is empty. They come
+ * from `FarEvents`, an unsorted list in which distant events wait so that the heap stays small.
  */
 const NEAR_MIN = 2_048;
 
@@ -86,13 +91,15 @@ const SPLIT_AT = 4;
  */
 const NO_TAG = Number.NaN;
 
-// `pop` leaves the root of the heap vacant, and this "hole" still counts toward the heap's length. These
-// constants, stored in `counts[HOLE]`, say whether there is such a hole.
+// `NO_HOLE`, `PLAIN_HOLE` and `TIED_HOLE` are the three states of the heap's root. `NO_HOLE` is the normal
+// state. In the other two, `pop` has left the root vacant for the next event to fill. A vacant root still
+// counts toward the heap's length.
 const NO_HOLE = 0;
 const PLAIN_HOLE = 1;
 /**
- * `pop` has left the root of the heap vacant, and other events are due at the same time as the popped one.
- * Those must still be popped in the order in which they were scheduled.
+ * One of the three states of the heap's root. In this state, `pop` has left the root vacant, and other events
+ * are due at the same time as the popped one. Those must still be popped in the order in which they were
+ * scheduled.
  */
 const TIED_HOLE = 2;
 
@@ -305,8 +312,9 @@ export class EventQueue {
   }
 
   /**
-   * Inserts the entry of a newly scheduled timer by sifting it up from the end of the heap, for when it
-   * cannot simply fill a vacant root. As the newest entry, it stays below entries with the same time.
+   * Inserts the entry of a newly scheduled timer by sifting it up from the end of the heap. As the newest
+   * entry, it stays below entries with the same time. This is the general case. When it can, `schedule` takes
+   * a shortcut instead and reuses the slot of the event just popped.
    */
   private insert(timer: number, time: number): void {
     const counts = this.counts;
@@ -396,10 +404,9 @@ export class EventQueue {
   }
 
   /**
-   * Sorts the events that are due at `now` into the order in which they were scheduled (by tag), and brings
-   * an uncanceled event to the heap's root. These events form a subtree at the top of the heap, so heapifying
-   * that subtree by tag costs O(1) per event. Until the clock advances, `sinkInOrder` refills the root and
-   * preserves this order.
+   * Ensures that the events due at `now` are popped in the order in which they were scheduled. These events
+   * form a subtree at the top of the heap. That subtree is heapified by scheduling order, at O(1) per event.
+   * An uncanceled event is then brought to the root. Later pops preserve this order until the clock advances.
    */
   private orderTies(): void {
     if (this.clock[NOW] === this.clock[ORDERED]) return;

@@ -20,9 +20,10 @@ import {
 const ROOT_TWO_PI = 2.5066282746310002;
 
 /**
- * Returns whether the lifetime distribution `d` has a computable hazard whose square has a finite expected
- * integral over a lifetime. This is false if failure is certain at some age (fixed, empirical and uniform
- * lifetimes), or if the hazard diverges too fast near age 0 (a shape of 0.5 or less).
+ * Returns whether importance sampling can inject failures for the lifetime distribution `d`. Injected
+ * failures are weighted by the hazard (the failure rate at a given age), so those weights must have a finite
+ * variance. The result is false if failure is certain at some age (fixed, empirical and uniform lifetimes).
+ * It is also false if the hazard diverges too fast near age 0 (a shape of 0.5 or less).
  */
 export function hasHazard(d: Distribution): boolean {
   switch (d.kind) {

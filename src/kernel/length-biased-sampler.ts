@@ -1,7 +1,9 @@
 /**
- * Length-biased importance sampling of durations, for cases where long durations dominate the result. It
- * samples a defensive mixture, which multiplies the density at x by 1/2 + x / (2 mean). The likelihood ratio
- * of a duration x is then at most about 2 mean / x, however heavy the tail.
+ * Importance sampling of durations, for cases where rare long durations dominate the result. In effect, half
+ * the draws follow the true distribution. The other half favor each duration in proportion to its length.
+ * Together, they multiply the density at duration x by 1/2 + x / (2 * mean). Each draw is weighted by the
+ * inverse of that factor. A weighted duration is thus at most about twice the mean, which keeps the variance
+ * low however heavy the tail.
  */
 
 import { exp } from "../statistics/numerics/elementary.ts";
@@ -38,7 +40,10 @@ export class LengthBiasedSampler {
   private readonly below = new Float64Array(EDGES.length);
   /** The likelihood ratio of each bin: its true probability divided by the probability of sampling it. */
   private readonly ratio = new Float64Array(EDGES.length - 1);
-  /** The most recently drawn duration, in seconds, or NaN if the distribution cannot be inverted (gamma). */
+  /**
+   * The most recently drawn duration, in seconds. It is NaN for a gamma distribution, because drawing needs a
+   * quantile function and none is implemented for gamma. The caller must then sample in the ordinary way.
+   */
   duration = Number.NaN;
   /**
    * The importance-sampling weight of the most recently drawn duration: its true probability divided by the

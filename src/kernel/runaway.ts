@@ -5,15 +5,15 @@
 import { InputError } from "../input-error.ts";
 
 /**
- * The number of events between two checks that simulated time is still advancing. Each timer in the model
- * adds `PER_TIMER` to it, so that the total exceeds the largest burst of simultaneous events in a large
- * model.
+ * The base number of events between two checks that simulated time is still advancing. The full interval is
+ * BETWEEN_CHECKS + PER_TIMER * timers. It grows with the model, so that it exceeds the largest burst of
+ * simultaneous events.
  */
 const BETWEEN_CHECKS = 1_000_000;
 const PER_TIMER = 10;
 /**
- * Limits the number of events in one replication. The limit is this number times the number of events between
- * two checks that simulated time is still advancing.
+ * The maximum number of progress checks in one replication. A check occurs every million or so events, so
+ * this limits a replication to about 40 million events, or more in a large model.
  */
 const CHECKS_MAX = 40;
 /**

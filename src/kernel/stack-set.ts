@@ -13,8 +13,9 @@ export class StackSet {
   private readonly below: Int32Array;
 
   /**
-   * Creates `owners` empty stacks, numbered from 0. They hold integers below `members`. A given integer must
-   * always be pushed onto the same stack.
+   * Creates a set of empty stacks of integers. `owners` is the number of stacks, which are numbered from 0.
+   * `members` is the number of possible values, which also start at 0. Each value belongs to one stack and
+   * must never be pushed onto another.
    */
   constructor(arrays: StateArrays, owners: number, members: number) {
     this.top = arrays.int32(owners).fill(NONE);

@@ -20,18 +20,18 @@ import type { Journal } from "./journal.ts";
 /** The number of 32-bit words in the state of a Tyche-i generator. */
 const WORDS = 4;
 /**
- * The offset, in each random stream's record, of the number of the `reseed` call for which the stream was
- * last seeded. An old number means that the stream still needs reseeding.
+ * The offset of the generation counter in each random stream's record. Each `reseed` call starts a new
+ * generation. A stream whose counter is out of date is reseeded on its next draw.
  */
 const SEEDED = 4;
 const WIDTH = 5;
 const SEEDING_ROUNDS = 20;
 
 /**
- * Returns the 128-bit key of a random stream, derived only from its `name`. Each character is mixed into the
- * state by a round of the Tyche-i generator, which is a bijection. Two names of equal length therefore
- * collide only if later characters cancel their difference within a round. A fixed prefix fills the state
- * before the name is mixed in, and a closing "|" ensures that no name's seed text is the start of another's.
+ * Hashes the `name` of a random stream to a 128-bit key, from which the stream is seeded. The hash mixes in
+ * each character with one round of the Tyche-i generator. A round is a bijection, which makes collisions
+ * unlikely. A fixed prefix fills the generator's state before the name is mixed in. A closing "|" marks the
+ * end of the name, so that "host1" is not hashed as a prefix of "host10".
  */
 export function streamKey(name: string): Int32Array {
   return seededState(`quorate/1|stream|${name}|`);
@@ -60,8 +60,9 @@ export class Streams {
   private readonly journal: Journal;
 
   /**
-   * Creates one stream per entry of `names`. A scenario may use a name twice, in which case the later
-   * stream's key also includes its index. Call `reseed` before the first draw.
+   * Creates one random stream per entry of `names`, seeded from a hash of the name. If a name is repeated,
+   * its index in `names` is appended before hashing, so that the streams differ. Call `reseed` before the
+   * first draw.
    */
   constructor(arrays: StateArrays, names: readonly string[]) {
     this.count = names.length;

@@ -45,9 +45,9 @@ export interface Stage {
    */
   readonly subjects: readonly number[];
   /**
-   * Planned downtime is modeled as a failure. For each component that the rollout works on (`subjects`), this
-   * is the index of the failure mode that keeps it down during the work. Present only if the work takes
-   * failure domains or services out of service.
+   * For each component in `subjects`, the index of the failure mode that simulates its planned downtime
+   * during this stage of the rollout. Present only if the stage takes failure domains or services out of
+   * service.
    */
   readonly work?: readonly number[];
 }
@@ -89,7 +89,10 @@ export interface BadChange {
 export interface OperatorError {
   /** A unique name, from which the random streams of the operator error are derived. */
   readonly name: string;
-  /** The change during which the error can be made, as an index into `Model.changes`. */
+  /**
+   * The planned change, such as a patch rollout, during which the operator can make this mistake. It is an
+   * index into `Model.changes`.
+   */
   readonly change: number;
   /**
    * The kind of component that the operator is working on, such as a host. The next field, `subject`, says

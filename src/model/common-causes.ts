@@ -51,8 +51,9 @@ export interface JointFailure {
 
 /**
  * The hosts, instances or failure domains that set off a cascade of further failures by going down. The
- * cascade affects only components that are still up or that went down with the trigger. Failures that are
- * still pending are canceled once all triggering components are back up.
+ * cascade skips components that were already down before the trigger. It can still damage a component that
+ * went down with the trigger, such as a host that lost power in the same outage. Pending failures are
+ * canceled once all triggering components are back up.
  */
 export interface Trigger {
   readonly owner: "host" | "instance" | "domain";

@@ -70,7 +70,7 @@ export interface ReplicatedDatastore {
    * The condition for taking a host out of service for maintenance:
    * - "anytime": volumes are ignored.
    * - "while-available": every volume must stay available without the host.
-   * - "when-whole": in addition, the next host starts only when all replicas are current.
+   * - "when-whole": in addition, maintenance of the next host waits until all replicas are up to date.
    */
   readonly maintenance: "anytime" | "while-available" | "when-whole";
 }

@@ -35,10 +35,10 @@ export function dependentsOf(domains: readonly Domain[], hosts: readonly Host[])
 }
 
 /**
- * Returns whether the effect of the failure of `failed` (such as loss of power) spreads to something that
- * depends on `affected`. `affected` is `failed` itself or a domain that the effect has already reached. The
- * effect of a failed location stays inside it. For example, if a room loses power, a host elsewhere that
- * needs a storage array in that room loses only its storage.
+ * Returns whether a failure's effect, such as loss of power, passes from the domain `affected` to something
+ * that depends on it. `failed` is the domain where the failure began, and may be `affected` itself. For
+ * example, a room (`failed`) loses power, and so does a storage array in it (`affected`). For a host in
+ * another room that uses the array, the result is false. That host loses its storage, but not its power.
  */
 export function passesEffect(failed: Domain, affected: Domain, { isIn }: Requirement): boolean {
   return failed.isPlace !== true || affected.isPlace === true || isIn === true;

@@ -27,8 +27,9 @@ export interface FailureProcess {
    */
   readonly lifetime: Distribution;
   /**
-   * The component's age at time 0, in seconds. If set, the piecewise hazard follows calendar age, and repairs
-   * are minimal ("as bad as old").
+   * The component's age at time 0, in seconds. If set, the failure rate given by `lifetime` depends on the
+   * time since the component was new, and a repair does not reset it ("as bad as old"). Otherwise, each
+   * repair makes the component as good as new.
    */
   readonly age?: number;
   /**
@@ -43,8 +44,8 @@ export interface FailureProcess {
    */
   readonly renewed?: "restart" | "migration" | number;
   /**
-   * The probability that a host or domain fails each time its power returns, and the delay until that
-   * failure, in seconds (none by default).
+   * Makes a host or domain liable to fail each time its power returns. `chance` is the probability of that
+   * failure. `after` is the delay until the failure, in seconds, and defaults to 0.
    */
   readonly atStart?: { readonly chance: number; readonly after?: Distribution };
   /**

@@ -42,8 +42,9 @@ export function softwareCauses(model: Model): number[] {
 }
 
 /**
- * Returns a copy of `model` in which only infrastructure can cause downtime. Maintenance remains, but without
- * bad changes or operator errors.
+ * Returns a copy of `model` in which only infrastructure can cause downtime. Infrastructure means hosts and
+ * non-software failure domains, such as racks and switches. Their failures and maintenance remain. Software
+ * failures, rollouts to instances and services, faulty patches and operator errors are removed.
  */
 export function infrastructureOf(model: Model): Model {
   const { processes, commonCauses, changes } = model;

@@ -12,9 +12,9 @@ export const INJECTED_CAUSE = "by hand";
 const NEVER = fixed(Number.POSITIVE_INFINITY);
 
 /**
- * Returns a copy of `model` in which any host, instance or failure domain can be failed by hand. Each of
- * them, in that order, gets an extra failure mode that never occurs spontaneously. These are appended to
- * `processes`, and their shared cause to `causes`.
+ * Returns a copy of `model` in which any host, instance or failure domain can be failed by hand. Each gets an
+ * extra failure mode that never occurs spontaneously. The new modes are appended to `processes`: first those
+ * of hosts, then instances, then domains. Their failures are all attributed to a new cause, "by hand".
  */
 export function withInjectionPoints(model: Model): Model {
   const shared = { cause: model.causes.length, lifetime: NEVER, repair: NEVER, crew: -1, diskLoss: 0 };

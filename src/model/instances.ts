@@ -20,9 +20,9 @@ export interface DemandProfile {
 }
 
 /**
- * The recovery settings of an instance group: who restarts a lost instance on another host, and whether a
- * repaired host restarts the instance by itself. Human responders start any instance that neither setting
- * covers.
+ * The recovery settings of an instance group. `by` says who restarts a lost instance on another host: the
+ * platform, an operator or nobody. `restartOnReturn` says whether a repaired host restarts its lost instances
+ * by itself. If `by` is "nobody" and `restartOnReturn` is false, a person has to start the instance.
  */
 export type GroupRecovery = Pick<RecoveryPolicy, "by" | "restartOnReturn"> & {
   /** The response time of the human responders who serve only this instance group, in seconds. */
@@ -74,8 +74,8 @@ export interface InstanceGroup {
   /** The longest storage stall that the guest survives, in seconds. The default is the cluster's setting. */
   readonly diskTimeout?: number;
   /**
-   * Whether the instance hangs when its host loses storage access (the effect "stall"). This is the case for
-   * shared storage and for datastores replicated on the hosts.
+   * Whether the instance hangs when its host loses access to storage. It is true if the instance's disk is on
+   * shared storage, or in a datastore that is replicated across the hosts.
    */
   readonly hangsWithHost: boolean;
   /** The size of the instance's volume in its datastore, in bytes. */

@@ -8,13 +8,14 @@
  * down.
  */
 export const CONDITIONS = [
-  // A component counts as in service in each of the conditions from "up" to "migrating".
+  // A component counts as in service if it is "up", "slow", "isolated", "emptying" or "migrating".
   "up",
   "slow",
   "isolated",
   "emptying",
   "migrating",
-  // A component in any of the following conditions is out of service.
+  // A component counts as out of service if it is "down", "booting", "maintenance", "absent", "cut-off" or
+  // "stalled".
   "down",
   "booting",
   "maintenance",

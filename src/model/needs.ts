@@ -12,15 +12,16 @@ export interface Need {
   readonly need: number;
   readonly parts: readonly number[];
   /**
-   * The component that goes down if fewer than `need` of `parts` are up. It is `NONE` if what depends on them
-   * is hosts or the volumes of a datastore.
+   * The failure domain, quorum or service that goes down if fewer than `need` of `parts` are up. For a
+   * requirement of a host or a datastore, the dependent is not recorded and this is `NONE`.
    */
   readonly dependent: number;
 }
 
 /**
- * Returns, for each component, the k-of-n requirements that list it. A battery also counts as listed in each
- * requirement for the power supplies that it backs up.
+ * Returns, for each component, the k-of-n requirements that it helps to satisfy. For example, if a rack needs
+ * 1 of 2 power feeds, that requirement is returned for both feeds. It is also returned for any battery that
+ * backs up those feeds.
  */
 export function needsByPart(model: Model, parts: Parts): Need[][] {
   const byPart = Array.from({ length: parts.count }, (): Need[] => []);

@@ -20,8 +20,8 @@ export class Parts {
   readonly firstCommonCause: number;
   readonly firstCluster: number;
   /**
-   * The number of components that can be up or down: hosts, instances, failure domains, quorums and services.
-   * Common causes and clusters also get component indexes, which follow those.
+   * The total number of hosts, instances, failure domains, quorums and services. Common causes and clusters
+   * are not counted. Their component indexes start at `count`.
    */
   readonly count: number;
 

@@ -33,8 +33,8 @@ export interface Quorum {
    */
   readonly coldStart: "majority" | "all" | "people";
   /**
-   * The time to rebuild or restore the quorum group, in seconds, after operators have stopped waiting for a
-   * majority to return or most members' disks were destroyed.
+   * The time to rebuild or restore the quorum group, in seconds. A restore is needed when most members' disks
+   * are destroyed. It is also needed when operators give up waiting for a majority to return.
    */
   readonly restore: Distribution;
 }

@@ -39,9 +39,10 @@ export interface Impairment {
 
 export interface ImpairmentPath extends Dependent {
   /**
-   * If this dependency belongs to a host, the index in `Model.processes` of the host failure that a scripted
-   * fault, such as a partition, causes through it. That failure lasts as long as the dependency is affected,
-   * and needs no repair crew.
+   * The host failure to trigger when a scripted fault spreads along this path to a host. For example, a
+   * partition of a switch spreads to a host that needs the switch. The host then stays failed as long as the
+   * switch is affected, and needs no repair crew. The value is an index into `Model.processes`. It is unset
+   * if the path leads to a failure domain instead of a host.
    */
   readonly process?: number;
 }

@@ -13,9 +13,10 @@ interface TermSet {
 }
 
 /**
- * Returns a function `(less, more)` on two service indices. It returns true if the first service is certain
- * to be up whenever the second is. It returns false if the first service's requirements are unknown, or if
- * the two indices are equal.
+ * Returns a test of whether one service being up guarantees that another is up. The test takes two service
+ * indexes: `less` for the less demanding service and `more` for the more demanding one. It returns true if
+ * `less` is certain to be up whenever `more` is. It returns false if `less` lists no requirements (`terms`),
+ * or if the indexes are equal.
  */
 export function implicationTestOf(
   services: readonly Partial<Service>[],
@@ -31,9 +32,9 @@ export function implicationTestOf(
 }
 
 /**
- * Converts a k-of-n requirement to a form in which its components are a set, for comparison with other
- * requirements. If a component is listed twice, k (the field `need`) becomes NaN, so that the requirement
- * neither implies nor follows from any other.
+ * Converts a k-of-n requirement's list of components to a set, so that requirements can be compared. A set
+ * cannot represent a component that is listed twice and so counts twice. In that case `need` (k) is set to
+ * NaN, which makes every comparison false.
  */
 function termSetOf({ need, parts }: Term): TermSet {
   const names = new Set(parts.map(nameOf));

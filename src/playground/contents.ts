@@ -15,7 +15,10 @@ export interface InitialView {
   readonly at: number;
   /** A sentence that explains why this timeline was chosen, if it is the worst case of a run. */
   readonly why?: string;
-  /** A warning that the page was opened from a run made by a different engine version. */
+  /**
+   * A warning to show if the timeline comes from saved results that another version of the simulation engine
+   * produced.
+   */
   readonly warning?: string;
 }
 

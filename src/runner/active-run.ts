@@ -113,7 +113,10 @@ export class ActiveRun {
     return estimate(this.accumulator, this.#run.options.confidence);
   }
 
-  /** Builds the result for `estimates`, and writes it if the run has a folder and a finished replication. */
+  /**
+   * Returns the finished run: `estimates` plus metadata such as the replication count and timing. Also saves
+   * both to the results folder, if there is one and at least one replication finished.
+   */
   async write(estimates: Estimates): Promise<FinishedRun> {
     const { accumulator, plan } = this;
     const { scenario, model, sampling, pilot, options } = this.#run;

@@ -102,15 +102,15 @@ export async function chooseSampling(
 }
 
 /**
- * How precise one replication's downtime needs to be when the scenario has uncertain parameters, as a
- * relative variance (variance / mean^2). If the pilot run shows a lower variance, importance sampling injects
- * proportionally fewer failures.
+ * The target relative variance (variance / mean^2) of downtime across replications, in a scenario with
+ * uncertain parameters. Such a run needs many replications to sample the parameter values. Averaging over
+ * them already removes most noise, so each replication can be less precise. If the pilot run measures a
+ * variance below this target, importance sampling injects proportionally fewer failures.
  */
 const VARIANCE_PER_SAMPLE = 0.02;
 /**
- * The lower limit on the share of planned importance-sampling failures that are still injected if the
- * scenario has uncertain parameters. Such a run needs many replications anyway, so each can inject fewer
- * failures.
+ * The smallest factor that `branchFractionWithUncertainty` may return. That function saves time by scaling
+ * down the number of failures that importance sampling injects.
  */
 const BRANCH_FRACTION_MIN = 1 / 8;
 

@@ -27,8 +27,9 @@ export interface RunnerOptions {
   /** Stops the run when aborted. The finished replications are written as a valid, shorter run. */
   readonly signal?: AbortSignal;
   /**
-   * Whether to reuse the result in the results folder, if it was produced by the same request. That result is
-   * then replaced only by a complete one with at least as many replications.
+   * Whether to continue from the result saved in the results folder, if it simulated the same scenario with
+   * the same settings. The continued run overwrites the saved result only if it completes with at least as
+   * many replications.
    */
   readonly resumes?: boolean;
   readonly onProgress?: (progress: Progress) => void;

@@ -1,9 +1,10 @@
 /**
- * Implements the sequential stopping rule for a target precision. A pilot with separate replication numbers
- * estimates the required size (see src/statistics/replications-needed.ts) and is then discarded. A run that
- * misses the target is extended to some size N, and ends up identical to one with `--replications N`. The
- * sizes at which precision is checked are fixed in advance, so N does not depend on the number of workers or
- * the batch size.
+ * Decides how many replications a run needs to reach a target precision. A short trial run, the pilot,
+ * estimates that count (see src/statistics/replications-needed.ts). The pilot uses its own random numbers,
+ * and its results are then discarded.
+ * If the real run misses the target, it is extended. A run extended to N replications is identical to one
+ * started with `--replications N`. Precision is checked only at counts fixed in advance, so N does not depend
+ * on the number of workers or the batch size.
  */
 
 import type { ReplicationRunner } from "../../workers/task.ts";
@@ -40,7 +41,10 @@ interface PilotOptions extends ReplicateOptions {
    * instead of running a new pilot.
    */
   readonly pilot?: RunAccumulator;
-  /** Called with the number of finished pilot replications and the current size of the pilot. */
+  /**
+   * Reports the progress of the pilot, the trial run that estimates how many replications are needed. `done`
+   * of its `of` replications have finished. `of` grows if the pilot needs more data.
+   */
   readonly onProgress?: (done: number, of: number) => void;
 }
 
@@ -120,9 +124,9 @@ export function replan(previous: Plan, shares: readonly Interval[]): Plan {
 }
 
 /**
- * Plans the run's number of replications as the largest number that any service needs for its target
- * precision. Each service counts as needing at most `goal.maximum`, and exactly that many if the pilot saw
- * too few of its outages for an estimate.
+ * Plans the run's number of replications: the largest number that any service needs for its target precision,
+ * capped at `goal.maximum`. If the pilot saw too few outages of a service to estimate its need,
+ * `goal.maximum` is assumed.
  */
 function planFromPilot(
   accumulator: RunAccumulator,

@@ -46,9 +46,9 @@ function duplicateFlags(names: readonly string[]): boolean[] {
 }
 
 /**
- * Returns the columns of the stored results that name failed components: the root of each causal chain, and
- * the `part` (component) columns of the outages and parts tables. The values are indexes into a dictionary of
- * names.
+ * Returns the failed components named in stored results, as three arrays of indexes into a list of component
+ * names. The first array holds the component that started each causal chain of failures. The other two are
+ * the `part` (component) columns of the `OUTAGES` and `PARTS` tables.
  */
 function failedParts(batches: readonly ColumnBatch[]): Int32Array[] {
   const { part, step } = rowsOf(batches, CHAINS).columns;

@@ -27,7 +27,8 @@ import { incidentsWithoutRoutine } from "./routine-incidents.ts";
  */
 export function designOf(model: Model, number: number, migrations: boolean): Omit<Design, "plan"> {
   const tables: Table[] = [REPLICATIONS, ACTIVITY, OUTAGES, CHAINS, PARTS, VIOLATIONS, INCIDENTS];
-  // Rows of the migrations table refer to their incidents, so keep routine incidents such as rebalancing too.
+  // The incidents table normally omits routine activity such as rebalancing. Keep those rows here, because
+  // the migrations table refers to them.
   if (migrations) return { number, model, tables: [...tables, MIGRATIONS] };
   // For a scenario in the 0.1.0 format, keep routine activity such as rebalancing in the incidents table, as
   // version 0.1.0 did.

@@ -105,8 +105,8 @@ export class RunSession {
 
   /**
    * Discards unfinished tables, stops the workers, saves the pending checkpoints and unlocks the folder, in
-   * that order. An error while discarding tables or stopping workers becomes the recorded reason for the
-   * failure, replacing any error passed to `fail`. An error in the later steps does not.
+   * that order. If one of the first two steps throws, `close` throws that error, even if another was passed
+   * to `fail` earlier. An error in the last two steps never replaces an earlier error.
    */
   async close(): Promise<void> {
     try {

@@ -31,10 +31,12 @@ export function availabilityInterval(downtimeFractions: Float64Array, confidence
  * Returns a confidence interval for the mean of a variable in [0, 1] whose n `observations` all equal
  * `value`.
  *
- * If `value` is 0, the probability of a non-zero observation, and hence the mean, is at most 1 - alpha^(1/n)
- * with confidence 1 - alpha. This one-sided bound is about 3/n at 95 % (the rule of three). Otherwise, the
- * first observation only identifies the value c, and the other n - 1 bound the probability p of any different
- * value in [0, 1]. The mean then lies in [c (1 - p), c (1 - p) + p].
+ * Suppose that m trials all give the same known value. The probability of a different value is then at most b
+ * = 1 - (1 - confidence)^(1/m). At 95 % confidence, b is about 3/m (the rule of three). A different value
+ * could be anywhere from 0 to 1, so the interval is [value (1 - b), value (1 - b) + b].
+ *
+ * If `value` is 0, then m = n. Otherwise m = n - 1, because the first observation only establishes which
+ * value repeats.
  */
 export function unvaryingInterval(value: number, observations: number, confidence: number): Interval {
   const trials = value === 0 ? observations : observations - 1;

@@ -80,15 +80,16 @@ interface Pair {
  * `indifference`. Any design closer than that is also an acceptable choice. See `decisionMargin` for the
  * safeguards against rare long outages.
  *
- * The probability of correct selection was measured at 95 %, with all other designs worse by exactly the
- * indifference:
+ * In tests, `confidence` was set to 95 %, and all other designs were worse than the best by exactly
+ * `indifference`. The best design was selected this often:
  * - Twenty designs (200 runs): at least 99 % with normal data, exponential outages once in one or ten years,
  *   common outages, and lognormal outages (sigma 1 and 1.5). It was 97 % when the others have one long outage
  *   in 50 years.
  * - Two designs, where the error probability is not split (1,500 runs): 97 to 99 %. It was 95 % when the
  *   other has one long outage in 50 years, and 92 % when such outages are lognormal with sigma 1.
  *
- * A series of progressively worse designs needs an eighth of the observations of equal allocation.
+ * When each design is worse than the one before, early elimination saves work. The procedure then needs an
+ * eighth as many observations as it would take to observe all designs equally often.
  */
 export class BestSelection implements Selection {
   readonly #samples: number[][];
@@ -163,7 +164,7 @@ export class BestSelection implements Selection {
 
   /**
    * Compares the remaining designs in pairs and eliminates the inferior ones. `stage` is the number of
-   * observations per design so far. Nothing is eliminated while all observations are 0.
+   * observations per design so far. Nothing is eliminated until some observation has a nonzero value.
    */
   #decide(standing: readonly number[], stage: number): void {
     this.#observed = stage;

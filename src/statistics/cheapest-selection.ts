@@ -24,8 +24,9 @@ export interface CheapestSelectionOptions {
    */
   readonly limit: number;
   /**
-   * How close a design's true mean may be to `limit` for both "meets the limit" and "misses the limit" to
-   * count as correct (the indifference zone). It is positive, in the unit of the observations.
+   * The margin around `limit` within which a wrong verdict is acceptable (the indifference zone). The
+   * procedure judges whether each design, a candidate configuration, meets the limit. If a design's true mean
+   * is within this margin, either verdict counts as correct. It is positive, in the unit of the observations.
    */
   readonly tolerance: number;
   /** The required probability, in (0, 1), that the selected design is the cheapest that meets the limit. */
@@ -70,19 +71,21 @@ export type CheapestStatus = "meets" | "misses" | "undecided" | "dropped";
  * Finds the cheapest design whose mean is at most a limit. Each design gets a sequential test against the
  * limit, with an equal share of the error probability (Bonferroni correction). The test is the feasibility
  * check of S. Andradottir and S.-H. Kim, "Fully sequential procedures for comparing constrained systems via
- * simulation", Nav. Res. Logist. 57 (2010) 403-421. Designs are tested in order of cost until one meets the
- * limit, because all cheaper ones must be decided anyway and more expensive ones are irrelevant. A design
- * that is still undecided at `maximum` is skipped.
+ * simulation", Nav. Res. Logist. 57 (2010) 403-421.
+ *
+ * Designs are tested in order of cost until one meets the limit. A design that is still undecided after
+ * `maximum` observations is skipped.
  *
  * With probability `confidence`, the selected design's mean is below limit + tolerance, and no cheaper
  * design's mean is at or below limit - tolerance. See `decisionMargin` for the safeguards against rare long
- * outages. A design whose observations are all 0 stays undecided until some design has shown how large a
- * value can be.
+ * outages. A design whose observations are all 0 stays undecided until some design has a nonzero observation.
  *
- * The probability of correct selection was measured at 95 % in 400 runs, with ten designs just outside a
- * tolerance of 30 %, of which only the last meets the limit. It was 97 to 100 % with exponential or lognormal
- * (sigma 1) outages once in 1, 10 or 50 years. With sigma 1.5 it was 96 %, 85 % and 71 % respectively, so the
- * procedure is unreliable for such heavy tails.
+ * The procedure was tested in 400 runs, with `confidence` set to 95 % and a tolerance of 30 %. There were ten
+ * designs, each just outside the tolerance, and only the last met the limit. That design was selected this
+ * often:
+ * - Exponential or lognormal (sigma 1) outages once in 1, 10 or 50 years: 97 to 100 %.
+ * - Lognormal (sigma 1.5) outages once in 1, 10 or 50 years: 96 %, 85 % and 71 %. The procedure is unreliable
+ *   for such heavy tails.
  */
 export class CheapestSelection implements Selection {
   readonly #samples: number[][];
@@ -95,10 +98,7 @@ export class CheapestSelection implements Selection {
   readonly #maximum: number;
   /** The index of the design under test. It equals the number of designs once testing has finished. */
   #current = 0;
-  /**
-   * The largest absolute value among the replication results used so far to decide whether a design meets the
-   * limit.
-   */
+  /** The largest absolute value of any observation examined so far, across all designs. */
   #largest = 0;
 
   /** Creates the selection procedure. Throws a RangeError if an option is out of range. */

@@ -29,9 +29,10 @@ export function clusteredProportionInterval(
 }
 
 /**
- * Returns a quantile of clustered observations with its order-statistics interval. `values` holds the
- * clusters one after another, each of length `size`. The interval uses the effective sample size of the
- * proportion of values up to the quantile.
+ * Returns a quantile of correlated observations, with its order-statistics confidence interval. `values`
+ * holds consecutive groups of `size` observations, such as the years of one replication. Correlation within a
+ * group makes the data worth fewer independent observations. The interval uses this effective sample size,
+ * estimated from how many values in each group are at or below the quantile.
  */
 export function clusteredQuantileInterval(
   values: Float64Array,
@@ -60,13 +61,19 @@ export function countsUpTo(values: Float64Array, size: number, level: number): F
 }
 
 /**
- * Returns the effective sample size of a proportion p under cluster sampling. The observations come in N
- * correlated groups of `size`, such as the years of one replication, and `successes` holds the count for each
- * group. The result is p (1 - p) divided by the variance of the mean of the groups' proportions, and at most
- * the number of observations.
- * That variance is itself estimated from only the k groups that contain the rarer outcome, so the result is
- * multiplied by the squared ratio of the normal quantile to Student's quantile with k - 1 degrees of freedom.
- * The result is at least N, the value for perfect correlation within groups, and is exactly N if k < 2.
+ * Returns the effective sample size for estimating a proportion p from correlated observations. The
+ * observations come in N groups of `size`, such as the years of one replication. `successes` holds the count
+ * for each group.
+ *
+ * result = max(N, min(p (1 - p) / v, N * size) * (z / t)^2)
+ *
+ * - v is the estimated variance of the mean of the groups' proportions.
+ * - k is the number of groups with a success, or the number with a failure if that is smaller. If k < 2, the
+ *   result is N.
+ * - z is the normal quantile for `confidence`, and t is Student's quantile with k - 1 degrees of freedom.
+ *   Their ratio allows for v being estimated from only k groups.
+ * - The lower bound N corresponds to perfect correlation within groups.
+ *
  * Source: E. L. Korn, B. I. Graubard, Survey Methodology 24 (1998) 193-201.
  */
 function effectiveSampleSize(successes: Float64Array, size: number, confidence: number): number {

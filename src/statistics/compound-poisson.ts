@@ -17,9 +17,9 @@ export const CELLS = 500;
 const RATE_MAX = 500;
 
 /**
- * The input of a compound Poisson sum: an event of size `amounts[i]` is expected `counts[i]` times over a
- * number of periods (such as years) given by `periods`. A negative count is subtracted from the other counts
- * for the same size.
+ * The input of a compound Poisson sum. An event of size `amounts[i]` is expected `counts[i]` times in
+ * `periods` periods, such as years. Counts for the same size are added together. A negative count is a
+ * correction that lowers this total.
  */
 export interface ExpectedAmounts {
   readonly amounts: Float64Array;

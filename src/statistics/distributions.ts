@@ -94,8 +94,9 @@ function betaLogOdds(probability: number, a: number, b: number): number {
 }
 
 /**
- * Returns the quantile of the gamma distribution with scale 1. It solves for log(x) in the lower tail and for
- * -log(x) in the upper tail.
+ * Returns the x with P(X <= x) = `probability`, where X has a gamma distribution with scale 1. For precision,
+ * the search works on the smaller tail. `invertTail` needs an increasing function, so the search variable is
+ * log(x) for the lower tail and -log(x) for the upper tail.
  */
 function gammaQuantile(probability: number, shape: number): number {
   const [sign, share] = probability > 0.5 ? [-1, 1 - probability] : [1, probability];

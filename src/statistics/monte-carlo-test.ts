@@ -48,9 +48,9 @@ export function monteCarloPValues(statistics: readonly TestStatistic[]): PValues
 }
 
 /**
- * How extreme one value of a test statistic is. `chance` is its p-value among the simulated samples. The most
- * extreme sample of every statistic gets the same p-value, so ties are broken by `distance`, the number of
- * standard deviations from the mean.
+ * How extreme one value of a test statistic is, in a form that can be compared across statistics. `chance` is
+ * the value's p-value among the simulated values, and smaller is more extreme. If two p-values are equal, the
+ * larger `distance` is more extreme. `distance` is the number of standard deviations from the mean.
  */
 interface Score {
   readonly chance: number;

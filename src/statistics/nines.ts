@@ -1,8 +1,8 @@
 import type { Interval } from "./interval.ts";
 
 /**
- * Returns the "nines" of availability, -log10(`unavailability`). An unavailability of 0.001 gives 3, 1 gives
- * 0, and 0 gives Infinity.
+ * Returns the "nines" of availability, -log10(`unavailability`). For example, an unavailability of 0.001 is
+ * three nines. Returns Infinity if there is no downtime.
  */
 export function nines(unavailability: number): number {
   if (!(unavailability >= 0 && unavailability <= 1)) {

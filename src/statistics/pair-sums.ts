@@ -51,8 +51,9 @@ export function shareOfSums(sums: PairSums, confidence: number): Interval {
   }
   const restSquares = sums.wholeSquares - 2 * sums.products + sums.partSquares;
   const partTimesRest = sums.products - sums.partSquares;
-  // The sum over replications of (x / X - y / Y)^2, for a share of the form x / (x + y). In each replication,
-  // x is the part and y is the rest of the whole. X and Y are their totals over all replications.
+  // This sum gives the standard error of the share's logit, log(X / Y), by the delta method. X is `part` and
+  // Y is `rest`. The sum adds (x / X - y / Y)^2 over all replications, where x and y are one replication's
+  // contributions to X and Y.
   const spread =
     sums.partSquares / (part * part) - (2 * partTimesRest) / (part * rest) + restSquares / (rest * rest);
   const error = Math.sqrt((Math.max(0, spread) * count) / (count - 1));

@@ -47,21 +47,22 @@ const assurance = 0.9;
 const replicationsMax = 1e9;
 
 /**
- * Compares two variants that ran with common random numbers, using the differences between their paired
- * replications. See `signedMeanInterval` for the interval and its measured coverage.
+ * Compares two variants that ran with common random numbers, using the difference within each pair of
+ * replications. See `signedMeanInterval` for the confidence interval. A Bonferroni correction makes
+ * `comparisons` such intervals hold jointly with `confidence`.
  *
- * A Bonferroni correction makes `comparisons` such intervals hold jointly with `confidence`, and the returned
- * interval reports that joint level. A winner is named if the interval excludes 0 and enough replications
- * differ that they could not all favor one side by chance (6 at 95 %).
+ * A variant wins if the interval excludes 0 and enough pairs differ for a sign test (6 at 95 % confidence).
+ * If no pair differs, the verdict is `alike`. That shows only that the share of differing pairs is probably
+ * below `shareUnseen`.
  *
- * Equal variants with independent outages get a winner in at most 5 % of runs, within measurement error
- * (normal, exponential, and lognormal with sigma 1 and 1.5; 30 to 2,000 replications; 500 to 1,500 runs). If
- * a few long outages offset many short ones, that rate is about 10 % while one to three long outages are
- * expected, and 5 % from ten on, because the data cannot reveal an outage that has not occurred yet.
+ * Measured rates of naming a winner when the true means are equal:
+ * - Independent outages: at most 5 %, within measurement error (normal, exponential, and lognormal with sigma
+ *   1 and 1.5; 30 to 2,000 replications; 500 to 1,500 runs).
+ * - Rare long outages in one variant, many short ones in the other: about 10 % if the whole run expects one
+ *   to three long outages, because it may see none. The rate is 5 % if the run expects ten or more.
  *
- * If no replication differs, the verdict is `alike`, which shows only that the share of differing
- * replications is probably below `shareUnseen`. Throws a RangeError for empty arrays, unequal lengths, a
- * non-finite value, or an invalid `confidence` or `comparisons`.
+ * Throws a RangeError for empty arrays, unequal lengths, a non-finite value, or an invalid `confidence` or
+ * `comparisons`.
  */
 export function pairedDifference(
   first: Float64Array,
@@ -137,10 +138,14 @@ function differingMin(confidence: number): number {
 }
 
 /**
- * Returns the confidence interval for the mean of n paired differences that all equal the same non-zero
- * `value`. Seeing the first difference repeated n - 1 times gives an upper bound on the probability of a
- * different one. Any such unseen difference is assumed to lie within 2 |value| of `value`. The interval
- * therefore excludes 0 once n reaches `differingMin`.
+ * Returns the confidence interval for the mean difference when all n pairs of replications differ by the same
+ * non-zero `value`.
+ *
+ * The sample variance is 0, so the margin is 2 |value| p instead. Here p is an upper bound on the probability
+ * that a pair has some other difference. The first pair only sets `value`, so p is based on the remaining n -
+ * 1 pairs. Any other difference is assumed to be at most 2 |value| away from `value`.
+ *
+ * At 95 % confidence, the interval excludes 0 if n is at least 6, which agrees with a sign test.
  */
 function equalDifferences(value: number, observations: number, confidence: number): Interval {
   const margin = 2 * Math.abs(value) * shareUnseen(observations - 1, confidence);
@@ -162,17 +167,20 @@ function verdictOn(interval: Interval, differing: number): Verdict {
 }
 
 /**
- * Predicts how many replications a comparison needs: the smallest number for which the confidence interval of
- * the mean difference would exclude 0 with probability `assurance`, if future differences resemble the
- * observed ones. Enough replications must have a non-zero difference, and the absolute mean must exceed the
- * interval's margin by z standard errors, where z is the normal quantile of `assurance`. Returns undefined if
- * no prediction is possible.
+ * Predicts how many replications a comparison needs for the confidence interval of the mean difference to
+ * exclude 0. It assumes that future differences resemble the observed ones. Returns undefined if no
+ * prediction is possible.
  *
- * The prediction was tested on inconclusive pilot runs of 50 to 400 replications, so the figures include the
- * pilots' sampling error. The predicted number was enough in 92 % of comparisons with normal differences, 97
- * % with a few exponential outages in one variant, and 72 % with outages in both variants in a ratio of three
- * to one. With lognormal outages in both variants, whose tails a pilot misses, it was enough in 60 % (sigma
- * 1) and 49 % (sigma 1.5).
+ * The target probability of success is `assurance`. The absolute mean must therefore exceed the interval's
+ * margin by z standard errors, where z is the normal quantile of `assurance`. Enough differences must also be
+ * non-zero.
+ *
+ * Measured success rates, predicting from inconclusive runs of 50 to 400 replications:
+ * - Normal differences: 92 %.
+ * - A few exponential outages in one variant: 97 %.
+ * - Outages in both variants, with three times the downtime in one: 72 %.
+ * - Lognormal outages in both variants: 60 % (sigma 1) and 49 % (sigma 1.5), because a short run misses the
+ *   longest outages.
  */
 function replicationsToSettle(
   differences: Float64Array,

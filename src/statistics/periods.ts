@@ -1,12 +1,16 @@
 /**
- * Estimates the distribution of downtime in a single period, such as a year, as a compound Poisson sum.
- * Importance sampling never simulates such a period as a whole. Instead, each period's downtime on the main
- * simulation path is combined with the downtime episodes found in importance-sampling branches. Episodes are
- * assumed to occur as a Poisson process with known expected counts.
+ * Estimates the distribution of downtime in a single period, such as a year. A period's downtime has two
+ * parts:
+ * - Downtime in the ordinary simulation, which covers whole periods.
+ * - Episodes: rare outages that importance sampling finds by injecting failures into copies of the
+ *   simulation.
+ * A copy does not cover a whole period. The episodes are therefore assumed to arrive as a Poisson process,
+ * and are added to the first part as a compound Poisson sum.
  *
- * Intervals use the influence function and the delta method. With S the period's total, one more episode of
- * size y changes P(S <= x) by P(S + y <= x) - P(S <= x). The weighted sum of these changes over a
- * replication's episodes is its contribution to the estimate, and replications are independent.
+ * Confidence intervals use the delta method. If S is a period's downtime, one more episode of size y changes
+ * P(S <= x) by P(S + y <= x) - P(S <= x). The weighted sum of these changes is the influence of a
+ * replication's episodes on the estimate. The standard error comes from the variance of the influence across
+ * replications.
  */
 
 import { unvaryingInterval } from "./availability.ts";
@@ -16,7 +20,10 @@ import { checkConfidence, type Interval } from "./interval.ts";
 import { momentsOf, variance } from "./moments.ts";
 import { logistic } from "./share.ts";
 
-/** The simulated data from which the distribution of a single period's downtime is estimated. */
+/**
+ * The simulation results needed to estimate the distribution of downtime per period. A period is a fixed
+ * length of time, such as a year.
+ */
 export interface PeriodData {
   /**
    * The downtime in each simulated period (such as a year), excluding the outages that importance sampling
@@ -36,9 +43,12 @@ export interface PeriodData {
 }
 
 /**
- * The periods of downtime that importance sampling found in copies of the simulation with injected failures.
- * Parallel arrays hold each one's amount of downtime, its expected number of occurrences per replication, and
- * the replication that found it.
+ * The outages that importance sampling found by injecting failures into copies of the simulation. The arrays
+ * have one entry per outage:
+ * - `amounts`: the downtime that it caused.
+ * - `weights`: its importance-sampling weight. For example, 0.01 counts as one hundredth of an outage in its
+ *   replication.
+ * - `replicationOf`: the index of the replication that found it.
  */
 export interface Episodes {
   readonly amounts: Float64Array;
@@ -47,9 +57,9 @@ export interface Episodes {
 }
 
 /**
- * Two cumulative distribution functions of the downtime in one period, such as a year, tabulated on the same
- * grid from 0 to a maximum downtime. `total` covers all downtime. `episodes` covers only the downtime that
- * importance sampling found by injecting extra failures.
+ * Two cumulative distribution functions of the downtime in one period, such as a year. `episodes` counts only
+ * the downtime caused by failures that importance sampling injected. `total` also counts the downtime that
+ * occurred without injected failures. Both are tabulated on the same grid, starting at 0.
  */
 interface PeriodCdfs {
   readonly total: Float64Array;
@@ -86,8 +96,8 @@ export class Periods {
    */
   upTo(level: number, confidence: number): Interval {
     const share = this.shareAt(level);
-    // If the share is 0 or 1, up to rounding, the downtime of every simulated period was on the same side of
-    // the threshold `level`. The rule of three then gives the confidence bound.
+    // If all periods or none have a downtime of at most `level`, there is no variance to build an interval
+    // from. The rule of three (about 3 / replications at 95 % confidence) then gives the interval's width.
     const unseen = unvaryingInterval(0, this.#data.replications, confidence).upper;
     if (share > 1 - ROUNDING) return this.#interval(1, 1 - unseen, 1, confidence);
     if (share < ROUNDING) return this.#interval(0, 0, unseen, confidence);

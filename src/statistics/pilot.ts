@@ -13,11 +13,13 @@ const runPerPilotMax = 10;
 const pilotSizeFirst = 64;
 
 /**
- * Returns whether a pilot sample is large enough to plan a run. The pilot needs the minimum number of
- * replications given by `least`, and 10 of them must be non-zero. With fewer, its coefficient of variation is
- * little more than a guess. The pilot must also be at least a tenth as long as `plannedReplications`, the
- * result of `replicationsNeeded`. A much shorter pilot misses the rare large values that the run will see,
- * and extending the pilot saves more replications than it costs.
+ * Returns whether a pilot (a short trial run) is large enough to plan the length of the main run. `pilot`
+ * holds one value per replication, such as its downtime. There are three conditions:
+ * - The pilot has at least `least` values.
+ * - At least 10 values are non-zero. With fewer, the coefficient of variation is little more than a guess.
+ * - The pilot is at least a tenth as long as `plannedReplications`, the result of `replicationsNeeded`. A
+ *   much shorter pilot misses rare large values. It also forces a large safety margin on the main run, which
+ *   costs more than a longer pilot.
  */
 export function pilotIsEnough(
   pilot: Float64Array,

@@ -30,32 +30,37 @@ export interface ReplicationsNeeded {
    */
   readonly squaredCv: number;
   /**
-   * An upper prediction limit for the squared coefficient of variation that the planned run will observe. The
-   * `assurance` option is the probability that the run stays within this limit.
+   * A cautious version of `squaredCv`, used to size the planned run. It is an upper prediction limit for
+   * (standard deviation / mean)^2 of that run's per-replication values, such as downtime. A higher
+   * `assurance` option raises the limit.
    */
   readonly squaredCvUpper: number;
 }
 
 /**
- * Returns the number of replications needed to estimate the mean of a non-negative quantity to a relative
- * precision. The half-width of `hallMeanInterval`, divided by the estimate, should be at most
+ * Returns the number of replications N needed to estimate the mean of a non-negative quantity, such as
+ * downtime. The goal is that the half-width of `hallMeanInterval`, divided by the estimate, is at most
  * `relativePrecision` (0.1 for +-10 %).
  *
- * This is a two-stage rule that discards its pilot. The pilot determines N, and exactly N new replications
- * with independent random numbers give the estimate and interval. N does not depend on their outcome, so:
- * - Bias and coverage are guaranteed to be the same as with an N fixed in advance. For the same reason,
- *   extending the pilot after inspecting it does no harm.
- * - Reaching the precision with probability `assurance` is a target, not a guarantee. At 0.9, with a pilot
- *   that satisfies `pilotIsEnough` for the planned N, it was reached in 90 to 94 % of runs with exponential
- *   repair times. With lognormal ones, whose tails a pilot seldom sees, it was about 75 % at sigma 1 and 50 %
- *   at sigma 1.5. A run that falls short has a wider but still valid interval.
+ * `pilot` holds the values of a short trial run. They determine N and are then discarded. The estimate comes
+ * from N new, independent replications. Its bias and coverage are therefore the same as with an N fixed in
+ * advance, even if the pilot was extended after inspection.
  *
- * N comes from an upper prediction limit on the squared coefficient of variation c. The estimate of log c has
- * standard deviation sd(psi) / sqrt(n), where psi_i = (x_i - m)^2 / s^2 - 1 - 2 (x_i - m) / m is the
- * influence of one observation. The run's own c varies likewise, which gives the factor sqrt(1/n + 1/N). The
- * limit is the upper end of the two-sided `assurance` interval, which partly compensates for the skewness of
- * psi. It uses Student's t with degrees of freedom from the non-zero replications, because zeros carry no
- * information about magnitudes.
+ * `assurance` is the target probability of reaching the precision. A run that falls short has a wider but
+ * still valid interval. Measured rates at 0.9, with pilots that satisfy `pilotIsEnough`:
+ * - Exponential repair times: 90 to 94 %.
+ * - Lognormal repair times: about 75 % (sigma 1) and 50 % (sigma 1.5), because a pilot seldom sees the
+ *   longest ones.
+ *
+ * N is computed from an upper limit on c = s^2 / m^2. Here m is the mean and s is the standard deviation of
+ * the n pilot values x_i:
+ * limit = c * exp(t * sd(psi) * sqrt(1/n + 1/N))
+ * psi_i = (x_i - m)^2 / s^2 - 1 - 2 (x_i - m) / m
+ * - psi_i is the influence of x_i on log(c).
+ * - 1/n covers the sampling error of the pilot, and 1/N that of the new run.
+ * - t is Student's quantile at (1 + assurance) / 2. This is higher than a one-sided limit needs, to allow for
+ *   skewed psi values. Only non-zero values count toward the degrees of freedom, because zeros say nothing
+ *   about magnitudes.
  */
 export function replicationsNeeded(
   pilot: Float64Array,
@@ -103,8 +108,9 @@ export function smallestThat(condition: (n: number) => boolean, low: number, hig
 }
 
 /**
- * Returns sqrt(n) times the margin by which the true log(variance / mean^2) may exceed its estimate from the
- * n `values`. See `replicationsNeeded` for the derivation.
+ * Returns the safety margin that `replicationsNeeded` adds to its estimate of log(variance / mean^2), before
+ * scaling for sample size. For n `values`, the result divided by sqrt(n) is the half-width of a confidence
+ * interval for that logarithm, at the level `assurance`.
  */
 function influenceMargin(values: Float64Array, moments: Moments, assurance: number): number {
   const spread = variance(moments);

@@ -9,27 +9,28 @@ import { momentsOf, skewness, variance } from "./moments.ts";
 import { smallestThat } from "./replications-needed.ts";
 
 /**
- * The cap on the predicted number of replications, as a multiple of the number run so far. It is generous:
- * even if the sample mean equals the limit that it is tested against, deciding takes only 61 times as many at
- * 95 % confidence, and 240 times at 99.99 %.
+ * The upper end of the search in `replicationsToDecide`, as a multiple of the replications run so far. The
+ * search needs a finite range, and this value is deliberately far above any expected answer. Even a sample
+ * mean exactly equal to the threshold being tested needs a multiple of only about 60 at 95 % confidence, or
+ * 240 at 99.99 %.
  */
 const GROWTH_MAX = 10_000;
 
 /**
- * Returns the total number of replications, including the current ones, that would put the whole confidence
- * interval of the mean on one side of `limit` with probability `chance`. `values` lie in [0, 1], and their
- * current interval includes `limit`. Returns Infinity if the values all equal `limit`, and NaN for a single
- * non-zero value.
+ * Predicts how many replications in total are needed to decide whether a mean is above or below `limit`. With
+ * that many, the confidence interval excludes `limit` with probability `chance`. `values` holds one result in
+ * [0, 1] for each replication so far. Their current interval must include `limit`.
  *
- * The calculation is predictive. The true mean is treated as normal around the mean of the N current values,
- * so the mean of n replications is normal around it with variance s^2 (1/N - 1/n). The future interval is
- * that of `hallMeanInterval` with the current spread and skewness. Even a sample mean exactly at the limit
- * gets a finite answer (about 60 N at 95 %), because the true mean is exactly there with probability 0.
- * Source of the idea: D. J. Spiegelhalter, K. R. Abrams, J. P. Myles, "Bayesian Approaches to Clinical Trials
- * and Health-Care Evaluation" (2004), section 6.6.
+ * The true mean is treated as normally distributed around the mean of the N current values. The mean after n
+ * replications then has the same center and variance s^2 (1/N - 1/n), where s^2 is the sample variance. The
+ * future interval is that of `hallMeanInterval` with the current variance and skewness. Source of the idea:
+ * D. J. Spiegelhalter, K. R. Abrams, J. P. Myles, "Bayesian Approaches to Clinical Trials and Health-Care
+ * Evaluation" (2004), section 6.6.
  *
- * If the values have no variance, the result is the number at which the bound of `availabilityInterval` would
- * exclude `limit`, provided that no different value occurs.
+ * Special cases:
+ * - If `values` has length 1 and its value is not 0, the result is NaN.
+ * - Otherwise, if all values are equal, the prediction assumes that they stay equal and uses the bound of
+ *   `availabilityInterval`. The result is Infinity if they equal `limit`.
  */
 export function replicationsToDecide(
   values: Float64Array,

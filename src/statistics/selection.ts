@@ -1,6 +1,7 @@
 /**
- * The common interface of the sequential ranking-and-selection procedures (Kim-Nelson and Andradottir-Kim). A
- * procedure requests observations and receives them, and knows nothing about the simulation:
+ * A procedure that selects among candidate configurations (designs) by requesting observations until it can
+ * decide. The Kim-Nelson and Andradottir-Kim ranking-and-selection procedures implement it. The caller runs
+ * the simulation, as in this example:
  *
  *     for (let wanted = selection.wanted(); wanted.length > 0; wanted = selection.wanted()) {
  *       for (const { design, count } of wanted) selection.add(design, simulate(design, count));
@@ -55,8 +56,9 @@ export function nextStage(observations: number, maximum: number): number {
 }
 
 /**
- * The number of hypothetical observations, each as large as the largest one seen, that are added to the
- * variance to allow for rare outages that have not occurred yet (the rule of three).
+ * The number of large outages that a sample is assumed to have missed by chance (the rule of three). To allow
+ * for them, `decisionMargin` increases the variance of n observations by unseenObservations * largest^2 / n.
+ * Here `largest` is the largest absolute value observed so far.
  */
 const unseenObservations = 3;
 
@@ -91,20 +93,22 @@ export interface Evidence {
 }
 
 /**
- * Returns how far a mean must lie from its reference value for a decision at the current sample size. This is
- * the triangular continuation region, with c = 1, of S.-H. Kim and B. L. Nelson, "A fully sequential
- * procedure for indifference-zone selection in simulation", ACM TOMACS 11 (2001) 251-273. A mean that is off
- * by at least `indifference` is misclassified with probability at most `error`, however often it is tested.
- * The region closes, so a decision is always reached.
+ * Returns how far a sample mean must be from the value it is compared with before the comparison counts as
+ * decided. The margin shrinks to 0 as observations accumulate, so a decision is always reached. Suppose the
+ * true difference is at least `indifference`. For normal data, the decision is then wrong with probability at
+ * most `error`, however often the test is repeated.
  *
- * The theorem assumes normal data, but downtime is mostly zero with a few large values, and a sample that
- * lacks them underestimates both mean and variance. With the unmodified procedure and a first stage of 24
- * batches of 20 replications, a rare long outage in each of ten designs lets one of them pass for the best in
- * half of all cases. There are therefore three safeguards:
- * - A design is not judged before it has shown some outages; see `seenEnough`.
- * - The variance is updated with all observations so far, as in KN++ (Oper. Res. 54 (2006) 475-488). It also
- *   includes `unseenObservations` extra values of the largest known size, whose influence fades as the sample
- *   grows.
+ * The formula is the triangular continuation region of S.-H. Kim and B. L. Nelson, "A fully sequential
+ * procedure for indifference-zone selection in simulation", ACM TOMACS 11 (2001) 251-273, with the paper's
+ * constant c set to 1.
+ *
+ * Downtime is not normal: it is mostly zero, with a few large values. A candidate configuration can look best
+ * just because its rare long outage has not occurred yet. The published procedure chose wrongly in half of
+ * all trials with ten such candidates, starting from 24 batches of 20 replications. This version adds three
+ * safeguards:
+ * - A candidate is not judged before it has shown some outages; see `seenEnough`.
+ * - The variance is recomputed as observations arrive, as in KN++ (Oper. Res. 54 (2006) 475-488). It is also
+ *   increased to allow for outages not seen yet; see `unseenObservations`.
  * - Half of the error probability is reserved for the effect of skewness.
  *
  * See `BestSelection` and `CheapestSelection` for measured error rates.

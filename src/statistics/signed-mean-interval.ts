@@ -26,29 +26,30 @@ export function signedMomentsOf(values: Float64Array): SignedMoments {
 }
 
 /**
- * Returns a confidence interval for the mean of independent signed values that are mostly zero and have heavy
- * tails on both sides. Paired differences look like this when two variants behave identically in most
- * replications.
+ * Returns a confidence interval for the mean of independent values that are mostly zero, with a few large
+ * positive and negative ones. An example is the difference in downtime between two variants that behave
+ * identically in most replications.
  *
- * Hall's interval relies on the sample skewness, which the single largest such value determines, so it misses
- * the true mean twice as often as it should. The positive and negative parts therefore get separate Hall
- * intervals. These are combined, using the correlation of the parts, by the method of variance estimates
- * recovery (G. Y. Zou, A. Donner, Stat. Med. 27 (2008) 1693-1702). The result is never narrower than
- * Student's interval. If all values have the same sign, each bound is the wider of Hall's and Student's.
+ * Hall's interval corrects for the sample skewness. Here one extreme value determines that skewness, so
+ * Hall's interval misses the true mean twice as often as it should. The positive and negative parts therefore
+ * get separate Hall intervals. These are combined, using the correlation of the parts, by the method of
+ * variance estimates recovery (G. Y. Zou, A. Donner, Stat. Med. 27 (2008) 1693-1702). If all values have the
+ * same sign, each bound is the wider of Hall's and Student's.
  *
- * Coverage was measured at 95 % with 30 to 2,000 values, in 400 to 1,500 runs each (standard error 0.6 to 1.1
- * %):
+ * Measured coverage of the nominal 95 % interval (30 to 2,000 values, 400 to 1,500 runs each, standard error
+ * 0.6 to 1.1 %):
  * - Normal values: 94 to 97 %.
- * - Exponential outages, balanced between the sides: at least 95 % (Hall's alone: 87 to 95 %).
- * - Exponential outages, three to one: 94 to 99 % with six or more non-zero values, and 90 % with two (Hall's
- *   alone: 81 to 96 %).
- * - Exponential outages on one side only: at least 94 % with four or more non-zero values, and 92 % with
+ * - Exponential outages, equal in both variants: at least 95 % (Hall's alone: 87 to 95 %).
+ * - Exponential outages, with three times the downtime in one variant: 94 to 99 % with six or more non-zero
+ *   values, and 90 % with two (Hall's alone: 81 to 96 %).
+ * - Exponential outages in one variant only: at least 94 % with four or more non-zero values, and 92 % with
  *   fewer.
- * - Lognormal outages with sigma 1: within 1 % of the exponential figures.
- * - Lognormal outages with sigma 1.5: unchanged if they are on both sides. On one side only, 82 to 86 % with
- *   fewer than ten non-zero values, and 92 to 96 % with more.
+ * - Lognormal outages with sigma 1, or with sigma 1.5 in both variants: about the same as exponential ones.
+ * - Lognormal outages with sigma 1.5 in one variant only: 82 to 86 % with fewer than ten non-zero values, and
+ *   92 to 96 % with more.
  *
- * The interval is as wide as Hall's with many non-zero values, and up to twice as wide with few.
+ * The interval is never narrower than Student's. It is as wide as Hall's with many non-zero values, and up to
+ * twice as wide with few.
  */
 export function signedMeanInterval(values: Float64Array, confidence: number): Interval {
   checkConfidence(confidence);

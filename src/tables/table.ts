@@ -73,8 +73,9 @@ type CellOf<C extends Column> = C extends { readonly type: "name" }
     : number;
 
 /**
- * A row of a small table as an object, identical whether it was computed or read from a file. A missing
- * number is NaN, or infinite if it is the bound of an interval. Files and JSON use null for both.
+ * One table row as an object with a property per column. A missing number is NaN, and a missing interval
+ * bound is -Infinity or Infinity. Files and JSON store these values as null. Reading converts them back, so a
+ * row read from a file equals the computed row.
  */
 export type RowOf<T extends Table> = {
   readonly [C in T["columns"][number] as C["name"]]: CellOf<C>;

@@ -39,8 +39,9 @@ export function hostFinder(known: Iterable<string>): (name: string) => readonly 
 }
 
 /**
- * Maps each of `names` to the canonical spelling of its host, which is the first name with the longest
- * domain. An ambiguous name (esx07 next to esx07.site-a and esx07.site-b) remains a separate host.
+ * Maps each of `names` to one canonical spelling per host, the most fully qualified one. For example, esx07
+ * and esx07.example.com both map to esx07.example.com. If spellings tie, the earliest in `names` wins. An
+ * ambiguous name (esx07 next to esx07.site-a and esx07.site-b) remains a separate host.
  */
 export function hostSpellings(names: Iterable<string>): Map<string, string> {
   const spellings = new Map<string, string>();
@@ -75,8 +76,9 @@ function treeOf(names: ReadonlySet<string>): LabelNode {
 }
 
 /**
- * Splits a host name into lowercase DNS labels. An IP address or any other invalid DNS name counts as one
- * label, because no domain ends in a number (RFC 1123, section 2.1).
+ * Splits a host name at its dots into lowercase DNS labels. Anything that is not a valid DNS name is returned
+ * as a single label. That includes IPv4 addresses, because the last label of a DNS name is never a number
+ * (RFC 1123, section 2.1).
  */
 function labelsOf(name: string): string[] {
   const plain = name.trim().toLowerCase().replace(/\.$/, "");

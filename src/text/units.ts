@@ -209,7 +209,8 @@ export function bareNumber(value: number, dimension: Dimension, usualUnit?: stri
 
 function unitProblem(text: string, number: string, unit: string, dimension: Dimension): UnitProblem {
   const { name, example, units } = DIMENSIONS[dimension];
-  // Kubernetes writes 16GiB as 16Gi. Gb/s means bits, so it must not be corrected to GB/s by ignoring case.
+  // Guess which unit was meant, ignoring case. Appending "B" turns the Kubernetes form 16Gi into 16GiB. Gb/s
+  // is first rewritten as Gbit/s, or it would match GB/s, which means bytes.
   const spelled = unit.replace(/(?<=^[kMGT])b\/s$/, "bit/s");
   const candidates = [spelled, `${unit}B`, `${unit}bps`].map((candidate) => candidate.toLowerCase());
   const sameButForCase = [...units.keys()].find((known) => candidates.includes(known.toLowerCase()));

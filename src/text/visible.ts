@@ -1,4 +1,4 @@
-/** Escapes and shortens untrusted text so that it is safe to display. */
+/** This module makes untrusted text safe to display, by escaping and shortening it. */
 
 /** Matches control characters and bidirectional overrides, except for tabs and line endings. */
 const UNSAFE_CHARACTERS = /(?!\t|\r?\n)[\p{Cc}\p{Bidi_Control}\u2028\u2029]/gu;

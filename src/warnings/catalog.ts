@@ -229,9 +229,9 @@ const STATISTICS = {
 } satisfies WarningDefinitions;
 
 /**
- * The warnings about single points of failure. Each message receives one list of names: first the components
- * that are single points of failure (`figures.points` of them), then the quorums or services that they take
- * down.
+ * The warnings about single points of failure. A message function receives the names to mention in `parts`,
+ * and other details in `figures`. For example, if losing rack-1 takes down etcd, `parts` is ["rack-1",
+ * "etcd"]. `figures.points` says how many of the leading names are single points of failure, here 1.
  */
 const SINGLE_POINTS = {
   "single-point-of-failure": {
@@ -245,8 +245,8 @@ const SINGLE_POINTS = {
       const loss = lossText(affected, figures);
       const [pronoun, object] = points === 1 ? ["it", "it"] : ["each", "each of them"];
       const reason = relation === "holds" ? `${pronoun} holds ${loss}` : `${loss} depend on ${object}`;
-      // Leave "and N must be up" out of the message where it is obvious: for a majority quorum, and when the
-      // whole redundant group is lost.
+      // The warning normally ends with the number of members required, as in ", and 4 must be up". Omit that
+      // for a quorum, which always needs a majority, and when all members are lost.
       const isObvious = member_kind === "quorum member" || lost === members;
       return `${singlePoints(parts.slice(0, points))}: ${reason}${isObvious ? "" : `, and ${needed} must be up`}.`;
     },

@@ -78,9 +78,9 @@ function wearBeyondHorizon(
 }
 
 /**
- * Warns if regular maintenance resets the age of hosts long before they wear out. A lifetime of years usually
- * models hardware wear or was fitted to an outage log, and patching does not prevent such failures. Returns
- * undefined if the warning does not apply.
+ * Warns if regular maintenance resets the age of hosts long before they wear out. The simulated hosts then
+ * never get old enough to fail from wear. That is probably unintended, because patching a real host does not
+ * renew its hardware. Returns undefined if the warning does not apply.
  */
 function maintenanceResetsWear(
   path: KeyPath,

@@ -1,6 +1,9 @@
 /**
- * Warns about capacity problems before any failure: unplaced instances, overcommitted memory, hosts that the
- * control plane takes, and admission control that has no effect.
+ * Warns about capacity problems that exist before any failure:
+ * - Instances that fit on no host.
+ * - Overcommitted memory.
+ * - Hosts that the platform reserves for its control plane, which leaves fewer for workloads.
+ * - Admission control that has no effect.
  */
 import type { Cluster } from "../model/clusters.ts";
 import type { Model } from "../model/model.ts";

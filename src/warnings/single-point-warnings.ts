@@ -27,8 +27,8 @@ interface FatalLoss {
 }
 
 /**
- * Returns warnings about the single points of failure under the initial placement. Lost quorums come first,
- * then other services, then storage arrays.
+ * Returns warnings about the single points of failure under the initial placement. Warnings about hosts and
+ * domains that would take down a quorum or service come first. Warnings about storage arrays follow.
  */
 export function singlePointWarnings(model: Model): Warning[] {
   const points = new SinglePoints(model);
@@ -38,9 +38,11 @@ export function singlePointWarnings(model: Model): Warning[] {
 }
 
 /**
- * Describes single points of failure (hosts or domains) in as few warnings as possible. Quorums and services
- * that lose the same number of components to one such point share a warning. So do points that have the same
- * effect.
+ * Describes single points of failure (hosts or domains) in as few warnings as possible. It merges them in two
+ * steps:
+ * 1. For each point, merge the quorums and services with identical figures, such as "2 of 3 members lost, 2
+ *    needed".
+ * 2. Merge the points that take down the same quorums and services with identical figures.
  */
 function lossFindings(losses: readonly FatalLoss[], points: SinglePoints): WarningFinding[] {
   const effects = losses.map((loss) => {
@@ -58,9 +60,9 @@ function lossFindings(losses: readonly FatalLoss[], points: SinglePoints): Warni
 }
 
 /**
- * Returns warnings about storage arrays that are single points of failure, one warning per location. An array
- * can be in nested locations, such as a rack and its room. A location that is already reported as a single
- * point of failure is then preferred.
+ * Returns warnings about storage arrays that are single points of failure. Arrays in the same location share
+ * a warning, which names that location. If an array is in both a rack and a room, the warning names the one
+ * that `losses` already lists as a single point of failure, if any.
  */
 function arrayFindings(
   redundant: readonly RedundantGroup[],

@@ -40,8 +40,10 @@ export class SinglePoints {
   }
 
   /**
-   * Returns the distinct hosts and domains whose loss takes down a component, including the component itself.
-   * Quorums and services have none. If `disks` is true, the dependencies of an instance's disks count too.
+   * Returns the hosts and domains that a component cannot run without. For example, a VM needs its host and
+   * that host's rack. A host or domain is included in its own list. This method does not analyze quorums or
+   * services, and returns an empty list for them. If `disks` is true, the dependencies of an instance's disks
+   * count too.
    */
   of({ kind, index }: Part, disks = true): FailurePoint[] {
     const { domains, hosts, instances, groups, stores } = this.#model;

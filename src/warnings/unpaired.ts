@@ -9,9 +9,9 @@ import type { HostGroupSpec } from "../scenario/schema/hosts.ts";
 import type { ScenarioFinding } from "./warning.ts";
 
 /**
- * The smallest n for which a warning is given when each of n hosts or domains needs any one of n other
- * domains. Two racks often share two power feeds, but with three or more of each, one feed per rack was
- * probably intended.
+ * The minimum count for a warning about cases like this: there are 3 racks and 3 power feeds, and each rack
+ * can use any feed. The equal counts suggest that the user meant one feed per rack. A count of 2 gives no
+ * warning, because two racks often do share two feeds.
  */
 const PAIRS_MIN = 3;
 

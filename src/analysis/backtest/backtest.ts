@@ -111,8 +111,9 @@ export function testObservation(observation: Observation, replications: readonly
     const valuesOf = (measure: Measure) =>
       Float64Array.from(rows, (row) => row[subject * MEASURES.length + MEASURES.indexOf(measure)]);
     const counts = valuesOf("count");
-    // A group of components with no failures in the log is tested only if the log is known to cover it.
-    // Simulated histories are compared with the log, so the same rule must apply to each of them.
+    // If the outage log may not cover every component, test a group of components only if it has a failure.
+    // Row 0 is the real log. The other rows are simulated logs, which get the same filter so that the
+    // comparison is fair.
     const isTested = (row: number) => coversAll || counts[row] > 0;
     const measures = MEASURES.filter(
       (measure) => parts.length > 1 || (measure !== "together" && measure !== "most"),
@@ -158,9 +159,13 @@ function unskewed(measure: Measure): (value: number) => number {
 }
 
 /**
- * Summarizes the backtest of one statistic. `values` holds the value from the outage log, followed by the
- * simulated values. `given` is the number of logged failures that were used to infer the observation period.
- * `failures` is the confidence interval of the expected number of failures, not counting those.
+ * Compares one statistic of the outage log, such as the outage count, with the simulations. `values` holds
+ * the logged value, followed by the simulated values.
+ * The last two parameters matter only for the outage count. They give the factor by which the model's failure
+ * rates would have to change to fit the log:
+ * - `given`: how many logged failures were used to infer the log's start or end date. These do not count as
+ *   random.
+ * - `failures`: the confidence interval of the expected failure count, estimated from the rest of the log.
  */
 function testedStatistic(
   { measure, values, chance, chanceOfAny }: PValues & { measure: Measure; values: Float64Array },

@@ -49,8 +49,9 @@ export interface Observation {
   readonly view: LogCoverage;
   readonly withPlanned: boolean;
   /**
-   * Simulated outages of at most this many seconds are dropped, because the log would omit outages that short
-   * and its timestamps are too coarse to show their durations. It is 0 if the timestamps are fine enough.
+   * Simulated outages of at most this many seconds are dropped, to imitate a log that omits short outages. It
+   * is nonzero only if the log has dates but no times of day. With times of day, durations are known, so a
+   * later step removes short outages from both the real and the simulated logs.
    */
   readonly unnoticed: number;
   /** The observed outages of each subject (group of components). */

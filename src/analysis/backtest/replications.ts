@@ -82,9 +82,10 @@ export async function simulateBacktest(
 const FIRST_MONDAY = 4 * DAY;
 
 /**
- * Returns the simulated time in seconds at which the log's period begins, normally the end of the warm-up. If
- * a repair crew or planned change has working hours, the result is the first time after the warm-up with the
- * same weekday and time of day as `wall`, the local time at the start of the period.
+ * Returns the simulated time, in seconds, that corresponds to the start of the real outage log. This is
+ * normally the end of the warm-up. If a repair crew or planned change has working hours, the weekday and time
+ * of day must match too. For example, if the log's local start time `wall` is a Tuesday at 09:00, the result
+ * is the first Tuesday at 09:00 after the warm-up.
  */
 function leadOf({ warmUp, crews, changes }: Model, wall: number): number {
   if ([...crews, ...changes].every(({ hours }) => hours === undefined)) return warmUp;

@@ -88,9 +88,9 @@ export function hasResults({ runs }: Pick<CompareOutcome, "runs">): boolean {
 }
 
 /**
- * Plans a run for each variant. The variants simulate the same failures and share the event budget of a
- * single run. Returns an empty list if planning is interrupted. `start` is the time at which planning began,
- * in milliseconds.
+ * Plans a run for each variant. The variants simulate the same failures. The default limit on the number of
+ * simulated events is split equally among them. Returns an empty list if planning is interrupted. `start` is
+ * the time at which planning began, in milliseconds.
  */
 async function planForAll(
   simulations: readonly SamplingSetup[],

@@ -28,10 +28,11 @@ interface PartSet {
 }
 
 /**
- * Partitions `sets`, which are distinct sets of failed components, into groups whose sets differ only by
- * interchangeable components. Two components are interchangeable if they are of the same type, such as hosts
- * of one cluster, and swapping them leaves the list of sets unchanged. All component numbers must be less
- * than `count`.
+ * Groups combinations of failed components so that a report can list them compactly. For example, {host 1,
+ * rack A} and {host 2, rack A} become "either host, and rack A". Two components are grouped only if they have
+ * the same type and swapping them throughout `sets` gives the same combinations.
+ * `sets` must have no duplicates. `familyOf` returns a component's type, such as "host of cluster X".
+ * Component numbers must be less than `count`.
  */
 export function groupSets<Set extends PartSet>(
   sets: readonly Set[],
@@ -83,9 +84,9 @@ function interchangeable(
     }
   }
   /**
-   * Returns whether the component `other` can stand in for `original` in the given sets of components that
-   * fail together. It can if swapping it in turns each set into another of those sets. Sets that contain both
-   * are skipped.
+   * Returns whether replacing the component `original` with `other` always turns an element of `sets` into
+   * another element of `sets`. For example, if `sets` contains {original, X}, it must also contain {other,
+   * X}.
    */
   const canSubstitute = (original: number, other: number) =>
     (setsWith.get(original) ?? []).every((parts) => {

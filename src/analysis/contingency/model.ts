@@ -39,10 +39,10 @@ export interface ContingencyTimes {
 const NEVER = Number.POSITIVE_INFINITY;
 
 /**
- * Prepares a model for testing what happens when `size` components fail. Returns the components that may fail
- * (`candidates`), and a model with one scripted failure for each, in the same order. These failures occur
- * only when the caller triggers them. Services are observed from the first failure until `duration` after the
- * last.
+ * Prepares a model for testing combinations of component failures. Returns the components that may fail
+ * (`candidates`), and a model whose script has one failure for each, in the same order. The failures have no
+ * scheduled time, so the caller triggers the ones it wants. `size` is the number of failures in a
+ * combination. Services are observed from the first failure until `duration` after the last.
  */
 export function contingencyModel(
   model: Model,

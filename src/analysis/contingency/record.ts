@@ -43,8 +43,8 @@ export interface ServiceContingencies {
 }
 
 /**
- * The effect on one service of a set of components failing, taken over the order of failures that is worst
- * for that service.
+ * The effect on one service when a set of components fails. The components can fail in different orders, and
+ * this describes the order that is worst for the service.
  */
 export interface WorstCase {
   /** The failed components, as ascending indexes into the list of components that may fail. */
@@ -144,8 +144,9 @@ export class ContingencyRecord {
 
   /**
    * Groups the sets of components that fail together, so that similar cases are reported once. The sets in a
-   * group have the same size and differ only by interchangeable components. Sets of one component are grouped
-   * by type, such as the hosts of one cluster, because they would otherwise all form one group.
+   * group have the same size and differ only by interchangeable components. Two components are
+   * interchangeable if swapping them gives the same collection of sets. Any two single-component sets pass
+   * that test, so they must also match in type, such as hosts of one cluster.
    */
   #groups(sets: readonly WorstCase[]): SetGroup<WorstCase>[] {
     const sizes = [...new Set(sets.map(({ parts }) => parts.length))].sort((a, b) => a - b);

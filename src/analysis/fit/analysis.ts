@@ -84,9 +84,10 @@ export interface Analysis {
 }
 
 /**
- * The minimum number of failures for comparing distribution families. With 10, the goodness-of-fit test
- * rejects the exponential for Weibull lifetimes of shape 0.7 in a third of all samples, and the Weibull for
- * lognormal repairs in a tenth (see docs/methods/statistics.md). With fewer, the outcome is mostly chance.
+ * The minimum number of failures for comparing distribution families. With fewer, the outcome is mostly
+ * chance. Even with 10, the goodness-of-fit test has little power (see docs/methods/statistics.md):
+ * - It rejects an exponential fit to Weibull data of shape 0.7 in a third of samples.
+ * - It rejects a Weibull fit to lognormal data in a tenth of samples.
  */
 export const FAILURES_TO_COMPARE = 10;
 
@@ -101,8 +102,10 @@ const AIC_CLOSE = 2;
 const AIC_UNSUPPORTED = 10;
 
 /**
- * A fitted mean is trusted if its upper bound is at most `BEYOND_LONGEST` times the longest observation, or
- * at most `BEYOND_EXPONENTIAL` times the exponential mean (the observed time per failure).
+ * This factor and the next limit how far a fit may extrapolate. The exponential fit is recommended instead if
+ * the upper confidence bound of the fitted mean exceeds both of these:
+ * - `BEYOND_LONGEST` times the longest observation
+ * - `BEYOND_EXPONENTIAL` times the observed time per failure
  */
 const BEYOND_LONGEST = 10;
 const BEYOND_EXPONENTIAL = 3;
@@ -224,8 +227,9 @@ export function verdictOn(data: Lifetimes, fits: readonly TestedFit[]): FitVerdi
 function dependsOnUnobservedTail({ family, mean }: Fit, exponential: Fit, data: Lifetimes): boolean {
   const limit = Math.max(BEYOND_LONGEST * longestOf(data), BEYOND_EXPONENTIAL * exponential.mean.estimate);
   if (family.parameters === 1) return false;
-  // Refit at a fixed confidence level, so that the recommended distribution does not depend on the confidence
-  // level that the user chose for the output.
+  // Return true if the mean's upper confidence bound exceeds the limit or is NaN. The bound depends on the
+  // confidence level, so refit at a fixed level. Otherwise the user's choice of level could change which
+  // distribution is recommended.
   return !((fitFamily(family, data, WITHIN_RANGE)?.mean ?? mean).upper <= limit);
 }
 

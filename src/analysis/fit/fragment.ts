@@ -133,8 +133,8 @@ export function fragmentLines(analyses: readonly Analysis[]): string[] {
 }
 
 /**
- * The longest plausible mean lifetime, in seconds. Above it, an annualized failure rate is recommended
- * instead.
+ * The longest plausible mean lifetime, in seconds. A longer estimate extrapolates far beyond the data, so the
+ * recommendation is then an annualized failure rate rather than a lifetime distribution.
  */
 export const LIFETIME_MAX = 200 * YEAR;
 

@@ -66,10 +66,10 @@ export function endOfFault({ at, lasts, repairedAfter }: InjectedFault): number 
 }
 
 /**
- * Returns the time, in milliseconds, at which to schedule a new user action just after `time`, which is in
- * seconds. Each action and repair gets its own millisecond within the second, so that it never coincides with
- * a periodic timer. Ties must be avoided because a script exported from the session would run two
- * simultaneous events in the opposite order.
+ * Returns the time, in milliseconds, for a new user action just after `time` (in seconds). The result avoids
+ * ties with other events, which could run in a different order when the session is exported and replayed. It
+ * skips multiples of 100 ms, where periodic timers fire. It also skips the millisecond offsets, such as .001,
+ * that other actions and repairs use.
  */
 export function instantAfter(time: number, faults: readonly InjectedFault[]): number {
   const taken = new Set(
@@ -82,8 +82,9 @@ export function instantAfter(time: number, faults: readonly InjectedFault[]): nu
 }
 
 /**
- * Returns `faults` with `fault` added. A failure replaces any other action on the same component that starts
- * during the failure or in the second before it.
+ * Adds the user action `fault` to `faults` and returns the new list. If the action fails a component,
+ * overlapping actions on that component are removed. An action overlaps if it starts while the component is
+ * down, or less than 1 s before the component fails.
  */
 export function withFault(faults: readonly InjectedFault[], fault: InjectedFault): InjectedFault[] {
   const isReplaced = ({ part, at }: InjectedFault) =>
@@ -127,7 +128,8 @@ export function sameUntil(first: readonly InjectedFault[], second: readonly Inje
 
 /**
  * Converts `faults` to script entries. A failure that is never repaired gets the duration `horizon`, in
- * seconds, because an entry without a duration (key `for`) would only crash and restart an instance.
+ * seconds. The duration (key `for`) cannot be omitted: if the failed component is an instance, it would then
+ * restart instead of staying down.
  */
 export function scriptOf(faults: readonly InjectedFault[], horizon: number): Record<string, string>[] {
   return faults

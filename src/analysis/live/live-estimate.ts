@@ -27,7 +27,8 @@ const CONFIDENCE = 0.95;
 
 /**
  * The minimum number of replications before an estimate is reported, because intervals from fewer are
- * overconfident. One replication with importance sampling is as informative as thousands of plain ones.
+ * overconfident. `forced` applies with importance sampling, where each replication sees many more outages,
+ * and `plain` applies without it.
  */
 const REPORTED_REPLICATIONS_MIN = { forced: 5, plain: 20 };
 

@@ -34,8 +34,8 @@ export async function matchesStoredOutages(
     }
     if (to > replication) break;
   }
-  // With importance sampling, the counts may differ. The run does not store an outage that it already
-  // estimates from copies of the simulation with injected failures, but the replay still shows that outage.
+  // With importance sampling, the replay may show more outages than were stored. The run leaves out the kinds
+  // of outage that it measures by injecting failures, to avoid counting them twice.
   return run.plan !== undefined || stored === outages.length;
 }
 

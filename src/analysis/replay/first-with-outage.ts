@@ -3,8 +3,9 @@ import type { Model } from "../../model/model.ts";
 import { begin } from "../../runner/replay/sample-path.ts";
 
 /**
- * The limits of the search for a replication with an outage, which keep it to a second or two. Sites with
- * more than `hosts` hosts are not searched, because any of their replications has enough activity to watch.
+ * The limits of the search for a replication with an outage, which keep it to a second or two. The search
+ * picks a replay in which something happens. It is skipped for scenarios with more than `hosts` hosts, where
+ * every replication has component failures to watch.
  */
 const SEARCH_LIMITS = { replications: 20, events: 300_000, hosts: 100 };
 const SLICES = 50;

@@ -24,7 +24,7 @@ export interface ReplaySource {
   readonly run: StoredRun | undefined;
 }
 
-/** The seed used for a scenario file if none is specified. */
+/** The seed for replaying a scenario file when the user gives no seed. */
 const DEFAULT_SEED = "1";
 
 /**

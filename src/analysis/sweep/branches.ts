@@ -56,9 +56,10 @@ export async function learnBranchPlans(
 export type PointRunner = (runner: ReplicationRunner, model: Model, point: number) => ReplicationRunner;
 
 /**
- * Returns a function that adds checkpoints and importance sampling to the simulation of each design in a
- * sweep. Replications that `job` has already saved are reused. `learned` holds the tuned plans for how often
- * to inject failures. If it is empty, importance sampling is off.
+ * Returns a function that wraps the runner of one sweep design, so that it saves checkpoints to `job` and
+ * reuses saved replications. The wrapped runner also uses importance sampling, unless `learned` is empty.
+ * `learned` lists plans from pilot runs that say how often to inject failures. They are merged into one plan
+ * for the design.
  */
 export function pointRunner(learned: readonly BranchPlan[], job: Job): PointRunner {
   return (runner, model, number) => {

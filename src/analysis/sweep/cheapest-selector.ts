@@ -16,11 +16,10 @@ import {
 
 /**
  * Finds the cheapest design point that meets every SLO, by sequential testing. Observations are downtime
- * divided by the error budget, so an SLO is met if their mean is at most 1. With one SLO, this is a single
- * `CheapestSelection`. Several SLOs are tested in turn: each test eliminates the points cheaper than the
- * cheapest one that meets its SLO. Whenever that changes the cheapest remaining point, the other SLOs are
- * tested again from there. Each point is thus tested at most once per SLO, and each test gets an equal share
- * of the error probability.
+ * divided by the error budget, so an SLO is met if their mean is at most 1. The SLOs are tested in turn, each
+ * with a `CheapestSelection`. For example, take points A, B and C in order of rising cost. If A meets SLO 1
+ * but misses SLO 2, A is eliminated. If B meets SLO 2, B is then tested against SLO 1. Each point is tested
+ * at most once per SLO, and each test gets an equal share of the error probability.
  */
 export class CheapestSelector implements Selector {
   readonly #services: readonly string[];
@@ -102,9 +101,8 @@ export class CheapestSelector implements Selector {
   }
 
   /**
-   * Applies the result of the statistical test for one service, which found the cheapest candidate
-   * configuration that meets the service's SLO. Eliminates all cheaper configurations. Unless the search is
-   * over, starts the test for the next service.
+   * Applies the result of the test of one service's SLO. Eliminates designs in order of rising cost, up to
+   * the first one that meets the SLO. Unless the search is over, starts the test for the next service.
    */
   #finishTest(): void {
     const { selected, designs } = this.#test.result();

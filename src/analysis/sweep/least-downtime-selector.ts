@@ -16,10 +16,10 @@ const INDIFFERENCE = 300;
 const PILOT = 100;
 
 /**
- * Finds the design point with the least downtime by sequential indifference-zone selection. Unless the user
- * specifies the indifference zone, a pilot run determines it before any point is eliminated. A narrower zone
- * needs more replications, so a fixed zone of five minutes per year would be expensive when all points are
- * down for days.
+ * Finds the design point with the least downtime by sequential indifference-zone selection. The indifference
+ * zone is the largest difference in downtime that counts as a tie. Unless the user specifies it, it is scaled
+ * to the downtime seen in a pilot run. This avoids spending many replications on a difference of minutes when
+ * every point is down for days.
  */
 export class LeastDowntimeSelector implements Selector {
   readonly #service: number;

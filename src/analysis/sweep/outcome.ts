@@ -40,8 +40,8 @@ export interface SweepOptions {
    */
   readonly replications: number;
   /**
-   * The two-sided confidence level of all intervals and the probability of correct selection, between 0 and
-   * 1.
+   * The confidence level of all two-sided intervals, between 0 and 1. If the sweep picks a best design, the
+   * same number is the required probability of picking the right one.
    */
   readonly confidence: number;
   readonly workers: number;

@@ -25,7 +25,7 @@ import { scenarioWarnings } from "./warnings.ts";
 const SELECTED_FROM_MAX = 200;
 
 export interface SweepRequest {
-  /** The parameters to vary, parsed from the `--set` arguments in `set`. */
+  /** The parameters to vary, parsed from the `--set` command-line arguments. */
   readonly parameters: readonly Parameter[];
   readonly set: readonly string[];
   readonly plan: SweepPlan;

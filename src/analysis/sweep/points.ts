@@ -27,8 +27,8 @@ export function checkPaths(parameters: readonly Parameter[], { raw }: Resolved):
       if (typeof parent !== "object" || parent === null)
         throw new UsageError(`--set ${text}: ${at} is a single value and has no keys; shorten the path`);
       if (valueAt(parent, [path[depth - 1]]) !== undefined) continue;
-      // Do not suggest the key `policies`: `quorate explain` lists it for a cluster, but a scenario cannot
-      // set it.
+      // `names` holds the keys to suggest. Omit a cluster's `policies`, which holds values derived from other
+      // settings and cannot be set directly.
       const isCluster = path[0] === "clusters" && depth === 3;
       const names = Object.keys(parent).filter((name) => !(isCluster && name === "policies"));
       throw new UsageError(

@@ -2,8 +2,9 @@
 import type { ObservationRequest } from "../../statistics/selection.ts";
 
 /**
- * The default for the smallest difference in downtime that a sweep must detect (the indifference zone). It is
- * a fraction of the error budget, or of the lowest downtime among the compared designs.
+ * The default for the smallest difference in downtime that a sweep must detect (the indifference zone), as a
+ * fraction of the error budget. A sweep that minimizes downtime also takes this fraction of the lowest
+ * downtime in its pilot run, and uses the larger result.
  */
 export const TOLERANCE_SHARE = 0.1;
 
@@ -71,9 +72,11 @@ export interface Selector {
 export interface SelectorOptions {
   readonly confidence: number;
   /**
-   * The indifference zone, in seconds of downtime per year. The default is a tenth of the error budget. When
-   * minimizing downtime, the default is 5 minutes for a service without an SLO, and any default is raised to
-   * a tenth of the lowest downtime in the pilot run if that is larger.
+   * The largest difference in downtime that counts as a tie, in seconds per year. The default depends on the
+   * goal:
+   * - `cheapest`: a tenth of the error budget.
+   * - `least-downtime`: the larger of a tenth of the error budget (5 minutes without an SLO) and a tenth of
+   *   the lowest downtime in the pilot run.
    */
   readonly indifference?: number;
   /** The maximum number of replications per design point. */

@@ -27,8 +27,9 @@ interface SweepSummary {
 }
 
 /**
- * Combines the scenario's warnings with warnings that the sweep was interrupted or too small. The latter are
- * derived from fields that every release stored, so they also appear for older results folders.
+ * Returns the scenario's warnings, plus warnings if the sweep was interrupted or too small. The added
+ * warnings are computed from the sweep's summary and replication counts, so they also appear for results
+ * saved by older releases.
  */
 export function sweepWarnings(
   { design, replications, selection, interrupted }: SweepSummary,

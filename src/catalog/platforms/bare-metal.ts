@@ -29,8 +29,8 @@ export const bareMetal: Platform = {
     overcommit: { cpu: sourced(1, "one node per host"), memory: sourced(1, "one node per host") },
   },
   hosts: SERVER,
-  // The instances that represent bare-metal nodes have no failure modes of their own, because those of the
-  // host already cover a failed start.
+  // On bare metal, an instance stands for the node that runs directly on a host. Its failures are modeled on
+  // the host, so the instance has no failure modes.
   instances: {
     start: GUEST.start,
     dirtyRate: sourced("0B/s", "bare-metal nodes do not migrate"),

@@ -45,9 +45,9 @@ const BACKOFF =
   "kubevirt, pkg/virt-controller/watch/vm/vm.go calculateStartBackoffTime: retry n waits 10 s x n x n plus up to 50 %, at most 300 s, and retries never stop";
 
 /**
- * Returns the range of times from a node failure until `later` seconds after the node becomes NotReady, given
- * a grace period of `grace` seconds. Up to 10 s of that period have passed when the node fails, and the
- * controller polls every 5 s.
+ * Returns the range of delays from a node's failure until it is marked NotReady. The grace period of `grace`
+ * seconds counts from the last heartbeat, which is up to 10 s before the failure. The controller's polling
+ * adds up to 5 s. `later` adds the seconds that a subsequent step takes.
  */
 const notReady = (grace: number, later = 0) => `${grace - 10 + later}s..${grace + 5 + later}s`;
 
@@ -134,8 +134,9 @@ export const FENCING: Choices = {
 };
 
 /**
- * The recovery method in which operators restart VMs by hand. It is the default because operators do not
- * leave a failed server's VMs off for the day that the repair takes.
+ * The recovery method in which operators restart a failed node's VMs on other nodes by hand. Without any
+ * recovery, the VMs would stay off until the node is repaired, about a day later. Real operators would not
+ * wait, so this method is the default.
  */
 export const MANUAL_RECOVERY = {
   ...PEOPLE,

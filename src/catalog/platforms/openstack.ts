@@ -28,8 +28,8 @@ const HOST_FAILURE = "masakari/engine/drivers/taskflow/host_failure.py";
 const WATCHER = "watcher/decision_engine/strategy/strategies";
 
 const RECOVERY: Choices = {
-  // Manual recovery is the default, because operators do not leave a failed server's instances off for the
-  // day that its repair takes.
+  // This is the default because OpenStack does not evacuate a failed host by itself, and real operators would
+  // not wait a day for its repair.
   people: { ...PEOPLE, does: "Responders are paged and evacuate the instances of a failed host." },
   none: noRecovery(`${COMPUTE} resume_guests_state_on_host_boot`),
   masakari: {

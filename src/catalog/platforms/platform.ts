@@ -51,8 +51,9 @@ export interface Option {
   /** The allowed values, if the option is an enumeration. */
   readonly words?: readonly string[];
   /**
-   * Translates this platform option's `value` into the platform-independent parameters that the simulator
-   * uses. `tuned` holds the values of the platform's options by name. Quantities are in SI units.
+   * Translates this option's `value` into the platform-independent parameters that the simulator uses.
+   * `tuned` gives access to the platform's other options by name, for parameters that depend on several
+   * options. Quantities are in SI units.
    */
   readonly sets: (value: never, tuned: Readonly<Record<string, number>>) => PartialPolicies<DefaultValue>;
 }
@@ -95,15 +96,16 @@ export interface Management {
   /** True if all clusters of this platform share one management plane. */
   readonly isShared?: true;
   /**
-   * Set if the management plane runs on the host group `CLUSTER/controllers`. With "apart", those hosts run
-   * no instances if the cluster can spare them. With "among", they run instances like any other host.
+   * Set if the management plane runs on the host group `CLUSTER/controllers`. With "among", the controller
+   * hosts also run instances. With "apart", they run none, provided that the cluster has at least two other
+   * hosts. One other host is enough if the scenario declares the controller group itself.
    */
   readonly controllers?: "apart" | "among";
   /** The instance groups that make up the management plane, such as the vCenter VM. */
   readonly instances?: DefaultTree;
   /**
-   * The name of the instance group that the management service depends on, together with the reason for this
-   * default (in `source`).
+   * The name of the instance group that the management service depends on by default, such as "vcenter". Its
+   * `source` field explains the dependency.
    */
   readonly needs?: SourcedDefault;
   /**

@@ -155,9 +155,9 @@ export function withWorkOptions(command: Command): Command {
 }
 
 /**
- * Throws a UsageError if two options conflict, or if an option is given without another that it requires.
- * Each element of `groups` lists models that run together. Files in the 0.1.0 format can set default run
- * options, which apply to their whole group.
+ * Throws a UsageError if two options conflict, or if an option is given without another that it requires. A
+ * scenario file in the 0.1.0 format can supply the required `--precision` itself. `groups` is used to check
+ * for that. Each group lists the compiled scenarios that share one set of run options.
  */
 export function checkRunOptions(
   options: ResumableArguments,

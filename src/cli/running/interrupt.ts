@@ -36,8 +36,9 @@ export function onInterrupt(notify: () => void = printStopping): Interrupt {
       if (signal === "SIGINT" && mayForceQuit) process.exit(code);
       if (exitCode !== undefined) return;
       exitCode = code;
-      // Node runs timers before pending signals. If stopping blocks the event loop for long, setImmediate
-      // lets a waiting duplicate signal be handled first.
+      // One Ctrl-C can deliver SIGINT twice, and the duplicate must not force a quit. If the event loop is
+      // blocked past the timeout, Node runs the timer before it handles the duplicate. setImmediate delays
+      // setting `mayForceQuit` until the duplicate has been ignored.
       setTimeout(() => setImmediate(() => (mayForceQuit = true)), DUPLICATE_SIGNAL_MS).unref();
       notify();
       controller.abort();

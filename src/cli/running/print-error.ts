@@ -6,7 +6,10 @@ import { wrap } from "../../text/wrap.ts";
  * breaks that a narrow terminal adds, the output stays below 4 kB.
  */
 const MESSAGE_MAX = 3400;
-/** The number of characters kept at each end of an oversized message. A character takes up to three bytes. */
+/**
+ * The number of characters kept at each end of an oversized message. At up to three bytes per character, both
+ * ends together fit in `MESSAGE_MAX`.
+ */
 const KEPT_AT_EACH_END = 500;
 
 /**

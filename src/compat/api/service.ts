@@ -48,8 +48,9 @@ function outagesOf(metrics: Metrics, record: ServiceAccumulator): OutageDuration
   const { outage_duration_mean: mean, outage_duration_median: median, outage_duration_p95: p95 } = metrics;
   if (mean === undefined || median === undefined || p95 === undefined) return undefined;
   const { length: count, replications } = record.outages;
-  // In release 0.1.0, `observations` was the number of data points behind each estimate (outages, or
-  // replications with outages). It is now the number of all replications, so restore the old counts.
+  // Restore the meaning that `observations` had in release 0.1.0. For the mean, it counts the replications
+  // that had an outage. For the median and p95, it counts the outages. Current estimates count all
+  // replications instead.
   return {
     count,
     replications,
@@ -70,8 +71,8 @@ function yearsOf(metrics: Metrics, { yearly }: ServiceAccumulator): YearlyEstima
     const availability = metrics[`availability_${name}`];
     if (availability === undefined) return [];
     const downtime = scaleInterval(complementInterval(availability), YEAR);
-    // Take the confidence level from the service's overall availability, because the estimate for a single
-    // year lacks one if it has no finite bound.
+    // A quantile of yearly availability has no confidence level when its interval is unbounded. Use the
+    // confidence level of the service's overall availability instead.
     return { name, downtime: { ...downtime, confidence: metrics.availability.confidence } };
   });
   const { years, replications } = yearly;

@@ -145,7 +145,10 @@ export interface YearlyEstimates {
   readonly replications: number;
   readonly picked: readonly {
     readonly name: "median_year" | "worst_year_in_10" | "worst_year_in_100";
-    /** The downtime in the year given by `name`, such as the median year, in seconds. */
+    /**
+     * The quantile of yearly downtime that `name` selects, in seconds. For example, `worst_year_in_10` is the
+     * 90th percentile.
+     */
     readonly downtime: Interval;
   }[];
   readonly withoutOutage: Interval;

@@ -1,7 +1,8 @@
 /**
- * Decides which scenarios may write to an existing default results folder. Scripts written for release 0.1.0
- * find results by scenario name alone, so all scenario files in the 0.1.0 format that have the same scenario
- * name share one folder. A file still uses that folder after `quorate convert` has upgraded it.
+ * Stops a run from overwriting another scenario file's results in a default results folder. There is one
+ * exception: files in the 0.1.0 format may overwrite each other's results. Scripts written for that release
+ * expect files with the same scenario name to share a folder. A file upgraded by `quorate convert` may still
+ * overwrite its own results.
  */
 import type { Model } from "../../model/model.ts";
 
@@ -9,7 +10,8 @@ const LEGACY = "(in the language of 0.1.0)\n";
 
 /**
  * Returns the content of source.txt, which records the scenario files that a results folder was written for.
- * It is `source`, the lines that name those files, plus a marker if any of them is in the 0.1.0 format.
+ * `source` is the text that names those files. A marker line is appended if any of them is in the 0.1.0
+ * format.
  */
 export function markOf(source: string, models: readonly Model[]): string {
   return models.some(({ legacy }) => legacy !== undefined) ? source + LEGACY : source;

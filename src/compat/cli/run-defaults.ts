@@ -11,9 +11,11 @@ interface SizeOptions {
 }
 
 /**
- * Fills in the default run options of release 0.1.0 for scenarios that run together. The number of
- * replications comes from `options`, or else from the target precision that services state, or else from the
- * largest `replications` in the files.
+ * Fills in the default run options of release 0.1.0. `models` are the scenarios that will share these
+ * options, as in a comparison. The first of these that is present decides how long to run:
+ * 1. `replications` or `precision` in `options`
+ * 2. the precision targets of the scenarios' services
+ * 3. the largest `replications` in the scenario files
  */
 export function withLegacyDefaults<Options extends SizeOptions>(
   options: Options,
@@ -26,8 +28,9 @@ export function withLegacyDefaults<Options extends SizeOptions>(
 }
 
 /**
- * Fills in the default sweep options of release 0.1.0. Per-service precision targets are ignored, and
- * `--select` keeps its own replication limit.
+ * Fills in the default sweep options of release 0.1.0 from the scenario file. Per-service precision targets
+ * are ignored. With `--select`, the file's `replications` is ignored too, so the usual default for `--select`
+ * applies.
  */
 export function withLegacySweepDefaults<Options extends SizeOptions & { readonly select?: boolean }>(
   options: Options,

@@ -254,8 +254,8 @@ function recoveryOf({ platform, recovery }: Old): unknown {
 }
 
 /**
- * Maps each platform to the name of its VM rebalancer in the current scenario format, such as `drs` for
- * vSphere. Platforms that are not listed use the Kubernetes descheduler.
+ * The name that the current scenario format uses for a platform's VM rebalancer, such as `drs` for vSphere.
+ * Platforms missing from this table use the Kubernetes descheduler.
  */
 const REBALANCING: Old = {
   vsphere: "drs",
@@ -290,8 +290,8 @@ function spareOf(platform: string, admission: Old): unknown {
 }
 
 /**
- * Translates an entry of a 0.1.0 script to the current format, in which the old key `losesDisks` is expressed
- * through the key `effect`.
+ * Translates an entry of a 0.1.0 script to the current format. The old keys `slow` and `losesDisks` become
+ * part of `effect`.
  */
 export function scriptLine({ slow, effect, losesDisks, ...line }: Old): Old {
   return compact({

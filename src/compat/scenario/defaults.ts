@@ -13,8 +13,8 @@ interface OldPlatform {
   /** The default number of replicas in a datastore. If absent, each datastore must specify it. */
   readonly replicas?: number;
   /**
-   * Set if release 0.1.0 modeled no storage product for the platform, so that a datastore needed only one
-   * reachable replica by default.
+   * Set if release 0.1.0 gave the platform generic datastores instead of modeling a product such as Ceph or
+   * vSAN. By default, a generic datastore works as long as one replica is reachable.
    */
   readonly hasPlainStores?: true;
 }
@@ -47,8 +47,9 @@ export function storesOf<T extends object>(
 }
 
 /**
- * Returns the 0.1.0 defaults of a rebalancing strategy that is not the platform's native one. Current
- * platforms have no defaults for such a strategy, which would otherwise never move an instance.
+ * Returns the 0.1.0 defaults of a rebalancing strategy that is not the platform's native one. The current
+ * catalog has no defaults for such a strategy. Without these values, the strategy would never move an
+ * instance.
  */
 export function strategyDefaults(
   platform: string,

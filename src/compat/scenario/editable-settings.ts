@@ -14,9 +14,10 @@ interface Field {
 }
 
 /**
- * Adapts editable settings to a scenario file in the 0.1.0 format by replacing each setting's path with its
- * path in that file. Keeps only the settings that the file writes as a single value, and those that choose a
- * recovery method.
+ * Adapts the settings that a user can edit interactively to a scenario file in the 0.1.0 format. Each
+ * setting's path is replaced with its path in that file. A setting is kept only if the file gives it a single
+ * string or number. The recovery method is kept even if the file omits it, because it is picked from a list
+ * of the platform's methods.
  */
 export function withOldPaths<T extends Field>(
   fields: readonly T[],

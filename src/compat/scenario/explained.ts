@@ -33,8 +33,8 @@ const FAMILIES = [
 /**
  * Returns the value in effect for each key of a scenario in the 0.1.0 format. `translated` holds the values
  * that were converted to the current format. This function adds those that skip conversion and are applied
- * directly to the compiled model. Added values keep their 0.1.0 key paths, except for the simulation engine's
- * policies.
+ * directly to the compiled model. They are listed under their 0.1.0 paths, except that cluster policies go
+ * under `clusters.NAME.policies`.
  */
 export function effectiveValues(
   legacy: Legacy,

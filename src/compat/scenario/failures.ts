@@ -102,8 +102,9 @@ export interface FailureOwner {
    */
   readonly levelCalled: (level: unknown) => unknown;
   /**
-   * The effect that losing the failure domain has on its hosts, if it differs from the default for that kind
-   * of domain. In that case, the effect is written into each translated failure mode.
+   * The effect that losing the failure domain has on its hosts. It is set only if it differs from the default
+   * for that kind of domain. `failuresOf` copies it into each failure mode that it converts to the current
+   * format.
    */
   readonly effect?: unknown;
 }

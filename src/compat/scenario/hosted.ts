@@ -18,7 +18,10 @@ export interface Expansion {
    * tenants are generated as copies of the first.
    */
   readonly isRepeated: (path: KeyPath) => boolean;
-  /** Maps the service of each tenant to the name of the hosted control plane that defines it. */
+  /**
+   * Maps each tenant's name to the name of its hosted control plane, such as `hcp-1` to `hcp`. A tenant is
+   * one hosted Kubernetes cluster, modeled as a service with the tenant's name.
+   */
   readonly tenants: ReadonlyMap<string, string>;
 }
 

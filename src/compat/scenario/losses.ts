@@ -91,9 +91,9 @@ function agesOf({ processes }: Model, owner: string, subject: number): number[] 
 }
 
 /**
- * Returns the aging and disk loss properties of a component's failure modes. They are compared before and
- * after conversion from the 0.1.0 format, to detect what was lost. Modes that occur only when another event
- * triggers them are omitted.
+ * Returns checks that conversion from the 0.1.0 format preserved two settings of a component's failure modes.
+ * `ageing` makes the failure rate depend on age, and `diskLoss` is the probability that a failure destroys
+ * disks. Modes that occur only when another event triggers them are not compared.
  */
 function failureAspects(path: KeyPath, owner: string, failures: object = {}): Aspect[] {
   return Object.keys(failures).flatMap((name): Aspect[] => {
@@ -110,9 +110,9 @@ function domainAspects({ domains = {} }: OldScenario, original: Model): Aspect[]
   const members = setsOf(
     Object.entries(domains).flatMap(([name, { count = 1 }]) => new Array(count).fill([name])),
   );
-  // When comparing the original and converted models, check a failure domain's dependencies only if a
-  // service, common cause or datastore refers to the domain. Dependencies that hosts inherit from a domain
-  // are checked with the hosts.
+  // The domains that a service, common cause or datastore refers to. Only these must have the same
+  // dependencies before and after conversion. Any other domain matters only through its hosts, whose
+  // dependencies are compared separately.
   const referred = new Set([
     ...original.services
       .flatMap(({ terms }) => terms.flatMap(({ parts }) => parts))
@@ -149,9 +149,9 @@ function clusterAspects(
   const { maintenance = {}, admission = {} } = spec;
   const changeOf = (model: Model) =>
     model.changes.findIndex(({ stages }) => model.hosts[stages[0].subjects[0]].cluster === index);
-  // A rollout can set its own `work` and `whenBlocked`, whereas scripted maintenance and proactive HA take
-  // both from the cluster's maintenance policy. If neither of those is used, only the rollout's values
-  // matter.
+  // Whether rollouts are the only source of host maintenance, with no proactive HA and no scripted
+  // maintenance. A rollout can override the cluster's `work` and `whenBlocked` settings, so in this case only
+  // the rollout's values need to be compared.
   const isOnlyInRollouts =
     original.clusters[index].proactive.mode === "off" &&
     !old.script?.some(({ maintain }) => maintain !== undefined);
@@ -285,7 +285,8 @@ function storeAspects(
     const index = original.stores.findIndex((store) => store.name === `${cluster}/${name}`);
     const user = original.groups.findIndex(({ store }) => store === index);
     const users = ({ groups }: Model) => groups.map(({ store }) => store === groups[user].store);
-    // The current scenario format cannot describe a datastore that no instance uses.
+    // The current format cannot describe a datastore that no instance uses. If the file declares one, return
+    // a check that always fails, so that the datastore is reported as lost in conversion.
     if (user < 0) return storage?.[name] === undefined ? [] : [[path, (model) => model === original]];
     const fields = Object.keys(original.stores[index])
       .filter((key) => key !== "name")

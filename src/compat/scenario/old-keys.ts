@@ -7,7 +7,10 @@ interface KeyAdvice {
   readonly text: string;
   /** The key that replaces the 0.1.0 key, if the replacement goes in the same place in the scenario. */
   readonly key?: string;
-  /** The value to write for `key`, as YAML. By default the old value stays. */
+  /**
+   * The value that the user should give the replacement `key` in the scenario file, as YAML. If absent, the
+   * user can keep the value of the 0.1.0 key.
+   */
   readonly yaml?: string;
 }
 

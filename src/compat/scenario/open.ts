@@ -20,8 +20,9 @@ import { type Recording, readTrace, type TextAt, withObservations } from "./tabl
 import { translate } from "./translate.ts";
 
 /**
- * A loaded scenario in the 0.1.0 format. Its key paths refer to the expanded scenario, in which each hosted
- * control plane is written out as ordinary entries.
+ * A loaded scenario in the 0.1.0 format. In that format, `hostedControlPlanes` is shorthand for a set of
+ * instance groups, placement rules, quorums and services. Paths to settings, such as `services.NAME`, refer
+ * to the scenario after that shorthand has been expanded.
  */
 export interface Legacy {
   /**

@@ -46,8 +46,8 @@ export function kindOf({ level, effect }: Old): string {
 }
 
 /**
- * The failure domains on which a host group depends, sorted into the keys, such as `in` and `needs`, under
- * which the current scenario format lists them.
+ * The failure domains on which a host group depends, grouped by the scenario key (`in` or `needs`) that lists
+ * them in the current format.
  */
 export interface HostDependencies {
   /**
@@ -94,9 +94,10 @@ export class DomainTranslator {
     const inside = entries.filter((entry) => typeof entry === "string");
     const kinds = new Map(inside.map((name) => [name, kindOf(this.#declared(name) ?? {})]));
     const places = inside.filter((name) => PLACES.includes(kinds.get(name) ?? ""));
-    // In the current format, hosts can depend on a numbered set of domains (one declared with `count`) only
-    // if the set lies inside their own location, such as their rack. For a set elsewhere, distribute the
-    // hosts over its domains instead.
+    // Returns whether the failure domain `name` can be listed under the hosts' `needs`. A name declared with
+    // `count` stands for several domains, such as two switches. Such a name qualifies only if those domains
+    // are in the hosts' own location, such as their rack. Otherwise it goes under `in`, which spreads the
+    // hosts over those domains.
     const isNear = (name: string) =>
       this.#declared(name)?.count === undefined ||
       [mapOf(this.#declared(name)).in]
@@ -116,9 +117,10 @@ export class DomainTranslator {
   }
 
   /**
-   * Translates a `level`, the label by which release 0.1.0 groups failure domains, into the current scenario
-   * format. The result is normally the kind of those domains, such as `rack`. If that kind would also match
-   * domains of other levels, and only one declaration has this level, the result is that declaration's name.
+   * Translates a `level`, the label by which release 0.1.0 groups failure domains, into the current format.
+   * Normally returns the kind of the domains with that level, such as `rack`. The exception is a level used
+   * by just one entry under `domains` whose kind other entries share. The kind would select those entries
+   * too, so the entry's name is returned.
    */
   called(level: unknown): unknown {
     const names = domainsOfLevel(this.#domains, level);
@@ -131,8 +133,9 @@ export class DomainTranslator {
   }
 
   /**
-   * Returns the location and dependencies of a host group, given the 0.1.0 list of domains that it is in.
-   * Dependencies that the translated scenario declares on the location itself are omitted.
+   * Returns the location and dependencies of a host group, given the 0.1.0 list of domains that it is in. If
+   * the translated location, such as a rack, has its own `needs`, the hosts inherit them and the returned
+   * `needs` is empty.
    */
   of(membership: unknown): HostDependencies {
     const dependencies = this.#classify(membership);
@@ -152,9 +155,10 @@ export class DomainTranslator {
         const loss = effectOfDomain(domain);
         const effect =
           isForRun || loss === CURRENT[kind].effect ? undefined : effectOf({ effect: loss, slow });
-        // In release 0.1.0, the loss of a domain affected its hosts at once by default. If the hosts could
-        // ride through the loss for a while, as on a battery, that time was available again in full without
-        // recharging.
+        // `lasts` is how long hosts keep running after the domain fails, as on a battery. In 0.1.0 it
+        // defaulted to 0. Some kinds of domain now have a different default, so the translated scenario sets
+        // an explicit "0s" for them. In 0.1.0 the battery was also full at the start of every failure, hence
+        // `recharge: 0` below.
         const lasts = timeOf(after) ?? (isForRun || CURRENT[kind].lasts === undefined ? undefined : "0s");
         return [
           name,

@@ -69,10 +69,11 @@ function needOf(term: Old, names: NameTranslator): string[] {
 }
 
 /**
- * Merges the services of a hosted control plane's tenants (`NAME-1`, `NAME-2`, ...) into one service with a
- * `count`. The scenario key `per` then repeats its instance groups for each tenant. Does nothing if the
- * tenants differ, if the name `etcd` or `api` is taken, or if tenants of another control plane come later in
- * the scenario.
+ * Shortens a converted scenario by merging a hosted control plane's tenant services (`NAME-1`, `NAME-2`, ...)
+ * into one service with a `count`. The tenants' instance groups become two groups, `etcd` and `api`, which
+ * the key `per` repeats for each tenant. Does nothing if the tenants differ or the cluster already has a
+ * group with either name. The tenants must also belong to the last control plane listed, so that merging
+ * keeps the order of services.
  */
 export function foldTenants(scenario: Old, name: string, { count, cluster }: Old): void {
   const instances = mapOf(mapOf(mapOf(scenario.clusters)[String(cluster)]).instances) as Record<

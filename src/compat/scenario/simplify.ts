@@ -7,10 +7,10 @@ type Tree = Record<string, unknown>;
 const ALWAYS_KEPT = new Set(["cpu", "memory", "network", "platform", "title"]);
 
 /**
- * Removes redundant values from a scenario, outermost keys first. A value is redundant if `meaningOf` returns
- * the same text without it. For a variant, a value is reset to the one in the baseline scenario `base`
- * instead of being removed. `meaningOf` returns a canonical text of a scenario, or undefined if the scenario
- * is invalid.
+ * Removes redundant values from a scenario, outermost keys first. `meaningOf` returns a canonical text for a
+ * scenario, or undefined if the scenario is invalid. A value is redundant if removing it leaves that text
+ * unchanged. When simplifying a variant, pass its baseline scenario as `base`. Values are then reset to the
+ * baseline's instead of being removed.
  */
 export function simplify(
   scenario: Tree,

@@ -6,8 +6,9 @@ import { compact, entriesOf, isSame, mapOf, type Old } from "./old.ts";
 import type { DomainTranslator } from "./places.ts";
 
 /**
- * Returns the storage product, such as Ceph, of a 0.1.0 datastore. In that release, a datastore of any name
- * got the platform's default product.
+ * Returns the storage product, such as Ceph, of the 0.1.0 datastore called `name`. If the platform has a
+ * product of that name, the result is that product. Otherwise it is the platform's default product, as in
+ * release 0.1.0.
  */
 export function storeKindOf(
   platform: string,
@@ -43,7 +44,8 @@ export function disksOf(cluster: Old, places: DomainTranslator): Disks {
     return stores[name].domain ?? replicatedOf(platform, name, stores[name], places);
   };
   const used = entriesOf(cluster.instances).map(([, group]) => storageOf(group));
-  // Nutanix now defaults to its replicated datastore, so shared storage must be stated explicitly.
+  // Choose the value of the cluster's `storage` key. On Nutanix, omitting the key selects replicated storage
+  // in the current scenario format, so "shared" must be written out.
   const ofCluster =
     used.find((storage) => typeof storage !== "string") ??
     (used.length > 0 && platform === "nutanix" ? "shared" : undefined);

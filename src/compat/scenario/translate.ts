@@ -20,8 +20,8 @@ interface TranslateOptions {
   readonly recordings?: ReadonlyMap<string, Recording>;
   /**
    * True if the translated scenario will be simulated, and false if it is for `quorate convert`. When true,
-   * each failure domain keeps its 0.1.0 name for its kind (its level). The code in apply/ needs that name to
-   * set the effect of losing the domain.
+   * failure domains keep their `level`, the label that groups them in a 0.1.0 file. The code in apply/ needs
+   * that label to set the effect of losing a domain.
    */
   readonly isForRun?: boolean;
 }
@@ -82,8 +82,8 @@ function scriptOf(script: unknown, traces: unknown, recordings: TranslateOptions
   const [from, until] = [trace[1].from, trace[1].until].map((time) =>
     typeof time === "number" ? `${time}${unit}` : time,
   );
-  // Drop the entries of `map` for component names that never occur in the outage log, because the current
-  // format rejects them.
+  // The old setting `map` translates the component names in an outage log to names in the scenario. Keep only
+  // the names that occur in the log, because the current format rejects unused ones.
   const outages = recordings?.get(trace[0])?.outages;
   const used = new Set(outages?.map(({ component }) => component));
   const names = Object.entries(mapOf(map)).filter(([name]) => outages === undefined || used.has(name));

@@ -34,11 +34,13 @@ export function addTriggeredFailures(old: Old, scenario: Old): void {
 }
 
 /**
- * Applies `change` to the failure mode named `failure` of each component in `owners`, provided that all of
- * them specify a repair for that mode.
- * - A `change` with the key `chance` is a failure that an event triggers. It is added as a new mode called
- *   `name`, or replaces the original mode if that has `lifetime: never`.
- * - Otherwise `change` is a common-cause failure, and its key `hits` is added to the original mode.
+ * Adds a triggered or common-cause failure, described by `change`, to each component in `owners`. Does
+ * nothing unless they all have a failure mode named `failure` with a repair time.
+ * - Triggered (`change` has a `chance`): adds a mode called `name`, which copies its repair settings and
+ *   effect from `failure`. If `failure` never occurs on its own (`lifetime: never`), it is overwritten
+ *   instead.
+ * - Common cause (no `chance`): gives `failure` the setting `change.hits`, which says which components fail
+ *   together.
  */
 function changeFailure(owners: readonly Old[], failure: string, name: string, change: Old): void {
   const known = owners.map(({ failures }) => mapOf(failures)[failure]);

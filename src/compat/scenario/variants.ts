@@ -15,17 +15,18 @@ export function changesOf(before: Old, after: Old, full: Old): Old {
 type PathOverride = readonly [path: readonly string[], value: unknown];
 
 /**
- * Returns the overrides that turn the map `before` into `after`. A changed value is set by its path, a new
- * map is set as a whole, and a removed key is set to null. The argument `full` is `before` with its defaults
- * filled in, so a key that exists in `full` does not count as new.
+ * Returns the overrides that turn the YAML map `before` into `after`, as pairs of a path and a value. For
+ * example, changing only `a.b` to 2 gives `[["a", "b"], 2]`. A removed key gets the value null. `full` is
+ * `before` with its defaults filled in. A nested map that is in neither `before` nor `full` becomes a single
+ * override.
  */
 function changesBetween(before: Old, after: Old, full: Old, path: readonly string[] = []): PathOverride[] {
   return keysOf(before, after).flatMap((key): PathOverride[] => {
     const [from, to] = [before[key], after[key]];
     if (isSame(from, to)) return [];
     const at = [...path, key];
-    // A top-level section of a scenario always exists, so the variant overrides its keys individually. Only a
-    // section that is a list is replaced as a whole.
+    // A top-level section, such as `services`, gets one override per changed key, unless it is a list. This
+    // works even if the file omits the section, because it then has a default value to override.
     const isWhole = path.length === 0 ? Array.isArray(from) : isReplaced(from, mapOf(to), full[key]);
     if (!isMap(to) || isWhole) return [[at, to ?? null]];
     return changesBetween(mapOf(from), to, mapOf(full[key]), at);
@@ -33,9 +34,12 @@ function changesBetween(before: Old, after: Old, full: Old, path: readonly strin
 }
 
 /**
- * Returns whether a scenario variant should replace the YAML map `from` with `to` as a whole, instead of
- * listing each changed key. It should if the map is new, or if it has several keys and all of them change. It
- * must not if `to` drops keys and adds none, because the loader rejects that as a likely mistake.
+ * Returns whether a scenario variant should set the YAML map `to` in one override, instead of one override
+ * per key. `from` is the value at the same path in the base scenario, and `full` is that value with defaults
+ * filled in. One override is used in two cases:
+ * - The base scenario has no map at that path, not even by default.
+ * - The map has several keys, and all of them change. The exception is a change that drops keys and adds
+ *   none, because the loader rejects such a replacement as a likely mistake.
  */
 function isReplaced(from: unknown, to: Old, full: unknown): boolean {
   if (!isMap(from ?? full)) return true;

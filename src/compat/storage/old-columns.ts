@@ -11,8 +11,8 @@ export const COMPONENT = {
 } as const satisfies Column;
 
 /**
- * Returns the deprecated columns to append to a stored table: `component`, the 0.1.0 name for the column
- * `part`, if the table has that column.
+ * Returns the deprecated columns to append to a stored table. A table with a `part` column gets a copy of it
+ * named `component`, which was its name in version 0.1.0.
  */
 export function deprecatedColumns({
   columns,

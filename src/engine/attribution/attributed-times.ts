@@ -14,7 +14,7 @@ import type { Context } from "../mechanisms/context.ts";
  */
 export const CONTRIBUTING = 0;
 /**
- * Each component has three totals of service downtime attributed to it. This is the index of the downtime
+ * Selects a component's critical downtime in `AttributedTimes.total`. Critical downtime is service downtime
  * that would not have occurred without the component's failure.
  */
 export const CRITICAL = 1;
@@ -25,9 +25,9 @@ export const CRITICAL = 1;
 export const DIRECT = 2;
 const TIMES = 3;
 /**
- * The number of values stored per component and service during an outage. The first three are totals of
- * downtime attributed to the component (`CONTRIBUTING`, `CRITICAL` and `DIRECT`). The last links to the
- * outage's previous entry, or is -1.
+ * The length of one record in the array `outage`. A record holds one component's share of a service's ongoing
+ * outage. Slots 0 to 2 hold seconds of downtime, indexed by the constants above. Slot 3 holds the index of
+ * the previous record of the same outage, or -1.
  */
 const WIDTH = TIMES + 1;
 
@@ -41,8 +41,8 @@ export class AttributedTimes {
   private readonly journal: Journal;
   private readonly outage: Float64Array;
   /**
-   * For each service, the head of a linked list, stored in `outage`, of the components that are blamed for
-   * the service's ongoing outage. Each entry holds the downtime attributed to one component.
+   * For each service, the index of the record most recently added to `outage` for its ongoing outage, or -1.
+   * Each record holds the downtime attributed to one component, and links to the record added before it.
    */
   private readonly last: Int32Array;
   private readonly totals: Float64Array;
@@ -103,11 +103,12 @@ export class AttributedTimes {
   }
 
   /**
-   * Returns the downtime of `service` that is attributed to the component `part`, in seconds, summed over
-   * finished outages with their importance-sampling weights. `time` selects which downtime counts:
-   * - `CONTRIBUTING`: the component's failure was among the causes.
-   * - `CRITICAL`: it would not have occurred without that failure.
-   * - `DIRECT`: like `CRITICAL`, but only until the component recovered.
+   * Returns the seconds of downtime of `service` that are attributed to the component `part`. The sum covers
+   * finished outages, each multiplied by its importance-sampling weight. Pass one of these constants as
+   * `time`:
+   * - `CONTRIBUTING`: downtime with the component's failure among its causes.
+   * - `CRITICAL`: downtime that would not have occurred without that failure.
+   * - `DIRECT`: critical downtime before the component itself recovered.
    */
   total(time: number, service: number, part: number): number {
     return this.totals[TIMES * this.accountOf(service, part) + time];

@@ -66,9 +66,10 @@ export class CausalChains {
   }
 
   /**
-   * Ensures that `trigger`, the incident that started the outage, has a causal chain: the list of components
-   * through which it took the service down. A missing chain is stored as just the service's own component
-   * number, `servicePart`. If the service already has the maximum number of chains, it replaces the last one.
+   * Finishes recording an outage's causal chains. A chain lists the components through which an incident took
+   * the service down. `trigger`, the incident that started the outage, must have a chain. If none was
+   * recorded, this method adds one that contains only the service itself (`servicePart`). When the list of
+   * chains is full, the new chain overwrites the last one.
    */
   end(trigger: number, servicePart: number): void {
     const service = this.service;

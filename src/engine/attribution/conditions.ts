@@ -45,8 +45,8 @@ export class Conditions {
   private readonly context: Context;
   private readonly reasons: Reasons;
   /**
-   * The last recorded host and displayed status of each component. Comparing them with the current state
-   * reveals what has changed.
+   * A record of where each component last ran and which status it last showed. Comparing the record with the
+   * current state reveals what has changed.
    */
   private readonly recorded: Moment;
   /**

@@ -28,8 +28,9 @@ export class Counterfactual {
    */
   private readonly upIn: Float64Array;
   /**
-   * For each component, the number of the last pass that visited it to decide whether it would be up without
-   * a given failure. A component counts as down until that is decided, which breaks dependency cycles.
+   * Marks the components that the current walk of the dependency graph has visited. Each visit stores `pass`,
+   * the walk's serial number, so the array never needs clearing. `isUp` does not explore a marked component
+   * again, which keeps dependency cycles from recursing forever.
    */
   private readonly evaluatedIn: Float64Array;
   private query = 0;
@@ -119,9 +120,10 @@ export class Counterfactual {
   }
 
   /**
-   * Returns whether `service` would be up if the components marked in `excluded` had never failed.
-   * Dependencies can be cyclic (the management plane may run on instances that wait for it), so an evaluation
-   * pass that wrongly assumed a component to be down is repeated.
+   * Returns whether `service` would be up if the components marked in `excluded` had never failed. It walks
+   * the service's dependencies, which can form a cycle: the management plane may run on instances that need
+   * it to restart. When the walk comes back to a component that it is still evaluating, it assumes that the
+   * component is down. If that assumption proves wrong, the walk is repeated.
    */
   private evaluate(service: number): boolean {
     this.query++;
@@ -180,8 +182,8 @@ export class Counterfactual {
   }
 
   /**
-   * Returns whether at least `count` of the components in `members` that are now down would be up in a
-   * what-if case: that the components flagged in `this.excluded` had never failed.
+   * Supposes that the components marked in `this.excluded` had never failed. Returns whether at least `count`
+   * of the `members` that are now down would then be up.
    */
   private areBack(members: Members, count: number): boolean {
     if (count <= 0) return true;
@@ -261,8 +263,9 @@ export class Counterfactual {
     const reason = this.reasons.ofRunningInstance(instance);
     switch (reason) {
       case "fault":
-        // Only the instance's own failures keep it down. `isInstanceUp` has already checked that this what-if
-        // evaluation leaves them out, so the instance would be up.
+        // Only the instance's own faults, such as a guest crash, keep it down. `isInstanceUp` has already
+        // checked that this what-if analysis assumes those faults never happened. So the instance would be
+        // up.
         return true;
       case "host":
         return this.isUp(host);
@@ -278,10 +281,10 @@ export class Counterfactual {
   }
 
   /**
-   * Returns whether an instance's unavailable volume would be available if the excluded components had never
-   * failed. It assumes that one recovery is enough: that of the storage backend, or of any down component
-   * that holds a replica or witness. This is because a volume goes down as soon as it has one more loss than
-   * it tolerates.
+   * Returns whether an instance's unavailable volume would be available if the components marked in
+   * `this.excluded` had never failed. If the storage backend is down, the answer is whether the backend would
+   * be up. Otherwise, getting back any one replica or witness is assumed to be enough. For example, a volume
+   * that tolerates one loss goes down at the second, so undoing either loss restores it.
    */
   private wouldVolumeRecover(instance: number): boolean {
     const backend = this.reasons.backendOf(instance);
@@ -295,8 +298,9 @@ export class Counterfactual {
   }
 
   /**
-   * Returns whether the instance's cluster would have one more host up, with working storage, if the excluded
-   * components had never failed. One host is assumed to have enough capacity for the instance.
+   * Supposes that the components marked in `this.excluded` had never failed. Returns whether the instance's
+   * cluster would then have at least one more host that is up and has working storage. One extra host is
+   * assumed to have room for the instance.
    */
   private hasMoreCapacity(instance: number): boolean {
     const cluster = this.state.clusterOf(instance);

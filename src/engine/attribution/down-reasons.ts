@@ -1,9 +1,7 @@
 /**
  * The reasons why a component can be down, with one type for each kind of component. The class `Reasons`
- * determines which reason applies. Four places switch over these types exhaustively, so the compiler flags
- * each one when a reason is added: the fault tree, the counterfactual evaluation, the lookup of recovery
- * phases, and the fast path for components that are down for a single cause. That fast path never handles
- * quorum groups or services.
+ * determines which reason applies. When you add a reason, the compiler flags the exhaustive switches that
+ * must handle it. They are in fault-tree.ts, counterfactual.ts, phase-resolver.ts and sole-causes.ts.
  */
 
 /**

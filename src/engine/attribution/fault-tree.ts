@@ -56,9 +56,9 @@ export class FaultTree {
 
   /**
    * Walks the dependencies of `service` and calls `onIncident` for every incident that keeps the service
-   * down. `onSoleCause` enables a shortcut: at a component that only one known incident keeps down, the walk
-   * goes no deeper, and reports the component whose failure began that incident. The reported dependency
-   * paths are then incomplete.
+   * down. Passing `onSoleCause` makes the walk faster, but leaves the dependency paths incomplete: the walk
+   * stops at any component already known to have a single cause. For example, at an instance that is down
+   * only because its host failed, it calls `onSoleCause` with that host.
    */
   visit(service: number, onIncident: IncidentVisitor, onSoleCause?: (origin: number) => void): void {
     this.stamp++;
@@ -143,9 +143,8 @@ export class FaultTree {
   }
 
   /**
-   * Reports the root cause of downtime during a leader election: the incident that cost the quorum group its
-   * leader but not its majority. If a member that the incident took down is still down, the reported chain of
-   * causes includes that member.
+   * Reports the incident that forced a quorum group to elect a new leader. If that incident still keeps a
+   * member of the group down, the member is included in the reported chain of causes.
    */
   private reportElection(quorum: number, depth: number): void {
     const { firstMember, memberPart, downIncident } = this.reasons;
@@ -165,8 +164,8 @@ export class FaultTree {
   private enterLostInstance(instance: number, depth: number): void {
     const host = this.reasons.instanceHost[instance];
     const reason = this.reasons.ofLostInstance(instance);
-    // If the instance is waiting for its host, visit that host first. The search keeps only the first chain
-    // of causes that it finds from an incident to the outage, and that chain should go through the host.
+    // Visit the instance's host first if it is down. Only the first chain of causes reported for an incident
+    // is kept. This order makes that chain show that the instance is down because its host is.
     if (host !== NONE && (reason === "host" || reason === "management-and-host"))
       this.enterIfDown(host, depth);
     this.reportThroughHost(host, this.reasons.instanceIncident[instance], depth);
@@ -219,8 +218,8 @@ export class FaultTree {
   }
 
   /**
-   * Walks the hosts of the instance's cluster that are down or without storage, because their absence is why
-   * the instance finds no capacity.
+   * Reports the incidents that leave no room for `instance` in its cluster. It finds them by visiting the
+   * cluster's hosts that are down or cannot reach their storage.
    */
   private enterMissingHosts(instance: number, depth: number): void {
     const cluster = this.state.clusterOf(instance);
@@ -287,8 +286,8 @@ export class FaultTree {
   }
 
   /**
-   * Reports the incidents behind the current failures of the component with index `owner`, as causes of the
-   * outage. The first argument lists the failure modes to check for each component.
+   * Passes the incident behind each ongoing failure of the component `owner` to the `onIncident` callback.
+   * The first argument lists the failure modes of each component.
    */
   private reportFailed({ start, items }: Lists, owner: number, depth: number): void {
     for (let i = start[owner]; i < start[owner + 1]; i++)
@@ -317,9 +316,9 @@ export class FaultTree {
   }
 
   /**
-   * Reports `incident`, which took down an instance, as a cause of the outage. If the same incident still
-   * keeps the instance's `host` down, the host is added to the reported chain of components that leads from
-   * the service to the cause.
+   * Passes `incident` to the `onIncident` callback. The caller is visiting an instance that the incident took
+   * down, and `host` is that instance's host. If the same incident still keeps the host down, the reported
+   * chain of causes includes the host.
    */
   private reportThroughHost(host: number, incident: number, depth: number): void {
     const isForChains = this.onSoleCause === undefined && host !== NONE;

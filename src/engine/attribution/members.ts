@@ -1,8 +1,9 @@
 /**
- * Tracks which components in one k-of-n requirement of a service are down, and why. Most are down because of
- * a single incident, without which they would be up. For those, it only keeps counts by the component whose
- * failure started the incident and by recovery phase, such as restart or repair. Components with several
- * causes are grouped into equivalence classes, so that only one per class must be analyzed.
+ * Tracks which components of a service's k-of-n requirement are down, and why. They are tracked in two ways:
+ * - A component that is down for exactly one reason is just counted. There is one count per root cause, such
+ *   as a failed host, and one per recovery phase, such as restart or repair.
+ * - Components that are down for several reasons at once are grouped by those reasons. Only one component per
+ *   group then has to be analyzed.
  */
 import { BitSet } from "../../kernel/bit-set.ts";
 import { NONE } from "../../kernel/none.ts";
@@ -44,8 +45,9 @@ const NO_CAUSE_COUNT: SoleCauseCount = { part: NONE, count: 0 };
 export class Members {
   readonly parts: Int32Array;
   /**
-   * For each recovery phase (boot, repair and so on), the number of this group's components that are down and
-   * in that phase. A component is not counted if more than one incident keeps it down.
+   * For each recovery phase (boot, repair and so on), how many of the components in `parts` are down and in
+   * that phase. Only components with a single known cause are counted. The others are tracked separately,
+   * grouped by their combination of causes.
    */
   readonly inPhase = PHASES.map(() => 0);
   /**

@@ -223,9 +223,9 @@ export class OutageAttribution {
 
   /**
    * Finds the causal chains (from a failed component up to the service) of a new outage, after all events at
-   * its start time have run. It keeps the chains of the incident that triggered the outage, and of the other
-   * incidents that were needed to cause it. Incidents without which the service would still be down are
-   * dropped, oldest first.
+   * its start time have run. Only the incidents needed to explain the outage keep their chains. For example,
+   * if either of two older incidents would have caused the outage together with the incident that triggered
+   * it, the oldest is dropped. The triggering incident always keeps its chain.
    */
   private findChains(service: number): void {
     this.isNew[service] = 0;

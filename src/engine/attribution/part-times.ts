@@ -1,8 +1,9 @@
 /**
  * Measures how long each component was itself failed, from failure to repair, even if its dependents recover
- * later. A common cause (one event that fails several components) or a cluster counts as failed while any
- * failure that it caused is active. Only time between the warm-up and the end of the replication counts. With
- * importance sampling, a duration gets the weight that the simulation has at the repair.
+ * later. Some failures are blamed on a common cause (one event that fails several components), or on a whole
+ * cluster, as after a defective rollout. The common cause or cluster counts as failed while any of those
+ * failures lasts. Only time between the warm-up and the end of the replication counts. With importance
+ * sampling, each duration is multiplied by the likelihood ratio at the time of the repair.
  */
 
 import type { Engine } from "../../kernel/engine.ts";

@@ -121,9 +121,9 @@ export class PhaseResolver {
   }
 
   /**
-   * Returns the recovery phase (such as repair or boot) in which a group without a majority is waiting.
-   * Members are assumed to return in the numeric order of their phases, and the result is the phase of the
-   * member that would complete the majority.
+   * Returns the recovery phase (such as boot or repair) of a quorum group that has lost its majority. This is
+   * the phase of the member whose return would complete the majority. Members are assumed to return in the
+   * order of `PHASES`: for example, a booting member returns before one that awaits repair.
    */
   private phaseOfMissingVoters(quorum: number): Phase {
     const { firstMember, memberPart, diskIncident } = this.reasons;
@@ -162,8 +162,9 @@ export class PhaseResolver {
   private phaseOfLostInstance(instance: number): Phase {
     const phase = this.reasons.instancePhase[instance];
     const host = this.reasons.instanceHost[instance];
-    // While no host of the cluster is in service, the instance cannot restart even if its loss is detected.
-    // So report the recovery phase of the host nearest to returning, if that phase is further from recovery.
+    // While no host of the cluster is in service, the instance must also wait for a host. Take the phase of
+    // the host that is expected back first, and return it if it is further from recovery than the instance's
+    // own phase. For example, waiting for a repair outranks waiting for detection.
     const cluster = this.state.clusterOf(instance);
     if (phase > BOOT && phase <= DETECTION && !this.reasons.isAnyHostServing(cluster)) {
       const nearest = this.nearestHostPhase(cluster);
@@ -172,8 +173,9 @@ export class PhaseResolver {
     const reason = this.reasons.ofLostInstance(instance);
     switch (reason) {
       case "restart":
-        // If the failed host returns before its failure is detected, it may restart the instance itself. So
-        // report whichever is nearer to recovery: the wait for detection or the host's own progress.
+        // Decide which step of recovery (phase) the instance is waiting for. If its host is already booting
+        // while the failure is still undetected, the host may restart the instance itself. The instance is
+        // then waiting for `BOOT` rather than `DETECTION`. The minimum picks the phase nearer to recovery.
         return phase === DETECTION && this.reasons.mayResume(instance)
           ? Math.min(phase, this.phaseOfHost(host))
           : phase;
@@ -194,7 +196,10 @@ export class PhaseResolver {
     }
   }
 
-  /** Returns the recovery phase of the cluster's host that is nearest to accepting instances again. */
+  /**
+   * Returns the most advanced recovery phase among the hosts of `cluster`. For example, if one host is
+   * booting and the others await repair, the result is `BOOT`.
+   */
   private nearestHostPhase(cluster: number): Phase {
     if (cluster === this.cluster && this.moment === this.reasons.moment) return this.nearest;
     this.nearest = this.model.clusters[cluster].hosts.reduce((nearest, host) => {

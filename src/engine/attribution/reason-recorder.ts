@@ -40,8 +40,8 @@ export class ReasonRecorder extends Listener {
   /** Holds 1 for each service that is the management plane of a cluster. */
   private readonly isManagement: Uint8Array;
   /**
-   * For each way in which a component can go down, what its downtime is first attributed to: `MAINTENANCE`
-   * for planned work, otherwise `REPAIR`.
+   * For each failure process (one failure mode of one component), the recovery phase that is recorded at the
+   * moment of failure: `MAINTENANCE` for planned work, otherwise `REPAIR`.
    */
   private readonly firstPhase: Uint8Array;
 
@@ -228,8 +228,9 @@ export class ReasonRecorder extends Listener {
   }
 
   /**
-   * Marks the cached outage causes of a host as stale. If no host of its cluster is serving, marks those of
-   * all components instead, because the cluster's instances then all wait for whichever host recovers first.
+   * Invalidates the cached explanation of why `host` is down. When no host of a cluster is in service, a
+   * change to one host can affect every instance in that cluster. That case simply invalidates the whole
+   * cache.
    */
   private markHostChanged(host: number): void {
     const isLocal =

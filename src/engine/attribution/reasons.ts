@@ -62,8 +62,9 @@ export class Reasons {
    */
   readonly processIncident: Int32Array;
   /**
-   * For each failure process (one failure mode of one component), the phase of recovery, such as repair, that
-   * it is in while failed.
+   * For each failure process (one failure mode of one component), what its ongoing failure is currently
+   * waiting for, such as a repair. The value is an index into `PHASES`, and is meaningful only while the
+   * failure lasts.
    */
   readonly processPhase: Uint8Array;
   /**
@@ -176,8 +177,8 @@ export class Reasons {
   }
 
   /**
-   * Returns how far the component `owner` is from recovery. Of its ongoing failures, the one furthest from
-   * recovery determines the phase: for example, repair rather than boot. Returns `otherwise` if there is no
+   * Returns the recovery phase, such as `BOOT` or `REPAIR`, of the ongoing failures of the component `owner`.
+   * If their phases differ, returns the one furthest from recovery. Returns `otherwise` if there is no
    * ongoing failure. The first argument lists each component's failure modes.
    */
   phaseOfFaults({ start, items }: Lists, owner: number, otherwise: Phase): Phase {

@@ -1,7 +1,8 @@
 /**
- * Computes the shortfall of each host and domain: its requirements (such as power or network) that are unmet
- * and have taken effect. All hosts of a rack have the same requirements, so the result is computed once for
- * all components with identical requirements.
+ * Computes the shortfall of each host and failure domain: the requirements, such as power or network, that it
+ * currently lacks. A requirement with a grace period, such as power with a backup battery, counts only once
+ * that period has run out. Components with identical requirements, such as the hosts of a rack, share one
+ * cached result.
  */
 import type { Requirement } from "../../model/domains.ts";
 import type { Effect } from "../../model/effects.ts";
@@ -9,7 +10,7 @@ import type { Context } from "../mechanisms/context.ts";
 
 /** The failure effects that make a host and all its instances unavailable. */
 export const UNREACHABLE: ReadonlySet<Effect> = new Set<Effect>(["down", "cut-off", "partition"]);
-/** The failure effects that take storage away from the instances on a host. */
+/** The failure effects that stall the disk I/O of the instances on a host. */
 export const STALLED: ReadonlySet<Effect> = new Set<Effect>(["stall"]);
 
 /** The unmet requirements of a host or domain, and the down domains that are responsible. */
@@ -20,7 +21,10 @@ export interface RequirementShortfall {
    * that it needs, such as power.
    */
   readonly domains: readonly number[];
-  /** The failure domains, among those listed in `domains`, whose outage makes a host unreachable. */
+  /**
+   * The subset of `domains` whose outage shuts down the dependent component or cuts it off from the network,
+   * rather than only stalling or slowing it.
+   */
   readonly unreachable: readonly number[];
   /** The failure domains, among those listed in `domains`, whose outage cuts a host off from its storage. */
   readonly stalled: readonly number[];
@@ -32,8 +36,8 @@ const NO_SHORTFALL: RequirementShortfall = { requirements: [], domains: [], unre
 interface RequirementGroup {
   readonly requirements: readonly Requirement[];
   /**
-   * Where this entry's flags start in `isInEffect`, which has one flag per requirement (such as power) that
-   * tells whether it has been unmet long enough to affect the component.
+   * The index in `ShortfallCache.isInEffect` of the flag for `requirements[0]`. The flags for the other
+   * requirements follow in order.
    */
   readonly first: number;
   moment: number;
@@ -50,9 +54,9 @@ export class ShortfallCache {
    */
   private readonly groupOf: RequirementGroup[];
   /**
-   * Holds 1 for each dependency on failure domains that has been unmet long enough to take effect, as when
-   * power is lost and the batteries run out. A component with such a delay has its own cache entry, so it
-   * never shares these flags.
+   * For each requirement with a grace period, 1 if the requirement is unmet and the period has run out. For
+   * example, power is lost and the backup battery is now empty. Each component with a grace period has its
+   * own flags.
    */
   private readonly isInEffect: Uint8Array;
 

@@ -20,8 +20,9 @@ export class SoleCauses {
   /** Holds 1 for each host whose cluster contains a nested host, that is, a host that is itself a VM. */
   private readonly isNested: Uint8Array;
   /**
-   * A cache, by component index, of the one incident that keeps each host or domain down. For a host that is
-   * up but has lost its storage, it holds the incident that caused that loss.
+   * The cached results of `cachedCause`, by component index. Each is the incident that alone keeps a host or
+   * domain down, or `MULTI_CAUSE` if no single incident is known to do so. For a host that is up but has lost
+   * its storage, the result explains that loss instead.
    */
   private readonly answer: Int32Array;
   /**
@@ -49,9 +50,10 @@ export class SoleCauses {
   }
 
   /**
-   * Returns the one incident (an initial failure and its consequences) that explains why the component with
-   * index `part` is down. Returns `MULTI_CAUSE` if there are several, or if finding out takes more than
-   * looking at the component, its host and their failure domains.
+   * Returns the incident (an initial failure and its consequences) that alone keeps the component `part`
+   * down. This is a quick check that handles only simple cases, such as an instance on a failed host.
+   * `MULTI_CAUSE` means that the full analysis is needed: either there are several causes, or the check could
+   * not tell.
    */
   of(part: number): number {
     const { firstInstance, firstDomain } = this.parts;

@@ -30,8 +30,9 @@ export interface Explainer {
    */
   soleCauseOf(part: number): number;
   /**
-   * Returns a key for grouping components that are down for several causes at once. Two such components get
-   * the same key only if their causes are identical.
+   * Returns a grouping key for a down component that has no single known cause. Components with equal keys
+   * are down for the same reasons, so only one of them needs to be analyzed. Different keys do not imply
+   * different reasons.
    */
   equivalenceKeyOf(part: number): number;
   /** Returns the component whose failure initiated `incident`. */
@@ -47,8 +48,9 @@ export class Terms {
   private readonly ofCluster: readonly TermState[];
   private readonly members: Members[] = [];
   /**
-   * A validity flag for the cached up/down state of each group of components: those of a k-of-n requirement,
-   * or a cluster's hosts. 1 means that the cache is kept current, and 0 that it is rebuilt on its next use.
+   * Cache validity flags, one per entry of `members`. Each entry of `members` is a group of components, such
+   * as a service's replicas or a cluster's hosts, and caches which of them are down. 1 means that the cache
+   * is updated on every change. 0 means that it is stale and is rebuilt on its next use.
    */
   private readonly isCurrent: Uint8Array;
   /**
@@ -62,8 +64,9 @@ export class Terms {
    */
   private readonly dependents: number[][];
   /**
-   * Avoids adding an instance to a host's `dependents` list twice in a row. For each component, it holds the
-   * host in whose list it was last put, or -1 if there is none or that list has since been cleared.
+   * For each instance, by component index, the host whose `dependents` list the instance was last added to.
+   * The value is -1 if there is no such host or that list has been cleared. Checking it avoids adding the
+   * instance to the same list again.
    */
   private readonly listedAt: Int32Array;
 

@@ -10,8 +10,10 @@ import { EVENT_NAMES, type EventName, Events } from "./events.ts";
 export abstract class Listener extends Events {}
 
 /**
- * Event handlers in an object literal, in which the compiler rejects unknown event names. The index signature
- * excludes class instances, whose method names would go unchecked: a class must extend `Listener`.
+ * Event handlers written as an object literal. TypeScript rejects unknown keys in a literal, which catches
+ * misspelled event names. It has no such check for a class instance, so classes must extend `Listener`
+ * instead. The index signature enforces this, because object literals satisfy an index signature implicitly
+ * and class instances do not.
  */
 export type EventHandlers = Partial<Events> & { readonly [key: symbol]: never };
 

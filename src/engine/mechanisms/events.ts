@@ -94,11 +94,15 @@ export class Events {
   effectEnded(_host: number, _effect: Effect): void {}
   /** A network fault has begun, and the host is up but unreachable. */
   hostCutOff(_host: number): void {}
-  /** A fault on a host has ended, and no remaining network fault makes the host unreachable. */
+  /**
+   * A network fault or storage stall on a host has ended, and the host is not cut off from the network by any
+   * other fault.
+   */
   hostReconnected(_host: number): void {}
   /**
-   * The fraction of a host's network bandwidth and CPU that is available has changed. Its messages are
-   * delayed once, by `pause` seconds.
+   * A slowdown of a host has begun or ended, changing its usable network bandwidth and CPU. A slowdown can
+   * begin with a brief freeze, during which the host and its instances do not respond. `pause` is the length
+   * of that freeze in seconds, or 0.
    */
   hostSlowed(_host: number, _pause: number): void {}
 

@@ -11,8 +11,8 @@ import type { Context, Mechanism } from "./context.ts";
 import type { QuorumGroups } from "./quorum.ts";
 
 /**
- * The effects that a VM's state can have on the nested host that the VM backs: none, cut off from the
- * network, or down.
+ * A nested host is a host that runs as a VM in another cluster. This constant and the next two describe how
+ * that VM's state affects the nested host. `NO_EFFECT` means that the VM causes it no trouble.
  */
 const NO_EFFECT = 0;
 const CUT_OFF = 1;

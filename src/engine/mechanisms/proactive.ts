@@ -7,8 +7,8 @@
  *   suffer; performance is taken here to mean that reservations fit.
  * - Mixed: maintenance for severe warnings, and quarantine for moderate ones.
  *
- * Instances that could not leave are retried whenever their cluster changes. Events from other mechanisms
- * only schedule a timer for the same instant.
+ * Instances that could not leave are retried whenever their cluster changes, such as when capacity becomes
+ * free. The retry runs from a zero-delay timer, after that change has been fully handled.
  */
 
 import { sample } from "../../kernel/distributions.ts";
@@ -51,8 +51,8 @@ export class Proactive implements Mechanism {
   /** For each host, the incident that its current quarantine or drain belongs to. */
   private readonly incident: Int32Array;
   /**
-   * For each cluster, the hosts that proactive HA has quarantined or drained because they warned of a
-   * failure, or is about to.
+   * For each cluster, the hosts whose failure warning proactive HA is handling. Each is quarantined, drained,
+   * or waiting for one of these actions to begin.
    */
   private readonly busy: ShortLists;
 

@@ -1,15 +1,16 @@
 /**
- * Quorum groups with Raft leader election. A group serves while a majority of its members can vote and it has
- * a leader. Losing the leader costs an election, and losing the majority stops the service until members
- * return. A member whose disk is destroyed cannot vote until it is replaced, which itself needs a majority.
+ * Simulates quorum groups, such as an etcd cluster, with Raft leader election. A group serves while it has a
+ * leader and a majority of its members can vote. A member whose disk is destroyed cannot vote until it is
+ * replaced, which itself needs a majority.
  *
- * Operators rebuild a group from its surviving members: immediately if most disks are destroyed, or otherwise
- * once the majority has been down for too long, since they cannot know when it would return. The rebuilt
- * group takes its majority from the survivors, and the other members rejoin as replacements.
+ * Operators can rebuild a group that has lost its majority: they form a smaller group from the surviving
+ * members. The other members later rejoin as replacements. Operators start at once if most disks are
+ * destroyed. Otherwise they first wait a while for the majority to return.
  *
- * In an election, each follower times out uniformly between T and 2T after the last heartbeat. The first
- * wins, unless a second times out within the vote window, in which case the election repeats. When a lost
- * majority returns, the survivors' timers are already running, and have uniformly between 0 and 2T left.
+ * Losing the leader causes an election. With election timeout T, each follower times out uniformly between T
+ * and 2T after the last heartbeat. The first to time out wins. If a second follows within `voteWindow`
+ * seconds, the vote is split and the election repeats. When a lost majority returns, the timers are already
+ * running, so each has uniformly between 0 and 2T left.
  */
 
 import { sample } from "../../kernel/distributions.ts";
@@ -20,8 +21,9 @@ import type { Context, Mechanism } from "./context.ts";
 import { tryRestore } from "./storage/backups.ts";
 
 /**
- * The maximum number of election rounds, after which the last round counts even if its vote is split. The
- * limit is not reached if the vote window is well below the election timeout.
+ * The maximum number of rounds in one leader election. A round is repeated if two members time out within
+ * `voteWindow` seconds of each other and split the vote. The last round elects a leader regardless. In
+ * practice, the limit matters only if `voteWindow` is not much shorter than the election timeout.
  */
 const ROUNDS_MAX = 100;
 
@@ -239,7 +241,10 @@ export class QuorumGroups implements Mechanism {
     this.elect(group, electionTimeout, electionTimeout, leader);
   }
 
-  /** Starts an election in a leaderless group if enough members have returned, and cancels any rebuild. */
+  /**
+   * Starts an election in a leaderless group if enough members have returned. In that case, operators no
+   * longer need to re-form the group from its surviving members, so that work is canceled.
+   */
   private regain(group: number): void {
     const { electionTimeout } = this.context.model.quorums[group];
     const isUnderWay = this.context.engine.queue.isPending(this.electedTimer + group);
@@ -377,9 +382,11 @@ export class QuorumGroups implements Mechanism {
   }
 
   /**
-   * Decides whether to rebuild a quorum group that has lacked a majority, or been unable to cold-start, for
-   * longer than operators will wait. The operators keep waiting if a majority of members is merely
-   * unreachable or waiting to start, and cannot rebuild if no member is left.
+   * Decides what operators do once a quorum group has been down for its `patience` time. Normally they
+   * rebuild it, that is, form a new group from the surviving members. There are two exceptions:
+   * - If no member's host is up, they wait for a member to return.
+   * - If a majority of the members are on working hosts, but too few can vote yet, they wait for another
+   *   `patience` period. Those members may just be unreachable or still starting.
    */
   private giveUp(group: number): void {
     const { patience } = this.context.model.quorums[group];
@@ -460,8 +467,9 @@ export class QuorumGroups implements Mechanism {
   }
 
   /**
-   * Returns whether the component `part` is a host that is up or an instance on such a host. If such a
-   * component is unavailable, it is merely unreachable or waiting to be started.
+   * Returns whether the quorum member `part` could vote again without a host repair. That is the case if its
+   * host is up, even if the member is cut off from the network or has yet to start. `part` is an instance or
+   * the host itself.
    */
   private isRecoverable(part: number): boolean {
     const { state, parts } = this.context;

@@ -17,8 +17,9 @@ const AT_ONCE = fixed(0);
 interface ResponderTeam extends Pick<Crew, "name" | "hours" | "onCall"> {
   readonly response: Distribution;
   /**
-   * The index of the repair crew whose monitoring service also alerts this team of responders, or `NONE` if
-   * there is no such crew.
+   * An index into `model.crews`, used to look up the monitoring service that alerts this team. A team that
+   * repairs hardware is itself listed there. A team that restarts instances is not, so it shares the
+   * monitoring service of crew 0. The value is `NONE` if the model has no crews.
    */
   readonly crew: number;
 }
@@ -30,8 +31,8 @@ interface ResponderTeam extends Pick<Crew, "name" | "hours" | "onCall"> {
 function teamsOf({ crews, clusters, groups }: Model): ResponderTeam[] {
   const first = crews.length > 0 ? 0 : NONE;
   return [
-    // A crew without a response time is treated as arriving immediately, because its repair times already
-    // include the time to respond.
+    // If a crew has no `response` configured, use a delay of 0. Its repair times are then assumed to cover
+    // the whole time from failure to fix.
     ...crews.map(({ name, response = AT_ONCE, hours, onCall }, crew) => ({
       name,
       response,
@@ -102,8 +103,9 @@ export class Responders implements Mechanism {
   }
 
   /**
-   * Returns when the people who restart `instance` by hand start work on the failure `incident`, which could
-   * first be noticed at `since`. Times are in seconds. The result may be in the past.
+   * Returns the time at which operators begin restarting `instance` by hand. `incident` is the failure that
+   * took the instance down. `since` is the earliest time at which they could have noticed it. Times are in
+   * seconds, and the result may be in the past.
    */
   startFrom(instance: number, incident: number, since: number): number {
     const { crews, clusters, groups, instances } = this.context.model;

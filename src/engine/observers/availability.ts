@@ -1,8 +1,8 @@
 /**
  * Records each service's downtime, and every outage with the incident that caused it. Only the time from the
  * end of the warm-up to the horizon is observed, so an outage that began during the warm-up is truncated.
- * Importance sampling makes weighted copies of the simulation. Each outage takes the weight of the copy in
- * which it ends.
+ * Importance sampling can copy the simulation in the middle of an outage, and the copy then continues that
+ * outage. An outage is recorded when it ends, with the statistical weight of the simulation in which it ends.
  */
 
 import type { Engine } from "../../kernel/engine.ts";

@@ -1,8 +1,8 @@
 /**
  * Records one row per incident (an initiating event and its consequences), and updates the row as the
- * consequences unfold. An incident has recovered when every component that it took down is back, and has a
- * recovery time of 0 if it took nothing down. An incident takes the importance-sampling weight of the sample
- * path on which it begins, and is followed to its end on that path, whatever else fails meanwhile.
+ * consequences unfold. An incident has recovered when every component that it took down is back. Its recovery
+ * time is 0 if it took nothing down. Importance sampling runs weighted copies of the simulation. An
+ * incident's weight and results come from the simulation in which it began, and not from copies made later.
  */
 
 import type { Engine } from "../../kernel/engine.ts";
@@ -244,10 +244,12 @@ export class Incidents extends Listener {
   }
 
   /**
-   * Returns the component whose time spent failed grows while the failure mode `process` (such as one host's
-   * crash) is active. That is the origin of the failure: the failing component itself, or a common-cause
-   * event or cluster that made it fail. Returns -1 if the failure only followed from that of another
-   * component.
+   * Returns the component to blame for the active failure mode `process`, for the statistics on time spent
+   * failed. For example, if a host goes down:
+   * - On its own: returns the host.
+   * - Through a common-cause or cluster-wide event: returns that common cause or cluster.
+   * - Because one other component failed, such as its rack: returns -1, since that failure is already
+   *   counted.
    */
   private failedPartOf(process: number): number {
     const part = this.partOf(this.processFailedBy[process]);

@@ -1,10 +1,9 @@
 /**
- * Records the timeline of a replication, if requested: one row per event, in chronological order. An event
- * that ends a condition, such as a host being down, belongs to the incident in which the condition began, and
- * carries the condition's duration.
- * An instance gets an "unavailable" row only while it is running (hung or unreachable), because an "instance
- * lost" row already implies unavailability. The impact of a failure domain on a host is recorded as a row for
- * that effect, such as a partition, and not repeated as a change of host availability.
+ * Records the timeline of a replication, if requested: one row per event, in chronological order. A row that
+ * ends a condition, such as "host back", carries the condition's duration and the incident that started it.
+ * Redundant rows are left out. For example, when an instance stops running, it gets an "instance lost" row
+ * but no "instance unavailable" row. When a network partition cuts off a rack, each host gets a row for the
+ * partition, but none for becoming unavailable.
  */
 
 import type { Engine } from "../../kernel/engine.ts";
@@ -90,9 +89,8 @@ export class Timeline extends Listener {
   private readonly state: ClusterState;
   private readonly parts: Parts;
   /**
-   * The code in the timeline's "detail" column for each failure cause. The following fields hold the codes
-   * for failure effects, migration reasons and outcomes, and the reasons why an instance is unavailable or
-   * lost.
+   * For each failure cause, the number to store in the timeline's "detail" column. It is the index of the
+   * cause's name in `detailNames(model)`. The other `*Details` fields work the same way.
    */
   private readonly causeDetails: Int32Array;
   private readonly effectDetails: ReadonlyMap<Effect, number>;

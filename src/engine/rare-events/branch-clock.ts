@@ -1,19 +1,17 @@
 /**
- * Decides when importance sampling creates the next branch, and what fails in it. A branch is a copy of the
- * simulation in which an extra failure is injected. The method is splitting with stratified systematic
- * sampling. Each class (group of similar failures) has its own schedule and random numbers. Its branches
- * therefore do not depend on what else can fail, and variants are compared under the same failures (common
- * random numbers).
- *
- * A failure on demand, such as a generator that fails to start, has no timer. Each demand instead counts as a
- * span of time: the class's mean time between failures multiplied by the odds of failing. A branch splits off
- * at a demand that did not fail by chance, and also represents the demands that did.
- *
- * Branches of the same class and stratum (category of system state) start with the same weight (likelihood
- * ratio). They split off at the rate: natural failure rate * parent's weight / branch's weight. If such a
- * failure occurs by chance, the parent follows it with weight 0, because the branches already represent it.
- * If branches would be much rarer than chance failures, none are created for the class, and its chance
- * failures count as usual.
+ * Decides when importance sampling starts the next branch, and what fails in it. A branch is a copy of the
+ * simulation with an injected failure. The simulation that was copied is its parent. The method is splitting
+ * with stratified systematic sampling.
+ * Each class of similar failures, such as host crashes, has its own schedule and random numbers. Model
+ * variants are therefore compared under the same failures (common random numbers).
+ * A branch's results are multiplied by a weight (likelihood ratio). For example, 100 branches per natural
+ * failure get a weight of 0.01 each. In general:
+ * branching rate = natural failure rate * parent's weight / branch's weight
+ * The parent can still have such a failure by chance. The branches already account for that case, so the
+ * parent's results are ignored (weight 0) until the system recovers.
+ * Some failures occur only on demand, such as a generator that does not start. Their schedule advances with
+ * each successful start, not with time. If a start fails with probability p, each success adds p / (1 - p) to
+ * the expected number of natural failures.
  */
 import { NONE } from "../../kernel/none.ts";
 import type { Context } from "../mechanisms/context.ts";
@@ -25,32 +23,33 @@ import type { Sources } from "./sources.ts";
 import { IN_MAINTENANCE, stratumAfter, stratumCount, UNDISTURBED } from "./strata.ts";
 
 /**
- * Importance sampling copies the simulation and injects a failure into the copy. This limits the copy's
- * statistical weight, as a multiple of the original's. Failures whose copies would reach the limit are
- * frequent enough to occur naturally, and are not injected. The limit exceeds 1 because injected failures are
- * spread more evenly over time than natural ones.
+ * Stops importance sampling from injecting failures that occur often enough by chance. Injection stops when
+ * there would be this many natural failures, or more, per injected one. The limit is above 1 because injected
+ * failures are evenly spaced in time, so they give less variance than the same number of natural ones.
  */
 const MAX_WEIGHT_RATIO = 2;
 
 /**
- * Keeps routine failures from hiding rare ones when importance sampling categorizes the system state by its
- * ongoing failures. An ongoing failure is ignored if its kind is this many times more frequent than the
- * rarest kind that is also ongoing.
+ * Keeps frequent failures from hiding rare ones. Importance sampling chooses its injection rates by how many
+ * failures are in progress. That count leaves out a failure that is at least this many times as frequent as
+ * an overlapping one. For example, a weekly host crash during a once-a-decade power outage leaves the count
+ * at 1.
  */
 const BACKGROUND_RATE_RATIO = 10;
 
 /**
- * A branch is a copy of the simulation in which an extra failure is injected, and it can have sub-branches.
- * Its length is not known in advance, so the rate of sub-branches for a class of failures halves each time
- * their expected number grows by this much. Halving on the actual number would happen at a random time, and
- * no sub-branch would represent the period right after that time.
+ * Limits how often a long branch is itself copied. A branch is a copy of the simulation with an injected
+ * failure, and copies of a branch are its sub-branches. With a value of 8, the first 8 sub-branches start at
+ * the full rate, the next 8 at half that rate, and so on. Each class of failure is counted separately. The
+ * count is an expected value, because halving the rate right after an actual sub-branch would bias the
+ * estimate.
  */
 const BRANCHES_PER_HALVING = 8;
 
 /**
- * Limits how many branches start each time something can fail on demand, such as a generator start. A branch
- * is a copy of the simulation in which that failure is injected. A limit is needed because their number grows
- * with the importance-sampling weight of the simulation being copied, which is not known in advance.
+ * The maximum number of branches per demand, such as one attempt to start a generator. A branch is a copy of
+ * the simulation in which that attempt fails. The number of branches is proportional to the parent
+ * simulation's statistical weight, so a parent with a high weight could otherwise start very many.
  */
 const MAX_BRANCHES_PER_DEMAND = 4;
 
@@ -75,8 +74,9 @@ export interface BranchStart {
    */
   readonly stratum: number;
   /**
-   * The importance-sampling weight (likelihood ratio) of the branch, a copy of the simulation with an
-   * injected failure. It assumes that this failure's current hazard rate equals its mean rate.
+   * The factor (likelihood ratio) by which the results of the branch are multiplied. A branch is a copy of
+   * the simulation with an injected failure. This value assumes that the failure occurs at its mean rate. If
+   * the failure is currently twice as likely as on average, `branchOff` doubles the weight.
    */
   readonly weight: number;
   /**
@@ -113,9 +113,10 @@ export class BranchClock extends Listener {
    */
   private readonly counts: Int32Array;
   /**
-   * Slows the nesting of branches (copies of the simulation with an injected failure). For each class of
-   * similar failures, it holds the expected number of further branches before their rate is halved. It is
-   * Infinity in the main simulation, where the rate is never halved.
+   * For each class of similar failures, a countdown to the next halving of its injection rate, measured in
+   * expected injections. Halving keeps a long branch (a copy of the simulation with an injected failure) from
+   * starting too many copies of its own. It is Infinity in the main simulation, where the rate is never
+   * halved.
    */
   private readonly untilHalved: Float64Array;
   /**
@@ -124,19 +125,20 @@ export class BranchClock extends Listener {
    */
   private readonly frequencyScales: Float64Array;
   /**
-   * For each class of similar failures (such as host crashes), the starting value of the low-discrepancy
-   * sequence that chooses which of them importance sampling injects.
+   * One random offset in [0, 1) per failure class, such as host crashes. It starts the quasi-random sequence
+   * that picks the failing member of the class, such as which host crashes.
    */
   private readonly memberOffsets: Float64Array;
   /**
-   * For each group of like failure sources, the starting value of the quasi-random sequence that picks repair
-   * times for the failures that importance sampling injects.
+   * One random offset in [0, 1) per failure class, such as host crashes. It starts the quasi-random sequence
+   * that picks the repair times of injected failures.
    */
   private readonly repairOffsets: Float64Array;
   /**
-   * Converts demands, such as attempts to start a generator, into time at risk of failure. For each group of
-   * similar failures, it holds the seconds that one demand counts as, or 0 if those failures can occur at any
-   * time.
+   * For each failure class, the seconds by which one demand advances the countdown to the next injected
+   * failure. A demand is an attempt that can fail, such as starting a generator. Counting it as time lets
+   * such failures use the same per-second injection rates as all others. It is 0 for classes that do not fail
+   * on demand.
    */
   private readonly secondsPerDemand: Float64Array;
   /**
@@ -151,24 +153,25 @@ export class BranchClock extends Listener {
   private readonly since: Float64Array;
   private readonly stratum: Int32Array;
   /**
-   * The importance-sampling weight (likelihood ratio) of the history being simulated, in effect from the
-   * simulation time `since`.
+   * The simulation's importance-sampling weight (likelihood ratio) at the last update of this clock, in a
+   * one-element array. `settle` applies it to the time that has passed since then.
    */
   private readonly weight: Float64Array;
   /**
-   * The time at risk, in seconds: the time during which failures could occur, multiplied by the sample path's
-   * importance-sampling weight. Indexed by stratum (category of system state, such as healthy or in
-   * maintenance) and then by class of failure.
+   * The seconds simulated so far, each multiplied by the importance-sampling weight at the time. Multiplying
+   * an entry by its class's failure rate gives the expected number of failures. The index is `stratum *
+   * number of classes + class`. A stratum is a system state, such as healthy or in maintenance.
    */
   readonly exposure: Float64Array;
   /**
-   * The number of overlapping failures, which helps decide how often importance sampling injects further
-   * ones. A failure is not counted if its kind is much more frequent than the rarest ongoing failure.
+   * The number of overlapping failures, in a one-element array. It helps decide how often importance sampling
+   * injects further ones. Routine failures that overlap a much rarer one are not counted (see
+   * `BACKGROUND_RATE_RATIO`).
    */
   private readonly failures: Int32Array;
   /**
-   * The kind of the first failure counted on the current sample path, such as a crash of one of several
-   * similar hosts, as an index into `sources.classes`.
+   * The class of the first of the overlapping failures counted in `failures`, as an index into
+   * `sources.classes`. It is a one-element array so that it is saved and restored with the simulation state.
    */
   private readonly firstClass: Int32Array;
   /**
@@ -226,9 +229,8 @@ export class BranchClock extends Listener {
   }
 
   /**
-   * Starts scheduling the times at which importance sampling copies the simulation of a new replication to
-   * inject a failure. Seed `this.sequence` first, because it supplies the quasi-random numbers that set those
-   * times.
+   * Starts the clock for a new replication, and schedules the first injected failure according to `plan`. The
+   * caller must first seed `this.sequence`, which supplies the quasi-random injection times.
    */
   begin(plan: BranchPlan): void {
     this.plan = plan;
@@ -255,9 +257,10 @@ export class BranchClock extends Listener {
   }
 
   /**
-   * The time in seconds at which the current sample path's importance-sampling weight became 0, or Infinity
-   * while it is positive. Importance sampling injects failures into copies of the simulation. If such a
-   * failure also occurs by chance, the weight becomes 0, so that the failure is not counted twice.
+   * The time in seconds at which the running simulation's importance-sampling weight became 0, or Infinity
+   * while it is positive. For example, if host crashes are being injected into copies of this simulation, any
+   * natural host crash here sets the weight to 0. The copies already account for host crashes, so it would
+   * otherwise be counted twice.
    */
   get zeroWeightSince(): number {
     return this.zeroWeightFrom[0];
@@ -284,10 +287,9 @@ export class BranchClock extends Listener {
   }
 
   /**
-   * Queues the next branch, a copy of the simulation in which importance sampling injects a failure. One is
-   * due each time the expected number of failures grows by the number that one branch represents. The timer
-   * also fires when a group of similar failures has used up its quota of branches. That group's branching
-   * rate is then halved instead.
+   * Handles whichever of two countdowns has expired for a failure class. If it is `untilNext`, this queues a
+   * branch, a copy of the simulation with an injected failure of that class. If it is `untilHalved`, this
+   * halves the class's injection rate.
    */
   private onTimer(): void {
     this.settle();
@@ -319,10 +321,9 @@ export class BranchClock extends Listener {
   }
 
   /**
-   * Called when something that can fail on demand did not, as when a generator starts successfully. `source`
-   * identifies that possible failure. Importance sampling may now make branches, copies of the simulation in
-   * which it does fail, before any other event runs. `secondsPerDemand` converts the demand into an
-   * equivalent time at risk.
+   * Called when an attempt that could have failed succeeds, such as starting a generator. `source` identifies
+   * the failure that did not happen. This method may queue branches: copies of the simulation in which the
+   * attempt fails instead. They run before the next event.
    */
   override sourceSpared(source: number): void {
     const sourceClass = this.sources.classOf[source];
@@ -340,10 +341,9 @@ export class BranchClock extends Listener {
   }
 
   /**
-   * Starts a branch, a copy of the simulation in which an extra failure is injected. `sourceClass` is the
-   * group of similar failure sources that the failure comes from, and `weight` is the branch's
-   * importance-sampling weight. First seed `sequence`, the quasi-random numbers that time further injected
-   * failures.
+   * Restarts the clock for a new branch, a copy of the simulation with an injected failure. `sourceClass` is
+   * the class of that failure, and `weight` is the branch's importance-sampling weight. The caller must seed
+   * `this.sequence` for the branch before calling this.
    */
   beginBranch(sourceClass: number, weight: number): void {
     this.settle();
@@ -367,9 +367,13 @@ export class BranchClock extends Listener {
   }
 
   /**
-   * Updates the count of overlapping failures with a new one of the kind `sourceClass`. The count helps
-   * decide how often importance sampling injects further failures. A kind that is much more frequent than the
-   * rarest ongoing failure is ignored, because it is routine and says little about what may follow.
+   * Updates the number of overlapping failures, which importance sampling uses to choose its injection rates.
+   * Only the rarest failures count, so that a weekly host crash does not change the rates chosen for a
+   * once-a-decade power outage. The class of the new failure, `sourceClass`, is compared with that of the
+   * first failure counted:
+   * - Much rarer: the count restarts at 1.
+   * - Much more frequent: the count is unchanged.
+   * - About as frequent: the count grows by 1.
    */
   private countFailure(sourceClass: number): void {
     const { classes } = this.sources;
@@ -391,9 +395,9 @@ export class BranchClock extends Listener {
   }
 
   /**
-   * Stops injecting extra failures into copies of the simulation (branches). The estimates count naturally
-   * occurring failures instead from now on. Call this again after each branch ends, because rolling back the
-   * branch restores the timer for the next injection.
+   * Stops starting new branches (copies of the simulation with an injected failure). From now on, the
+   * estimates use natural failures instead. Branches already in progress still finish. Call this again after
+   * each one, because returning to its parent restores the parent's injection timer.
    */
   stopBranching(): void {
     this.isBudgetSpent = true;
@@ -408,9 +412,10 @@ export class BranchClock extends Listener {
   }
 
   /**
-   * Returns whether importance sampling currently accounts for the failures in `sourceClass`, a group of
-   * similar failures, by injecting them into copies of the simulation. If not, the failures that occur
-   * naturally are counted. `weight` is the likelihood ratio of the current sample path.
+   * Returns whether importance sampling currently injects failures of class `sourceClass` into copies of the
+   * simulation. It does not if the replication has reached its limit on simulated events. Nor does it if
+   * these failures occur often enough by chance: at least `MAX_WEIGHT_RATIO` times as often as they would be
+   * injected. `weight` is the likelihood ratio of the running simulation, which scales the injection rate.
    */
   private areForced(sourceClass: number, weight: number): boolean {
     return !this.isBudgetSpent && this.weightOf(sourceClass) < MAX_WEIGHT_RATIO * weight;
@@ -426,9 +431,8 @@ export class BranchClock extends Listener {
   }
 
   /**
-   * Returns how often, per simulated second, importance sampling copies the simulation to inject a failure
-   * from the group of similar failures `sourceClass`. The rate applies to a sample path with a weight
-   * (likelihood ratio) of 1.
+   * Returns the base rate, per simulated second, at which importance sampling injects failures of class
+   * `sourceClass`. The actual rate is this value times the running simulation's weight (likelihood ratio).
    */
   private frequencyOf(sourceClass: number): number {
     return this.frequencyScales[sourceClass] * frequencyOf(this.plan, this.stratum[0], sourceClass);
@@ -461,9 +465,8 @@ export class BranchClock extends Listener {
   }
 
   /**
-   * Updates the clock that decides when importance sampling injects an extra failure into a copy of the
-   * simulation. The time since the last update is added to the time at risk of failure, and the countdowns to
-   * the next injection advance.
+   * Brings this clock up to the current simulation time. Each failure class has its own countdown to its next
+   * injected failure, and this advances them. It also adds the elapsed time to `exposure`.
    */
   settle(): void {
     const { now } = this.context.engine.queue;

@@ -27,8 +27,8 @@ export interface BranchPoint {
    */
   readonly count: number;
   /**
-   * Identifies what importance sampling makes fail at this point. It is an index among all the ways in which
-   * the model can fail, such as one failure mode of one host.
+   * The failure to inject, such as a crash of one particular host. It is an index into the list of all the
+   * ways in which the model can fail.
    */
   readonly source: number;
   /**
@@ -51,9 +51,9 @@ export interface BranchPath {
    */
   readonly branchPoints: readonly BranchPoint[];
   /**
-   * The time in seconds at which the branch (a copy of the simulation with an injected failure) ends. That is
-   * when everything has recovered, or at the simulation horizon. A branch also ends just before a random
-   * failure that other branches inject, so that it is not counted twice.
+   * The time in seconds at which the replay of the branch ends. This is normally when everything has
+   * recovered, or the simulation horizon. If a natural failure set the branch's weight to 0, the replay ends
+   * just before it, because nothing after it counts in the results.
    */
   readonly end: number;
 }
@@ -104,8 +104,9 @@ export function beginBranchReplay(
         engine.queue.incident = NONE;
       };
       first = engine.timers.initiatingEvents(branchPoints.length, forceFailure);
-      // To replay an on-demand failure, such as a generator that does not start, wait for the event in which
-      // the component is needed and works, and force the failure right after that event.
+      // Handle failures that occur on demand, such as a generator that does not start. Such a failure cannot
+      // be injected by a timer, because it must directly follow the attempt to start. Wait for the event that
+      // makes this attempt, which sets `isDue`, and inject the failure right after that event.
       let isDue = false;
       const sourceSpared = (source: number) => {
         isDue ||= source === branchPoints[next[0]]?.source && engine.queue.now === branchPoints[next[0]].time;

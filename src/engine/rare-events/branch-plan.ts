@@ -1,12 +1,12 @@
 /**
- * Decides how often importance sampling starts a branch, a copy of the simulation into which an extra failure
- * is injected. It uses optimal (Neyman) allocation over cells. A cell combines a stratum (a system state,
- * such as healthy or in maintenance) with a class of similar failures. A branch's weight is the number of
- * natural failures per injected failure.
- *
- * For a fixed number of events, the variance is smallest when a cell's number of branches is proportional to
- * A sqrt(V / E). A is the expected number of failures, V the mean squared outcome of a branch, and E the
- * events that a branch costs.
+ * Decides how often importance sampling starts a branch, a copy of the simulation with an injected failure.
+ * The plan has one rate per cell. A cell pairs a system state with a class of failures, such as "host crashes
+ * during maintenance".
+ * For a fixed simulation effort, the variance is smallest when a cell's number of branches is proportional to
+ * A * sqrt(V / E) (Neyman allocation):
+ * - A: the expected number of natural failures.
+ * - V: the mean square of what one failure adds to a statistic, such as downtime.
+ * - E: the number of events needed to simulate one branch.
  */
 
 import type { Model } from "../../model/model.ts";
@@ -22,10 +22,10 @@ export interface BranchPlan {
    */
   readonly classes: readonly string[];
   /**
-   * How often importance sampling copies the simulation and injects an extra failure into the copy, per
-   * simulated second. The rates apply to a simulation of statistical weight 1. The array is indexed by
-   * category of system state (such as healthy or in maintenance), and then by group of similar failures, as
-   * listed in `classes`. A rate of 0 means that those failures are never injected.
+   * How many failures importance sampling injects per simulated second, or 0 for none. There is one rate per
+   * system state (such as healthy or in maintenance) and class of failure, at index `state * classes.length +
+   * class`. Before use, each rate is multiplied by the running simulation's likelihood ratio, so that
+   * unlikely histories get less effort.
    */
   readonly frequencies: Float64Array;
 }
@@ -62,9 +62,10 @@ const DEFAULT_BRANCH_EVENTS = 100;
  */
 export const COPY_COST_IN_EVENTS = 10;
 /**
- * An event takes longer to simulate in a larger model. Its cost, relative to an event in a small model, rises
- * by 1 for every `HOSTS_PER_COST_UNIT` hosts. This was measured with 200 hosts, and underestimates the cost
- * when 2,000 hosts fail at once.
+ * Estimates how the CPU time per event grows with model size:
+ * relative cost = 1 + hosts / HOSTS_PER_COST_UNIT
+ * The value was measured with 200 hosts. An event in which 2,000 hosts fail together costs more than the
+ * formula predicts.
  */
 const HOSTS_PER_COST_UNIT = 100;
 /**
@@ -80,9 +81,9 @@ const DEMAND_STEPS_PER_EVENT = 1000;
 const PRIOR_BRANCHES = 20;
 
 /**
- * Importance sampling spreads some of its budget evenly over all kinds of failure and system states. That
- * share may inject a failure at most this many times as often as it occurs naturally. Without this limit, the
- * rarest failures would be injected in large bursts.
+ * Importance sampling spreads part of its effort evenly over all kinds of failure and system states. That
+ * part may inject a failure at most this many times as often as it occurs naturally. Without the limit, a
+ * state that the system is hardly ever in would get its whole share of injections in one short burst.
  */
 const MAX_OVERSAMPLING = 1e6;
 
@@ -117,10 +118,10 @@ export function firstPlan(sources: readonly SourceClass[], horizon: number): Bra
 }
 
 /**
- * Merges the importance-sampling `plans` of several models, so that a comparison under common random numbers
- * injects the same failures into each model. A plan gives an injection rate for each kind of failure in each
- * system state, such as healthy or in maintenance. The result takes the highest rate among `plans`, or the
- * default from `firstPlan` if none gives one.
+ * Merges the importance-sampling `plans` of several models, so that a comparison injects the same failures
+ * into each (common random numbers). A plan gives an injection rate for each kind of failure in each system
+ * state, such as healthy or in maintenance. The result takes the highest of the plans' rates. Where no plan
+ * has an entry, it uses the default rate that the function `firstPlan()` computes.
  */
 export function sharedPlan(
   plans: readonly BranchPlan[],
@@ -144,10 +145,10 @@ export function sharedPlan(
 }
 
 /**
- * Adapts `plan`, the rates at which importance sampling injects failures in `model`, to `sample`, a copy of
- * the model with random values for its uncertain parameters. Each rate applies to a group of similar
- * failures. Groups are matched by their members, because a group's name can include a probability that
- * differs between the two models.
+ * Adapts `plan`, the failure injection rates for `model`, to `sample`. `sample` is the same model with random
+ * values for its uncertain parameters. Failure classes are matched by their members, because their names can
+ * differ. For example, a class named "generator (0.01)" after its failure probability may be "generator
+ * (0.02)" in `sample`.
  */
 export function planForParameterSample(plan: BranchPlan, model: Model, sample: Model): BranchPlan {
   if (sample === model) return plan;
@@ -160,9 +161,10 @@ export function planForParameterSample(plan: BranchPlan, model: Model, sample: M
 }
 
 /**
- * Returns an importance-sampling plan: the rates at which to inject extra failures. Rate i is `branches[i] /
- * exposure[i]`, the injections wanted per replication over the seconds at risk. Each i is one group of
- * similar failures in one category of system state, such as healthy or in maintenance.
+ * Builds an importance-sampling plan from the wanted numbers of injected failures. Both arrays have one entry
+ * per pair of system state and failure class, such as "host crashes during maintenance". `branches` holds the
+ * injections wanted per replication, and `exposure` the seconds per replication spent in that state. Each
+ * injection rate is `branches / exposure`.
  */
 function planFor(
   sources: readonly SourceClass[],
@@ -174,20 +176,21 @@ function planFor(
 }
 
 /**
- * Reserves part of the importance-sampling budget for failures injected into a healthy system. They are
- * injected at least as often as if this share of the budget were spent on them alone. Otherwise a frequent,
- * harmless failure that was once seen during a very long outage would attract the whole budget.
+ * The share of the importance-sampling effort that is reserved for injecting failures while nothing else has
+ * failed. The rest may go to failures injected during an ongoing one. The reserve guards against a misleading
+ * pilot run, which assigns effort by the downtime that follows each injection. A harmless failure injected
+ * during a very long outage looks costly, and could otherwise attract all the effort.
  */
 const FIRST_FAILURE_SHARE = 0.3;
 
 /**
- * Decides how often importance sampling should inject each kind of failure in each system state, given the
- * statistics of a `pilot` run. Each injection is simulated in a branch, a copy of the simulation. `events` is
- * the number of simulation events that the branches of one replication may use. The fraction `evenShare` of
- * this budget is spread evenly over all states and kinds of failure, whatever the pilot found. Each kind also
- * gets at least `evenShare` times as many branches during maintenance as in a healthy system. A failure
- * during maintenance can be a hundred times as harmful, but only while particular hosts are out of service,
- * and too few branches would miss those moments.
+ * Decides how often to inject each kind of failure in each system state, based on the statistics of a `pilot`
+ * run. `events` is the budget: the number of events per replication for simulating injected failures.
+ * The pilot can miss harmful cases, so `evenShare` sets two safeguards. With a value of 0.1:
+ * - 10% of the budget is spread evenly over all states and kinds of failure.
+ * - Each kind gets at least 10% as many injections during maintenance as in a healthy system.
+ * Maintenance needs this minimum because a failure can be a hundred times as harmful while particular hosts
+ * are out of service. Too few injections would miss those brief periods.
  */
 export function nextPlan(
   sources: readonly SourceClass[],
@@ -225,17 +228,18 @@ export function nextPlan(
 }
 
 /**
- * Limits importance sampling to failures that seldom overlap. Each injected failure is followed in a
- * temporary copy of the simulation. This is the maximum expected number of further failures that occur by
- * chance in one such copy, summed over all kinds of failure that are injected.
+ * Restricts importance sampling to kinds of failure that seldom overlap. Each kind gets a score: its natural
+ * rate times the mean time to recover from a failure of that same kind. For example, 0.1 crashes per hour
+ * with a 2-hour recovery score 0.2. In each system state, the scores are added up, smallest first. Kinds that
+ * take the sum above this limit are not injected, and occur only naturally.
  */
 const MAX_OVERLAP = 0.7;
 
 /**
- * Returns the pairs of system state and kind of failure for which importance sampling should not inject
- * failures. These failures are so frequent that the next usually begins before the last is over. Each
- * injected failure runs in a copy of the simulation, so every copy would soon be replaced by further copies,
- * recursively. The estimate would stay unbiased, but nearly every run would fall far short of the true value.
+ * Returns the pairs of system state and failure class for which importance sampling should not inject
+ * failures. These failures are so frequent that the next usually begins before the last is over. Injecting
+ * them would need long chains of nested copies of the simulation, one per overlapping failure. Such chains
+ * are rarely sampled, so most runs would underestimate the result, and a few would greatly overestimate it.
  */
 function overlappingCells(
   sources: readonly SourceClass[],
@@ -260,11 +264,12 @@ function overlappingCells(
 const REWEIGHTING_ROUNDS = 30;
 
 /**
- * Divides a budget of `events` simulation events so as to minimize the largest relative variance of any
- * estimated statistic. Returns how many branches (copies of the simulation with an injected failure) to run
- * for each cell. A cell pairs a category of system state, such as in maintenance, with a group of similar
- * failures. `values[statistic][cell]` is a branch's mean squared contribution to the statistic, divided by
- * the square of the statistic.
+ * Returns how many failures to inject in each cell, such as "host crashes during maintenance". It divides a
+ * budget of `events` simulation events so as to minimize the largest relative variance of any statistic. Each
+ * input has one entry per cell:
+ * - `expected`: the number of natural failures per replication.
+ * - `cost`: the events needed to simulate one injected failure.
+ * - `values`: one array per statistic, from `relativeMeanSquares`.
  */
 function minimaxAllocation(
   expected: Float64Array,
@@ -295,11 +300,11 @@ function minimaxAllocation(
 }
 
 /**
- * Returns the relative variance of an importance-sampling estimate, such as a service's downtime. The
- * estimate comes from branches, copies of the simulation in which an extra failure is injected. Each array
- * has one entry per combination of system state and failure class. `meanSquares` holds a branch's mean
- * squared contribution to the estimate, `expected` the expected number of failures, and `branches` the number
- * of branches.
+ * Returns the relative variance of an importance-sampling estimate, such as a service's downtime. Each array
+ * has one entry per case, such as "host crashes during maintenance":
+ * - `meanSquares`: the mean of (downtime from one failure / mean total downtime)^2.
+ * - `expected`: the number of natural failures per replication.
+ * - `branches`: the number of injected failures per replication.
  */
 function varianceOf(meanSquares: Float64Array, expected: Float64Array, branches: Float64Array): number {
   return meanSquares.reduce(
@@ -309,9 +314,9 @@ function varianceOf(meanSquares: Float64Array, expected: Float64Array, branches:
 }
 
 /**
- * Returns, for each estimated statistic, the relative variance per replication that comes from branches:
- * copies of the simulation in which importance sampling injects an extra failure. `frequencies` gives how
- * often branches are started.
+ * Predicts how much variance the injected failures add to one replication under the given plan. Returns one
+ * value per statistic, such as a service's downtime. Each value is the variance divided by the square of the
+ * statistic's mean.
  */
 export function branchingVariances(
   sources: readonly SourceClass[],
@@ -325,9 +330,10 @@ export function branchingVariances(
 }
 
 /**
- * Measures how much variance one injected failure of importance sampling adds to each statistic. Returns the
- * mean square of its contribution at weight 1, divided by the square of the statistic's mean. The result is
- * indexed by statistic, and then by category of system state and kind of failure.
+ * Measures how strongly one injected failure affects each statistic. For downtime, this is the mean of
+ * (downtime from one failure / mean downtime per replication)^2. The result is indexed as
+ * `[statistic][cell]`. A cell pairs a system state with a failure class, such as "host crashes during
+ * maintenance".
  */
 function relativeMeanSquares({
   classes,
@@ -350,9 +356,10 @@ function costsOf({ classes, branches, branchEvents }: PilotStatistics): Float64A
 }
 
 /**
- * Returns the means `sums / counts` of a table with one row per category of system state and one column per
- * group of similar failure modes. To reduce noise, each mean is shrunk toward its column's mean over similar
- * rows: either all states in which nothing has failed yet, or all in which something has.
+ * Returns smoothed averages, `sums / counts`, of a quantity measured per injected failure, such as its
+ * duration. There is one entry per pair of system state and failure class, such as "host crashes during
+ * maintenance". An entry with few samples is noisy, so it is pulled toward the average for its class. That
+ * average is computed separately for first failures and for failures on top of another.
  */
 function shrunkenMeans(sums: Float64Array, counts: Float64Array, classes: number): Float64Array {
   const groupOf = (cell: number) => {

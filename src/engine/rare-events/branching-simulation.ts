@@ -21,9 +21,10 @@ const JUST_BEFORE = 1e-6;
 
 /**
  * The limit on simulated events per replication, including those in branches (copies of the simulation with
- * an injected failure). It is `base`, plus `perNominalEvent` for each event outside branches, which allows
- * ten times the planned effort. Without a limit, branches would multiply endlessly in models where something
- * is nearly always failed.
+ * an injected failure):
+ * limit = base + perNominalEvent * events in the main simulation
+ * Branches normally use about a tenth of this or less. Without a limit, they would multiply endlessly in
+ * models where something is nearly always failed.
  */
 const EVENT_BUDGET = { base: 500_000, perNominalEvent: 10 };
 
@@ -61,9 +62,10 @@ export class BranchingSimulation {
    */
   private wantedPath: BranchPath | undefined;
   /**
-   * The sums of the squared contributions of branches to each statistic. A branch is a copy of the simulation
-   * in which importance sampling injects an extra failure, and it can have branches of its own. Indexed by
-   * the nesting depth of the simulation that was copied, and then by statistic.
+   * Running sums of squares that `recordBranch` uses to estimate variance, indexed as `[depth][statistic]`.
+   * Depth 0 is the main simulation, depth 1 is a copy of it with an injected failure, and so on. When a copy
+   * finishes, the amount that it added to a statistic, such as downtime, is squared and added to its parent's
+   * entry.
    */
   private readonly squares: Float64Array[] = [];
   /**
@@ -224,11 +226,13 @@ export class BranchingSimulation {
   }
 
   /**
-   * Records the cost and variability of a finished branch, a copy of the simulation in which an extra failure
-   * was injected, for the pilot run that tunes the injection rates. For each quantity, such as a service's
-   * downtime, it records the square of the branch's value minus the squared values of the branches copied
-   * from it. This is an unbiased estimate of the square that the branch would have with infinitely many such
-   * copies.
+   * Records the cost and result of a finished branch (a copy of the simulation with an injected failure), for
+   * tuning the injection rates. The tuning needs the mean squared impact of one failure on each statistic,
+   * such as a service's downtime. This branch's estimate of it is:
+   * (x^2 - sum of y^2) / weight^2
+   * - x is what the branch added to the statistic, including the branches copied from it.
+   * - Each y is what one of those copies added. Subtracting y^2 removes their sampling noise.
+   * - `weight` is the branch's likelihood ratio, by which x and y were already multiplied.
    */
   private recordBranch(
     depth: number,

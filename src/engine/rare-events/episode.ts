@@ -40,8 +40,9 @@ export class Episode extends Listener {
   private readonly incidents: Int32Array;
   private readonly count: Int32Array;
   /**
-   * Holds 1 if the next incident to open belongs to the current failure episode (the time from a failure
-   * until full recovery), and so must be added to `incidents`.
+   * A flag in a one-element array. It is 1 if the next new incident must be added to `incidents`. An incident
+   * is one failure and its consequences. An episode groups overlapping incidents, and lasts until everything
+   * has recovered.
    */
   private readonly claimsNextIncident: Uint8Array;
   /**
@@ -58,8 +59,9 @@ export class Episode extends Listener {
    */
   private readonly isAffected: Uint8Array;
   /**
-   * The number of components and failure modes that are still down because of the incidents being tracked, in
-   * a one-element array. It counts the flags set in `isAffected`.
+   * The number of flags set in `isAffected`, in a one-element array. It counts the components that are still
+   * down, and the failures still unrepaired, because of the entries in `incidents`. The system does not count
+   * as recovered until this is 0.
    */
   private readonly affectedCount: Int32Array;
 
@@ -81,8 +83,8 @@ export class Episode extends Listener {
   }
 
   /**
-   * Makes the next incident that opens part of the current episode, the period from a failure until
-   * everything has recovered. Starts an episode if none is active.
+   * Adds the upcoming incident to the current episode, or starts an episode if none is active. An episode is
+   * the period from a failure until everything has recovered.
    */
   join(): void {
     const { queue } = this.context.engine;

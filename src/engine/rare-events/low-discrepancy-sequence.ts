@@ -1,10 +1,9 @@
 /**
- * Evenly spread numbers in [0, 1) for importance sampling, which injects extra failures into copies of the
- * simulation. They choose when a failure is injected, what fails, and how long the repair takes.
- *
- * They come from randomly shifted low-discrepancy (Weyl) sequences. The spread is even over successive
- * injections of one kind of failure, and also across copies that began with the same kind. Each kind has its
- * own random stream, so adding one does not affect the others.
+ * Supplies evenly spread numbers in [0, 1) for importance sampling, which injects failures into copies of the
+ * simulation. The numbers choose when a failure is injected, what fails, and how long the repair takes. They
+ * come from randomly shifted low-discrepancy (Weyl) sequences. For example, successive injected crashes cover
+ * the hosts evenly. The second failures injected after those crashes are also spread evenly. Each kind of
+ * failure has its own random stream, so adding a kind does not affect the others.
  */
 import { StateArrays } from "../../kernel/arrays.ts";
 import { Streams } from "../../kernel/streams.ts";
@@ -12,32 +11,36 @@ import type { BranchPoint } from "./branch-path.ts";
 import type { SourceClass } from "./source-classes.ts";
 
 /**
- * Importance sampling injects failures into groups of similar failure modes, such as the crashes of identical
- * hosts. Each random choice has its own dimension of a low-discrepancy (quasi-random) sequence: when the
- * group's first failure is injected, which member fails, and how long the repair takes.
+ * The indices of the three choices that importance sampling makes when it injects a failure. Each is one
+ * dimension of a quasi-random sequence:
+ * - `timing`: the time of the injection.
+ * - `member`: the component that fails, such as one of several identical hosts.
+ * - `repair`: the repair time.
  */
 export const DIMENSIONS = { timing: 0, member: 1, repair: 2 };
 
 /**
- * The step sizes of the Weyl sequence (a low-discrepancy sequence) from one failure that importance sampling
- * injects to the next, within one simulated history. Square roots of distinct primes are rationally
- * independent, which keeps the dimensions uncorrelated.
+ * The step sizes of the quasi-random (Weyl) sequences, one per entry of `DIMENSIONS` (timing, failing member
+ * and repair time). The nth injected failure of a class uses the number (start + n * step) mod 1. Square
+ * roots of distinct primes are rationally independent, which keeps the sequences uncorrelated.
  */
 const STEPS_ALONG_PATH = [2, 3, 5].map(Math.sqrt);
 /**
- * The step sizes of the Weyl (low-discrepancy) sequence that spreads random draws evenly across branches. A
- * branch is a copy of the simulation with an injected failure, and can have branches of its own. The sequence
- * steps between branches that begin with the same kind of failure. Each nesting depth has three step sizes:
- * for when the failure occurs, what fails, and how long the repair takes.
+ * The step sizes of the Weyl sequences that keep similar branches from repeating each other's choices. A
+ * branch is a copy of the simulation with an injected failure. It draws three numbers in [0, 1) to choose
+ * further failures: their time, what fails, and the repair time. The nth branch that began with the same kind
+ * of failure adds n * step to each number, modulo 1. Across those branches, each number then covers [0, 1)
+ * evenly. Each nesting depth uses three of these steps.
  */
 const STEPS_ACROSS_PATHS = [7, 11, 13, 17, 19, 23, 29, 31, 37, 41, 43, 47].map(Math.sqrt);
 
 export class LowDiscrepancySequence {
   private readonly streams: Streams;
   /**
-   * Importance sampling injects failures into copies of the simulation, and copies can be nested. This is the
-   * sequence number of the outermost copy now running, among the replication's outermost copies that inject
-   * the same kind of failure. It is 0 while no copy is running.
+   * The index of the running top-level branch, among those that began with the same kind of failure. A
+   * top-level branch is a copy of the main simulation with an injected failure. For example, the index is 2
+   * throughout the replication's third such branch with a host crash. `draw` uses it to shift the
+   * quasi-random numbers. It is 0 while no branch is running.
    */
   private outerIndex = 0;
   private depth = 0;
@@ -50,9 +53,9 @@ export class LowDiscrepancySequence {
   }
 
   /**
-   * Seeds the low-discrepancy (quasi-random) numbers with which importance sampling injects failures.
-   * `branchPoints` lists the failures already injected into this copy of the simulation, and is empty for the
-   * original replication.
+   * Seeds the sequence for the main simulation, or for a copy of it with injected failures. `branchPoints`
+   * lists those failures, and is empty for the main simulation. The list identifies the copy, so that each
+   * copy gets its own reproducible numbers.
    */
   begin(seed: string, replication: number, branchPoints: readonly BranchPoint[]): void {
     this.outerIndex = branchPoints[0]?.count ?? 0;
@@ -64,9 +67,9 @@ export class LowDiscrepancySequence {
   }
 
   /**
-   * Returns the random starting value, in [0, 1), of an evenly spread sequence for injecting failures of the
-   * kind `sourceClass`. `dimension` selects what the sequence decides: the time, what fails, or the repair
-   * duration. Call this once per dimension, in order.
+   * Draws the starting value, in [0, 1), of one quasi-random sequence for the failure class `sourceClass`.
+   * `dimension` says what the sequence chooses for injected failures (see `DIMENSIONS`). Each call consumes a
+   * random number, so always call it in the same order: timing, member, repair.
    */
   draw(sourceClass: number, dimension: number): number {
     const step =

@@ -30,10 +30,10 @@ import { type SourceClass, sourceClasses } from "./source-classes.ts";
 const ROUNDS: readonly number[] = [2, 4, 12];
 
 /**
- * The minimum number of simulated events that a replication may spend on branches, the copies of the
- * simulation in which importance sampling injects an extra failure. If the replication has more events of its
- * own, that number is the budget. Systematic sampling spreads branches so evenly that many in one replication
- * are more informative than the same number over several.
+ * The lower bound on a replication's budget for simulating injected failures, in events. The budget normally
+ * equals the event count of the main simulation, which is too low for small models. Injections within one
+ * replication are evenly spaced, so many in one replication give less variance than the same number spread
+ * over several.
  */
 const MIN_BRANCH_EVENTS = 50_000;
 
@@ -44,23 +44,25 @@ const MIN_BRANCH_EVENTS = 50_000;
  */
 const PILOT_EVEN_SHARE = 0.5;
 /**
- * After the pilot run, the fraction of importance sampling's budget of simulated events that is divided
- * equally among all combinations of failure type and system state (such as healthy or in maintenance).
+ * The fraction of the importance-sampling effort that the final plan spreads evenly, whatever the pilot run
+ * found. Each pair of failure class and system state, such as "host crashes during maintenance", gets an
+ * equal share.
  */
 const FINAL_EVEN_SHARE = 0.1;
 
 /**
- * Configures an optional extra round of the trial run that tunes importance sampling, before its last round.
- * Failures may leave instances in a worse placement in only one replication in ten, which a dozen
- * replications can miss. This round therefore runs more `replications`, each injecting only a `fraction` of
- * the planned failures. It is skipped if it would cost more than `maxCost` regular replications.
+ * Configures an optional extra round of the pilot run, which tunes importance sampling. The round measures
+ * how much replications differ from one another. A rare event with lasting effects, such as two quorum
+ * members ending up in one rack, is easily missed in a dozen replications. This round therefore runs more
+ * `replications`, each injecting only a `fraction` of the planned failures. It is skipped if it would cost
+ * more than `maxCost` regular replications.
  */
 const SURVEY = { replications: 48, fraction: 1 / 32, maxCost: 6 };
 
 /**
- * The result of an earlier pilot run (a short run that tunes importance sampling) on a similar model. `plan`
- * says how often to start a branch, a copy of the simulation with an injected failure. `branchFraction` is
- * the fraction of the default budget of simulation events that proved worth spending on branches.
+ * The importance-sampling settings already tuned for a similar model, used as a starting point. `plan` says
+ * how often to inject each kind of failure. `branchFraction` is the multiplier on the effort spent simulating
+ * those failures: 1 for full effort, 1/2 for half, and so on.
  */
 export interface PriorPilot {
   readonly plan: BranchPlan;
@@ -73,8 +75,8 @@ export class PilotPlanner {
   private readonly statistics: PilotStatistics;
   private mayReduceBranches: boolean;
   /**
-   * Scales the effort spent on importance sampling, measured in events simulated after injected failures. 1
-   * is the default budget. The value is lower if the full budget is not worth spending.
+   * A multiplier (1, 1/2, 1/4, ...) on the number of events spent simulating injected failures. It is below 1
+   * if running more replications is a better use of the time.
    */
   branchFraction: number;
   /**
@@ -140,9 +142,9 @@ export class PilotPlanner {
   }
 
   /**
-   * Trades branches (copies of the simulation with an injected failure) for more replications if that is more
-   * efficient. In that case, it lowers `branchFraction`, the fraction of planned branches that are simulated,
-   * and schedules one last round of tuning replications.
+   * Checks whether fewer injected failures per replication, and more replications, would give better
+   * precision for the same CPU time. If so, it lowers `branchFraction`, and schedules one last round of the
+   * pilot run to retune the injection rates.
    */
   private reduceBranches(round: readonly PilotStatistics[], nominalEvents: number, events: number): void {
     const variances = (plan: BranchPlan) => branchingVariances(this.sources, this.statistics, plan);
@@ -167,16 +169,15 @@ export class PilotPlanner {
 const CANDIDATE_FRACTIONS = 6;
 
 /**
- * Returns the fraction (1, 1/2, 1/4, ...) of the planned branches that is worth simulating. A branch is a
- * copy of the simulation in which importance sampling injects an extra failure. The fraction minimizes
- * variance times simulation effort for the least precise statistic, such as one service's downtime. Fewer
- * branches can be better, because they cannot reduce the variance from lasting effects of naturally occurring
- * failures, such as a quorum member that was replaced in another member's rack.
- *
- * `round` holds the statistics of individual pilot replications. `observed` holds each statistic's relative
- * variance due to branching in those replications, and `planned` holds the same if all planned branches run.
- * `nominalEvents` is the event count of one replication without branches, and `branchEvents` is that of its
- * planned branches.
+ * Returns the factor (1, 1/2, 1/4, ...) by which to scale the number of injected failures. It minimizes
+ * variance times effort for the least precise statistic, such as one service's downtime. Injecting fewer can
+ * be better, because some variance comes from differences between replications, and only more replications
+ * reduce it.
+ * - `round`: the results of each pilot replication.
+ * - `observed`: each statistic's relative variance from injection, at the rates that the pilot used.
+ * - `planned`: the same variance, predicted for factor 1.
+ * - `nominalEvents`: the events per replication without injection.
+ * - `branchEvents`: the additional events at factor 1.
  */
 export function bestBranchFraction(
   round: readonly PilotStatistics[],

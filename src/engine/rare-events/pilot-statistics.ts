@@ -25,9 +25,9 @@ export interface PilotStatistics {
    */
   readonly totals: Float64Array;
   /**
-   * The time in seconds during which failures could occur, multiplied by the importance-sampling weight.
-   * There is one entry for each system state (such as healthy or in maintenance) and, within it, each class
-   * of similar failures.
+   * The seconds spent in each system state, such as healthy or in maintenance, multiplied by the
+   * importance-sampling weight. There is a separate entry for each failure class, such as the crashes of one
+   * cluster's hosts. The index is `state * classes + class`.
    */
   readonly exposure: Float64Array;
   /**
@@ -48,10 +48,9 @@ export interface PilotStatistics {
    */
   readonly branchSeconds: Float64Array;
   /**
-   * Sums of squares for estimating the variance of each statistic in `totals`. The sum is over branches, the
-   * copies of the simulation in which a failure is injected. Each term is the square of what a branch and its
-   * sub-branches add to the statistic, scaled as if the branch had weight 1. Each array is indexed by the
-   * category of system state at the injection, and then by the type of the injected failure.
+   * Sums of squares for estimating the variance of each statistic in `totals`. For downtime, each injected
+   * failure adds the square of the downtime that follows it. The array is indexed as `[statistic][cell]`. A
+   * cell pairs a system state with a failure class, such as "host crashes during maintenance".
    */
   readonly squares: readonly Float64Array[];
 }

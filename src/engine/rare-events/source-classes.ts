@@ -22,8 +22,8 @@ export interface SourceClass {
    */
   readonly odds?: number;
   /**
-   * The approximate duration, in seconds, of a naturally occurring failure of this kind. Importance sampling
-   * injects no failures during that time.
+   * The approximate duration of one failure of this class, in seconds. `unseenShare` uses it to estimate the
+   * fraction of time that the system spends with such a failure.
    */
   readonly lasts: number;
 }
@@ -48,11 +48,12 @@ export function sourceClasses(model: Model): SourceClass[] {
 }
 
 /**
- * Returns an upper bound on the fraction by which importance sampling may overestimate downtime. Time spent
- * with a naturally occurring failure gets weight 0, because copies of the simulation with injected failures
- * already represent that time. This is unbiased on average, but a run that happens to contain no natural
- * failure counts the time twice. The error matters for failures that last for months, such as undetected
- * faults. `horizon` is the length of a replication, in seconds.
+ * Returns an upper bound on the fraction by which importance sampling may overestimate downtime. The error
+ * comes from counting some time twice. For example, suppose that a rare fault is present for 1 year in 100.
+ * Copies of the simulation with the fault injected account for that year, so the main simulation should
+ * account for only 99 years. If it never has the fault by chance, it accounts for all 100, and 101 years are
+ * counted: 1% too many. This matters for failures that last for months, such as undetected faults. `horizon`
+ * is the length of a replication, in seconds.
  */
 export function unseenShare(classes: readonly SourceClass[], horizon: number, replications: number): number {
   // By the rule of three, a failure expected three times or more is seen at least once with 95 % probability.
@@ -81,9 +82,11 @@ const withoutNumbers = (name: string) => name.replace(/\d+/g, "#");
 const SMALL_GROUP_SHARE = 1 / 6;
 
 /**
- * Labels each host so that importance sampling can treat hosts with the same label as similar. The label is
- * the cluster's name without numbers. Hosts in a small group that forms a quorum, or that a service requires,
- * get the suffix " (few)", so their failures are sampled separately.
+ * Labels each host so that importance sampling can group the failures of similar hosts. The label is the
+ * cluster's name with numbers masked, so that "cell-1" and "cell-2" share a group. Hosts in a small, critical
+ * set get the suffix " (few)", so that they are sampled separately. A set is critical if it forms a quorum or
+ * a service requires it. It is small if it makes up less than `SMALL_GROUP_SHARE` of the cluster, such as 3
+ * hosts out of 100.
  */
 function kindsOfHosts({ clusters, hosts, quorums, services }: Model): string[] {
   const kinds = hosts.map(({ cluster }) => withoutNumbers(clusters[cluster].name));
@@ -141,10 +144,9 @@ function sourcesOf(model: Model): FailureSource[] {
 }
 
 /**
- * The highest failure probability per rollout at which importance sampling injects extra rollout failures.
- * Likelier failures are left to occur naturally. The limit exists because the yearly statistics treat
- * injected failures as a Poisson process. That turns a probability p into 1 - exp(-p), which is close to p
- * only for small p.
+ * Importance sampling injects a rollout failure only if its natural probability per rollout is at most this
+ * value. The yearly statistics treat injected failures as a Poisson process. That turns a probability p into
+ * 1 - exp(-p), which is accurate only for small p.
  */
 const MAX_FORCED_PROBABILITY = 0.1;
 

@@ -22,10 +22,11 @@ export function stratumCount(classes: number): number {
 }
 
 /**
- * Converts the number of a stratum (category of system state for importance sampling) from one model's
- * numbering to another's. The numbers differ because each kind of failure has its own stratum. `classes` is
- * the number of kinds in the other model. `classIndices` gives each kind's index there, or -1 if it is
- * missing. Returns undefined for the stratum of a missing kind.
+ * Converts a stratum number from one model's numbering to another's. A stratum is a system state, such as
+ * "healthy" or "one host crash in progress". Each failure class adds one stratum, so models with different
+ * classes number their strata differently. `classes` is the number of classes in the target model.
+ * `classIndices` gives each class's index there, or -1 if it is missing. Returns undefined if the target
+ * model lacks the stratum.
  */
 export function translateStratum(
   stratum: number,
@@ -39,9 +40,9 @@ export function translateStratum(
 }
 
 /**
- * Returns the stratum (the category of system state that importance sampling distinguishes) for one or more
- * `failures` in progress. A single failure has one stratum per kind of failure: `first` is the index of its
- * kind, and `classes` is the number of kinds. With several failures, only their number matters.
+ * Returns the number of the stratum (system state) while failures are in progress. `failures` is how many
+ * there are, at least 1. With one failure, the stratum depends on its class index, `first`. With several, it
+ * depends only on their count. `classes` is the total number of failure classes.
  */
 export function stratumAfter(failures: number, first: number, classes: number): number {
   return failures === 1 ? AFTER_FIRST + first : AFTER_FIRST + classes + Math.min(failures, MAX_FAILURES) - 2;

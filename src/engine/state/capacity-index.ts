@@ -94,9 +94,9 @@ export class CapacityIndexes {
   private readonly arrays: StateArrays;
   private readonly known = new Map<string, CapacityIndex>();
   /**
-   * Finds the capacity indexes (search trees over the free capacity of hosts) that contain a host. For each
-   * host, it holds the first entry of a linked list with one entry per tree. For each entry, `index` holds
-   * the tree, `position` the host's position in it, and `next` the following entry or -1.
+   * For each host, the head of a linked list of the capacity indexes (search trees) that contain the host.
+   * The list entries are stored in the three parallel arrays below. `index` is the tree, `position` is the
+   * host's position in that tree, and `next` is the following entry or -1.
    */
   private readonly first: Int32Array;
   private readonly index: CapacityIndex[] = [];

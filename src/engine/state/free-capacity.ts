@@ -1,8 +1,9 @@
 /**
- * Speeds up the search for a host with free capacity by choosing which search indexes to use. Each cluster
- * has one index over all its hosts, but searching it is slow if placement rules reject nearly every host.
- * Large clusters therefore have more indexes. A rule that can forbid most hosts or failure domains gets one
- * index for each of them. A host affinity rule that allows few hosts gets one index over those hosts.
+ * Speeds up the search for a host with free capacity. A capacity index is a search tree over a set of hosts.
+ * Each cluster has one over all its hosts, but searching it is slow if placement rules reject nearly every
+ * host. Large clusters therefore also have smaller indexes. For example, a rule that spreads instances over
+ * racks gets one index per rack, so only the allowed racks are searched. A host affinity rule that allows few
+ * hosts gets one index over those hosts.
  */
 import type { StateArrays } from "../../kernel/arrays.ts";
 import { NONE } from "../../kernel/none.ts";
@@ -23,9 +24,9 @@ export type DisjointIndexes = readonly CapacityIndex[];
 export type RuleFilter = (rule: Rule) => boolean;
 
 /**
- * A host search can use a separate capacity index for each place (host or failure domain) that a placement
- * rule allows. It does so only if the number of those places is at most this fraction of the cluster's host
- * count. With more places, a search of the whole cluster quickly finds a valid host.
+ * The threshold for searching only the hosts or failure domains that a placement rule allows, as a fraction
+ * of the cluster's host count. For example, in a cluster of 800 hosts, up to 100 allowed racks are searched
+ * one by one. With more, a search of the whole cluster quickly finds a valid host.
  */
 const MAX_PLACE_SHARE = 1 / 8;
 
@@ -40,10 +41,10 @@ export class FreeCapacity {
   private readonly model: Model;
   private readonly rules: Rules;
   /**
-   * For each placement rule, any extra search indexes for finding hosts with free capacity. A host affinity
-   * rule that allows at most half the hosts has one index over those hosts. In a large cluster, a spreading
-   * rule that can forbid most locations has one index per failure domain (or host) that it spreads over, and
-   * a last one for all other hosts.
+   * For each placement rule, extra indexes that speed up the search for a host with free capacity, or
+   * undefined if it has none. A host affinity rule that allows at most half the hosts has one index over
+   * those hosts. In a large cluster, a rule that spreads instances over racks, for example, can have one
+   * index per rack. A final index holds the hosts that are in no rack.
    */
   private readonly ofRule: readonly (DisjointIndexes | undefined)[];
 
@@ -68,9 +69,10 @@ export class FreeCapacity {
   }
 
   /**
-   * Narrows the search for a host for `instance`. Returns search trees over the hosts allowed by its most
-   * restrictive enforced placement rule. Returns undefined if no rule leaves only a small share of the
-   * cluster, in at most `most` hosts or failure domains.
+   * Narrows the search for a host for `instance`, using the enforced placement rule that allows the fewest
+   * hosts. Returns search trees over those hosts, or undefined if the whole cluster must be searched. A rule
+   * that allows too many hosts is ignored. So is an anti-affinity or spread rule that allows more than `most`
+   * hosts or failure domains.
    */
   confining(instance: number, isEnforced: RuleFilter, most = Infinity): DisjointIndexes | undefined {
     const { start, items } = this.rules.ofInstance;
@@ -89,11 +91,14 @@ export class FreeCapacity {
   }
 
   /**
-   * Narrows the search for a host under a placement rule, such as anti-affinity. Finds the hosts or failure
-   * domains that hold at least `least` and fewer than `limit` of the rule's instances, not counting the one
-   * being placed. Returns a search tree of free host capacity for each. `position` identifies the rule and
-   * that instance, as an index into `rules.ofInstance`. The rule must be tracked in `rules.byCount`. Returns
-   * undefined if the matches exceed `most` or a fixed fraction of the cluster's host count.
+   * Narrows the search for a host under a placement rule, such as one that spreads instances over racks.
+   * Selects the racks (or other failure domains, or hosts) that hold at least `least` and fewer than `limit`
+   * of the rule's instances. The instance being placed is not counted. Returns one search tree of hosts per
+   * selected rack.
+   * Returns undefined if the number of racks would exceed `most`, or `MAX_PLACE_SHARE` times the cluster's
+   * host count.
+   * `position` is an index into `rules.ofInstance.items`, which has one entry per pair of instance and rule.
+   * `rules.byCount` must be defined for the rule.
    */
   withOthers(position: number, least: number, limit: number, most = Infinity): DisjointIndexes | undefined {
     const rule = this.rules.ofInstance.items[position];
@@ -108,12 +113,14 @@ export class FreeCapacity {
   }
 
   /**
-   * Searches the failure domains (or hosts) over which a placement rule spreads its instances, and returns
-   * whether one suits the instance being placed. A domain suits it if all of these hold:
-   * - It has at least `least` and fewer than `limit` of the rule's other instances.
+   * Returns whether some failure domain (or host) can take an instance under a placement rule. The domain
+   * must meet three conditions:
+   * - It holds n of the rule's other instances, where `least` <= n < `limit`.
    * - One of its hosts accepts new instances.
    * - `test` returns true for the search tree of its hosts' free capacity.
-   * `position` is the entry in `rules.ofInstance` that pairs the instance with the rule.
+   *
+   * Each instance has one entry in `rules.ofInstance.items` for each of its rules. `position` is the index of
+   * the entry to check.
    */
   isAnyWithOthers(
     position: number,
@@ -138,8 +145,9 @@ export class FreeCapacity {
         if (place !== at && place !== to && passes(place)) return true;
       }
     }
-    // Test the instance's current host or failure domain, and the one it is migrating to, separately. Their
-    // instance counts include the instance itself.
+    // The loop above looks up failure domains by how many instances they hold. That count includes this
+    // instance in its current domain (`at`) and its migration target (`to`), so the loop skipped both. Check
+    // whether either can take the instance. Last, try the hosts that are in none of the rule's domains.
     return (
       (at !== NONE && passes(at)) || (to !== at && to !== NONE && passes(to)) || passes(indexes.length - 1)
     );
@@ -157,8 +165,9 @@ function hostsByPlace({ places, placeOfHost }: Rule, hosts: readonly number[]): 
 }
 
 /**
- * Returns those of `hosts` that a host affinity rule allows, wrapped in a one-element array. Returns
- * undefined if the rule allows more than half of them, and so narrows the choice too little.
+ * Returns the hosts that a host affinity rule allows, so that the search for a free host can skip the rest.
+ * The result is a list with one group of hosts. Returns undefined if the rule allows more than half of
+ * `hosts`, because a separate search would then save little.
  */
 function narrowPinHosts({ allowed }: Rule, hosts: readonly number[]): number[][] | undefined {
   const allowedHosts = hosts.filter((host) => allowed[host] === 1);

@@ -1,8 +1,11 @@
 /**
- * Tracks which copy of the simulation is running, and its importance-sampling weight (likelihood ratio). It
- * is either the original replication or a branch, a copy in which an extra failure is injected. An outage
- * counts with the weight in effect when it ends. The weight is 1 in the original and small in a branch. It is
- * 0 during a natural failure that branches already account for, which avoids counting it twice.
+ * Tracks which copy of the simulation is running, and that copy's importance-sampling weight (likelihood
+ * ratio). The copy is either the original replication or a branch, in which an extra failure is injected. An
+ * outage counts with the weight in effect when the outage ends. The weight is:
+ * - Small in a branch.
+ * - Normally 1 in the original.
+ * - 0 while the original goes through a failure that branches also simulate, so that the failure is not
+ *   counted twice.
  */
 import type { StateArrays } from "../../kernel/arrays.ts";
 import { type Distribution, sample } from "../../kernel/distributions.ts";
@@ -37,9 +40,9 @@ export class Path {
   }
 
   /**
-   * The importance-sampling weight of the sequence of events now being simulated. A sequence with injected
-   * failures is simulated more often than it would really occur, so its results are multiplied by this
-   * weight: its expected number of occurrences per replication.
+   * The importance-sampling weight by which the results of the current sequence of events are multiplied.
+   * Injecting failures makes a sequence occur more often than it really would, and the weight corrects for
+   * that. For example, 0.001 means that the sequence stands for one occurrence per 1,000 replications.
    */
   get weight(): number {
     return this.weightNow[0];

@@ -17,8 +17,8 @@ import type { Rule } from "../../model/rules.ts";
 import { Tallies } from "./tallies.ts";
 
 /**
- * Placement rules count their instances per location. A rule that pins instances to certain hosts treats all
- * other hosts as one location with this index, so the count there is its number of violations.
+ * The index of the only counter that a host affinity rule has. It counts the instances that are on hosts
+ * which the rule forbids.
  */
 const FORBIDDEN = 0;
 
@@ -70,9 +70,10 @@ export class Rules {
    */
   readonly to: Int32Array;
   /**
-   * Tracks which failure domains have a host yet, because hosts can join a cluster late and topology spread
-   * ignores domains without one. The key is a mapping from host to domain. `isThere` flags the domains in
-   * which a host has joined, and `rules` lists the placement rules to update when another domain is flagged.
+   * Tracks which failure domains have a host yet. Hosts can join a cluster late, and topology spread ignores
+   * domains without a host. There is one entry per way of grouping hosts, such as by rack. Its key is the
+   * array that gives each host's rack. `isThere` is 1 for each rack in which a host has joined. `rules` lists
+   * the placement rules to update when a rack gets its first host.
    */
   private readonly awaiting = new Map<
     Int32Array,
@@ -216,9 +217,12 @@ export class Rules {
   }
 
   /**
-   * For one instance under one placement rule, lists how many of the rule's other instances it could share a
-   * host or failure domain with. `position` identifies that pair of instance and rule. The list is ascending
-   * and may include counts that no host has. The rule must have an entry in `byCount`.
+   * Lists how many of a placement rule's other instances one instance could share a failure domain (or host)
+   * with, in ascending order. For example, racks that hold 0, 2, 2 and 3 other instances give [0, 2, 3]. The
+   * list may also contain counts that no rack has: 0, for one, is always included.
+   *
+   * Each instance has one entry in `ofInstance.items` for each of its rules. `position` is the index of that
+   * entry. The rule must have an entry in `byCount`.
    */
   possibleOtherCounts(position: number): number[] {
     const rule = this.ofInstance.items[position];
@@ -230,9 +234,9 @@ export class Rules {
   }
 
   /**
-   * Counts the hosts or failure domains that hold at least `least` and fewer than `limit` of the instances
-   * covered by the placement rule `rule`. The rule must have an entry in `byCount`, which groups them by
-   * instance count.
+   * Counts the failure domains (or hosts) that hold at least `least` and fewer than `limit` instances of the
+   * placement rule `rule`. Call this only for a rule whose domains are indexed by instance count in
+   * `byCount`.
    */
   placesBetween(rule: number, least: number, limit: number): number {
     const places = this.byCount[rule] as QueueSet;

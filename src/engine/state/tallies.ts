@@ -17,26 +17,27 @@ const SPARSE_ITEMS_MAX = 32;
 export interface TallySize {
   readonly places: number;
   /**
-   * An exclusive upper bound on the sum of all counts in the tally. For example, a tally of 3 instances per
-   * rack needs at least 4.
+   * A number greater than the most items (such as instances) that the tally will ever hold, summed over all
+   * places (such as racks). It determines how much storage the tally gets.
    */
   readonly things: number;
   /**
-   * Whether to track the lowest number of items, such as instances, on any one host or failure domain. If so,
-   * those with no items need a counter too, which rules out sparse storage.
+   * Whether to track the lowest count, such as the number of instances in the emptiest rack. If true, every
+   * rack gets a counter, even an empty one.
    */
   readonly hasFewest: boolean;
 }
 
 export class Tallies {
   /**
-   * The minimum of each tally, a count of items (such as instances) per host or failure domain. Only hosts
-   * and domains registered with the method `open` are considered.
+   * The lowest count in each tally. A tally is a set of counters, such as the number of instances in each
+   * rack. In that example, the lowest count is that of the emptiest rack. Only racks registered with the
+   * method `open` are compared.
    */
   readonly fewest: Int32Array;
   /**
-   * For each tally (a count of items, such as instances, per host or failure domain), the highest count on
-   * any one host or domain.
+   * The highest count in each tally. A tally is one set of counters, such as one placement rule's instances
+   * per rack. Its entry is then the number of instances in the fullest rack.
    */
   readonly most: Int32Array;
   /**
@@ -49,9 +50,9 @@ export class Tallies {
   private readonly firstPlace: Int32Array;
   private readonly firstLevel: Int32Array;
   /**
-   * 1 for each tally (a count of items per host or failure domain) that is stored sparsely. Instead of a
-   * counter for every host or domain, it has one (count, host or domain) pair per possible item. A pair with
-   * count 0 is unused.
+   * 1 for each tally (set of counters) that saves memory by omitting zero counts. For example, 3 instances on
+   * 1,000 hosts occupy at most 3 hosts. Such a tally stores a few (count, host) pairs instead of 1,000
+   * counters. A pair with count 0 is unused.
    */
   private readonly isSparse: Uint8Array;
 
@@ -78,8 +79,9 @@ export class Tallies {
   }
 
   /**
-   * Adds an empty host or failure domain to those compared by the set of counters `tally`, so their minimum
-   * count (`fewest`) becomes 0. Nothing may have been counted in that host or domain before.
+   * Registers one more empty location, such as a rack that just got its first host. `tally` selects a set of
+   * counters, such as one placement rule's instances per rack. Its lowest count, `fewest[tally]`, becomes 0.
+   * The rack need not be identified, because this only increments the number of empty racks.
    */
   open(tally: number): void {
     this.add(this.firstLevel[tally], 1);
@@ -87,8 +89,9 @@ export class Tallies {
   }
 
   /**
-   * Moves one counted item (such as an instance) from the location `from` to the location `to` (such as
-   * racks), in the set of counters `tally`. Pass -1 as `from` to add an item, or as `to` to remove one.
+   * Updates the counts when an item moves, such as an instance from rack `from` to rack `to`. `tally` selects
+   * the set of counters, such as one placement rule's instances per rack. Pass -1 as `from` to add an item,
+   * or as `to` to remove one.
    */
   move(tally: number, from: number, to: number): void {
     if (from === to) return;
@@ -109,9 +112,9 @@ export class Tallies {
   }
 
   /**
-   * Returns the index in `counts` that holds how many items of `tally` (a set of counted items, such as
-   * instances) are in `place` (a host or failure domain). A sparse tally stores (count, place) pairs for
-   * occupied places only, so for an empty place the result is the index of an unused pair.
+   * Returns the index in `counts` of one counter, such as the number of instances that placement rule `tally`
+   * has in rack `place`. A sparse tally has no counter assigned to an empty rack. In that case, the result is
+   * the index of a spare counter, which holds 0.
    */
   private indexOf(tally: number, place: number): number {
     if (this.isSparse[tally] === 0) return this.firstPlace[tally] + place;

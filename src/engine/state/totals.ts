@@ -24,8 +24,8 @@ export class Totals {
    */
   readonly claimOf: Int32Array;
   /**
-   * The number of instances in each lifecycle phase. `byClaim` counts per set of instances in one cluster
-   * with equal CPU and memory reservations. `byCluster` counts per cluster.
+   * The number of instances in each lifecycle phase, by reservation size. Instances in one cluster that
+   * reserve the same CPU and memory share an ID, given by `claimOf`. The index is PHASES * ID + phase.
    */
   private readonly byClaim: Int32Array;
   private readonly byCluster: Int32Array;

@@ -8,8 +8,8 @@ import { type InputRow, type InputTable, type IsHeader, normalizeCell } from "./
 
 export function csvTable(file: string, text: string, isHeader: IsHeader): InputTable {
   const top: (readonly string[])[] = [];
-  // Collect the first lines through the callback with which the parser looks for the header. The callback
-  // rejects every line, so the parser gives up without reading the rest of the file.
+  // Read only the first few lines. The parser offers each of them to this callback as a possible header.
+  // Returning false for all of them makes the parser stop without reading the rest of the file.
   parseCsv(text, (cells) => {
     top.push(cells);
     return false;

@@ -1,7 +1,8 @@
 /**
  * Defines the RVTools sheets and columns that the import reads. A column can have its heading from RVTools 4,
- * from an older version, or from the RVTools option `-DBColumnNames`. With that option, a heading is the
- * sheet name followed by the usual heading, as in vInfoCPUs, or by another word.
+ * from an older version, or from the RVTools option `-DBColumnNames`. That option usually prefixes the sheet
+ * name, so "CPUs" becomes "vInfoCPUs". Irregular headings, such as "vInfoGuestHostName" for "DNS Name", are
+ * listed explicitly.
  */
 import { basename } from "node:path";
 import { mapValues } from "../../scenario/paths.ts";

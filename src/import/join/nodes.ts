@@ -75,8 +75,8 @@ function addZones({ hosts, vms }: InventoryCluster): void {
   const agreed = (group: readonly Vm[] = []) =>
     group.every(({ zone }) => zone === group[0].zone) ? group[0]?.zone : undefined;
   const onHosts = new Map(grouped(nodes, ({ host }) => host));
-  // If any host has a zone already, assume no cluster-wide zone: the Kubernetes nodes may occupy just one of
-  // a cloud's zones.
+  // If all Kubernetes nodes are in one zone, assume that all hosts are in it too. Skip this if any host
+  // already has a zone. The hosts may then span several zones, of which Kubernetes uses only one.
   const clusterZone = hosts.some(({ place }) => place.zone !== undefined) ? undefined : agreed(nodes);
   for (const host of hosts)
     host.place = { ...host.place, zone: host.place.zone ?? clusterZone ?? agreed(onHosts.get(host)) };

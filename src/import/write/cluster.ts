@@ -21,8 +21,8 @@ export interface WrittenCluster {
 }
 
 /**
- * Generates the YAML of one cluster. `isFirst` tells a vSphere cluster that no earlier cluster runs vCenter.
- * vCenter is then placed in this cluster, unless its hosts are too small.
+ * Generates the YAML of one cluster. `isFirst` is true if this is a vSphere cluster and vCenter has not yet
+ * been placed in any cluster. vCenter is then placed in this one, unless its hosts are too small.
  */
 export function writeCluster(context: ClusterWriteContext, isFirst: boolean): WrittenCluster {
   const { cluster, names } = context;
@@ -61,10 +61,12 @@ export function writeCluster(context: ClusterWriteContext, isFirst: boolean): Wr
 }
 
 /**
- * Returns, in the field `open`, the host groups that can run instances. Controller hosts are left out on
- * platforms that keep instances off them. There are two exceptions: no imported host is marked as a
- * controller (the platform then picks three), or a controller runs VMs in the imported data. In those cases,
- * `open` holds all groups and `hasControllers` is true.
+ * Returns the host groups that can run instances, as `open`. Some platforms reserve controller hosts for the
+ * control plane, so those hosts are normally left out. `hasControllers` is true if `open` includes them
+ * anyway, which happens in two cases:
+ * - The imported data shows VMs on a controller.
+ * - The imported data does not say which hosts are controllers, so the platform will pick three hosts from
+ *   `open`.
  */
 function eligibleHosts({ cluster }: ClusterWriteContext, hostGroupList: readonly HostGroup[]) {
   const others = hostGroupList.filter(({ hosts }) => !hosts[0].isController);

@@ -1,6 +1,6 @@
 /**
- * Estimates the CPU demand of a cluster's VMs. Real clusters have several vCPUs per core, so the default
- * utilization of 30 % would overload most of them.
+ * Estimates the CPU demand of a cluster's VMs. By default, the simulator assumes that each vCPU is 30 % busy.
+ * That would overload most real clusters, which have several vCPUs per physical core.
  */
 import { type InventoryCluster, sum } from "../inventory.ts";
 import { defaultsOf } from "../platform-defaults.ts";
@@ -11,8 +11,9 @@ import { type HostGroup, totalCapacity } from "./hosts.ts";
 const BUSY_MAX = 0.5;
 
 /**
- * Returns the scenario key `demand` (mean CPU utilization): the cores that were busy at export time, as a
- * percentage of the vCPUs.
+ * Returns the cluster's `demand` setting (key, value and comment), which is the mean utilization of a vCPU.
+ * The mean is estimated from one snapshot: the cores busy at export time, divided by the number of vCPUs. If
+ * the exports report no CPU usage, a value is assumed.
  */
 export function demandOf(
   { vms, hosts, platform }: InventoryCluster,

@@ -25,9 +25,9 @@ export class EstateDomains {
   readonly #supplies = new Map<InventoryHost, InventoryDomain[]>();
   readonly #all: InventoryDomain[];
   /**
-   * The kinds of connection (switch, power feed) that the generated scenario need not list for each host.
-   * Writing `1 of switch` or `1 of feed` on each rack already gives every host the connections that the
-   * inventory shows.
+   * Contains "switch" if every host is connected to exactly the switches nearest to it, such as those in its
+   * own rack. Likewise, contains "feed" for power feeds. The generated scenario then needs only `1 of switch`
+   * or `1 of feed` on each rack, instead of a list for each host.
    */
   readonly #nearest: readonly Supply[];
 
@@ -185,9 +185,10 @@ function keyOf({ place }: InventoryHost, levels: readonly Level[]): string {
 }
 
 /**
- * Returns the kinds of location (site, room, rack and so on) from the outermost to the innermost. The kind
- * "zone" is inserted as far out as possible without splitting a room or rack, and is omitted if there are
- * fewer than two zones.
+ * Returns the kinds of location (site, room, rack and so on) from the outermost to the innermost. "zone"
+ * comes right after the innermost kind that spans several zones, or first if none does. For example, if a
+ * room spans two zones but no smaller location does, "zone" follows "room". It is omitted if there are fewer
+ * than two zones.
  */
 function levelsOf(hosts: readonly InventoryHost[]): Level[] {
   if (new Set(hosts.flatMap(({ place }) => place.zone?.toLowerCase() ?? [])).size < 2) return [...LEVELS];

@@ -24,8 +24,8 @@ export interface ClusterResources {
   /** The host groups that can run instances. */
   readonly open: readonly HostGroup[];
   /**
-   * True if some of the hosts that run the imported VMs are hosts that the platform would by default reserve
-   * for its control plane.
+   * True if VMs must be allowed on the controller hosts. By default, the platform reserves those hosts for
+   * its control plane.
    */
   readonly hasControllers: boolean;
   readonly storage: ClusterDiskStorage;
@@ -48,7 +48,7 @@ interface ClassifiedVm extends VmConstraints {
   readonly role: string | undefined;
   /** The VM's vCPUs and its memory in GiB, each rounded up to a power of two. */
   readonly sizeClass: readonly [cpu: number, memory: number];
-  /** The VM's settings, without a `storage` value that the cluster already specifies. */
+  /** The VM's settings. `storage` is set only if it differs from the cluster's default storage. */
   readonly settings: Vm["settings"];
 }
 

@@ -32,8 +32,9 @@ export function limitsOf(
   const raised = (["cpu", "memory"] as const).flatMap((kind) => {
     const usual = defaultsOf(cluster.platform).overcommit[kind];
     const used = overcommitRatio(cluster, hosts, instances, kind);
-    // The imported inventory files do not contain the overcommit limits. If the actual ratio exceeds the
-    // platform's default limit, the real limit must be higher.
+    // The exports do not contain the overcommit limits, so choose them. Keep the platform's default if the
+    // VMs fit within it. Otherwise, take the smallest of `RATIOS` that leaves 25 % headroom above the current
+    // overcommit ratio.
     const limit =
       (used <= usual ? usual : (RATIOS.find((ratio) => ratio >= HEADROOM * used) ?? Infinity)) *
       RELAXATION_FACTORS[cluster.relaxations];

@@ -25,8 +25,9 @@ export function missingIn(clusters: readonly WrittenCluster[], domains: EstateDo
   const [racks, switches, feeds] = (["rack", "switch", "feed"] as const).map((kind) => !domains.has(kind));
   const arrays = clusters.some(({ isShared }) => isShared);
   const needs = [...domains.rackNeeds, ...(switches ? ["1 of switch"] : []), ...(feeds ? ["1 of feed"] : [])];
-  // Suggest a number of racks only if no failure domains are known. Assigning racks to known rooms or zones
-  // requires a table of host locations.
+  // The commented-out YAML offers the user two example racks only if the exports describe no failure domains
+  // at all. If rooms or zones are known, the user must supply a table of host locations to say where the
+  // racks are.
   const isBare = racks && domains.written().length === 0;
   const domainLines = [
     ...(racks ? entry(1, "rack", { ...(isBare ? { count: 2 } : {}), needs: scalarOrList(needs) }) : []),

@@ -53,8 +53,8 @@ export class EstateNames {
   }
 
   /**
-   * Converts `text` from an export to a valid name. An anonymized import gets `kind` and the next number
-   * instead.
+   * Converts `text` from an export to a valid name. If the import is anonymized, ignores `text` and returns
+   * `kind` with a serial number, such as "host-01".
    */
   sanitize(kind: string, text: string): string {
     if (this.isAnonymous) {

@@ -25,8 +25,8 @@ export interface GroupPlacementInput extends VmConstraints {
   readonly zones: Zones;
   readonly open: readonly InventoryHost[];
   /**
-   * True if the hosts that may run the VMs (the field `open`) include some that the platform would by default
-   * reserve for its control plane.
+   * True if VMs must be allowed on the controller hosts. By default, the platform reserves those hosts for
+   * its control plane.
    */
   readonly hasControllers: boolean;
   /** True if the instances must start on the hosts where the exports show their VMs. */
@@ -87,9 +87,9 @@ function apartBy(
 }
 
 /**
- * Returns a map from each host's name to the number of `vms` currently on it, for the scenario key `in`,
- * which sets where a group's instances start. The map is wrapped in a list, which is empty if no host is
- * known.
+ * Returns a list such as `[{ esx1: 2, esx2: 1 }]`, which says how many of `vms` are currently on each host.
+ * The list is empty if no host is known. It is used for the scenario key `in`, which sets where a group's
+ * instances start.
  */
 function currentHosts({ names }: ClusterWriteContext, vms: readonly Vm[]): RawMap[] {
   const hosts = vms.flatMap(({ host }) => (host === undefined ? [] : names.of(host)));

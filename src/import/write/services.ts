@@ -61,8 +61,9 @@ export function proposedServices(
 }
 
 /**
- * Returns the value of the scenario key `needs` that requires `amount` (such as 80%) of `groups`. A map is
- * wrapped in a list, because a user's own `needs` replaces a list but would be merged with a map key by key.
+ * Returns the value of the scenario key `needs` that requires `amount` of `groups`, such as "80% of a + b".
+ * If that text is too long, returns the form `[{ "80% of": ["a", "b"] }]`. The outer list matters when a user
+ * overrides the generated `needs`. An override replaces a list, but would be merged with a bare map.
  */
 function needsOf(amount: string, groups: readonly string[]): string | RawMap[] {
   const reference = amountOf(amount, groups);

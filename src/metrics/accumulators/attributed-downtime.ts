@@ -102,8 +102,9 @@ export class Breakdown {
   }
 
   /**
-   * Returns the total attributed to the category `code`, such as a root cause, with one value for each
-   * replication that had outages. The array ends at the last replication in which the category occurred.
+   * Returns the downtime or outage count of the category `code`, such as a root cause, per replication. Only
+   * replications with outages are included. Trailing zeros are omitted, so the array may be shorter than the
+   * number of those replications.
    */
   of(code: number): Float64Array {
     return this.#byCode.get(code)?.values() ?? new Float64Array(0);

@@ -29,14 +29,13 @@ export function episodeDowntimes(outages: OutageLog): Float64Array {
 }
 
 /**
- * Totals the outages of each branch, a copy of the simulation in which importance sampling injected a
- * failure. Each total, such as the branch's downtime, is called an episode. `combine` computes the new total
- * from the previous one (initially 0) and the next outage's duration in seconds.
+ * Computes a running total, such as downtime, over the outages of each branch. A branch is a copy of the
+ * simulation in which importance sampling injected a failure. `combine` takes the total so far (initially 0)
+ * and the next outage's duration in seconds, and returns the new total.
  *
- * The outages of one branch can have different statistical weights, because the weight changes whenever a
- * duration is drawn with a bias toward long values. Each outage therefore produces two entries: the total
- * after it, with its weight, and the total before it, with the negated weight. Weighted sums over the entries
- * then equal weighted sums over outages.
+ * The result has up to two weighted entries per outage, because a branch's weight can change between outages.
+ * For example, an outage of weight w raises the downtime from 10 s to 30 s. Its entries are 30 s with weight
+ * w, and 10 s with weight -w. They sum to 20 s * w, the outage's own weighted duration.
  */
 export function branchEpisodes(
   outages: OutageLog,

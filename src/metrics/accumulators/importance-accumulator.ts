@@ -32,9 +32,10 @@ export interface PartSums {
   directCritical: number;
   directDown: number;
   /**
-   * The service's downtime that would not have occurred without this component's failures. Present only if
-   * the model has uncertain parameters, whose values are drawn at random. For each draw, the array holds two
-   * sums: one over the even-numbered replications that use those values, and one over the odd-numbered ones.
+   * The service's downtime, in seconds, that would not have occurred without this component's failures.
+   * Present only if the model has uncertain parameters, whose values are drawn at random. Replication r adds
+   * to entry r % HALVES. This gives two entries per draw of the parameters, each with half of that draw's
+   * replications. Comparing the two separates sampling noise from the effect of the parameters.
    */
   criticalByHalf?: Float64Array;
 }

@@ -65,7 +65,10 @@ export interface ModelSummary {
   readonly warmUp: number;
   readonly horizon: number;
   readonly cost?: Cost;
-  /** The placement rules. Undefined if the model has none. */
+  /**
+   * The name of each placement rule, whether it is mandatory, and the length of time over which violations
+   * are measured. Undefined if the model has no placement rules.
+   */
   readonly rules?: RuleSummary;
 }
 

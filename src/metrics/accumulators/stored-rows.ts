@@ -30,10 +30,13 @@ export interface RowsOfRun {
 }
 
 /**
- * Yields consecutive ranges of replications, `from` to `to` (exclusive), with one batch for each of `tables`.
- * Dictionary-encoded columns are renumbered: services to the model's service indexes, and other names to
- * indexes into the matching list in `names`, if there is one. A duplicate name maps to its first occurrence.
- * Rejects with a ResultsError if a table was modified or contains invalid rows.
+ * Reads the stored `tables` together, in batches. Each step yields a range of replications, `from` to `to`
+ * (exclusive), and every table's rows for that range. Rejects with a ResultsError if a table was modified or
+ * contains invalid rows.
+ *
+ * Columns store names as numeric codes. Service columns are always renumbered to index `model.services`. Pass
+ * `names` to renumber other columns too. For example, `{ hosts: ["a", "b"] }` gives host "a" the code 0 and
+ * host "b" the code 1. A repeated name gets its first index.
  */
 export async function* storedRows(
   { folder, model, finished, isStaged }: RowsOfRun,

@@ -67,7 +67,9 @@ export const PLATFORM_METRICS = {
 } satisfies MetricCatalog<PlatformSource>;
 
 /**
- * Returns the metric for the yearly rate of a counter in the activity table, using that column's description.
+ * Returns the metric for the yearly rate of one kind of event, such as host failures or instance restarts.
+ * `column` names the column of the stored results that counts those events. The metric reuses that column's
+ * description.
  */
 function counterRate(column: ActivityColumn, label?: string, detail?: "alone"): Metric<PlatformSource> {
   const { description = "" } = ACTIVITY.columns.find(({ name }) => name === column) ?? {};

@@ -1,22 +1,24 @@
 /**
- * Estimates the Birnbaum, Fussell-Vesely, risk reduction and risk achievement importance of components for
- * each service. The symbols are totals over all replications:
+ * Estimates how much each component matters to each service, by four standard importance measures.
  *
- * - O is the observed time, S the service's downtime, and U = S / O its unavailability.
- * - T is the time for which the component itself was failed.
- * - C is the downtime to which its failures contributed.
- * - D is the downtime that would not have occurred without them.
- * - F is the portion of D within T. The rest follows the repair.
+ * The inputs are times, summed over all replications:
+ * - O: the observed time.
+ * - S: the service's downtime. S / O is its unavailability.
+ * - T: the time for which the component was failed.
+ * - C: the service's downtime to which the component's failures contributed.
+ * - D: the service's downtime that would not have occurred without those failures.
+ * - F: the same as D, but without any downtime that continued after the component was repaired.
  *
  * The measures are:
- *
  * - Birnbaum, F / T: the probability that the service is down because of the component while it is failed.
- * - Fussell-Vesely, C / S.
- * - Risk reduction worth, S / (S - D): the factor by which a perfect component would lower U.
- * - Risk achievement worth, ((S - D) / O + F / T) / U: the factor by which U would rise if the component were
- *   always failed.
+ * - Fussell-Vesely, C / S: the share of the downtime that involves the component.
+ * - Risk reduction worth, S / (S - D): the factor by which a perfect component would lower the
+ *   unavailability.
+ * - Risk achievement worth, (S - D + O * F / T) / S: the factor by which the unavailability would rise if the
+ *   component were always failed.
  *
- * These are the textbook measures if components fail independently, since then D / O = P(failed) x Birnbaum.
+ * These are the textbook measures if components fail independently, since then D / O = P(failed) * Birnbaum.
+ *
  * Source: M. van der Borst, H. Schoonakker, "An overview of PSA importance measures", Reliability Engineering
  * & System Safety 72 (2001).
  */
@@ -153,12 +155,19 @@ function riskReduction(share: Interval): Interval {
 }
 
 /**
- * Estimates a component's risk achievement worth, with a delta-method interval for its logarithm:
- * 1 - D / S + (O / S) (F / T).
- * O is the observed time (`time`), S the service's downtime (`sums.down`), and T the time that the component
- * was failed (`sums.failed`). D is the downtime that would not have occurred without its failures
- * (`sums.critical`), and F the portion of D within T (`sums.direct`). The estimate is NaN if the component
- * never failed.
+ * Estimates a component's risk achievement worth: the factor by which the service's downtime would rise if
+ * the component were always failed.
+ *
+ * worth = (down - critical + time * direct / failed) / down
+ *
+ * `time` is the observed time, and the other terms are fields of `sums`:
+ * - `down`: the service's downtime.
+ * - `failed`: the time for which the component was failed.
+ * - `critical`: the downtime that would not have occurred without the component's failures.
+ * - `direct`: the same as `critical`, but without any downtime after the component's repair.
+ *
+ * The confidence interval uses the delta method on a log scale. The estimate is NaN if the component never
+ * failed.
  */
 function riskAchievement(
   sums: PartSums & DownSums,
@@ -169,8 +178,9 @@ function riskAchievement(
   const { critical, direct, failed, down } = sums;
   const weight = failed > 0 ? time / (failed * down) : Number.NaN;
   const worth = 1 - critical / down + weight * direct;
-  // a, b, c and d are the partial derivatives of the risk achievement worth with respect to D, F, T and S in
-  // the formula above, in that order.
+  // The delta method needs the partial derivatives of the risk achievement worth, (down - critical + time *
+  // direct / failed) / down. a, b, c and d are those with respect to `critical`, `direct`, `failed` and
+  // `down`, in that order.
   const a = -1 / down;
   const b = weight;
   const c = (-weight * direct) / failed;

@@ -39,8 +39,9 @@ function riskOf(cause: number, accumulator: RunAccumulator, confidence: number):
   const [worst] = impacts;
   const { attributed } = worst;
   const longDowntime = meanOf(attributed.of(attributed.longDowntime, cause));
-  // If outages of a minute or more cause at least half the downtime, count only those. Brief ones, such as
-  // leader elections, would distort the frequency and mean duration.
+  // Decide which outages count toward this cause's frequency and mean duration, for the service that it hurts
+  // most. If outages of a minute or more make up at least half of that service's downtime from this cause,
+  // ignore the shorter ones. Brief outages, such as leader elections, would distort both figures.
   const countsOnlyLong = longDowntime >= worst.mean / 2;
   const counts = attributed.of(countsOnlyLong ? attributed.longOutages : attributed.outages, cause);
   const rate = ratePerYear(counts, observed, { confidence, uncertainty });

@@ -46,8 +46,9 @@ export function undecidedLabel(replications: number): string {
 }
 
 /**
- * The factor by which a confidence interval that includes parameter uncertainty can, by chance alone, be
- * wider than one for sampling error only.
+ * The threshold for deciding that uncertain parameters matter to a service's downtime. They matter if
+ * including them makes the confidence interval more than this many times as wide. A smaller ratio can arise
+ * by chance.
  */
 const WIDTH_RATIO_BY_CHANCE = 4;
 

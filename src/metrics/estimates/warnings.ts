@@ -28,8 +28,9 @@ const HALF_OF_DOWNTIME_IN = 10;
  */
 const LARGEST_SHARE_MAX = 0.05;
 /**
- * Under importance sampling, a warning is issued if a service's effective number of outages is below this.
- * All outages that follow the same injected failure count as one.
+ * Under importance sampling, a warning is issued if the effective sample size of a service's downtime is
+ * below this. The sample consists of the weighted durations of its outages. Outages that follow the same
+ * injected failure are first summed into one observation.
  */
 const EPISODES_MIN = 100;
 

@@ -37,8 +37,9 @@ export interface RecoveryPolicy {
    */
   readonly tolerates: number;
   /**
-   * Whether the platform's agent sends the heartbeats, so that a host with a dead agent looks disconnected.
-   * If not, the host's instances keep running and the platform does not react.
+   * Whether the platform's agent on each host sends that host's heartbeats. If true, a host whose agent dies
+   * looks disconnected. If false, the platform ignores the agent's death, and the host's instances keep
+   * running.
    */
   readonly agentIsHeartbeat: boolean;
   /** The fencing time: from declaring a host dead until that host is known to be powered off, in seconds. */

@@ -18,7 +18,7 @@ export interface Drawing {
 const WIDE: Canvas = { width: 720, isNarrow: false };
 const NARROW: Canvas = { width: 328, isNarrow: true };
 
-/** The fonts of a chart. The wide and narrow drawings share them, so text stays legible on narrow pages. */
+/** The font of ordinary chart text. Its size is the same on wide and narrow screens, to stay legible. */
 export const TEXT: Font = { size: 13 };
 export const HEADING: Font = { size: 13, isBold: true };
 export const SMALL: Font = { size: 12 };

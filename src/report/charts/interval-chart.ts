@@ -19,8 +19,8 @@ export interface IntervalRow extends ChartInterval, RowText {
 export interface IntervalChart extends ChartText {
   readonly rows: readonly IntervalRow[];
   /**
-   * The kind of axis. `duration` is linear, in seconds. `availability` takes values from 0 to 1 and gives
-   * each nine the same width, so a value of 1 is drawn as an open bound on the right.
+   * The kind of axis. `duration` is linear, in seconds. `availability` takes values from 0 to 1, and spaces
+   * 0.9, 0.99 and 0.999 evenly. A value of 1 is therefore off the right end of the axis.
    */
   readonly scale: "duration" | "availability";
   /** The title of the axis, including its unit, such as "change in downtime per year". */

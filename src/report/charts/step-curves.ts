@@ -113,7 +113,7 @@ function drawCurve(points: readonly StepPoint[], index: number, x: AxisScale, y:
   ];
 }
 
-/** Returns the points to draw: a start at the left edge, then the last point in each pixel column. */
+/** Returns the last point in each pixel column, after prepending a point at 100% on the left edge. */
 function visible(points: readonly StepPoint[], scale: AxisScale): StepPoint[] {
   const drawn: StepPoint[] = [{ x: scale.domain()[0], share: 1, lower: 1, upper: 1 }];
   for (const point of points) {

@@ -63,7 +63,7 @@ export function roundSpan(from: number, to: number): [number, number] {
   ];
 }
 
-/** The preferred ticks of a logarithmic axis, the most familiar first: whole units, then powers of ten. */
+/** The preferred ticks of a log time axis, best first: 1 s, 1 min, 1 h, etc., then values such as 10 min. */
 const LANDMARKS = [
   ...[1, MINUTE, HOUR, DAY, YEAR],
   ...[10, 10 * MINUTE, 10 * DAY, 10 * YEAR],
@@ -84,8 +84,8 @@ export function logTicks(scale: AxisScale, count: number): number[] {
 }
 
 /**
- * Returns ticks for a log unavailability axis. Beyond `count` ticks, only 1-2-5 steps or powers of ten
- * remain.
+ * Returns ticks for a log unavailability axis. If there are more than `count`, it keeps those with a leading
+ * digit of 1, 2 or 5. If that is still too many, it keeps only powers of ten.
  */
 export function ninesTicks(scale: AxisScale, count: number): number[] {
   const ticks = scale.ticks(count);

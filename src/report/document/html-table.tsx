@@ -58,7 +58,10 @@ function Headings({ columns }: { readonly columns: readonly ColumnHead[] }): VNo
   );
 }
 
-/** Renders a table cell. `isStacked` adds its column's title, for sighted readers only. */
+/**
+ * Renders a table cell. `isStacked` means that rows become cards on narrow screens, so the cell repeats its
+ * column title. Screen readers skip the repeat, as they have the table header.
+ */
 function cellView(cell: Cell, column: ColumnHead, isFirst: boolean, isStacked = false): VNode {
   const { estimate, interval, tone, bar } = cell;
   if (estimate === "") return <td />;

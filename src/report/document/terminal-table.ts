@@ -8,7 +8,7 @@ import { wrap } from "../../text/wrap.ts";
 import type { Appearance, Colors } from "../terminal/appearance.ts";
 import { type Cell, type ColumnHead, spansOf, type TableBlock, type Tone, unbroken } from "./document.ts";
 
-/** Widths in characters: the gap between columns, a bar at 100 %, and the minimum for wrapped text. */
+/** The gap between columns, in characters. */
 const GAP = 2;
 const BAR_WIDTH = 7;
 const PROSE_WIDTH_MIN = 16;
@@ -55,7 +55,10 @@ function measuredColumns({ columns, groups }: TableBlock): Measured[] {
   });
 }
 
-/** Measures a column's width at each degree of wrapping. Words of `span`, a shared heading, are never cut. */
+/**
+ * Measures a column's width with nothing wrapped, with its heading wrapped, and with its cells wrapped too.
+ * `span` is a heading over several columns, whose longest word must also fit.
+ */
 function measured(column: ColumnHead, cells: readonly Cell[], indent: number, span = ""): Measured {
   const longest = (texts: readonly string[]): number =>
     texts.reduce((most, { length }) => Math.max(most, length), 1);
@@ -96,8 +99,9 @@ function split([first, ...others]: readonly Measured[], width: number): Measured
 }
 
 /**
- * Returns the width of each column. Starting from the narrowest layout, spare width first unwraps cells and
- * then headings, favoring the columns that need the least. The columns that still wrap share the rest.
+ * Returns the width of each column. Columns start at their narrowest. They are then widened to fit their
+ * cells on one line, and then their headings, smallest increase first. Columns that still wrap share any
+ * width left.
  */
 function fittedWidths(columns: readonly Measured[], width: number): number[] {
   const widths = columns.map((column) => column.widths.wrappedCells);

@@ -1,4 +1,7 @@
-/** The output of `quorate sweep --json`: run.json, the conclusion, the folder and both tables. */
+/**
+ * Builds the output of `quorate sweep --json`: the fields of run.json, the conclusion, the folder, each
+ * design's results and each parameter's sensitivity.
+ */
 import type { SweepOutcome } from "../../analysis/sweep/outcome.ts";
 import { sweepRows } from "../../analysis/sweep/tables.ts";
 import { type SweepData, sweepDataOf } from "../read/sweep.ts";
@@ -25,8 +28,9 @@ export function sweepJson(outcome: SweepOutcome): Record<string, unknown> {
 }
 
 /**
- * Returns the conclusion of a sweep, or null if it has no SLO and did not select a design statistically.
- * Without such a selection, `design` is the cheapest one that meets every SLO, and `confidence` is null.
+ * Returns which design a sweep recommends. If the sweep ran a statistical selection, `design` is the winner.
+ * Otherwise `design` is the cheapest one that meets every SLO, and `confidence` is null. With neither a
+ * selection nor an SLO, the function returns null.
  */
 function conclusionOf(data: SweepData): Record<string, unknown> | null {
   const { selection } = data.run;

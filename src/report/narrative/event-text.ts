@@ -39,7 +39,7 @@ interface LineDraft {
 /** The default for the longest gap between two events that share a line, in seconds. */
 const GAP_MAX = 300;
 
-/** The most component names on one line. The next limit is for instances that earlier lines already named. */
+/** The maximum number of component names on one line. */
 const NAMES_MAX = 6;
 const REPEATED_NAMES_MAX = 4;
 

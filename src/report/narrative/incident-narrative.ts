@@ -19,7 +19,7 @@ export interface TimeSegment {
   readonly cause: string;
   /** The components whose failures began this stretch of the timeline. Empty if it is not an incident. */
   readonly parts: string[];
-  /** The times of the segment's first and last events, in seconds. */
+  /** The time of the segment's first event, in seconds. */
   readonly start: number;
   end: number;
   readonly events: ReplayedEvent[];

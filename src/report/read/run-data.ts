@@ -15,11 +15,14 @@ export interface RunData extends StoredResult {
 export interface ShownService extends ServiceResult {
   /** The position of the service in `RunData.shown`. */
   readonly index: number;
-  /** Whether importance sampling was used, so that outages are weighted and years are synthesized. */
+  /**
+   * Whether importance sampling was used. If so, outages have weights, and the yearly downtimes in `years`
+   * are assembled from those outages instead of observed directly.
+   */
   readonly hasBranches: boolean;
   /** The survival curve of outage durations, downsampled for drawing; empty if there were no outages. */
   readonly survival: readonly StepPoint[];
-  /** The number of outages in the survival curve, and how many were cut off by the end of a replication. */
+  /** The number of outages in the survival curve. */
   readonly outages: number;
   readonly censored: number;
   /** The downtime of each sampled year, in seconds. Empty if replications last under a year. */

@@ -107,7 +107,10 @@ export async function readSweep(folder: string): Promise<StoredSweep> {
   };
 }
 
-/** Reads the sweep table. Its schema gives the currency and says which parameters have a text column. */
+/**
+ * Reads the rows and the currency of the sweep table. For each parameter, it prefers the column with the
+ * value as the user wrote it, such as `4h`.
+ */
 async function readDesignRows(
   path: string,
   run: SweepManifest,

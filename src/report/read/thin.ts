@@ -1,6 +1,6 @@
 import type { StepPoint } from "../charts/index.ts";
 
-/** The grid steps per axis for dropping close points of a curve. Steps in x are logarithmic. */
+/** The number of equal steps into which `thinned` divides each axis. The x axis is logarithmic. */
 const STEPS = 140;
 
 /**

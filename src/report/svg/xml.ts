@@ -1,4 +1,4 @@
-/** Builds well-formed XML from arbitrary text, such as the names in a scenario. */
+/** Helpers that build well-formed XML, even if text such as a scenario's names has special characters. */
 
 /** Matches the characters that XML 1.0 forbids, including unpaired surrogates. */
 const NOT_XML = /[^\t\n\r\u{20}-\u{D7FF}\u{E000}-\u{FFFD}\u{10000}-\u{10FFFF}]/gu;

@@ -28,7 +28,7 @@ export function timeScaleOf(tracks: readonly SiteTrack[]): TimeScale {
 interface CloseUpProps {
   readonly scale: TimeScale;
   readonly tracks: readonly SiteTrack[];
-  /** The most chart rows per simulation for service outages and for component failures (`faults`). */
+  /** The maximum number of rows of outage bars, and of component failure bars, in each of the `tracks`. */
   readonly lanes: { readonly outages: number; readonly faults: number };
 }
 

@@ -10,8 +10,8 @@ import { type BoxNesting, SITE } from "./nesting.ts";
 type BarDependency = Omit<Bar, "hosts">;
 
 /**
- * Draws each shared dependency, such as a power feed, as a bar. Returns each host's unshared domains, which
- * get no bar.
+ * Draws each failure domain that hosts share, such as a power feed, as a bar. A domain that only one host
+ * uses, such as its power supply, gets no bar. Returns those domains for each host.
  */
 export function addBars(model: Model, nesting: BoxNesting, boxes: ReadonlyMap<number, Box>): number[][] {
   const site = boxes.get(SITE)!;
@@ -71,7 +71,8 @@ function neededBy(
       const key = `${domain} ${isRedundant}`;
       if (seen.has(key)) continue;
       seen.add(key);
-      // Skip the dependencies of a domain that has its own box elsewhere, because they are drawn in that box.
+      // Also collect what this domain depends on. Skip that for a storage (`isBelow`) or redundant dependency
+      // that is drawn as a box. The hosts inside that box collect its dependencies.
       if (!boxes.has(domain) || !(isBelow || isRedundant))
         for (const further of domains[domain].requirements) visit(further, needed);
     }

@@ -31,7 +31,8 @@ export function blastRadiiOf(parts: readonly number[], outcomes: readonly Interr
 }
 
 /**
- * Returns, per component, the outages that its failure causes `now` but not `before`, or only temporarily.
+ * Returns, per component, the outages that its failure would cause `now` that are worse than `before`. An
+ * outage is worse if it is new, or if it was temporary and is now lasting.
  */
 export function worseThan(before: BlastRadii, now: BlastRadii): BlastRadii {
   const wasBetter = (part: number, { service, lasts }: Interruption) =>

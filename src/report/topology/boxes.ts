@@ -13,7 +13,10 @@ export interface Bar {
   readonly isRedundant: boolean;
   /** Whether this dependency is drawn below the hosts, as storage and what storage depends on are. */
   readonly isBelow: boolean;
-  /** The hosts in this box that depend on any of `domains`. Empty if none does, as for a storage witness. */
+  /**
+   * The hosts that depend on any of `domains`, which the diagram draws as a bar inside a box. Only hosts in
+   * that box are listed, so the list can be empty.
+   */
   readonly hosts: readonly number[];
 }
 

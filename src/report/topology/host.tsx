@@ -8,7 +8,9 @@ import type { SiteSnapshot } from "./snapshot.ts";
 /** For each host, the component indexes of the instances that run on that host. */
 export type Guests = readonly (readonly number[])[];
 
-/** Returns the instances on each host, with quorum members and instances that a service requires first. */
+/**
+ * Returns the instances on each host. Each list starts with quorum members and instances that services need.
+ */
 export function guestsOf({
   plan: { model, parts, roles },
   moment,

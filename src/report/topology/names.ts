@@ -1,4 +1,7 @@
-/** Shortens `prod/host-01` to `host-01`. Clusters that share a short name keep all their prefixes. */
+/**
+ * Drops cluster prefixes, so `prod/host-01` becomes `host-01`. If `test/host-01` also exists, all names in
+ * `prod` and `test` keep their prefixes.
+ */
 export function shortNames(names: readonly string[]): string[] {
   const clustersOf = new Map<string, Set<string>>();
   for (const name of names) {

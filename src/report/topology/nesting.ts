@@ -57,8 +57,9 @@ function ancestorsOf({ domains }: Model): ReadonlySet<number>[] {
 }
 
 /**
- * Picks the box to draw a host or domain in: the innermost location that it needs, or else the most deeply
- * nested domain.
+ * Picks the box to draw a host or domain in. The candidates are the domains whose failure alone takes it
+ * down. The smallest location wins, such as a rack over a room. If no candidate is a location, the most
+ * deeply nested one wins.
  */
 function chooseParent(
   { domains }: Model,

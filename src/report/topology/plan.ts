@@ -24,10 +24,7 @@ export interface SitePlan {
   readonly roles: ReadonlyMap<number, "voter" | "single">;
   /** For each instance, the index of the nested host that runs in it, or -1. */
   readonly hostIn: Int32Array;
-  /**
-   * For each host, the failure domains that no other host needs, such as its own power supplies.
-   * `parentOfDomain` holds each domain's parent, or -1.
-   */
+  /** For each host, the failure domains that no other host needs, such as its own power supplies. */
   readonly dedicatedDomains: readonly (readonly number[])[];
   readonly parentOfDomain: readonly number[];
 }
@@ -75,7 +72,10 @@ function rolesOf({ services, quorums }: Model, parts: Parts): SitePlan["roles"] 
   ]);
 }
 
-/** Returns one abbreviated label from each group of instances in the picture, with its full name. */
+/**
+ * Returns examples that explain the diagram's abbreviations, each with an instance's label and full name.
+ * Instances whose names differ only in digits share one example.
+ */
 export function abbreviationsOf({
   scale,
   parts,

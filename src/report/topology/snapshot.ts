@@ -13,7 +13,10 @@ export interface SiteSnapshot {
   readonly blastRadii: BlastRadii;
 }
 
-/** How many components of a very large site have their loss simulated. Outer failure domains go first. */
+/**
+ * The maximum number of components whose blast radius is computed in a very large topology. Each one needs a
+ * simulated failure.
+ */
 const TRIED_MAX = 24;
 
 /**

@@ -70,8 +70,8 @@ export function backtestView(scenario: string, log: string, backtest: Backtest, 
 }
 
 /**
- * Selects as many component groups as fit in a table of `rows` rows, preferring those that most contradict
- * the model. Keeps their order.
+ * Selects the `subjects` that most contradict the model, as many as fit in `rows` table rows. Returns them in
+ * input order.
  */
 function mostUrgent(subjects: readonly TestedSubject[], rows: number): TestedSubject[] {
   const smallestP = ({ figures }: TestedSubject): number =>
@@ -98,8 +98,8 @@ function titleOf({ name, kind }: TestedSubject): string {
 }
 
 /**
- * Describes the first statistic of a service or component group that contradicts the model. The rest usually
- * follow.
+ * Describes the first statistic of `subject` that contradicts the model. Any others are omitted, because they
+ * are usually consequences of the first.
  */
 function alarmOf(subject: TestedSubject): Line[] {
   const statistic = subject.figures.find(({ isAlarm }) => isAlarm);

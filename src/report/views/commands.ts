@@ -45,7 +45,10 @@ export function commandsForSeveral(
   );
 }
 
-/** Adds options to `command` to repeat `runs`. Empty if they override scenario keys other than `horizon`. */
+/**
+ * Returns `command` with the options that reproduce `runs`. Returns an empty array if the runs overrode any
+ * scenario key other than `horizon`.
+ */
 function repeatCommand(purpose: string, command: string, runs: readonly RunData[]): ShellCommand[] {
   const { seed, confidence, replications, failures, plain_because, scenario } = runs[0].result.run;
   const { horizon, ...others } = scenario.changes ?? {};

@@ -53,7 +53,10 @@ function valuesSection(
   return section({ title: heading }, values, text(...newNotes));
 }
 
-/** Returns a value's citation, or else its meaning. Undocumented internal parameters get both. */
+/**
+ * Returns a value's footnote: its source, or else its meaning. An internal parameter gets both, because the
+ * user cannot look up its meaning in the docs.
+ */
 function noteOf({ origin, source, meaning, standsFor }: ExplainedValue, isInternal: boolean): string {
   const label = origin === "assumption" ? "Assumption" : "Source";
   const description = isInternal && source && meaning ? `${meaning}. ${label}: ${source}` : source || meaning;

@@ -69,7 +69,10 @@ function comparisonBlocks({ changes, differences, failures }: ImportComparison):
   ];
 }
 
-/** Lists the significant changes in downtime, largest increase first, then a bound on the other changes. */
+/**
+ * Lists the significant changes in downtime, largest increase first. The other services are summarized by a
+ * range that covers all their confidence intervals, such as "within ±2 min".
+ */
 function downtimeItems(differences: readonly Difference[]): string[] {
   const significant = differences
     .filter(({ lower, upper }) => lower > 0 || upper < 0)

@@ -1,4 +1,7 @@
-/** The terminal output of `quorate play`: the simulated state that the page shows first. */
+/**
+ * Builds the terminal output of `quorate play`: a text summary of the state in which the browser playground
+ * opens.
+ */
 import { formatDayTime } from "../../text/format/day-time.ts";
 import { type Blocks, type Line, quiet, text } from "../document/document.ts";
 import { servicesDown, statusLines } from "../narrative/status.ts";

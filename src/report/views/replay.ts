@@ -218,8 +218,8 @@ function incidentList(incidents: readonly ReplayedIncident[]): string {
 }
 
 /**
- * Formats events with their time and offset from `start`. An event at the same time as the last is only
- * indented.
+ * Formats events with their time and offset from `start`. Both are left blank if the previous event has the
+ * same time.
  */
 function eventLines(lines: readonly EventLine[], start: number, { colors, width }: Appearance): string {
   const painters = { bad: colors.red, warning: colors.yellow, good: colors.green, plain: String };
@@ -243,7 +243,10 @@ function eventLines(lines: readonly EventLine[], start: number, { colors, width 
   return printed.join("").replaceAll("\u00a0", " ");
 }
 
-/** Names an incident, as in `prod/host-15: host crash`, or by its cause alone for a common-cause failure. */
+/**
+ * Names an incident as `component: cause`, such as `prod/host-15: host crash`. If the two names are the same,
+ * it gives only one.
+ */
 function rootCause({ part, cause }: ReplayedIncident): string {
   return part === cause ? part : `${part}: ${cause}`;
 }

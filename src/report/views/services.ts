@@ -1,4 +1,7 @@
-/** Selects the services that a view shows, and builds the cells and notes shared by runs and comparisons. */
+/**
+ * Helpers for both run reports and comparison reports. They select the services to show and format their
+ * names, availability and downtime.
+ */
 import { overallVerdict } from "../../metrics/definitions/service/thresholds.ts";
 import type { RunManifest } from "../../metrics/estimates/manifest.ts";
 import type { Result, ServiceEstimates, ServiceResult } from "../../metrics/estimates/result.ts";
@@ -65,7 +68,10 @@ export function downtimeCell(downtime: Estimate): Cell {
 export const SCRIPT_NOTE =
   "Only scripted faults were injected, so this shows their impact, not their frequency.";
 
-/** Formats a scripted run's mean downtime over its horizon, with a CI only if parameters are uncertain. */
+/**
+ * Formats the mean total downtime of a run whose failures are scripted instead of random. Adds a confidence
+ * interval only if parameters are uncertain.
+ */
 export function scriptDowntimeCell(service: ServiceEstimates): Cell {
   const { estimate, lower, upper } = service.metrics.downtime_per_year;
   const [mean, ...bounds] = [estimate, lower, upper].map((value) =>

@@ -41,7 +41,10 @@ export function budgetCell({ metrics, objective }: ServiceEstimates): Cell | und
   return { ...text, tone: VERDICTS[objective.verdict].tone, bar: used.estimate };
 }
 
-/** Returns a sentence for each missed or undecided SLO. `hasRates` is false for a scripted run. */
+/**
+ * Returns a sentence for each missed or undecided SLO. If `hasRates` is false, the sentences omit the share
+ * of the error budget used. Pass false if failures were scripted instead of random.
+ */
 export function openSloLines(services: readonly ServiceEstimates[], hasRates = true): Line[] {
   return services.flatMap((service) =>
     service.thresholds

@@ -39,15 +39,15 @@ export interface JobOptions {
    */
   readonly part?: Shard;
   /**
-   * Whether to continue from the result in the folder, which is then replaced only by a complete result with
-   * at least as many replications.
+   * Whether to continue from the result already saved in the folder. The saved result is overwritten only if
+   * the new run completes with at least as many replications.
    */
   readonly resumes?: boolean;
 }
 
 /**
- * A command's locked use of a results folder, with the checkpoints in that folder. The caller of `open` must
- * pass any error to `fail`, and call `close` in a `finally` block.
+ * Holds the lock on a results folder while a command runs, and manages the folder's checkpoints. The caller
+ * of `open` must pass any error to `fail`, and call `close` in a `finally` block.
  */
 export class Job {
   readonly checkpoints: CheckpointStore;

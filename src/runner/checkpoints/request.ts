@@ -89,8 +89,9 @@ export function isSameWork(first: Request, second: Request): boolean {
 }
 
 /**
- * Returns a hash that prefixes the names of a request's checkpoint files. Requests with the same key can
- * share replications.
+ * Returns the prefix for the names of a run's checkpoint files. It is a hash of the engine version and of
+ * what `request` asks to simulate, such as the scenarios and the seed. Runs with the same prefix can reuse
+ * each other's replications.
  */
 export function keyOf(request: Request): string {
   // Storage format 2 recorded no engine version, and keyed its checkpoints by the package version.

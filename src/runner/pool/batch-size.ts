@@ -1,7 +1,7 @@
 /**
- * Adapts the number of replications per worker task. A task must be long enough to amortize the round trip to
- * a thread (about 0.1 ms), and short enough that progress is smooth and Ctrl-C loses little. Results never
- * depend on the batch size.
+ * This module chooses the batch size: the number of replications sent to a worker thread as one task. A batch
+ * must take long enough to amortize the round trip to the thread (about 0.1 ms). It must also be short enough
+ * that progress is smooth and Ctrl-C loses little. Results never depend on the batch size.
  */
 
 /** How long a worker thread should take for one batch of replications, in seconds. */

@@ -30,13 +30,15 @@ export interface BranchTuning extends PriorPilot {
    */
   readonly last: readonly ReplicationBatch[];
   /**
-   * The mean CPU time of a replication, including the copies of it in which importance sampling injects
-   * failures. The unit is the time that a small model takes to simulate one event.
+   * The mean CPU cost of a replication, including the copies of it in which importance sampling injects
+   * failures. The cost is a weighted count of simulated events. An event counts as about 1 in a model with a
+   * few hosts, and more in a larger model.
    */
   readonly events: number;
   /**
-   * The mean CPU time of a replication, excluding the copies of the simulation in which importance sampling
-   * injects extra failures. The unit is the time that a small model takes to simulate one event.
+   * The mean CPU cost of a replication, excluding the copies of it in which importance sampling injects
+   * failures. The cost is a weighted count of simulated events. An event counts as about 1 in a model with a
+   * few hosts, and more in a larger model.
    */
   readonly nominalEvents: number;
 }

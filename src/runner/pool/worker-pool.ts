@@ -27,7 +27,8 @@ export abstract class WorkerPool<Task, Value, Failure extends TaskFailure = Task
   }
 
   /**
-   * Runs `task` on a thread. Errors lose their class between threads, so a failure's error is rebuilt here.
+   * Runs `task` on a thread. An error loses its class when sent between threads. So if the task throws, this
+   * method creates an error of the right class and throws that.
    */
   async run(task: Task): Promise<Value> {
     const result = await this.#piscina.run(task);

@@ -1,7 +1,7 @@
 /**
  * Replays one sample path from only its scenario, seed and replication number. The path is simulated twice:
- * first to find its outages and the incidents behind them, and then to collect the requested events. Memory
- * holds only the requested events and one time slice of the timeline, however long that is.
+ * first to find its outages and the incidents behind them, and then to collect the requested events. Even for
+ * a long timeline, memory holds only the requested events and one time slice.
  */
 
 import {

@@ -30,9 +30,9 @@ export interface SamplePath {
 }
 
 /**
- * Returns what is needed to replay one replication. With `number`, returns the same for that branch of it, a
- * copy of the simulation in which importance sampling injected an extra failure. Returns undefined if there
- * is no such branch.
+ * Returns what is needed to replay one replication, or one of its branches. A branch is a copy of the
+ * simulation in which importance sampling injected an extra failure. `number` is the branch number; omit it
+ * for the replication itself. Returns undefined if there is no such branch.
  */
 export function samplePathOf(
   { model, seed, plan }: Pick<StoredRun, "model" | "seed" | "plan">,

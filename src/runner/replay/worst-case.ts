@@ -36,8 +36,8 @@ export interface WorstSamplePath extends SamplePath {
   /** The downtime of the service in this sample path, in seconds. */
   readonly downtime: number;
   /**
-   * The return period of the outage shown (`longest`): the expected time in seconds between outages at least
-   * that long. Set only if the run used importance sampling.
+   * The expected time between outages that last at least as long as this worst-case outage, in seconds (its
+   * return period). Set only if the run used importance sampling.
    */
   readonly apart?: number;
   readonly overview: ReplayOverview;

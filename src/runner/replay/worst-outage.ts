@@ -15,8 +15,9 @@ import { YEAR } from "../../text/units.ts";
  */
 const RETURN_PERIOD = 1000 * YEAR;
 /**
- * The "worst" outage is one so long that it is expected at most once in this many outages of the service.
- * Without this limit, the worst outage of a service that rarely fails would be merely a typical one.
+ * A divisor: the outage reported as "worst" must be among the longest 1/10 of a service's outages. Normally,
+ * "worst" means an outage so long that it occurs once in 1,000 years. Without this limit, a service that
+ * fails only that often would report a typical outage as its worst.
  */
 const OUTAGES_LEAST = 10;
 
@@ -43,10 +44,11 @@ export interface WorstOutage {
 }
 
 /**
- * Finds the worst outage of `service` that is still plausible: the longest recorded one whose duration is
- * reached at least once per 1,000 years on average. For a service that rarely fails, it is enough that a
- * tenth of its outages last that long. Returns undefined if the service was never down. Rejects with a
- * ResultsError if the outage table cannot be read.
+ * Finds the worst plausible outage of `service`. It finds two recorded outages and returns the longer one:
+ * - the longest whose duration is equaled or exceeded at least once per 1,000 years on average;
+ * - the one at the 90th percentile of duration, which matters for a service that rarely fails.
+ * Returns undefined if the service was never down. Rejects with a ResultsError if the outage table cannot be
+ * read.
  */
 export async function worstOutage(run: RowsOfRun, service: string): Promise<WorstOutage | undefined> {
   const { outages, replications } = await outagesOf(run, service);

@@ -10,7 +10,10 @@ import { replicate } from "../pool/replicate.ts";
 import { ReplicationPool } from "../pool/replication-pool.ts";
 
 export interface WorstReplication {
-  /** The number of the replication, or undefined if the service was never down. */
+  /**
+   * The number of the replication in which the service had the most downtime, or undefined if it was never
+   * down.
+   */
   readonly replication: number | undefined;
   /**
    * The downtime of the service in its worst replication, in seconds. It is 0 if the service was never down.

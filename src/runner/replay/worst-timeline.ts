@@ -86,7 +86,8 @@ export function readWorstTimeline(folder: string): WorstTimeline | undefined {
 }
 
 /**
- * Returns a schema for a field that JSON omits when it is undefined, but whose key the parsed type requires.
+ * Returns a schema that accepts a missing JSON field, but types the parsed field as `key: T | undefined`
+ * instead of `key?: T`. It is needed because `JSON.stringify` drops undefined values.
  */
 function omissible<T>(type: z.ZodType<T>) {
   return type.optional().transform((value) => value);

@@ -169,10 +169,10 @@ function operatorErrorsOf(
 }
 
 /**
- * Selects the service failure that a planned change to the component `workedOn` triggers. Each of the
- * `candidates` is one failure mode of one service. If there are several, it selects the one whose service the
- * instance `workedOn` belongs to. Returns undefined if the candidates are failure modes of something other
- * than services.
+ * Selects the service failure mode that a planned change triggers. `candidates` are indexes into `processes`.
+ * If they are not failure modes of services, returns undefined. If they are and there is only one, returns
+ * it. Among several, picks the one whose service name appears between "/" and "-" in `workedOn`, the name of
+ * the changed component. For example, `prod/db-1` contains "/db-", so it selects the service `db`.
  */
 function serviceProcessFor(
   { processes, services }: Compilation,

@@ -111,17 +111,18 @@ function splitFailures(
 }
 
 /**
- * Returns the rate, per second, at which exactly k given members of a common-cause group fail together, for k
- * = 1, 2, ... One member's total unavailability is Q_t = repair / (up + repair), where `up` and `repair` are
- * mean times in seconds. As in NUREG/CR-5485, `shares[k - 1]` is the fraction of Q_t that is due to failures
- * of k members at once. Each subset of members is treated as one unit that fails and is repaired, with its
- * part of Q_t as its unavailability.
+ * Returns the failure rates of a common-cause group, per second. Element k - 1 is the rate at which one
+ * specific subset of k members fails together.
+ * A member's total unavailability is Q_t = repair / (up + repair), where `up` and `repair` are mean times in
+ * seconds. As in NUREG/CR-5485, `shares[k - 1]` is the fraction of Q_t due to failures of k members at once.
+ * That amount is split evenly among the subsets of size k that contain the member. Each subset is modeled as
+ * one repairable unit, with the rate that yields its portion of the unavailability.
  */
 function ratesByNumber(shares: readonly number[], members: number, up: number, repair: number): number[] {
   const known = Number.isFinite(repair) ? repair : 0;
   return shares.map((share, i) => {
-    // Return early if no failures involve this many members, because the binomial coefficient can overflow in
-    // a group of a thousand members.
+    // A zero share means a zero rate. Skip the formula, because `choose` can overflow in a group of a
+    // thousand members.
     if (share === 0) return 0;
     const part = share / choose(members - 1, i) / (up + known);
     return part / (1 - part * known);
@@ -185,9 +186,9 @@ function addShocks(
 }
 
 /**
- * Returns a label for the components affected by the failure mode defined at `path` in the scenario. The
- * label is "rack" for the failure domains declared under that name, or "prod" for the hosts of that cluster.
- * It includes the group, as in "prod/esx", for an instance group or one of several host groups.
+ * Returns a label for the components that have the failure mode at `path` in the scenario. For example, a
+ * path under `domains.rack` gives "rack", and one under `clusters.prod.hosts.esx` gives "prod". The label is
+ * "prod/esx" if the cluster has several host groups, or if `esx` is an instance group.
  */
 export function ownersOf({ scenario }: Compilation, path: KeyPath): string {
   const [top, name, section, group] = path.map(String);

@@ -123,21 +123,25 @@ export class Compilation {
   }
 
   /**
-   * Records which components the name at the scenario key `path` refers to, for `quorate explain`. Set
-   * `isNearest` if the answer differs by component, as when `feed` means the power feed closest to each one.
+   * Records which components a name refers to, so that `quorate explain` can list them. `path` is where the
+   * name appears in the scenario.
+   *
+   * Set `isNearest` if each component resolves the name to its own nearest match. For example, `needs: feed`
+   * gives each host the power feed in its own rack. Up to three different results are then kept as examples,
+   * instead of one.
    */
   recordResolution(path: KeyPath, names: () => readonly string[], isNearest = false): void {
     const resolutions = isNearest ? this.#nearestResolutions : this.#resolutions;
     const key = pathText(path);
     const known = resolutions.get(key) ?? new Set();
-    // A name in the scenario, such as the power domain `feed`, can refer to a different domain for each
-    // component: the nearest one. Three examples are enough to show the user that it varies.
+    // With `needs: feed`, hosts in different racks can get different power feeds. Keep up to three of these
+    // results, which is enough for `quorate explain` to show that they differ.
     if (known.size < (isNearest ? 3 : 1)) resolutions.set(key, known.add(namesText(names())));
   }
 
   /**
-   * Returns a map from the dotted path of each name that the scenario refers to, to a description of the
-   * components that the name matches.
+   * Returns what the names used in the scenario refer to. Each map key is the dotted path of a setting that
+   * contains a name. Its value describes the matching components.
    */
   resolvedNames(): Map<string, string> {
     const entries = [...this.#resolutions, ...this.#nearestResolutions].map(
@@ -163,7 +167,8 @@ export class Compilation {
     written = name,
   ): void {
     const message = `there is no ${kind} ${JSON.stringify(name)}`;
-    // Thousands of hosts can refer to the same unknown name, so the suggestion is computed only once.
+    // Skip an error that was already reported, before searching for a "did you mean" suggestion. Thousands of
+    // hosts can refer to the same unknown name.
     const key = `${pathText(path)}: ${message}`;
     if (this.#reported.has(key)) return;
     if (this.diagnostics.length >= SUGGESTIONS_MAX) {

@@ -12,8 +12,9 @@ import { withWords } from "./name-suggestions.ts";
 import type { NameMatch } from "./names.ts";
 
 /**
- * The size that a dependency on one specific failure domain adds to the model, which has a size limit. A
- * dependency on k of n domains is shared between components, so it adds only 1 per domain.
+ * The cost of a dependency on one specific failure domain, charged against the model's size limit `ties`.
+ * Such a dependency is costly because each one is a separate entry in the model. A dependency on any k of n
+ * domains is a single entry with a list of domain indexes, so it costs only 1 per domain.
  */
 const REQUIREMENT_COST = 10;
 
@@ -28,10 +29,14 @@ export function effectOf({ kind, failures }: DomainSpec): Pick<Requirement, "eff
 }
 
 /**
- * Returns the indexes of the locations, such as a rack, in which one host or failure domain is placed.
- * `places` is the placement that the scenario gives for its whole group. Pass false for `isCounted` if the
- * domain is declared singly; naming a group of locations is then an error. `suits` selects the domains that
- * an error message may suggest.
+ * Returns the indexes of the locations, such as a rack, that contain one host or failure domain. `places`
+ * holds the location names that the scenario gives under `in`, as in `in: rack`.
+ *
+ * If a name matches several racks, a group of hosts or domains is spread over them. Pass false for
+ * `isCounted` if the scenario declares a single domain instead of a group. A name that matches several racks
+ * is then an error.
+ *
+ * Error messages suggest other domains to use. `suits` filters those suggestions.
  */
 export function placesOf(
   compilation: Compilation,
@@ -64,10 +69,13 @@ export function placesOf(
 }
 
 /**
- * Looks up the failure domains that a component depends on, from the names under its scenario key `needs`.
- * Domains dedicated to this one host (`perHost`) take precedence. Otherwise the nearest matching domains are
- * used: `places` lists the component's locations, nearest first. `suits` filters the domains that an error
- * message may suggest.
+ * Returns a component's dependencies on failure domains, given the names under its scenario key `needs`.
+ *
+ * A name such as `feed` can match many domains. The search starts in `perHost`, a host's own parts, such as
+ * its power supplies. If none of them matches, it goes outward through `places`, such as the component's rack
+ * and then its room.
+ *
+ * An unknown name is reported as an error that suggests other domains. `suits` filters those suggestions.
  */
 export function needsOf(
   compilation: Compilation,
@@ -101,7 +109,8 @@ export function needsOf(
       path,
     );
     compilation.recordResolution(path, () => known.namesOf({ kind: "domain", indices: near }), true);
-    // A battery does not count as a supply. It only bridges the loss of the other domains until it is empty.
+    // Separate batteries from the other failure domains that were named. In `1 of feed + ups`, only the feed
+    // counts toward the 1. The UPS just keeps the component running for a limited time after the feed fails.
     const supplies = near.filter((domain) => domainSpecs[domain].kind !== "battery");
     const batteries = near.filter((domain) => domainSpecs[domain].kind === "battery");
     if (supplies.length === 0) {
@@ -135,8 +144,10 @@ export function needsOfPlaces(compilation: Compilation, places: readonly number[
 }
 
 /**
- * Removes duplicate requirements on the same domains. The last duplicate wins, so a component's requirement,
- * which may include a battery, overrides the requirement that it inherits from its location.
+ * Removes duplicate requirements, keeping the last. Two requirements are duplicates if they need the same
+ * number of the same domains, regardless of backup batteries. For example, a host inherits a power feed
+ * requirement from its rack, and also requires that feed itself with a battery. The host's own requirement
+ * comes last, so the battery is kept.
  */
 export function dedupeRequirements(requirements: readonly Requirement[]): Requirement[] {
   return [
@@ -199,9 +210,9 @@ function redundancyProblems({ domainSpecs }: Compilation, redundant: readonly nu
 }
 
 /**
- * Returns a k-of-n requirement: at least `need` of the interchangeable `domains` must be up. `battery` is the
- * domain that sets how long dependents keep working once the requirement is unmet, by default the first of
- * `domains`.
+ * Returns a k-of-n requirement: at least `need` of the interchangeable `domains` must be up. Dependents can
+ * keep working for a while after that stops being true. This time is the `lasts` setting of `battery`.
+ * Without a battery, it is the `lasts` setting of the first domain, if it has one.
  */
 function requirement(
   { domainSpecs }: Compilation,
@@ -234,9 +245,10 @@ export function domainMatcher({ domains, names }: Compilation, word: string): (d
 }
 
 /**
- * Reports an error if any hosts or common-cause group members are not in a failure domain whose name or kind
- * is `domainName`. For each of these components, `places` holds the matching domain or undefined. The
- * callback `kinds` returns the domain kinds to suggest instead.
+ * Checks a setting that groups components by failure domain, such as a rule that spreads instances over
+ * racks. Reports an error if any component is in no such domain. `domainName` is the domain's name or kind,
+ * such as "rack". `places` holds each component's domain, or undefined. `kinds` returns the domain kinds to
+ * suggest instead.
  */
 export function checkPlaced(
   compilation: Compilation,

@@ -1,7 +1,7 @@
 /**
- * A scenario's script can fail a domain, such as a rack, with an `effect` such as a partition or slowdown.
- * This module works out which domains then fail outright, and which stay up and pass the effect on to their
- * hosts.
+ * Works out what a line of the scenario's script does to failure domains. A line can take a domain, such as a
+ * rack, down. It can also give an `effect`, such as a slowdown. The rack may then stay up, while its hosts
+ * are slowed.
  */
 import { type Dependent, dependentsOf, passesEffect } from "../../model/dependents.ts";
 import type { Effect } from "../../model/effects.ts";
@@ -16,8 +16,8 @@ const UNREACHABLE: readonly (Effect | undefined)[] = ["cut-off", "partition"];
 
 export interface DomainEffects {
   /**
-   * The failure domains that simply fail when this line of the scenario's script runs. This applies if the
-   * line has no `effect` key, or if losing the domain already has the requested effect.
+   * The failure domains that the script line takes down, as an ordinary failure would. Domains that stay up
+   * and only pass on an effect, such as a slowdown, are in `impaired` instead.
    */
   readonly failed: readonly number[];
   /**
@@ -26,13 +26,14 @@ export interface DomainEffects {
    */
   readonly impaired: readonly number[];
   /**
-   * The dependencies along which the effect of the scripted failure, such as a slowdown, spreads from the
-   * domains listed in `impaired` to other domains and to hosts.
+   * The dependencies that carry the script line's effect, such as a slowdown, from the `impaired` domains to
+   * other domains and hosts. For a slowed room, they lead to the racks and hosts inside it.
    */
   readonly inside: readonly Dependent[];
   /**
-   * The dependencies that cross into a location, such as a room, that a scripted failure makes unreachable:
-   * those of hosts outside it on domains inside it. Empty for other scripted failures.
+   * The dependencies that break for hosts elsewhere when the script makes a location unreachable. For
+   * example, a host in room B loses a storage array in the unreachable room A. Empty if the script line makes
+   * nothing unreachable.
    */
   readonly outside: readonly Dependent[];
 }
@@ -63,8 +64,9 @@ export function domainEffects(
   if (!UNREACHABLE.includes(effectSpec?.effect))
     return { failed, impaired, inside: [...inside], outside: [] };
 
-  // Hosts outside an unreachable location (such as a room) still get power from it, but lose the storage and
-  // networks in it.
+  // The script makes a location, such as a room, unreachable from outside. The hosts inside keep running, so
+  // the domains that they need stay up, even their network. Domains that power any host, inside or outside,
+  // also stay up. Collect both kinds in `inUse`, so that they are not marked as down below.
   const hostsInside = new Set(
     [...inside].filter(({ owner }) => owner === "host").map(({ subject }) => subject),
   );
@@ -77,8 +79,10 @@ export function domainEffects(
       needs.flatMap((requirement) => requirement.domains),
     ),
   );
-  // Some failure domains lie inside the unreachable location, although no host in that location depends on
-  // them. They are treated as down, so that a quorum witness in such a domain loses its vote.
+  // Find all domains inside the unreachable location. `inUse` holds those that must stay up, because a host
+  // in the location depends on them or a host elsewhere would stop without them. Mark the rest as down. For
+  // example, a domain may hold only a quorum witness and no hosts. Marking it as down takes away the
+  // witness's vote.
   const contained = reach(impaired, (domain) =>
     dependents[domain]
       .filter(({ owner, requirement }) => owner === "domain" && requirement.isIn)
@@ -101,8 +105,9 @@ export function domainEffects(
 }
 
 /**
- * Returns whether a scripted failure can be simulated as an ordinary failure of `domain`, possibly with disk
- * loss, because it has the same effect on the domain's dependents.
+ * Returns whether the effect that a script line requests can be simulated as an ordinary failure of `domain`.
+ * For example, a storage array's failure already stalls its dependents, so a scripted stall needs no special
+ * handling.
  */
 function isUsualFailure(
   compilation: Compilation,
@@ -111,7 +116,8 @@ function isUsualFailure(
 ): boolean {
   const usual = effectOf(compilation.domainSpecs[domain]);
   if (effect === usual.effect) return JSON.stringify(slow) === JSON.stringify(usual.slow);
-  // Destroying a location (down, with disks lost) takes down the hosts inside it, even if an ordinary failure
-  // of that location leaves them running.
+  // Return true if the script asks for `down`, which normally means "fail this domain with its own configured
+  // effect". Return false for a location that also loses disks, such as a room on fire. Its hosts must stop,
+  // even if the room's configured effect is only a partition.
   return effect === "down" && !(diskLoss > 0 && compilation.domains[domain].isPlace);
 }

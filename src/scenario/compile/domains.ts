@@ -164,8 +164,8 @@ function addNeeds(compilation: Compilation, { name, spec, hosts, indices }: Decl
     );
     const networks = direct.filter((required) => required.effect === "cut-off" && effect === "stall");
     if (networks.length > 0) compilation.arrayNetworks.set(index, networks);
-    // A domain whose loss powers hosts off, such as a power feed, does not inherit the dependencies of the
-    // room or rack that it is in. Otherwise a power or cooling supply would depend on itself.
+    // A domain whose loss stops hosts, such as a power feed, does not inherit the dependencies of its room or
+    // rack. The room often needs that same feed, so the feed would depend on itself.
     const inherited = effect === "down" ? [] : needsOfPlaces(compilation, places);
     const combined = [
       ...inherited.filter((required) => required.effect === "down"),
@@ -176,9 +176,9 @@ function addNeeds(compilation: Compilation, { name, spec, hosts, indices }: Decl
 }
 
 /**
- * Returns whether an error message may suggest `domain` as a location or dependency for the scenario entry
- * `spec`. The domain must not come from that same entry, and the effect of losing it must be one of
- * `effects`.
+ * Returns whether `domain` is a sensible location or dependency for the scenario entry `spec`. It is used to
+ * filter the names suggested after a typo. `effects` lists what losing the domain may do to its dependents,
+ * such as "down" or "stall". An entry's own domains are never suggested.
  */
 function canDependOn(
   { domainSpecs }: Compilation,

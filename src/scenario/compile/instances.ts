@@ -83,8 +83,10 @@ export function addInstances(
 
 /**
  * Adds the failure modes of each instance in a group to the model. Startup failures are skipped, because the
- * model stores them with the instance group. If the group has the scenario key `recovery`, the platform does
- * not reset its crashed guests.
+ * model stores them with the instance group.
+ *
+ * How long a guest crash lasts depends on `resetsAfter`, the delay before the platform resets the guest. That
+ * delay is omitted if the group sets `recovery`, because that key turns automatic recovery off.
  */
 function addFailures(
   compilation: Compilation,
@@ -206,8 +208,9 @@ function reportUnknownService(
 type DiskPlace = Pick<InstanceGroup, "storage" | "store" | "hangsWithHost">;
 
 /**
- * Returns where a group's disks are: on shared storage such as the cluster's array, in the host, or in a
- * datastore. An array that only this group uses counts as a datastore.
+ * Returns where an instance group's disks are, given its `storage` setting. The cluster's default storage
+ * array counts as shared storage. Any other array counts as a datastore. Disks can also be local to the host,
+ * or ephemeral.
  */
 function diskPlace(
   compilation: Compilation,
@@ -227,9 +230,11 @@ function diskPlace(
 }
 
 /**
- * Returns the CPU or memory reserved per instance for each of `members`. This is the explicit reservation, or
- * the instance's size divided by the overcommit ratio if that is larger. Instances without a reservation
- * share what is left of their resource pool's reservation in proportion to their size, up to that size.
+ * Returns the CPU or memory reserved per instance for each of `members`. This is the largest of:
+ * - The explicit reservation.
+ * - The instance's size divided by the overcommit ratio.
+ * - Without an explicit reservation, the instance's share of what is left of its resource pool's reservation.
+ *   Shares are proportional to instance size, and capped at that size.
  */
 function reservationsOf(
   compilation: Compilation,

@@ -19,7 +19,10 @@ export const MODEL_LIMITS = {
   "groups of instances": 50_000,
   instances: 500_000,
   "ways to fail": 2_000_000,
-  /** The maximum number of links from a component to a dependency, a placement rule or a common cause. */
+  /**
+   * The maximum number of links in the whole model. A link connects a component to a dependency, a placement
+   * rule or a common cause.
+   */
   ties: 10_000_000,
   /**
    * The maximum number of failure domains that the compiler examines in total to resolve dependencies. For

@@ -8,9 +8,8 @@ import type { Name } from "../schema/reference.ts";
 export interface Member {
   readonly name: string;
   /**
-   * The position of this host or domain in its group, from 0, which decides the location (such as a rack)
-   * that it is placed in. It counts only the group's members that are spread over locations, and `of` is
-   * their number.
+   * The position of this host or domain in its group, from 0. The field `of` is the size of the group.
+   * Together they decide its location: with 4 hosts and 2 racks, positions 0 and 1 go in the first rack.
    */
   readonly index: number;
   readonly of: number;

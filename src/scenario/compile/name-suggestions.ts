@@ -17,8 +17,8 @@ export interface Candidates {
    */
   readonly all: readonly string[];
   /**
-   * The component and group names that are valid on their own at this scenario key, with nothing added such
-   * as a member number or `1 of`. A subset of `all`.
+   * The names in `all` that are valid at this scenario key exactly as they are. For example, `rack` is left
+   * out if the key requires `rack-1` or `1 of rack`.
    */
   readonly names: readonly string[];
   /**
@@ -43,8 +43,8 @@ const NONE: Candidates = {
 };
 
 /**
- * Returns the name suggestions `others` with the keywords in `words` added at the front. A keyword is always
- * accepted as a value.
+ * Returns the name suggestions `others` with the keywords in `words` added at the front. The result's
+ * `accepts` method treats these keywords as valid, so they can always be suggested.
  */
 export function withWords(words: readonly string[], others: Candidates = NONE): Candidates {
   return {
@@ -111,8 +111,9 @@ function corrected(name: string, candidates: Candidates): string | undefined {
   const [number = ""] = NUMBERED.exec(name) ?? [];
   const stem = name.slice(0, name.length - number.length);
   const cluster = stem.slice(0, stem.indexOf("/") + 1);
-  // For a numbered name, match against all names. Some scenario keys accept a single component, such as
-  // `rack-1`, but not its whole group, `rack`.
+  // `candidates.all` includes group names, such as `rack` for `rack-1` and `rack-2`. To correct `rakc-1`,
+  // match `rakc` to `rack`, then append `-1` again. Searching only the valid `names` would miss `rack` if
+  // this setting takes a single rack.
   const stems = number === "" ? names : candidates.all;
   const short = nearest(stem.slice(cluster.length), stems);
   const guesses = [

@@ -88,10 +88,11 @@ export class Names {
   }
 
   /**
-   * Resolves `name` among components of the given `kinds`, which `kindsText` describes in error messages. If
-   * the name is unknown or ambiguous, reports an error and returns undefined. If a service and a group share
-   * the name, it means the service, unless the name appears in that service's own definition or has a count,
-   * as in `1 of web`.
+   * Returns the components of the given `kinds` that `name` refers to. If the name is unknown or ambiguous,
+   * reports an error and returns undefined. `kindsText` describes the kinds in that error.
+   *
+   * A service and an instance group can both be called `web`. The name then means the service. It means the
+   * instances only in `1 of web` and similar counts, or within the service's own definition.
    */
   find(
     name: Name,
@@ -194,8 +195,9 @@ export class Names {
   }
 
   /**
-   * Yields the shortest unambiguous form of each name of the given `kinds`, without numbered group members
-   * such as `rack-1`.
+   * Yields the names of the given `kinds`, such as `esx` for `prod/esx`. The cluster prefix is kept only if
+   * the name would be ambiguous without it. The group `rack` is yielded, but its members, such as `rack-1`,
+   * are skipped.
    */
   *#namesOf(kinds: readonly PartKind[]): Iterable<string> {
     for (const [name, kind] of this.#known) {

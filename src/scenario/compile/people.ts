@@ -5,9 +5,9 @@ import type { Compilation } from "./compilation.ts";
 import { serviceNames } from "./services.ts";
 
 /**
- * The delay, in seconds, until users report an incident that monitoring missed. Such severe incidents are
- * found about ten times later (Ganatra et al., FSE 2023; Ghosh et al., SoCC 2022) than monitored ones, which
- * take a median of 4 min and a p95 of 25 min (public post-mortems).
+ * The delay, in seconds, until users report an incident that monitoring missed. Monitoring detects an
+ * incident in a median of 4 min, with a p95 of 25 min (public post-mortems). Severe incidents that it misses
+ * take about ten times as long to detect (Ganatra et al., FSE 2023; Ghosh et al., SoCC 2022).
  */
 const USER_REPORT_DELAY = lognormalQuantile(40 * 60, 0.95, 250 * 60);
 

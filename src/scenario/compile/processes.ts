@@ -103,8 +103,9 @@ function resetOf(
 
 /**
  * Returns the event, such as a restart, that makes a component as good as new for this failure mode, or
- * undefined if only a repair does. Memoryless lifetimes default to undefined, so that their failure times are
- * the same in every variant of the scenario.
+ * undefined if only a repair does. For an exponential lifetime, the default is undefined. Drawing a new
+ * failure time at each restart would not change the distribution. It would only give different failure times
+ * to scenario variants that restart at different times, which makes comparisons noisier.
  */
 function renewalOf(
   compilation: Compilation,

@@ -74,8 +74,8 @@ export function compileRules(
   if (allowed !== undefined) {
     add("in", { kind: "pin", must: true, ...placesOver("host", path) }, allowed);
   }
-  // Count these placement rules toward the limit on the number of dependencies in a model. Each pair of a
-  // rule and a host counts as a tenth of a dependency.
+  // Placement rules add to the model's size, so count them toward its limit on links between components
+  // (`ties`). Each pair of a rule and a host counts as a tenth of a link.
   compilation.limits.take("ties", (rules.length * compilation.hosts.length) / 10, path);
   return rules;
 }
@@ -208,9 +208,10 @@ function hostsByDomain({ domainsOfHost }: Compilation, hosts: readonly number[])
 }
 
 /**
- * Returns the cluster's hosts that belong to `place`, the name of a host, host group or failure domain. Also
- * returns any domains with that name. For an unknown name, it returns undefined and reports an error that
- * suggests other names. `suits` filters those suggestions by how many hosts and domains each one covers.
+ * Looks up `place`, the name of a host, host group or failure domain. Returns the cluster's hosts there,
+ * together with any domains of that name. For an unknown name, reports an error and returns undefined. The
+ * error suggests only names that pass `suits`: by default, those that cover at least one of the cluster's
+ * hosts.
  */
 export function hostsAt(
   compilation: Compilation,

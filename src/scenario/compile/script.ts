@@ -1,6 +1,7 @@
 /**
- * Compiles the fault injection script into timed events. Each component that an event fails gets a failure
- * process, the model's record of one way in which a component can fail.
+ * Compiles the fault injection script into timed events. When an event makes a component fail, the compiler
+ * adds a failure process for that component. A failure process is the model's record of one way in which a
+ * component can fail.
  */
 import { fixed } from "../../kernel/distributions.ts";
 import type { Dependent } from "../../model/dependents.ts";
@@ -113,10 +114,12 @@ export function compileScript(compilation: Compilation): ScriptedEvent[] {
 }
 
 /**
- * Returns the dependencies along which the effect of a scripted failure, such as a slowdown, spreads. For
- * each host and effect, it adds a failure mode that applies the effect to the host. The hosts in `namedHosts`
- * are skipped, because the script affects them directly. If a location becomes unreachable, its failure
- * domains count as failed for the hosts outside it that depend on them.
+ * Returns the dependencies along which a scripted failure spreads. Calls `addProcess` to give each affected
+ * host a failure mode, except for `namedHosts`, which the script affects directly.
+ *
+ * For example, the script cuts off a room. `inside` lists the dependencies on that room. Their hosts get the
+ * scripted effect and are cut off too. `outside` lists the dependencies of hosts elsewhere on equipment in
+ * the room, such as a storage array. Those hosts stall, as if the array had failed.
  */
 function pathsOf(
   { inside, outside }: DomainEffects,

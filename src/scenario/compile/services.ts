@@ -18,8 +18,8 @@ interface ExpandedService {
   readonly key: string;
   readonly spec: ServiceSpec;
   /**
-   * The service's name plus a hyphen, such as "tenant-1-". An instance group that the scenario repeats per
-   * service (key `per`) has this prefix on this service's copy.
+   * The service's name plus a hyphen, such as "tenant-1-". The scenario key `per` can give each service its
+   * own copy of an instance group. This service's copy of the group `db` is then named "tenant-1-db".
    */
   readonly prefix: string;
 }
@@ -65,8 +65,9 @@ export function addServices(compilation: Compilation): void {
     );
     if (new Set(members.map(({ kind, index }) => `${kind} ${index}`)).size < members.length)
       compilation.report(path, "a member is listed twice");
-    // A quorum is normally registered under its name so that the scenario can refer to it. Skip this for a
-    // built-in management plane if the user gave that name to a host, instance or domain.
+    // Register the quorum's name so that the scenario can refer to it. The quorum of a platform's built-in
+    // management service is named automatically, so its name may clash with one of the user's hosts,
+    // instances or domains. In that case the quorum is still created, but its name is not registered.
     if (!managementPlanes.has(service.key) || !names.has(name, ["host", "instance", "domain"]))
       names.add("quorum", name, [i]);
     const { rebuild } = service.spec;
@@ -144,8 +145,8 @@ function memberKinds(names: Names, { names: memberNames }: Reference): PartKind[
 }
 
 /**
- * Returns `reference` with the service's prefix added to each name of an instance group of which every
- * service has its own copy (scenario key `per`). The name then refers to this service's copy.
+ * Returns `reference` with its names pointed at this service's own instance groups. For example, `db` becomes
+ * `tenant-1-db` if that group exists. The scenario key `per` creates such a group for each service.
  */
 function scopedToService(names: Names, { prefix }: ExpandedService, reference: Reference): Reference {
   const scoped = reference.names.map((name) =>

@@ -1,7 +1,7 @@
 /**
- * Compiles standby power. A generator takes over from a lost supply once it has started, and a battery, if
- * there is one, bridges the gap. Both can fail on demand, which is whenever any supply that they back up is
- * lost.
+ * Compiles standby power. A generator takes over from a lost supply once it has started. A battery, if there
+ * is one, bridges the gap. Each time a supply is lost, its generator or battery has some chance of failing to
+ * take over.
  */
 import { mean } from "../../kernel/distributions.ts";
 import type { Requirement } from "../../model/domains.ts";
@@ -34,9 +34,9 @@ export function addStandbys(compilation: Compilation): void {
 }
 
 /**
- * Models a generator or battery (`domain`) that may fail to start when needed. Its startup failure (scenario
- * key `chance`) is drawn whenever one of the supplies that it backs up (`subjects`) is lost, instead of when
- * its own power returns.
+ * Models the chance that a generator or battery (`domain`) fails when it is needed. For other components, the
+ * scenario key `chance` is the probability of failing at power-on. Here it applies instead each time one of
+ * the backed-up supplies (`subjects`) is lost.
  */
 function addDemands(compilation: Compilation, domain: number, subjects: readonly number[]): void {
   compilation.processes.forEach((original, process) => {

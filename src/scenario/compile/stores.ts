@@ -32,8 +32,9 @@ export function reportUnknownStorage(
   const { name, path } = storage;
   const isOfCluster = storage === cluster.storage;
   const words = ["shared", "local", "empty", ...Object.keys(cluster.on.storage), "replicated"];
-  // An instance group's own `storage` setting must name a single storage array. An array that depends on a
-  // network can be named only in the cluster's `storage` setting.
+  // `storage` can be set on a cluster or on an instance group. On an instance group, an array name must refer
+  // to exactly one storage array. That array must not list a network in its `needs`, as an iSCSI array might.
+  // Neither restriction applies on a cluster.
   const isValid = (domain: number) =>
     compilation.domains[domain].effect === "stall" && (isOfCluster || !compilation.arrayNetworks.has(domain));
   const arrays = () =>
@@ -65,8 +66,9 @@ function redundantArrays(written: string, arrays: () => Candidates): string | un
 }
 
 /**
- * Returns the distinct datastores that a cluster's instance groups use. If the cluster's default storage is a
- * storage array, that array is left out, because it is modeled as a dependency of every host.
+ * Returns the distinct datastores that a cluster's instance groups use. The cluster's default storage array
+ * is never included, even if a group names it explicitly. That array is modeled as a dependency of every host
+ * instead.
  */
 export function storesOf({ storage, instances = {} }: ClusterSpec, names: Names): StorageSpec[] {
   const used = Object.values(instances).map((group) => group.storage ?? storage);

@@ -81,9 +81,10 @@ function resolveTrigger(compilation: Compilation, when: Name): NameMatch | undef
 }
 
 /**
- * Returns a service's own instances of the group `name`, which the scenario key `per` repeats for each
- * service. The service is the one that fails in `Model.processes[process]`. Returns an empty list if that
- * entry is not a failure of a service.
+ * Returns the instances in one service's own copy of the instance group `name`, such as `tenant-1-db` for
+ * `db`. The scenario key `per` creates these copies. `process` is the index of a failure mode, and the
+ * service is the one that has this failure mode. Returns an empty list if the failure mode does not belong to
+ * a service.
  */
 function perService(
   { names, processes, services }: Compilation,
@@ -96,9 +97,11 @@ function perService(
 
 /**
  * Returns the failure domains among `candidates` whose failure triggers `process`, one failure mode of one
- * component. These are the domains that the component is in or depends on or, if there are none, the nearest
- * candidates. A component that is itself a candidate is included, so that domains that trigger each other
- * form one group.
+ * component. These are the candidates that the component is in or depends on. If there are none, the search
+ * goes outward: candidates in the same rack, then in the same room, and so on.
+ *
+ * If the component is itself a candidate, it is added to the list, but only for grouping. For example, if
+ * power feeds A and B trigger each other, both get [A, B] and are handled as one group.
  */
 function triggeringDomains(
   compilation: Compilation,

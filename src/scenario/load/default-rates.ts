@@ -27,9 +27,9 @@ export function defaultRates({ values, scenario }: Pick<Resolved, "values" | "sc
   const rates = values.flatMap(({ path, value, origin }): [string, DefaultRate][] => {
     const { domain = "host", failure, key } = RATE.exec(path)?.groups ?? {};
     if (failure === undefined || CHOSEN.includes(origin)) return [];
-    // Skip `chance` values that are not failure rates. A host's chance of failing to boot only prolongs an
-    // existing outage, and `chance: 100%` is just the way to declare a failure that follows its trigger after
-    // a delay.
+    // Leave two uses of `chance` out of the list of default failure rates. A host's chance of failing to boot
+    // only prolongs an existing outage. `chance: 100%` is not an estimate: it just says that one event always
+    // leads to another.
     if (key === "chance" && (domain === "host" || value === "100%")) return [];
     const cause = `${domain} ${failure}`;
     // Round to three digits, because a multiplier produces values such as 3.33333y.

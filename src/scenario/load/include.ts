@@ -24,9 +24,10 @@ export function includedName({ file, data: { include } }: Parsed): string | unde
 }
 
 /**
- * Returns `main` merged over the included file `name`, so that each problem is reported in the file where it
- * was written. `parse` reads the included file, given the name to use in messages. If that file is not a
- * scenario, this throws a ScenarioError without quoting it, because it could hold secrets.
+ * Returns `main` merged over the included file `name`. The result remembers which file each setting came
+ * from, so that errors can point there. `parse` reads the included file, given the name to use in messages.
+ * Throws a ScenarioError if that file is not a scenario. The error shows none of the file's contents, which
+ * could be secret.
  */
 export function withIncluded(main: Parsed, name: string, parse: (fileName: string) => Parsed): Parsed {
   const base = scenarioIn(main.file, name, parse);

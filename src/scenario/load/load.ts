@@ -156,8 +156,8 @@ export function readScenario(
 }
 
 /**
- * Returns the variants of a scenario. Overrides of the key `variants`, such as `{variants: null}`, are
- * applied first.
+ * Returns the variants of a scenario. `overrides` holds the caller's changes to the scenario, by dotted path.
+ * Changes at or under `variants` affect the result. For example, `{variants: null}` removes all variants.
  */
 export function variantsIn(
   { file, data }: Parsed,
@@ -217,8 +217,9 @@ function bySection(values: readonly ExplainedValue[]): ExplainedValue[] {
 }
 
 /**
- * The maximum number of errors about keys of the 0.1.0 scenario format. More suggest an old file without the
- * `name` key that marks that format, so one hint replaces the rest.
+ * The maximum number of errors to show about keys from the old 0.1.0 scenario format. That format is
+ * recognized by its `name` key. A file with more such errors is probably an old one that lacks `name`, so one
+ * hint replaces the remaining errors.
  */
 const OLD_KEY_ERRORS_MAX = 5;
 

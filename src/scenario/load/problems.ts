@@ -139,8 +139,9 @@ export function diagnosticCodeOf(problem: Problem): Diagnostic["code"] {
 }
 
 /**
- * Returns `diagnostics` as sorted problems, without redacting messages about included files. Use this for
- * warnings and for messages that quote nothing from the file.
+ * Adds a file position to each diagnostic, and returns the resulting problems in file order. Unlike
+ * `scenarioError`, it does not hide text from included files, which could be secret. Use it only for warnings
+ * and for messages that repeat nothing from the file.
  */
 export function locateAll(source: Source, diagnostics: readonly Diagnostic[]): Problem[] {
   return sortedUnique(diagnostics.map((diagnostic) => locate(source, diagnostic)));
@@ -242,7 +243,9 @@ interface Spot {
 }
 
 /**
- * Returns the YAML nodes at `path`. If a key is missing, points at the key of the map that should contain it.
+ * Finds the YAML syntax nodes for the setting at `path`, which give an error its line and column. If the
+ * setting is missing, the error goes on the nearest parent key. For example, a missing `hosts.esx.count` is
+ * reported at `esx`.
  */
 function spotOf({ document }: Source, path: KeyPath, atKey: boolean): Spot {
   let node: unknown = document.contents;
@@ -261,7 +264,8 @@ function spotOf({ document }: Source, path: KeyPath, atKey: boolean): Spot {
 }
 
 /**
- * The maximum length of a quoted key, in characters. Together with the quoted value, it fits in 80 columns.
+ * The maximum length, in characters, of a key that an error message repeats from the file. The limit lets
+ * `key: value` fit in 80 columns.
  */
 const QUOTED_KEY_MAX = 20;
 const QUOTED_VALUE_MAX = 50;

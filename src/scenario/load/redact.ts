@@ -20,15 +20,17 @@ const REDACTED_LENGTH_MIN = 4;
 const NEAR_MAX = 200;
 
 /**
- * The words in the values of each YAML document, which are redacted from error messages. They are cached
- * because one file can have thousands of errors.
+ * Caches the words in all values of each YAML file, for `redact`. A file that the scenario includes may hold
+ * secrets, and any value could be one, so error messages must not repeat these words. One file can have
+ * thousands of errors, so the words are collected only once.
  */
 const VALUES = new WeakMap<Document, ReadonlySet<string>>();
 
 /**
  * Redacts an error message so that it cannot leak the contents of a file that the scenario includes. An
- * ellipsis replaces quoted text, words from any value in that file (`document`), and words from the keys in
- * `nodes`.
+ * ellipsis replaces text in quotation marks, and words from any value in that file (`document`). It also
+ * replaces words from the keys at the error's position, whose YAML syntax nodes are `nodes`. An invalid key
+ * can be any text from the file, including a secret.
  */
 export function redact(message: string, document: Document, nodes: readonly unknown[]): string {
   const [values, near] = [valuesOf(document), wordsIn(nodes)];

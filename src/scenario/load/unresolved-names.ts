@@ -9,8 +9,9 @@ import { type Diagnostic, type ReadContext, SUGGESTIONS_MAX } from "../schema/co
 import { kindOfName } from "../schema/kinds.ts";
 
 /**
- * Returns a diagnostic for each name that is certainly undefined. A name that occurs as a key anywhere in
- * `written` is accepted, because its definition may only be misplaced.
+ * Returns a diagnostic for each name that the scenario uses but defines nowhere. `written` is the scenario
+ * data as the user wrote it. A name that appears there as a key, at any depth, is not reported. The user
+ * might have defined it in the wrong place.
  */
 export function unresolvedNamesIn({ names, raw }: ReadContext, written: RawMap): Diagnostic[] {
   const defined = definedNames(raw);
@@ -27,8 +28,8 @@ export function unresolvedNamesIn({ names, raw }: ReadContext, written: RawMap):
 }
 
 /**
- * Returns the names that a scenario defines, without trailing numbers. They include names that its
- * virtualization platform adds, and kinds of failure domains such as "rack".
+ * Returns the names that a scenario defines. Trailing numbers are stripped, so `rack-2` becomes `rack`. The
+ * result includes names that the virtualization platform adds, and kinds of failure domains such as "room".
  */
 function definedNames({ people, domains, clusters, changes, services }: RawMap): string[] {
   const below = (entries: unknown, key: string) =>
@@ -42,8 +43,9 @@ function definedNames({ people, domains, clusters, changes, services }: RawMap):
 }
 
 /**
- * Returns the names that the scenario data `value` may define: its keys at any depth, and the components
- * listed under the key `in`. Trailing numbers are removed, so `rack-2` becomes `rack`.
+ * Returns every string in the scenario data `value` that might be the definition of a name. That includes all
+ * keys at any depth, and listed members such as `esx01` in `in: {a07: [esx01]}`. Trailing numbers are
+ * stripped, so `rack-2` becomes `rack`.
  */
 function keysIn(value: unknown): string[] {
   if (Array.isArray(value)) return value.flatMap(keysIn);

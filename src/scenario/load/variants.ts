@@ -1,6 +1,7 @@
 /**
- * Extracts the variants of a scenario, each a set of new values keyed by path. A variant is read as a
- * separate scenario with the variant's name, and each error is reported at the value that causes it.
+ * Extracts the variants of a scenario. A variant changes some settings, as in `clusters.prod.hosts.esx.count:
+ * 5`. Each variant is read as a separate scenario, named after the variant. If a changed setting is invalid,
+ * the error points to its line in the variant.
  */
 import { isLegacy } from "../../compat/scenario/detect.ts";
 import { isMap, type KeyPath, parsePath, pathText, type RawMap, valueAt } from "../paths.ts";
@@ -84,7 +85,8 @@ function checkChange(key: string, value: unknown, base: RawMap, isOld: boolean):
     return (error as Error).message;
   }
   if (changed[0] === "variants") return "variants cannot be nested";
-  // In the 0.1.0 scenario format, a variant could replace any map.
+  // Files in the 0.1.0 format skip the checks below, because that format let a variant replace any map. Only
+  // changing `name` is an error.
   if (isOld) return changed[0] === "name" ? 'a variant is named by its key; remove "name"' : undefined;
   const current = valueAt(base, changed);
   const [cluster] = Object.keys(isMap(base.clusters) ? base.clusters : {});
@@ -133,9 +135,13 @@ function changeByPath(path: KeyPath, value: unknown): string {
 }
 
 /**
- * Returns a function that maps a setting's path in the variant `name` to the place in the file where the user
- * wrote that setting: under the variant's overrides (`changes`), or in the base scenario (`base`). A map that
- * exists only because an override sets a key inside it is located at that override.
+ * Returns a function that finds where the user wrote a setting of the variant `name`, so that errors point to
+ * the right line. `changes` holds the variant's overrides of the `base` scenario.
+ *
+ * For example, if the variant `big` overrides `a.b`, the function maps:
+ * - `a.b` to `["variants", "big", "a.b"]`
+ * - `a` to that same result, if `base` has no `a`
+ * - an unrelated setting `c` to `["c"]`
  */
 export function writtenInVariant(
   name: string,

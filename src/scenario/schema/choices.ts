@@ -56,8 +56,9 @@ export interface SelectedChoice {
   readonly values: RawMap;
   /**
    * Translates the selected platform, recovery method or rebalancer into the parameters that the simulation
-   * engine uses. `tuned` holds the values of the platform's product options, by name. `storage` holds the
-   * parameters that the datastore overrides.
+   * engine uses. `tuned` holds the settings under the cluster's `platform` key, by name. `storage` holds
+   * engine parameters that come from the cluster's datastore. The selected alternative's own parameters are
+   * merged over them.
    */
   readonly policies: (tuned: RawMap, storage?: DefaultTree) => DefaultTree;
 }

@@ -58,8 +58,8 @@ export function clusterPolicies(node: ConfigNode, on: Platform, keys: PolicySett
       { source: "" },
     ),
   );
-  // Nest the defaults under the key `policies`, so that each value is recorded as a platform default at that
-  // path. Scenarios cannot set this key.
+  // `quorate explain` lists default values by key path, so each policy value in `defaults` needs a path. Nest
+  // them under a made-up key, `policies`, to give them one. That key is not part of the scenario format.
   const policies = node
     .withValue(undefined)
     .withDefaults({ policies: defaults }, "platform default")

@@ -204,9 +204,10 @@ export class ConfigNode {
   }
 
   /**
-   * Returns the defaults for the child at `key`. If this node has one default value that is a map or list,
-   * the child's default is the entry `key` of that value. A value that the user wrote at this node replaces
-   * the whole map or list, so the child then has no default.
+   * Returns the defaults for the child at `key`. Defaults usually form a tree with a separate default for
+   * each key. A node can instead have a whole map or list as its default, such as `[a, b]`. The child then
+   * gets its entry from that value, but only if the user wrote nothing at this node. Writing `[c]` discards
+   * both `a` and `b`.
    */
   #defaultsAt(key: string | number): SourcedDefault | DefaultTree | undefined {
     if (this.defaults === undefined) return undefined;

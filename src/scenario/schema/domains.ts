@@ -17,8 +17,9 @@ import { count, flag, number, optional, setting, type Type, type ValueOf, word }
 const kinds = Object.keys(KINDS);
 
 /**
- * The schema type of a battery's `recharge` key, which is a multiple of its runtime. It is not a duration,
- * because the recharge time on a data sheet holds for only one load, whereas the ratio holds for any.
+ * The schema type of a battery's `recharge` key: the recharge time divided by the time that the battery
+ * lasts. It is a ratio rather than a duration, because a data sheet's recharge time holds for only one power
+ * draw. The ratio holds for any power draw.
  */
 const rechargeFactor: Type<number> = {
   ...number(0),

@@ -44,7 +44,11 @@ export interface FailureSpec extends EffectSpec {
    */
   readonly lifetime?: Distribution;
   readonly isAgeing: boolean;
-  /** An extra delay, in seconds, that is added to the time to failure `lifetime`. */
+  /**
+   * For software aging, how long the software keeps working in its aged state, in seconds. The software
+   * becomes aged when `lifetime` has elapsed, and fails this much later. It comes from the scenario key
+   * `after`.
+   */
   readonly aged?: Distribution;
   readonly renewed?: string;
   /**
@@ -76,8 +80,8 @@ const rate: Type<number> = {
   schema: { ...anyRate.schema, pattern: `${anyRate.schema.pattern}|% (a|per) year$` },
   read: (node) => {
     const written = typeof node.written === "string" && node.written.replace(/ (a|per) year$/, "");
-    // Read a number of 100 or more that has no unit as a percentage, so that the error says it is too large.
-    // Otherwise the error would suggest adding "%", and the corrected value would be rejected too.
+    // Read `afr: 150` as 150%, so that the user is told at once that the rate is too high. Otherwise the user
+    // would be told to add "%", only to have `150%` rejected too.
     const bare = Number(node.written) >= 100 && `${node.written}%`;
     const share = anyRate.read(bare || written ? node.withValue(bare || written) : node);
     if (share < 1) return share;
@@ -151,7 +155,10 @@ const ALTERNATIVES = [
 
 const failureMap = map(settings, { repair: "4h" });
 
-/** Instances and services lack the scenario keys `effect` and `warning`, because both keys concern hosts. */
+/**
+ * The schema for failures of instances and services. It omits the keys `effect` and `warning`, which concern
+ * only hosts.
+ */
 const { effect: _effect, warning: _warning, ...softwareSettings } = settings;
 const softwareFailureMap = map(softwareSettings, { repair: "4h" }) as typeof failureMap;
 

@@ -61,7 +61,8 @@ function namesFor(kind: string): string[] {
 
 /**
  * Returns the error message for the invalid scenario key `times`. For `times: 3` it suggests `from: 3x`,
- * followed by any field data set that the user named.
+ * which means three times the failure rate. If the rate comes from a named set of field data, the suggestion
+ * is `from: 3x NAME`.
  */
 function insteadOfTimes(node: ConfigNode, times: number, source: unknown, kind: string): string {
   if (parseMultiplier(`${times}x`) === undefined)

@@ -160,8 +160,9 @@ const settingsOn = ({ storage, recovery }: Platform) =>
 export type InstanceGroupSpec = ValueOf<ReturnType<typeof settingsOn>>;
 
 /**
- * Returns the recovery options that an instance group can select: only `none` and `people` (manual recovery).
- * Fencing affects a whole host, so a group cannot use a different high-availability product than its cluster.
+ * Returns the recovery options that an instance group can select: `none` and `people` (manual recovery). The
+ * other options are high-availability products. Those fence a whole host, which affects every group on it, so
+ * only the cluster can select one.
  */
 function manualChoices({ none, people }: Choices): Choices {
   return { none, ...(people && { people }) };

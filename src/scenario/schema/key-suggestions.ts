@@ -50,8 +50,8 @@ export const KEY_SYNONYMS: Readonly<Record<string, readonly string[]>> = {
 };
 
 /**
- * Maps an example line of a scenario to the unknown keys for which it is suggested. These are mistakes that
- * renaming the key would not fix, such as `patches`, which belongs under `changes`.
+ * Hints for unknown keys that renaming would not fix. Each entry pairs a line of valid YAML with the mistaken
+ * keys that it is shown for. For example, a user who writes `masters` is shown `hosts: {controller: 3}`.
  */
 export const EXAMPLE_LINES: Readonly<Record<string, readonly string[]>> = {
   "in: {a07: [esx01, esx02], a08: esx03..esx08}": ["names"],
@@ -67,8 +67,8 @@ export const EXAMPLE_LINES: Readonly<Record<string, readonly string[]>> = {
 const TIME = "#/$defs/time";
 
 /**
- * Explanations for unknown keys that need more than a one-line fix. Each explanation maps to the keys that it
- * is printed for.
+ * Hints for unknown scenario keys that need more than a one-line fix. Each entry has the form `hint: [unknown
+ * keys]`. For example, a user who writes `psu` is shown the first hint.
  */
 const NOTES: Readonly<Record<string, readonly string[]>> = {
   "a per-host component is a domain: add `domains: {psu: {count: 2, per: esx}}`, and set `needs: 1 of psu` on the hosts":
@@ -171,8 +171,14 @@ function asChoice(node: ConfigNode, key: string, settings: Settings): string | u
       { [option]: {} },
       { [chosen]: { ...(inside as RawMap), [option]: written } },
     ];
-    // Find a way to write `key` that the schema accepts. Reject it if the nonsense key "?" is accepted in the
-    // same position. Any key is then valid there, so nothing suggests that the user meant to put `key` there.
+    // `possible` lists three ways to move the unknown `key` under the setting `word`. For example:
+    // - as its value, keeping what the user wrote: `storage: {vsan: {witness: office}}` for a stray `vsan:
+    //   {witness: office}`
+    // - as its value alone: `recovery: masakari` for a stray `masakari: true`
+    // - inside its current value: `storage: {vsan: {witness: office}}` for a stray `witness: office`
+    //
+    // Take the first that the schema accepts. Skip any that is also valid with "?" in place of `key`, because
+    // any name would match there.
     const accepted = possible(key).find(
       (candidate, i) => at.accepts(type, candidate) && !at.accepts(type, possible("?")[i]),
     );
@@ -345,9 +351,9 @@ export function suggestMap(node: ConfigNode, type: Type<unknown>): string | unde
   const keys = Object.keys(settings)
     .filter(takes(node.written))
     .filter((key) => !takes("?")(key));
-  // The user wrote a single value where a map is expected. Suggest a map with the first key that accepts the
-  // value and all other keys of that type, since `overcommit: 2` means both CPU and memory. For a duration
-  // suggest only one key, because duration keys mean different things.
+  // The user wrote a single value where a map is expected. Suggest the first key that accepts the value. Also
+  // suggest the other keys of the same type, so that `overcommit: 2` becomes `{cpu: 2, memory: 2}`. Do not do
+  // this for durations, because two duration keys mean different things.
   const sameType = keys.filter(
     (key, i) =>
       i === 0 || (settings[key].type === settings[keys[0]].type && settings[key].type.schema.$ref !== TIME),

@@ -187,8 +187,9 @@ export const KINDS: Readonly<Record<string, Kind>> = {
  * For each kind of failure domain, other words that unambiguously mean that kind, such as "san" for "array".
  */
 const SYNONYMS: Readonly<Record<string, readonly string[]>> = {
-  // A quorum witness (a tie-breaking voter) is modeled as a site, because all that matters is whether it is
-  // up to vote.
+  // "witness", "arbiter" and "qdevice" name a tie-breaking voter in a quorum. It usually runs at a separate
+  // location, and the model only needs to know whether it is available. A site with no hosts is enough for
+  // that.
   site: ["datacenter", "datacentre", "dc", "office", "branch", "building", "witness", "arbiter", "qdevice"],
   zone: ["az"],
   room: ["hall"],

@@ -29,9 +29,9 @@ export function managementDefaults({ clusters, services }: RawMap): DefaultTree 
       : { quorum: mapValues(quorum, (source) => sourced(members, source)) };
     const known = shared.get(platform.name);
     const management = known ?? (Object.hasOwn(defaults, "services") ? `${cluster}-${NAME}` : NAME);
-    // If a cluster's `management` key names the very service that it would get by default, the cluster still
-    // gets the built-in management plane. The exception is a scenario that defines its own service with that
-    // name.
+    // Skip the built-in management service if the cluster's `management` key names a different service. Also
+    // skip it if the key names the built-in service, but the user has defined their own service under that
+    // name (`isDefined`).
     const isDefined = ["needs", "quorum"].some((key) => valueAt(services, [management, key]) !== undefined);
     if (written.management !== undefined && (written.management !== management || isDefined)) continue;
     if (isShared) shared.set(platform.name, management);

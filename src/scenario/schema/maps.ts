@@ -74,8 +74,9 @@ function mapSchema(settings: Settings): JsonSchema {
 }
 
 /**
- * Returns the type of a map from names to entries of `type`. The value `none` removes a default entry, or all
- * entries. Messages call the entries by the plural `noun` and show `example`, a whole map in YAML.
+ * Returns the type of a map from names to entries of `type`. Setting one entry to `none` removes that entry,
+ * even if it is a default. Setting the whole map to `none` removes all entries. Messages call the entries by
+ * the plural `noun` and show `example`, a whole map in YAML.
  */
 export function named<T>(type: Type<T>, noun?: string, example?: string): Type<Readonly<Record<string, T>>> {
   const contents = noun === undefined ? "named entries" : `${noun} by name`;

@@ -27,8 +27,9 @@ type PolicySettings = {
 };
 
 /**
- * Defines one setting of a cluster policy. Its default, `neutral`, applies unless the platform overrides it.
- * That default cites no source, so `quorate explain` does not list it.
+ * Defines one setting of a cluster policy. Its value is `neutral` unless the platform sets another. `quorate
+ * explain` lists only defaults that have a source, such as vendor documentation. `neutral` is given an empty
+ * source to keep it off that list.
  */
 function policy<T>(type: Type<T>, neutral: DefaultValue, meaning: string): Setting<T> {
   return setting(type, meaning, sourced(neutral, ""));

@@ -120,8 +120,9 @@ export const interval: Type<number> = value(
 );
 
 export function parseInterval(written: unknown): number {
-  // Guess the unit of a bare number from its size: years, days, or hours as on data sheets. Suggesting
-  // seconds would only lead to an error about too many failures.
+  // An interval such as `mtbf: 5` lacks a unit, so the error message suggests one. Guess years up to 25,
+  // hours from 1000 (as on data sheets), and days in between. Do not suggest seconds: `mtbf: 5s` would just
+  // cause another error, about too many failures.
   const usualUnit = Number(written) >= 1000 ? "h" : Number(written) > 25 ? "d" : "y";
   const options: QuantityOptions = { isPositive: true, usualUnit };
   if (typeof written !== "string") return parseQuantity(written, "duration", options);

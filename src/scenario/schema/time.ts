@@ -122,8 +122,9 @@ function parseUniform(from: string, to: string): Distribution {
 }
 
 /**
- * Drops a `lognormal` key that only repeats the distribution's other parameters. `quorate fit --json` prints
- * that key for compatibility with quorate 0.1.0, and the printed distribution must be valid in a scenario.
+ * Drops the `lognormal` key if it holds a copy of all the other keys, as in `{median: 1h, p95: 4h, lognormal:
+ * {median: 1h, p95: 4h}}`. `quorate fit --json` prints this copy for compatibility with quorate 0.1.0, and
+ * its output must be valid in a scenario.
  */
 function withoutRepetition(written: RawMap): RawMap {
   const { lognormal, ...parameters } = written;

@@ -15,7 +15,10 @@ export interface Type<T> extends Reader<T> {
   /** A description of the accepted values, such as "a duration: 30s, 15m, 4h". */
   readonly words: string;
   readonly schema: JsonSchema;
-  /** A typical value as one line of YAML, for a type whose JSON Schema does not imply an example. */
+  /**
+   * A typical value as one line of YAML, to show in error messages. If omitted, an example is taken from
+   * `schema` where possible, such as the first value of an enum.
+   */
   readonly example?: string;
   /**
    * True if the value is a name that the scenario defines, such as a cluster's, so that no example value is

@@ -10,10 +10,14 @@ import { type LevelOf, valueAtQuantile } from "./ranges.ts";
 const ENDS = [MIN_QUANTILE_LEVEL, 1 - MIN_QUANTILE_LEVEL];
 
 /**
- * Reads the scenario several times with every uncertain parameter at its lowest or highest sampled value, and
- * passes each result to `check`. In each reading, one bit of a parameter's index selects low or high, so
- * every pair of parameters occurs in all four combinations (pairwise testing). Throws a ScenarioError for the
- * first reading that is invalid or that `check` rejects.
+ * Checks that the scenario stays valid when its uncertain parameters take extreme values. Reads the scenario
+ * several times, with each parameter at its lowest or highest sampled value, and passes each result to
+ * `check`. Throws a ScenarioError for the first reading that is invalid or that `check` rejects.
+ *
+ * Every pair of parameters is tried in all four combinations of low and high (pairwise testing). Two readings
+ * set all parameters low and all high. Then, for each bit position, one reading sets a parameter high if its
+ * index has that bit set, and another does the opposite. Any two indexes differ in some bit, which gives the
+ * two mixed combinations.
  */
 export function checkExtremes({ ranges, asWritten }: Resolved, check: (sample: Resolved) => void): void {
   const inputs = [...new Set(ranges.map(({ input }) => input))];

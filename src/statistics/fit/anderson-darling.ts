@@ -16,19 +16,20 @@ export interface Discrepancy {
 const EDGE = 1e-15;
 
 /**
- * Returns the Anderson-Darling and Kolmogorov-Smirnov statistics of a fitted distribution. A^2 is the squared
- * difference between observed and fitted survival, divided by its variance and averaged over the fitted
- * distribution F up to the longest observed time:
+ * Measures how far a fitted distribution is from the observed lifetimes. Returns the Kolmogorov-Smirnov
+ * statistic and the Anderson-Darling statistic A^2.
  *
- *     A^2 = n * integral of (KM - S)^2 / (S^2 sigma^2) dF
- *     sigma^2(t) = integral up to t of dF / (S^2 G)
+ * A^2 compares the observed (Kaplan-Meier) survival curve KM with the fitted curve S = 1 - F. For n
+ * lifetimes, up to the longest one:
+ * A^2 = integral of (KM - S)^2 / V dF
+ * V(t) = (S^2 / n) * integral up to t of dF / (S^2 G)
+ * V is the variance of KM (N. Breslow, J. Crowley, Ann. Stat. 2 (1974) 437-453). G(t) is the reverse
+ * Kaplan-Meier estimate of the share not censored before t.
  *
- * KM is the Kaplan-Meier curve, S = 1 - F, and G is the reverse Kaplan-Meier estimate of the share not
- * censored before t. The variance of KM is S^2 sigma^2 / n (N. Breslow, J. Crowley, Ann. Stat. 2 (1974)
- * 437-453). Without censoring, that is F (1 - F) / n, and A^2 is the usual statistic (T. W. Anderson, D. A.
- * Darling, J. Am. Stat. Assoc. 49 (1954) 765-769). With censoring at a single time, A^2 is the statistic of
- * A. N. Pettitt and M. A. Stephens (Biometrika 63 (1976) 291-298). With censoring at many times, the usual
- * weights would let the last few failures dominate.
+ * Without censoring, V is F (1 - F) / n, which gives the classic A^2 (T. W. Anderson, D. A. Darling, J. Am.
+ * Stat. Assoc. 49 (1954) 765-769). With censoring at a single time, A^2 is the statistic of A. N. Pettitt and
+ * M. A. Stephens (Biometrika 63 (1976) 291-298). With censoring at many times, dividing by F (1 - F) / n
+ * instead of V would let the last few failures dominate.
  */
 export function discrepancy(data: Lifetimes, family: Family, point: Point): Discrepancy {
   const { ended, censored } = data;

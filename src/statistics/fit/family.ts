@@ -27,7 +27,10 @@ export interface Family {
    * the shape coordinate.
    */
   readonly parameters: 1 | 2;
-  /** Returns the log-likelihood of right-censored lifetimes. Densities are per unit of the lifetimes. */
+  /**
+   * Returns the log-likelihood of right-censored lifetimes. It uses the density of the lifetime T, not of
+   * log(T), so the result depends on the time unit of `data`.
+   */
   logLikelihood(data: Lifetimes, point: Point): number;
   /**
    * Returns the maximum likelihood estimate, or undefined if none is found. `start` is an optional nearby

@@ -85,8 +85,8 @@ export function maximumLikelihood(family: Family, data: Lifetimes, start?: Point
 }
 
 /**
- * Fits one distribution family with profile likelihood intervals. Returns undefined if `data` has no
- * estimate.
+ * Fits one distribution family, such as Weibull, to `data` and computes profile likelihood intervals. Returns
+ * undefined if no maximum of the likelihood is found.
  */
 export function fitFamily(
   family: Family,
@@ -137,8 +137,8 @@ function intervals(
   return {
     spread: interval(spread, location, (value, other) => ({ spread: value, location: other })),
     location: interval(location, spread, (value, other) => ({ spread: other, location: value })),
-    // Changing the time unit adds the same constant to `location` (the logarithm of the scale parameter) and
-    // to the logarithm of the mean. Their difference therefore depends only on the shape parameter, `spread`.
+    // To get an interval for the mean, treat log(mean) as a parameter in place of `location`. The mean is
+    // proportional to the scale exp(location), so location = log(mean) - log(mean at location 0).
     mean: interval(family.logMean(point), spread, (value, other) => ({
       spread: other,
       location: value - family.logMean({ spread: other, location: 0 }),

@@ -26,13 +26,13 @@ const MAX_DISTANCE = 50;
 const STEPS_MAX = 60;
 
 /**
- * Returns the profile likelihood limits of one coordinate. They enclose the values whose log-likelihood,
- * maximized over the other coordinate, is within half the chi-square quantile (one degree of freedom) of the
- * overall maximum (W. Q. Meeker, L. A. Escobar, "Statistical Methods for Reliability Data", 1998, section
- * 8.3).
+ * Returns the profile likelihood confidence limits for one parameter of a two-parameter model. Each candidate
+ * value is scored by its log-likelihood, maximized over the other parameter. At the limits, that score is
+ * below the overall maximum by half the chi-square quantile with one degree of freedom (W. Q. Meeker, L. A.
+ * Escobar, "Statistical Methods for Reliability Data", 1998, section 8.3).
  *
- * `logLikelihood` takes the profiled coordinate and then the other one. `step` should be roughly the standard
- * error of either.
+ * `logLikelihood` takes the parameter of interest first. `step` sets the initial search step for both
+ * parameters. It only needs to be of the same order as their standard errors.
  */
 export function profileLimits(
   logLikelihood: (value: number, other: number) => number,

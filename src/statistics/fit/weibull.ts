@@ -25,8 +25,8 @@ const smallestExtremeValue: StandardDistribution = {
 };
 
 /**
- * The Weibull distribution, P(T > t) = exp(-(t / scale)^shape). Its log T has location log(scale) and scale 1
- * / shape.
+ * The Weibull distribution, P(T > t) = exp(-(t / scale)^shape). It is fitted through log(T) = log(scale) + Z
+ * / shape, where Z has the standard smallest extreme value distribution.
  */
 export const weibull: Family = {
   name: "weibull",

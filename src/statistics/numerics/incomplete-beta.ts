@@ -12,8 +12,9 @@ import { logBeta } from "./special-functions.ts";
 export type Tail = (u: number) => { readonly logShare: number; readonly logDensity: number };
 
 /**
- * Returns the lower tail of a beta(a, b) variable x, for positive `a` and `b`, as a function of u = log(x /
- * (1 - x)). The log-odds scale keeps full precision at both ends.
+ * Returns a function that computes log P(X <= x), where X has a beta distribution with positive `a` and `b`.
+ * That function takes the log-odds u = log(x / (1 - x)), which keeps full precision for x near 0 or 1. It
+ * also returns the log density of u.
  */
 export function betaTail(a: number, b: number): Tail {
   const whole = logBeta(a, b);

@@ -57,11 +57,13 @@ export interface MorrisMeasures {
 }
 
 /**
- * Returns the Morris sensitivity measures of each parameter, from a `design` made by `morrisDesign` with at
- * least two trajectories and the `outputs` at its points. Simulation noise would inflate absolute values and
- * squares, so the replications are split into independent groups. mu* (the mean absolute effect) multiplies
- * each group's effect by the sign of the effect in the other groups. sigma (the standard deviation)
- * multiplies the effects from different groups instead of squaring one.
+ * Returns the Morris sensitivity measures of each parameter. An effect is the change in the output when only
+ * that parameter moves by one step. The measures are mu*, the mean absolute effect, and sigma, the standard
+ * deviation of the effects. Both are corrected for simulation noise, which would inflate them; see
+ * `absoluteValue` and `crossProduct`.
+ *
+ * `design` must come from `morrisDesign` and have at least two trajectories. `outputs` holds the simulation
+ * output at each of its points.
  */
 export function morrisMeasures(
   design: readonly Float64Array[],
@@ -114,8 +116,10 @@ function muStar(effects: readonly GroupMeans[], samples: Float64Array, groups: F
 }
 
 /**
- * Returns an estimate of |E[effect]| that simulation noise does not inflate. The mean effect in each group of
- * replications is multiplied by the sign of the sum over all other groups, instead of by its own sign.
+ * Estimates the absolute value of the true effect from noisy measurements, one per group of replications. A
+ * plain absolute value would turn pure noise into a positive result. Instead, each group's measurement is
+ * multiplied by the sign of the other groups' sum, and the products are averaged. That sign is independent of
+ * the group's own noise, so pure noise averages to 0.
  */
 function absoluteValue(effect: GroupMeans, groups: Float64Array): number {
   let total = 0;

@@ -17,10 +17,13 @@ export type GroupMeans = Float64Array;
 export const RESAMPLINGS = 500;
 
 /**
- * Returns an unbiased estimate of E[a - a0] E[b - b0]. Each of `a`, `a0`, `b` and `b0` is a simulation
- * output, given as one mean per independent group of replications. The estimate averages (a[g] - a0[g]) (b[h]
- * - b0[h]) over all pairs of different groups g and h, weighted by weights[g] weights[h]. Returns NaN unless
- * at least two groups have a positive weight.
+ * Estimates the product of two expected differences in simulation output, E[a - a0] * E[b - b0], without
+ * bias. Sensitivity analysis builds its variances from such products. Each output holds one mean per
+ * independent group of replications.
+ *
+ * Multiplying two differences from the same group would add the covariance of their noise. The estimate
+ * therefore averages (a[g] - a0[g]) * (b[h] - b0[h]) over pairs of different groups g and h, weighted by
+ * weights[g] * weights[h]. Returns NaN unless at least two groups have a positive weight.
  */
 export function crossProduct(
   a: GroupMeans,
@@ -61,9 +64,10 @@ export function overallMean(means: GroupMeans, weights: Float64Array): number {
 }
 
 /**
- * A function that computes how strongly each parameter affects the output in one bootstrap resample.
- * `samples` holds the resample's weight for each sample of parameter values, and `groups` its weight for each
- * group of replications. The result is indexed as `[parameter][measure]`.
+ * A function that computes the sensitivity measures, such as the two Sobol indices, for one bootstrap
+ * resample. It returns one list of measures per parameter. `samples` holds the resample's weight for each
+ * sample of parameter values. The replications are divided into independent groups to estimate simulation
+ * noise, and `groups` holds the weight of each group.
  */
 export type Measures = (samples: Float64Array, groups: Float64Array) => number[][];
 

@@ -36,11 +36,14 @@ export interface SobolIndices {
 }
 
 /**
- * Returns each parameter's Sobol indices from the `outputs` at the points of `sobolDesign`, using Saltelli's
- * 2010 estimator for S1 and Jansen's for ST. Products of different groups of replications replace squares, so
- * that simulation noise inflates neither the variance nor the indices. Estimates can fall outside [0, 1] by
- * chance, and are NaN if the output does not vary. The intervals cover both design sampling and simulation
- * noise.
+ * Returns each parameter's Sobol indices from the `outputs` at the points of `sobolDesign`. The first-order
+ * index S1 uses Saltelli's 2010 estimator, and the total index ST uses Jansen's.
+ *
+ * Squaring a noisy output difference would inflate the variances behind the indices. Instead, the difference
+ * is measured in two independent groups of replications, and the two measurements are multiplied.
+ *
+ * Estimates can fall outside [0, 1] by chance, and are NaN if the output does not vary. The intervals cover
+ * both the random choice of points and simulation noise.
  */
 export function sobolIndices(
   parameters: number,
@@ -91,8 +94,9 @@ function indices(
 }
 
 /**
- * Returns, for each group of replications, the mean output over the points of both sample matrices (A and B)
- * of the Saltelli design.
+ * Averages the outputs over all points of the Saltelli sample matrices A and B. Every point's replications
+ * are divided into the same independent groups to estimate simulation noise (see `GroupMeans`). The result
+ * has one average per group.
  */
 function meanOfBoth(
   rows: number,

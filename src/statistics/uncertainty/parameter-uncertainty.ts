@@ -1,9 +1,11 @@
 /**
- * Propagates parameter (epistemic) uncertainty into intervals by two-level Monte Carlo. An estimate is the
- * mean over all parameter samples, and its interval covers the statistic's value under the true, unknown
- * parameters. The interval methods take a `pooled` interval, computed as if all replications had the same
- * parameters, and return it unchanged if no parameter is uncertain. Each parameter sample's replications are
- * split into two halves; see parameter-samples.ts.
+ * Widens intervals to allow for parameters whose true value is unknown, such as a failure rate given as a
+ * range. The simulation draws the parameters many times and runs several replications per draw (two-level
+ * Monte Carlo). The estimate is the mean over all draws. The widened interval aims to contain the result that
+ * the true parameters would give.
+ *
+ * Each draw's replications are split into two halves. Both halves have the same parameters, so their
+ * difference measures simulation noise. Any further variation between draws is due to the parameters.
  */
 import { normalCdf, normalQuantile } from "../distributions.ts";
 import { clampInterval, type Interval } from "../interval.ts";
@@ -18,9 +20,10 @@ import { ShrunkenMeans, sampleMeansOf } from "./shrunken-means.ts";
 const HALVES_MIN = 8;
 
 /**
- * The assumed maximum number of uncertain parameters that noticeably affect a statistic. The estimated effect
- * of such a parameter has as much sampling error as the statistic's overall mean. Each of these parameters
- * therefore adds the sampling variance of that mean to the variance behind the confidence interval.
+ * The assumed maximum number of uncertain parameters that noticeably affect a statistic. `#withSamplingError`
+ * uses it to widen an interval for simulation noise. It counts the sampling variance once for the mean and
+ * once per parameter, because each parameter's effect is also estimated from noisy results. For n parameters,
+ * the variance added is (1 + min(n, 3)) times the sampling variance.
  */
 const MAX_INFLUENTIAL_INPUTS = 3;
 
@@ -78,9 +81,11 @@ export class ParameterUncertainty {
 
   /**
    * Widens the interval `pooled`, which assumes fixed parameters, to include parameter uncertainty. It works
-   * for any statistic. The replications that share one draw of the uncertain parameters are split into two
-   * halves, and `halfValues` holds the statistic's value in every such half, or NaN where it was not
-   * observed.
+   * for any statistic.
+   *
+   * The replications of each parameter draw are split into two halves. `halfValues[2 * d]` and `halfValues[2
+   * * d + 1]` hold the statistic in the halves of draw d, or NaN if it was not observed. Their difference
+   * measures simulation noise. Any further variation between draws is due to the parameters.
    */
   fromHalves(pooled: Interval, halfValues: Float64Array): Interval {
     if (this.isNone || !Number.isFinite(pooled.estimate)) return pooled;
@@ -93,10 +98,10 @@ export class ParameterUncertainty {
   }
 
   /**
-   * Returns a confidence interval for a statistic's mean over all samples of the uncertain parameters. It
+   * Returns a confidence interval for a statistic's mean over all draws of the uncertain parameters. It
    * reflects only Monte Carlo error, not parameter uncertainty, so it narrows with more replications.
-   * `values` holds the statistic for each replication, and `pooled` is the interval that treats those values
-   * as one sample.
+   * `values` holds the statistic for each replication. `pooled` is the interval computed as if all
+   * replications had the same parameters.
    */
   samplingError(pooled: Interval, values: Float64Array): Interval {
     return this.isNone ? pooled : samplingErrorOf(pooled, byHalf(values));
@@ -138,9 +143,11 @@ export class ParameterUncertainty {
   }
 
   /**
-   * Widens bounds that reflect only parameter uncertainty, so that they include sampling error too. The
-   * variances are added. The sampling variance counts once for the mean and once more for each uncertain
-   * parameter, up to `MAX_INFLUENTIAL_INPUTS` parameters.
+   * Widens bounds that reflect only parameter uncertainty, so that they include simulation noise too.
+   * `sampling` is the interval for the noise alone. On each side of the estimate:
+   * margin^2 = parameterMargin^2 + (1 + k) * samplingMargin^2
+   * The 1 covers the noise in the estimate itself. The k covers the noise in the fitted effects of k
+   * uncertain parameters, at most `MAX_INFLUENTIAL_INPUTS`.
    */
   #withSamplingError(estimate: number, [lower, upper]: [number, number], sampling: Interval): Interval {
     const times = 1 + Math.min(this.inputs.length, MAX_INFLUENTIAL_INPUTS);
@@ -159,8 +166,10 @@ export class ParameterUncertainty {
 export const NO_UNCERTAINTY = new ParameterUncertainty();
 
 /**
- * Returns two means of `values` for each draw of the uncertain parameters: one over the draw's even
- * replications and one over its odd replications. The means are rescaled to the unit of `estimate`.
+ * Returns two values of a statistic for each draw of the uncertain parameters: one from the draw's even
+ * replications and one from its odd replications. The statistic must be proportional to the mean of `values`,
+ * as minutes of downtime per year are to unavailability. The conversion factor is `estimate` divided by the
+ * mean of all `values`.
  */
 function halvesOf({ estimate }: Interval, values: Float64Array): Float64Array {
   const factor = estimate / (momentsOf(values).mean || 1);
@@ -169,9 +178,10 @@ function halvesOf({ estimate }: Interval, values: Float64Array): Float64Array {
 
 /**
  * Narrows the interval `pooled` so that it reflects only Monte Carlo error, not parameter uncertainty.
- * `halves` holds a pair of values for each sample of the uncertain parameters: the statistic in each half of
- * that sample's replications. The width of `pooled` reflects the total variance of these values, but only the
- * variance within pairs is Monte Carlo error.
+ *
+ * `halves` holds two independent estimates for each draw of the uncertain parameters. The two estimates share
+ * their parameters, so only Monte Carlo error makes them differ. The interval's width is multiplied by
+ * sqrt(variance within these pairs / total variance).
  */
 function samplingErrorOf(pooled: Interval, halves: Float64Array): Interval {
   const { estimate, lower, upper } = pooled;

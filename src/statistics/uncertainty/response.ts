@@ -1,6 +1,8 @@
 /**
- * Fits a response surface by forward selection: a statistic is regressed, across parameter samples, on a
- * quadratic in the normal score of each uncertain parameter.
+ * Estimates how a statistic, such as downtime, depends on each uncertain parameter. It fits a regression with
+ * one data point per random draw of the parameters. Each parameter is first transformed to a standard normal
+ * variable z. Terms in z and z^2 are then added one at a time, as long as they improve the fit enough
+ * (forward selection).
  */
 import { momentsOf } from "../moments.ts";
 

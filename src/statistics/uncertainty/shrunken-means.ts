@@ -18,9 +18,9 @@ import { fitResponseSurface } from "./response.ts";
 const LOG_SCALE_MAX_VARIANCE = 0.2;
 
 /**
- * The means are regressed on the uncertain parameters. The residuals count as real only if their variance
- * exceeds the sampling variance by this many standard errors. Otherwise they are treated as sampling noise
- * and shrunk to zero.
+ * The threshold, in standard errors, for telling regression residuals from simulation noise. Each draw of the
+ * uncertain parameters gives one mean result, and these means are regressed on the parameters. If the
+ * residual variance exceeds the noise variance by less than this threshold, the residuals are set to zero.
  */
 const SIGNIFICANCE_MARGIN = 1.5;
 
@@ -73,9 +73,10 @@ export class ShrunkenMeans {
   }
 
   /**
-   * Returns a prediction interval for the statistic's true mean under a new sample of the uncertain
-   * parameters. The bounds are order statistics of the per-sample estimates, widened by Student's t if there
-   * are too few samples for the requested `confidence`.
+   * Returns the range in which the statistic's noise-free value would fall, with probability `confidence`,
+   * for a new random draw of the uncertain parameters. The bounds are percentiles of the estimates for the
+   * existing draws, such as the 2.5th and 97.5th. With too few draws for those percentiles, it uses a
+   * Student's t prediction interval, extended to include every estimate.
    */
   bounds(confidence: number): [number, number] {
     const sorted = this.#shrunken.toSorted();
@@ -102,9 +103,10 @@ export class ShrunkenMeans {
   }
 
   /**
-   * Returns the fraction of the variance in the result that the uncertain parameter with index `input`
-   * explains on its own. Each random draw of the parameters gives one mean result. The variance is taken over
-   * those means, after shrinkage has removed their sampling error.
+   * Returns how much of the uncertainty in a statistic, such as mean downtime, is due to the parameter with
+   * index `input` alone. The result is a fraction: the variance of that parameter's fitted effect, divided by
+   * the variance of the statistic. Both variances are taken across the random draws of the parameters, with
+   * simulation noise removed.
    */
   shareOf(input: number): number {
     const explained = variance(momentsOf(this.#effects[input]));

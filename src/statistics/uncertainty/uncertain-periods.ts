@@ -31,10 +31,13 @@ export class UncertainPeriods {
   readonly #highest: number;
   readonly #uncertainty: ParameterUncertainty;
   /**
-   * Estimators of the distribution of downtime per period, such as a year. The replications that share one
-   * draw of the uncertain parameters are split in half, and each half gets an estimator. The list is empty if
-   * importance sampling found no additional downtime. The distribution then comes directly from the simulated
-   * periods.
+   * Estimators of the distribution of downtime per period, such as a year. Each draw of the uncertain
+   * parameters has two, one for each half of its replications. `#jackknifed` needs the halves to correct
+   * bias.
+   *
+   * The estimators combine the simulated periods with rare outages found by importance sampling. Without such
+   * outages there is nothing to combine, so the list is empty. `#above` then just counts the simulated
+   * periods whose downtime exceeds a given level.
    */
   readonly #halves: readonly Periods[];
   readonly #samples: readonly Periods[];
@@ -68,9 +71,10 @@ export class UncertainPeriods {
   }
 
   /**
-   * Returns the share of periods (such as years) with more than `level` seconds of downtime. There are two
-   * results per parameter sample (draw of the uncertain parameters): one from its even replications and one
-   * from its odd ones.
+   * Returns estimates of the share of periods (such as years) with more than `level` seconds of downtime. The
+   * array has two entries per draw of the uncertain parameters, one for each half of the draw's replications.
+   * `method` names the `Periods` method to use: `shareAt` is more accurate, and `shareNear` is faster for
+   * many levels.
    */
   #above(level: number, method: "shareAt" | "shareNear" = "shareNear"): Float64Array {
     const { seen, replications } = this.#data;
@@ -83,10 +87,11 @@ export class UncertainPeriods {
   }
 
   /**
-   * Returns a bias-corrected estimate of `shareOf`, a fraction of periods such as years, for each half of the
-   * replications of each sample of the uncertain parameters. Sampling error in an outage rate inflates the
-   * estimated fraction of years with high downtime. That bias is twice as large with half as many
-   * replications, so comparing the halves with the whole removes it (Quenouille's jackknife).
+   * Returns bias-corrected values of `shareOf`, which estimates a fraction of periods such as years. The
+   * array has two entries per draw of the uncertain parameters, one for each half of the draw's replications.
+   *
+   * Sampling error in an outage rate inflates the estimated fraction of years with high downtime. That bias
+   * doubles with half as many replications, so it cancels in 2 * whole - half (Quenouille's jackknife).
    */
   #jackknifed(shareOf: (periods: Periods) => number): Float64Array {
     const samples = this.#samples.map(shareOf);
@@ -113,9 +118,12 @@ export class UncertainPeriods {
 }
 
 /**
- * Splits the data into subsets of replications. All replications that ran with the same draw of the uncertain
- * parameters form one subset if `halves` is 2, or two subsets if it is 1. Replications are not renumbered in
- * a subset's `episodes`, so a subset supports point estimates but not confidence intervals.
+ * Splits a run's downtime results into smaller data sets. Several replications share each draw of the
+ * uncertain parameters. With `halves` = 2, returns one data set per draw. With `halves` = 1, returns two per
+ * draw, each with half of that draw's replications.
+ *
+ * Use these data sets only for point estimates. Their outages keep the replication numbers of the whole run,
+ * but confidence intervals need numbers that start at 0 in each data set.
  */
 function splitByHalves({ seen, replications, length, episodes }: PeriodData, halves: number): PeriodData[] {
   const size = seen.length / replications;

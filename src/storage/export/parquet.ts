@@ -71,8 +71,9 @@ class FileByteWriter extends ByteWriter {
 }
 
 /**
- * The Parquet type of each column type. UINT_32 has no logical type INTEGER, because hyparquet-writer 0.17.0
- * writes its width as an i32, which pyarrow rejects.
+ * The Parquet type of each column type. The uint32 entry deliberately omits `logical_type`. hyparquet-writer
+ * 0.17.0 would encode the `bitWidth` field of the logical type INTEGER as an i32, and pyarrow would reject
+ * the file.
  */
 const PARQUET_TYPES: Readonly<Record<ColumnType, Omit<SchemaElement, "name">>> = {
   float64: { type: "DOUBLE" },

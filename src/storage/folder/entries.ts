@@ -92,7 +92,10 @@ function creationFailureReason(folder: string, error: unknown): string {
   return codeOf(error) === "ENOENT" ? "it cannot be created in this location" : reasonOf(error);
 }
 
-/** Returns `path` or its nearest existing ancestor if that is a file, and undefined if it is a folder. */
+/**
+ * Returns the file that prevents `path` from being a folder, or undefined if there is none. For example, a
+ * file named `out` blocks both `out` and `out/run`.
+ */
 function blockingFile(path: string): string | undefined {
   if (existsSync(path)) return statSync(path).isDirectory() ? undefined : path;
   return path === dirname(path) ? undefined : blockingFile(dirname(path));

@@ -19,8 +19,9 @@ export function runSubfolders(folder: string): string[] | undefined {
     throw new ResultsError(`${folder} is not a folder; specify the results folder of a run`);
   const entries = onDisk(folder, "read", () => readdirSync(folder));
   const runs = entries.filter((name) => isFolder(join(folder, name)) && holdsRun(name));
-  // Return the runs in the subfolders only if `folder` has no SHA256SUMS file that lists files of its own. If
-  // it does, those runs are left over from an incomplete comparison.
+  // A folder that merely collects separate runs has no SHA256SUMS of its own. If `folder` has one, quorate
+  // wrote it as a single result: a comparison of scenario variants, with one run per subfolder. Its
+  // `RUN_FILE` is missing, so that result is incomplete. Throw instead of returning its runs.
   if (runs.length > 0 && listedIn(folder).length === 0) return runs.sort();
   throw new ResultsError(
     `${folder} contains no run (${RUN_FILE} is missing); specify a folder written by quorate run`,

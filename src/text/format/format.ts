@@ -88,7 +88,8 @@ export function formatWholePercent(share: number): string {
 
 /**
  * Formats a fraction and its interval as percentages with the same decimals: `54 %` and `48 … 60 %`. An
- * estimate of 0 or 1 is shown as a bound, and a fraction below 1 never rounds to 100 %.
+ * estimate of 0 gives `none seen` and an interval such as `below 3 %`. An estimate of 1 gives `all seen` and
+ * an interval such as `above 97 %`. A fraction below 1 never rounds to 100 %.
  */
 export function formatShare({ estimate, lower, upper }: Estimate): Formatted {
   const decimals = decimalsFor(((upper - lower) / 2) * 100);
@@ -229,9 +230,9 @@ function decimalsFor(halfWidth: number): number {
 }
 
 /**
- * Returns the power of ten to round `value` to: that of the leading digit of `halfWidth` or, without a
- * half-width, that of the value's third digit. The step never exceeds the value, which would otherwise round
- * to "0" as if nothing had been observed.
+ * Returns the power of ten to round `value` to. The step matches the first digit of the interval's
+ * `halfWidth`: 1234 ± 56 gives a step of 10. Without a half-width, the step keeps three significant digits.
+ * The step does not exceed the value, which would otherwise round to "0" as if nothing had been observed.
  */
 function stepFor(halfWidth: number, value: number): number {
   const isKnown = halfWidth > 0 && Number.isFinite(halfWidth);

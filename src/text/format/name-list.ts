@@ -1,4 +1,4 @@
-/** Lists many names briefly, with consecutively numbered names as ranges. */
+/** This module shortens lists of names by writing consecutive ones as a range, such as "host-1 to host-8". */
 
 interface Numbered {
   readonly stem: string;
@@ -34,7 +34,8 @@ export function nameList(names: readonly string[], maxItems: number, lastSeparat
 
 /**
  * Returns list items for the names that consist of `stem` followed by one of `digits`. Three or more
- * consecutive numbers become one range. Only the first name keeps its cluster prefix, such as `prod/`.
+ * consecutive numbers become one range. A cluster prefix such as `prod/` appears only once, at the start of
+ * the first item: `prod/host-1 to host-3`, `host-7`.
  */
 function itemsOf(stem: string, digits: readonly string[]): { text: string; count: number }[] {
   const sorted = [...digits].sort((a, b) => Number(a) - Number(b) || a.length - b.length);

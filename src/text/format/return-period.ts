@@ -1,4 +1,7 @@
-/** The return period of an outage that importance sampling found. */
+/**
+ * This module formats sentences that say how often a rare, long outage occurs. The mean time between such
+ * outages is called their return period.
+ */
 
 import { YEAR } from "../units.ts";
 import { formatCount, formatDuration } from "./format.ts";

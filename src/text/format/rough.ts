@@ -75,17 +75,21 @@ function commonScale({ estimate, lower, upper }: Estimate, scale: Scale): Scale 
   return fits(Math.abs(lower)) && fits(Math.abs(upper)) ? (value) => [value / size, unit] : undefined;
 }
 
-/** Formats an estimate without its interval: with two digits, or one if the interval supports no more. */
+/**
+ * Formats an estimate without printing its interval. The estimate normally has two significant digits, or
+ * only one if the interval is wide. For example, 4.73 ± 0.2 gives "4.7", and 4.73 ± 4 gives "5".
+ */
 export function roughEstimate({ estimate, lower, upper }: Estimate, scale: Scale): string {
   const halfWidth = (upper - lower) / 2;
   return halfWidth > 0 ? formatSupportedDigits(estimate, halfWidth, scale, 2) : rough(estimate, scale);
 }
 
 /**
- * Formats `value` with only the digits that its confidence interval supports: it is rounded to the decimal
- * place of the first digit of `halfWidth`, the interval's half-width. At least two significant digits are
- * kept if the half-width is less than 3 times the place value of the first digit of `value`, such as less
- * than 30 for 47. Decimals beyond `maxDigits` significant digits are dropped.
+ * Formats `value` with fewer digits the wider its confidence interval is. The value is rounded at the first
+ * digit of the interval's `halfWidth`: 4.732 ± 0.02 gives "4.73".
+ *
+ * A second significant digit is kept unless the first is uncertain by 3 or more: 47 ± 20 gives "47", but 47 ±
+ * 30 gives "50". `maxDigits` limits the significant digits, but only by removing decimals.
  */
 function formatSupportedDigits(value: number, halfWidth: number, scale: Scale, maxDigits: number): string {
   const [number, unit] = scale(Math.abs(value));

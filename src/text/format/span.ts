@@ -1,8 +1,8 @@
 import { DAY, YEAR } from "../units.ts";
 
 /**
- * The shortest period, in seconds, that is shown in years rather than days. A longer period is still shown in
- * days if it is a whole number of days and under a year.
+ * Periods shorter than this (one month, in seconds) are never shown in years. Between a month and a year,
+ * whole days are shown as days ("90 days"), and other periods as years ("0.5 years").
  */
 const YEARS_FROM = YEAR / 12;
 

@@ -9,10 +9,14 @@ export type LogColumnRole = "start" | "end" | "part" | "service" | "cause" | "st
 const SERVICES = "service servicename affectedservice affectedservices impactedservice businessservice";
 
 /**
- * The common column names for each role (such as start or end), in lowercase without spaces or punctuation.
- * Each string is a space-separated set of names, and the first set that matches any column of a log is used.
- * Within a row, the first non-empty matching column counts, so a ticket that was closed without being
- * resolved still has an end time.
+ * The column names by which each role (such as start or end) is recognized in an outage log. Names are
+ * normalized, so "Start Time" is listed as `starttime`.
+ *
+ * Each string lists names of equal priority. A later string is used only if the log has none of the earlier
+ * names.
+ *
+ * If several columns match, each row uses the first one that is not empty. A ticket that was closed without
+ * being resolved therefore still has an end time.
  */
 const USUAL_NAMES: Readonly<Record<LogColumnRole, readonly string[]>> = {
   start: [

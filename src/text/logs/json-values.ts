@@ -1,4 +1,7 @@
-/** Lenient accessors for JSON values of unknown type. */
+/**
+ * This module helps to read parsed JSON whose structure is unknown. Its functions return an empty value
+ * instead of throwing when a value has the wrong type.
+ */
 
 export type JsonFields = Readonly<Record<string, unknown>>;
 

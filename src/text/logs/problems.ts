@@ -21,7 +21,7 @@ export interface LogProblem {
 export class LogError extends Error {
   override readonly name = "LogError";
   readonly problems: readonly LogProblem[];
-  /** True if the file has no start and end columns, so that it may be another kind of table. */
+  /** True if the file is probably not an outage log at all, because it has no start and end columns. */
   readonly isNoLog: boolean;
 
   constructor(problems: readonly LogProblem[], isNoLog: boolean) {
@@ -93,7 +93,10 @@ export class LogProblems {
     }
   }
 
-  /** Records a problem that prevents further reading, and returns the error to throw. */
+  /**
+   * Records a problem that prevents further reading, and returns the error to throw. Set `isNoLog` if the
+   * problem suggests that the file is not an outage log at all.
+   */
   fatal(cell: LogCell, message: string, isNoLog = false): LogError {
     this.add(cell, message);
     return this.#error(isNoLog);

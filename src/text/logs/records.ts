@@ -54,8 +54,9 @@ function outageOfStatusPage(incident: JsonFields): JsonFields[] {
   const down = affected.filter(({ new_status }) => DOWN.includes(textOf(new_status)));
   const isOutage = affected.length > 0 ? down.length > 0 : impact !== "none" && impact !== "maintenance";
   if (!isOutage) return [];
-  // Take component names from the status page incident itself where possible. Its status updates prefix each
-  // name with that of the component's group.
+  // Look up each component by ID in the incident's `components` list, which has plain names. The names in
+  // `incident_updates` are only a fallback, because they carry an unwanted prefix: the name of the
+  // component's group.
   const componentsById = new Map(
     itemsOf(components).map((component) => [fieldsOf(component).id ?? component, component]),
   );

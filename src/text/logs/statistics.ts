@@ -27,9 +27,9 @@ export interface LogCoverage {
    */
   readonly subjects: number;
   /**
-   * Says how to count each component's outages, keyed by component index. `subject` is the index of the group
-   * that they count toward, such as the hosts of one cluster. Only outages that start within the given period
-   * count.
+   * The components that the log covers, keyed by component index. Each entry holds the period in which the
+   * component was observed. Only outages that start in that period count. Outages are totaled per group of
+   * components, such as the hosts of one cluster. `subject` is the index of the component's group.
    */
   readonly parts: ReadonlyMap<number, Period & { readonly subject: number }>;
   /** The end of the observation period, in seconds. Outages that last beyond it are truncated. */

@@ -15,7 +15,7 @@ export interface LogTime extends IsoTime {
   readonly kind: "day" | "moment" | "passed";
 }
 
-/** The limits on a timestamp: its length in characters, and its value in seconds (about the year 2200). */
+/** The maximum length of a timestamp, in characters. */
 const LENGTH_MAX = 80;
 export const TIME_MAX = 230 * YEAR;
 

@@ -1,6 +1,6 @@
 /**
- * Adds the fields of release 0.1.0 to the output of `quorate fit --json`. The field `scenario.exponential`
- * stays a string, as in release 0.2.0.
+ * Adds the fields of release 0.1.0 to the output of `quorate fit --json`. One field is not restored:
+ * `scenario.exponential` was an object in 0.1.0, but has been a string since 0.2.0.
  */
 
 interface FitJson {

@@ -126,8 +126,9 @@ function policyIn(probed: ProbeCase, section: string, key: string): LegacyDefaul
 }
 
 /**
- * Returns the default value, if any, of the cluster setting at the relative path `below`. For a map or list,
- * the cited sources of all entries are joined into one text.
+ * Returns the default of the cluster setting at the relative path `below`, as a list of zero or one records.
+ * A record holds the value and a citation for it. If the value is a map or list, the citations of its entries
+ * are joined.
  */
 function defaultIn(probed: ProbeCase, below: string, isList = false): LegacyDefault[] {
   const { values, raw } = probed.resolved;

@@ -1,8 +1,8 @@
 /**
- * Adds the fields `methods`, `settings` and `general`, which describe the 0.1.0 scenario format, to `quorate
- * platforms --json`. platform-settings.json lists the 0.1.0 settings. Their defaults are normally taken from
- * the current catalog. The file stores `defaults` only where the catalog has no direct equivalent, such as
- * for a clock speed or the threshold of a balancer that is off by default.
+ * Adds the fields `methods`, `settings` and `general` to `quorate platforms --json`. They describe the
+ * settings of the 0.1.0 scenario format, which are listed in platform-settings.json. A setting's default
+ * value normally comes from the current platform catalog. If the catalog has no equivalent, as for clock
+ * speed, the default is stored in platform-settings.json.
  */
 import type { Platform } from "../../../catalog/platforms/index.ts";
 import { defaultsOn } from "./platform-defaults.ts";

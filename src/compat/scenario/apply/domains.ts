@@ -56,8 +56,8 @@ export function applyDomains(context: ApplyContext): void {
 }
 
 /**
- * Assigns hosts to failure domains. The host groups of a cluster that do not set the scenario key `in` are
- * joined into one list, which is then spread over the cluster's domains.
+ * Assigns hosts to failure domains. A host group can name its own domains, such as racks, with the scenario
+ * key `in`. The hosts of a cluster's remaining groups are pooled and spread over the cluster's domains.
  */
 function placeHosts(context: ApplyContext, losses: readonly DomainLoss[]): void {
   const { hosts, clusters } = context.compilation;
@@ -132,9 +132,9 @@ function redundancyOf(
 }
 
 /**
- * Renames each failure domain's level from the name used in a 0.1.0 scenario file to the current kind, such
- * as "rack", which results show. Until then, the old names are needed to resolve the file's placement rules
- * and datastores.
+ * Resets each failure domain's `level` to its kind, such as "rack", which is what results show. During
+ * compilation, `level` temporarily holds the label from the 0.1.0 file, because that file's placement rules
+ * and datastores refer to it.
  */
 export function restoreKinds({ compilation: { domains, domainSpecs } }: ApplyContext): void {
   domains.forEach((domain, i) => {

@@ -54,8 +54,8 @@ function amend(
 
 /**
  * Lets one common-cause failure hit hosts in several host groups that inherit the same failure mode from
- * their cluster. Each group starts with its own list of the failures that can be triggered, and this merges
- * those lists into the first.
+ * their cluster. Each host group has a list in `processGroups` of the failure processes that a common cause
+ * can trigger. This merges the lists with the given keys into the list with the key `first`.
  */
 function join({ compilation: { processGroups } }: ApplyContext, [first, ...others]: readonly string[]): void {
   const joined = processGroups.get(first);

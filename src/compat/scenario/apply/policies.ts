@@ -21,8 +21,9 @@ const POLICIES = [
 export type Policy = (typeof POLICIES)[number];
 
 /**
- * The clock rate per core, in hertz, that is assumed by the current default for the HA slot size `slotCpu`,
- * which is given in cores.
+ * The clock rate, in hertz, that the default HA slot size assumes. vSphere's default is 32 MHz, which
+ * `slotCpu` stores as 0.0128 cores of 2.5 GHz. For hosts with another clock rate, that number of cores is
+ * rescaled so that it still equals 32 MHz.
  */
 const CLOCK = 2.5e9;
 

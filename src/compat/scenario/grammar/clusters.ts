@@ -92,7 +92,8 @@ export const instanceFields = {
   memory: translated(size),
   pool: translated(text),
   reservation: translated(reservation),
-  // Whether a CPU limit is still supported depends on the size of the instance; see refusals.ts.
+  // refusals.ts rejects a CPU limit that is below the instance's vCPU count, because the simulator no longer
+  // models throttling.
   limit: applied(map({ cpu: cpuAmount }, { required: ["cpu"] })),
   shares: applied(shares),
   priority: translated(word("highest", "high", "medium", "low", "lowest", "disabled")),

@@ -50,8 +50,8 @@ const shared = map(
 
 const process = {
   ...lifetimes,
-  // This key is translated to the current format's age-dependent hazard rate. apply/failures.ts then makes
-  // the rate follow the component's calendar age, as it did in 0.1.0.
+  // Makes the hazard rate depend on the component's age. For `steps`, apply/failures.ts keeps the 0.1.0
+  // meaning of age: the component's total age, which a repair does not reset.
   ageing: map({ afr: list(afr), steps: hazardSteps }, { oneOf: [["afr", "steps"]] }),
   units: count(),
   mttr: duration,

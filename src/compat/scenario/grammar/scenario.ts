@@ -189,7 +189,10 @@ const cost = map(
   { required: ["period"] },
 );
 
-/** A whole 0.1.0 scenario, except for `variants`, which the loader removes first. */
+/**
+ * The schema of a scenario file in the format of quorate 0.1.0. It omits `variants`, which the loader removes
+ * before validation.
+ */
 export const scenario = section(
   {
     name: translated(name),
@@ -197,7 +200,8 @@ export const scenario = section(
     horizon: translated(positiveDuration),
     warmUp: translated(duration),
     replications: applied(count(1, 1_000_000_000)),
-    // A longer time step for CPU demand only traded accuracy for speed, so it is ignored with a warning.
+    // CPU demand now always changes hourly. A step longer than an hour only traded accuracy for speed, so it
+    // is ignored with a warning. A shorter step is an error.
     demandStep: removed(
       positiveDuration,
       (step) => step >= HOUR,

@@ -35,14 +35,14 @@ export class BadChanges implements Mechanism {
    */
   private readonly incident: Int32Array;
   /**
-   * For each possible defect of a rollout, the failures that it can trigger, each being one failure mode of
-   * one component. This class calls such a failure a "victim", and identifies it by its index in the
-   * concatenation of all lists.
+   * For each possible defect of a rollout, the failure modes that the defect can trigger, such as a crash of
+   * one particular host. The code calls each listed failure mode a "victim", and identifies it by its index
+   * in `victims.items`.
    */
   private readonly victims: Lists;
   /**
-   * For each component, the ways in which a defective rollout can make it fail, as indices into the list of
-   * all such failures, `victims.items`.
+   * For each component, its failure modes that a defective rollout can trigger. Each is given as an index
+   * into `victims.items`.
    */
   private readonly victimsAt: Lists;
   /**
@@ -78,9 +78,9 @@ export class BadChanges implements Mechanism {
   }
 
   /**
-   * Schedules the random draws that decide whether the new rollout of `change` is defective. Each draw is a
-   * separate event, so that importance sampling can copy the simulation right after it and force a defect in
-   * the copy.
+   * Schedules the random draws that decide whether the new rollout of `change` is defective. A change can
+   * have several possible defects, and each gets one draw. Each draw is a separate event, so that importance
+   * sampling can copy the simulation right after it and force the defect in the copy.
    */
   rolloutBegan(change: number): void {
     const { model, engine } = this.context;
@@ -154,9 +154,10 @@ export class BadChanges implements Mechanism {
   }
 
   /**
-   * Attributes the events that follow to a defective rollout. The first call opens an incident (a failure and
-   * its consequences) that starts at the failed component `part`. For a host or instance, it starts at the
-   * cluster instead, because the first component to fail is no more at fault than the others.
+   * Attributes the events that follow to the incident (a failure and its consequences) of a defective
+   * rollout. The first call opens that incident and records its root cause. If the failed component `part` is
+   * a host or instance, the root cause is its cluster, because the first one to fail is no more at fault than
+   * the rest. Otherwise, the root cause is `part`.
    */
   private enterIncident(badChange: number, part: number): void {
     const { model, engine, state, parts, events } = this.context;

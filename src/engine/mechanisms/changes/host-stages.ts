@@ -134,7 +134,8 @@ export class HostStages implements Mechanism, StageRunner {
       if (open > engine.queue.now) engine.queue.schedule(this.nextTimer + cluster, open);
       if (open > engine.queue.now || !this.isReady(cluster)) return;
       const host = hosts[this.begun[change]];
-      // A host that is down or disconnected does not block the rollout: `maintain` skips it.
+      // Wait if the host is in service and the cluster cannot spare it. There is no need to wait for a host
+      // that is down or disconnected, because `maintain` skips it.
       if (state.isOpen(host) && !this.canSpare(host)) return;
       this.begun[change]++;
       maintenance.maintain(host, change);
@@ -164,8 +165,8 @@ export class HostStages implements Mechanism, StageRunner {
    */
   private isDegraded(cluster: number): boolean {
     const { totals } = this.context.state;
-    // `closed` counts the hosts that accept no new instances. Those under maintenance are expected, so they
-    // do not make the cluster degraded.
+    // `closed` counts the hosts that accept no new instances. The cluster is degraded if more hosts are
+    // closed than are under maintenance.
     if (totals.closed[cluster] > this.deps.maintenance.busyIn(cluster)) return true;
     return totals.ofCluster(cluster, STARTING) + totals.ofCluster(cluster, LOST) > 0;
   }

@@ -47,9 +47,9 @@ export class OperatorErrors implements Mechanism {
   }
 
   /**
-   * Decides at random whether an operator error keeps the component `part` down after a rollout has worked on
-   * it. An error with no delay fails the component before any simultaneous event that its return to service
-   * triggers.
+   * Called when a rollout finishes working on the component `part`. Decides at random whether the operator
+   * made an error that makes this component fail. If the error has no delay, the failure is scheduled for the
+   * current instant, so the downtime continues without a break.
    */
   workDone(change: number, part: number): void {
     this.draw(change, part, "itself");

@@ -1,9 +1,11 @@
 /**
  * Runs the rollout stages that update instances, failure domains or services in place. An instance is shut
- * down gracefully and restarted, and a domain or service is down while the work lasts. As with maxUnavailable
- * in a Kubernetes rolling update, work on the next component starts only while fewer than `atOnce` components
- * of the stage, or of its instance group, are down, not counting unnoticed faults. A component that is down
- * when its turn comes is skipped.
+ * down gracefully and restarted. A domain or service is down while the work lasts. A component that is
+ * already down when its turn comes is skipped.
+ *
+ * `atOnce` works like maxUnavailable in Kubernetes: the next update starts only while fewer than `atOnce`
+ * components are down. A stage that updates instances counts their whole instance group. Any other stage
+ * counts only the components that it updates. Faults that nobody has noticed do not count.
  */
 import { sample } from "../../../kernel/distributions.ts";
 import { NONE } from "../../../kernel/none.ts";
@@ -33,14 +35,14 @@ export class RollingStages implements Mechanism, StageRunner {
   private readonly nextTimer: number;
   private readonly openTimer: number;
   /**
-   * For each change, such as an upgrade, and each step of its rollout, the components that count while they
-   * are down against `atOnce`, the limit on how many may be out of service at once.
+   * The components to which `atOnce` applies, by change (such as an upgrade) and rollout stage. The next
+   * update starts only while fewer than `atOnce` of these components are down.
    */
   private readonly partsOf: readonly (readonly ReadonlySet<number>[])[];
   private readonly stream: Int32Array;
   /**
-   * For each change, the index of the rollout step that is now updating instances, failure domains or
-   * services in place, or `NONE` if no such step is running.
+   * For each change, the index of the rollout stage that this class is running, or `NONE` if it is running
+   * none.
    */
   private readonly stage: Int32Array;
   /**
@@ -145,7 +147,8 @@ export class RollingStages implements Mechanism, StageRunner {
     const subject = stage.subjects[position];
     const part = parts.of({ kind: stage.kind, index: subject });
     const duration = takes === undefined ? 0 : sample(takes, engine.streams, this.stream[change]);
-    // If another rollout's work on this component is ending at this very instant, complete that work first.
+    // A component that is up but still marked in `outFor` has only just returned from another rollout's work.
+    // Record that work as finished before starting ours.
     if (this.outFor[part] !== NONE && isUp(part)) this.done(part);
     if (isUp(part)) {
       events.incidentOpened(engineCause(model, isSoftwareStage(stage) ? "rollout" : "maintenance"), part);
@@ -181,9 +184,9 @@ export class RollingStages implements Mechanism, StageRunner {
 }
 
 /**
- * Returns the components that count against a rollout stage's limit (`atOnce`) on how many may be down
- * together. For a stage of instances, these are all instances of their group, so that a canary instance that
- * is still down from an earlier stage delays the rest.
+ * Returns the components to which a rollout stage's `atOnce` limit applies. At most that many may be down
+ * together. A stage that updates instances counts the whole instance group. A canary that is still down from
+ * an earlier stage therefore delays the rollout.
  */
 function watchedIn({ instances }: Model, { kind, subjects }: Stage): readonly number[] {
   if (kind !== "instance") return subjects;

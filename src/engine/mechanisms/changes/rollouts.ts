@@ -1,7 +1,7 @@
 /**
  * Schedules the rollouts of recurring changes. A rollout that is due waits for its maintenance window, and
- * then runs its stages in order, with a pause between stages. Rollouts do not pile up: all those that fall
- * due before the next rollout can start are merged into that one.
+ * then runs its stages in order, with a pause between stages. At most one rollout of a change waits at a
+ * time. For example, if a weekly rollout takes three weeks, only one rollout is waiting when it ends.
  */
 import { NONE } from "../../../kernel/none.ts";
 import { nextOpen } from "../../../model/hours.ts";

@@ -48,15 +48,15 @@ export class Demand implements Mechanism {
    */
   private readonly isResting: Uint8Array;
   /**
-   * The CPU demand in cores, by cluster and hour of the day, for use while a cluster skips hourly demand
-   * events that would have no effect. The skipped hours are reported from these values when the events
-   * resume.
+   * The total CPU demand in cores, by cluster and hour of the day. To run faster, the simulation skips a
+   * cluster's hourly demand updates while no host is overloaded. The statistics still need the demand in
+   * those hours, so it is saved here and reported when the updates resume.
    */
   private readonly demandedAt: Float64Array;
   /**
-   * 1 for each cluster in which something other than CPU demand has changed since its last hourly demand
-   * update. Such a cluster will probably change again, so searching ahead for updates to skip would waste
-   * time.
+   * For each cluster, 1 if something other than CPU demand has changed since its last hourly demand update.
+   * Such a cluster will probably change again soon. Calling `rest`, which looks ahead for uneventful hours to
+   * skip, would then be wasted work.
    */
   private readonly wasWoken: Uint8Array;
   private readonly noLoads: Float64Array;
@@ -135,10 +135,12 @@ export class Demand implements Mechanism {
   }
 
   /**
-   * Saves simulation time by skipping the hourly CPU demand updates of `cluster`, at most until the end of
-   * the day. An hour is skipped only if no host will be overloaded and the standard deviation of host loads
-   * stays below `deviation`. `perCore` holds the load that one core of demand adds to each host, by position
-   * in the cluster. `count` is the number of its nonzero entries.
+   * Speeds up the simulation by skipping the hourly CPU demand updates of `cluster` while nothing needs
+   * attention. Looks ahead in the day's precomputed demand and schedules the next update for the first hour
+   * with an overloaded host or unbalanced loads. It skips at most to the end of the day.
+   * Loads are unbalanced if their standard deviation reaches `deviation`. The load of the cluster's i-th host
+   * is its demand in cores times `perCore[i]`. Hosts with `perCore[i] = 0` are left out of the standard
+   * deviation, and `count` is the number of remaining hosts.
    */
   rest(cluster: number, perCore: Float64Array, count: number, deviation: number): void {
     const { model, engine } = this.context;
@@ -215,8 +217,8 @@ export class Demand implements Mechanism {
     this.catchUp(cluster);
     engine.queue.schedule(this.timer + cluster, (this.forecast.steps[cluster] + 2) * STEP);
     this.recompute(cluster);
-    // Do not search for upcoming hourly demand updates to skip if the cluster changed in the last hour. The
-    // search takes time, and the cluster will probably change again.
+    // `rest` looks ahead for uneventful hours whose demand updates can be skipped. That work is probably
+    // wasted on a cluster that changed in the last hour, because such a cluster tends to change again.
     if (!isRebalanced(spec) && this.wasWoken[cluster] === 0) this.rest(cluster, this.noLoads, 1, Infinity);
     this.wasWoken[cluster] = 0;
   }

@@ -85,8 +85,8 @@ export class Forecast {
   }
 
   /**
-   * Counts the demand of `instance` on `host` for the remaining hours of the day, or on no host if `host` is
-   * -1.
+   * Moves the forecast CPU demand of `instance` to `host` for the remaining hours of the day. If `host` is
+   * -1, the demand is only removed from the previous host.
    */
   move(instance: number, host: number, cluster: number): void {
     const source = this.countedOn[instance];

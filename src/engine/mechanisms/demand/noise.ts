@@ -60,8 +60,9 @@ function generateFactors(noise: number, correlation: number): Float32Array {
   streams.reseed("demand", 0);
   const innovations = new Float64Array(half).map(() => streams.uniform(0) - 0.5);
   const series = new Float64Array(half);
-  // The second half of the series is the first half negated. To make the halves join smoothly, generate the
-  // first half twice, starting the second pass from the negated last value of the first pass.
+  // Generate AR(1) noise for the first half of a cyclic series. The second half is the first half negated. To
+  // avoid a jump where the halves meet, the first half must continue from the negative of its own last value.
+  // The first lap finds that last value, and the second lap starts from its negative.
   let x = 0;
   for (let lap = 0; lap < 2; lap++) {
     for (let hour = 0; hour < half; hour++) {

@@ -24,7 +24,10 @@ const MASK = SERIES_HOURS - 1;
 
 /** The stored length of a noise series. Its first day is repeated at the end, so that no day wraps around. */
 const PADDED_LENGTH = SERIES_HOURS + STEPS;
-/** A mask larger than any array index. Applying it lets the JIT compiler omit integer overflow checks. */
+/**
+ * Hot loops compute array indices as `(a + b) & INDEX_MASK`. The mask never changes a valid index, but it
+ * lets the JIT compiler omit the overflow check on the addition.
+ */
 const INDEX_MASK = 0xfffffff;
 
 /** The unit to which CPU demand is rounded so that its sums are exact, in cores. */
@@ -85,9 +88,9 @@ export class Profiles {
     this.stream = Int32Array.from(instances, ({ name, group }) =>
       model.groups[group].demand.noise > 0 ? engine.stream(`${name}|demand`) : NONE,
     );
-    // Keep the offsets out of simulation snapshots by using a journaled array, which is restored from an undo
-    // log instead of being copied. The offsets never change once a snapshot exists, so writes to them need no
-    // log entries.
+    // The offsets never change after the first simulation snapshot, so snapshots need not copy them.
+    // Allocating them from a journal achieves that: snapshots skip journaled arrays. A journal can also undo
+    // changes, but that feature is unused here.
     this.offset = engine.arrays.journal(instances.length).int32();
     this.noiseAt = new Int32Array(instances.length);
   }
@@ -127,10 +130,10 @@ export class Profiles {
   }
 
   /**
-   * Computes one day of total hourly demand for the first `count` entries of `instances`, starting at hour
-   * `step`. Writes the 24 totals to `sums` from index `row`, and overwrites `instances`. This method
-   * dominates the run time of an uneventful year. To save time, it sums the noise factors of instances that
-   * have the same demand profile, and applies the profile once.
+   * Computes one day of total hourly CPU demand for the first `count` entries of `instances`, starting at
+   * hour `step`. Writes the 24 totals to `sums` from index `row`. `instances` doubles as scratch space, so
+   * its contents are lost. This method dominates the run time of an uneventful year. To save time, it sums
+   * the noise factors of instances that share a demand profile, and applies the profile once.
    */
   sumDay(instances: Int32Array, count: number, step: number, sums: Float64Array, row: number): void {
     const { profile, noiseAt } = this;

@@ -1,15 +1,13 @@
 /**
- * Common-cause failures and cascades: events that fail several failure processes, either simultaneously or
- * each after its own delay. There are two models:
- * - Shocks (binomial failure rate) hit each process independently, and the processes are repaired
- *   individually.
- * - Joint failures (beta factor, alpha factor, multiple Greek letter) hit a random subset of a randomly drawn
- *   size, which shares one repair. As in a fault tree, the event is a failure in its own right and cannot
- *   recur until it is repaired, whatever else has failed.
+ * Common-cause failures: single events that make several components fail, at once or each after its own
+ * delay. There are two models:
+ * - Shocks (binomial failure rate) fail each component independently. Each is repaired on its own.
+ * - Joint failures (beta factor, alpha factor, multiple Greek letter) fail a random subset of random size.
+ *   The subset shares one repair, and the event cannot recur until that repair ends.
  *
- * A spontaneous event runs on its own clock and opens an incident. A cascade is triggered when a host,
- * instance or domain goes down, and joins that incident. It hits only components that are still up or that
- * went down with the trigger, and its delayed hits are canceled once all of its triggers are back.
+ * An event either occurs spontaneously and opens a new incident, or is a cascade. A cascade starts when any
+ * of a given set of hosts, instances or domains goes down, and joins that incident. It spares components that
+ * were already down beforehand. Its pending failures are canceled once the whole set is up again.
  */
 
 import { sample } from "../../../kernel/distributions.ts";
@@ -58,9 +56,8 @@ export class CommonCauses implements Mechanism {
   private readonly drawn: readonly Float64Array[];
   private readonly sorted: readonly Float64Array[];
   /**
-   * A common cause is one event that fails several components, possibly after a delay. A cause with a delay
-   * has one entry (a hit) in `hitCause` and `hitTime` for each failure that it can schedule. This array holds
-   * the index of each cause's first entry.
+   * For each common cause (one event that fails several components), the index of its first entry in
+   * `hitCause` and `hitTime`. Those arrays have one entry for each delayed failure that a cause can schedule.
    */
   private readonly firstHit: Int32Array;
   private readonly hitCause: Int32Array;
@@ -151,8 +148,9 @@ export class CommonCauses implements Mechanism {
   }
 
   /**
-   * Sets off or cancels the cascading failures that the component `part` triggers. A host counts as down only
-   * when it stops running, and any other component whenever it is unavailable.
+   * Called when the component `part` goes down or comes back up. Starts or cancels the cascading failures
+   * that it triggers. A host that is still running, but cut off from the network, does not count as down
+   * here.
    */
   partChanged(part: number, up: boolean): void {
     if (this.wentDownAt.length === 0) return;
@@ -183,8 +181,8 @@ export class CommonCauses implements Mechanism {
   }
 
   /**
-   * Triggers the common cause `cause`, an event that can fail several components together. It starts a new
-   * incident instead of cascading from another failure. Also schedules its next occurrence.
+   * Handles a spontaneous occurrence of the common cause `cause`, an event that can fail several components
+   * together. Schedules the next occurrence, opens a new incident, and triggers the failures.
    */
   occur(cause: number): void {
     const { model, parts, events } = this.context;
@@ -289,9 +287,9 @@ export class CommonCauses implements Mechanism {
   }
 
   /**
-   * Chooses which of its possible failures a common cause triggers this time. It draws their count from
-   * `weights`, and a uniform random number for each possible failure. Returns a threshold: the failures whose
-   * number is at most the threshold occur.
+   * Chooses a random subset of the failures that the common cause `cause` can trigger. The subset's size k is
+   * drawn from `weights`. Each candidate failure gets a uniform random score in `this.drawn[cause]`. Returns
+   * the k-th smallest score: the candidates with a score at or below it form the subset.
    */
   private drawThreshold(cause: number, weights: readonly number[]): number {
     const { streams } = this.context.engine;
@@ -331,10 +329,12 @@ export class CommonCauses implements Mechanism {
   }
 
   /**
-   * Returns whether the cascading failure `cause` may trigger `process`, one failure mode of one component.
-   * It may if that component is up. It also may if the component has gone down since the cascade began,
-   * unless it is one of the components that can start the cascade. That exception keeps components from
-   * failing each other in a loop.
+   * Returns whether the cascade `cause` may trigger `process`, one failure mode of one component.
+   * - If the component is up: yes.
+   * - If it was already down before the cascade began: no.
+   * - If it went down later or at the same instant: yes, unless it is one of the components that can start
+   *   this cascade. A power surge, for example, can both shut down a host and damage it. The exception keeps
+   *   those components from failing each other in a loop.
    */
   private isInReach(process: number, cause: number, trigger: Trigger): boolean {
     const { model, state, parts } = this.context;

@@ -41,8 +41,8 @@ export class Dependencies implements Mechanism {
   private readonly effects: readonly Effect[];
   private readonly slow: readonly (Slowness | undefined)[];
   /**
-   * For each failure domain, the indexes of the dependencies on it, such as a host's need for one of two
-   * power feeds.
+   * For each failure domain, the requirements that name it, such as a host's need for one of two power feeds.
+   * Each is given as an index into `need`, `up` and the other per-requirement arrays.
    */
   private readonly requirementsOn: Lists;
   /**
@@ -216,8 +216,8 @@ export class Dependencies implements Mechanism {
    * repair time already includes the startup.
    */
   domainRepaired(domain: number, starts: boolean): void {
-    // Announce that the domain's dependencies, such as power, are back while it still counts as down. If a
-    // listener makes it fail on power-up, it then stays down without coming up in between.
+    // Emit `domainSupplied` before marking the domain as up. A listener may make the domain fail on power-up.
+    // With this order, such a domain stays down instead of coming up for an instant.
     if (starts && this.reasons[domain] === 1) this.context.events.domainSupplied(domain);
     if (--this.reasons[domain] > 0) return;
     const { model, engine, events } = this.context;

@@ -51,9 +51,9 @@ export class Destruction implements Mechanism {
   }
 
   /**
-   * Starts a failure that destroys the hardware in a failure domain, such as a fire. `process` is the index
-   * of that failure in `Model.processes`. Destroys the disks of the hosts that it has taken down, and
-   * attributes the damage to the current incident.
+   * Destroys the disks of the hosts that a failure, such as a fire in a failure domain, has just taken down.
+   * `process` is the index of that failure in `Model.processes`. The damage is attributed to the current
+   * incident.
    */
   begin(process: number): void {
     const position = this.positions.get(process) as number;
@@ -70,8 +70,9 @@ export class Destruction implements Mechanism {
   }
 
   /**
-   * Spreads a failure that destroys disks to the hosts that it takes down only after a delay, such as when a
-   * battery runs out. Called when such a delay ends. Does nothing unless the current incident destroys disks.
+   * Called when a grace period ends, as when a backup battery runs out. More hosts may have gone down as a
+   * result. If the current incident destroys disks, as a fire does, this method destroys the disks of those
+   * hosts too.
    */
   reserveExhausted(): void {
     if (this.underWay[0] === 0) return;

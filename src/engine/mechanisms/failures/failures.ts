@@ -1,9 +1,11 @@
 /**
- * Simulates each failure process as an alternating renewal process: it works for a lifetime, fails, and is
- * repaired. Its clock is independent of the others, and only rejuvenation (renewal.ts) stops it. A host,
- * instance, domain or service is down while any of its processes has failed, although a host's process may
- * have a milder effect. Each process has its own random streams, so it fails at the same times in every
- * variant that contains it.
+ * Simulates failure processes. A process is one failure mode of one host, instance, domain or service. It is
+ * an alternating renewal process: it works for a random lifetime, fails, and is repaired. A failure normally
+ * takes the component down, but some only slow or disconnect a host.
+ *
+ * Each process has its own clock, which other failures do not pause. The exception is software aging, such as
+ * a memory leak, which stops while the software is not running (see renewal.ts). Each process also has its
+ * own random streams, so it fails at the same times in every scenario variant that contains it.
  *
  * A process can also fail with some probability when its host or domain regains power, or some time
  * afterward, because some machines do not survive a power cycle.
@@ -34,9 +36,9 @@ export class Failures implements Mechanism {
   private readonly lifetime: readonly Distribution[];
   private readonly aged: readonly (Distribution | undefined)[];
   /**
-   * For each failure process whose hazard depends on the component's age, that age at time 0, in seconds. For
-   * a host that is added later, the value is reduced so that the host has its configured age when it joins.
-   * NaN for a process that every repair makes as good as new.
+   * For each failure process whose hazard depends on the component's age, that age at time 0, in seconds. It
+   * can be negative: a new host that joins after one day has the value -86400. NaN for a process that every
+   * repair makes as good as new.
    */
   private readonly age: Float64Array;
   private readonly subject: Int32Array;
@@ -136,7 +138,10 @@ export class Failures implements Mechanism {
     }
   }
 
-  /** Returns whether any delayed failure caused by the return of power is still pending. */
+  /**
+   * Returns whether a power-up failure is still pending. A machine can be damaged by a power cycle and fail
+   * some time after power returns.
+   */
   hasUnfinishedWork(): boolean {
     const { queue } = this.context.engine;
     return this.atStart.items.some((_, i) => queue.isPending(this.powerUpFailureTimer + i));
@@ -187,9 +192,10 @@ export class Failures implements Mechanism {
   }
 
   /**
-   * Triggers `process`, one failure mode of a component, for `duration` seconds as part of the current
-   * incident. The failure mode must not have a repair time of its own. If it is already active, it ends at
-   * the later of the old and new end times.
+   * Makes a component fail now and stay failed for `duration` seconds. `process` is the index in
+   * `Model.processes` of the failure mode to trigger, which must not define its own repair time. If that
+   * failure is already ongoing, the later end time applies. The failure is blamed on the same root cause as
+   * the event being handled.
    */
   injectFor(process: number, duration: number): void {
     this.injectUntil(process, this.context.engine.queue.now + duration);
@@ -208,8 +214,9 @@ export class Failures implements Mechanism {
   }
 
   /**
-   * Fails `process` in a common-cause failure whose processes share one repair. The failure is noticed after
-   * `delay` seconds, and the repair takes `repair` seconds once responders have arrived.
+   * Fails one of several components that fail together and share one repair. `process` is the index in
+   * `Model.processes` of the failure mode to trigger. The failure is noticed after `delay` seconds. The
+   * repair takes `repair` seconds once responders have arrived.
    */
   injectWithSharedRepair(process: number, repair: number, delay?: number): void {
     const definition = this.context.model.processes[process];
@@ -245,8 +252,8 @@ export class Failures implements Mechanism {
   }
 
   /**
-   * Resets the age of `process` (one failure mode of one component) to zero and schedules its next failure.
-   * If it is currently failed, the new lifetime starts after the repair.
+   * Draws a new time to failure for `process` (one failure mode of one component), as after a software
+   * restart. If the process is currently failed, the draw waits until the repair.
    */
   renew(process: number): void {
     this.stopClock(process);
@@ -356,8 +363,9 @@ export class Failures implements Mechanism {
   }
 
   /**
-   * Destroys disks as part of an ongoing failure. `process` identifies one failure mode of one host or
-   * failure domain. A host loses its own disks, and a domain destroys those of the hosts that it takes down.
+   * Destroys disks as part of the ongoing failure `process`, an index into `Model.processes`. A host failure
+   * destroys that host's disks. A domain failure, such as a fire, destroys the disks of every host that it
+   * takes down.
    */
   loseDisks(process: number): void {
     const { engine, events } = this.context;

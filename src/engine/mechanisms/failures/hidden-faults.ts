@@ -1,8 +1,8 @@
 /**
  * Reveals an unnoticed failure as soon as the failed component is needed, before a periodic test (repairs.ts)
- * would find it. It is needed when its absence leaves a host, a volume or a non-standby service down or on
- * battery. A host's failure is also revealed if the host had instances, if an instance finds no capacity, or
- * when maintenance of the host's cluster begins.
+ * would find it. For example, a broken generator is revealed when utility power fails and the hosts lose
+ * their supply. The failure of an idle spare host is revealed when an instance finds no capacity, or when
+ * maintenance of its cluster begins. The failure of a host that is running instances is revealed at once.
  */
 import { NONE } from "../../../kernel/none.ts";
 import { type Need, needsByPart } from "../../../model/needs.ts";

@@ -1,9 +1,9 @@
 /**
  * Simulates scripted impairments: faults that degrade a failure domain without taking it down, such as a
- * partitioned site or a slow switch. A host or domain that needs k of n domains becomes impaired once fewer
- * than k of them are both up and unimpaired. This happens after the same delay as if those domains were down,
- * such as a battery's runtime. Each affected host has a separate failure mode for the impairment. An impaired
- * domain passes the impairment on to whatever depends on it.
+ * partitioned site or a slow switch. An impairment spreads to the hosts and domains that depend on the
+ * impaired domain. For example, a host that needs one of two switches becomes impaired if one is slow and the
+ * other is down. If the host can ride out an outage of its switches for a while, the impairment reaches it
+ * after that same delay.
  */
 import { sample } from "../../../kernel/distributions.ts";
 import { NONE } from "../../../kernel/none.ts";
@@ -27,8 +27,9 @@ interface TrackedImpairment extends Impairment {
   /** The time at which the impairment ends, in seconds, or 0 while it is not active. */
   readonly end: Float64Array;
   /**
-   * For each dependency in `paths`, whether this impairment, such as a partition or slowdown, has spread
-   * through it: no (`MET`), not until a delay ends (`DELAYED`), or yes (`IMPAIRED`).
+   * The state of each dependency in `paths`, such as a host's need for a switch. `MET` means that this
+   * impairment does not affect the host. `DELAYED` means that the switch is impaired, but the host can
+   * tolerate that for a while. `IMPAIRED` means that the host is impaired too.
    */
   readonly states: Uint8Array;
   readonly delayTimer: number;

@@ -14,14 +14,15 @@ export class Renewal implements Mechanism {
   private readonly context: Context;
   private readonly failures: Failures;
   /**
-   * For each component, its failure processes that model a guest crash or whose age can be reset by a
-   * restart, migration or rollout.
+   * For each component, the failure modes that an action such as a restart can reset (indices into
+   * `model.processes`). Stopping a guest clears its crash. A restart, migration or rollout can also undo
+   * software aging, such as a memory leak.
    */
   private readonly processesOf: Lists;
   /**
-   * For each planned change, such as an upgrade, the failure modes (indices into `model.processes`) whose age
-   * is reset to zero when its rollout ends. It covers only components that the rollout does not work on
-   * directly.
+   * For each planned change, such as an upgrade, the failure modes that become as good as new when the whole
+   * rollout ends (indices into `model.processes`). The list omits components that are themselves steps of the
+   * rollout, such as the upgraded hosts. `renew` resets those one by one.
    */
   private readonly renewedByRollout: Lists;
 

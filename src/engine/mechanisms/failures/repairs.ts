@@ -182,8 +182,8 @@ export class Repairs {
       events.repairAwaited(process);
       engine.queue.schedule(this.beginTimer + process, from);
     }
-    // An infinite `duration` means that the failure process has no repair time. Keep the end time, if any,
-    // that `endAt` scheduled for the failure.
+    // An infinite `duration` means that no repair will end this failure. The failure may still have a fixed
+    // end time, set by `endAt`, so leave the timer unchanged.
     if (duration < Infinity) engine.queue.schedule(this.endTimer + process, from + duration);
   }
 

@@ -1,7 +1,8 @@
 /**
- * Ride-through reserves, such as a battery or the thermal mass of a room, one for each requirement. A reserve
- * drains linearly while its requirement is unmet, and refills linearly, `recharge` times more slowly, while
- * it is met. Losses in quick succession therefore accumulate.
+ * Tracks reserves that bridge an outage, such as a battery or the thermal mass of a room. Each reserve
+ * belongs to one `Requirement`: a dependency of a host or failure domain, such as a rack's need for power.
+ * The reserve drains linearly during an outage. Afterward it refills linearly, `recharge` times more slowly.
+ * A second outage soon after the first therefore finds it partly empty.
  */
 
 import type { Engine } from "../../../kernel/engine.ts";
@@ -72,8 +73,9 @@ export class Reserves {
     if (isEmpty) this.used[requirement] = 1;
     else this.used[requirement] += (now - this.since[requirement]) / lasts;
     this.since[requirement] = now;
-    // The battery's refill time is proportional to `lasts`, the time for which it can carry the load. If
-    // `lasts` is infinite, as when a generator took over, keep the previous refill time.
+    // The refill time is proportional to `lasts`, the time for which a full reserve could bridge this outage.
+    // `lasts` is infinite if the outage could be bridged indefinitely, for example by a generator. That would
+    // make the refill time infinite too, so keep the previous one.
     if (lasts < Number.POSITIVE_INFINITY) this.fills[requirement] = this.recharge[requirement] * lasts;
   }
 }

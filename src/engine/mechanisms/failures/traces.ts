@@ -60,16 +60,16 @@ export class Traces implements Mechanism {
     const from = streams.uniform(this.streams[trace]) * length;
     this.origin[trace] = queue.now - from;
     this.next[trace] = firstFrom(starts, from);
-    // Schedule the end of the bootstrap block first, so that an outage that starts exactly at that time is
-    // excluded from the block.
+    // Schedule the end of this stretch of the log before scheduling its first outage. Simultaneous timers
+    // fire in the order they were scheduled, so an outage that starts exactly at the end is not replayed.
     queue.schedule(this.blockTimer + trace, queue.now + block);
     this.schedule(trace);
   }
 
   /**
-   * Schedules the next outage of `trace`, a recorded outage history. A trace can be replayed in randomly
-   * chosen blocks (block bootstrap). If the current block ends before the outage, the next block reschedules
-   * the timer.
+   * Sets the outage timer of `trace`, a recorded outage history, to the start of its next outage. If the
+   * history is replayed in random stretches (block bootstrap), the current stretch may end sooner.
+   * `beginBlock` then picks a new stretch and calls this method again, which overwrites the timer.
    */
   private schedule(trace: number): void {
     const { model, engine } = this.context;

@@ -187,7 +187,8 @@ export class Migrations implements Mechanism, CopyListener {
   }
 
   /**
-   * Aborts all migrations to a failed host, and loses the post-copy guests that still fetch memory from it.
+   * Aborts all migrations to a failed host. Guests that are still fetching their memory from that host
+   * (post-copy migration) crash.
    */
   hostLost(host: number): void {
     this.failAllTo(host, false);

@@ -57,7 +57,8 @@ const THROTTLE_MAX = 99;
 /** The size of a memory page in bytes. A remainder this small ends pre-copy, whatever the downtime target. */
 const PAGE = 4096;
 /**
- * The assumed length, in seconds, above which a forced pause after a migration timeout counts as downtime.
+ * The longest pause of a guest, in seconds, that does not count as downtime. It applies when a migration
+ * times out and pauses the guest to finish copying. The value is an assumption.
  */
 const NOTICEABLE_PAUSE = 1;
 
@@ -83,8 +84,8 @@ export class PreCopy {
    */
   private readonly free: StackSet;
   /**
-   * For each instance, the index of its current or most recent live-migration memory copy in the arrays that
-   * describe such copies.
+   * For each instance, the ID of the memory copy of its current or most recent live migration. The ID is an
+   * index into `instance`, `stage`, `rounds` and the arrays that follow them.
    */
   private readonly copyOf: Int32Array;
   /**
@@ -385,8 +386,10 @@ export class PreCopy {
 }
 
 /**
- * Returns the total pre-copy time in seconds, M/B (1 + D/B + (D/B)^2 + ...), for memory M, dirty rate D and a
- * `rate` of B bytes per second. D is capped at the rate of a slowed guest.
+ * Returns the total pre-copy time in seconds: M/B (1 + D/B + (D/B)^2 + ...). M is the guest's memory in
+ * bytes. B is the transfer `rate`, and D is the rate at which the guest rewrites its memory, both in bytes
+ * per second. D is capped at `SLOWED` * B, on the assumption that the hypervisor throttles a guest that
+ * writes faster.
  */
 function secondsAt(rate: number, { memory, dirtyRate }: InstanceGroup): number {
   return memory / (rate - Math.min(dirtyRate, SLOWED * rate));

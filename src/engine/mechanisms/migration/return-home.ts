@@ -1,10 +1,11 @@
 /**
  * Migrates displaced instances back to their home host, as Nutanix AHV does (policy `returnsHome`). An
- * instance's home is its initial host, or the last host that rebalancing or a placement rule moved it to.
- * After a restart elsewhere, or a move for maintenance or a failure warning, it returns once its home is
- * available and has capacity.
+ * instance's home is its initial host, or the last host that rebalancing or a placement rule moved it to. A
+ * failure, a failure warning or maintenance can displace the instance. It returns once its home is available
+ * and has capacity.
  *
- * Events only schedule a check for the same instant, so that lost instances are restarted first.
+ * When capacity becomes free, the return migrations are requested from a zero-delay timer. This lets restarts
+ * of failed instances claim the capacity first.
  */
 import { NONE } from "../../../kernel/none.ts";
 import { ShortLists } from "../../../kernel/short-lists.ts";

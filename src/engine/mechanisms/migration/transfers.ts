@@ -1,19 +1,25 @@
 /**
- * Simulates the network transfers of live migrations, one chunk of bytes at a time. A transfer runs at the
- * minimum of its own limit and its fair share of the links at both ends (links.ts). When another flow starts
- * or ends there, it continues at the new rate. A chunk can be repeated indefinitely, which needs no events
- * until the rate changes.
+ * Simulates the network transfers of live migrations. A transfer sends a series of chunks, such as one per
+ * round of copying the guest's changed memory. Its rate is the minimum of its own limit and its fair share of
+ * the links at both ends (links.ts). The rate is recomputed whenever other traffic on those links starts or
+ * ends.
+ *
+ * A guest that rewrites its memory as fast as it is copied makes every round the same size. `repeat`
+ * simulates such rounds without an event for each.
  */
 import { NONE } from "../../../kernel/none.ts";
 import type { Context } from "../context.ts";
 import { type Links, unlimitedIfZero } from "../links.ts";
 
 export class Transfers {
-  /** The bytes that each transfer has sent. The value remains valid just after the transfer has ended. */
+  /**
+   * The bytes that each transfer has sent. After a transfer ends, its total remains here until `begin` reuses
+   * the index.
+   */
   readonly sent: Float64Array;
   /**
-   * For each transfer that sends the same chunk of bytes over and over (see `repeat`), how many times it has
-   * started that chunk again. An unfinished repetition counts too.
+   * For each transfer, the number of extra memory-copy rounds started under `repeat`, not counting the first.
+   * Rounds repeat when the guest rewrites its memory as fast as it is copied.
    */
   readonly repeated: Int32Array;
   /** The size, in bytes, of the block of data that each migration's network transfer is currently sending. */
@@ -47,8 +53,9 @@ export class Transfers {
    */
   private readonly ends: Float64Array;
   /**
-   * For each transfer, the time in seconds at which it stops sending its current chunk of bytes, even if that
-   * chunk is incomplete.
+   * For each transfer, the deadline of its current chunk of data, such as one round of copying the guest's
+   * memory. It is a simulated time in seconds. If the chunk is still incomplete then, `due` is called with
+   * `isSent` false.
    */
   private readonly deadline: Float64Array;
   /**
@@ -101,9 +108,10 @@ export class Transfers {
   }
 
   /**
-   * Starts a network transfer with a first chunk of `bytes`, at up to `maxRate` bytes per second (0 for no
-   * limit), until the time `deadline` in seconds. Its events are attributed to the same root cause as the
-   * event being handled.
+   * Starts a network transfer that sends `bytes` at up to `maxRate` bytes per second (0 for no limit). The
+   * `due` callback runs when they are sent, or at the time `deadline` in seconds if that comes first. The
+   * caller can then `send` more or `end` the transfer. The transfer's events are attributed to the same root
+   * cause as the event being handled.
    */
   begin(
     transfer: number,
@@ -212,9 +220,9 @@ export class Transfers {
   }
 
   /**
-   * Corrects the progress of a transfer that sends the same chunk repeatedly. `settle` subtracts all bytes
-   * sent, so `remaining` can become negative. This converts the excess into a number of repetitions and the
-   * bytes left in the current one.
+   * Counts the equal-sized memory-copy rounds that have passed without an event (see `repeat`). A negative
+   * `remaining` means that the transfer has run past the end of a round. For example, with 100-byte rounds,
+   * -250 means that 3 more rounds have started and the last has 50 bytes left.
    */
   private wrap(transfer: number): void {
     const bytes = this.chunk[transfer];

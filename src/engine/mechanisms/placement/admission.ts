@@ -1,9 +1,10 @@
 /**
  * Admission control, which decides whether a cluster may power on an instance or take a host out of service.
  * All powered-on instances must still fit after the number of host failures that the cluster has to tolerate.
- * Restarts after a failure are never limited. Only hosts that are up and not draining count. A decision takes
- * one step per distinct reservation size, plus one per tolerated host failure (percentage policy) or per
- * distinct host size (slot policy).
+ * Restarts after a failure are never limited. Only hosts that are up and not draining count.
+ *
+ * A decision runs in O(r + f) time under the percentage policy and O(r + h) under the slot policy. Here r is
+ * the number of distinct reservation sizes, f of tolerated host failures, and h of distinct host sizes.
  */
 import { NONE } from "../../../kernel/none.ts";
 import type { Host } from "../../../model/hosts.ts";

@@ -132,8 +132,10 @@ export class Placement implements Mechanism {
   }
 
   /**
-   * Returns the qualifying host with the largest sum of weights, or -1. Soft rules only affect the weights,
-   * unless the placement options make those rules mandatory.
+   * Returns the best host for the instance being placed, or -1 if there is none. A host must have enough free
+   * capacity and pass the `accepts` filter. Such hosts are scored by free memory, free CPU and soft
+   * (preferred) placement rules; see weighers.ts. With the option `requireSoftRules`, a host that violates a
+   * soft rule is rejected.
    */
   private highestWeighted(group: InstanceGroup): number {
     this.enforceSoftRules = this.options.requireSoftRules ?? false;

@@ -1,20 +1,19 @@
 /**
- * Placement by OpenStack Nova's weighers (nova/weights.py, nova/scheduler/weights/{ram,cpu,affinity}.py).
- * Each weigher scores every candidate host. The scores are normalized to 0..1 across the candidates and
- * summed, with all multipliers at their default of 1 (nova/conf/scheduler.py). The highest sum wins, and ties
- * go to the first host (`host_subset_size` 1, no shuffling).
+ * Chooses a host for an instance with OpenStack Nova's scoring functions, called weighers (nova/weights.py,
+ * nova/scheduler/weights/{ram,cpu,affinity}.py). Each candidate host gets three scores from 0 to 1:
+ * - Free memory, divided by the most that any candidate has (Nova's `minval` is 0).
+ * - Free CPU, scaled in the same way. Nova multiplies cores by an overcommitment factor, which is equal on
+ *   all hosts and so does not change the score.
+ * - Soft (preferred) placement rules, scaled so that the worst candidate gets 0 and the best gets 1. An
+ *   anti-affinity or spread rule subtracts 1 for each related instance on the host or in its failure domain.
+ *   A rule that prefers certain hosts adds 1 on those. Nova allows one soft rule per instance, whereas
+ *   several are summed here.
  *
- * - Free memory and free vCPUs are normalized from 0 to the maximum, because both weighers set `minval` to 0.
- *   Free vCPUs are cores * overcommitment - vCPUs. Measured in reserved cores, the overcommitment factor is
- *   equal on all hosts and cancels out.
- * - Soft rules are normalized from the minimum to the maximum. An anti-affinity or spread rule scores minus
- *   the number of other members at the host's place, and a pin scores 1 on its allowed hosts. Nova allows one
- *   such rule per instance, whereas several are summed here.
+ * The highest sum wins, with all multipliers at their default of 1 (nova/conf/scheduler.py). Ties go to the
+ * first host (`host_subset_size` 1, no shuffling).
  *
- * For speed, only hosts that might win or that determine a scale are weighed: those with the most free memory
- * and CPU, and the emptiest host for each soft-rule score. Each is found by a search of the capacity indexes.
- * All hosts are weighed when that shortcut does not apply, such as under a spread rule in a small cluster or
- * under several soft rules.
+ * For speed, only a shortlist is scored where possible. It holds the possible winners and the hosts with the
+ * extreme values needed for scaling.
  */
 import { NONE } from "../../../kernel/none.ts";
 import {
@@ -29,7 +28,10 @@ import type { DisjointIndexes } from "../../state/free-capacity.ts";
 import { hostsOf } from "../../state/rules.ts";
 import type { Context } from "../context.ts";
 
-/** Free CPU is rounded to this many units per core, so that rounding errors in sums do not break ties. */
+/**
+ * Free CPU is compared in whole millionths of a core. Two hosts with the same free CPU then get the same
+ * score, even if floating-point error makes their values differ slightly.
+ */
 const PER_CORE = 1e6;
 const ROUNDING = 1e-12;
 
@@ -73,10 +75,10 @@ export class Weighers {
     if (maxOthers === 0) return this.find(this.byCapacity);
     if (isListed) return this.bestOf(this.bestByOthers(position));
     const alone = this.find(this.byCapacity, this.isAlone);
-    // The variable `alone` is the emptiest host with no instance that a soft anti-affinity rule wants to keep
-    // apart from the one being placed. A host with such an instance scores at most 2 for capacity and pays a
-    // penalty of at least 1 / maxOthers. No such host can win if the capacity score of `alone` exceeds 2 - 1
-    // / maxOthers.
+    // Shortcut: `alone` is the emptiest host that violates no soft anti-affinity rule. Return it if no
+    // violating host could beat it. A violating host scores at most 2 for capacity (1 for memory, 1 for CPU).
+    // No host has more than `maxOthers` violations, so each violation costs at least 1 / maxOthers after
+    // scaling. Its total is therefore at most 2 - 1 / maxOthers.
     if (alone !== NONE && this.capacityWeight(alone) > 2 - 1 / maxOthers + ROUNDING) return alone;
     const shared = position === NONE ? undefined : this.hostsWithOthers(position);
     if (shared === undefined) return this.bestOfAll();
@@ -110,9 +112,10 @@ export class Weighers {
   }
 
   /**
-   * Returns the hosts that the instances under a placement rule occupy: each instance's current host and
-   * migration target (-1 for none). The rule is `rules.ofInstance.items[position]`. Returns undefined if the
-   * rule applies to units larger than a host, such as racks.
+   * Returns the current host and the migration target (-1 for none) of every instance that a placement rule
+   * covers. This includes the instance being placed. `position` selects the rule, as returned by
+   * `onlySoftRule`. Returns undefined if the rule separates instances by failure domain, such as by rack,
+   * rather than by host.
    */
   private hostsWithOthers(position: number): number[] | undefined {
     const { model, state } = this.context;
@@ -122,11 +125,12 @@ export class Weighers {
   }
 
   /**
-   * Shortlists hosts for an instance with exactly one soft placement rule, so that not every host has to be
-   * scored. `position` is the index of that instance and rule in `rules.ofInstance`. The rule scores a host
-   * by its peer count: how many of the rule's other instances share the host or its failure domain. The first
-   * entry is the eligible host with the highest peer count, because scores are normalized by that count. Then
-   * comes the emptiest host for each peer count, unless it cannot score highest.
+   * Returns a shortlist of hosts for an instance with exactly one soft placement rule, so that not every host
+   * has to be scored. `position` selects the rule, as returned by `onlySoftRule`.
+   *
+   * The rule penalizes a host for its peers: the related instances on that host or in its failure domain.
+   * Among hosts with equally many peers, only the emptiest can win, so the list needs at most one host per
+   * peer count. It also includes a host with the most peers, because penalties are divided by that maximum.
    */
   private bestByOthers(position: number): number[] {
     const { rules, freeCapacity } = this.context.state;
@@ -181,9 +185,9 @@ export class Weighers {
   }
 
   /**
-   * Returns the host in `hosts` with the highest weighted placement score, or -1 if there is none. Scores for
-   * soft placement rules are normalized over `hosts`, so the list must include the candidates with the
-   * highest and the lowest such score.
+   * Returns the host in `hosts` with the highest placement score, or -1 if the list is empty. `hosts` may be
+   * a shortlist of all eligible hosts. A shortlist must include the hosts that satisfy the soft placement
+   * rules best and worst, because those two set the 0..1 scale of the rule score.
    */
   private bestOf(hosts: readonly number[]): number {
     const { ruleWeights } = this;
@@ -234,9 +238,9 @@ export class Weighers {
   }
 
   /**
-   * Returns an upper bound on the soft anti-affinity violations of the instance being placed. Each other
-   * instance of a rule in the same host or failure domain counts as one. Returns Infinity if the instance has
-   * any other kind of soft rule.
+   * Returns an upper bound on the soft anti-affinity violations that the instance being placed could have on
+   * any one host. For example, joining two instances that it should avoid counts as two violations. Returns
+   * Infinity if the instance has any other kind of soft rule.
    */
   private mostOthers(): number {
     const { instance } = this;

@@ -20,9 +20,10 @@ import { ABSENT, Loads } from "./loads.ts";
 const SHARE_UNITS = 1e10;
 
 /**
- * If placement rules confine an instance to at most this fraction of the hosts, in at most `FEW_PLACES`
- * failure domains or single hosts, sorting the allowed hosts by load is faster than scanning the whole
- * cluster in load order.
+ * A threshold for choosing how to find a migration target. If an instance may run on only a few hosts,
+ * sorting those by load is faster than scanning the whole cluster. "Few" means at most this fraction of the
+ * cluster's hosts. They must also lie in at most `FEW_PLACES` failure domains (or hosts, for a per-host
+ * rule).
  */
 const NARROW = 1 / 8;
 const FEW_PLACES = 16;
@@ -107,8 +108,10 @@ export class Balance {
   }
 
   /**
-   * Saves work by skipping the cluster's hourly demand updates until the standard deviation of its host loads
-   * would reach `deviation`, or until the cluster's state changes. Does nothing while migrations are pending.
+   * Saves work by skipping hourly demand updates that would not need rebalancing. The day's demand is known
+   * in advance, so future host loads can be computed. Updates resume by the first hour in which the standard
+   * deviation of those loads reaches `deviation`, or when the cluster changes. Does nothing while migrations
+   * are pending.
    */
   restWithin(deviation: number): void {
     const { uses, loads, cluster } = this;

@@ -3,7 +3,9 @@
  * standard deviation of host CPU loads exceeds the policy's limit, the strategy makes the move that lowers
  * the deviation most, until no move does. Migration costs are ignored. All target hosts are considered, as
  * with Watcher's `host_choice` fullsearch, whereas Watcher by default tries one random host per instance.
- * Finding a move visits each instance on the hosts that are loaded enough to offer the best move.
+ *
+ * For speed, source hosts are searched from the most loaded down. The search stops when no remaining host
+ * could beat the best move so far.
  */
 import { NONE } from "../../../kernel/none.ts";
 import type { Balance, MoveFinder } from "./balance.ts";

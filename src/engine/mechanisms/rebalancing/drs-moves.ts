@@ -3,9 +3,12 @@
  * exceeds the threshold. The source is the most loaded host that has a migration worth its cost. The target
  * is the least loaded host that may take the instance.
  *
- * Moving a demand of d cores at a cost of c cores pays only if the two hosts' loads differ by more than d/2
- * (1/Cs + 1/Ct) + c/d, where Cs and Ct are the cores of the source and target (see `gainOf`). Evaluated for
- * the largest host and the fastest migration, this minimum difference rules out most hosts without a search.
+ * A host's load is its CPU demand divided by its cores. Suppose that an instance uses d cores, and that the
+ * source and target have Cs and Ct cores. The move pays only if its gain (`gainOf`) exceeds its cost c, which
+ * requires:
+ * source load - target load > (d / 2) (1/Cs + 1/Ct) + c/d
+ * The right side is smallest for the largest hosts and the cheapest migration. A host whose load exceeds the
+ * lowest load by less than that is skipped as a source.
  */
 import { NONE } from "../../../kernel/none.ts";
 import type { Balance, MoveFinder } from "./balance.ts";
@@ -15,15 +18,12 @@ import { ROUNDING } from "./loads.ts";
 export class DrsMoves implements MoveFinder {
   private readonly balance: Balance;
   /**
-   * A lower bound on the cost of any migration in the cluster, in cores. It is the CPU time of the fastest
-   * possible migration, divided by the time for which a move is assumed to be beneficial (the policy's
-   * `stability`).
+   * The cost of the cheapest possible migration in the cluster, in cores. A migration's CPU time is averaged
+   * over the period for which the move is assumed to help (the policy's `stability`). For example, 30
+   * core-seconds over 300 seconds is 0.1 cores.
    */
   private readonly minCost: number;
-  /**
-   * A lower bound on the load difference between two hosts that any migration in the cluster needs in order
-   * to be worth its cost.
-   */
+  /** If the loads of two hosts differ by less than this, no migration between them is worth its cost. */
   private readonly minGap: number;
   /**
    * The number of hosts that this rebalancing run can skip, starting from the most loaded, because no
@@ -50,9 +50,9 @@ export class DrsMoves implements MoveFinder {
   }
 
   /**
-   * Finds the next worthwhile migration, starting from the most loaded host. A host that offers no such
-   * migration is skipped for the rest of this rebalancing run. Migrations only bring loads closer together,
-   * so that host stays among the most loaded and will not offer one later.
+   * Finds the next worthwhile migration, starting from the most loaded host. A host that offers none is
+   * skipped for the rest of this rebalancing run. Later migrations only even out the loads, so they are not
+   * expected to give a skipped host a better target.
    */
   find(): boolean {
     const { loads, minGap } = this.balance;
@@ -114,8 +114,9 @@ export class DrsMoves implements MoveFinder {
   }
 
   /**
-   * Returns whether the gain of a move, sustained for the policy's `stability` time, exceeds the CPU that the
-   * migration consumes.
+   * Returns whether a move saves more CPU time than the migration consumes, both in core-seconds. The saving
+   * is the reduction in CPU contention (`gainOf`, in cores) times the period for which it is assumed to last
+   * (the policy's `stability`).
    */
   private isWorthIt(instance: number, from: number, to: number): boolean {
     const { loads, hosts, policy, uses } = this.balance;

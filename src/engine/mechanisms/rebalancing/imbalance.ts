@@ -24,10 +24,10 @@ export function toleratedDeviation(threshold: number, hosts: number): number {
 }
 
 /**
- * Returns how much moving `demand` cores between two hosts lowers CPU contention, in cores. Waiting for CPU
- * is assumed to grow with load, so a host's contention is demand^2 / (2 cores). Moving d cores from a source
- * with load Ls and Cs cores to a target with load Lt and Ct cores then gains d (Ls - Lt) - d^2 / 2 (1/Cs +
- * 1/Ct).
+ * Returns how much a migration lowers CPU contention, in cores. A host's load L is its total CPU demand
+ * divided by its number of cores C. Waiting for CPU is assumed to grow with load, so the host's contention is
+ * C * L^2 / 2. Moving an instance that uses d cores (`demand`) from a source s to a target t then gains:
+ * d * (Ls - Lt) - (d^2 / 2) * (1/Cs + 1/Ct)
  */
 export function gainOf(
   demand: number,

@@ -1,7 +1,10 @@
 /**
- * The loads of a cluster's hosts, indexed by position in the cluster, with their mean, population standard
- * deviation and sort order. They persist in the simulation state between rebalancing runs, so changing one
- * load costs two binary searches. Sorting is done only on demand.
+ * Tracks the loads of a cluster's hosts, with their mean and population standard deviation. Hosts are indexed
+ * by their position in the cluster.
+ *
+ * The hosts are sorted by load when `order` is first called, and the result is kept between rebalancing runs.
+ * Changing one load only moves that host, using binary search. Changing all loads discards the order until it
+ * is requested again.
  */
 import type { StateArrays } from "../../../kernel/arrays.ts";
 import { sortPositions } from "../../../kernel/sort-positions.ts";
@@ -136,9 +139,9 @@ export class Loads {
   }
 
   /**
-   * Returns a lower bound on the change in the sum of squared load deviations (`changeOfSpread`) if `demand`
-   * cores leave the host at index `from`. The bound holds for any target host, whatever its size, that is at
-   * least as loaded as the host at index `to`.
+   * Returns a lower bound on `changeOfSpread` for migrating an instance that uses `demand` cores away from
+   * host `from`. The bound covers host `to` and every more loaded host as the target, so a search can rule
+   * them all out at once. `from` and `to` are positions in the cluster's host list.
    */
   leastChangeOfSpread(from: number, to: number, demand: number): number {
     if (this.fewestCores === this.mostCores) return this.changeOfSpread(from, to, demand);

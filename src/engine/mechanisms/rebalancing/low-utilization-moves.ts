@@ -13,9 +13,10 @@ const ROUNDING = 1e-9;
 
 export class LowUtilizationMoves implements MoveFinder {
   private readonly balance: Balance;
-  // The hosts that have received an instance in the current rebalancing run, and those that have shed one. A
-  // target must have been underutilized when the run began, so a receiver stays eligible and a donor never
-  // is.
+  // Only hosts that were underutilized when the current rebalancing run began may receive instances.
+  // `receivers` holds the hosts that have received one in this run; they may receive more even though their
+  // load has risen. `donors` holds the hosts that have given one up; they may not receive any even though
+  // their load has fallen.
   private readonly receivers = new Set<number>();
   private readonly donors = new Set<number>();
   instance = NONE;

@@ -88,16 +88,18 @@ export class Detection implements Mechanism {
   }
 
   /**
-   * Initializes host monitoring at time 0. A primary host or management plane that is up starts monitoring
-   * immediately, without a takeover delay.
+   * Starts the monitoring of hosts for failures at time 0. A cluster is monitored either by the management
+   * plane or by one elected host (the primary). If that monitor is up, it starts immediately, without the
+   * delay that follows an election or an outage.
    */
   begin(): void {
     const { model, engine } = this.context;
     model.clusters.forEach(({ recovery }, cluster) => {
       if (recovery.detection === "none") return;
       const isByPrimary = recovery.detection === "primary";
-      // Choose again which host monitors the others (the primary host). Hosts that are themselves VMs in
-      // another cluster may not be up yet.
+      // Choose a running host to monitor the others (the primary host). The constructor picked the cluster's
+      // last host without checking that it is up. That host may still be off at time 0 if it is itself a VM
+      // in another cluster.
       if (isByPrimary) this.primary[cluster] = this.successor(cluster);
       const isWatched = isByPrimary ? this.primary[cluster] !== NONE : this.context.state.isManaged(cluster);
       this.monitoredFrom[cluster] = isWatched ? 0 : Number.POSITIVE_INFINITY;
@@ -107,8 +109,9 @@ export class Detection implements Mechanism {
   }
 
   /**
-   * Returns whether failure detection allows restarts in `cluster` now: the primary host or management plane
-   * that monitors the hosts is up and has taken over, or the cluster has no such monitor.
+   * Returns whether the hosts of `cluster` are being monitored for failures now, which automatic restarts
+   * require. It is false while the monitor (an elected host or the management plane) is down or still getting
+   * ready after an outage. It is always true for a cluster configured without a monitor.
    */
   isWatching(cluster: number): boolean {
     const { model, engine } = this.context;
@@ -170,9 +173,9 @@ export class Detection implements Mechanism {
   }
 
   /**
-   * Handles the end of a fault that disconnected `host`. Cancels the timers that would declare the host dead,
-   * if it is now connected and all its instances kept running. This does not apply to a cluster whose policy
-   * is to ignore disconnected hosts.
+   * Handles the end of a fault that disconnected `host`. If the host is connected again and all its instances
+   * kept running, the timers that would declare it dead are canceled. Under the `leave` policy, a
+   * disconnection starts no such timers, so that step is skipped.
    */
   hostReconnected(host: number): void {
     const { whenSilent } = this.clusterOf(host).recovery;
@@ -222,8 +225,8 @@ export class Detection implements Mechanism {
     const { recovery } = this.clusterOf(host);
     const isTolerated = recovery.whenSilent === "evict" && this.context.state.hostPhase[host] === HOST_UP;
     const isForNobody = recovery.by === "nobody" && !isTolerated;
-    // A cluster without automatic detection still needs the detection timers if operators restart its
-    // instances, because the operators then notice the failure themselves.
+    // If operators restart the instances, the timers below model how long they take to notice the failure.
+    // The timers therefore run even in a cluster without automatic detection.
     if (isForNobody || (recovery.detection === "none" && recovery.by !== "operator")) return;
     if (this.suspected.has(host) && recovery.whenSilent === "fence") return;
     const verdict = this.drawDelay(host, recovery.deadAfter) + (isTolerated ? recovery.tolerates : 0);
@@ -271,8 +274,9 @@ export class Detection implements Mechanism {
   }
 
   /**
-   * Schedules `host` to be declared dead, so that its instances can be restarted. The delay is `untilOff`,
-   * after which the host is known to be off, plus `preparation`, both in seconds.
+   * Schedules the restart of the instances of `host`, which appears to have failed. `untilOff` is the time
+   * until the host is known to be off. `preparation` is the further time that the platform needs before its
+   * first restart. Both are in seconds.
    */
   private suspect(host: number, untilOff: number, preparation: number): void {
     const { queue } = this.context.engine;

@@ -45,8 +45,9 @@ export class HostEviction implements Mechanism {
   }
 
   /**
-   * Shuts down those instances on an evicted host that could not be replaced while they were running. This
-   * happens once the host is connected and the management plane is up to deliver the stop order.
+   * Completes a Kubernetes-style eviction when the disconnected `host` reconnects. Instances that must stop
+   * before they can be recreated elsewhere, like StatefulSet pods, have kept running on it. They are now shut
+   * down, provided that the management plane is up to give the order.
    */
   hostReconnected(host: number): void {
     const { model, state } = this.context;

@@ -27,8 +27,9 @@ export class People {
   private readonly areBusy: Uint8Array;
 
   /**
-   * `respond` is called when responders (on-call staff) arrive to handle an instance. `freed` is called with
-   * the cluster when they have finished resetting one of its guests.
+   * `respond` is called when responders (on-call staff) arrive to handle an instance. Responders reset only
+   * one hung guest per cluster at a time. `freed` is called after each reset, because they are then free for
+   * the next guest.
    */
   constructor(
     context: Context,

@@ -22,7 +22,10 @@ export class PowerOns {
   private readonly from: Int32Array;
   /** For each host, the number of restarts in preparation that have it as their target. */
   private readonly countTo: Int32Array;
-  /** For each failed host, the number of its former instances whose restart is in preparation. */
+  /**
+   * For each failed host, the number of restarts from it that are under way. A restart counts while the
+   * platform prepares it, for example by attaching disks, until the instance is powered on.
+   */
   private readonly countFrom: Int32Array;
 
   /**

@@ -104,10 +104,11 @@ export class Restart implements Mechanism {
   }
 
   /**
-   * Restarts the instances on a host that is up again. This covers instances powered off for its maintenance
-   * and, on platforms that restart them automatically, those lost when it failed. Other lost instances are
-   * left to human responders, unless the platform is about to restart them elsewhere. The response time
-   * counts from when the instance was lost.
+   * Restarts the instances on a host that is up again.
+   * - An instance that was powered off for maintenance starts now.
+   * - An instance that went down with the host also starts, if its policy has `restartOnReturn`.
+   * - For any other failed instance, operators are called, unless the platform will restart it on another
+   *   host.
    */
   hostReturned(host: number): void {
     const { model, state } = this.context;
@@ -160,8 +161,9 @@ export class Restart implements Mechanism {
   }
 
   /**
-   * Handles a guest crash that has been noticed. The platform's health check resets the guest in place,
-   * without the management plane; otherwise responders are notified.
+   * Handles a guest crash that has been noticed. If `resetBy` is "platform", a health check resets the guest
+   * on its current host, even if the management plane is down. If it is "people", operators are called to
+   * reset it.
    */
   guestCrashed(instance: number, resetBy: "platform" | "people"): void {
     const { state, engine } = this.context;
@@ -178,8 +180,8 @@ export class Restart implements Mechanism {
   }
 
   /**
-   * Notifies responders about a guest that got stuck while starting, which no platform detects. The
-   * responders' response time counts from the original loss of the instance.
+   * Calls operators to a guest that hung while restarting, because the platform does not recover from that by
+   * itself. Their response time counts from the failure that made the restart necessary.
    */
   startStuck(instance: number): void {
     const lostAt = this.lostAt.of(instance);
@@ -221,8 +223,8 @@ export class Restart implements Mechanism {
   }
 
   /**
-   * Has the operators who have just arrived start recovering `instance` by hand, unless the platform is about
-   * to restart it.
+   * Handles the arrival of the operators who were called for `instance`. They begin a manual restart, unless
+   * the platform is about to restart the instance itself.
    */
   private respondersArrived(instance: number): void {
     const { state } = this.context;

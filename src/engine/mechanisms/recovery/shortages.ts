@@ -10,8 +10,9 @@ import { denseIds } from "../../../model/lists.ts";
 import type { Context } from "../context.ts";
 
 /**
- * The code for an instance that is queued to start and is waiting for something unknown or unclassified. The
- * codes are bit sets, so the bitwise AND over a queue gives what all its instances are waiting for.
+ * The wait reason of an instance in the restart queue when none of `PEOPLE`, `HOST` and `CAPACITY` is known
+ * to apply. Those reasons are bit flags, and this value has no flag set. A bitwise AND over the queue gives
+ * the reason that all its instances share, or `OTHER` if they share none.
  */
 export const OTHER = 0;
 /**
@@ -19,13 +20,13 @@ export const OTHER = 0;
  */
 export const PEOPLE = 1;
 /**
- * The bit that marks a queued instance as waiting only for a host to restart on. A host may have enough
- * capacity but already be at its limit of concurrent restarts.
+ * The flag for a queued instance that found no host to restart on, for either of two reasons. The hosts may
+ * be full, or they may be at their limit of concurrent restarts. `CAPACITY` narrows this to the first reason.
  */
 export const HOST = 2;
 /**
- * The bit mask for an instance that waits in the restart queue only because no host has enough free capacity
- * for it. It includes the more general `HOST` bit, which means waiting for a host.
+ * The wait reason of a queued instance for which no host has enough free capacity. This is a special case of
+ * finding no host, so the value includes the `HOST` bit.
  */
 export const CAPACITY = HOST | 4;
 const ANYTHING = PEOPLE | CAPACITY;
@@ -34,9 +35,9 @@ export class Shortages {
   private readonly context: Context;
   private readonly kindOf: Int32Array;
   /**
-   * For each cluster, what all instances in its restart queue were waiting for at the last scan. The value is
-   * a bit set: a person to start them (`PEOPLE`), a host (`HOST`), a host with enough capacity (`CAPACITY`),
-   * or nothing known in common (`OTHER`).
+   * For each cluster, the wait reason that all instances in its restart queue shared at the last scan. It is
+   * the bitwise AND of their reasons. For example, if some wait for a person (`PEOPLE`) and others for a host
+   * (`HOST`), the result is 0 (`OTHER`).
    */
   private readonly commonShortage: Uint8Array;
   /**
@@ -51,19 +52,25 @@ export class Shortages {
    */
   private readonly hostChanges: Int32Array;
 
-  // The following fields describe the current scan ("pass") of a cluster's restart queue, and keep the
-  // results of the previous scan that are still valid. Instances with the same resource needs and placement
-  // rules are of one kind. For each kind, `staysIn` holds the number of the last scan that left such an
-  // instance in the queue.
+  // The state of the current scan of a restart queue. Instances are of one "kind" if they have the same
+  // resource needs and placement rules.
+  // - `cluster`: the cluster whose queue is being scanned.
+  // - `shortageBefore`: what all queued instances were waiting for at the previous scan, such as free
+  //   capacity. It is `OTHER` if unknown.
+  // - `kindsBefore`: how many kinds were still queued after the previous scan.
+  // - `pass`: the sequence number of this scan.
+  // - `staysIn`: for each kind, the number of the last scan that left such an instance in the queue.
   private cluster = 0;
   private shortageBefore = OTHER;
   private kindsBefore = 0;
   private pass = 0;
   private readonly staysIn: Float64Array;
-  // The following fields cache failed searches for a host. `epoch` is a counter that invalidates the cache by
-  // advancing whenever an instance leaves the restart queue. Instances with the same resource needs and
-  // placement rules share an entry. `failedAfter` holds the epoch of their last failed search, and `found`
-  // tells whether they lacked a host or capacity.
+  // A cache of failed searches for a host, with one entry per kind of instance (same resource needs and
+  // placement rules):
+  // - `epoch`: the cache's version. Incrementing it invalidates all entries.
+  // - `failedAfter`: the version in which each entry was written.
+  // - `found`: why each search failed, `CAPACITY` (all hosts full) or `HOST` (hosts possibly just busy with
+  //   other restarts).
   private epoch = 0;
   private failed = 0;
   private isAnyStranded = false;
@@ -114,8 +121,8 @@ export class Shortages {
   }
 
   /**
-   * Records that an instance has left the restart queue. This discards the cached record of instances for
-   * which no host was found.
+   * Records that an instance has left the restart queue. It may have taken capacity or changed which hosts
+   * the placement rules allow. All cached results of failed host searches are therefore discarded.
    */
   left(): void {
     this.epoch++;
@@ -135,8 +142,8 @@ export class Shortages {
   }
 
   /**
-   * Records that no host could restart `instance`. `shortage` is `CAPACITY` if no host has room for it, or
-   * `HOST` if one may have room but be busy with other restarts.
+   * Records that no host could restart `instance`. `shortage` is `CAPACITY` if all hosts are known to be too
+   * full. It is `HOST` if the cause may instead be the limit on concurrent restarts per host.
    */
   foundNone(instance: number, shortage: number): void {
     const kind = this.kindOf[instance];

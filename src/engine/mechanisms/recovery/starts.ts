@@ -247,8 +247,8 @@ export class Starts {
     if (state.phase[instance] !== LOST || this.waiting.has(instance)) return;
     const { cluster, priority } = state.groupOf(instance);
     this.waiting.add(instance, cluster, priority);
-    // If responders are on their way, keep reporting the instance as waiting for them, even though the
-    // platform or a returning host may start it first.
+    // Report that the instance is now waiting in the restart queue. Skip this if operators are on their way,
+    // so that its reported status remains "waiting for operators".
     if (!this.people.areOnTheirWayTo(instance)) events.instanceWaiting(instance);
     this.capacityFreed(cluster);
   }
@@ -379,9 +379,10 @@ export class Starts {
   }
 
   /**
-   * Handles an instance that cannot start because its storage is unavailable. It waits for the storage if
-   * human operators are present or the platform has no retry schedule. Otherwise the start is retried on that
-   * schedule, and then left to the operators. Returns true if the instance leaves the restart queue.
+   * Handles an instance that cannot start because its storage is unavailable. If the platform has a retry
+   * schedule, the instance leaves the restart queue until the next retry. After the last retry, the platform
+   * gives up. If there is no schedule, or if operators are already restarting the instance by hand, it stays
+   * queued until the storage returns. Returns true if it leaves the queue.
    */
   private attemptWithoutStorage(instance: number, cluster: number): boolean {
     const { model, engine, events } = this.context;
@@ -405,9 +406,9 @@ export class Starts {
   }
 
   /**
-   * Returns whether human operators can start `instance` now. They must already be working on it, but need
-   * not wait for failure detection. They need the management plane to be up, unless it depends on this
-   * instance.
+   * Returns whether operators can start `instance` by hand now. They must have arrived to work on this
+   * instance, and the management plane must be up. An instance that the management plane itself depends on
+   * can be started even while the management plane is down.
    */
   private mayPeopleStart(instance: number, cluster: number): boolean {
     if (!this.people.areWorkingOn(instance)) return false;
@@ -438,8 +439,8 @@ export class Starts {
   }
 
   /**
-   * Returns whether the platform is about to declare `host` dead, after which `instance` will be restarted
-   * elsewhere.
+   * Returns whether the platform is expected to restart `instance` on another host. This requires that the
+   * timer that will declare its `host` dead is running, and that the instance may be restarted elsewhere.
    */
   isRestartedElsewhere(instance: number, host: number): boolean {
     const isDeciding = this.deps.detection.isDeciding(host);

@@ -36,7 +36,11 @@ export class StorageLoss implements Mechanism {
     engine.queue.schedule(this.timer + host, engine.queue.now + delay);
   }
 
-  /** Cancels the pending restarts for `host`, because its storage is back or the host has gone down. */
+  /**
+   * Cancels the timer that would move the instances of `host` elsewhere after it lost its storage. It is
+   * called when the storage returns. It is also called when the host fails, because host failure recovery
+   * then restarts the instances instead.
+   */
   hostRecovered(host: number): void {
     this.context.engine.queue.cancel(this.timer + host);
   }

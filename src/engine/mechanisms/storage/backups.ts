@@ -8,8 +8,8 @@ import type { Context } from "../context.ts";
 const RETRY_DELAY = 3600;
 
 /**
- * Returns whether a working backup exists for the restore whose `timer` has just fired. If not, emits
- * `backupUnavailable` and reschedules the timer for a retry.
+ * Returns whether a restore from backup can proceed, which requires at least one backup system to be up. If
+ * none is, emits `backupUnavailable` and reschedules the restore's `timer` to try again later.
  */
 export function tryRestore({ engine, state, events }: Context, timer: number): boolean {
   if (state.backups[0] > 0) return true;

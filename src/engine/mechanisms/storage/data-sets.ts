@@ -1,12 +1,11 @@
 /**
- * The initial layout of replicated datastores. A data set is the unit that becomes unavailable, is rebuilt or
- * is lost. It is a single volume in the per-volume layout, and all volumes of the datastore in the striped
- * layout, where every host holds a part of each volume.
+ * Computes where the replicas of replicated datastores are initially placed.
  *
- * The replicas of a data set are numbered consecutively, with witnesses (replicas that vote but hold no data)
- * last. Availability is counted in slots. A slot is one replica of a volume, or all replicas at one place
- * (host or failure domain) of a striped datastore. A domain that acts as a witness is numbered as a
- * pseudo-host after all real hosts.
+ * A data set is data that fails and is rebuilt as one unit. In the per-volume layout, each volume is a data
+ * set. In the striped layout, every host holds part of each volume, so the whole datastore is one data set.
+ *
+ * The replicas of a data set are numbered consecutively. Witnesses, which vote but hold no data, come last.
+ * If a failure domain acts as a witness, it gets a host index after those of the real hosts.
  */
 import { NONE } from "../../../kernel/none.ts";
 import { streamKey } from "../../../kernel/streams.ts";
@@ -42,9 +41,9 @@ export interface DataSets {
    */
   readonly tolerance: Int32Array;
   /**
-   * For each unit of replicated storage (data set), how many data replicas must be up to date and reachable
-   * before a lost one can be rebuilt. If the data is striped across all hosts, this is a number of hosts or
-   * failure domains instead.
+   * For each data set (a volume or a whole striped datastore), the number of replicas needed as sources for a
+   * rebuild. A replica counts if it is "serving", that is, up to date and reachable. A volume needs 1. A
+   * striped datastore that keeps n copies needs serving replicas on n different hosts or failure domains.
    */
   readonly minServing: Int32Array;
   /**
@@ -53,8 +52,8 @@ export interface DataSets {
    */
   readonly firstReplica: Int32Array;
   /**
-   * For each data set, the replica index of its first witness. The data set's replicas from that index on
-   * vote but hold no data.
+   * For each data set, the replica index of its first witness. A witness is a replica that votes but holds no
+   * data. Witnesses are numbered after the data replicas.
    */
   readonly firstWitness: Int32Array;
   /** For each data set (data that is replicated as one unit), the instances whose volumes it contains. */
@@ -62,9 +61,10 @@ export interface DataSets {
   /** For each replica or witness, the index of the volume or striped datastore that it belongs to. */
   readonly setOf: Int32Array;
   /**
-   * For each replica or witness, a slot number. Those that share a slot count as one when deciding whether
-   * the data is available. If the data is striped over all hosts, the replicas on one host or failure domain
-   * share a slot. Otherwise, the slot is the replica's index within its data set.
+   * For each replica or witness, a group number ("slot") used to count failures. Any number of failed
+   * replicas in one slot count as a single failure. For example, if data is striped over all hosts and its
+   * copies are kept in different racks, each rack is one slot. Without striping, each replica has its own
+   * slot.
    */
   readonly slotOf: Int32Array;
   readonly initialHostOf: Int32Array;

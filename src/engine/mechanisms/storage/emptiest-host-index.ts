@@ -12,9 +12,9 @@ import {
 import { FEW_HOSTS } from "../../state/rules.ts";
 
 /**
- * A large datastore with at most this many failure domains gets a separate search tree of hosts for each
- * domain. With so few domains, a volume already has replicas in many of them, and the search for a new
- * replica's host can skip those trees entirely.
+ * The maximum number of failure domains for which a datastore keeps one search tree of hosts per domain. A
+ * search can then skip whole domains. For example, with 3 racks and replicas already in 2, only one rack's
+ * tree is searched. A datastore with at most `FEW_HOSTS` hosts always uses a single tree.
  */
 const FEW_PLACES = 8;
 
@@ -46,9 +46,10 @@ export class EmptiestHostIndex {
   }
 
   /**
-   * Returns the eligible host of datastore `store` that holds the least data, or -1 if there is none.
-   * `accepts` must return true for the host, and `isFree` for the failure domain (or host) by which replicas
-   * are kept apart. Ties go to the lowest-numbered host.
+   * Returns the host of datastore `store` that holds the least data and passes both filters, or -1 if there
+   * is none. `accepts` tests the host. `isFree` tests whether the host's failure domain, such as its rack,
+   * can take the replica because it holds no other replica of the volume. Ties go to the lowest-numbered
+   * host.
    */
   best(store: number, isFree: (place: number) => boolean, accepts: HostFilter): number {
     const { placeOfHost } = this.model.stores[store] as ReplicatedDatastore;

@@ -103,8 +103,8 @@ export class RebuildCopies {
     this.incident[set] = incident;
     this.remaining[set] = bytes;
     this.settledAt[set] = this.context.engine.queue.now;
-    // Take a share of each host's network link before adding this rebuild to the host's list of rebuilds. The
-    // resulting bandwidth updates then affect only the rebuilds that were already running.
+    // Joining a host's network link recomputes the rates of all rebuilds listed for that host. This rebuild
+    // has no rate yet, so join the links first and add it to the lists afterward.
     for (let at = first; at < end; at++) {
       this.countAt[this.hostOfEnd[at]]++;
       this.links.join(this.hostOfEnd[at]);
@@ -114,7 +114,10 @@ export class RebuildCopies {
     this.scheduleEnd(set);
   }
 
-  /** Returns whether data set `set` has an active rebuild copy. */
+  /**
+   * Returns whether data is being transferred right now to rebuild a replica of `set`, the index of a volume
+   * or striped datastore.
+   */
   isCopying(set: number): boolean {
     return this.ends[set] > 0;
   }

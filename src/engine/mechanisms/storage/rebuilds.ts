@@ -34,12 +34,16 @@ export class Rebuilds {
    * over all hosts.
    */
   private readonly target: Int32Array;
-  /** For each data set, the bytes that its rebuild still has to copy. Valid only while no copy is active. */
+  /**
+   * For each volume or striped datastore, the bytes left to transfer when its rebuild starts or resumes.
+   * While the transfer is running, `copies` tracks the progress and this value is stale.
+   */
   private readonly remaining: Float64Array;
 
   /**
-   * Creates the rebuild scheduler. `incident` holds the incident in which each replica was lost. `rebuilt` is
-   * called with a data set whenever one of its replicas has been rebuilt.
+   * Creates the scheduler that rebuilds lost replicas. The array `incident` maps each replica to the ID of
+   * the incident that caused its loss. `rebuilt` is called after each rebuild with the index of the affected
+   * volume or striped datastore.
    */
   constructor(
     context: Context,
@@ -257,9 +261,10 @@ export class Rebuilds {
   }
 
   /**
-   * Tries to start rebuilding a lost replica of the replicated data `set` by copying from the host `source`,
-   * in whose queue it is first. If no host can take the new replica, the rebuild leaves the queue. Returns
-   * false if it has to keep waiting.
+   * Tries to start the rebuild at the head of the queue of host `source`, which supplies the data. `set` is
+   * the volume whose replica is to be rebuilt. Returns false if the rebuild must keep waiting because its
+   * source or target hosts are busy. Returns true if the rebuild has started, or was aborted because no host
+   * can hold the new replica.
    */
   private beginAt(source: number, set: number): boolean {
     const { countAt } = this.copies;

@@ -1,6 +1,7 @@
 /**
- * Tracks the host and state of each replica (including witnesses), and derives the availability of their data
- * sets. Each query recounts the few replicas that are degraded instead of keeping counters.
+ * Tracks the host and state of each storage replica, including witnesses. From these it derives whether each
+ * volume or striped datastore is available. The number of failed replicas is not stored. Few replicas are
+ * degraded at any time, so counting them on demand is cheap.
  */
 import { BitSet } from "../../../kernel/bit-set.ts";
 import { NONE } from "../../../kernel/none.ts";
@@ -16,8 +17,9 @@ export const STALE = 1;
 /** The state of a replica that holds no data. */
 export const EMPTY = 2;
 /**
- * The state of a host's replica of striped data when the host stores none of that data, because it is all on
- * the other hosts. Such a replica does not count as missing.
+ * The state of an unused replica entry. A striped datastore spreads its data over many hosts, and has one
+ * replica entry per host. This state marks a host that currently stores none of the data, so losing that host
+ * loses nothing.
  */
 export const ABSENT = 3;
 
@@ -154,10 +156,10 @@ export class Replicas {
   }
 
   /**
-   * Returns whether all data replicas of `set` (a volume, or a whole striped datastore) are up to date,
-   * reachable and not on a draining host. A striped datastore never keeps two copies of the same data on one
-   * host, so its replicas on the host `beside` are ignored. If copies are spread over failure domains, that
-   * host's whole domain is ignored.
+   * Returns whether `set` (a volume, or a whole striped datastore) is healthy enough for maintenance to drain
+   * the host `beside`. All data replicas must be up to date, reachable and not on a draining host. A striped
+   * datastore ignores its replicas on `beside`, because the drain takes those out of service anyway. If
+   * copies are spread over failure domains, it ignores that host's whole domain.
    */
   isWhole(set: number, beside: number): boolean {
     const { firstReplica, firstWitness, isStriped, store } = this.sets;
@@ -177,9 +179,9 @@ export class Replicas {
   }
 
   /**
-   * Returns whether data set `set` has enough up-to-date, reachable data replicas to be rebuilt. A single
-   * volume needs one replica. A striped data set that keeps n copies needs such replicas on n different hosts
-   * or failure domains.
+   * Returns whether the up-to-date, reachable replicas of `set` could hold all of its data. A single volume
+   * needs one such replica. A striped datastore that keeps 3 copies needs them on 3 different hosts or
+   * failure domains, so that each copy has a separate location.
    */
   couldHoldAll(set: number): boolean {
     const { firstReplica, firstWitness, slotOf, minServing } = this.sets;
@@ -194,11 +196,13 @@ export class Replicas {
   }
 
   /**
-   * Chooses the host on which to rebuild `replica`: the reachable one that stores the fewest bytes, or -1 if
-   * none qualifies. A host qualifies if its number of active copies (`load`) is below `most` and it holds no
-   * other replica of the volume. It must also differ from `reserved`, the target of another rebuild (-1 for
-   * none). If replicas are spread over failure domains, the last two rules apply to the host's whole domain.
-   * The replica's current location is allowed. A witness with a fixed location never moves.
+   * Chooses the host on which to rebuild `replica`. Returns the qualifying host that stores the fewest bytes,
+   * or -1 if there is none. A host qualifies if:
+   * - It is reachable.
+   * - It takes part in fewer than `most` running copy jobs, as counted in `load`.
+   * - It holds no other replica of the volume.
+   * - It is not `reserved`, the target of another rebuild (-1 for none).
+   * If replicas are spread over failure domains, another replica or `reserved` rules out its whole domain.
    */
   hostFor(replica: number, reserved: number, load: Int32Array, most: number): number {
     const { setOf, store, storeIndex, firstWitness } = this.sets;
@@ -276,9 +280,10 @@ export class Replicas {
   }
 
   /**
-   * Counts the replicas that a data set (a volume, or a whole striped datastore) has lost, as judged by
-   * `isGone`. It checks only degraded replicas that are in use and numbered below `end`, which lets callers
-   * exclude witnesses. In a striped datastore, replicas in the same failure domain count once.
+   * Counts the degraded replicas of `set` (a volume, or a whole striped datastore) for which `isGone` returns
+   * true. In a striped datastore, replicas in the same failure domain count once. `end` is the replica index
+   * at which counting stops. Witnesses come after the data replicas, so pass `firstWitness[set]` to leave
+   * them out.
    */
   private slotsWith(set: number, end: number, isGone: ReplicaFilter): number {
     const { degraded } = this;

@@ -8,8 +8,8 @@ export function checkVolumes(context: Context, volumes: Volumes): void {
   const { replicas, rebuilds, isPaused } = volumes;
   const { model, state, engine } = context;
   const { sets } = replicas;
-  // Replicas that fail at the same simulated time miss no writes in between. So check for out-of-date
-  // replicas only after the last event at that time.
+  // A replica that fails while I/O continues must be marked stale. But if several fail at the same simulated
+  // time, I/O may stop before any write is missed. So check for this only after the last event at that time.
   const isSettled = engine.queue.peekTime() > engine.queue.now;
   for (let set = 0; set < sets.count; set++) {
     const name = sets.name[set];

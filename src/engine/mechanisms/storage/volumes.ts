@@ -68,8 +68,9 @@ export class Volumes implements Mechanism {
   /** The data sets (units of storage replication) whose data is lost and has not been restored yet. */
   private readonly lost: BitSet;
   /**
-   * Before it drains a host, maintenance may have to wait for degraded replicas to recover. For each cluster,
-   * the replicas to check have the indices from `firstAwaited` up to, but not including, `awaitedEnd`.
+   * For each cluster, the index of the first replica that can delay maintenance. Some datastores require
+   * their replicas to be healthy before a host is drained. Those replicas lie in the index range
+   * [`firstAwaited`, `awaitedEnd`).
    */
   private readonly firstAwaited: Int32Array;
   private readonly awaitedEnd: Int32Array;
@@ -160,8 +161,9 @@ export class Volumes implements Mechanism {
   }
 
   /**
-   * Marks all replicas on `host` as reachable or unreachable, and handles the return or loss of each. `host`
-   * may also be a failure domain that holds a witness, since such domains are numbered after the real hosts.
+   * Marks all replicas on `host` as reachable or unreachable. An unreachable replica starts a countdown to
+   * its rebuild, and a returning replica cancels it. For a witness located in a failure domain instead of on
+   * a host, `host` is the number of hosts plus the domain's index.
    */
   private setHostReachable(host: number, canBeReached: boolean): void {
     const { firstOn, nextOn } = this.replicas;
@@ -378,8 +380,8 @@ export class Volumes implements Mechanism {
     this.isUp[set] = isUp ? 1 : 0;
     this.isPaused[set] = 0;
     this.resumesAt[set] = queue.now;
-    // Resume I/O after all other events of this instant, so that replicas that return together all stay
-    // current.
+    // Resume I/O only after all other events at this time. Another replica may be about to return, and
+    // resuming first would mark it stale for missing writes.
     if (isUp) queue.schedule(this.resumeTimer + set, queue.now);
     else {
       queue.cancel(this.resumeTimer + set);
@@ -475,8 +477,8 @@ export class Volumes implements Mechanism {
   }
 
   /**
-   * Reevaluates the volume of a lost instance, which may have been running on a local replica that no other
-   * host can reach.
+   * Called when an instance stops running. Marks its volume as down if the volume is unavailable to the
+   * cluster. Until now, the instance may still have had I/O through a replica on its own host.
    */
   instanceLost(instance: number): void {
     const set = this.setOfInstance[instance];
@@ -484,8 +486,9 @@ export class Volumes implements Mechanism {
   }
 
   /**
-   * Returns whether data set `set` currently serves I/O to `instance`. Even if the data set is unavailable, a
-   * running guest on a cut-off host may continue on its local replica.
+   * Returns whether `instance` can currently read and write `set` (a volume, or a whole striped datastore). A
+   * volume that is unavailable to the cluster may still serve a running instance from a replica on the
+   * instance's own host. This happens when that host loses its network, for example.
    */
   serves(set: number, instance: number): boolean {
     if (this.isUp[set] === 1) return this.isPaused[set] === 0;
@@ -501,8 +504,9 @@ export class Volumes implements Mechanism {
   private reportChanges(set: number): void {
     const { state, events } = this.context;
     const { start, items } = this.sets.instances;
-    // Instances that share the same stored data gain or lose I/O together, and the loop below updates them in
-    // order. So if the first and the last instance are up to date, all of them are.
+    // Skip the loop if `volumeDown` is already correct for every instance. Instances that share storage gain
+    // or lose I/O together, so checking the first and the last is enough. Both are needed because a listener
+    // can call this again while the loop is partway through.
     if (this.isReported(set, items[start[set]]) && this.isReported(set, items[start[set + 1] - 1])) return;
     for (let i = start[set]; i < start[set + 1]; i++) {
       if (this.isReported(set, items[i])) continue;

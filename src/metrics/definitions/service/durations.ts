@@ -30,8 +30,9 @@ interface LongestOutageNote {
   readonly frequency: string | undefined;
 }
 
-// These strings are written to stored results and matched when results of any release are read back, so they
-// must not change.
+// The label that says how the longest-outage metric was obtained. It is stored with the results and parsed
+// when any later release reads them, so it must not change. The same holds for `LONGEST_CENSORED` and
+// `RETURN_PERIOD_PREFIX`.
 const LONGEST = "longest seen";
 const LONGEST_CENSORED = "longest seen, cut off by the horizon";
 const RETURN_PERIOD_PREFIX = "; one as long comes ";
@@ -46,8 +47,9 @@ function formatLongestMethod({ isCensored, frequency }: LongestOutageNote): stri
 }
 
 /**
- * Parses the `method` note of the longest-outage metric into whether that outage was censored and how often
- * such an outage occurs. It is the inverse of `formatLongestMethod`.
+ * Parses the text that explains the longest-outage metric, such as "longest seen, cut off by the horizon".
+ * Returns whether the simulation ended during that outage, and how often one that long occurs. It is the
+ * inverse of `formatLongestMethod`.
  */
 function parseLongestMethod(method: string): LongestOutageNote {
   return {

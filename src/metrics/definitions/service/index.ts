@@ -22,7 +22,7 @@ export const SERVICE_METRICS = {
 };
 
 /**
- * The service metrics that report several values. Each has either one value per SLO that limits the downtime
- * of a single year, or one value per uncertain parameter.
+ * The service metrics that report several values. Some have one value per SLO, for the SLOs that limit
+ * downtime in a single year. The others have one value per uncertain parameter.
  */
 export const SERVICE_FAMILIES = { ...BY_OBJECTIVE, ...BY_PARAMETER };

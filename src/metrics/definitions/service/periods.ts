@@ -1,8 +1,8 @@
 /**
  * Estimates the distribution of a service's downtime over single years, or over whole replications if those
- * are shorter than a year. Plain Monte Carlo counts the simulated periods directly. With importance sampling
- * or uncertain parameters, synthetic periods are assembled from the outages that occurred naturally and those
- * caused by injected failures.
+ * are shorter than a year. Plain Monte Carlo counts the simulated years directly. With importance sampling or
+ * uncertain parameters, the distribution is computed from a statistical model instead. That model takes the
+ * simulated years and adds the outages from any injected failures, at their estimated rates.
  */
 
 import { NONE } from "../../../kernel/none.ts";
@@ -140,9 +140,10 @@ function synthesizedPeriods(
 type CombineOutage = (amount: number, duration: number) => number;
 
 /**
- * Returns a function that totals the outages of a period, such as a year, for a check against two limits. An
- * outage of more than `longest` seconds makes the total Infinity, so that the period fails the check. Other
- * outages add their duration, or nothing if there is no limit `downtime` on the total.
+ * Returns a function that adds one outage to a period's total, for checking the period against two limits in
+ * seconds. `longest` limits each outage, and `downtime` optionally limits their sum. An outage longer than
+ * `longest` makes the total Infinity, which marks the period as failed. Other outages add their duration only
+ * if `downtime` is given.
  */
 function limitOutages(longest: number, downtime: number | undefined): CombineOutage {
   return (amount, duration) =>
@@ -150,9 +151,10 @@ function limitOutages(longest: number, downtime: number | undefined): CombineOut
 }
 
 /**
- * Splits each replication into `size` consecutive periods of `span` seconds, and returns one value per
- * period. Each value starts at 0, and `combine` folds in the duration of every outage that starts in the
- * period. Skips outages from the copies of the simulation into which importance sampling injected failures.
+ * Returns one total per period for the nominal outages, meaning those that occurred without a failure
+ * injected by importance sampling. `size` is the number of periods per replication, and `span` is the length
+ * of each in seconds. Each total starts at 0, and `combine` folds in the duration of every outage that starts
+ * in the period.
  */
 function nominalPeriods(
   { replications, starts, durations, replicationIndexes, branches }: OutageLog,

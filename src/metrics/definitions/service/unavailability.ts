@@ -11,10 +11,11 @@ import type { ObservedModel } from "../../accumulators/service-accumulators.ts";
 import { shareOfTime } from "../estimators.ts";
 
 /**
- * Estimates the unavailability of the services whose indexes are in `numbers`, from at least one replication.
- * If service A's dependencies are a subset of service B's, A is down only when B is, so B's upper confidence
- * bound caps A's, and A's lower bound raises B's. This tightens the upper bound of a service that was never
- * observed down.
+ * Estimates the unavailability of the services whose indexes are in `numbers`. Requires at least one
+ * replication. Related services tighten each other's confidence intervals. For example, if service B needs
+ * everything that service A needs, B is down whenever A is. A's upper bound is then lowered to at most B's
+ * upper bound. Likewise, B's lower bound is raised to at least A's lower bound. This helps most if A was
+ * never observed down.
  */
 export function unavailabilities(
   { services, sources = [], horizon }: ObservedModel,

@@ -59,9 +59,10 @@ export const YEARS = {
 export const OBJECTIVE_TOLERANCE = 1e-12;
 
 /**
- * Estimates the share of years that reach `availability` and have no outage longer than `longest` seconds. A
- * year that fails either test has a known minimum downtime, so the mean downtime bounds the share of failing
- * years (Markov's inequality). That bound helps most if no failing year was observed.
+ * Estimates the share of years that reach `availability` and have no outage longer than `longest` seconds.
+ * Markov's inequality may raise the lower end of the confidence interval. For example, if a failing year
+ * needs an hour of downtime and the mean is at most 6 minutes, at least 90 % of years pass. This helps most
+ * if no failing year was observed.
  */
 export function compliantYearShare(
   { years, unavailability }: ServiceSource,

@@ -17,7 +17,10 @@ const FRAME_MAX = 0.1;
  */
 const EVENTS_AHEAD = 200;
 
-/** The data that the playback clock reads from one simulated scenario (a site). Times are in seconds. */
+/**
+ * The data that the playback clock reads from a `Site`, the object that holds the simulation of one scenario.
+ * Times are in seconds.
+ */
 interface RecordedSite {
   readonly plan: { readonly model: { readonly horizon: number } };
   readonly recorded: ReadonlySignal<{ readonly until: number; readonly narrative: IncidentNarrative }>;
@@ -47,9 +50,9 @@ export class Clock {
   readonly isWaiting = computed(() => this.time.value > this.until.value);
 
   /**
-   * The start time of the current incident, in seconds. This is the incident that playback is following, if
-   * any. Otherwise it is the incident with the most recent event, where an event that is about to happen also
-   * counts.
+   * The start time of the current incident, in seconds. The incident chosen for playback (`#watched`) is
+   * current while the playback time is within it, give or take `LEAD` seconds. Otherwise the current incident
+   * is the one with the most recent event. Events up to `LEAD` seconds ahead count as having happened.
    */
   readonly #currentStart = computed(() => {
     const [time, watched] = [this.time.value, this.#watched.value];

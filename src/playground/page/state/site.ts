@@ -24,8 +24,9 @@ import type { LongRun } from "./long-run.ts";
 /** The wall-clock time per recording request, in seconds. It is short so that the worker stays responsive. */
 const RECORD_BUDGET = 0.15;
 /**
- * For how many components one worker request simulates what their loss would take down. The keys are the
- * display modes of the topology diagram. The values make a request take about `RECORD_BUDGET` seconds.
+ * The batch size for computing blast radii: the number of components whose failure is simulated in one worker
+ * request. The keys are the display modes of the topology diagram. The values make a request take about
+ * `RECORD_BUDGET` seconds.
  */
 const FORECASTS_PER_REQUEST = { rows: 40, tiles: 16, folded: 6 };
 /** Recording pauses when it is this many state changes or events ahead of the playback clock. */
@@ -43,9 +44,9 @@ export class Site {
   readonly recorded = signal({ until: 0, narrative: new IncidentNarrative([]) });
   readonly unfolded = signal<ReadonlySet<Box>>(new Set());
   /**
-   * The blast radius (the service outages that a component's loss would cause) of components at time 0, used
-   * to show which radii have grown since. It covers only the components whose loss would cause an outage at
-   * the playback time.
+   * Each component's blast radius at time 0: the service outages that its failure would have caused then. The
+   * page compares these with the current radii to show which have grown. An empty radius cannot have grown,
+   * so entries are computed only for components whose current radius is not empty.
    */
   readonly initialBlastRadii = signal(NO_BLAST_RADII);
   readonly #forecast = signal({ time: Number.NaN, blastRadii: NO_BLAST_RADII });

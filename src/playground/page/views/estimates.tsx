@@ -38,7 +38,10 @@ export function AvailabilityEstimate({
   );
 }
 
-/** Renders each service's expected downtime in each simulation on the page and in the unedited scenario. */
+/**
+ * Renders each service's expected downtime for each scenario variant that the page shows. If the user has
+ * edited the scenario, the original is included for comparison.
+ */
 export function DowntimeEstimates() {
   const sites = session.sites.value;
   const { originalLongRun } = session;

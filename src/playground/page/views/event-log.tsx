@@ -1,6 +1,6 @@
 /**
- * Renders the event log of one simulation: the current state, a warning if a failure would now take down more
- * than at the start, the events of the current incident, and earlier incidents.
+ * Renders the event log of one simulation: the current state, the events of the current incident, and earlier
+ * incidents. It also warns if losing some component would cause worse service outages now than at time 0.
  */
 import { useComputed } from "@preact/signals";
 import { useEffect, useMemo, useRef } from "preact/hooks";

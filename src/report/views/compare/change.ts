@@ -26,7 +26,10 @@ export function mapped({ estimate, lower, upper }: Estimate, map: (value: number
   };
 }
 
-/** Formats the signed change of variant `name` against the baseline, multiplied by `factor`. */
+/**
+ * Formats how much variant `name` differs from the baseline in the metric of `pairs`, such as downtime.
+ * `factor` rescales the difference, for example from per year to per simulated period.
+ */
 export function changeCell(
   pairs: readonly Difference[],
   name: string,
@@ -59,7 +62,7 @@ export function chanceOfBetter(pairs: readonly Difference[], name: string): stri
   return chanceText(change.chance_better);
 }
 
-/** Formats a probability in whole percent, since too few parameter values are sampled to resolve less. */
+/** Formats a probability in whole percent. It is estimated from too few samples to justify decimals. */
 export function chanceText(chance: number): string {
   return chance < 0.01 ? "< 1 %" : roughChance(Math.round(100 * chance) / 100);
 }

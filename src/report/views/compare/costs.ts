@@ -47,8 +47,9 @@ function priceOf({ run }: Result): number {
 }
 
 /**
- * Returns a sentence for each variant priced differently from the baseline. If downtime has no price, it says
- * what an hour of `service` downtime must cost for the more expensive of the two to pay off.
+ * Returns a sentence on whether the extra spending pays off, for each variant that costs more or less than
+ * the baseline. If the scenario gives no cost of downtime, the sentence states the break-even cost per hour
+ * of `service` downtime.
  */
 export function breakEvenLines(
   runs: readonly Result[],
@@ -84,8 +85,8 @@ export function breakEvenLines(
 }
 
 /**
- * Says whether the `avoided` downtime cost justifies a variant's `extra` price. `chance` is the probability
- * of that, or NaN if no parameter is uncertain.
+ * Returns text that gives the break-even price (`avoided`, the downtime cost saved) and says whether spending
+ * `extra` pays off. `chance` is the probability that it does, or NaN if no parameter is uncertain.
  */
 function breakEvenPrice(extra: number, avoided: Estimate, chance: number, scale: Scale): string {
   if (avoided.estimate <= 0) return " and does not reduce the cost of downtime.";

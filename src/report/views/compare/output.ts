@@ -15,7 +15,7 @@ export interface FinishedRuns {
   readonly notRun: readonly string[];
 }
 
-/** The most table rows that the services may take in a one-screen summary. */
+/** The maximum number of table rows, for all services together, in a one-screen summary. */
 const SCREEN_ROWS = 14;
 
 /** Builds the output for several runs. `hints` are closing lines that Markdown output omits. */

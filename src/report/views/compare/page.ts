@@ -12,7 +12,7 @@ import { differencesFigure, differencesSection } from "./differences.ts";
 import { sideBySideSection } from "./side-by-side.ts";
 import { areScripts, comparisonSummary, fittingServices, headline, serviceNames } from "./summary.ts";
 
-/** The limits on names in the title, on rows in the first chart and table, and on yearly downtime charts. */
+/** The maximum number of variant names in the title. With more variants, the title gives only their count. */
 const NAMES_MAX = 3;
 const ROWS_MAX = 24;
 const YEAR_CHARTS_MAX = 3;
@@ -67,7 +67,8 @@ function yearsSection(data: readonly RunData[]): Section | undefined {
 }
 
 /**
- * Builds a variant's collapsed report. Print expands only the baseline and the variants that the user opened.
+ * Builds a variant's collapsed report. On paper, it is expanded only if it is the baseline or the user opened
+ * it.
  */
 function variantSection(variant: ReportedRun, prefix: string, baseline: RunData | undefined): Blocks {
   const { run, services } = variant.run.result;

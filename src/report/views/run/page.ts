@@ -15,7 +15,10 @@ import { uncertaintySection } from "./uncertainty.ts";
 import { worstSection } from "./worst.tsx";
 import { yearsSection } from "./years.ts";
 
-/** Builds a run's sections, without repeating details of `baseline`. `prefix` makes the HTML ids unique. */
+/**
+ * Builds the sections of a run's report. In a comparison, `baseline` is the reference run, and inputs and
+ * scenario files shared with it are omitted. `prefix` makes the HTML ids unique.
+ */
 export function runSections({ run, commands }: ReportedRun, prefix: string, baseline?: RunData): Blocks {
   const { result, shown, inputs } = run;
   const hasRates = result.run.happened === undefined;

@@ -145,7 +145,7 @@ function yearTable({ run }: Result, services: readonly ServiceResult[]): TableBl
   ]);
 }
 
-/** Converts a quantile of the yearly availability to downtime. */
+/** Formats an estimated quantile of yearly availability as downtime per year, or "none" if that is zero. */
 function quantileText(availability: Interval | undefined): string | undefined {
   if (availability === undefined) return undefined;
   if (availability.estimate === 1) return "none";

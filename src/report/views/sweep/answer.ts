@@ -36,8 +36,8 @@ export function answerOf(data: SweepData): SweepAnswer {
   const [conclusion, certainty] = sentencesOf(data, selection, design);
   const decidedTone = design === undefined ? "bad" : "good";
   return {
-    // An interrupted design selection never reached the replication limit, so do not advise raising that
-    // limit.
+    // `certainty` can advise raising the replication limit. Omit it if the sweep was interrupted, because the
+    // limit is then not what stopped the sweep.
     sentences: [
       conclusion,
       ...(interrupted || certainty === undefined ? [] : [certainty]),

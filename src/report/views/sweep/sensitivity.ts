@@ -155,7 +155,8 @@ export function sensitivityFigure(data: SweepData, ranking: Ranking): Figure {
 }
 
 /**
- * Tabulates each parameter's effect. An effect without a confidence interval may be noise, so it gets no bar.
+ * Tabulates each parameter's effect. If an effect's confidence interval could not be computed, the effect may
+ * be noise, so it gets no bar.
  */
 function effectTable(data: SweepData, ranking: Ranking, limit: number): TableBlock | undefined {
   const { service, measure, heading, second, effects } = ranking;
