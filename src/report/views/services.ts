@@ -10,6 +10,7 @@ import { formatPrecision, precisionReached } from "../../runner/precision.ts";
 import {
   type Estimate,
   formatAvailability,
+  formatAvailabilityWith,
   formatDuration,
   formatExactPercent,
 } from "../../text/format/format.ts";
@@ -55,7 +56,7 @@ export function withCi(title: string, { confidence }: Pick<RunManifest, "confide
 }
 
 export function availabilityCell({ metrics }: ServiceEstimates): Cell {
-  return formatAvailability(metrics.availability, "");
+  return formatAvailabilityWith(metrics.availability, "");
 }
 
 /** Formats a downtime in seconds, or its upper bound if no outage was observed. */

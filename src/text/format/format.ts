@@ -60,10 +60,14 @@ function twoUnits(
 
 /**
  * Formats an availability as `99.987 %` with the interval `99.985 … 99.989 %`. If no outage was observed, it
- * gives only a lower bound such as `above 99.97 %`, never 100 %. The suffix `unit` is appended to a two-sided
- * interval.
+ * gives only a lower bound such as `above 99.97 %`, never 100 %.
  */
-export function formatAvailability({ estimate, lower, upper }: Estimate, unit = " %"): Formatted {
+export function formatAvailability(availability: Estimate): Formatted {
+  return formatAvailabilityWith(availability, " %");
+}
+
+/** Formats an availability like `formatAvailability`, but ends a two-sided interval with `suffix`. */
+export function formatAvailabilityWith({ estimate, lower, upper }: Estimate, suffix: string): Formatted {
   const decimals = decimalsFor(((upper - lower) / 2) * 100);
   if (estimate === 1)
     return { estimate: "no outage seen", interval: `above ${percentBelow(lower, decimals, "down")} %` };
@@ -71,7 +75,7 @@ export function formatAvailability({ estimate, lower, upper }: Estimate, unit = 
   const high = upper >= 1 ? "below 100" : percentBelow(upper, decimals, "up");
   return {
     estimate: `${percentBelow(estimate, decimals, "nearest")} %`,
-    interval: `${low} … ${high}${unit}`,
+    interval: `${low} … ${high}${suffix}`,
   };
 }
 

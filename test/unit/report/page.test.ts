@@ -172,6 +172,14 @@ describe("on the report page", () => {
     }
   });
 
+  test("the table of all metrics gives the interval of an availability in percent", () => {
+    const rows = documentOf("run").querySelectorAll("[aria-label='All metrics of each service'] tr");
+    const intervals = [...rows]
+      .filter((row) => row.querySelector("th")?.textContent === "availability")
+      .map((row) => row.querySelector(".interval")?.textContent);
+    expect(intervals).toEqual([expect.stringMatching(/\d\s%$/), expect.stringMatching(/\d\s%$/)]);
+  });
+
   test("the answer and its chart come first, and details are collapsed under the ids of earlier releases", () => {
     const headings = [...documentOf("run").querySelectorAll("main h2")].filter(({ id }) => id !== "warnings");
     const idsOf = (isFolded: boolean) =>
