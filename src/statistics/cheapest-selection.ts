@@ -93,7 +93,7 @@ export class CheapestSelection implements Selection {
   readonly #judgedBy: number[];
   readonly #limit: number;
   readonly #tolerance: number;
-  /** The allowed probability of a wrong decision about one design. */
+  /** The allowed probability of wrongly deciding whether one candidate design meets its SLOs. */
   readonly #error: number;
   readonly #maximum: number;
   /** The index of the design under test. It equals the number of designs once testing has finished. */

@@ -28,6 +28,7 @@ export class Totals {
    * reserve the same CPU and memory share an ID, given by `claimOf`. The index is PHASES * ID + phase.
    */
   private readonly byClaim: Int32Array;
+  /** The number of instances in each lifecycle phase, by cluster. The index is PHASES * cluster + phase. */
   private readonly byCluster: Int32Array;
   /**
    * For each cluster, the total cores of the hosts that are up and not draining. `memory` holds the total

@@ -14,7 +14,10 @@ export interface EventPhrase {
    * Whether the event is routine. Similar routine events share a line unless a non-routine one intervenes.
    */
   readonly isQuiet?: boolean;
-  /** The longest gap, in seconds, between routine events that share a line. The default is five minutes. */
+  /**
+   * Events of the same kind are merged into one line of the timeline if they are at most this many seconds
+   * apart. The default is five minutes.
+   */
   readonly gap?: number;
   /** The plural noun for the affected components, such as "hosts". */
   readonly noun: string;

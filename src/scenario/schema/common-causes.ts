@@ -44,7 +44,7 @@ export interface CommonCauseModelSpec extends Omit<ValueOf<typeof models>, "amon
 }
 
 /**
- * The type of a common-cause model, such as `{beta: 10%, among: rack}` or the short forms `{10%: rack}` and
+ * The schema of a common-cause model, such as `{beta: 10%, among: rack}` or the short forms `{10%: rack}` and
  * `{10%: all}`.
  */
 export const commonCauseModel: Type<CommonCauseModelSpec> = {

@@ -74,7 +74,7 @@ export interface FailureSpec extends EffectSpec {
 
 const anyRate = quantity("percentage", { isPositive: true });
 
-/** The type of an annualized failure rate, which must be below 100%. */
+/** The schema of an annualized failure rate, which must be below 100%. */
 const rate: Type<number> = {
   ...anyRate,
   schema: { ...anyRate.schema, pattern: `${anyRate.schema.pattern}|% (a|per) year$` },

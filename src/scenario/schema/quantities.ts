@@ -104,11 +104,11 @@ function canBeUnknown(text: string, dimension: Dimension, { isChosen }: Quantity
   return !isChosen && succeeds(() => parseQuantity(`1${parseRange(text, []).unit}`, dimension));
 }
 
-/** The type of a duration, read in seconds. */
+/** The schema of a duration, such as `90m`. The parsed value is in seconds. */
 export const duration = quantity("duration");
 export const positiveDuration = quantity("duration", { isPositive: true });
 
-/** The type of a mean time between events, read in seconds. It also accepts a rate, such as `4 per year`. */
+/** The schema of a mean time between events, in seconds. It also accepts a rate, such as `4 per year`. */
 export const interval: Type<number> = value(
   "a mean interval (5y, 6 months) or a rate (4 per year, once in 5 years)",
   {
@@ -133,16 +133,16 @@ export function parseInterval(written: unknown): number {
 }
 
 export const durationOrNever = quantity("duration", { infinite: "never" });
-/** The type of a memory or disk size, read in bytes. */
+/** The schema of a memory or disk size, read in bytes. */
 export const size = quantity("size");
-/** The type of a bandwidth, read in bytes per second. */
+/** The schema of a bandwidth, read in bytes per second. */
 export const bandwidth = quantity("bandwidth");
-/** The type of a reservation of CPU cores and memory. */
+/** The schema of a reservation of CPU cores and memory. */
 export const capacity = map({
   cpu: optional(number(0), "reserved CPU cores"),
   memory: optional(size, "reserved memory"),
 });
-/** The type of a percentage up to 100%, read as a fraction from 0 to 1. */
+/** The schema of a percentage up to 100%, read as a fraction from 0 to 1. */
 export const percentage = quantity("percentage", { most: 1 });
 
 /**

@@ -15,8 +15,8 @@ export function parseMultiplier(written: unknown): number | undefined {
 }
 
 /**
- * Maps each scenario key that can specify a failure rate to a function that scales the key's value to `times`
- * that rate.
+ * Maps each scenario key that can specify a failure rate to a function that multiplies that rate by `times`.
+ * For example, doubling the rate halves an `mtbf`.
  */
 const SCALERS: Readonly<Record<string, (value: DefaultValue, times: number) => DefaultValue>> = {
   mtbf: scaleDurations,

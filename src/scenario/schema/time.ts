@@ -55,7 +55,7 @@ const FAMILIES: Readonly<Record<string, (parameters: unknown) => Distribution>> 
   hazard: (steps) => hazardOf(steps),
 };
 
-/** The type of a distribution of durations, read in seconds. */
+/** The schema of a distribution of durations, read in seconds. */
 export const time: Type<Distribution> = value(WORDS, { $ref: "#/$defs/time" }, parseTime);
 
 /**

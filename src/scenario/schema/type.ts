@@ -158,7 +158,7 @@ function checked(written: unknown, min: number, max: number, isWhole: boolean): 
   return written;
 }
 
-/** The type of a single-line string of at most 500 characters. */
+/** The schema of a single-line string of at most 500 characters. */
 export const text: Type<string> = value("a string", { type: "string" }, (written) => {
   if (typeof written !== "string") throw new InvalidValueError(`${describeValue(written)} is not a string`);
   if (/\p{Cc}/u.test(written) || written.length > 500)

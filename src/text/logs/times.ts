@@ -17,6 +17,7 @@ export interface LogTime extends IsoTime {
 
 /** The maximum length of a timestamp, in characters. */
 const LENGTH_MAX = 80;
+/** The latest accepted time, in seconds since 1970 (about the year 2200). */
 export const TIME_MAX = 230 * YEAR;
 
 const MONTHS = "january february march april may june july august september october november december".split(

@@ -22,7 +22,10 @@ export const STEPS_PER_DAY = 24;
 const STEPS = STEPS_PER_DAY;
 const MASK = SERIES_HOURS - 1;
 
-/** The stored length of a noise series. Its first day is repeated at the end, so that no day wraps around. */
+/**
+ * The array length of a series of random hourly variations in demand. The first day is repeated at the end,
+ * so that any 24 hours can be read as one contiguous slice.
+ */
 const PADDED_LENGTH = SERIES_HOURS + STEPS;
 /**
  * Hot loops compute array indices as `(a + b) & INDEX_MASK`. The mask never changes a valid index, but it
