@@ -110,6 +110,6 @@ const rows = CASES.map(([name, model, precision, target]) => {
   ];
 });
 printTable(`all services, learning included; this machine takes ${slow.toFixed(1)} times as long`, [
-  ["scenario", "to", "CPU s", "mark", "times fewer events", ""],
+  ["scenario", "precision", "CPU s", "target", "times fewer events", ""],
   ...rows,
 ]);

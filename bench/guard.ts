@@ -24,7 +24,7 @@ const rows: string[][] = [];
 function check(what: string, ratio: number, target: number, held = target): void {
   const isTooSlow = !(ratio <= SLACK * held);
   if (isTooSlow) process.exitCode = 1;
-  const miss = held > target ? `missed, held at ${held}` : "missed";
+  const miss = held > target ? `missed, limit ${held}` : "missed";
   rows.push([what, ratio.toFixed(2), String(target), isTooSlow ? "TOO SLOW" : ratio > target ? miss : ""]);
 }
 
@@ -56,7 +56,7 @@ function settingUp(hosts: number): () => number {
 }
 
 check(
-  "machine repair against a loop by hand",
+  "machine repair vs. a special-purpose loop",
   timeRatio(9, perEvent(MACHINE_REPAIR), specializedLoop),
   2.2,
   5,
@@ -67,7 +67,7 @@ const spread = timeRatio(
   perReplication(reference(24, 40, ", spread: rack")),
   perReplication(reference(24, 40)),
 );
-check("40 workers spread against left alone", spread, 1.1);
+check("40 workers, spread vs. unconstrained", spread, 1.1);
 
 for (const [what, platform, hosts, more] of [
   ["on vsphere", "vsphere", 1024, {}],
@@ -80,7 +80,7 @@ for (const [what, platform, hosts, more] of [
 ] as const) {
   const of = (hosts: number) => site(platform, { hosts, vms: 6 * hosts, days: 30, ...more });
   check(
-    `an event ${what}, ${hosts} hosts against 16`,
+    `an event ${what}, ${hosts} hosts vs. 16`,
     timeRatio(3, perEvent(of(hosts)), perEvent(of(16), 100)),
     3,
   );
@@ -88,10 +88,10 @@ for (const [what, platform, hosts, more] of [
 
 for (const platform of ["kubevirt", "openstack"]) {
   const ratio = timeRatio(3, perEvent(zoneLoss(platform, 384)), perEvent(zoneLoss(platform, 24), 20));
-  check(`an event as ${platform} loses a zone, 384 hosts against 24`, ratio, 3);
+  check(`event time, ${platform} zone failure, 384 vs. 24 hosts`, ratio, 3);
 }
 
-check("setting up a host, of 4000 against 500", timeRatio(1, settingUp(4000), settingUp(500)), 1.5);
+check("setup time per host, 4000 vs. 500 hosts", timeRatio(1, settingUp(4000), settingUp(500)), 1.5);
 
 for (const [name, text] of [
   ["20 hosts", REFERENCE],
@@ -103,13 +103,13 @@ for (const [name, text] of [
     () => learn(simulation, model),
     [/outage-attribution\.js/, /kernel.(arrays|journal|times)\.js/],
   );
-  check(`share of explaining outages, ${name}`, attribution, 0.2);
-  check(`share of copies for branches, ${name}`, copying, 0.1);
+  check(`time share of attribution, ${name}`, attribution, 0.2);
+  check(`time share of state copying, ${name}`, copying, 0.1);
 }
 
 const crowds = perEvent(scenario("google-cluster-year"), 20);
 crowds(0);
 const [attribution] = await profileFractions(() => crowds(1), [/outage-attribution\.js/]);
-check("share of explaining outages, 2000 hosts at once", attribution, 0.2);
+check("time share of attribution, 2000 hosts at once", attribution, 0.2);
 
-printTable("what must not become slow again", [["what", "ratio", "mark", ""], ...rows]);
+printTable("Regression thresholds", [["benchmark", "ratio", "target", ""], ...rows]);

@@ -59,6 +59,6 @@ export function specializedLoop(replication: number): number {
       queue.push(host, now + sample(lifetime, streams, 2 * host));
     }
   }
-  if (!(downtime > 0)) throw new Error("the model by hand saw no outage");
+  if (!(downtime > 0)) throw new Error("the special-purpose loop simulated no outage");
   return events;
 }

@@ -5,7 +5,7 @@ import { modelOf, simulationOf, site } from "./sites.ts";
 
 const clusters = simulationOf(site("vsphere", { clusters: 64, hosts: 64, vms: 782, days: 365 }));
 printTable("large sites", [
-  ["what", "CPU s"],
+  ["step", "CPU s"],
   ["a year of 64 clusters of 64 hosts, 50,000 VMs", cpuSecondsOf(() => clusters.run("bench", 0)).toFixed(1)],
   ...["vsphere", "openstack", "kubevirt"].map((platform) => [
     `setting up 100,000 VMs on 8,000 hosts, ${platform}`,

@@ -125,7 +125,7 @@ provedTest(
       { seed: 16, numRuns: cases(15), endOnFailure: true },
     );
     expect(outages).toBeGreaterThan(50);
-    reportMeasurement(`${outages} outages with parts broken by hand are those of the same script`);
+    reportMeasurement(`${outages} outages from injected failures match those of the equivalent script`);
   },
 );
 
