@@ -23,7 +23,7 @@ export function start(
   cwd: string,
   environment: NodeJS.ProcessEnv = {},
 ): ChildProcess {
-  const { FORCE_COLOR: _, ...env } = process.env;
+  const { FORCE_COLOR: _force, NO_COLOR: _none, ...env } = process.env;
   return spawn(process.execPath, [PROGRAM, ...args], { cwd, env: { ...env, ...environment } });
 }
 
@@ -83,7 +83,7 @@ async function runInProcess(
   const { env, exitCode } = process;
   const folder = process.cwd();
   const listeners = SIGNALS.map((signal) => [signal, process.listeners(signal)] as const);
-  const { FORCE_COLOR: _, ...others } = env;
+  const { FORCE_COLOR: _force, NO_COLOR: _none, ...others } = env;
   process.env = { ...others, ...environment };
   process.exitCode = undefined;
   process.chdir(cwd);
