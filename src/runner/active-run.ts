@@ -23,7 +23,7 @@ import { runManifest } from "./manifest.ts";
 import type { SamplingSetup } from "./method.ts";
 import type { RunnerOptions } from "./options.ts";
 import { replan } from "./pilot.ts";
-import { withDegradedSlos } from "./plan.ts";
+import { withDegradedSlos, withRecoverySlos } from "./plan.ts";
 import { secondsSince } from "./pool/progress.ts";
 import { replicate } from "./pool/replicate.ts";
 import { isDefaultGoal, type Plan, precisionWarnings } from "./precision.ts";
@@ -111,6 +111,7 @@ export class ActiveRun {
     const intervalsOf = goal && isDefaultGoal(goal) ? sloIntervals : unavailabilitiesWithSamplingError;
     this.plan &&= replan(this.plan, intervalsOf(accumulator, options.confidence));
     this.plan &&= withDegradedSlos(this.plan, accumulator, options.confidence);
+    this.plan &&= withRecoverySlos(this.plan, accumulator, options.confidence);
     return true;
   }
 

@@ -1,11 +1,14 @@
 /** Chooses between importance sampling and plain Monte Carlo, based on pilot replications. */
+
 import type { ReplicationRunner } from "../../workers/task.ts";
 import { type BranchPlan, scalePlan, sharedPlan } from "../engine/rare-events/branch-plan.ts";
 import { sourceClasses } from "../engine/rare-events/source-classes.ts";
 import { RunAccumulator, summarizeModel } from "../metrics/accumulators/run-accumulator.ts";
 import type { ServiceAccumulator } from "../metrics/accumulators/service-accumulator.ts";
+import { chanceValues } from "../metrics/definitions/service/exceedance-chance.ts";
 import type { Model } from "../model/model.ts";
 import { momentsOf, variance } from "../statistics/moments.ts";
+import { NO_UNCERTAINTY } from "../statistics/uncertainty/parameter-uncertainty.ts";
 import { type BranchTuning, tuneBranches, withBranches } from "./pool/branches.ts";
 import { type Progress, secondsSince } from "./pool/progress.ts";
 
@@ -43,6 +46,12 @@ const MOSTLY_BROKEN = "a failure is in progress most of the time, so importance 
 
 /** A service's outages count as rare if their mean number per replication is below this limit. */
 const RARE_OUTAGE_LIMIT = 0.3;
+
+/**
+ * Losses of data and breaches of an RTO or RPO count as rare below this chance per year. Above it, 20,000
+ * plain replications estimate the chance within about 5 %.
+ */
+const RARE_RECOVERY_LIMIT = 0.07;
 
 interface MethodOptions {
   readonly method?: Method;
@@ -135,7 +144,17 @@ function branchFractionWithUncertainty(pilots: readonly RunAccumulator[]): numbe
 }
 
 function isAnyRare({ services }: RunAccumulator): boolean {
-  return services.some(({ outageCounts }) => momentsOf(outageCounts.values()).mean < RARE_OUTAGE_LIMIT);
+  return services.some(
+    (service) =>
+      momentsOf(service.outageCounts.values()).mean < RARE_OUTAGE_LIMIT || hasRareRecoveries(service),
+  );
+}
+
+/** Returns whether losses of data, or breaches of an RTO or RPO, are rare for a service or were not seen. */
+function hasRareRecoveries({ losses, recovery }: ServiceAccumulator): boolean {
+  return [...recovery.map(({ breaches }) => breaches), ...(losses ? [losses.any] : [])].some(
+    (exceedances) => momentsOf(chanceValues(exceedances, NO_UNCERTAINTY)).mean < RARE_RECOVERY_LIMIT,
+  );
 }
 
 /**
@@ -146,6 +165,7 @@ function isPlainAsEfficient({ services }: RunAccumulator, tuning: BranchTuning):
   const { events, nominalEvents, leastReplications } = tuning;
   // The last pilot round has probably missed the outages of rare placements, and so would plain sampling.
   if (leastReplications.some((count) => count > 0)) return false;
+  if (services.some(hasRareRecoveries)) return false;
   const withDowntime = services.filter(({ downtimeShares }) => momentsOf(downtimeShares.values()).mean > 0);
   if (withDowntime.length === 0) return false;
   const largest = (varianceOf: (service: ServiceAccumulator) => number) =>

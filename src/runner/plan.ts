@@ -3,10 +3,17 @@
 import { legacyGoal } from "../compat/api/run-defaults.ts";
 import { type RunAccumulator, summarizeModel } from "../metrics/accumulators/run-accumulator.ts";
 import { unseenOverloadShare } from "../metrics/definitions/service/degraded.ts";
+import {
+  REPLICATIONS_WITH_EVENTS_MIN,
+  replicationsExceeding,
+  replicationsToConfirm,
+} from "../metrics/definitions/service/exceedance-chance.ts";
 import type { Model } from "../model/model.ts";
+import type { RecoveryObjective } from "../model/services.ts";
 import { momentsOf } from "../statistics/moments.ts";
 import { log } from "../statistics/numerics/elementary.ts";
 import { HALVES } from "../statistics/uncertainty/parameter-samples.ts";
+import { YEAR } from "../text/units.ts";
 import type { SamplingSetup } from "./method.ts";
 import type { RunnerOptions } from "./options.ts";
 import { planReplications, REPLICATIONS_MIN } from "./pilot.ts";
@@ -33,7 +40,7 @@ export async function initialPlan(
   options: PlanOptions,
 ): Promise<Plan | undefined> {
   const { seed, confidence, batchSize, signal, onProgress } = options;
-  const size = goalOf(sampling, options);
+  const size = goalOf(sampling, model, options);
   if (typeof size === "number") return { replications: size, pilotReplications: 0, services: [] };
   const goal = isDefaultGoal(size) ? forServicesWithSlo(size, model.services) : size;
   const leastReplications = (sampling.leastReplications ?? [])
@@ -74,6 +81,32 @@ export function withDegradedSlos(plan: Plan, { model, services }: RunAccumulator
   return withAtLeast(plan, Math.max(0, ...needs));
 }
 
+/** The factor by which a run of the default size may exceed its limit on effort to confirm an RTO or RPO. */
+const CONFIRMATION_EFFORT = 3;
+
+/** Extends a run of the default size until it can confirm each RTO and RPO that was hardly ever breached. */
+export function withRecoverySlos(plan: Plan, { services }: RunAccumulator, confidence: number): Plan {
+  const { goal, step = 1 } = plan;
+  if (goal === undefined || !isDefaultGoal(goal)) return plan;
+  const most = Math.min(CONFIRMATION_EFFORT * goal.maximum, DEFAULT_PRECISION_GOAL.maximum);
+  const needs = services.flatMap(({ recovery, observed }) =>
+    recovery
+      .filter(({ breaches }) => replicationsExceeding(breaches) < REPLICATIONS_WITH_EVENTS_MIN)
+      .map(({ slo }) => step * Math.ceil(needToConfirm(slo, observed, confidence) / step))
+      .filter((need) => need <= most),
+  );
+  return { ...plan, replications: Math.max(plan.replications, ...new Set(needs)) };
+}
+
+/** Returns the replications of `observed` seconds that confirm an RTO or RPO if none of them breaches it. */
+function needToConfirm(
+  { years, isScripted }: RecoveryObjective,
+  observed: number,
+  confidence: number,
+): number {
+  return isScripted ? 0 : replicationsToConfirm(1 - years, Math.max(1, YEAR / observed), confidence);
+}
+
 /** Raises the replications of `plan` to `least`, as far as its goal's maximum allows. */
 function withAtLeast(plan: Plan, least: number): Plan {
   const { goal, step = 1 } = plan;
@@ -87,10 +120,15 @@ function withAtLeast(plan: Plan, least: number): Plan {
  */
 function goalOf(
   { events: eventsPerReplication }: SamplingSetup,
-  { replications: goal = DEFAULT_PRECISION_GOAL }: PlanOptions,
+  model: Model,
+  { replications: goal = DEFAULT_PRECISION_GOAL, confidence }: PlanOptions,
 ): number | PrecisionGoal {
   if (typeof goal === "number" || goal.events === undefined) return goal;
-  if (eventsPerReplication === undefined) return DEFAULT_REPLICATION_COUNT;
+  if (eventsPerReplication === undefined) {
+    const slos = model.services.flatMap(({ recovery = [] }) => recovery);
+    const needs = slos.map((slo) => needToConfirm(slo, model.horizon - model.warmUp, confidence));
+    return Math.max(DEFAULT_REPLICATION_COUNT, ...new Set(needs.filter((need) => need <= goal.maximum)));
+  }
   const affordable = Math.max(REPLICATIONS_MIN, Math.ceil(goal.events / eventsPerReplication));
   return { ...goal, maximum: Math.min(goal.maximum, affordable) };
 }

@@ -1,6 +1,9 @@
 /** The metrics on which variants are compared. Each yields one value per replication. */
+
+import type { LossAccumulator } from "../../metrics/accumulators/loss-accumulator.ts";
 import type { ActivityColumn, RunAccumulator } from "../../metrics/accumulators/run-accumulator.ts";
 import { breachSharesOf, windowsOf } from "../../metrics/definitions/service/breach-chances.ts";
+import { chanceValues } from "../../metrics/definitions/service/exceedance-chance.ts";
 import { momentsOf } from "../../statistics/moments.ts";
 import { formatBudgetSlo } from "../../text/format/objective.ts";
 import { YEAR } from "../../text/units.ts";
@@ -80,6 +83,28 @@ export function windowBreaches(
   if (windowsOf(slo, accumulator.observed).count === 0) return undefined;
   return { words: formatBudgetSlo(slo), values: breachSharesOf(accumulator, slo, uncertainty).windows };
 }
+
+interface LossComparand {
+  readonly label: string;
+  readonly unit: string;
+  /** Returns one value per replication whose mean estimates the metric. */
+  readonly values: (losses: LossAccumulator, run: RunAccumulator) => Float64Array;
+}
+
+/** The metrics of data loss. Each has the name of the service metric that it estimates. */
+export const COMPARED_LOSS_METRICS = {
+  chance_of_data_loss: {
+    label: "chance of losing data in a year",
+    unit: "1",
+    values: ({ any }, { uncertainty }) => chanceValues(any, uncertainty),
+  },
+  data_lost_per_year: {
+    label: "expected data lost per year",
+    unit: "s/year",
+    values: ({ seconds }, { model }) =>
+      seconds.values().map((lost) => (lost * YEAR) / (model.horizon - model.warmUp)),
+  },
+} satisfies Record<string, LossComparand>;
 
 interface PlatformComparand {
   readonly label: string;

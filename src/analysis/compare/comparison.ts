@@ -17,6 +17,7 @@ import type { RowOf } from "../../tables/table.ts";
 import { DIFFERENCES } from "../../tables/tables.ts";
 import { YEAR } from "../../text/units.ts";
 import {
+  COMPARED_LOSS_METRICS,
   COMPARED_PLATFORM_METRICS,
   COMPARED_SERVICE_METRICS,
   type ComparedMetric,
@@ -76,7 +77,28 @@ export function compareVariants(
       ...breaches,
     ]),
     ...rebalancingDifferences(variants, changes, intervalOptions),
+    ...comparedServices(variants).flatMap((service) => lossDifferences(variants, service, intervalOptions)),
   ];
+}
+
+/** Compares the data loss of a service in the variants that simulate it, if any of them lost data. */
+function lossDifferences(
+  variants: readonly RunAccumulator[],
+  service: string,
+  intervalOptions: IntervalOptions,
+): Difference[] {
+  const found = variants.flatMap((run) => {
+    const losses = run.services[run.model.services.findIndex(({ name }) => name === service)]?.losses;
+    return losses === undefined ? [] : { run, losses };
+  });
+  if (!found.some(({ losses }) => losses.largest > 0)) return [];
+  return Object.entries(COMPARED_LOSS_METRICS).flatMap(([metric, { unit, values }]) =>
+    pairsOf(
+      { service, metric: metric as keyof typeof COMPARED_LOSS_METRICS, unit, over: 1 },
+      found.map(({ run, losses }) => ({ variant: run.model.name, values: values(losses, run) })),
+      intervalOptions,
+    ),
+  );
 }
 
 /**

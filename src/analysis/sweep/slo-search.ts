@@ -1,6 +1,7 @@
 /** Finds the first of several design points that meets every SLO of every reported service. */
 
 import { unseenOverloadShare } from "../../metrics/definitions/service/degraded.ts";
+import { replicationsToConfirm } from "../../metrics/definitions/service/exceedance-chance.ts";
 import { type Slo, slosOf } from "../../metrics/definitions/service/thresholds.ts";
 import { shareOfWeek } from "../../model/hours.ts";
 import { roundShare } from "../../runner/manifest.ts";
@@ -142,14 +143,15 @@ export class SloSearch {
   /**
    * Returns whether `count` replications that used none of an SLO's budget show that it is met. They do if
    * the rule of three says so. Many designs are never degraded, never down in certain hours or unharmed by a
-   * script, so in those cases `patience` replications are also enough.
+   * script, so in those cases `patience` replications are also enough. They are not for an RTO or RPO.
    */
   #isMetByZeros(point: number, { slos }: Constraint, count: number, error: number): boolean {
     const slo = slos.get(point) as Slo;
-    const unseen =
-      slo.measure === "degraded" ? unseenOverloadShare(this.#input.candidates[point].observed) : 1;
+    const { observed, isScripted = false } = this.#input.candidates[point];
+    if (slo.recovery !== undefined)
+      return isScripted || count >= replicationsToConfirm(slo.limit, Math.max(1, YEAR / observed), 1 - error);
+    const unseen = slo.measure === "degraded" ? unseenOverloadShare(observed) : 1;
     if (unvaryingInterval(0, count, 1 - error).upper * unseen <= slo.limit) return true;
-    const { isScripted = false } = this.#input.candidates[point];
     return count >= patience && (!isLongRun(slo) || isScripted || this.#options.hasSeenDowntime === true);
   }
 

@@ -3,9 +3,11 @@
  * between sweeps.
  */
 
-import { labeledMetrics } from "../../metrics/definitions/metric.ts";
+import { type LabeledMetric, labeledMetrics } from "../../metrics/definitions/metric.ts";
+import { DATA_LOSS } from "../../metrics/definitions/service/data-loss.ts";
 import { SERVICE_METRICS } from "../../metrics/definitions/service/index.ts";
 import { overallVerdict } from "../../metrics/definitions/service/thresholds.ts";
+import { hasRecoveryFigures } from "../../metrics/estimates/result.ts";
 import { roundShare } from "../../runner/manifest.ts";
 import { SWEEP_FILE } from "../../storage/run-folder.ts";
 import type { CellValue } from "../../storage/write-rows.ts";
@@ -29,10 +31,29 @@ export interface SimulatedPoint extends PointResult {
 }
 
 /** The service metrics that the sweep table includes. Columns measured in seconds get the suffix `_s`. */
-const METRICS = labeledMetrics(SERVICE_METRICS, "beside").map((metric) => ({
-  ...metric,
-  column: /^s\b/.test(metric.unit) ? `${metric.name}_s` : metric.name,
-}));
+const METRICS = labeledMetrics(SERVICE_METRICS, "beside").map(withColumn);
+
+/** The metrics that the table also includes if any service has data, an RTO or an RPO. */
+const RECOVERY_METRICS = labeledMetrics(SERVICE_METRICS, "page")
+  .filter(({ name }) => name === "outage_duration_p95" || (name in DATA_LOSS && name !== "data_loss_largest"))
+  .map(withColumn);
+
+type SweepMetric = LabeledMetric<keyof typeof SERVICE_METRICS> & { readonly column: string };
+
+function withColumn(metric: LabeledMetric<keyof typeof SERVICE_METRICS>): SweepMetric {
+  return { ...metric, column: /^s\b/.test(metric.unit) ? `${metric.name}_s` : metric.name };
+}
+
+function recoveryMetricsOf(points: readonly SimulatedPoint[]): readonly SweepMetric[] {
+  return points.some(({ services }) => services.some(hasRecoveryFigures)) ? RECOVERY_METRICS : [];
+}
+
+function metricColumns({ column, unit, description }: SweepMetric): Column[] {
+  return [
+    { name: column, type: "float64", unit, nullable: true, description },
+    ...boundColumns(`${column}_`, "its confidence interval").map((bound) => ({ ...bound, unit })),
+  ];
+}
 
 /** Returns the schema of the sweep table, which has one row per design point and service. */
 export function sweepTable(parameters: readonly Parameter[], points: readonly SimulatedPoint[]): Table {
@@ -54,6 +75,7 @@ export function sweepTable(parameters: readonly Parameter[], points: readonly Si
         description: "Total cost over the scenario's cost period, excluding optional items.",
       },
       ...sloColumns(sloCount(points)),
+      ...recoveryMetricsOf(points).flatMap(metricColumns),
     ],
   };
 }
@@ -96,10 +118,7 @@ function unitOf(points: readonly SimulatedPoint[], parameter: number): string | 
 
 const RESULT_COLUMNS: readonly Column[] = [
   { name: "replications", type: "uint32", description: "Number of replications simulated for this design." },
-  ...METRICS.flatMap(({ column, unit, description }): Column[] => [
-    { name: column, type: "float64", unit, nullable: true, description },
-    ...boundColumns(`${column}_`, "its confidence interval").map((bound) => ({ ...bound, unit })),
-  ]),
+  ...METRICS.flatMap(metricColumns),
   {
     name: "confidence",
     type: "float64",
@@ -129,13 +148,14 @@ export function sweepRows(
 ): Record<string, CellValue>[] {
   const units = parameters.map((_, i) => unitOf(points, i));
   const slos = sloCount(points);
+  const included = [...METRICS, ...recoveryMetricsOf(points)];
   return points.flatMap(({ number, values, candidate, replications, services }) =>
     services.map(({ name: service, metrics, objective, thresholds }) => ({
       point: number,
       service,
       ...Object.fromEntries(parameters.flatMap(({ name }, i) => parameterCells(name, values[i], units[i]))),
       replications,
-      ...Object.fromEntries(METRICS.flatMap(({ name, column }) => intervalCells(column, metrics[name]))),
+      ...Object.fromEntries(included.flatMap(({ name, column }) => intervalCells(column, metrics[name]))),
       confidence: metrics.availability.confidence,
       objective: objective === undefined ? null : roundShare(objective.availability),
       verdict: overallVerdict(thresholds) ?? null,

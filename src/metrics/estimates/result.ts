@@ -62,6 +62,11 @@ export interface ServiceEstimates {
   readonly each: FamilyValuesOf<typeof SERVICE_FAMILIES>;
 }
 
+/** Returns whether a service has data whose loss is simulated, an RTO or an RPO. */
+export function hasRecoveryFigures({ metrics, thresholds }: ServiceEstimates): boolean {
+  return metrics.chance_of_data_loss !== undefined || thresholds.some(({ recovery }) => recovery);
+}
+
 export interface ServiceResult extends ServiceEstimates {
   /**
    * The shares of the downtime by root cause, by level of the failed component (such as host or rack) and by

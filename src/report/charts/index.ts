@@ -9,5 +9,5 @@
 export type { ChartInterval, ChartText, StepCurve, StepPoint } from "./chart.ts";
 export { drawIntervals, type IntervalChart, type IntervalRow } from "./interval-chart.ts";
 export { drawShares, type ShareRow, type SharesChart } from "./shares-chart.ts";
-export { drawSurvival } from "./step-curves.ts";
+export { drawStepCurves, drawSurvival } from "./step-curves.ts";
 export { drawYears, type YearsChart, type YearsOfVariant } from "./years-chart.ts";

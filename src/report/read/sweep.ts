@@ -50,6 +50,12 @@ export interface DesignService {
   readonly downtime: Estimate;
   /** The expected degraded time, in seconds per year. Undefined if there was none. */
   readonly degraded: Estimate | undefined;
+  /** The 95th percentile of the recovery time, in seconds. Undefined without data, an RTO or an RPO. */
+  readonly recoveryTime?: Estimate;
+  /** The chance of losing data in a year. Undefined if the service has no data. */
+  readonly lossChance?: Estimate;
+  /** The mean data loss, in seconds. Undefined if there was none. */
+  readonly meanLoss?: Estimate;
   /** The SLO for mean availability, if the service has one. */
   readonly target: number | undefined;
   /** The verdict on all SLOs of the service, if it has any. */
@@ -79,7 +85,8 @@ const VERDICT_NAMES: readonly SloVerdict[] = ["met", "missed", "undecided"];
 const MEASURES: readonly SloMeasure[] = ["downtime", "windows", "years", "degraded"];
 
 /** Matches the columns that the views use if the table has them. */
-const OPTIONAL_COLUMN = /^(slo_\d+|degraded_per_year_s)(_[a-z_]+)?$/;
+const OPTIONAL_COLUMN =
+  /^(slo_\d+|degraded_per_year_s|outage_duration_p95_s|chance_of_data_loss|data_loss_mean_s)(_[a-z_]+)?$/;
 
 /**
  * The columns of the sweep table that the views need, apart from the sweep parameters. Every release wrote
@@ -183,6 +190,9 @@ function serviceOf(row: SweepRow): DesignService {
     availability: estimateOf(row, "availability"),
     downtime: estimateOf(row, "downtime_per_year_s"),
     degraded: optionalEstimate(row, "degraded_per_year_s"),
+    recoveryTime: optionalEstimate(row, "outage_duration_p95_s"),
+    lossChance: optionalEstimate(row, "chance_of_data_loss"),
+    meanLoss: optionalEstimate(row, "data_loss_mean_s"),
     target: finite(row.objective),
     verdict: VERDICT_NAMES.find((name) => name === row.verdict),
     slos,

@@ -1,13 +1,27 @@
 /** The wording of SLO verdicts, for every output. */
+
 import type { SloVerdict } from "../../metrics/definitions/service/objective.ts";
 import { overallVerdict, type Threshold } from "../../metrics/definitions/service/thresholds.ts";
 import type { ServiceEstimates } from "../../metrics/estimates/result.ts";
 import { verdictReason } from "../../metrics/estimates/verdict-reason.ts";
+import type { RecoveryObjective } from "../../model/services.ts";
 import { type Interval, scaleInterval } from "../../statistics/interval.ts";
 import { complementInterval } from "../../statistics/nines.ts";
-import { formatDuration, formatExactPercent, formatShare } from "../../text/format/format.ts";
+import { formatRareChance } from "../../text/format/chance.ts";
+import {
+  formatCount,
+  formatDuration,
+  formatExactPercent,
+  formatShare,
+  pluralize,
+} from "../../text/format/format.ts";
 import { joined } from "../../text/format/joined.ts";
-import { formatBudget, formatShortWindow, formatWindow } from "../../text/format/objective.ts";
+import {
+  formatBudget,
+  formatRecoveryLimit,
+  formatShortWindow,
+  formatWindow,
+} from "../../text/format/objective.ts";
 import { CHANCE_MIN, inBrackets, PERCENT, rough, roughChance, roughly } from "../../text/format/rough.ts";
 import type { Cell, Line } from "../document/document.ts";
 
@@ -19,8 +33,15 @@ export const VERDICTS = {
 
 export const CHART_VERDICTS = { met: "good", missed: "bad", undecided: "undecided" } as const;
 
-/** Returns the target of an SLO on a mean in a few words, or undefined for an SLO on windows or years. */
-export function shortTarget({ measure, availability = 0, limit, budget }: Threshold): string | undefined {
+/** Returns the target of an SLO in a few words, or undefined for one on the downtime of windows or years. */
+export function shortTarget({
+  measure,
+  availability = 0,
+  limit,
+  budget,
+  recovery,
+}: Threshold): string | undefined {
+  if (recovery !== undefined) return `${recovery.kind.toUpperCase()} ${formatRecoveryLimit(recovery.limit)}`;
   if (measure === "degraded") return `${formatExactPercent(limit)} degraded`;
   if (measure !== "downtime") return undefined;
   const window = budget?.window === undefined ? "" : `/${formatShortWindow(budget.window)}`;
@@ -119,11 +140,15 @@ export function metSloLine(services: readonly ServiceEstimates[]): Line | undefi
   return { text: `${met.length} SLOs are met${most}.${breaches}`, tone: "good" };
 }
 
-/** Returns the sentences on the windowed SLOs that are met, whose verdict alone would hide the breaches. */
+/**
+ * Returns the sentences on the met windowed SLOs, RTOs and RPOs, whose verdict alone would hide the breaches.
+ */
 export function metWindowLines(services: readonly ServiceEstimates[], hasRates = true): Line[] {
   return services.flatMap((service) =>
     service.thresholds
-      .filter(({ verdict, budget }) => verdict === "met" && budget?.window !== undefined)
+      .filter(
+        ({ verdict, budget, recovery }) => verdict === "met" && (budget?.window ?? recovery) !== undefined,
+      )
       .map((slo) => verdictLine(service, slo, hasRates)),
   );
 }
@@ -131,6 +156,7 @@ export function metWindowLines(services: readonly ServiceEstimates[], hasRates =
 function verdictLine(service: ServiceEstimates, slo: Threshold, hasRates = true): Line {
   const { verdict, words, years, reached } = slo;
   const { tone } = VERDICTS[verdict];
+  if (slo.recovery !== undefined) return { text: recoverySentence(service, slo, slo.recovery), tone };
   if (slo.budget !== undefined || slo.measure === "degraded")
     return { text: sentenceWithFigures(service, slo, hasRates), tone };
   if (verdict === "undecided") {
@@ -152,6 +178,23 @@ function verdictLine(service: ServiceEstimates, slo: Threshold, hasRates = true)
     text: `${claim} ${words} SLO${used ? ` on average, using ${used.estimate} of the error budget` : ""}.`,
     tone,
   };
+}
+
+/** Words the verdict on an RTO or RPO, with the chance of a breach. */
+function recoverySentence(service: ServiceEstimates, slo: Threshold, recovery: RecoveryObjective): string {
+  const { verdict, reached, limit } = slo;
+  const { kind, isScripted } = recovery;
+  const target = `${kind.toUpperCase()} of ${formatRecoveryLimit(recovery.limit)}`;
+  const undecided = `The ${target} of ${service.name} is undecided because ${verdictReason(service, slo).clause}.`;
+  if (reached === undefined || (verdict === "undecided" && reached.estimate === 1)) return undecided;
+  const breach = complementInterval(reached);
+  const chance = formatRareChance(breach);
+  const event = kind === "rto" ? "a longer outage" : recovery.limit > 0 ? "a larger loss" : "a loss";
+  const figures = isScripted
+    ? `${formatCount(breach.estimate * breach.observations)} of ${pluralize(breach.observations, "replication")} had ${event}`
+    : `the chance of ${event} in a year is ${breach.estimate === 0 ? chance.interval : inBrackets(chance)}, and ${formatExactPercent(limit)} is allowed`;
+  if (verdict === "undecided") return `${undecided} ${figures[0].toUpperCase()}${figures.slice(1)}.`;
+  return `${service.name} ${verdict === "met" ? "meets" : "misses"} its ${target}: ${figures}.`;
 }
 
 /** Words the verdict on an SLO with a budget of its own or on degraded time, with the figures behind it. */

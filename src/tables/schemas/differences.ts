@@ -23,9 +23,11 @@ export const DIFFERENCES = defineTable({
         "unmet_cpu_share",
         "migrations_per_year",
         "stun_per_year",
+        "chance_of_data_loss",
+        "data_lost_per_year",
       ],
       description:
-        'Compared metric. `cost_in_all` is the total cost over the period, including downtime; its service is "all services", as is that of the platform metrics. The last six metrics appear only [where they apply](../guides/compare.md#files).',
+        'Compared metric. `cost_in_all` is the total cost over the period, including downtime; its service is "all services", as is that of the platform metrics. The last eight metrics appear only [where they apply](../guides/compare.md#files).',
     },
     UNIT,
     VARIANT,

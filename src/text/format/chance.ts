@@ -26,3 +26,12 @@ function formatRare(value: Estimate, scale: Scale, least: number): Formatted {
   const isWide = hasBounds && text(lower) !== text(upper);
   return { estimate: text(estimate), interval: isWide ? `${text(lower)} … ${text(upper)}` : "" };
 }
+
+/** Formats a difference between two chances with signs, as `−2.4 points` or `+1.2e-9`, with its interval. */
+export function formatRareChange(change: Estimate): Formatted {
+  const { estimate, lower, upper } = change;
+  if (Math.abs(estimate) >= CHANCE_MIN) return roughly(change, (value) => [100 * value, " points"], "+");
+  const text = (x: number): string => `${x < 0 ? "−" : "+"}${Math.abs(x).toExponential(1)}`;
+  const hasBounds = Number.isFinite(lower) && Number.isFinite(upper);
+  return { estimate: text(estimate), interval: hasBounds ? `${text(lower)} … ${text(upper)}` : "" };
+}

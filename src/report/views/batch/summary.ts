@@ -1,6 +1,8 @@
 /** The summary of a batch: the services of independent scenarios, grouped by the verdict on their SLOs. */
+
 import { overallVerdict } from "../../../metrics/definitions/service/thresholds.ts";
 import type { Result, ServiceResult } from "../../../metrics/estimates/result.ts";
+import { formatRareChance } from "../../../text/format/chance.ts";
 import { pluralize } from "../../../text/format/format.ts";
 import { grouped } from "../../../text/format/grouped.ts";
 import { nameList } from "../../../text/format/name-list.ts";
@@ -151,6 +153,15 @@ export function verdictsTable(
       ["SLO", sloCell],
       [numeric(withCi("downtime per year", rows[0].result.run)), batchDowntimeCell],
       [numeric("degraded per year"), batchDegradedCell],
+      [
+        numeric("chance of data loss per year"),
+        ({
+          result,
+          service: {
+            metrics: { chance_of_data_loss: chance },
+          },
+        }) => result.run.happened === undefined && chance && formatRareChance(chance).estimate,
+      ],
       [
         { title: "main root cause", isOptional: true },
         ({ service }) => largestShare(service.shares.downtime_share),

@@ -1,10 +1,13 @@
 /** The paired differences between variants: a chart against the baseline, and a table of all pairs. */
+
 import {
+  COMPARED_LOSS_METRICS,
   COMPARED_PLATFORM_METRICS,
   COMPARED_SERVICE_METRICS,
   WINDOW_BREACH,
 } from "../../../analysis/compare/compared-metrics.ts";
 import type { Difference } from "../../../analysis/compare/comparison.ts";
+import { formatRareChange } from "../../../text/format/chance.ts";
 import {
   formatCount,
   formatDurationChange,
@@ -72,6 +75,7 @@ export function differencesFigure(
 
 function changeText(change: Difference): { readonly estimate: string; readonly interval: string } {
   if (change.verdict === "alike") return DIFFERENCE_VERDICTS.alike;
+  if (change.metric === "chance_of_data_loss") return formatRareChange(change);
   if (change.unit === "1") return roughly(change, PERCENT, "+");
   return change.unit === "s/year" ? formatDurationChange(change) : formatNumberChange(change);
 }
@@ -89,14 +93,17 @@ export function differencesSection({ runs, differences }: Compared): Section | u
   const hasAllPairs = runs.length <= ALL_PAIRS_MAX;
   const services = new Set(differences.map(({ service }) => service));
   const groups = [...services].flatMap((service) =>
-    Object.entries({ ...COMPARED_SERVICE_METRICS, ...WINDOW_BREACH, ...COMPARED_PLATFORM_METRICS }).map(
-      ([metric, { label }]) => ({
-        title: `${service}: ${label}`,
-        rows: pairsIn(differences, service, metric as Difference["metric"]).filter(
-          ({ than }) => hasAllPairs || than === baseline,
-        ),
-      }),
-    ),
+    Object.entries({
+      ...COMPARED_SERVICE_METRICS,
+      ...WINDOW_BREACH,
+      ...COMPARED_LOSS_METRICS,
+      ...COMPARED_PLATFORM_METRICS,
+    }).map(([metric, { label }]) => ({
+      title: `${service}: ${label}`,
+      rows: pairsIn(differences, service, metric as Difference["metric"]).filter(
+        ({ than }) => hasAllPairs || than === baseline,
+      ),
+    })),
   );
   return section(
     { id: "differences", title: "Differences", summary: "Each pair of variants", fold: "screen" },

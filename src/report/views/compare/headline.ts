@@ -1,8 +1,10 @@
 /** The title of a comparison, which states its main result in a few words. */
+
 import { joined } from "../../../text/format/joined.ts";
 import { type Conclusion, conclusionsOfRuns, leadersOf, type VariantRanking } from "./conclusion.ts";
 import { degradedLonger } from "./degraded.ts";
 import { recommendationsOf } from "./recommendation.ts";
+import { losesMoreData } from "./recovery.ts";
 import { serviceNames } from "./summary.ts";
 import type { Compared } from "./variant-pairs.ts";
 
@@ -42,7 +44,10 @@ interface HeadlineClaim {
   readonly leaders: readonly string[];
 }
 
-/** Adds to a claim that some of its leaders are degraded longer than another variant, or miss more SLOs. */
+/**
+ * Adds to a claim that some of its leaders are degraded longer than another variant, miss an SLO or lose more
+ * data.
+ */
 function withCaveat({ text, leaders }: HeadlineClaim, { runs, differences }: Compared): string {
   const degraded = leaders.filter((leader) =>
     runs.some(({ run }) => degradedLonger(differences, leader, run.scenario.name).length > 0),
@@ -58,8 +63,13 @@ function withCaveat({ text, leaders }: HeadlineClaim, { runs, differences }: Com
   const isAttainable = runs.some(
     ({ run }) => run.objectives.length > 0 && run.objectives.every(({ verdict }) => verdict === "met"),
   );
-  if (missing.length === 0 || !isAttainable) return text;
-  return `${text}; however, ${listed(missing, "of them")} ${missing.length === 1 ? "misses" : "miss"} an SLO`;
+  if (missing.length > 0 && isAttainable)
+    return `${text}; however, ${listed(missing, "of them")} ${missing.length === 1 ? "misses" : "miss"} an SLO`;
+  const losing = leaders.filter((leader) =>
+    runs.some(({ run }) => losesMoreData(differences, leader, run.scenario.name)),
+  );
+  if (losing.length === 0) return text;
+  return `${text}; however, ${listed(losing, "of them")} ${losing.length === 1 ? "loses" : "lose"} more data`;
 }
 
 /** States which variants have the lowest `measure`. Returns undefined if no difference is significant. */

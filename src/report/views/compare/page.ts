@@ -1,4 +1,5 @@
 /** The HTML report of several runs: first their differences, then each run in a collapsed section. */
+
 import type { Difference } from "../../../analysis/compare/comparison.ts";
 import { joined } from "../../../text/format/joined.ts";
 import { type Blocks, type Document, type Section, section } from "../../document/document.ts";
@@ -10,6 +11,7 @@ import { sloHeadline } from "../verdict.ts";
 import { engineBanner, warningsSection } from "../warnings.ts";
 import { differencesFigure, differencesSection } from "./differences.ts";
 import { headline } from "./headline.ts";
+import { comparedRecoverySection, hasRecoveryIn } from "./recovery.ts";
 import { sideBySideSection } from "./side-by-side.ts";
 import { areScripts, comparisonSummary, fittingServices, serviceNames } from "./summary.ts";
 
@@ -41,6 +43,10 @@ export function comparisonDocument(
       comparisonSummary(compared, { rows: ROWS_MAX, elsewhere: "listed under Side by side" }),
     ),
     warningsSection(runs),
+    comparedRecoverySection(
+      data,
+      serviceNames(runs).find((name) => hasRecoveryIn(runs, name)),
+    ),
     hasRates && [differencesSection(compared), sideBySideSection(runs), yearsSection(data)],
     commands.length > 0 &&
       section({ id: "again", ...REPRODUCE_HEADING, summary: undefined }, commandBlocks(commands, data)),

@@ -1,4 +1,5 @@
 /** The tables of a comparison's summary that have a row for each service in each variant. */
+
 import type { Difference } from "../../../analysis/compare/comparison.ts";
 import type { ServiceResult } from "../../../metrics/estimates/result.ts";
 import type { Estimate } from "../../../text/format/format.ts";
@@ -16,17 +17,15 @@ import { downtimeCell, scriptDowntimeCell, withCi } from "../services.ts";
 import { verdictCell } from "../verdict.ts";
 import { chanceOfBetter, changeCell, mapped } from "./change.ts";
 import { degradedCell, isDegraded } from "./degraded.ts";
+import { hasRecoveryIn, recoveryColumns, type VariantRow } from "./recovery.ts";
 import { type Compared, leadingMetric, pairsIn } from "./variant-pairs.ts";
-
-interface VariantRow {
-  readonly variant: string;
-  readonly service: ServiceResult;
-}
 
 const CHANGE = "change vs\u00a0baseline";
 const INFRASTRUCTURE = "infrastructure only";
 
-/** Shows the downtime and the degraded time of the services in `names`. Scripts show totals, not rates. */
+/**
+ * Shows the downtime, degraded time and recovery of the services in `names`. Scripts show totals, not rates.
+ */
 export function serviceTables(compared: Compared, names: readonly string[], isScript: boolean): Blocks {
   const { runs, differences } = compared;
   const { run } = runs[0];
@@ -82,7 +81,13 @@ export function serviceTables(compared: Compared, names: readonly string[], isSc
       ...change("degraded_per_year"),
     ],
   );
-  return [isTotal(names[0]) ? [total, infrastructure] : [infrastructure, total], degraded];
+  const recovery = serviceTable(
+    compared,
+    "Recovery time and data loss of each service in each variant",
+    names.filter((name) => hasRecoveryIn(runs, name)),
+    recoveryColumns(compared, isScript),
+  );
+  return [isTotal(names[0]) ? [total, infrastructure] : [infrastructure, total], degraded, recovery];
 }
 
 /** Builds a table with a group of rows for each service in `names`, or returns undefined if there is none. */

@@ -1,11 +1,15 @@
 /** The summary of several runs: each service in each variant, changes against the baseline, and costs. */
+
 import type { Result } from "../../../metrics/estimates/result.ts";
+import { grouped } from "../../../text/format/grouped.ts";
+import { joined } from "../../../text/format/joined.ts";
 import { type Blocks, type Line, quiet, text } from "../../document/document.ts";
 import { intervalNote, leadingServices, omittedServices, SCRIPT_NOTE } from "../services.ts";
 import { openSloLines } from "../verdict.ts";
 import { breakEvenLines, costTable } from "./costs.ts";
 import { isDegraded } from "./degraded.ts";
 import { rebalancingBlocks } from "./rebalancing.ts";
+import { hasRecoveryIn } from "./recovery.ts";
 import { infrastructureNote, serviceTables } from "./service-tables.ts";
 import { sloGroups, sloTable } from "./slo-table.ts";
 import type { Compared } from "./variant-pairs.ts";
@@ -35,6 +39,7 @@ export function comparisonSummary(compared: Compared, options: SummaryOptions): 
     text(
       ...breakEvenLines(runs, differences, names[0]),
       ...missedSloLines(runs, names),
+      ...missedRecoveryLines(runs, names),
       ...warnings,
       omittedServices(serviceNames(runs).length - names.length, elsewhere),
       infrastructureNote(differences, names),
@@ -54,11 +59,29 @@ function missedSloLines(runs: readonly Result[], names: readonly string[]): Line
       .map((service) => ({
         ...service,
         thresholds: service.thresholds.filter(
-          ({ measure, budget, verdict }) => measure !== "downtime" && !budget && verdict === "missed",
+          ({ measure, budget, recovery, verdict }) =>
+            measure !== "downtime" && !budget && !recovery && verdict === "missed",
         ),
       }));
     return openSloLines(missed).map((line) => ({ ...line, text: `In ${run.scenario.name}: ${line.text}` }));
   });
+}
+
+/** Returns one sentence for each missed RTO or RPO, which names the runs that miss it. */
+function missedRecoveryLines(runs: readonly Result[], names: readonly string[]): Line[] {
+  const missed = runs.flatMap(({ run, services }) =>
+    services
+      .filter(({ name }) => names.includes(name))
+      .flatMap(({ name, thresholds }) =>
+        thresholds
+          .filter(({ recovery, verdict }) => recovery !== undefined && verdict === "missed")
+          .map(({ words }) => ({ claim: `${name} misses its ${words}`, scenario: run.scenario.name })),
+      ),
+  );
+  return grouped(missed, ({ claim }) => claim).map(([claim, found]) => ({
+    text: `In ${joined(found.map(({ scenario }) => scenario))}: ${claim}.`,
+    tone: "bad",
+  }));
 }
 
 export function areScripts(runs: readonly Result[]): boolean {
@@ -76,7 +99,8 @@ export function serviceNames(runs: readonly Result[]): string[] {
 export function fittingServices(runs: readonly Result[], rows: number): string[] {
   let left = rows;
   return serviceNames(runs).filter((name, i) => {
-    left -= (runs.length + 1) * (1 + Number(isDegraded(runs, name)) + sloGroups(runs, name).length);
+    const tables = 1 + Number(isDegraded(runs, name)) + Number(hasRecoveryIn(runs, name));
+    left -= (runs.length + 1) * (tables + sloGroups(runs, name).length);
     return i === 0 || left >= 0;
   });
 }

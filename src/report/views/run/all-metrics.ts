@@ -1,4 +1,5 @@
 /** The detailed tables of a run: service metrics, platform activity, placement rules and costs. */
+
 import { DOWNTIME_COST, ITEM_TOTALS } from "../../../metrics/definitions/cost.ts";
 import { labeledMetrics } from "../../../metrics/definitions/metric.ts";
 import { PLATFORM_METRICS } from "../../../metrics/definitions/platform.ts";
@@ -8,6 +9,8 @@ import { overallVerdict } from "../../../metrics/definitions/service/thresholds.
 import { SET_METRICS } from "../../../metrics/definitions/service-set.ts";
 import type { RunManifest } from "../../../metrics/estimates/manifest.ts";
 import type { Result, ServiceResult } from "../../../metrics/estimates/result.ts";
+import { complementInterval } from "../../../statistics/nines.ts";
+import { formatRareChance } from "../../../text/format/chance.ts";
 import { formatAvailability, formatMoney, formatShare } from "../../../text/format/format.ts";
 import { formatSpan } from "../../../text/format/span.ts";
 import { type Cell, groupedTable, type Section, section, table } from "../../document/document.ts";
@@ -67,9 +70,11 @@ export function servicesSection({ services, sets, run }: Result, prefix = ""): S
 
 /** Returns a row for each SLO whose estimate is not one of the service's other metrics. */
 function sloRows({ thresholds }: ServiceResult): LabeledCell[] {
-  return thresholds.flatMap(({ measure, budget, words, reached, verdict }) => {
+  return thresholds.flatMap(({ measure, budget, words, reached, verdict, recovery }) => {
     if (reached === undefined || (measure === "downtime" && budget === undefined)) return [];
     const slo = `"${words}" (${VERDICTS[verdict].estimate})`;
+    if (recovery !== undefined)
+      return { label: `chance of a breach of ${slo}`, cell: formatRareChance(complementInterval(reached)) };
     if (measure === "downtime")
       return { label: `availability for ${slo}`, cell: formatAvailability(reached) };
     const label =

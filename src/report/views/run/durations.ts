@@ -20,9 +20,9 @@ import type { RunData } from "../../read/run-data.ts";
 import { metricColumns } from "../metrics.ts";
 
 /** The most curves in the chart, because more cannot be distinguished. */
-const CURVES_MAX = 6;
+export const CURVES_MAX = 6;
 /** The durations at which the table lists the values of the survival curves, in seconds. */
-const LANDMARKS = [1, 10, 60, 600, 3600, 6 * 3600, 86_400, 7 * 86_400];
+export const LANDMARKS = [1, 10, 60, 600, 3600, 6 * 3600, 86_400, 7 * 86_400];
 
 export function durationsSection({ shown, result }: RunData, prefix: string): Section | undefined {
   const services = shown.filter(({ metrics }) => metrics.outage_duration_median !== undefined);

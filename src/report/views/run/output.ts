@@ -1,4 +1,5 @@
 /** The output of `quorate run` for one scenario. */
+
 import type { Result } from "../../../metrics/estimates/result.ts";
 import type { RunOutcome } from "../../../runner/run.ts";
 import { formatCount, formatDuration, pluralize } from "../../../text/format/format.ts";
@@ -11,6 +12,7 @@ import { activitySection, costSection, rulesSection, servicesSection } from "./a
 import { downtimeSection } from "./downtime.ts";
 import { importanceSection } from "./importance.ts";
 import { withoutDefaultWarnings } from "./plausible-range.ts";
+import { recoverySection } from "./recovery.ts";
 import { methodBlocks } from "./reproduce.ts";
 import { NO_LIMITS, ONE_SCREEN, runSummary } from "./summary.ts";
 import { uncertaintySection } from "./uncertainty.ts";
@@ -44,6 +46,7 @@ export function runOutput(run: PrintableRun, hints: readonly string[], options: 
     title,
     blocks: [
       runSummary(result, NO_LIMITS, warnings),
+      recoverySection(result),
       happened === undefined && [
         servicesSection(result),
         downtimeSection(result, Infinity),

@@ -1,4 +1,5 @@
 /** The sections of a run's HTML report, in reading order. */
+
 import type { Blocks } from "../../document/document.ts";
 import type { ReportedRun, RunData } from "../../read/run-data.ts";
 import { warningsSection } from "../warnings.ts";
@@ -9,6 +10,7 @@ import { degradedSection } from "./degraded.ts";
 import { downtimeSection } from "./downtime.ts";
 import { durationsSection } from "./durations.ts";
 import { importanceSection } from "./importance.ts";
+import { recoverySection } from "./recovery.ts";
 import { reproduceSection } from "./reproduce.ts";
 import { sentencesSection } from "./sentences.ts";
 import { answerSection } from "./summary.ts";
@@ -29,6 +31,7 @@ export function runSections({ run, commands }: ReportedRun, prefix: string, base
     answerSection(result, prefix),
     hasRates && budgetsSection(result, shown.length, prefix),
     hasRates && downtimeSection(result, shown.length, prefix),
+    recoverySection(result, shown, prefix),
     degradedSection(result, prefix),
     warningsSection([result], prefix),
     hasRates && [sentencesSection(result, prefix), yearsSection(run, prefix)],

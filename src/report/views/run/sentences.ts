@@ -1,8 +1,10 @@
 /** The results of a run as a few sentences that can be pasted into a message. */
+
 import type { FamilyValue } from "../../../metrics/definitions/metric.ts";
 import { overallVerdict } from "../../../metrics/definitions/service/thresholds.ts";
 import type { RunManifest } from "../../../metrics/estimates/manifest.ts";
 import type { Result, ServiceResult, SetResult } from "../../../metrics/estimates/result.ts";
+import { formatRareChance } from "../../../text/format/chance.ts";
 import {
   type Estimate,
   formatDurationInterval,
@@ -53,9 +55,21 @@ export function serviceSentences({ name, metrics, shares }: ServiceResult, run: 
     `${name} goes down ${frequencyText(metrics.outages_per_year)}, for an expected total of ${inBrackets(downtime)} per year.`,
     median && `Half of its outages end within ${median}${p95 ? `, and 95 % within ${p95}` : ""}.`,
     causeSentence(shares.downtime_share),
+    lossSentence(metrics),
   ]
     .filter(Boolean)
     .join(" ");
+}
+
+function lossSentence({
+  chance_of_data_loss: chance,
+  data_loss_mean: mean,
+}: ServiceResult["metrics"]): string | undefined {
+  if (chance === undefined) return undefined;
+  const cell = formatRareChance(chance);
+  return mean === undefined
+    ? `No loss of data was seen, so the chance of one in a year is ${cell.interval}.`
+    : `Its chance of losing data in a year is ${inBrackets(cell)}, and a loss discards ${formatDurationInterval(mean).estimate} of writes on average.`;
 }
 
 export function setSentences({ name, services, metrics }: SetResult): string {

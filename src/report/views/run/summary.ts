@@ -1,5 +1,6 @@
 /** The summary of a run, which opens the terminal output, the Markdown output and the HTML report. */
-import type { Result, ServiceResult } from "../../../metrics/estimates/result.ts";
+
+import { hasRecoveryFigures, type Result, type ServiceResult } from "../../../metrics/estimates/result.ts";
 import { type Interval, scaleInterval } from "../../../statistics/interval.ts";
 import { complementInterval } from "../../../statistics/nines.ts";
 import { formatDayMinute } from "../../../text/format/day-time.ts";
@@ -43,6 +44,7 @@ import { budgetCausesLine, budgetCausesTable, budgetRows, budgetTable } from "./
 import { degradedCauseLines } from "./degraded.ts";
 import { risksTable } from "./downtime.ts";
 import { onlyBudgetUsed } from "./plausible-range.ts";
+import { recoveryTable, scriptRecoveryTable } from "./recovery.ts";
 import { coverageNote, measureFirstLines } from "./uncertainty.ts";
 
 /** The most rows of each kind that a summary shows. */
@@ -79,9 +81,12 @@ export function runSummary(
   }
   const budgets = budgetRows(services);
   const uncertainty = services.length === 0 ? [] : [coverageNote(result, services)];
+  // To fit one screen, a service has a row for either its recovery or its years.
+  const isShort = limits.services < Infinity;
   return [
     availabilityTable(result, services),
-    yearTable(result, services),
+    yearTable(result, isShort ? services.filter((service) => !hasRecoveryFigures(service)) : services),
+    recoveryTable(result, services, isShort),
     // The sentence on a single SLO has all its figures, so one screen does not need the table.
     (budgets.length > 1 || limits.budgets === Infinity) &&
       budgetTable(budgets.slice(0, limits.budgets), result.run),
@@ -126,6 +131,7 @@ export function answerSection(result: Result, prefix: string): Section | undefin
       ],
       { isStacked: true },
     ),
+    recoveryTable(result, services),
     text(
       ...metWindowLines(services),
       ...openSloLines(services),
@@ -207,6 +213,7 @@ function scriptTables({ run }: Result, services: readonly ServiceResult[], limit
       ],
       ["SLO", verdictCell],
     ]),
+    scriptRecoveryTable(services),
     table(
       "Outages in the first replication",
       happened.slice(0, limits.outages),

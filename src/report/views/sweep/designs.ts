@@ -3,6 +3,7 @@
 import type { Standing } from "../../../analysis/sweep/selector.ts";
 import { undecidedLabel } from "../../../metrics/estimates/verdict-reason.ts";
 import { SWEEP_FILE } from "../../../storage/run-folder.ts";
+import { formatRareChance } from "../../../text/format/chance.ts";
 import {
   formatAvailability,
   formatCount,
@@ -31,6 +32,7 @@ import {
   text,
 } from "../../document/document.ts";
 import type { DesignResult, DesignService, SweepData } from "../../read/sweep.ts";
+import { shortDuration } from "../run/recovery.ts";
 import { withCi } from "../services.ts";
 import { CHART_VERDICTS, VERDICTS } from "../verdict.ts";
 import { costsDiffer, ranked, type SweepAnswer } from "./answer.ts";
@@ -79,6 +81,7 @@ export function designSections(data: SweepData, answer: SweepAnswer, limits: Swe
           slo === undefined ? name : `${name}: SLO ${formatExactPercent(slo)}, ${budgetText(slo)} per year`,
       },
       designTable(data, shown, service),
+      recoveryTable(data, shown, service),
       sloTables(data, shown, service),
       shown.length < designs.length &&
         text(
@@ -190,6 +193,33 @@ function designTable(
         (data.run.selection !== undefined || data.run.interrupted) && formatCount(replications),
     ],
   ]);
+}
+
+function recoveryTable(
+  data: SweepData,
+  designs: readonly DesignResult[],
+  service: number,
+): TableBlock | false | undefined {
+  const rows = designs.map((design) => ({ design, ...design.services[service] }));
+  type Row = (typeof rows)[number];
+  return (
+    rows.some(({ lossChance, recoveryTime }) => lossChance ?? recoveryTime) &&
+    table(`Recovery time and data loss of ${data.run.services[service]} by design`, rows, [
+      ["design", ({ design }) => String(design.number)],
+      ...parameterNames(data).map(
+        (title, i): ColumnOf<Row> => [
+          { title, isOptional: true },
+          ({ design }) => design.values[i] ?? "unchanged",
+        ],
+      ),
+      [numeric("p95 recovery time"), ({ recoveryTime }) => shortDuration(recoveryTime)],
+      [
+        numeric(withCi("chance in a year", data.run), "data loss"),
+        ({ lossChance }) => lossChance && formatRareChance(lossChance),
+      ],
+      [numeric("mean", "data loss"), ({ meanLoss }) => shortDuration(meanLoss)],
+    ])
+  );
 }
 
 /**

@@ -1,5 +1,6 @@
 /** Tables of the SLOs of a sweep that are more than a target for long-run availability. */
 
+import { formatRareChance } from "../../../text/format/chance.ts";
 import type { Estimate } from "../../../text/format/format.ts";
 import { grouped } from "../../../text/format/grouped.ts";
 import { CHANCE_MIN, PERCENT, rough, roughChance, roughly } from "../../../text/format/rough.ts";
@@ -41,6 +42,7 @@ export function sloTables(data: SweepData, designs: readonly DesignResult[], ser
   const tables = grouped(rows, ({ slo }) => slo.words).map(([words, ofSlo]) => {
     const [{ slo: first }] = ofSlo;
     const isTime = first.measure === "downtime" || first.measure === "degraded";
+    const isRecovery = /^R[TP]O /.test(words);
     const chance = "chance of a breach";
     return table(
       `SLO of ${data.run.services[service]}: ${words}`,
@@ -55,8 +57,10 @@ export function sloTables(data: SweepData, designs: readonly DesignResult[], ser
         ),
         ["verdict", ({ design, slo }) => verdictCell(data, design, slo)],
         [
-          numeric(withCi(BUDGET_USED[first.measure], data.run)),
-          ({ slo: { value, limit } }) => value && percentCell(isTime ? used(value, limit) : value),
+          numeric(withCi(isRecovery ? chance : BUDGET_USED[first.measure], data.run)),
+          ({ slo: { value, limit } }) =>
+            value &&
+            (isRecovery ? formatRareChance(value) : percentCell(isTime ? used(value, limit) : value)),
         ],
         [
           numeric("per window", chance),

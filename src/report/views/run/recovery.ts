@@ -1,0 +1,190 @@
+/** Describes the recovery time and the data loss of the services that have data, an RTO or an RPO. */
+import type { FamilyValue } from "../../../metrics/definitions/metric.ts";
+import { DATA_LOSS } from "../../../metrics/definitions/service/data-loss.ts";
+import {
+  hasRecoveryFigures,
+  type Result,
+  type ServiceEstimates,
+  type ServiceResult,
+} from "../../../metrics/estimates/result.ts";
+import { formatRareChance, formatRareRate } from "../../../text/format/chance.ts";
+import { type Estimate, formatDuration, formatDurationInterval } from "../../../text/format/format.ts";
+import { PERCENT, PLAIN, rough, roughEstimate, TIME } from "../../../text/format/rough.ts";
+import { YEAR } from "../../../text/units.ts";
+import { drawStepCurves, type StepPoint } from "../../charts/index.ts";
+import {
+  type Blocks,
+  type ColumnOf,
+  type Figure,
+  figure,
+  groupedTable,
+  numeric,
+  type Section,
+  section,
+  type TableBlock,
+  table,
+  text,
+} from "../../document/document.ts";
+import type { ShownService } from "../../read/run-data.ts";
+import { metricColumns } from "../metrics.ts";
+import { degradedCell, downtimeCell, leadingServices, withCi } from "../services.ts";
+import { CURVES_MAX, LANDMARKS, shareBeyond } from "./durations.ts";
+
+export const RECOVERY_HEADING = { title: "Recovery time and data loss", label: "Recovery" } as const;
+
+/** Formats a duration without its interval, or returns undefined if there is none. */
+export function shortDuration(seconds: Estimate | undefined): string | undefined {
+  if (seconds === undefined) return undefined;
+  if (!Number.isFinite(seconds.estimate)) return "unknown";
+  return Number.isFinite(seconds.upper) ? roughEstimate(seconds, TIME) : rough(seconds.estimate, TIME);
+}
+
+/**
+ * Returns the table of the summary. With `hasDowntime`, it also stands in for the table of yearly downtime.
+ */
+export function recoveryTable(
+  { run }: Result,
+  services: readonly ServiceResult[],
+  hasDowntime = false,
+): TableBlock | undefined {
+  const [time, loss] = ["recovery time", "data loss"];
+  return table(`${RECOVERY_HEADING.title} of each service`, services.filter(hasRecoveryFigures), [
+    ["service", ({ name }) => name],
+    [
+      numeric("downtime per year"),
+      ({ metrics }) => hasDowntime && downtimeCell(metrics.downtime_per_year).estimate,
+    ],
+    [numeric("degraded per year"), (service) => hasDowntime && degradedCell(service)?.estimate],
+    [numeric("median", time), ({ metrics }) => shortDuration(metrics.outage_duration_median)],
+    [numeric("p95", time), ({ metrics }) => shortDuration(metrics.outage_duration_p95)],
+    [
+      numeric(withCi("chance in a year", run), loss),
+      ({ metrics: { chance_of_data_loss: chance } }) => chance && formatRareChance(chance),
+    ],
+    [numeric("mean", loss), ({ metrics }) => shortDuration(metrics.data_loss_mean)],
+    [{ ...numeric("p95", loss), isOptional: true }, ({ metrics }) => shortDuration(metrics.data_loss_p95)],
+  ]);
+}
+
+/** Returns the columns for a scripted run, which has totals per replication instead of rates. */
+export function scriptRecoveryColumns<Row>(serviceOf: (row: Row) => ServiceEstimates): ColumnOf<Row>[] {
+  const column = (title: string, span: string, cellOf: (service: ServiceEstimates) => string | undefined) =>
+    [numeric(title, span), (row: Row) => cellOf(serviceOf(row))] as const;
+  const [time, loss] = ["recovery time", "data loss"];
+  return [
+    column("median", time, ({ metrics }) => shortDuration(metrics.outage_duration_median) ?? "none"),
+    column("longest", time, ({ metrics }) => shortDuration(metrics.outage_duration_longest)),
+    column("losses", loss, ({ metrics: { data_losses_per_year: rate }, observed }) =>
+      rate === undefined ? undefined : rough((rate.estimate * observed) / YEAR, PLAIN),
+    ),
+    column("mean", loss, ({ metrics }) => shortDuration(metrics.data_loss_mean)),
+    column("largest", loss, ({ metrics }) => shortDuration(metrics.data_loss_largest)),
+  ];
+}
+
+export function scriptRecoveryTable(services: readonly ServiceResult[]): TableBlock | undefined {
+  return table(`${RECOVERY_HEADING.title} of each service`, services.filter(hasRecoveryFigures), [
+    ["service", ({ name }) => name],
+    ...scriptRecoveryColumns((service: ServiceResult) => service),
+  ]);
+}
+
+/** Builds the detailed section. `shown` supplies the curves, which only the HTML report has. */
+export function recoverySection(
+  result: Result,
+  shown: readonly ShownService[] = [],
+  prefix = "",
+): Section | undefined {
+  const services = leadingServices(result).filter(hasRecoveryFigures);
+  if (services.length === 0) return undefined;
+  const curves = shown.filter(hasRecoveryFigures).map((service) => ({ label: service.name, service }));
+  return section(
+    { id: `${prefix}recovery`, ...RECOVERY_HEADING },
+    text(
+      "The recovery time is the duration of an outage. A data loss is the period of writes that a failover, restart or restore discards.",
+    ),
+    recoveryFigures(`${prefix}recovery`, curves),
+    curves.length > 0 &&
+      result.run.happened === undefined &&
+      table(
+        "Data loss",
+        services.filter(({ metrics }) => metrics.chance_of_data_loss),
+        [["service", ({ name }) => name], ...metricColumns(DATA_LOSS)],
+        {
+          hasTitle: true,
+          isStacked: true,
+        },
+      ),
+    breakdownTable(result, services, "recovery"),
+    breakdownTable(result, services, "cause"),
+  );
+}
+
+function breakdownTable(
+  { run }: Result,
+  services: readonly ServiceResult[],
+  by: "recovery" | "cause",
+): TableBlock | undefined {
+  const groups = services.map(({ name, each, observed }) => ({
+    title: name,
+    rows: each[`data_losses_by_${by}`].map((row) => ({
+      ...row,
+      observed,
+      mean: each[`data_loss_mean_by_${by}`].find(({ of }: FamilyValue) => of === row.of)?.value,
+    })),
+  }));
+  const isScript = run.happened !== undefined;
+  return groupedTable(
+    `Data losses by ${by}`,
+    groups,
+    [
+      [by, ({ of }) => of],
+      [
+        numeric(isScript ? "losses" : withCi("losses per year", run)),
+        ({ value, observed }) =>
+          isScript ? rough((value.estimate * observed) / YEAR, PLAIN) : formatRareRate(value),
+      ],
+      [numeric(withCi("mean data loss", run)), ({ mean }) => mean && formatDurationInterval(mean)],
+    ],
+    { hasTitle: true },
+  );
+}
+
+/** A service's curves, with their label in the legend. */
+interface LabeledService {
+  readonly label: string;
+  readonly service: ShownService;
+}
+
+const DISTRIBUTIONS = {
+  rto: { field: "survival", axis: "recovery time", shares: "share of outages that last longer" },
+  rpo: { field: "lossSurvival", axis: "data loss", shares: "share of data losses that are larger" },
+} as const;
+
+/** Draws the distributions of recovery time and data loss, and the RTO or RPO if all curves have the same. */
+export function recoveryFigures(id: string, services: readonly LabeledService[], subject = ""): Blocks {
+  return (["rto", "rpo"] as const).map((kind): Figure | false => {
+    const { field, axis, shares } = DISTRIBUTIONS[kind];
+    const drawn = services.filter(({ service }) => service[field].length > 0).slice(0, CURVES_MAX);
+    if (drawn.length === 0) return false;
+    const curves = drawn.map(({ label, service }) => ({ label, points: service[field] }));
+    const limits = new Set(
+      drawn.flatMap(({ service }) =>
+        service.thresholds.flatMap(({ recovery }) => (recovery?.kind === kind ? recovery.limit : [])),
+      ),
+    );
+    const [at = 0] = limits.size === 1 ? limits : [];
+    const mark = at > 0 ? { at, label: `${kind.toUpperCase()}: ${formatDuration(at)}` } : undefined;
+    const title = `Distribution of the ${axis}${subject && ` of ${subject}`}`;
+    const description = `Each curve shows the ${shares}, with its confidence band. The table below has the figures.`;
+    return figure(
+      title,
+      () => drawStepCurves({ id: `${id}-${kind}-chart`, title, description }, { curves, axis, shares, mark }),
+      table(title, LANDMARKS, [["more than", formatDuration], ...curves.map(shareColumn)]),
+    );
+  });
+}
+
+function shareColumn({ label, points }: { label: string; points: readonly StepPoint[] }): ColumnOf<number> {
+  return [numeric(label), (seconds) => rough(shareBeyond(points, seconds), PERCENT)];
+}
