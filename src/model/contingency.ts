@@ -7,6 +7,7 @@ import { fixed } from "../kernel/distributions.ts";
 import type { CommonCause } from "./common-causes.ts";
 import type { Model } from "./model.ts";
 import type { ScriptedEvent } from "./script.ts";
+import { namedVotersOf } from "./sites.ts";
 import { withoutRandomFaults } from "./without-random-faults.ts";
 
 export const CANDIDATE_KINDS = ["hosts", "domains", "instances"] as const;
@@ -143,7 +144,7 @@ function domainsInUse(model: Model): ReadonlySet<number> {
     ),
     ...model.stores.flatMap((store) => {
       if (store.kind === "external") return [store.domain];
-      return store.witnessAt?.kind === "domain" ? [store.witnessAt.index] : [];
+      return namedVotersOf(store).flatMap(({ kind, index }) => (kind === "domain" ? [index] : []));
     }),
     ...[
       ...model.services.flatMap(({ terms }) => terms.flatMap(({ parts }) => parts)),

@@ -1,11 +1,29 @@
 /** Datastores, which hold the volumes of instances. */
 import type { Distribution } from "../kernel/distributions.ts";
+import type { Replication } from "./service-data.ts";
 import type { Part } from "./services.ts";
+import type { Arbitration } from "./sites.ts";
 
-/**
- * A datastore: either external storage, such as an array, or storage replicated on the hosts of a cluster.
- */
-export type Datastore = ExternalDatastore | ReplicatedDatastore;
+/** A datastore: an array, a mirrored pair of arrays, or storage replicated on the hosts of a cluster. */
+export type Datastore = ExternalDatastore | MirroredDatastore | ReplicatedDatastore;
+
+/** Arrays that mirror each write synchronously, or one array behind a link. Times are in seconds. */
+export interface MirroredDatastore {
+  readonly name: string;
+  readonly kind: "mirrored";
+  readonly cluster: number;
+  /** The domain of the array of each side of `arbitration`. */
+  readonly arrays: readonly number[];
+  readonly arbitration: Arbitration;
+  /** The time for which I/O pauses when an array is lost. */
+  readonly pause: Distribution;
+  /** The time that a returning array takes to catch up. */
+  readonly resync: Distribution;
+  /** The time that responders take to force a current array without a majority into service. */
+  readonly takeover: Distribution;
+  /** The time to restore the volumes from backup after every current array is destroyed. */
+  readonly restore: Distribution;
+}
 
 export interface ExternalDatastore {
   readonly name: string;
@@ -45,6 +63,12 @@ export interface ReplicatedDatastore {
   readonly placeOfHost: Int32Array;
   /** The number of hosts or failure domains across which the datastore can spread a volume's replicas. */
   readonly places: number;
+  /** The number of replicas in each place of a striped datastore, if that is more than one. */
+  readonly copiesPerPlace?: number;
+  /** The voters, if the datastore is stretched over two sites or has monitors. */
+  readonly arbitration?: Arbitration;
+  /** How far the replicas on other hosts are behind, if replication is asynchronous. */
+  readonly replication?: Replication;
   /** The time for which a volume's I/O pauses when it loses a replica, in seconds. */
   readonly pause: Distribution;
   /**
@@ -111,9 +135,16 @@ export interface ReplicatedDatastore {
  * together (`total`). Both are lower than configured if there are too few hosts or failure domains to keep
  * the replicas apart.
  */
-export function replicaCounts({ replicas, witnesses, places, witnessAt }: ReplicatedDatastore) {
-  const copies = Math.min(replicas, places);
-  return { copies, total: witnessAt === undefined ? Math.min(replicas + witnesses, places) : copies + 1 };
+export function replicaCounts({
+  replicas,
+  witnesses,
+  places,
+  copiesPerPlace = 1,
+  witnessAt,
+}: ReplicatedDatastore) {
+  const room = places * copiesPerPlace;
+  const copies = Math.min(replicas, room);
+  return { copies, total: witnessAt === undefined ? Math.min(replicas + witnesses, room) : copies + 1 };
 }
 
 /** The stages of a gray failure of a host in a replicated datastore. */

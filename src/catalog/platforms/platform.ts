@@ -14,6 +14,7 @@ import type { ProactivePolicy } from "../../model/policies/proactive.ts";
 import type { RebalancingPolicy } from "../../model/policies/rebalancing.ts";
 import type { RecoveryPolicy } from "../../model/policies/recovery.ts";
 import type { DefaultTree, DefaultValue, SourcedDefault } from "../sourced-default.ts";
+import type { StretchRules } from "./stretched.ts";
 
 /** The engine's policies for a cluster and for a datastore that is replicated on its hosts. */
 export interface EnginePolicies {
@@ -26,7 +27,16 @@ export interface EnginePolicies {
   readonly proactive: ProactivePolicy;
   readonly store: Omit<
     ReplicatedDatastore,
-    "name" | "kind" | "cluster" | "placeOfHost" | "places" | "witnessAt" | "zoneOfHost"
+    | "name"
+    | "kind"
+    | "cluster"
+    | "placeOfHost"
+    | "places"
+    | "witnessAt"
+    | "zoneOfHost"
+    | "copiesPerPlace"
+    | "arbitration"
+    | "replication"
   >;
 }
 
@@ -73,7 +83,7 @@ export interface Choice extends Policies {
 export type Choices = Readonly<Record<string, Choice>>;
 
 /** A datastore that is replicated on the hosts of a cluster, with the engine policies that it implies. */
-export interface PlatformDatastore extends Policies {
+export interface PlatformDatastore extends Pick<Policies, "store" | "recovery"> {
   readonly does: string;
   /** The default number of data replicas. */
   readonly copies: SourcedDefault;
@@ -84,6 +94,12 @@ export interface PlatformDatastore extends Policies {
   readonly witnesses?: (copies: number) => number;
   /** Returns how many replicas and witnesses of a volume must be reachable. */
   readonly need: (copies: number, witnesses: number) => number;
+  /** How the votes change after the loss of a site. Without it, they never change. */
+  readonly stretch?: StretchRules;
+  /** Set if monitors vote, rather than the replicas of each volume. */
+  readonly hasMonitors?: true;
+  /** Set if replication can be asynchronous. */
+  readonly mayLag?: true;
 }
 
 /** Returns the smallest majority of a volume's replicas and witnesses. */

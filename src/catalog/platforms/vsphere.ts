@@ -20,6 +20,7 @@ import {
   RESPONDER_TIMES,
 } from "./server.ts";
 import { GRAY_HOSTS, VOLUME_SALVAGE } from "./storage-faults.ts";
+import { VSAN_STRETCH } from "./stretched.ts";
 
 const BOOK = "vSphere HA deep dive";
 const RESTARTING = `${BOOK}, restarting_virtual_machines.md`;
@@ -119,6 +120,7 @@ const VSAN_STORE: PlatformDatastore = {
   // A vSAN object, such as a virtual disk, stays available while more than half of its votes and one full
   // replica are accessible (vSAN 7.0 GUID-F4E7760E).
   need: majority,
+  stretch: VSAN_STRETCH,
   recovery: {
     deadAfter: sourced(
       "15s",

@@ -4,9 +4,9 @@ import { PLATFORMS as CURRENT } from "../../catalog/platforms/index.ts";
 import type { EnginePolicies } from "../../catalog/platforms/platform.ts";
 import type { Quorum } from "../../model/quorums.ts";
 import { parsePath } from "../../scenario/paths.ts";
-import { storageOn } from "../../scenario/schema/choices.ts";
 import { ConfigNode, type ExplainedValue, ReadContext } from "../../scenario/schema/config-node.ts";
 import { service } from "../../scenario/schema/services.ts";
+import { storageOn } from "../../scenario/schema/storage.ts";
 import { PLATFORMS } from "./defaults.ts";
 import type { OldStore } from "./grammar/clusters.ts";
 import { compact } from "./old.ts";
@@ -39,7 +39,7 @@ export function storeDefaults(
   if (store === undefined) throw new Error(`the store ${kind} has no policies`);
   const {
     apart: _apart,
-    witness: _witness,
+    voting: _voting,
     hasExplicitCopies: _isTold,
     policies: _policies,
     ...values

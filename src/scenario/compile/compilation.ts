@@ -12,6 +12,7 @@ import type { Host } from "../../model/hosts.ts";
 import type { Instance, InstanceGroup } from "../../model/instances.ts";
 import type { Quorum } from "../../model/quorums.ts";
 import type { Rule } from "../../model/rules.ts";
+import type { ServiceData } from "../../model/service-data.ts";
 import type { Service } from "../../model/services.ts";
 import { type KeyPath, pathText } from "../paths.ts";
 import { type Diagnostic, SUGGESTIONS_MAX } from "../schema/config-node.ts";
@@ -69,6 +70,8 @@ export class Compilation {
    * and dependencies.
    */
   domainsWithin: WeakMap<readonly number[], Map<number, readonly number[]>> | undefined;
+  /** The domains that links join. The list is complete once all domains have been added. */
+  readonly sites: number[] = [];
   readonly hosts: Host[] = [];
   readonly groups: InstanceGroup[] = [];
   readonly instances: Instance[] = [];
@@ -77,6 +80,7 @@ export class Compilation {
   readonly stores: Datastore[] = [];
   readonly quorums: Quorum[] = [];
   readonly services: Service[] = [];
+  readonly data: ServiceData[] = [];
   readonly processes: FailureProcess[] = [];
   readonly commonCauses: CommonCause[] = [];
   /**

@@ -177,6 +177,7 @@ function assemble(compilation: Compilation, { name, scenario, record, legacy }: 
     stores: compilation.stores,
     quorums: compilation.quorums,
     services: finishedServices(compilation),
+    ...(compilation.data.length > 0 && { data: compilation.data }),
     cost: compileCost(compilation),
   };
   const model = complete?.(assembled) ?? withStaticPods(assembled);

@@ -16,7 +16,9 @@ interface PricedItem {
   readonly count: number;
 }
 
-type PricedEntries = Readonly<Record<string, Counted & { readonly cost?: Money }>>;
+type PricedEntries = Readonly<
+  Record<string, Counted & { readonly cost?: Money; readonly between?: unknown }>
+>;
 
 /**
  * Returns the cost model, or undefined if the scenario specifies no costs. Call this after the services have
@@ -61,12 +63,13 @@ export function compileCost(compilation: Compilation): Cost | undefined {
 }
 
 /** Returns every team, domain, cluster and host group that has a cost, with the number of units. */
-function pricedItems({ scenario }: Compilation): PricedItem[] {
+function pricedItems({ scenario, names }: Compilation): PricedItem[] {
   const { people = {}, domains = {}, clusters } = scenario;
   const priced = (entries: PricedEntries, path: KeyPath, prefix = "") =>
     Object.entries(entries).flatMap(([name, { cost: amount, ...entry }]): PricedItem[] => {
       if (amount === undefined) return [];
-      const count = countOf(scenario, entry);
+      const isLink = entry.between !== undefined;
+      const count = isLink ? names.indicesOf(name, ["domain"]).length : countOf(scenario, entry);
       return [{ name: `${prefix}${name}`, path: [...path, name, "cost"], amount, count }];
     });
   return [

@@ -2,6 +2,7 @@
 import { mean } from "../../kernel/distributions.ts";
 import type { Requirement } from "../../model/domains.ts";
 import type { Effect } from "../../model/effects.ts";
+import { linkedSites } from "../../model/sites.ts";
 import type { DomainSpec } from "../schema/domains.ts";
 import { effectName } from "../schema/effects.ts";
 import { KINDS } from "../schema/kinds.ts";
@@ -17,6 +18,7 @@ import {
 } from "./dependencies.ts";
 import { ancestorsOf, parentsIn, withEnclosing } from "./domain-graph.ts";
 import { checkDepth } from "./limits.ts";
+import { checkLinkEnds, pairsBetween } from "./links.ts";
 import { type Member, membersOf } from "./members.ts";
 import { positionsBy } from "./positions-by.ts";
 import { addProcesses } from "./processes.ts";
@@ -40,9 +42,18 @@ interface DeclaredDomains {
  */
 export function addDomains(compilation: Compilation): void {
   const { domains, names, scenario } = compilation;
-  const declared = Object.entries(scenario.domains ?? {}).map(([name, spec]) =>
-    declare(compilation, name, spec),
-  );
+  const entries = Object.entries(scenario.domains ?? {});
+  const declareAll = (areLinks: boolean): DeclaredDomains[] => {
+    const chosen = entries.filter(([, { between }]) => (between !== undefined) === areLinks);
+    const added = chosen.map(([name, spec]) => declare(compilation, name, spec));
+    // The name of a kind refers to all domains of that kind, unless a domain already has that name.
+    for (const [kind, ofKind] of positionsBy(domains, ({ level }) => level))
+      if (!names.has(kind, ["domain"])) names.add("domain", kind, ofKind);
+    return added;
+  };
+  // Links come last, because their number depends on the locations that they join.
+  const declared = [...declareAll(false), ...declareAll(true)];
+  compilation.sites.push(...linkedSites(domains));
   const taken = new Set<string>();
   for (const { name, members } of declared)
     for (const member of members) {
@@ -50,10 +61,10 @@ export function addDomains(compilation: Compilation): void {
         compilation.report(["domains", name], "two domains would have the same name; rename one", true);
       taken.add(member.name);
     }
-  // The name of a kind refers to all domains of that kind, unless a domain already has that name.
-  for (const [kind, ofKind] of positionsBy(domains, ({ level }) => level))
-    if (!names.has(kind, ["domain"])) names.add("domain", kind, ofKind);
   for (const entry of declared) addLocations(compilation, entry);
+  for (const { name, spec, indices } of declared)
+    if (spec.between !== undefined)
+      for (const link of indices) checkLinkEnds(compilation, link, ["domains", name, "between"]);
   for (const entry of declared) addNeeds(compilation, entry);
   compilation.domainsWithin = new WeakMap();
   const pathOf = (index: number) => [
@@ -78,18 +89,23 @@ function declare(compilation: Compilation, name: string, spec: DomainSpec): Decl
   const { count, kind: level, per, start } = spec;
   const hosts = per === undefined ? [] : hostsNamed(scenario, per.name);
   const numbers = (spec.in?.explicit ?? []).map(({ members }) => (typeof members === "number" ? members : 0));
-  const isSingle = count === undefined && per === undefined && numbers.reduce((sum, n) => sum + n, 0) <= 1;
-  const members = membersOf(countOf(scenario, spec), spec.in, (number) =>
-    isSingle ? name : `${name}-${number}`,
-  );
+  const pairs = spec.between && pairsBetween(compilation, spec.between, ["domains", name, "between"]);
+  const total = countOf(scenario, spec) * (pairs?.length ?? 1);
+  if (pairs !== undefined) compilation.limits.take("domains", total - (count ?? 1), ["domains", name]);
+  const isSingle =
+    count === undefined &&
+    per === undefined &&
+    (pairs?.length ?? numbers.reduce((sum, n) => sum + n, 0)) <= 1;
+  const members = membersOf(total, spec.in, (number) => (isSingle ? name : `${name}-${number}`));
   checkEffects(compilation, name, spec);
   const { effect } = effectOf(spec);
   const indices = members.map((member) => {
     domainSpecs.push(spec);
     const starts = mean(start) > 0 && { start };
     const place = KINDS[level].isPlace && { isPlace: true as const };
+    const link = pairs && { between: pairs[Math.floor(member.index / (count ?? 1))] };
     const index =
-      domains.push({ name: member.name, level, ...place, effect, ...starts, requirements: [] }) - 1;
+      domains.push({ name: member.name, level, ...place, effect, ...link, ...starts, requirements: [] }) - 1;
     names.add("domain", member.name, [index]);
     return index;
   });

@@ -10,6 +10,7 @@ import { controllersOf } from "./controllers.ts";
 import { countOf, hostKey } from "./counts.ts";
 import { dedupeRequirements, locationRequirement, needsOf, needsOfPlaces, placesOf } from "./dependencies.ts";
 import { withEnclosing } from "./domain-graph.ts";
+import { linkRequirements } from "./links.ts";
 import { type Member, membersOf } from "./members.ts";
 import { type BackingInstance, backingInstancesOf } from "./nesting.ts";
 import { addProcesses } from "./processes.ts";
@@ -94,7 +95,7 @@ function requirementsOf(
     ...needsOf(compilation, [...array, ...(spec.needs ?? [])], places, perHost),
   ];
   const kept = dedupeRequirements(combined);
-  return [...kept, ...storageNetworkRequirements(compilation, kept)];
+  return [...kept, ...storageNetworkRequirements(compilation, kept), ...linkRequirements(compilation, kept)];
 }
 
 /**

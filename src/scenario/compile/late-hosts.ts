@@ -41,7 +41,7 @@ export function checkLateHosts(compilation: Compilation): void {
 function checkStores(compilation: Compilation, isPresentAtStart: (part: Part) => boolean): void {
   const { hosts, clusters, stores } = compilation;
   for (const store of stores) {
-    if (store.kind === "external") continue;
+    if (store.kind !== "replicated") continue;
     const { replicas, need, layout, placeOfHost, places, witnessAt } = store;
     const initialPlaces = hosts.flatMap(({ joins }, host) =>
       joins === undefined ? [placeOfHost[host]] : [],

@@ -233,6 +233,7 @@ export class Names {
     kinds: readonly PartKind[],
     kindsText: string,
     referrer?: string,
+    areAllNeeded = true,
   ): { need: number; parts: Part[] } | undefined {
     const { names, path } = reference;
     const lookup = { referrer, reference };
@@ -241,7 +242,7 @@ export class Names {
     for (const { indices } of found) this.#reporter.limits.take("ties", indices.length, path);
     const parts = found.flatMap(({ kind, indices }) => indices.map((index) => ({ kind, index })));
     const need = this.needOf(reference, parts.length);
-    const isAll = need === parts.length && referrer !== undefined && need > 1;
+    const isAll = areAllNeeded && need === parts.length && referrer !== undefined && need > 1;
     this.#reporter.recordResolution(path, () => {
       const [first, ...others] = found.flatMap((match) => this.namesOf(match));
       return [`${need < parts.length ? `any ${need} of ` : isAll ? "all of " : ""}${first}`, ...others];

@@ -1,6 +1,6 @@
 /** Compiles services, with their quorums, dependencies and SLOs. */
 import type { Quorum } from "../../model/quorums.ts";
-import type { Service, Term } from "../../model/services.ts";
+import type { Part, Service, Term } from "../../model/services.ts";
 import type { Reference } from "../schema/reference.ts";
 import type { ServiceSpec } from "../schema/services.ts";
 import type { Compilation } from "./compilation.ts";
@@ -11,6 +11,7 @@ import { compileObjectives } from "./objectives.ts";
 import { positionsBy } from "./positions-by.ts";
 import { addProcesses } from "./processes.ts";
 import { reach } from "./reach.ts";
+import { compileData, membersOfRole, type PartsNamed } from "./service-data.ts";
 
 /** One of the services that a scenario entry creates. An entry with a `count` creates several. */
 interface ExpandedService {
@@ -80,16 +81,28 @@ export function addServices(compilation: Compilation): void {
       ...(spec.hangsWithHost && { hangsWithHost: true }),
     };
   });
-  const services = expanded.map((current): Service => {
+  const services = expanded.map((current, index): Service => {
     const quorumTerms = declaredQuorums.flatMap(({ service }, i): Term[] =>
       service === current ? [{ need: 1, parts: [{ kind: "quorum", index: i }] }] : [],
     );
-    const { needs = [], quorum, count, standby } = current.spec;
+    const { needs = [], quorum, primary, count, standby } = current.spec;
+    const partsNamed: PartsNamed = ({ name, path }, kinds, kindsText) =>
+      names.parts(
+        scopedToService(names, current, { names: [name], path }),
+        kinds,
+        kindsText,
+        current.key,
+        false,
+      )?.parts ?? [];
+    const members = membersOfRole(compilation, current.key, current.spec, partsNamed);
     const terms = [
       ...quorumTerms,
+      ...(members.length > 0 ? [{ need: 1, parts: members }] : []),
       ...mergeServiceTerms(needs.flatMap((reference) => termOf(names, current, reference))),
     ];
-    if (needs.length === 0 && quorum === undefined)
+    const data = compileData(compilation, index, current.spec, { members, terms }, partsNamed);
+    if (data !== undefined) compilation.data.push(data);
+    if (needs.length === 0 && quorum === undefined && primary === undefined)
       compilation.report(
         ["services", current.key],
         "the service has no dependencies; specify them, as in {needs: 80% of worker} or {quorum: {etcd: control-plane}}",
@@ -102,20 +115,27 @@ export function addServices(compilation: Compilation): void {
       terms,
     };
   });
-  const needed = services.map(({ terms }) =>
-    terms.flatMap(({ parts }) => parts.filter(({ kind }) => kind === "service").map(({ index }) => index)),
+  const needed = services.map(({ terms }) => terms.flatMap(({ parts }) => servicesAmong(parts)));
+  const withData = new Set(compilation.data.map(({ service }) => service));
+  // A failover's needs count toward a cycle, but their data is not the service's own.
+  const locks = new Map(
+    compilation.data.map(({ service, failover }) => [service, servicesAmong(failover.needs)]),
   );
-  const next = (service: number) => needed[service];
+  const next = (service: number) => [...needed[service], ...(locks.get(service) ?? [])];
   checkDepth(expanded.length, next, (service) => ["services", expanded[service].key]);
-  expanded.forEach(({ key }, service) => {
+  expanded.forEach(({ key, spec }, service) => {
     if (reach(next(service), next).has(service))
       compilation.report(
-        ["services", key, "needs"],
+        ["services", key, spec.needs === undefined ? "primary" : "needs"],
         "circular dependency: the service needs itself, directly or indirectly",
       );
   });
   compilation.quorums.push(...quorums);
-  compilation.services.push(...services);
+  const hasData = (service: number): boolean =>
+    withData.size > 0 && [...reach([service], (each) => needed[each])].some((each) => withData.has(each));
+  compilation.services.push(
+    ...services.map((service, i): Service => (hasData(i) ? { ...service, hasData: true } : service)),
+  );
   expanded.forEach(({ key, spec: { failures = {}, standby } }, service) => {
     for (const [name, { tested }] of Object.entries(failures))
       if (tested !== undefined && !standby)
@@ -137,6 +157,10 @@ export function finishedServices({ services, processes }: Compilation): Service[
   return services.map((compiled, service) =>
     failing.has(service) ? { ...compiled, failsItself: true } : compiled,
   );
+}
+
+function servicesAmong(parts: readonly Part[]): number[] {
+  return parts.filter(({ kind }) => kind === "service").map(({ index }) => index);
 }
 
 const MEMBER_KINDS_TEXT = "instance group, host group or domain";

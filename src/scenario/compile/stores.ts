@@ -6,10 +6,11 @@
 import { NONE } from "../../kernel/none.ts";
 import type { Datastore } from "../../model/datastores.ts";
 import type { Part } from "../../model/services.ts";
-import type { StorageSpec } from "../schema/choices.ts";
 import type { ClusterSpec } from "../schema/clusters.ts";
 import { DATASTORE_SOFTWARE } from "../schema/kinds.ts";
 import { isAmount, type Name, phraseOf } from "../schema/reference.ts";
+import type { StorageSpec } from "../schema/storage.ts";
+import { arbitrationOf, compileMirror, remoteArray } from "./arbitration.ts";
 import type { Compilation } from "./compilation.ts";
 import { type Candidates, namesOfPhrase, withWords } from "./name-suggestions.ts";
 import type { Names } from "./names.ts";
@@ -33,7 +34,7 @@ export function reportUnknownStorage(
 ): void {
   const { name, path } = storage;
   const isOfCluster = storage === cluster.storage;
-  const words = ["shared", "local", "empty", ...Object.keys(cluster.on.storage), "replicated"];
+  const words = ["shared", "local", "empty", ...Object.keys(cluster.on.storage), "replicated", "mirrored"];
   // `storage` can be set on a cluster or on an instance group. On an instance group, an array name must refer
   // to exactly one storage array. That array must not list a network in its `needs`, as an iSCSI array might.
   // Neither restriction applies on a cluster.
@@ -77,7 +78,9 @@ function redundantArrays(written: string, arrays: () => Candidates): string | un
 export function storesOf({ storage, instances = {} }: ClusterSpec, names: Names): StorageSpec[] {
   const used = Object.values(instances).map((group) => group.storage ?? storage);
   const isStore = (candidate: StorageSpec) =>
-    isStorageArray(candidate, names) ? candidate.name !== storage.name : candidate.store !== undefined;
+    isStorageArray(candidate, names)
+      ? candidate.name !== storage.name
+      : (candidate.store ?? candidate.mirror) !== undefined;
   return [...new Map(used.filter(isStore).map((candidate) => [candidate.name, candidate])).values()];
 }
 
@@ -88,9 +91,9 @@ export function storesOf({ storage, instances = {} }: ClusterSpec, names: Names)
 export function witnessOf(
   compilation: Compilation,
   scope: RuleScope,
-  { store }: StorageSpec,
+  { store, mirror }: StorageSpec,
 ): Part | undefined {
-  const { witness } = store ?? {};
+  const { witness } = store?.voting ?? mirror ?? {};
   if (witness === undefined) return undefined;
   const found = hostsAt(
     compilation,
@@ -127,31 +130,45 @@ export function compileStore(
   storage: StorageSpec,
   witnessAt: Part | undefined,
 ): Datastore {
-  const { name, path, store } = storage;
+  const { name, path, store, mirror } = storage;
   const common = { name: `${scope.cluster}/${name}`, cluster };
-  if (store === undefined || isStorageArray(storage, compilation.names))
-    return { ...common, kind: "external", domain: arrayOf(compilation, { name, path }) };
-  const { apart, policies: _, witness: __, hasExplicitCopies, ...policy } = store;
+  const isArray = isStorageArray(storage, compilation.names);
+  if (mirror !== undefined && !isArray)
+    return { ...common, ...compileMirror(compilation, scope, mirror, witnessAt) };
+  if (store === undefined || isArray) {
+    const domain = arrayOf(compilation, { name, path });
+    const remote = compilation.arrayNetworks.has(domain)
+      ? undefined
+      : remoteArray(compilation, scope, domain);
+    return { ...common, ...(remote ?? { kind: "external", domain }) };
+  }
+  const { apart, policies: _, voting, hasExplicitCopies, ...policy } = store;
   const holders = scope.hosts.filter((host) => witnessAt?.kind !== "host" || host !== witnessAt.index);
   const { placeOfHost, places } = numberPlaces(compilation, holders, apart, path);
   const { replicas, witnesses, need } = policy;
+  const arbitration = arbitrationOf(compilation, holders, store, witnessAt, path);
+  const sharesPlaces =
+    policy.layout === "spread" && voting.hasMonitors && hasExplicitCopies && apart !== "host";
+  const copiesPerPlace = sharesPlaces ? copiesInEach(placeOfHost, places, replicas) : 1;
+  const room = places * copiesPerPlace;
   // Each replica and witness of a volume needs a separate failure domain, except a witness with an explicit
   // location.
   const domainsNeeded = replicas + (witnessAt === undefined ? witnesses : 0);
   // The default replica count may exceed the size of a small cluster. Ceph and Longhorn then run with fewer
   // replicas.
-  if ((hasExplicitCopies || witnesses > 0) && places > 0 && domainsNeeded > places) {
+  if ((hasExplicitCopies || witnesses > 0) && places > 0 && domainsNeeded > room) {
     const what =
       domainsNeeded === replicas ? "" : witnesses === 1 ? " and a witness" : ` and ${witnesses} witnesses`;
-    const advice =
-      domainsNeeded === replicas || replicas > places
+    const advice = sharesPlaces
+      ? `; for several copies in each, specify a multiple of ${places}, and at least that many hosts in each`
+      : domainsNeeded === replicas || replicas > places
         ? ""
         : "; if the witness is external, specify its location, as in witness: small-site";
     compilation.report(
       path,
       `${replicas} replicas${what} need ${domainsNeeded} separate failure domains, but the cluster has only ${places}${advice}`,
     );
-  } else if (places > 0 && need > places + (witnessAt === undefined ? 0 : 1))
+  } else if (places > 0 && need > room + (witnessAt === undefined ? 0 : 1))
     compilation.report(
       path,
       `${need} replicas or witnesses must be reachable, but the number of failure domains is only ${places}; specify copies: ${places} or fewer`,
@@ -164,8 +181,21 @@ export function compileStore(
     places,
     ...policy,
     ...zones,
-    ...(witnessAt && { witnessAt }),
+    ...(witnessAt && !voting.hasMonitors && { witnessAt }),
+    ...(copiesPerPlace > 1 && { copiesPerPlace }),
+    ...(arbitration && { arbitration }),
   };
+}
+
+/**
+ * Returns the number of `replicas` in each of `places`. It is 1 unless they divide evenly, and each place has
+ * enough hosts for its share.
+ */
+function copiesInEach(placeOfHost: Int32Array, places: number, replicas: number): number {
+  const share = replicas / places;
+  const hostsIn = new Int32Array(places);
+  for (const place of placeOfHost) if (place >= 0) hostsIn[place]++;
+  return Number.isInteger(share) && hostsIn.every((hosts) => hosts >= share) ? share : 1;
 }
 
 /** Returns the zone of each host if `holders` are in several zones. Hosts without one count as a zone. */

@@ -4,38 +4,20 @@
  * platform defines the alternatives and the engine policies that each implies.
  */
 
-import {
-  type Choices,
-  type EnginePolicies,
-  majority,
-  type Option,
-  type Options,
-  type Platform,
-  type PlatformDatastore,
-  type Policies,
-} from "../../catalog/platforms/platform.ts";
-import {
-  assumed,
-  type DefaultTree,
-  type DefaultValue,
-  mergeDefaults,
-  sourced,
-} from "../../catalog/sourced-default.ts";
+import type { Choices, Option, Options, Platform, Policies } from "../../catalog/platforms/platform.ts";
+import { type DefaultTree, type DefaultValue, mergeDefaults } from "../../catalog/sourced-default.ts";
 import { suggestion } from "../../text/nearest.ts";
 import { parseUnit } from "../../text/units.ts";
-import { isMap, type KeyPath, mapValues, type RawMap } from "../paths.ts";
+import { isMap, mapValues, type RawMap } from "../paths.ts";
 import { type ConfigNode, InvalidValueError } from "./config-node.ts";
-import { kindOfName } from "./kinds.ts";
 import { keysOf, map } from "./maps.ts";
 import { podAmount } from "./pod-amounts.ts";
-import { POLICY_SETTINGS, POLICY_TYPES, withSource } from "./policies.ts";
-import { duration, durationOrNever, quantity } from "./quantities.ts";
-import { type Name, name } from "./reference.ts";
+import { POLICY_SETTINGS, withSource } from "./policies.ts";
+import { duration, quantity } from "./quantities.ts";
 import { time } from "./time.ts";
 import {
   count,
   describeValue,
-  either,
   flag,
   flowText,
   type JsonSchema,
@@ -43,9 +25,6 @@ import {
   type Setting,
   setting,
   type Type,
-  text,
-  type Values,
-  value,
   word,
 } from "./type.ts";
 
@@ -77,7 +56,7 @@ const SYNONYMS: Readonly<Record<string, string>> = {
  * Returns the name of the selected alternative and the node that holds its settings. Throws an
  * InvalidValueError if the value is not one of the alternatives in `types`.
  */
-function chosenIn(
+export function chosenIn(
   node: ConfigNode,
   types: Readonly<Record<string, Type<unknown>>>,
 ): { name: string; inside?: ConfigNode } {
@@ -177,7 +156,7 @@ function measured(
 }
 
 /** Returns the JSON Schema for selecting one of `types`: a name, or a map from one name to its settings. */
-function schemaOf(types: Readonly<Record<string, Type<unknown>>>): JsonSchema {
+export function schemaOf(types: Readonly<Record<string, Type<unknown>>>): JsonSchema {
   const inside = mapValues(types, ({ schema }) => schema);
   return { anyOf: [{ enum: Object.keys(types) }, keysOf(1, inside)] };
 }
@@ -222,129 +201,4 @@ export function platformType(platform: Platform): Type<SelectedChoice> {
     ...choiceOf({ [platform.name]: { does: platform.title, settings: platform.options } }),
     words: "a platform name, optionally with settings: {openstack: {service_down_time: 120s}}",
   };
-}
-
-const witness = either(count(0, 100), name, (written) => typeof written === "number");
-
-const storeSettings = {
-  copies: optional(count(1, 100), "number of data replicas (replication factor)"),
-  apart: setting(
-    text,
-    "failure domain that separates replicas and witnesses: `host`, `rack`, `room`, ...",
-    sourced("host", "each replica is on a different host"),
-  ),
-  awaits: optional(durationOrNever, "repair delay: time before a lost replica is rebuilt elsewhere"),
-  rebuild: optional(time, "time to restore a volume from backup after all replicas are lost"),
-};
-
-const votingSettings = {
-  ...storeSettings,
-  witness: optional(
-    witness,
-    "domain or host of the witness (tiebreaker), which votes but holds no data; or the number of witnesses, placed on any hosts",
-  ),
-};
-
-/** The `storage` of a cluster or instance group, which determines where the instances' disks are. */
-export interface StorageSpec {
-  /** The name of an array or replicated datastore, or "shared", "local" or "empty". */
-  readonly name: string;
-  readonly path: KeyPath;
-  /**
-   * True if the user wrote `storage` as a plain name and not as a map of options. A plain name that matches
-   * both a storage array and a replicated datastore means the array.
-   */
-  readonly isName: boolean;
-  /** The settings of a datastore that is replicated on the hosts; absent for other storage. */
-  readonly store?: EnginePolicies["store"] & {
-    readonly apart: string;
-    /** The host or domain of the witness, if the scenario names one. */
-    readonly witness?: Name;
-    readonly hasExplicitCopies: boolean;
-    readonly policies: DefaultTree;
-  };
-}
-
-type StoreValues = Values<typeof storeSettings> & { readonly witness?: number | Name };
-
-const PLACES = ["shared", "local", "empty"];
-
-/**
- * A textbook replicated datastore, available on every platform. A majority of replicas and witnesses must be
- * reachable, and there are no delays. Two replicas get a witness, like LINSTOR's diskless tiebreaker for
- * DRBD, because otherwise losing either would stop the volume.
- */
-const REPLICATED: PlatformDatastore = {
-  does: "each volume is replicated on several hosts",
-  copies: assumed(2, "tolerates the loss of one replica"),
-  witnesses: (copies) => (copies === 2 ? 1 : 0),
-  need: majority,
-  store: {
-    maintenance: assumed("while-available", "a host enters maintenance only if all volumes stay available"),
-  },
-};
-
-/**
- * Returns the parser and schema for the scenario key `storage`, given the datastores that the platform
- * offers. Example values are `array-1`, `local`, `vsan` and `{ceph: {copies: 3, apart: rack}}`.
- */
-export function storageOn(platformStores: Readonly<Record<string, PlatformDatastore>>): Type<StorageSpec> {
-  const stores: Readonly<Record<string, PlatformDatastore>> = { ...platformStores, replicated: REPLICATED };
-  const known = Object.keys(stores);
-  const types = mapValues(
-    stores,
-    ({ witnesses }): Type<StoreValues> => map(witnesses === undefined ? storeSettings : votingSettings),
-  );
-  return {
-    words: `the name of an array, or one of shared, local, empty, ${known.join(", ")}`,
-    schema: { anyOf: [{ type: "string", examples: [...PLACES, ...known] }, schemaOf(types)] },
-    read: (node) => {
-      const written = node.value;
-      const common = { path: node.path, isName: typeof node.written === "string" };
-      if (typeof written === "string" && !known.includes(written))
-        return { name: value("", {}, String).read(node), ...common };
-      const arrays = isMap(written) ? Object.keys(written).filter((key) => kindOfName(key) === "array") : [];
-      if (arrays.length > 0)
-        throw new InvalidValueError(
-          `arrays are domains: add \`domains: {${arrays.map((array) => `${array}: {}`).join(", ")}}\`, and use only the name here: ${arrays[0]}`,
-        );
-      const { name, inside: chosen } = chosenIn(node, types);
-      const values = (chosen ?? node.withValue({}).at(name)).read(types[name]);
-      // Stop after an error, so that its consequences are not reported as further errors.
-      if (values === undefined || !node.hasNoErrors) return { name, ...common };
-      const witness = typeof values.witness === "object" ? values.witness : undefined;
-      const { store: storeDefaults, ...policies } = storePolicies(stores[name], values, chosen?.written);
-      const effective = node
-        .withValue(undefined)
-        .withDefaults({ policies: storeDefaults })
-        .at("policies")
-        .read(POLICY_TYPES.store);
-      const { apart, copies } = values;
-      return {
-        name,
-        ...common,
-        store: { ...effective, apart, witness, hasExplicitCopies: copies !== undefined, policies },
-      };
-    },
-  };
-}
-
-function storePolicies(
-  { does: _, copies: fallback, witnesses: witnessesOf, need, ...policies }: PlatformDatastore,
-  { copies, witness }: StoreValues,
-  written: unknown,
-): DefaultTree {
-  const replicas = copies ?? Number(fallback.value);
-  const votes = typeof witness === "object" ? 1 : (witness ?? witnessesOf?.(replicas) ?? 0);
-  const userOverride = (key: string, ...keys: readonly string[]): DefaultTree => {
-    const value = isMap(written) ? written[key] : undefined;
-    const store = Object.fromEntries(keys.map((policyKey) => [policyKey, value]));
-    return value === undefined ? {} : withSource({ store }, { source: `${key}, set by you` });
-  };
-  const counts = { replicas, witnesses: votes, need: need(replicas, votes) };
-  return [
-    withSource({ store: counts }, copies === undefined ? fallback : { source: "copies, set by you" }),
-    userOverride("awaits", "rebuildAfter", "rebuildAfterDiskLoss"),
-    userOverride("rebuild", "restore"),
-  ].reduce(mergeDefaults, policies as DefaultTree);
 }

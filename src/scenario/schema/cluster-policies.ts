@@ -6,10 +6,11 @@
 import type { EnginePolicies, Platform, Policies } from "../../catalog/platforms/platform.ts";
 import { type DefaultTree, mergeDefaults } from "../../catalog/sourced-default.ts";
 import { mapValues } from "../paths.ts";
-import type { SelectedChoice, StorageSpec } from "./choices.ts";
+import type { SelectedChoice } from "./choices.ts";
 import { ConfigNode, ReadContext } from "./config-node.ts";
 import { resetPolicies } from "./people.ts";
 import { POLICY_TYPES, withSource } from "./policies.ts";
+import type { StorageSpec } from "./storage.ts";
 
 export type ClusterPolicies = Omit<EnginePolicies, "store">;
 

@@ -5,7 +5,7 @@ import { kubernetes } from "../../catalog/platforms/kubernetes.ts";
 import { type DefaultTree, sourced } from "../../catalog/sourced-default.ts";
 import { suggestion } from "../../text/nearest.ts";
 import { isMap, type RawMap } from "../paths.ts";
-import { choiceOf, platformType, storageOn } from "./choices.ts";
+import { choiceOf, platformType } from "./choices.ts";
 import { type ClusterPolicies, clusterPolicies } from "./cluster-policies.ts";
 import { type ConfigNode, InvalidValueError } from "./config-node.ts";
 import { hostsOn } from "./hosts.ts";
@@ -16,6 +16,7 @@ import { ACTIVE_MEMORY, activeMemory, overload } from "./overload.ts";
 import { reset } from "./people.ts";
 import { capacity } from "./quantities.ts";
 import { name as domainName, type Name } from "./reference.ts";
+import { storageOn } from "./storage.ts";
 import { time } from "./time.ts";
 import {
   count,
@@ -116,7 +117,7 @@ const keysOn = (platform: Platform) => ({
   rebalancing: setting(choiceOf(platform.rebalancing), "automatic load balancing, such as DRS"),
   storage: setting(
     storageOn(platform.storage),
-    "an array's name; a distributed datastore; `shared` (never fails); `local` (ties instances to their host); or `empty` (ephemeral)",
+    "an array's name; `mirrored` arrays; a distributed datastore; `shared` (never fails); `local` (ties instances to their host); or `empty` (ephemeral)",
   ),
   diskTimeout: optional(
     time,

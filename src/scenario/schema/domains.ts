@@ -3,6 +3,7 @@
  * their dependents.
  */
 import { sourced } from "../../catalog/sourced-default.ts";
+import { SITE_LINK } from "../../model/sites.ts";
 import { isMap, mapValues } from "../paths.ts";
 import { type ConfigNode, InvalidValueError } from "./config-node.ts";
 import { age, type FailureSpec, failuresOf } from "./failures.ts";
@@ -10,7 +11,7 @@ import { KINDS, kindOfName, rechargeOf } from "./kinds.ts";
 import { map } from "./maps.ts";
 import { money } from "./money.ts";
 import { checkPer, places } from "./places.ts";
-import { name, references } from "./reference.ts";
+import { name, names, references } from "./reference.ts";
 import { time } from "./time.ts";
 import {
   count,
@@ -58,6 +59,10 @@ const domainOf = (kind: string) =>
     count: optional(count(1, 10_000), "number of identical domains, named rack-1, rack-2, ..."),
     per: optional(name, "creates `count` domains for each rack, room or host: `per: rack`"),
     in: optional(places, "location: the enclosing domains"),
+    between: optional(
+      names,
+      "makes the domain a link that joins locations: `between: site` or `between: [site, witness]`",
+    ),
     needs: optional(
       references,
       "dependencies; those of a site, zone, room, row or rack apply to everything in it",
@@ -115,8 +120,9 @@ export const domain: Type<DomainSpec> = {
         ["shutsDown"],
         true,
       );
+    checkLink(node, kind);
     const defaults = {
-      kind: sourced(kind, "inferred from the name"),
+      kind: sourced(kind, kind === SITE_LINK ? "inferred from `between`" : "inferred from the name"),
       failures,
       ...(lasts && { lasts }),
       ...(hasRideThrough && { recharge: rechargeOf(KINDS[kind]) }),
@@ -127,11 +133,30 @@ export const domain: Type<DomainSpec> = {
   },
 };
 
+/** Reports keys that do not fit a link between sites, and `between` on any other domain. */
+function checkLink(node: ConfigNode, kind: string): void {
+  const keys = isMap(node.written) ? node.written : {};
+  if (kind !== SITE_LINK) {
+    if (keys.between !== undefined)
+      node.report(
+        `"between" applies only to the kind ${SITE_LINK}; remove it, or remove "kind"`,
+        ["between"],
+        true,
+      );
+    return;
+  }
+  if (keys.between === undefined)
+    node.report("a link needs the locations that it joins; specify them, as in between: site", [], true);
+  for (const key of ["per", "in", "lasts"])
+    if (keys[key] !== undefined) node.report(`"${key}" does not apply to a link; remove it`, [key], true);
+}
+
 function kindOf(node: ConfigNode): string {
   const { path, written } = node;
   const name = String(path.at(-1));
   const explicitKind = isMap(written) ? written.kind : undefined;
   if (typeof explicitKind === "string" && kinds.includes(explicitKind)) return explicitKind;
+  if (isMap(written) && written.between !== undefined) return SITE_LINK;
   // If the user specified an invalid `kind`, that error is reported when the key itself is read, so "rack"
   // serves as a placeholder here.
   const kind = kindOfName(name) ?? (explicitKind === undefined ? undefined : "rack");

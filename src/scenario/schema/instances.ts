@@ -7,13 +7,14 @@ import { type DefaultTree, mergeDefaults, sourced } from "../../catalog/sourced-
 import type { DemandProfile } from "../../model/instances.ts";
 import { HOUR } from "../../text/units.ts";
 import { isMap } from "../paths.ts";
-import { choiceOf, storageOn } from "./choices.ts";
+import { choiceOf } from "./choices.ts";
 import { InvalidValueError } from "./config-node.ts";
 import { failuresOf } from "./failures.ts";
 import { map } from "./maps.ts";
 import { activeMemory } from "./overload.ts";
 import { instancePlaces } from "./places.ts";
 import { bandwidth, capacity, parseQuantity, size } from "./quantities.ts";
+import { storageOn } from "./storage.ts";
 import { time } from "./time.ts";
 import {
   count,

@@ -8,6 +8,7 @@ import {
 } from "../../catalog/plausible-ranges.ts";
 import { assumed, type DefaultTree, type SourcedDefault, sourced } from "../../catalog/sourced-default.ts";
 import type { Effect } from "../../model/effects.ts";
+import { SITE_LINK } from "../../model/sites.ts";
 
 export interface Kind {
   readonly effect: Effect;
@@ -176,6 +177,19 @@ export const KINDS: Readonly<Record<string, Kind>> = {
   },
   switch: { effect: "cut-off", failures: device("5%"), start: SWITCH_START },
   network: { effect: "cut-off", failures: device("10%") },
+  [SITE_LINK]: {
+    effect: "cut-off",
+    failures: {
+      cut: {
+        mtbf: assumed("2y", "a fiber cut or a carrier's fault on a single path", RATE_GUESSED),
+        repair: assumed(
+          { median: "2h", p95: "12h" },
+          "a carrier reroutes or splices the fiber",
+          TIME_GUESSED,
+        ),
+      },
+    },
+  },
   router: { effect: "cut-off", failures: device("10%"), start: SWITCH_START },
   "load-balancer": { effect: "cut-off", failures: device("20%"), start: SWITCH_START },
   software: {

@@ -70,7 +70,8 @@ function hasFailures(services: RawMap, name: string): boolean {
   const reached = new Set([name]);
   for (const service of reached) {
     if (valueAt(services, [service, "failures"]) !== undefined) return true;
-    for (const word of wordsIn(valueAt(services, [service, "needs"]))) reached.add(word);
+    for (const key of ["needs", "primary", "standbys"])
+      for (const word of wordsIn(valueAt(services, [service, key]))) reached.add(word);
   }
   return false;
 }
@@ -86,7 +87,12 @@ function hasStorageLayer(cluster: RawMap): boolean {
   const byDefault = platform.cluster.storage;
   const ofCluster = cluster.storage ?? (isSourcedDefault(byDefault) ? byDefault.value : undefined);
   const isNested = entriesOf(cluster.hosts).every(([, hosts]) => valueAt(hosts, ["instances"]) !== undefined);
-  const layers: unknown[] = ["replicated", ...Object.keys(platform.storage), ...(isNested ? [] : ["shared"])];
+  const layers: unknown[] = [
+    "replicated",
+    "mirrored",
+    ...Object.keys(platform.storage),
+    ...(isNested ? [] : ["shared"]),
+  ];
   return entriesOf(cluster.instances).some(([, group]) =>
     layers.includes(nameOf(valueAt(group, ["storage"]) ?? ofCluster)),
   );

@@ -5,6 +5,7 @@ import { money } from "./money.ts";
 import { objectives } from "./objectives.ts";
 import { QUORUM_KEYS, type QuorumSpec, quorumMembers, quorumsOf } from "./quorums.ts";
 import { references } from "./reference.ts";
+import { DATA_KEYS, withDataDefaults } from "./service-data.ts";
 import { time } from "./time.ts";
 import { count, flag, optional, type Type, type ValueOf } from "./type.ts";
 
@@ -22,6 +23,7 @@ const keys = map({
     "quorums, each needing a majority of its members up and reachable: `quorum: {etcd: control-plane}`",
   ),
   ...QUORUM_KEYS,
+  ...DATA_KEYS,
   rebuild: optional(time, "quorum restore time after the majority is permanently lost or abandoned"),
   failures: optional(failuresOf("service"), "failure modes of the service itself"),
   standby: optional(
@@ -44,7 +46,7 @@ export const service: Type<ServiceSpec> = {
   read: (node) => {
     // `keys` alone would also suggest the keys that need a quorum.
     rejectSingleValue(node, service);
-    const values = keys.read(node);
+    const values = keys.read(withDataDefaults(node));
     if (node.at("quorum").isAbsent)
       for (const key of Object.keys(QUORUM_KEYS))
         if (node.at(key).written !== undefined)

@@ -2,7 +2,6 @@
 import type { Platform } from "../../catalog/platforms/platform.ts";
 import { assumed, type DefaultTree, mergeDefaults, sourced } from "../../catalog/sourced-default.ts";
 import { isMap } from "../paths.ts";
-import { storageOn } from "./choices.ts";
 import { type ConfigNode, InvalidValueError } from "./config-node.ts";
 import { failuresOf } from "./failures.ts";
 import { type InstanceGroupSpec, PRIORITIES } from "./instances.ts";
@@ -11,6 +10,7 @@ import { instancePlaces } from "./places.ts";
 import { podAmount } from "./pod-amounts.ts";
 import { durationOrNever, size } from "./quantities.ts";
 import { name } from "./reference.ts";
+import { storageOn } from "./storage.ts";
 import { time } from "./time.ts";
 import {
   count,

@@ -6,6 +6,7 @@
  */
 import { NONE } from "../../../kernel/none.ts";
 import { type Need, needsByPart } from "../../../model/needs.ts";
+import { namedVotersOf } from "../../../model/sites.ts";
 import type { Context, Mechanism } from "../context.ts";
 import type { IsUp } from "../is-up.ts";
 import type { Repairs } from "./repairs.ts";
@@ -88,8 +89,8 @@ export class HiddenFaults implements Mechanism {
     const { model, state, parts } = this.context;
     const store = model.stores[state.groupOf(instance).store];
     if (store.kind === "external") return;
-    this.inspectHosts(store.cluster);
-    if (store.witnessAt !== undefined) this.inspect(parts.of(store.witnessAt));
+    if (store.kind === "replicated") this.inspectHosts(store.cluster);
+    for (const voter of namedVotersOf(store)) this.inspect(parts.of(voter));
   }
 
   /** Reveals the faults that nobody has noticed yet in every failure domain of the kind "backup". */

@@ -1,0 +1,40 @@
+/** The defaults of mirrored arrays, and the voting rules of datastores that are stretched over two sites. */
+import { assumed, type SourcedDefault, sourced } from "../sourced-default.ts";
+import { FROM_BACKUP } from "./server.ts";
+
+/** How the votes of a datastore change after one of its two sides is lost. See `Arbitration`. */
+export interface StretchRules {
+  readonly ownerAfter: SourcedDefault;
+  readonly ownerHasMajority: boolean;
+  /** The number of data replicas with a witness, if that differs from the datastore's usual default. */
+  readonly copies?: SourcedDefault;
+}
+
+export const VSAN_STRETCH: StretchRules = {
+  ownerAfter: assumed(
+    "30s..5m",
+    "since 7.0 U3, the surviving site gets the majority (vSAN 7.0 GUID-1BDC7194); tests report under a minute for a small cluster and up to five",
+  ),
+  ownerHasMajority: true,
+};
+
+const STRETCH_MODE = "ceph doc/rados/operations/stretch-mode.rst";
+
+export const CEPH_STRETCH: StretchRules = {
+  ownerAfter: sourced("0s", `${STRETCH_MODE}: degraded stretch mode lowers min_size to 1`),
+  ownerHasMajority: false,
+  copies: sourced(4, `${STRETCH_MODE}: two copies in each site`),
+};
+
+export const MIRRORED_ARRAYS = {
+  pause: sourced(
+    "15s",
+    "NetApp ontap-apps-dbs, SnapMirror active sync failure scenarios: I/O pauses for about 15 s",
+  ),
+  resync: assumed("10m..1h", "only changed data is copied"),
+  takeover: assumed(
+    "15m..1h",
+    "an administrator confirms that the other array is off, and promotes this one",
+  ),
+  restore: FROM_BACKUP,
+};

@@ -1,0 +1,85 @@
+/** The links between sites, and the rules by which stretched storage decides which side continues. */
+import type { Distribution } from "../kernel/distributions.ts";
+import { NONE } from "../kernel/none.ts";
+import type { Datastore } from "./datastores.ts";
+import type { Domain, Requirement } from "./domains.ts";
+import type { Model } from "./model.ts";
+import type { Part } from "./services.ts";
+
+/** The kind of domain that joins two sites. */
+export const SITE_LINK = "site-link";
+
+/** The maximum number of sites that links can join, so that a set of sites fits in a bit mask. */
+export const LINKED_SITES_MAX = 30;
+
+/** One side of a stretched datastore, which has a full copy of the data and one vote. */
+export interface StorageSide {
+  /** The domain that is the side's location, or its array if that has no location of its own. */
+  readonly place: number;
+  /** The hosts of the datastore's cluster in that location. */
+  readonly hosts: readonly number[];
+}
+
+/** The voters of a datastore, which serves only where a majority of them can reach each other. */
+export interface Arbitration {
+  /** The sides that hold data, with the preferred one first. The list is empty if `monitors` vote instead. */
+  readonly sides: readonly StorageSide[];
+  /** The tiebreaker, which votes but holds no data. */
+  readonly witness?: Part;
+  readonly monitors: readonly Part[];
+  /**
+   * The time after which a side that continues alone becomes the owner of the data, in seconds, or Infinity.
+   * The datastore then needs the owner, and one replica or witness fewer, until the other side has caught up.
+   */
+  readonly ownerAfter: Distribution;
+  /** Whether the owner has a majority by itself, so that it survives the loss of the witness. */
+  readonly ownerHasMajority: boolean;
+  /** Whether the preferred side becomes the owner while neither side has a witness. */
+  readonly prefersWithoutWitness: boolean;
+}
+
+/** Returns the domains that links join, in ascending order. */
+export function linkedSites(domains: readonly Domain[]): number[] {
+  return [...new Set(domains.flatMap(({ between = [] }) => between))].sort((a, b) => a - b);
+}
+
+/** Returns the one of `sites` in which a component with these `requirements` is located, or -1. */
+export function siteAround(
+  domains: readonly Domain[],
+  requirements: readonly Requirement[],
+  sites: readonly number[],
+): number {
+  const around = new Set(requirements.flatMap((each) => (each.isIn ? each.domains : [])));
+  for (const place of around) {
+    if (sites.includes(place)) return place;
+    for (const each of domains[place].requirements) if (each.isIn) around.add(each.domains[0]);
+  }
+  return NONE;
+}
+
+/** Returns the one of `sites` that is or contains `domain`, or -1. */
+export function siteOfDomain(domains: readonly Domain[], domain: number, sites: readonly number[]): number {
+  return sites.includes(domain) ? domain : siteAround(domains, domains[domain].requirements, sites);
+}
+
+/** Returns the voters of a datastore that are not among its sides. */
+export function tiebreakersOf({ witness, monitors }: Arbitration): Part[] {
+  return witness === undefined ? [...monitors] : [witness, ...monitors];
+}
+
+/** Returns the voters of `store` that the scenario names: mirrored arrays, a witness and monitors. */
+export function namedVotersOf(store: Datastore): Part[] {
+  if (store.kind === "external") return [];
+  const tiebreakers = store.arbitration === undefined ? [] : tiebreakersOf(store.arbitration);
+  if (store.kind === "replicated") return store.witnessAt === undefined ? tiebreakers : [store.witnessAt];
+  return [...store.arrays.map((index): Part => ({ kind: "domain", index })), ...tiebreakers];
+}
+
+/** Returns the links, and the domains that serve as mirrored arrays, witnesses or monitors. */
+export function domainsOfSites({ domains, stores }: Pick<Model, "domains" | "stores">): number[] {
+  const links = domains.flatMap(({ between }, domain) => (between === undefined ? [] : [domain]));
+  const voters = stores
+    .flatMap(namedVotersOf)
+    .flatMap(({ kind, index }) => (kind === "domain" ? [index] : []));
+  return [...new Set([...links, ...voters])];
+}

@@ -1,0 +1,194 @@
+/** Compiles the sides and voters of mirrored arrays, stretched datastores and datastores with monitors. */
+import { fixed } from "../../kernel/distributions.ts";
+import type { MirroredDatastore } from "../../model/datastores.ts";
+import type { Part } from "../../model/services.ts";
+import { type Arbitration, type StorageSide, siteAround, siteOfDomain } from "../../model/sites.ts";
+import type { KeyPath } from "../paths.ts";
+import type { Name } from "../schema/reference.ts";
+import type { MirrorSpec, VotingSpec } from "../schema/storage.ts";
+import { type Compilation, NEVER } from "./compilation.ts";
+import { domainMatcher } from "./dependencies.ts";
+import { locationsOf } from "./domain-graph.ts";
+import { positionsBy } from "./positions-by.ts";
+import type { RuleScope } from "./rules.ts";
+
+type MirrorFields = Omit<MirroredDatastore, "name" | "cluster">;
+
+/** The rules of a mirrored pair: the array that continues alone owns the data at once. */
+const PAIR_RULES = {
+  monitors: [],
+  ownerAfter: fixed(0),
+  ownerHasMajority: true,
+  prefersWithoutWitness: true,
+};
+
+/** Compiles a mirrored pair of arrays. */
+export function compileMirror(
+  compilation: Compilation,
+  scope: RuleScope,
+  { arrays: listed, preferred, pause, resync, takeover, rebuild }: MirrorSpec,
+  witness: Part | undefined,
+): MirrorFields {
+  const { domains, hosts, names } = compilation;
+  const isArray = (domain: number): boolean => domains[domain].level === "array";
+  const matches = listed.map(
+    (name) =>
+      names.find(name, ["domain"], "array", { suits: ({ indices }) => indices.every(isArray) })?.indices,
+  );
+  const found = [...new Set(matches.flatMap((indices = []) => indices))];
+  const problem = matches.includes(undefined) ? undefined : mirrorProblem(compilation, found);
+  if (problem !== undefined) compilation.report(listed[0].path, problem);
+  const locations = found.map((array) => locationsOf(domains, domains[array].requirements));
+  const sides = found.map((array, i) => {
+    const place = locations[i].findLast((around) => !locations[1 - i]?.includes(around)) ?? array;
+    const isThere = (host: number): boolean => locationsOf(domains, hosts[host].requirements).includes(place);
+    return { array, place, hosts: scope.hosts.filter(isThere) };
+  });
+  const ordered = preferredFirst(compilation, sides, preferred, ({ array }, i) => [array, ...locations[i]]);
+  return {
+    kind: "mirrored",
+    arrays: ordered.map(({ array }) => array),
+    arbitration: {
+      ...PAIR_RULES,
+      sides: ordered.map(({ place, hosts }) => ({ place, hosts })),
+      ...(witness && { witness }),
+    },
+    pause,
+    resync,
+    takeover,
+    restore: rebuild,
+  };
+}
+
+function mirrorProblem(
+  { domains, arrayNetworks }: Compilation,
+  found: readonly number[],
+): string | undefined {
+  const other = found.find((domain) => domains[domain].level !== "array");
+  if (other !== undefined)
+    return `${domains[other].name} is not an array; name two domains of the kind array`;
+  if (found.length !== 2)
+    return `a mirror needs exactly two arrays, not ${found.length}; name them, as in arrays: [array-1, array-2]`;
+  if (found.some((array) => arrayNetworks.has(array)))
+    return 'a mirrored array cannot depend on a network; add the network to the "needs" of the hosts instead';
+  return undefined;
+}
+
+/**
+ * Returns the single array `array` as a mirror with one side, if a link lies between it and a host of the
+ * cluster. Its volumes are then available only on the array's side of a partition.
+ */
+export function remoteArray(
+  compilation: Compilation,
+  scope: RuleScope,
+  array: number,
+): MirrorFields | undefined {
+  const { domains, hosts, sites } = compilation;
+  const site = sites.length === 0 ? -1 : siteOfDomain(domains, array, sites);
+  const isRemote = (host: number): boolean =>
+    hosts[host].nestedIn !== undefined ||
+    ![site, -1].includes(siteAround(domains, hosts[host].requirements, sites));
+  if (site < 0 || !scope.hosts.some(isRemote)) return undefined;
+  const arbitration = { ...PAIR_RULES, sides: [{ place: array, hosts: [] }] };
+  const none = fixed(0);
+  return {
+    kind: "mirrored",
+    arrays: [array],
+    arbitration,
+    pause: none,
+    resync: none,
+    takeover: NEVER,
+    restore: none,
+  };
+}
+
+/**
+ * Returns the voters of a replicated datastore that is stretched or has monitors, and otherwise undefined.
+ * `holders` are the hosts that store its replicas, which are kept in different domains of the kind `apart`.
+ */
+export function arbitrationOf(
+  compilation: Compilation,
+  holders: readonly number[],
+  {
+    apart,
+    voting,
+    replicas,
+  }: { readonly apart: string; readonly voting: VotingSpec; readonly replicas: number },
+  witness: Part | undefined,
+  path: KeyPath,
+): Arbitration | undefined {
+  const { ownerAfter, ownerHasMajority, preferred, monitors, hasMonitors } = voting;
+  const rules = { ownerAfter, ownerHasMajority, prefersWithoutWitness: false };
+  const matches = domainMatcher(compilation, apart);
+  const placeOf = (host: number): number | undefined =>
+    apart === "host" ? host : [...compilation.domainsOfHost[host]].find(matches);
+  const sides = (): StorageSide[] =>
+    [...positionsBy(holders, placeOf)].map(([place = -1, positions]) => ({
+      place,
+      hosts: positions.map((position) => holders[position]),
+    }));
+  if (monitors !== undefined)
+    return { ...rules, sides: [], monitors: monitorsOf(compilation, monitors, sides(), path) };
+  if (witness === undefined) return undefined;
+  const found = apart === "host" ? [] : sides();
+  if (found.some(({ place }) => place < 0)) return undefined;
+  if (found.length === 2 && replicas >= 2)
+    return {
+      ...rules,
+      sides: preferredFirst(compilation, found, preferred, ({ place }) => [place]),
+      witness,
+      monitors: [],
+    };
+  if (hasMonitors || preferred !== undefined)
+    compilation.report(
+      (preferred ?? voting.witness)?.path ?? path,
+      'a stretched datastore needs copies in exactly two locations; set "apart" to a kind of domain of which the cluster has two, such as apart: site',
+    );
+  return undefined;
+}
+
+/** Returns the named monitors, or the given number of hosts, taken from each of `places` in turn. */
+function monitorsOf(
+  compilation: Compilation,
+  monitors: number | readonly Name[],
+  places: readonly StorageSide[],
+  path: KeyPath,
+): Part[] {
+  if (typeof monitors === "number") {
+    const inTurn = places
+      .flatMap(({ hosts }) => hosts.map((index, turn) => ({ index, turn })))
+      .sort((a, b) => a.turn - b.turn);
+    if (inTurn.length < monitors)
+      compilation.report(
+        path,
+        `${monitors} monitors need as many hosts; specify monitors: ${inTurn.length} or fewer`,
+      );
+    return inTurn.slice(0, monitors).map(({ index }) => ({ kind: "host", index }));
+  }
+  const parts = monitors.flatMap((name): Part[] => {
+    const found = compilation.names.find(name, ["host", "domain"], "host or domain");
+    return found?.indices.map((index) => ({ kind: found.kind, index })) ?? [];
+  });
+  if (new Set(parts.map(({ kind, index }) => `${kind} ${index}`)).size < parts.length)
+    compilation.report(monitors[0].path, "a monitor is listed twice; remove one");
+  return parts;
+}
+
+/** Returns `sides` with the one that `preferred` names first. `namesOf` lists the domains that identify a side. */
+function preferredFirst<Side extends StorageSide>(
+  compilation: Compilation,
+  sides: readonly Side[],
+  preferred: Name | undefined,
+  namesOf: (side: Side, position: number) => readonly number[],
+): readonly Side[] {
+  const named = preferred && compilation.names.find(preferred, ["domain"], "site")?.indices;
+  if (preferred === undefined || named === undefined || sides.length !== 2) return sides;
+  const matching = sides.filter((side, i) => namesOf(side, i).some((domain) => named.includes(domain)));
+  if (matching.length === 1) return [matching[0], ...sides.filter((side) => side !== matching[0])];
+  const choices = sides.map(({ place }) => compilation.domains[place].name).join(" or ");
+  compilation.report(
+    preferred.path,
+    `${JSON.stringify(preferred.name)} is not one of the two sides; write ${choices}`,
+  );
+  return sides;
+}

@@ -1,0 +1,106 @@
+/** Compiles the data of services: primaries with their standbys, failover and backups. */
+import { BACKUP } from "../../catalog/failover.ts";
+import { fixed } from "../../kernel/distributions.ts";
+import type { Failover, ServiceData } from "../../model/service-data.ts";
+import type { Part, Term } from "../../model/services.ts";
+import { ConfigNode, ReadContext } from "../schema/config-node.ts";
+import type { Name } from "../schema/reference.ts";
+import { backup as backupType } from "../schema/service-data.ts";
+import type { ServiceSpec } from "../schema/services.ts";
+import { type Compilation, NEVER } from "./compilation.ts";
+import type { PartKind } from "./names.ts";
+
+/** The maximum number of a primary and its standbys. */
+const MEMBERS_MAX = 100;
+
+/** The backups of a service that says nothing about them. */
+const ASSUMED_BACKUP = new ConfigNode(new ReadContext(), ["backup"], undefined, BACKUP).read(backupType);
+
+/** The failover of a service without standbys, which never takes place. */
+const NO_FAILOVER: Failover = {
+  takes: NEVER,
+  isAutomatic: true,
+  crew: -1,
+  needs: [],
+  lease: NEVER,
+  failureChance: 0,
+  repair: NEVER,
+  switchover: fixed(0),
+  failback: Number.POSITIVE_INFINITY,
+  isFenced: true,
+};
+
+/** Looks up the components that `name` refers to within one service's definition. */
+export type PartsNamed = (name: Name, kinds: readonly PartKind[], kindsText: string) => readonly Part[];
+
+/** Returns the primary of the service `key`, followed by its standbys. */
+export function membersOfRole(
+  compilation: Compilation,
+  key: string,
+  { primary = [], standbys = [] }: ServiceSpec,
+  partsNamed: PartsNamed,
+): Part[] {
+  const groups = [...primary, ...standbys].map((name) =>
+    partsNamed(name, ["service", "instance", "host"], "instance group, host or service"),
+  );
+  // A standby may repeat the primary, as in `primary: pg-2` with `standbys: pg`.
+  const members = [...new Map(groups.flat().map((part) => [`${part.kind} ${part.index}`, part])).values()];
+  const path = ["services", key, "primary"];
+  if (members.length > MEMBERS_MAX)
+    compilation.report(path, `a primary can have at most ${MEMBERS_MAX - 1} standbys; name fewer components`);
+  else if (members.length === 1 && groups.every((parts) => parts.length > 0))
+    compilation.report(
+      path,
+      'the primary has no standby; add "standbys", or write "needs" instead of "primary"',
+    );
+  return members;
+}
+
+/**
+ * Returns the data of the service with the index `service`, or undefined if it has none: no primary, no
+ * backup, and no instance on a datastore with asynchronous replication.
+ */
+export function compileData(
+  compilation: Compilation,
+  service: number,
+  spec: ServiceSpec,
+  { members, terms }: { readonly members: readonly Part[]; readonly terms: readonly Term[] },
+  partsNamed: PartsNamed,
+): ServiceData | undefined {
+  const { stores, groups, instances } = compilation;
+  const lags = ({ kind, index }: Part): boolean => {
+    const store = kind === "instance" ? stores[groups[instances[index].group].store] : undefined;
+    return store?.kind === "replicated" && store.replication !== undefined;
+  };
+  if (spec.backup === undefined && !terms.some(({ parts }) => parts.some(lags))) return undefined;
+  const { every, restore } = spec.backup ?? ASSUMED_BACKUP;
+  return {
+    service,
+    members,
+    replication: spec.replication ?? { mode: "synchronous" },
+    failover: failoverOf(compilation, spec, partsNamed),
+    backupEvery: every,
+    restore,
+  };
+}
+
+function failoverOf(compilation: Compilation, { failover }: ServiceSpec, partsNamed: PartsNamed): Failover {
+  if (failover === undefined) return NO_FAILOVER;
+  const { takes, by, needs = [], lease, fails, repair, switchover, failback, fencing } = failover;
+  const teams = Object.keys(compilation.scenario.people ?? {});
+  const words = ["automatic", "people"];
+  if (![...words, ...teams].includes(by.name))
+    compilation.reportUnknown(by.path, "team", by.name, [...words, ...teams]);
+  return {
+    takes,
+    isAutomatic: by.name === "automatic",
+    crew: teams.indexOf(by.name),
+    needs: needs.flatMap((name) => partsNamed(name, ["service", "quorum"], "service or quorum")),
+    lease,
+    failureChance: fails,
+    repair,
+    switchover,
+    failback,
+    isFenced: fencing,
+  };
+}

@@ -1,0 +1,67 @@
+/** The schema of a service's data: its primary and standbys, their replication and failover, and backups. */
+import { AUTOMATIC_FAILOVER, BACKUP, MANUAL_FAILOVER, REPLICATION } from "../../catalog/failover.ts";
+import { isMap, valueAt } from "../paths.ts";
+import type { ConfigNode } from "./config-node.ts";
+import { map } from "./maps.ts";
+import { durationOrNever, percentage, positiveDuration } from "./quantities.ts";
+import { name, names } from "./reference.ts";
+import { replication } from "./replication.ts";
+import { time } from "./time.ts";
+import { flag, optional, setting } from "./type.ts";
+
+const failover = map({
+  takes: setting(time, "time until a standby serves, after the loss of the primary or the team's response"),
+  by: setting(name, "who decides: `automatic`, `people` or the name of a team"),
+  needs: optional(names, "services or quorums without which no standby is promoted, such as Patroni's etcd"),
+  lease: setting(time, "time for which the primary keeps serving without `needs`, or `never` to stop"),
+  fails: setting(percentage, "probability that a failover fails"),
+  repair: setting(time, "time that responders take to complete a failed failover"),
+  switchover: setting(time, "downtime when the role moves for maintenance or failback"),
+  failback: setting(durationOrNever, "time after its return at which the first primary gets the role back"),
+  fencing: setting(flag, "`false` promotes a standby in a partition, so that both sides accept writes"),
+});
+
+export const backup = map({
+  every: setting(positiveDuration, "interval between backups"),
+  restore: setting(time, "time to restore a backup, or to copy the data to an empty standby"),
+});
+
+export const DATA_KEYS = {
+  primary: optional(names, "instances, hosts or services, of which the first serves and the others stand by"),
+  standbys: optional(names, "further standbys, such as a copy in another cluster"),
+  replication: optional(
+    replication,
+    "how far standbys are behind: `synchronous`, `{lag: 2s}` or `{every: 5m}`",
+  ),
+  failover: optional(failover, "how the primary role moves to a standby"),
+  backup: optional(backup, "backups, which limit the data lost when every copy is destroyed"),
+};
+
+/** Returns the service at `node` with the defaults of its data, and reports keys that need a `primary`. */
+export function withDataDefaults(node: ConfigNode): ConfigNode {
+  const written = isMap(node.written) ? node.written : {};
+  const defaults = isMap(node.defaults) ? node.defaults : {};
+  if (written.primary === undefined) {
+    for (const key of ["standbys", "replication", "failover"])
+      if (written[key] !== undefined)
+        node.report(
+          `"${key}" applies only to a service with a "primary"; add one, or remove it`,
+          [key],
+          true,
+        );
+    return written.backup === undefined ? node : node.withDefaults({ ...defaults, backup: BACKUP });
+  }
+  if (valueAt(written, ["failover", "lease"]) !== undefined && !valueAt(written, ["failover", "needs"]))
+    node.report(
+      '"lease" applies only to a failover with "needs"; name the service that holds the lock, or remove it',
+      ["failover", "lease"],
+      true,
+    );
+  const by = valueAt(written, ["failover", "by"]) ?? "automatic";
+  return node.withDefaults({
+    ...defaults,
+    replication: REPLICATION,
+    failover: by === "automatic" ? AUTOMATIC_FAILOVER : MANUAL_FAILOVER,
+    backup: BACKUP,
+  });
+}

@@ -1,0 +1,294 @@
+/** The schema of `storage`: an array's name, mirrored arrays, or a datastore that is replicated on hosts. */
+import { type EnginePolicies, majority, type PlatformDatastore } from "../../catalog/platforms/platform.ts";
+import { MIRRORED_ARRAYS, type StretchRules } from "../../catalog/platforms/stretched.ts";
+import {
+  assumed,
+  type DefaultTree,
+  mergeDefaults,
+  type SourcedDefault,
+  sourced,
+} from "../../catalog/sourced-default.ts";
+import { type Distribution, fixed } from "../../kernel/distributions.ts";
+import type { Replication } from "../../model/service-data.ts";
+import { isMap, type KeyPath, mapValues } from "../paths.ts";
+import { chosenIn, schemaOf } from "./choices.ts";
+import { type ConfigNode, InvalidValueError } from "./config-node.ts";
+import { kindOfName } from "./kinds.ts";
+import { map } from "./maps.ts";
+import { POLICY_TYPES, withSource } from "./policies.ts";
+import { durationOrNever, quantity } from "./quantities.ts";
+import { type Name, name, names } from "./reference.ts";
+import { replication } from "./replication.ts";
+import { time } from "./time.ts";
+import {
+  count,
+  either,
+  flag,
+  optional,
+  type Settings,
+  setting,
+  type Type,
+  text,
+  type ValueOf,
+  type Values,
+  value,
+} from "./type.ts";
+
+const witness = either(count(0, 100), name, (written) => typeof written === "number");
+
+const storeSettings = {
+  copies: optional(count(1, 100), "number of data replicas (replication factor)"),
+  apart: setting(
+    text,
+    "failure domain that separates replicas and witnesses: `host`, `rack`, `room`, ...",
+    sourced("host", "each replica is on a different host"),
+  ),
+  awaits: optional(durationOrNever, "repair delay: time before a lost replica is rebuilt elsewhere"),
+  rebuildSpeed: optional(
+    quantity("bandwidth", { isPositive: true }),
+    "bandwidth that a host devotes to rebuilding replicas",
+  ),
+  rebuild: optional(time, "time to restore a volume from backup after all replicas are lost"),
+};
+
+const preferred = optional(
+  name,
+  "site that continues when the sites are cut off from each other; by default the first",
+);
+
+const votingSettings = {
+  witness: optional(
+    witness,
+    "domain or host of the witness (tiebreaker), which votes but holds no data; or the number of witnesses, placed on any hosts",
+  ),
+  preferred,
+};
+
+const monitorSettings = {
+  minSize: optional(count(1, 100), "number of copies that must be reachable for I/O to continue (min_size)"),
+  monitors: optional(
+    either(count(1, 15), names, (written) => typeof written === "number"),
+    "hosts or domains of the monitors, or their number; by default, they always have a majority",
+  ),
+  witness: optional(name, "domain or host of the tiebreaker monitor, which turns on stretch mode"),
+  preferred,
+};
+
+const adaptiveSettings = {
+  adaptiveQuorum: optional(
+    flag,
+    "`false` keeps the votes fixed after the loss of a site, as before vSAN 7.0 U3",
+  ),
+};
+
+const laggingSettings = {
+  replication: optional(
+    replication,
+    "how far the replicas on other hosts are behind; by default `synchronous`",
+  ),
+};
+
+/** Returns the keys that the datastore `store` accepts. */
+function settingsOfStore({ witnesses, hasMonitors, stretch, mayLag }: PlatformDatastore): Settings {
+  return {
+    ...storeSettings,
+    ...(witnesses && votingSettings),
+    ...(hasMonitors && monitorSettings),
+    ...(stretch?.ownerHasMajority && adaptiveSettings),
+    ...(mayLag && laggingSettings),
+  };
+}
+
+const MIRRORED = "mirrored";
+
+const mirroredArrays = map({
+  arrays: setting(names, "the two arrays", sourced("array", "the domains of the kind array")),
+  witness: optional(
+    name,
+    "domain or host of the witness (mediator); without one, the preferred side decides",
+  ),
+  preferred,
+  pause: setting(time, "I/O stall when an array or the link is lost", MIRRORED_ARRAYS.pause),
+  resync: setting(time, "time that a returning array takes to catch up", MIRRORED_ARRAYS.resync),
+  takeover: setting(
+    time,
+    "time that responders take to force an array without a majority into service, or `never`",
+    MIRRORED_ARRAYS.takeover,
+  ),
+  rebuild: setting(time, "time to restore from backup after both arrays are lost", MIRRORED_ARRAYS.restore),
+});
+
+export type MirrorSpec = ValueOf<typeof mirroredArrays>;
+
+/** The settings of a replicated datastore that decide which of its voters must be reachable. */
+export interface VotingSpec {
+  /** The host or domain of the witness, if the scenario names one. */
+  readonly witness?: Name;
+  readonly preferred?: Name;
+  readonly monitors?: number | readonly Name[];
+  readonly hasMonitors: boolean;
+  readonly ownerAfter: Distribution;
+  readonly ownerHasMajority: boolean;
+}
+
+/** The `storage` of a cluster or instance group, which determines where the instances' disks are. */
+export interface StorageSpec {
+  /** The name of an array or replicated datastore, or "shared", "local" or "empty". */
+  readonly name: string;
+  readonly path: KeyPath;
+  /**
+   * True if the user wrote `storage` as a plain name and not as a map of options. A plain name that matches
+   * both a storage array and a replicated datastore means the array.
+   */
+  readonly isName: boolean;
+  /** The settings of a datastore that is replicated on the hosts; absent for other storage. */
+  readonly store?: EnginePolicies["store"] & {
+    readonly apart: string;
+    readonly voting: VotingSpec;
+    readonly replication?: Replication;
+    readonly hasExplicitCopies: boolean;
+    readonly policies: DefaultTree;
+  };
+  /** The settings of a mirrored pair of arrays; absent for other storage. */
+  readonly mirror?: MirrorSpec;
+}
+
+type StoreValues = Values<typeof storeSettings> &
+  Partial<Values<typeof votingSettings & typeof adaptiveSettings & typeof laggingSettings>> &
+  Partial<Values<Pick<typeof monitorSettings, "minSize" | "monitors">>>;
+
+const PLACES = ["shared", "local", "empty"];
+
+/**
+ * A textbook replicated datastore, available on every platform. A majority of replicas and witnesses must be
+ * reachable, and there are no delays. Two replicas get a witness, like LINSTOR's diskless tiebreaker for
+ * DRBD, because otherwise losing either would stop the volume.
+ */
+const REPLICATED: PlatformDatastore = {
+  does: "each volume is replicated on several hosts",
+  copies: assumed(2, "tolerates the loss of one replica"),
+  witnesses: (copies) => (copies === 2 ? 1 : 0),
+  need: majority,
+  mayLag: true,
+  store: {
+    maintenance: assumed("while-available", "a host enters maintenance only if all volumes stay available"),
+  },
+};
+
+/**
+ * Returns the parser and schema for the scenario key `storage`, given the datastores that the platform
+ * offers. Example values are `array-1`, `local`, `vsan` and `{ceph: {copies: 3, apart: rack}}`.
+ */
+export function storageOn(platformStores: Readonly<Record<string, PlatformDatastore>>): Type<StorageSpec> {
+  const stores: Readonly<Record<string, PlatformDatastore>> = { ...platformStores, replicated: REPLICATED };
+  const storeTypes = mapValues(
+    stores,
+    (store) => map(settingsOfStore(store)) as Type<unknown> as Type<StoreValues>,
+  );
+  const types = { ...storeTypes, [MIRRORED]: mirroredArrays };
+  const known = Object.keys(types);
+  return {
+    words: `the name of an array, or one of shared, local, empty, ${known.join(", ")}`,
+    schema: { anyOf: [{ type: "string", examples: [...PLACES, ...known] }, schemaOf(types)] },
+    read: (node) => {
+      const written = node.value;
+      const common = { path: node.path, isName: typeof node.written === "string" };
+      if (typeof written === "string" && !known.includes(written))
+        return { name: value("", {}, String).read(node), ...common };
+      const arrays = isMap(written) ? Object.keys(written).filter((key) => kindOfName(key) === "array") : [];
+      if (arrays.length > 0)
+        throw new InvalidValueError(
+          `arrays are domains: add \`domains: {${arrays.map((array) => `${array}: {}`).join(", ")}}\`, and use only the name here: ${arrays[0]}`,
+        );
+      const { name, inside: chosen } = chosenIn(node, types);
+      const inside = chosen ?? node.withValue({}).at(name);
+      if (name === MIRRORED) return { name, ...common, mirror: inside.read(mirroredArrays) };
+      const values = inside.read(storeTypes[name]);
+      // Stop after an error, so that its consequences are not reported as further errors.
+      if (values === undefined || !node.hasNoErrors) return { name, ...common };
+      const voting = votingOf(inside, stores[name], values);
+      if (!node.hasNoErrors) return { name, ...common };
+      const { store: storeDefaults, ...policies } = storePolicies(stores[name], values, chosen?.written);
+      const effective = node
+        .withValue(undefined)
+        .withDefaults({ policies: storeDefaults })
+        .at("policies")
+        .read(POLICY_TYPES.store);
+      const { apart, copies, replication } = values;
+      const hasExplicitCopies = copies !== undefined || (voting.hasMonitors && voting.witness !== undefined);
+      const lags = replication !== undefined && replication.mode !== "synchronous";
+      return {
+        name,
+        ...common,
+        store: { ...effective, apart, voting, ...(lags && { replication }), hasExplicitCopies, policies },
+      };
+    },
+  };
+}
+
+/** Returns the voting settings of the datastore at `node`, and reports those that do not fit together. */
+function votingOf(node: ConfigNode, store: PlatformDatastore, values: StoreValues): VotingSpec {
+  const { preferred, monitors, adaptiveQuorum, apart, minSize } = values;
+  const witness = typeof values.witness === "object" ? values.witness : undefined;
+  const isStretched = witness !== undefined && apart !== "host";
+  for (const key of ["preferred", "adaptiveQuorum"] as const)
+    if (values[key] !== undefined && !isStretched)
+      node.report(
+        `"${key}" applies only to a stretched datastore; add, for example, apart: site and witness: witness-site`,
+        [key],
+        true,
+      );
+  if (monitors !== undefined && witness !== undefined)
+    node.report(
+      'stretch mode has two monitors in each site and the "witness"; remove "monitors"',
+      ["monitors"],
+      true,
+    );
+  const copies = values.copies ?? Number(defaultCopies(store, values).value);
+  if (minSize !== undefined && minSize > copies)
+    node.report(`"minSize" cannot exceed the number of copies; specify ${copies} or less`, ["minSize"]);
+  const rules = isStretched && adaptiveQuorum !== false ? store.stretch : undefined;
+  return {
+    witness,
+    preferred,
+    monitors,
+    hasMonitors: store.hasMonitors ?? false,
+    ...ownerRules(node, rules),
+  };
+}
+
+function ownerRules(
+  node: ConfigNode,
+  rules?: StretchRules,
+): Pick<VotingSpec, "ownerAfter" | "ownerHasMajority"> {
+  if (rules === undefined) return { ownerAfter: fixed(Number.POSITIVE_INFINITY), ownerHasMajority: false };
+  const meaning = "time until a site that continues alone needs one replica or witness fewer";
+  const ownerAfter = node.withValue(undefined).at("votesMoveAfter", meaning, rules.ownerAfter).read(time);
+  return { ownerAfter, ownerHasMajority: rules.ownerHasMajority };
+}
+
+function defaultCopies({ copies, stretch }: PlatformDatastore, { witness }: StoreValues): SourcedDefault {
+  return (witness !== undefined && stretch?.copies) || copies;
+}
+
+function storePolicies(datastore: PlatformDatastore, values: StoreValues, written: unknown): DefaultTree {
+  const { witnesses: witnessesOf, need, hasMonitors, store = {}, recovery } = datastore;
+  const { copies, witness } = values;
+  const fallback = defaultCopies(datastore, values);
+  const replicas = copies ?? Number(fallback.value);
+  const named = hasMonitors ? 0 : 1;
+  const votes = typeof witness === "object" ? named : (witness ?? witnessesOf?.(replicas) ?? 0);
+  const userOverride = (key: string, ...keys: readonly string[]): DefaultTree => {
+    const value = isMap(written) ? written[key] : undefined;
+    const store = Object.fromEntries(keys.map((policyKey) => [policyKey, value]));
+    return value === undefined ? {} : withSource({ store }, { source: `${key}, set by you` });
+  };
+  const counts = { replicas, witnesses: votes, need: need(replicas, votes) };
+  return [
+    withSource({ store: counts }, copies === undefined ? fallback : { source: "copies, set by you" }),
+    userOverride("awaits", "rebuildAfter", "rebuildAfterDiskLoss"),
+    userOverride("minSize", "need"),
+    userOverride("rebuildSpeed", "rebuildBandwidth"),
+    userOverride("rebuild", "restore"),
+  ].reduce(mergeDefaults, { store, ...(recovery && { recovery }) } as DefaultTree);
+}
