@@ -8,6 +8,7 @@ import { nameList } from "../text/format/name-list.ts";
 import { OVERLOAD } from "./overload-catalog.ts";
 import { type PlacementShare, placementShareText } from "./placement-share.ts";
 import { noFailoverNodeText, POD_SETTINGS, POD_SINGLE_POINTS, pendingPodsText } from "./pod-catalog.ts";
+import { SITE_SETTINGS } from "./site-catalog.ts";
 
 type WarningParts = readonly string[];
 
@@ -211,6 +212,7 @@ const SCENARIO = {
       `The replicas of ${datastore} are on different hosts, but they can all be in one ${domain_kind}. ` +
       `For a stretched cluster, write apart: ${domain_kind}.`,
   },
+  ...SITE_SETTINGS,
   ...POD_SETTINGS,
   "log-with-random-failures": {
     description: "Logged outages add to random failures.",

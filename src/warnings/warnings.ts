@@ -11,6 +11,7 @@ import { ambiguousNeeds } from "./ambiguous-needs.ts";
 import { rulesAgainstRestarts } from "./assumed-keep-apart.ts";
 import { convergingReplicas } from "./converging-replicas.ts";
 import { noFailoverMemory, selfHostedManagement } from "./failover.ts";
+import { guessedQuorums } from "./guessed-quorums.ts";
 import { noFailureDomains, noService, repairExceedsLifetime } from "./implausible.ts";
 import { indirectReferences } from "./indirect-references.ts";
 import { lateFailures } from "./late-failures.ts";
@@ -89,6 +90,7 @@ function findingsIn(resolved: Resolved, model: Model): ScenarioFinding[] {
     ...noFailureDomains(model),
     ...spareWithoutReservations(resolved, model),
     ...twoMemberQuorums(resolved.scenario, model),
+    ...guessedQuorums(resolved, model),
     ...unusedDomains(resolved, model),
     ...lateFailures(resolved.scenario, model),
     ...indirectReferences(resolved.scenario, model),

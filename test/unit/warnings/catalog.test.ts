@@ -44,6 +44,7 @@ const EXAMPLES: { [Code in WarningCode]: Omit<WarningFinding<Code>, "code"> } = 
   "all-members-required": { parts: ["shop", "web"], figures: { members: 6, needs: "web" } },
   "members-counted-together": { parts: ["shop", "web", "db"], figures: { members: 6, needed: 2 } },
   "replicas-not-stretched": { parts: ["prod/vsan"], figures: { domain_kind: "site" } },
+  "guessed-quorum-kind": { parts: ["orders", "pg"], figures: { quorum: "patroni", fix: "primary" } },
   "replicas-can-converge": { parts: ["web"], figures: { vms: "prod/worker", moved_by: "DRS", fix: "rule" } },
   "stale-node-label": {
     parts: ["web"],

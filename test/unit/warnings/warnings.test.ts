@@ -147,7 +147,7 @@ test("the skipped rows of an outage log are counted in a warning", () => {
 test("a quorum of two members gets a warning, unlike a quorum of one or three", () => {
   const voting = (count: number) =>
     warningsIn(
-      site("plain", "n: {count: 3, SIZE}", count).replace("{needs: all of vm}", "{quorum: {postgres: vm}}"),
+      site("plain", "n: {count: 3, SIZE}", count).replace("{needs: all of vm}", "{quorum: {galera: vm}}"),
     );
   expect(voting(2)).toEqual([expect.stringMatching(/^8 services.s.quorum: The quorum of s has two members/)]);
   expect([...voting(1), ...voting(3)]).toEqual([]);

@@ -1,0 +1,45 @@
+/** Warns if a quorum gets the timings of etcd only because its name matches no known kind. */
+import type { Model } from "../model/model.ts";
+import type { Resolved } from "../scenario/index.ts";
+import { pathText } from "../scenario/paths.ts";
+import type { ScenarioFinding } from "./warning.ts";
+
+const ETCD_NAME = /etcd|(^|-)(rke2|k3s)(-|$)/i;
+/** Matches the names of databases that have one primary, and of the tools that fail them over. */
+const DATABASE_NAME =
+  /postgres|patroni|cnpg|stolon|repmgr|sql|maria|oracle|redis|valkey|sentinel|database|(^|[-_/])(pg|db)([-_\d]|$)/i;
+
+export function guessedQuorums({ scenario, values, legacy }: Resolved, model: Model): ScenarioFinding[] {
+  // The format of release 0.1.0 has neither `election-timeout` nor `primary`.
+  if (legacy !== undefined) return [];
+  const written = new Set(values.flatMap(({ path, origin }) => (origin === "set by you" ? [path] : [])));
+  // The management plane of a platform that is based on Kubernetes always runs on etcd.
+  const apiServers = model.clusters.flatMap(({ nodes, management }) =>
+    nodes === undefined || management < 0
+      ? []
+      : (model.services[management].oneOf ?? model.services[management].name),
+  );
+  return Object.entries(scenario.services ?? {}).flatMap(([service, { quorum = {} }]) =>
+    Object.entries(quorum).flatMap(([name, { members, hangsWithHost, isStacked }]): ScenarioFinding[] => {
+      const memberNames = members.flatMap(({ names }) => names);
+      const names = [name, service, ...memberNames];
+      // Only quorums of no known kind that no platform declares hang with their host.
+      if (!hangsWithHost || isStacked || written.has(pathText(["services", service, "election-timeout"])))
+        return [];
+      const suggestsEtcd = apiServers.includes(service) || names.some((each) => ETCD_NAME.test(each));
+      if (ETCD_NAME.test(name) || (suggestsEtcd && !DATABASE_NAME.test(name))) return [];
+      return [
+        {
+          code: "guessed-quorum-kind",
+          parts: [service, ...memberNames],
+          figures: {
+            quorum: name,
+            ...(names.some((each) => DATABASE_NAME.test(each)) && { fix: "primary" }),
+          },
+          path: ["services", service, "quorum", name],
+          atKey: true,
+        },
+      ];
+    }),
+  );
+}
