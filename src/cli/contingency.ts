@@ -73,9 +73,14 @@ Nothing else fails, and no maintenance takes place. An outage is sustained if
 the service is still down at the end of --for, and temporary if the service
 recovers before that. Sets that leave a service short of CPU or memory at any
 time are listed as degrading it. Failure domains that nothing depends on are
-skipped.`;
+skipped.
 
-async function contingency(file: string, options: ContingencyArguments): Promise<void> {
+With several sites, links or replicated data, a disaster-recovery table comes
+first: the recovery time and data loss of each service when a site, link,
+witness or array is lost. Its losses are spread over a week, unless you specify
+--at, and it also shows their repair after --for.`;
+
+async function contingency(file: string, options: ContingencyArguments, command: Command): Promise<void> {
   const [{ model, scenario }] = await readScenarios([file], {}, { variant: options.variant });
   const { contingencyModel } = await import("../model/contingency.ts");
   const { runContingency, SETS_MAX, setsToTry } = await import("../analysis/contingency/contingency.ts");
@@ -106,6 +111,7 @@ async function contingency(file: string, options: ContingencyArguments): Promise
       ...times,
       size,
       kinds: options.of,
+      isTimeFixed: command.getOptionValueSource("at") !== "default",
       seed: options.seed,
       workers: options.workers ?? availableParallelism(),
       folder,

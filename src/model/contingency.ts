@@ -51,7 +51,7 @@ export function contingencyModel(
   { at, apart, duration }: ContingencyTimes,
   size: number,
 ): { model: Model; candidates: readonly Candidate[] } {
-  const quiet = withoutRandomFaults(model);
+  const quiet = withoutOtherFailures(model);
   // Disable manual quorum rebuilds, because the analysis measures the impact of a loss without human help.
   const quorums = model.quorums.map((quorum) => ({ ...quorum, patience: fixed(NEVER) }));
   const cause = model.causes.length;
@@ -110,12 +110,21 @@ export function contingencyModel(
       horizon: at + apart * (size - 1) + duration,
       causes: [...model.causes, "contingency"],
       processes,
-      changes: model.changes.map((change) => ({ ...change, every: NEVER })),
-      commonCauses: quiet.commonCauses.filter((commonCause) => !isRandomStandbyFailure(model, commonCause)),
       script,
-      traces: [],
     },
     candidates,
+  };
+}
+
+/** Returns a copy of `model` without random failures, planned changes, a script or logged outages. */
+export function withoutOtherFailures(model: Model): Model {
+  const quiet = withoutRandomFaults(model);
+  return {
+    ...quiet,
+    changes: model.changes.map((change) => ({ ...change, every: NEVER })),
+    commonCauses: quiet.commonCauses.filter((commonCause) => !isRandomStandbyFailure(model, commonCause)),
+    script: [],
+    traces: [],
   };
 }
 
@@ -136,7 +145,7 @@ function isRandomStandbyFailure(
 /**
  * Returns the domains on which hosts, datastores, services or quorum members depend, directly or indirectly.
  */
-function domainsInUse(model: Model): ReadonlySet<number> {
+export function domainsInUse(model: Model): ReadonlySet<number> {
   const inUse = new Set<number>();
   const open: number[] = [
     ...model.hosts.flatMap(({ requirements }) =>

@@ -11,6 +11,7 @@ import {
   type ContingencyTimes,
   contingencyModel,
 } from "../../model/contingency.ts";
+import { disastersOf } from "../../model/disasters.ts";
 import type { Model } from "../../model/model.ts";
 import { BatchSize } from "../../runner/pool/batch-size.ts";
 import { inOrder } from "../../runner/pool/in-order.ts";
@@ -21,11 +22,13 @@ import { completeFolder } from "../../storage/folder/checksums.ts";
 import { Output } from "../../storage/folder/output.ts";
 import { writeScenario } from "../../storage/run-folder.ts";
 import { writeRows } from "../../storage/write-rows.ts";
+import { RECOVERIES } from "../../tables/schemas/recoveries.ts";
 import { CONTINGENCIES } from "../../tables/tables.ts";
 import { equivalenceClasses } from "./equivalent-hosts.ts";
 import { PooledSets, placementsBySize } from "./placements.ts";
 import { ContingencyError, ContingencyPool } from "./pool.ts";
 import { type Contingency, ContingencyRecord, type ServiceContingencies } from "./record.ts";
+import { type RecoveryTable, recoveryTable } from "./recoveries.ts";
 import { countSets, setsOf } from "./sets.ts";
 
 /**
@@ -42,6 +45,8 @@ export interface ContingencyOptions extends ContingencyTimes {
    */
   readonly size: number;
   readonly kinds: readonly CandidateKind[];
+  /** Whether the disaster-recovery table keeps to the time `at`, instead of covering the week after it. */
+  readonly isTimeFixed?: boolean;
   readonly seed: string;
   readonly workers: number;
   readonly folder: string;
@@ -67,6 +72,8 @@ export interface ContingencyOutcome extends ContingencyTimes {
   readonly services: readonly ServiceContingencies[];
   /** The same analysis of degraded time, in which `interrupting` holds the sets that degrade a service. */
   readonly degradations: readonly ServiceContingencies[];
+  /** The disaster-recovery table, if the scenario has several sites, links or replicated data. */
+  readonly recoveries: RecoveryTable | undefined;
   /** The number of rows written to the contingency table. */
   readonly rows: number;
   readonly timing: { readonly workers: number; readonly wall: number; readonly events: number };
@@ -104,11 +111,15 @@ async function tryAll(
   model: Model,
   options: ContingencyOptions,
 ): Promise<ContingencyOutcome> {
+  const start = performance.now();
+  const disasters = options.kinds.includes("domains") ? disastersOf(model) : [];
   const made = contingencyModel(model, options.kinds, options, options.size);
-  const { seed, apart, duration } = options;
+  const { seed, at, apart, duration } = options;
+  const setup = { model, disasters, seed, at, isSpread: !options.isTimeFixed, duration };
+  const recoveries = disasters.length === 0 ? undefined : await recoveryTable(setup, options);
   const pool = new ContingencyPool({ model: made.model, seed, apart, duration }, options);
   try {
-    return await tryWith(pool, scenario, model, made, options);
+    return await tryWith(pool, scenario, model, made, { ...options, recoveries, start });
   } finally {
     await pool.close();
   }
@@ -119,9 +130,9 @@ async function tryWith(
   scenario: RunScenario,
   model: Model,
   { model: scripted, candidates }: ReturnType<typeof contingencyModel>,
-  options: ContingencyOptions,
+  options: ContingencyOptions & Pick<ContingencyOutcome, "recoveries"> & { readonly start: number },
 ): Promise<ContingencyOutcome> {
-  const { size, kinds, seed, at, apart, duration, version, signal } = options;
+  const { size, kinds, seed, at, apart, duration, version, signal, recoveries } = options;
   const start = performance.now();
   const asked = setsToTry(candidates.length, size, apart);
   const services = model.services.map(({ name }) => name);
@@ -170,6 +181,10 @@ async function tryWith(
     for_s: String(duration),
   };
   const written = await writeRows(join(options.folder, CONTINGENCIES.file), CONTINGENCIES, rows, metadata);
+  if (recoveries !== undefined) {
+    const ofVariant = recoveries.rows.map((row) => ({ variant: model.name, ...row }));
+    await writeRows(join(options.folder, RECOVERIES.file), RECOVERIES, ofVariant, metadata);
+  }
   const outcome: ContingencyOutcome = {
     scenario,
     version,
@@ -186,8 +201,9 @@ async function tryWith(
     placements: placements?.slice(1),
     services: record.byService(),
     degradations: degradations.byService(),
+    recoveries,
     rows: written.rows,
-    timing: { workers: options.workers, wall: secondsSince(start), events },
+    timing: { workers: options.workers, wall: secondsSince(options.start), events },
   };
   writeScenario(options.folder, scenario);
   completeFolder(options.folder, manifest(outcome));
@@ -247,7 +263,7 @@ function tableRow(
 
 /** Returns the contents of run.json. Only `timing` differs between two identical runs. */
 function manifest(outcome: ContingencyOutcome): Record<string, unknown> {
-  const { scenario, timing } = outcome;
+  const { scenario, recoveries, timing } = outcome;
   return {
     ...manifestHead(outcome.version),
     command: "contingency",
@@ -267,7 +283,10 @@ function manifest(outcome: ContingencyOutcome): Record<string, unknown> {
       needs_no_failure: needsNoFailure,
       counts,
     })),
-    tables: { [CONTINGENCIES.file]: outcome.rows },
+    tables: {
+      [CONTINGENCIES.file]: outcome.rows,
+      ...(recoveries && { [RECOVERIES.file]: recoveries.rows.length }),
+    },
     timing: { workers: timing.workers, wall_s: timing.wall, events: timing.events },
   };
 }

@@ -4,6 +4,7 @@ import type {
   ContingencySetup,
   ContingencyTask,
 } from "../../../workers/contingency-task.ts";
+import type { RecoveryReplication, RecoverySetup } from "../../../workers/recovery-task.ts";
 import type { TaskFailure } from "../../../workers/task.ts";
 import { type PoolOptions, WorkerPool } from "../../runner/pool/worker-pool.ts";
 
@@ -19,5 +20,16 @@ export class ContingencyPool extends WorkerPool<ContingencyTask, ContingencyBatc
 
   protected errorOf({ message }: TaskFailure): Error {
     return new ContingencyError(`the simulation of a failure combination failed: ${message}`);
+  }
+}
+
+/** The threads that simulate the disaster-recovery table. A task is the number of a replication. */
+export class RecoveryPool extends WorkerPool<number, RecoveryReplication> {
+  constructor(setup: RecoverySetup, options: PoolOptions) {
+    super("recoveries", setup, options);
+  }
+
+  protected errorOf({ message }: TaskFailure): Error {
+    return new ContingencyError(`the simulation of a disaster failed: ${message}`);
   }
 }

@@ -6,7 +6,7 @@ import { manifestHead } from "../../metrics/estimates/manifest.ts";
 import { cutSetText } from "../views/contingency.ts";
 
 export function contingencyJson(outcome: ContingencyOutcome, folder: string): Record<string, unknown> {
-  const { scenario, candidates, timing } = outcome;
+  const { scenario, candidates, recoveries, timing } = outcome;
   const groupOf = (group: SetGroup<WorstCase>, time = "down_s") => ({
     words: cutSetText(group, candidates),
     size: group.sets[0].parts.length,
@@ -38,6 +38,7 @@ export function contingencyJson(outcome: ContingencyOutcome, folder: string): Re
       degraded_without_failure: outcome.degradations[i].needsNoFailure,
       degraded_with: outcome.degradations[i].interrupting.map((group) => groupOf(group, "degraded_s")),
     })),
+    ...(recoveries && { recoveries: recoveries.rows }),
     timing: { workers: timing.workers, wall_s: timing.wall, events: timing.events },
   };
 }

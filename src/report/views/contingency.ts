@@ -3,6 +3,7 @@ import type { ContingencyOutcome } from "../../analysis/contingency/contingency.
 import type { SetGroup } from "../../analysis/contingency/groups.ts";
 import type { ServiceContingencies, WorstCase } from "../../analysis/contingency/record.ts";
 import type { Candidate, CandidateKind } from "../../model/contingency.ts";
+import { RECOVERIES } from "../../tables/schemas/recoveries.ts";
 import { CONTINGENCIES } from "../../tables/tables.ts";
 import {
   formatCount,
@@ -26,6 +27,7 @@ import {
   text,
   warn,
 } from "../document/document.ts";
+import { recoverySection } from "./recoveries.ts";
 
 /** The row limit for each service and kind of outage. The Arrow file lists every cut set. */
 const ROWS_MAX = 12;
@@ -47,9 +49,10 @@ export function contingencyView(
   folder: string,
   hasUncertainParameters: boolean,
 ): Document {
-  const { scenario, services, degradations, interrupted, finished, asked, timing } = outcome;
+  const { scenario, services, degradations, recoveries, interrupted, finished, asked, timing } = outcome;
   const cutSets = services.flatMap((service, i) => cutSetSection(service, degradations[i], outcome) ?? []);
   const blocks = [
+    recoveries && recoverySection(recoveries, outcome),
     text(
       quiet(setupOf(outcome)),
       interrupted &&
@@ -84,6 +87,7 @@ export function contingencyView(
         `Simulated ${pluralize(finished, "set")} in ${formatWait(timing.wall)} on ${pluralize(timing.workers, "thread")}.`,
       ),
       quiet(`All sets that cause an outage: ${folder}/${CONTINGENCIES.file}`),
+      recoveries && quiet(`Disaster-recovery table: ${folder}/${RECOVERIES.file}`),
     ),
   ];
   return { title: scenario.title, blocks };

@@ -1,0 +1,121 @@
+/**
+ * Computes the disaster-recovery table: for the loss of each site, link, witness and array, the recovery time
+ * and data loss of each service, and whether it needs responders.
+ */
+import type { RecoveryReplication, RecoverySetup } from "../../../workers/recovery-task.ts";
+import type { RecoveryTrial } from "../../engine/disaster-trials.ts";
+import { DISASTER_CASES, type Disaster } from "../../model/disasters.ts";
+import type { Model } from "../../model/model.ts";
+import type { RecoveryObjective, Service } from "../../model/services.ts";
+import { inOrder } from "../../runner/pool/in-order.ts";
+import { type Progress, secondsSince } from "../../runner/pool/progress.ts";
+import type { PoolOptions } from "../../runner/pool/worker-pool.ts";
+import type { RECOVERIES } from "../../tables/schemas/recoveries.ts";
+import type { RowOf } from "../../tables/table.ts";
+import { ContingencyError, RecoveryPool } from "./pool.ts";
+
+/** The largest sample. The worst of 100 replications exceeds the 97th percentile with 95 % confidence. */
+const REPLICATIONS_MAX = 100;
+const REPLICATIONS_MIN = 8;
+/** The budget, as simulated losses times the number of hosts, instances and services. */
+const WORK_MAX = 60_000;
+/** The rounding error in the difference of two simulated times, in seconds. */
+const TOLERANCE = 1e-6;
+
+/** A row of the table. A time is Infinity if the service does not recover, and NaN if it is not simulated. */
+export type Recovery = Omit<RowOf<typeof RECOVERIES>, "variant">;
+
+export interface RecoveryTable {
+  readonly replications: number;
+  /** Whether the replications place the loss at different times of the week. */
+  readonly isSpread: boolean;
+  readonly services: readonly Service[];
+  /** The rows, ordered by loss, case and service. */
+  readonly rows: readonly Recovery[];
+}
+
+/** Simulates the losses of `setup` on worker threads. After an abort, the table has fewer replications. */
+export async function recoveryTable(
+  setup: RecoverySetup,
+  options: PoolOptions & { readonly onProgress?: (progress: Progress) => void },
+): Promise<RecoveryTable> {
+  const { signal, workers, onProgress } = options;
+  const start = performance.now();
+  const planned = replicationsFor(setup.model, setup.disasters);
+  const results: RecoveryReplication[] = [];
+  const pool = new RecoveryPool(setup, options);
+  let started = 0;
+  const next = () => (signal?.aborted || started === planned ? undefined : started++);
+  const run = (replication: number) =>
+    pool.run(replication).catch((error: unknown) => {
+      // An abort closes the pool, which rejects the running tasks. Those rejections are not errors.
+      if (signal?.aborted && !(error instanceof ContingencyError)) return undefined;
+      throw error;
+    });
+  try {
+    for await (const result of inOrder(next, run, 2 * workers)) {
+      if (result === undefined) break;
+      results.push(result);
+      onProgress?.({ phase: "run", done: results.length, of: planned, elapsed: secondsSince(start) });
+    }
+  } finally {
+    await pool.close();
+  }
+  return summarizeRecoveries(setup, results);
+}
+
+function replicationsFor({ hosts, instances, services }: Model, disasters: readonly Disaster[]): number {
+  const work = disasters.length * (hosts.length + instances.length + services.length);
+  return Math.min(REPLICATIONS_MAX, Math.max(REPLICATIONS_MIN, Math.floor(WORK_MAX / work)));
+}
+
+/** Returns the table for `results`. A service has no rows if it is always down before the loss. */
+export function summarizeRecoveries(
+  { model: { services }, disasters, isSpread }: RecoverySetup,
+  results: readonly RecoveryReplication[],
+): RecoveryTable {
+  const rows = disasters.flatMap(({ name, kind }, disaster) =>
+    DISASTER_CASES.flatMap((each) =>
+      services.flatMap((service, index): Recovery[] => {
+        const trials = results.flatMap(
+          ({ wasUp, disasters }) => (wasUp[index] && disasters[disaster][each]?.[index]) || [],
+        );
+        if (trials.length === 0) return [];
+        return [{ loss: name, kind, case: each, service: service.name, ...figuresOf(trials, service) }];
+      }),
+    ),
+  );
+  return { replications: results.length, isSpread, services, rows };
+}
+
+function figuresOf(
+  trials: readonly RecoveryTrial[],
+  service: Service,
+): Omit<Recovery, "loss" | "kind" | "case" | "service"> {
+  const shareOf = (test: (trial: RecoveryTrial) => boolean) => trials.filter(test).length / trials.length;
+  const positive = (values: number[]) => values.filter((value) => value > TOLERANCE).sort((a, b) => a - b);
+  // Of several objectives of one kind, the strictest counts.
+  const above = (values: readonly number[], kind: RecoveryObjective["kind"]) => {
+    const limits = (service.recovery ?? []).flatMap((each) => (each.kind === kind ? each.limit : []));
+    const breaches = values.filter((value) => value > Math.min(...limits) + TOLERANCE);
+    return limits.length === 0 ? Number.NaN : breaches.length / trials.length;
+  };
+  // The upper median is always an observed value, so it is defined if half of the outages do not end.
+  const median = (sorted: readonly number[]) => sorted[sorted.length >> 1] ?? 0;
+  const ofData = (value: number) => (service.hasData ? value : Number.NaN);
+  const outages = positive(trials.map(({ outage }) => outage));
+  const losses = positive(trials.map(({ dataLoss }) => dataLoss));
+  return {
+    replications: trials.length,
+    outage_share: outages.length / trials.length,
+    unrecovered_share: shareOf(({ outage }) => outage === Infinity),
+    recovery_median_s: median(outages),
+    recovery_max_s: outages.at(-1) ?? 0,
+    data_loss_share: ofData(losses.length / trials.length),
+    data_loss_median_s: ofData(median(losses)),
+    data_loss_max_s: ofData(losses.at(-1) ?? 0),
+    people_share: shareOf(({ needsPeople }) => needsPeople),
+    rto_breach_share: above(outages, "rto"),
+    rpo_breach_share: ofData(above(losses, "rpo")),
+  };
+}

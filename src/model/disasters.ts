@@ -1,0 +1,174 @@
+/** Selects the losses that a disaster-recovery review examines, and builds the model that simulates them. */
+import { fixed } from "../kernel/distributions.ts";
+import { domainsInUse, withoutOtherFailures } from "./contingency.ts";
+import type { FailureProcess } from "./failures.ts";
+import type { Model } from "./model.ts";
+import type { ScriptedEvent } from "./script.ts";
+import type { Part } from "./services.ts";
+
+export const DISASTER_KINDS = ["site", "link", "witness", "array", "host"] as const;
+export type DisasterKind = (typeof DISASTER_KINDS)[number];
+
+/**
+ * The ways in which each loss is examined:
+ * - "down": the components fail and keep their data.
+ * - "failed-failover": the same, but every failover that can fail does.
+ * - "returned": the time after components that were down are repaired.
+ * - "destroyed": the components fail, and the disks in them are lost.
+ * - "rebuilt": the time after destroyed components return with empty disks.
+ */
+export const DISASTER_CASES = ["down", "failed-failover", "returned", "destroyed", "rebuilt"] as const;
+export type DisasterCase = (typeof DISASTER_CASES)[number];
+
+export interface Disaster {
+  readonly name: string;
+  readonly kind: DisasterKind;
+  /** The hosts or domains that fail together. */
+  readonly parts: readonly Part[];
+  /** If set, only the one of `parts` fails that is the host of this instance at the time. */
+  readonly hostOf?: number;
+}
+
+export interface DisasterModel {
+  readonly model: Model;
+  /** Returns the index of the scripted event that takes `part` down, or destroys it. */
+  readonly eventOf: (part: Part, isDestroyed: boolean) => number;
+}
+
+/** Returns the losses to examine. The list is empty unless the scenario is designed to survive a disaster. */
+export function disastersOf(model: Model): Disaster[] {
+  const { domains, services } = model;
+  const inUse = [...domainsInUse(model)].sort((a, b) => a - b);
+  const ofLevel = (level: string) => inUse.filter((domain) => domains[domain].level === level);
+  const witnesses = witnessesOf(model);
+  const isWitness = (domain: number) =>
+    witnesses.some(({ kind, index }) => kind === "domain" && index === domain);
+  const links = ofLevel("site-link");
+  const isRelevant =
+    ofLevel("site").length > 1 ||
+    links.length > 0 ||
+    services.some(({ hasData, recovery = [] }) => hasData || recovery.length > 0);
+  if (!isRelevant || services.length === 0) return [];
+  const loss = (kind: DisasterKind, parts: readonly Part[]): Disaster => ({
+    name: parts.map(({ kind, index }) => (kind === "host" ? model.hosts : domains)[index].name).join(" + "),
+    kind,
+    parts,
+  });
+  const each = (kind: DisasterKind, list: readonly number[]) =>
+    list.map((index) => loss(kind, [asPart(index)]));
+  // Without two sites, the largest locations of which there are several take their role.
+  const places = ["site", "zone", "room"].map((level) => ofLevel(level).filter((place) => !isWitness(place)));
+  const sites = new Set([...places[0], ...(places.find(({ length }) => length > 1) ?? [])]);
+  return [
+    ...each("site", [...sites]),
+    ...each("link", links),
+    ...witnesses.map((part) => loss("witness", [part])),
+    ...each("array", ofLevel("array")),
+    ...hostLosses(model),
+  ];
+}
+
+function asPart(index: number): Part {
+  return { kind: "domain", index };
+}
+
+/** Returns the hosts and domains that vote for a datastore or quorum and have no other role. */
+function witnessesOf(model: Model): Part[] {
+  const voters = [
+    ...model.stores.flatMap((store) => (store.kind === "replicated" && store.witnessAt) || []),
+    ...model.quorums.flatMap(({ members }) => members.filter(({ kind }) => kind === "domain")),
+  ];
+  return [...new Map(voters.map((part) => [`${part.kind} ${part.index}`, part])).values()];
+}
+
+/** Returns the loss of the host of each primary, which is the most frequent reason for a failover. */
+function hostLosses({ data = [], services, hosts, instances, groups, clusters }: Model): Disaster[] {
+  const losses = services.flatMap(({ hasData, terms, oneOf }, service): Disaster[] => {
+    // The first of a set of identical services represents the others.
+    if (!hasData || (oneOf !== undefined && services[service - 1]?.oneOf === oneOf)) return [];
+    const [primary] = data.find((each) => each.service === service)?.members ?? [];
+    if (primary?.kind === "host")
+      return [{ name: hosts[primary.index].name, kind: "host", parts: [primary] }];
+    // Without a primary, a single instance that the service needs has the same role.
+    const singles = terms.flatMap(({ parts }) => (parts.length === 1 ? parts : []));
+    const holder = (primary === undefined ? singles : [primary]).find(({ kind }) => kind === "instance");
+    if (holder === undefined) return [];
+    const { name, group } = instances[holder.index];
+    const parts = clusters[groups[group].cluster].hosts.map((index): Part => ({ kind: "host", index }));
+    return [{ name: `host of ${name}`, kind: "host", parts, hostOf: holder.index }];
+  });
+  return [...new Map(losses.map((loss) => [loss.name, loss])).values()];
+}
+
+/** Returns whether the destruction of a disaster's components is examined besides their outage. */
+export function isDestructible({ services }: Model, { kind }: Disaster): boolean {
+  return kind !== "link" && kind !== "witness" && services.some(({ hasData }) => hasData);
+}
+
+/** Returns whether a failover of `model` may or may not fail. */
+export function hasFallibleFailover({ data = [] }: Model): boolean {
+  return data.some(({ failover: { failureChance } }) => failureChance > 0 && failureChance < 1);
+}
+
+/**
+ * Returns a model in which only the components of `disasters` fail, when the caller runs their events. Steps
+ * of a recovery that fail by chance always succeed, so that no rare draw decides the worst case. The
+ * exception is a failover, which always fails if it can and `failoversFail` is set.
+ */
+export function disasterModel(
+  model: Model,
+  disasters: readonly Disaster[],
+  failoversFail: boolean,
+): DisasterModel {
+  const quiet = withoutOtherFailures(model);
+  const never = fixed(Number.POSITIVE_INFINITY);
+  const cause = model.causes.length;
+  const processes = quiet.processes.map(
+    ({ atStart, ...process }): FailureProcess => ({ ...process, ...(atStart?.chance === 1 && { atStart }) }),
+  );
+  const script: ScriptedEvent[] = [];
+  const firstEvent = new Map<string, number>();
+  for (const part of disasters.flatMap(({ parts }) => parts)) {
+    const key = `${part.kind} ${part.index}`;
+    if (firstEvent.has(key)) continue;
+    firstEvent.set(key, script.length);
+    const owner = part.kind === "host" ? "host" : "domain";
+    const { name } = (owner === "host" ? model.hosts : model.domains)[part.index];
+    for (const diskLoss of [0, 1]) {
+      const process = {
+        owner,
+        subject: part.index,
+        cause,
+        lifetime: never,
+        repair: never,
+        crew: -1,
+      } as const;
+      const index = processes.push({ ...process, name: `disaster|${name}|${diskLoss}`, diskLoss }) - 1;
+      script.push({ at: Infinity, cause, part, processes: [index], instances: [], maintenance: [] });
+    }
+  }
+  const rounded = failoversFail ? Math.ceil : Math.floor;
+  return {
+    model: {
+      ...quiet,
+      causes: [...model.causes, "disaster"],
+      processes,
+      script,
+      groups: model.groups.map((group) => ({
+        ...group,
+        startFailures: group.startFailures.filter(({ chance }) => chance === 1),
+      })),
+      stores: model.stores.map((store) =>
+        store.kind === "replicated" ? { ...store, salvageChance: Math.floor(store.salvageChance) } : store,
+      ),
+      ...(model.data && {
+        data: model.data.map(({ failover, ...data }) => ({
+          ...data,
+          failover: { ...failover, failureChance: rounded(failover.failureChance) },
+        })),
+      }),
+    },
+    eventOf: ({ kind, index }, isDestroyed) =>
+      Number(firstEvent.get(`${kind} ${index}`)) + Number(isDestroyed),
+  };
+}

@@ -1,0 +1,169 @@
+/** The disaster-recovery table of `quorate contingency`, with a group of rows for each loss. */
+import type { Recovery, RecoveryTable } from "../../analysis/contingency/recoveries.ts";
+import { RECOVERY_MAX } from "../../engine/disaster-trials.ts";
+import type { ContingencyTimes } from "../../model/contingency.ts";
+import type { DisasterCase } from "../../model/disasters.ts";
+import type { Service } from "../../model/services.ts";
+import { formatDuration, formatWholePercent, pluralize } from "../../text/format/format.ts";
+import { grouped } from "../../text/format/grouped.ts";
+import { rough, TIME } from "../../text/format/rough.ts";
+import {
+  type Blocks,
+  type Cell,
+  groupedTable,
+  quiet,
+  type RowGroup,
+  section,
+  text,
+} from "../document/document.ts";
+
+/** The case from which each other case must differ to be shown. */
+const COMPARED_WITH: Partial<Record<DisasterCase, DisasterCase>> = {
+  destroyed: "down",
+  rebuilt: "returned",
+};
+
+export function recoverySection(table: RecoveryTable, times: ContingencyTimes): Blocks {
+  const { rows, services } = table;
+  const groups = grouped(rows, ({ loss }) => loss).flatMap(([, ofLoss]) =>
+    groupsOf(ofLoss, services, times.duration),
+  );
+  const shown = groups.flatMap((group) => group.rows);
+  return (
+    rows.length > 0 &&
+    section(
+      { title: "Disaster recovery" },
+      groupedTable("Recovery of each service from each loss", groups, [
+        ["service", ({ service }) => service],
+        ["chance of outage", ({ outage_share }) => (outage_share === 0 ? "none" : percent(outage_share))],
+        ["recovery time (worst)", recoveryCell],
+        ["data lost (worst)", dataLossCell],
+        ["people needed", peopleCell],
+        ["exceeds", breachCell],
+      ]),
+      text(...notesOn(table, shown, times).map(quiet)),
+    )
+  );
+}
+
+/** Returns the groups for one loss: its effect on all services, and then what differs in the other cases. */
+function groupsOf(
+  rows: readonly Recovery[],
+  services: readonly Service[],
+  duration: number,
+): RowGroup<Recovery>[] {
+  const byCase = new Map(grouped(rows, (row) => row.case));
+  return [...byCase].map(([each, all]) => {
+    const others = byCase.get(COMPARED_WITH[each] ?? each) ?? all;
+    const listed = all.filter((row, i) => {
+      if (each === "failed-failover") return row.people_share > 0;
+      return isAffected(row) && (others === all || differ(row, others[i]));
+    });
+    const spared = each === "down" ? all.filter((row) => !isAffected(row)) : [];
+    return {
+      title: titleOf(all[0], duration),
+      rows: [...worstOfSets(listed, services), ...asOneRow(spared, listed.length === 0)],
+    };
+  });
+}
+
+function titleOf({ loss, case: each }: Recovery, duration: number): string {
+  const [is, returns] = loss.includes(" + ") ? ["are", "return"] : ["is", "returns"];
+  return {
+    down: `${loss} ${is} down`,
+    "failed-failover": `${loss} ${is} down, and the failover fails`,
+    returned: `${loss} ${returns} after ${formatDuration(duration)}`,
+    destroyed: `${loss} ${is} destroyed`,
+    rebuilt: `${loss} ${returns} without data after ${formatDuration(duration)}`,
+  }[each];
+}
+
+function isAffected({ outage_share, data_loss_share }: Recovery): boolean {
+  return outage_share > 0 || data_loss_share > 0;
+}
+
+/** Returns whether two rows would look different. */
+function differ(a: Recovery, b: Recovery): boolean {
+  const [first, second] = [a, b].map((row) =>
+    JSON.stringify([recoveryCell(row), dataLossCell(row), peopleCell(row), breachCell(row)]),
+  );
+  return first !== second;
+}
+
+/** Replaces the rows of each set of identical services by that of its worst member. */
+function worstOfSets(rows: readonly Recovery[], services: readonly Service[]): Recovery[] {
+  const setOf = new Map(services.map(({ name, oneOf = name }) => [name, oneOf]));
+  return grouped(rows, ({ service }) => setOf.get(service)).map(([set, members]) => {
+    const worst = members.reduce((a, b) =>
+      (b.recovery_max_s - a.recovery_max_s || b.data_loss_max_s - a.data_loss_max_s) > 0 ? b : a,
+    );
+    return members.length === 1 ? worst : { ...worst, service: `${set} (worst of ${members.length})` };
+  });
+}
+
+/** Returns one row for all the services that a loss does not affect. */
+function asOneRow(spared: readonly Recovery[], isAll: boolean): readonly Recovery[] {
+  if (spared.length < 2) return spared;
+  const example = spared.find(({ data_loss_share }) => data_loss_share === 0) ?? spared[0];
+  return [{ ...example, service: isAll ? "all services" : `${spared.length} others` }];
+}
+
+/** Formats a share, which is 0 % or 100 % only if it is exactly that. */
+function percent(share: number): string {
+  return formatWholePercent(share === 1 ? 1 : Math.min(0.99, Math.max(0.01, share)));
+}
+
+function typicalAndWorst(typical: string, worst: string): Cell {
+  return { estimate: typical, interval: worst === typical ? "" : worst };
+}
+
+function recoveryCell(row: Recovery): Cell | undefined {
+  const { outage_share, unrecovered_share, recovery_median_s, recovery_max_s } = row;
+  if (outage_share === 0) return undefined;
+  const endless = isAfterRepair(row) ? `over ${formatDuration(RECOVERY_MAX)}` : "until repaired";
+  const time = (seconds: number) => (seconds === Infinity ? endless : rough(seconds, TIME));
+  const cell = typicalAndWorst(time(recovery_median_s), time(recovery_max_s));
+  return unrecovered_share > 0 ? { ...cell, tone: "bad" } : cell;
+}
+
+function isAfterRepair(row: Recovery): boolean {
+  return row.case === "returned" || row.case === "rebuilt";
+}
+
+function dataLossCell({ data_loss_share, data_loss_median_s, data_loss_max_s }: Recovery): Cell | undefined {
+  if (Number.isNaN(data_loss_share)) return undefined;
+  const time = (seconds: number) =>
+    seconds === 0 ? "none" : seconds === Infinity ? "all" : rough(seconds, TIME);
+  return typicalAndWorst(time(data_loss_median_s), time(data_loss_max_s));
+}
+
+function peopleCell(row: Recovery): string | undefined {
+  const { outage_share, unrecovered_share, people_share } = row;
+  if (outage_share === 0) return undefined;
+  if (unrecovered_share === outage_share) return "to repair";
+  if (people_share === 0) return unrecovered_share > 0 ? "to repair" : "no";
+  // Half a replication covers the rounding error of the sum.
+  const isAlways = people_share + unrecovered_share > outage_share - 0.5 / row.replications;
+  return isAlways ? "yes" : "at times";
+}
+
+function breachCell({ rto_breach_share, rpo_breach_share }: Recovery): Cell | undefined {
+  const breached = [...(rto_breach_share > 0 ? ["RTO"] : []), ...(rpo_breach_share > 0 ? ["RPO"] : [])];
+  return breached.length === 0 ? undefined : { estimate: breached.join(", "), interval: "", tone: "bad" };
+}
+
+function notesOn(
+  { replications, isSpread, services }: RecoveryTable,
+  shown: readonly Recovery[],
+  { at }: ContingencyTimes,
+): string[] {
+  const when = isSpread ? "at different times of the week" : `${formatDuration(at)} after Monday 00:00`;
+  const hasData = services.filter((service) => service.hasData).length;
+  return [
+    `Each loss was simulated in ${pluralize(replications, "replication")}, ${when}. Times are the median of the replications with an outage or data loss, with the worst in parentheses.`,
+    shown.some((row) => row.case !== "down") &&
+      "The other cases of a loss list only what changes. After a return, times count from the return.",
+    hasData < services.length &&
+      "Data loss is simulated only for services that depend on a primary, a backup or asynchronous replication.",
+  ].filter((note) => note !== false);
+}

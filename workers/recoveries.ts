@@ -1,0 +1,20 @@
+/**
+ * The entry point of a worker thread for the disaster-recovery table. The logic is in recovery-task.ts, so
+ * that it can be tested in-process.
+ */
+import { workerData } from "piscina";
+import { type RecoveryReplication, RecoverySimulator } from "./recovery-task.ts";
+import { type TaskFailure, toTaskFailure } from "./task.ts";
+
+let simulator: RecoverySimulator | undefined;
+
+export default function recoveries(
+  replication: number,
+): { readonly ok: true; readonly value: RecoveryReplication } | TaskFailure {
+  try {
+    simulator ??= new RecoverySimulator(workerData);
+    return { ok: true, value: simulator.run(replication) };
+  } catch (error) {
+    return toTaskFailure(error);
+  }
+}
