@@ -24,8 +24,8 @@ export interface RunOptions {
   readonly method?: Method;
   /**
    * The number of replications. By default, the run continues until the downtime of each service with an SLO
-   * (or of every service, if none has one) is within ±5 % or a work limit is reached; with `method: "plain"`,
-   * the default is 200.
+   * (or of every service, if none has one) is within ±5 % or a work limit is reached. The same applies to its
+   * chance of losing data. With `method: "plain"`, the default is 200, or as many as an RTO or RPO needs.
    */
   readonly replications?: number;
   /**

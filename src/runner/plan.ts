@@ -1,6 +1,7 @@
 /** Determines the initial number of replications of a run. */
 
 import { legacyGoal } from "../compat/api/run-defaults.ts";
+import { Exceedances } from "../metrics/accumulators/exceedances.ts";
 import { type RunAccumulator, summarizeModel } from "../metrics/accumulators/run-accumulator.ts";
 import { unseenOverloadShare } from "../metrics/definitions/service/degraded.ts";
 import {
@@ -13,7 +14,6 @@ import type { RecoveryObjective } from "../model/services.ts";
 import { momentsOf } from "../statistics/moments.ts";
 import { log } from "../statistics/numerics/elementary.ts";
 import { HALVES } from "../statistics/uncertainty/parameter-samples.ts";
-import { YEAR } from "../text/units.ts";
 import type { SamplingSetup } from "./method.ts";
 import type { RunnerOptions } from "./options.ts";
 import { planReplications, REPLICATIONS_MIN } from "./pilot.ts";
@@ -84,27 +84,41 @@ export function withDegradedSlos(plan: Plan, { model, services }: RunAccumulator
 /** The factor by which a run of the default size may exceed its limit on effort to confirm an RTO or RPO. */
 const CONFIRMATION_EFFORT = 3;
 
-/** Extends a run of the default size until it can confirm each RTO and RPO that was hardly ever breached. */
+/**
+ * The bound that a run of the default size seeks for the annual chance of a data loss that it did not see.
+ */
+const UNSEEN_LOSS_CHANCE = 0.01;
+
+/**
+ * Extends a run of the default size until it can confirm each RTO and RPO that was hardly ever breached, and
+ * has a useful bound for each service that hardly ever lost data.
+ */
 export function withRecoverySlos(plan: Plan, { services }: RunAccumulator, confidence: number): Plan {
   const { goal, step = 1 } = plan;
   if (goal === undefined || !isDefaultGoal(goal)) return plan;
   const most = Math.min(CONFIRMATION_EFFORT * goal.maximum, DEFAULT_PRECISION_GOAL.maximum);
-  const needs = services.flatMap(({ recovery, observed }) =>
+  const needs = services.flatMap(({ recovery }) =>
     recovery
       .filter(({ breaches }) => replicationsExceeding(breaches) < REPLICATIONS_WITH_EVENTS_MIN)
-      .map(({ slo }) => step * Math.ceil(needToConfirm(slo, observed, confidence) / step))
+      .map(({ slo, breaches }) => step * Math.ceil(needToConfirm(slo, breaches, confidence) / step))
       .filter((need) => need <= most),
   );
-  return { ...plan, replications: Math.max(plan.replications, ...new Set(needs)) };
+  const bounds = serviceGoals(goal, services.length).map(({ index }) => {
+    const { losses } = services[index];
+    const isRare = losses !== undefined && replicationsExceeding(losses.any) < REPLICATIONS_WITH_EVENTS_MIN;
+    return isRare ? replicationsToConfirm(UNSEEN_LOSS_CHANCE, losses.any.repeats, confidence) : 0;
+  });
+  const confirming = { ...plan, replications: Math.max(plan.replications, ...new Set(needs)) };
+  return withAtLeast(confirming, Math.max(0, ...new Set(bounds)));
 }
 
-/** Returns the replications of `observed` seconds that confirm an RTO or RPO if none of them breaches it. */
+/** Returns the number of replications that confirm an RTO or RPO if none of them breaches it. */
 function needToConfirm(
   { years, isScripted }: RecoveryObjective,
-  observed: number,
+  { repeats }: Exceedances,
   confidence: number,
 ): number {
-  return isScripted ? 0 : replicationsToConfirm(1 - years, Math.max(1, YEAR / observed), confidence);
+  return isScripted ? 0 : replicationsToConfirm(1 - years, repeats, confidence);
 }
 
 /** Raises the replications of `plan` to `least`, as far as its goal's maximum allows. */
@@ -126,7 +140,9 @@ function goalOf(
   if (typeof goal === "number" || goal.events === undefined) return goal;
   if (eventsPerReplication === undefined) {
     const slos = model.services.flatMap(({ recovery = [] }) => recovery);
-    const needs = slos.map((slo) => needToConfirm(slo, model.horizon - model.warmUp, confidence));
+    const needs = slos.map((slo) =>
+      needToConfirm(slo, new Exceedances(slo, model.warmUp, model.horizon), confidence),
+    );
     return Math.max(DEFAULT_REPLICATION_COUNT, ...new Set(needs.filter((need) => need <= goal.maximum)));
   }
   const affordable = Math.max(REPLICATIONS_MIN, Math.ceil(goal.events / eventsPerReplication));

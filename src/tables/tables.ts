@@ -19,6 +19,7 @@ import { METRICS } from "./schemas/metrics.ts";
 import { MIGRATIONS } from "./schemas/migrations.ts";
 import { OUTAGES } from "./schemas/outages.ts";
 import { PARTS } from "./schemas/parts.ts";
+import { RECOVERIES } from "./schemas/recoveries.ts";
 import { REPLICATIONS } from "./schemas/replications.ts";
 import { RISKS } from "./schemas/risks.ts";
 import { SENSITIVITY } from "./schemas/sensitivity.ts";
@@ -42,6 +43,7 @@ export {
   MIGRATIONS,
   OUTAGES,
   PARTS,
+  RECOVERIES,
   REPLICATIONS,
   RISKS,
   SENSITIVITY,
@@ -72,5 +74,6 @@ export const TABLES: readonly Table[] = [
   INCIDENTS,
   MIGRATIONS,
   CONTINGENCIES,
+  RECOVERIES,
   SENSITIVITY,
 ];

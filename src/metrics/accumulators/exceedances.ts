@@ -1,5 +1,7 @@
 /** Accumulates how often an outage or a loss of data is longer than a limit, per replication. */
+
 import { NONE } from "../../kernel/none.ts";
+import type { RecoveryObjective } from "../../model/services.ts";
 import { YEAR } from "../../text/units.ts";
 import { NumberList } from "./number-list.ts";
 import { wholeYears } from "./yearly-downtime.ts";
@@ -26,11 +28,17 @@ export class Exceedances {
   readonly #branches = new Set<number>();
 
   /** Times are in seconds. If `isScripted` is set, the chance refers to a replication instead of a year. */
-  constructor(limit: number, warmUp: number, horizon: number, isScripted = false) {
+  constructor(
+    { kind, limit, isScripted }: Omit<RecoveryObjective, "years">,
+    warmUp: number,
+    horizon: number,
+  ) {
     this.#limit = limit * (1 + ROUNDING);
     this.#warmUp = warmUp;
-    this.#observed = horizon - warmUp;
-    const years = isScripted ? 0 : wholeYears(this.#observed);
+    const years = isScripted ? 0 : wholeYears(horizon - warmUp);
+    // An outage that begins within its limit of the horizon cannot exceed it, which matters in a short run.
+    const isCutShort = kind === "rto" && years === 0 && !isScripted;
+    this.#observed = horizon - warmUp - (isCutShort ? limit : 0);
     this.periods = Math.max(1, years);
     this.#period = years > 0 ? YEAR : Infinity;
     this.repeats = years > 0 || isScripted ? 1 : YEAR / this.#observed;

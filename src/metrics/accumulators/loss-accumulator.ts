@@ -39,7 +39,7 @@ export class LossAccumulator {
   readonly #lossesMax: number;
 
   constructor(warmUp: number, horizon: number, lossesMax = LOSSES_MAX) {
-    this.any = new Exceedances(0, warmUp, horizon);
+    this.any = new Exceedances({ kind: "rpo", limit: 0 }, warmUp, horizon);
     this.#lossesMax = lossesMax;
   }
 

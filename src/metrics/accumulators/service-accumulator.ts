@@ -74,7 +74,7 @@ export class ServiceAccumulator {
     this.losses = hasData && new LossAccumulator(warmUp, horizon, outagesMax);
     this.recovery = recovery.map((slo) => ({
       slo,
-      breaches: new Exceedances(slo.limit, warmUp, horizon, slo.isScripted),
+      breaches: new Exceedances(slo, warmUp, horizon),
     }));
     this.counted = budgets.map((slo) => new CountedDowntime(slo, warmUp, horizon));
     this.observed = horizon - warmUp;

@@ -29,7 +29,7 @@ import { addInstances } from "./instances.ts";
 import { checkLateHosts } from "./late-hosts.ts";
 import { ModelTooLargeError, SizeLimits } from "./limits.ts";
 import { checkNesting } from "./nesting.ts";
-import { withScriptedWindows } from "./objectives.ts";
+import { checkRecoveryObjectives, withScriptedWindows } from "./objectives.ts";
 import { ASSUMED_RESPONSE, compileCrews } from "./people.ts";
 import { compileOutages } from "./recorded-outages.ts";
 import { addInitialPlacement, compileRules } from "./rules.ts";
@@ -98,6 +98,8 @@ function runCompiler(resolved: Resolved): { model: Model; compilation: Compilati
     const model = assemble(compilation, resolved);
     throwIfInvalid();
     const selected = scenario.only === undefined ? model : ONLY[scenario.only](model);
+    checkRecoveryObjectives(compilation, selected);
+    throwIfInvalid();
     return { model: withScriptedWindows(selected), compilation };
   } catch (error) {
     throw error instanceof ModelTooLargeError ? scenarioError(source, [error.diagnostic]) : error;

@@ -41,14 +41,30 @@ export function compileObjectives(
   };
 }
 
-/** Reports each service of `model` that has an `rpo` but no data whose loss is simulated. */
-export function checkRecoveryPoints(compilation: Compilation, { services }: Model): void {
-  for (const { name, oneOf = name, hasData, recovery = [] } of services)
+/** The least observed time as a multiple of an RTO. The horizon cuts off the outages that begin late. */
+const RTOS_PER_HORIZON = 10;
+
+/** Reports the RTOs and RPOs of `model` that no simulation of it could find to be breached. */
+export function checkRecoveryObjectives(compilation: Compilation, model: Model): void {
+  const { services, horizon, warmUp } = model;
+  const reported = new Set<string>();
+  for (const { name, oneOf = name, hasData, recovery = [] } of services) {
+    if (recovery.length === 0 || reported.has(oneOf)) continue;
+    reported.add(oneOf);
+    const path = ["services", oneOf, "objective"];
     if (!hasData && recovery.some(({ kind }) => kind === "rpo"))
       compilation.report(
-        ["services", oneOf, "objective"],
+        path,
         `"rpo" limits the loss of data, but ${oneOf} has no data that can be lost; give it or a service that it needs a "primary" or a "backup", such as backup: {every: 1d, restore: 4h}`,
       );
+    const least =
+      RTOS_PER_HORIZON * Math.max(...recovery.map(({ kind, limit }) => (kind === "rto" ? limit : 0)));
+    if (horizon - warmUp < least && !isScriptOnly(model))
+      compilation.report(
+        path,
+        `"rto" needs a horizon that is ${RTOS_PER_HORIZON} times as long after the warm-up, because the horizon cuts outages short; specify horizon: ${Math.ceil((least + warmUp) / DAY)}d or longer`,
+      );
+  }
 }
 
 function limitsMeanOfAllDowntime({ windows, years, hours, excludesMaintenance }: BudgetObjective): boolean {

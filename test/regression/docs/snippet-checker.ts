@@ -22,7 +22,7 @@ clusters:
     hosts: {esx: {count: 8, in: rack}}
     instances: {control-plane: {count: 3}, worker: {count: 3}}
 changes: {patches: {to: prod, every: 30d}}
-services: {kubernetes-api: {quorum: {etcd: control-plane}}, capacity: {needs: worker}}
+services: {kubernetes-api: {quorum: {etcd: control-plane}}, capacity: {needs: worker, backup: {every: 1d}}}
 `);
 
 /** The files that snippets may name. */

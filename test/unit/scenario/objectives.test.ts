@@ -64,3 +64,42 @@ test("a horizon that cannot decide the SLO is refused with one that can", () => 
   expect(() => serviceWith("{availability: 99%, window: 30d, windows: 90%}", others)).toThrow("horizon: 32d");
   expect(() => serviceWith("{availability: 99%, hours: Fri}", "horizon: 1d")).toThrow("horizon: 7d");
 });
+
+test("an RTO and an RPO are separate SLOs, which 99 % of years must meet unless `years` differs", () => {
+  const crashes = "{h: {count: 1, failures: {crash: {mtbf: 1y, repair: 1h}}}}";
+  const text = `clusters: {c: {platform: plain, hosts: ${crashes}}}
+services: {s: {needs: h, backup: {every: 1d}, objective: [{availability: 99.9%, rto: 90m, rpo: 0s}, {rto: 1d, years: 99.9%}]}}`;
+  expect(slosOf(compile(parseScenario(text, "test.yaml")).services[0]).map(({ words }) => words)).toEqual([
+    "99.9 %",
+    "RTO 90 min in 99 % of years",
+    "RPO 0 s in 99 % of years",
+    "RTO 1 d in 99.9 % of years",
+  ]);
+});
+
+test.each([
+  ["{rpo: 5m}", /test.yaml:3:.*s has no data that can be lost/],
+  ["{rto: 0s}", /test.yaml:3:.*rto/],
+  ["{rto: 60}", /test.yaml:3:.*rto/],
+  ["{rpo: -5m}", /test.yaml:3:.*rpo/],
+  ["{rto: {unknown: 1h..2h}}", /test.yaml:3:.*rto/],
+  ["{rto: 1h, years: 100%}", /every year/],
+  ["{rto: 1h, excluding: maintenance}", /"excluding" cannot apply/],
+  ["{rto: 1h, window: 30d}", /"window" cannot apply/],
+  ["[{rto: 1h}, {rto: 60m, years: 99%}]", /the same SLO twice/],
+])("the recovery objective %s is refused", (objective, message) => {
+  expect(() => serviceWith(objective)).toThrow(message);
+});
+
+test("an RTO that the horizon would hide is refused, unless a script decides", () => {
+  const site = (host: string, script = ""): string => `horizon: 3d
+clusters: {c: {platform: plain, hosts: {h: ${host}}}}
+services: {s: {needs: h, objective: {rto: 2d}}}
+${script}`;
+  const random = site("{count: 1, failures: {crash: {mtbf: 1y, repair: 1w}}}");
+  expect(() => compile(parseScenario(random, "test.yaml"))).toThrow("horizon: 20d or longer");
+  const scripted = site("1", "script: [{at: 1h, fail: h}]");
+  expect(compile(parseScenario(scripted, "test.yaml")).services[0].recovery).toMatchObject([
+    { isScripted: true },
+  ]);
+});

@@ -4,7 +4,9 @@
  * noticed, or of 6 % with ten times as many replications in `npm run prove`. One comparison in 16,000 would
  * fail by chance, but the seeds are fixed.
  */
+
 import { expect } from "vitest";
+import type { Interval } from "../../../src/statistics/interval.ts";
 import { recordZScore } from "../../support/measurements.ts";
 import { mean, standardError } from "../../support/simulate.ts";
 
@@ -42,4 +44,12 @@ function check(observations: readonly number[], scale: number, expected: number,
   recordZScore(z);
   expect(Math.abs(z), `${z.toFixed(2)} standard errors off`).toBeLessThan(Z_MAX);
   expect(error / (scale === 0 ? expected : scale), "relative standard error").toBeLessThan(precision);
+}
+
+/** Expects `exact` within twice the interval's margins, and the interval within `precision` of `exact`. */
+export function expectInterval(interval: Interval | undefined, exact: number, precision = 0.25): void {
+  const { estimate = Number.NaN, lower = 0, upper = 0 } = interval ?? {};
+  expect(exact).toBeGreaterThanOrEqual(2 * lower - estimate - 0.002 * exact);
+  expect(exact).toBeLessThanOrEqual(2 * upper - estimate + 0.002 * exact);
+  expect((upper - lower) / 2).toBeLessThan(precision * exact);
 }

@@ -2,16 +2,17 @@
  * Compares the error budgets and breach chances of windowed SLOs with closed forms, for plain Monte Carlo
  * and for importance sampling. A budget of 99.9 % of 30 days is 43.2 min.
  */
+
 import { describe, expect, test } from "vitest";
 import { mean as meanOf } from "../../../src/kernel/distributions.ts";
 import { sloValues } from "../../../src/metrics/definitions/service/slo-values.ts";
 import { sampledModel } from "../../../src/scenario/uncertainty/sampled-model.ts";
-import type { Interval } from "../../../src/statistics/interval.ts";
 import { PARAMETER_SAMPLES } from "../../../src/statistics/uncertainty/parameter-samples.ts";
 import { DAY } from "../../../src/text/units.ts";
 import { provedTest } from "../../support/cases.ts";
 import { estimateServices } from "../../support/estimate-services.ts";
 import { mean } from "../../support/simulate.ts";
+import { expectInterval } from "./expect-exact.ts";
 
 const MONTHLY = "availability: 99.9%, window: 30d";
 
@@ -20,14 +21,6 @@ clusters: {c: {platform: plain, hosts: {h: {count: 1, failures: {crash: {${failu
 services: {s: {needs: h, objective: ${objective}}}
 ${others}
 `;
-
-/** Expects `exact` within twice the interval's margins, and the interval within `precision` of `exact`. */
-function expectExact(interval: Interval | undefined, exact: number, precision = 0.25): void {
-  const { estimate = Number.NaN, lower = 0, upper = 0 } = interval ?? {};
-  expect(exact).toBeGreaterThanOrEqual(2 * lower - estimate - 0.002 * exact);
-  expect(exact).toBeLessThanOrEqual(2 * upper - estimate + 0.002 * exact);
-  expect((upper - lower) / 2).toBeLessThan(precision * exact);
-}
 
 const atLeastTwo = (mean: number): number => 1 - Math.exp(-mean) * (1 + mean);
 
@@ -64,9 +57,9 @@ describe.each([
     const [{ estimates, verdict }] = thresholdsOf(site("mtbf: 120d, mttr: 30m", `{${MONTHLY}}`));
     const chance = exponentialSumAbove(0.25, 43.2 / 30);
     expect(estimates?.allowed?.estimate).toBeCloseTo(43.2 * 60);
-    expectExact(estimates?.used, (0.25 * 30) / 43.2);
-    expectExact(estimates?.windowBreach, chance);
-    expectExact(estimates?.yearBreach, 1 - (1 - chance) ** 12);
+    expectInterval(estimates?.used, (0.25 * 30) / 43.2);
+    expectInterval(estimates?.windowBreach, chance);
+    expectInterval(estimates?.yearBreach, 1 - (1 - chance) ** 12);
     expect(verdict).toBe("met");
   });
 
@@ -75,10 +68,10 @@ describe.each([
     () => {
       const objectives = `[{${MONTHLY}}, {${MONTHLY}, rolling: true}]`;
       const [calendar, rolling] = thresholdsOf(site("mtbf: 150d, repair: 30m", objectives));
-      expectExact(calendar.estimates?.windowBreach, atLeastTwo(0.2));
-      expectExact(rolling.estimates?.windowBreach, atLeastTwo(0.2));
-      expectExact(calendar.estimates?.yearBreach, 1 - (1 - atLeastTwo(0.2)) ** 12);
-      expectExact(rolling.estimates?.yearBreach, closePair(1 / 150, 365, 30));
+      expectInterval(calendar.estimates?.windowBreach, atLeastTwo(0.2));
+      expectInterval(rolling.estimates?.windowBreach, atLeastTwo(0.2));
+      expectInterval(calendar.estimates?.yearBreach, 1 - (1 - atLeastTwo(0.2)) ** 12);
+      expectInterval(rolling.estimates?.yearBreach, closePair(1 / 150, 365, 30));
     },
   );
 
@@ -89,17 +82,17 @@ describe.each([
     );
     // A period has no downtime if the host is up at its start and does not fail during it.
     const anyDowntime = (days: number): number => 1 - (1000 / 1003) * Math.exp(-days / 1000);
-    expectExact(estimates?.windowBreach, anyDowntime(7));
-    expectExact(estimates?.yearBreach, anyDowntime(364));
+    expectInterval(estimates?.windowBreach, anyDowntime(7));
+    expectInterval(estimates?.yearBreach, anyDowntime(364));
   });
 
   provedTest("business hours scale the budget and the outages that count", () => {
     const objective = "{availability: 99.9%, window: 28d, hours: Mon..Fri 08:00..18:00}";
     const [{ estimates }] = thresholdsOf(site("mtbf: 100d, repair: 30m", objective));
     expect(estimates?.allowed?.estimate).toBeCloseTo(12 * 60);
-    expectExact(estimates?.used, 30 / (100 * 1440) / 0.001);
+    expectInterval(estimates?.used, 30 / (100 * 1440) / 0.001);
     // An outage has more than 12 min in a working day if it starts from 07:42 to 17:48.
-    expectExact(estimates?.windowBreach, 1 - Math.exp(-(20 * 10.1) / 2400));
+    expectInterval(estimates?.windowBreach, 1 - Math.exp(-(20 * 10.1) / 2400));
   });
 
   provedTest("monthly maintenance is in every window once, even while other repairs take weeks", () => {
@@ -108,9 +101,12 @@ domains: {switch: {failures: {slow: {mtbf: 1y, repair: 20d}}}}
 ${site("mtbf: 300d, repair: 20m", `[{${MONTHLY}}, {${MONTHLY}, excluding: maintenance}]`)}
 changes: {patches: {to: s, every: 30d, takes: 30m}}`;
     const [all, unplanned] = thresholdsOf(scenario);
-    expectExact(all.estimates?.windowBreach, 1 - Math.exp(-0.1));
-    expectExact(all.estimates?.usedBy.find(({ of }) => of === "rollout")?.value, (12 * 30 * 30) / 365 / 43.2);
-    expectExact(unplanned.estimates?.used, 2 / 43.2);
+    expectInterval(all.estimates?.windowBreach, 1 - Math.exp(-0.1));
+    expectInterval(
+      all.estimates?.usedBy.find(({ of }) => of === "rollout")?.value,
+      (12 * 30 * 30) / 365 / 43.2,
+    );
+    expectInterval(unplanned.estimates?.used, 2 / 43.2);
     expect(unplanned.estimates?.windowBreach?.upper).toBeLessThan(0.001);
   });
 
@@ -126,7 +122,7 @@ changes: {patches: {to: s, every: 30d, takes: 30m}}`;
       const { thresholds } = services[0];
       // A window complies with the probability exp(-0.1) = 90 %, and a year with exp(-1.2) = 30 %.
       expect(thresholds.map(({ verdict }) => verdict)).toEqual(["met", "missed", "missed"]);
-      expectExact(thresholds[2].reached, Math.exp(-1.2));
+      expectInterval(thresholds[2].reached, Math.exp(-1.2));
       for (const slo of thresholds)
         expect(1 - mean([...sloValues(accumulator.services[0], slo)])).toBeCloseTo(
           slo.reached?.estimate ?? 0,
@@ -139,13 +135,13 @@ changes: {patches: {to: s, every: 30d, takes: 30m}}`;
     const objective = "{longest: 1h, years: 50%, excluding: maintenance}";
     const changes = "changes: {patches: {to: s, every: 30d, takes: 2h}}";
     const [{ reached }] = thresholdsOf(site("mtbf: 1y, mttr: 1h", objective, changes));
-    expectExact(reached, Math.exp(-Math.exp(-1)));
+    expectInterval(reached, Math.exp(-Math.exp(-1)));
   });
 });
 
 provedTest("importance sampling finds breaches that take two rare outages", () => {
   const { services } = estimateServices(site("mtbf: 30000d, repair: 30m", `{${MONTHLY}}`), "forced", 60);
-  expectExact(services[0].thresholds[0].estimates?.windowBreach, atLeastTwo(0.001));
+  expectInterval(services[0].thresholds[0].estimates?.windowBreach, atLeastTwo(0.001));
 });
 
 provedTest.each([

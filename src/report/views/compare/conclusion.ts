@@ -1,12 +1,14 @@
 /** The conclusion of a comparison: which variant is better, by how much, and with what confidence. */
+
 import type { Difference } from "../../../analysis/compare/comparison.ts";
 import type { Result } from "../../../metrics/estimates/result.ts";
 import { formatCount, formatDurationChange, formatExactPercent } from "../../../text/format/format.ts";
 import { joined } from "../../../text/format/joined.ts";
 import { inBrackets, rough, roughly, TIME } from "../../../text/format/rough.ts";
 import { chanceText } from "./change.ts";
+import { losingMore, lossClause } from "./data-loss.ts";
 import { degradedLonger } from "./degraded.ts";
-import { VariantPairs } from "./variant-pairs.ts";
+import { pairsIn, VariantPairs } from "./variant-pairs.ts";
 
 /** The ranking of the variants by one measure of a service, such as its downtime. */
 export interface VariantRanking {
@@ -26,6 +28,8 @@ export interface Conclusion extends VariantRanking {
   readonly infrastructure?: VariantRanking;
   /** The ranking by degraded time. It is set if the service was degraded in any variant. */
   readonly degraded?: VariantRanking;
+  /** The ranking by the data lost per year. It is set if the service lost data in any variant. */
+  readonly data_loss?: VariantRanking;
 }
 
 export function conclusionsOfRuns(
@@ -53,15 +57,21 @@ export function conclusionsOf(differences: readonly Difference[], never: Readonl
     const total = pairs("downtime_per_year");
     const infrastructure = pairs("infrastructure_downtime_per_year");
     const degraded = pairs("degraded_per_year");
+    const lost = pairs("data_lost_per_year");
     const qualified = (ranking: VariantRanking): VariantRanking => ({
       ...ranking,
-      sentences: [...ranking.sentences, ...degradedCaveats(ranking, total.variants, service, differences)],
+      sentences: [
+        ...ranking.sentences,
+        ...degradedCaveats(ranking, total.variants, service, differences),
+        ...lossCaveats(ranking, total.variants, pairsIn(differences, service, "data_lost_per_year")),
+      ],
     });
     return {
       service,
       ...qualified(never.has(service) ? neverDownRanking(total) : rank(total)),
       ...(infrastructure.variants.length > 0 && { infrastructure: qualified(rank(infrastructure)) }),
       ...(degraded.variants.length > 0 && { degraded: rank(degraded) }),
+      ...(lost.variants.length > 0 && { data_loss: rank(lost) }),
     };
   });
 }
@@ -89,6 +99,20 @@ function degradedCaveats(
   });
 }
 
+/** Returns a sentence for each leader of `ranking` that loses more data than another variant. */
+function lossCaveats(
+  ranking: VariantRanking,
+  variants: readonly string[],
+  losses: readonly Difference[],
+): string[] {
+  return leadersOf(ranking, variants).flatMap((leader) => {
+    const [most] = variants
+      .flatMap((other) => losingMore(losses, leader, other).map((found) => ({ other, ...found })))
+      .sort((a, b) => b.excess.estimate - a.excess.estimate);
+    return most === undefined ? [] : `The service ${lossClause(most, leader, most.other)}.`;
+  });
+}
+
 function neverDownRanking({ variants, first }: VariantPairs): VariantRanking {
   const replications = formatCount(first.replications);
   const sentence = `The service had no outage in ${replications} replications of ${joined(variants, "or")}.`;
@@ -97,6 +121,7 @@ function neverDownRanking({ variants, first }: VariantPairs): VariantRanking {
 
 /** Returns the name of the metric in `difference`, which is a time per year. */
 function measureOf({ metric }: Difference): string {
+  if (metric === "data_lost_per_year") return "data lost per year";
   if (metric === "degraded_per_year") return "degraded time per year";
   return metric === "downtime_per_year" ? "downtime per year" : "infrastructure downtime per year";
 }

@@ -1,4 +1,5 @@
 /** The total cost of each variant, and the break-even price of the more expensive ones. */
+
 import type { Difference } from "../../../analysis/compare/comparison.ts";
 import type { Result } from "../../../metrics/estimates/result.ts";
 import type { Estimate } from "../../../text/format/format.ts";
@@ -8,6 +9,7 @@ import { HOUR, YEAR } from "../../../text/units.ts";
 import { numeric, type TableBlock, table } from "../../document/document.ts";
 import { withCi } from "../services.ts";
 import { chanceText, changeCell, mapped } from "./change.ts";
+import { losingMore, lossClause } from "./data-loss.ts";
 import { type DegradedExcess, degradedLonger } from "./degraded.ts";
 
 export function costTable(
@@ -76,7 +78,12 @@ export function breakEvenLines(
     const [costlier, cheaper] = sign > 0 ? [name, baseline.name] : [baseline.name, name];
     const [gain] = degradedLonger(differences, cheaper, costlier, cost.period_s);
     const [loss] = degradedLonger(differences, costlier, cheaper, cost.period_s);
-    const caveats = [degradedText(gain, cheaper, costlier), degradedText(loss, costlier, cheaper)].join("");
+    const caveats = [
+      degradedText(gain, cheaper, costlier),
+      degradedText(loss, costlier, cheaper),
+      lossText(differences, cheaper, costlier),
+      lossText(differences, costlier, cheaper),
+    ].join("");
     if (total === undefined) {
       const hours = mapped(change, (seconds) => (-sign * seconds * cost.period_s) / YEAR / HOUR);
       return subject + breakEvenRate(extra, hours, service, scale) + caveats;
@@ -94,10 +101,17 @@ function degradedText(found: DegradedExcess | undefined, variant: string, other:
   return ` Service ${found.service} is degraded ${excess} longer in ${variant} than in ${other}, which the costs leave out.`;
 }
 
+/** States how much more data a service loses in `variant` than in `other`, if one does. */
+function lossText(differences: readonly Difference[], variant: string, other: string): string {
+  const [found] = losingMore(differences, variant, other);
+  if (found === undefined) return "";
+  return ` Service ${found.service} ${lossClause(found, variant, other)}, which the costs leave out.`;
+}
+
 /**
  * Returns text that gives the break-even price (`avoided`, the downtime cost saved) and says whether spending
  * `extra` pays off. `chance` is the probability that it does, or NaN if no parameter is uncertain. If
- * `isPartial`, the variants also differ in degraded time, so the verdict is limited to downtime.
+ * `isPartial`, the variants also differ in degraded time or data loss, so the verdict is limited to downtime.
  */
 function breakEvenPrice(
   extra: number,

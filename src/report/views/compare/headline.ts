@@ -2,9 +2,9 @@
 
 import { joined } from "../../../text/format/joined.ts";
 import { type Conclusion, conclusionsOfRuns, leadersOf, type VariantRanking } from "./conclusion.ts";
+import { losingMore } from "./data-loss.ts";
 import { degradedLonger } from "./degraded.ts";
 import { recommendationsOf } from "./recommendation.ts";
-import { losesMoreData } from "./recovery.ts";
 import { serviceNames } from "./summary.ts";
 import type { Compared } from "./variant-pairs.ts";
 
@@ -66,7 +66,7 @@ function withCaveat({ text, leaders }: HeadlineClaim, { runs, differences }: Com
   if (missing.length > 0 && isAttainable)
     return `${text}; however, ${listed(missing, "of them")} ${missing.length === 1 ? "misses" : "miss"} an SLO`;
   const losing = leaders.filter((leader) =>
-    runs.some(({ run }) => losesMoreData(differences, leader, run.scenario.name)),
+    runs.some(({ run }) => losingMore(differences, leader, run.scenario.name).length > 0),
   );
   if (losing.length === 0) return text;
   return `${text}; however, ${listed(losing, "of them")} ${losing.length === 1 ? "loses" : "lose"} more data`;

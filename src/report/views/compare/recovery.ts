@@ -1,5 +1,3 @@
-/** The recovery time and data loss of each variant, for services that have data, an RTO or an RPO. */
-import type { Difference } from "../../../analysis/compare/comparison.ts";
 import { hasRecoveryFigures, type Result, type ServiceResult } from "../../../metrics/estimates/result.ts";
 import { formatRareChance } from "../../../text/format/chance.ts";
 import { type Cell, type ColumnOf, numeric, type Section, section } from "../../document/document.ts";
@@ -7,7 +5,7 @@ import type { RunData } from "../../read/run-data.ts";
 import { RECOVERY_HEADING, recoveryFigures, scriptRecoveryColumns, shortDuration } from "../run/recovery.ts";
 import { withCi } from "../services.ts";
 import { DIFFERENCE_VERDICTS } from "./change.ts";
-import { type Compared, pairsIn, VariantPairs } from "./variant-pairs.ts";
+import { type Compared, pairsIn } from "./variant-pairs.ts";
 
 /** One service in one variant. */
 export interface VariantRow {
@@ -59,14 +57,6 @@ function chanceVerdict({ runs, differences }: Compared, { variant, service }: Va
     (pair) => pair.variant === variant && pair.than === runs[0].run.scenario.name,
   );
   return change && { ...DIFFERENCE_VERDICTS[change.verdict], estimate: SHORT_VERDICTS[change.verdict] };
-}
-
-/** Returns whether any service is expected to lose significantly more data in `variant` than in `other`. */
-export function losesMoreData(differences: readonly Difference[], variant: string, other: string): boolean {
-  const rows = differences.filter(({ metric }) => metric === "data_lost_per_year");
-  return rows.some(({ service }) =>
-    new VariantPairs(rows, service, "data_lost_per_year").isBetter(other, variant),
-  );
 }
 
 /** Charts the distributions of the named service, with one curve for each variant. */

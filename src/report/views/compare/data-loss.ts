@@ -1,0 +1,31 @@
+/** The caveats that a difference in data loss adds to conclusions about downtime and cost. */
+import type { Difference } from "../../../analysis/compare/comparison.ts";
+import type { Estimate } from "../../../text/format/format.ts";
+import { inBrackets, roughly, TIME } from "../../../text/format/rough.ts";
+import { VariantPairs } from "./variant-pairs.ts";
+
+/** The least additional data loss that qualifies a conclusion, in seconds of writes per year. */
+const MENTIONED_MIN = 0.001;
+
+export interface LossExcess {
+  readonly service: string;
+  /** The additional period of lost writes, in seconds per year. */
+  readonly excess: Estimate;
+}
+
+/** Returns the services that lose significantly more data in `variant` than in `other`, the worst first. */
+export function losingMore(differences: readonly Difference[], variant: string, other: string): LossExcess[] {
+  const rows = differences.filter(({ metric }) => metric === "data_lost_per_year");
+  return [...new Set(rows.map(({ service }) => service))]
+    .flatMap((service) => {
+      const pairs = new VariantPairs(rows, service, "data_lost_per_year");
+      const excess = pairs.saved(other, variant);
+      return pairs.isBetter(other, variant) && excess.estimate >= MENTIONED_MIN ? { service, excess } : [];
+    })
+    .sort((a, b) => b.excess.estimate - a.excess.estimate);
+}
+
+/** Returns the predicate of a sentence on a service that loses more data in `variant` than in `other`. */
+export function lossClause({ excess }: LossExcess, variant: string, other: string): string {
+  return `loses ${inBrackets(roughly(excess, TIME))} more of its writes per year in ${variant} than in ${other}`;
+}
