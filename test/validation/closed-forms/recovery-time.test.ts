@@ -12,7 +12,7 @@ ${others}
 
 describe.each([
   { method: "plain", replications: 2500 },
-  { method: "forced", replications: 12 },
+  { method: "forced", replications: 20 },
 ] as const)("with $method sampling", ({ method, replications }) => {
   const breachOf = (scenario: string) => {
     const [{ reached, verdict }] = estimateServices(scenario, method, replications).services[0].thresholds;
