@@ -8,7 +8,7 @@ import { nameList } from "../text/format/name-list.ts";
 import { OVERLOAD } from "./overload-catalog.ts";
 import { type PlacementShare, placementShareText } from "./placement-share.ts";
 import { noFailoverNodeText, POD_SETTINGS, POD_SINGLE_POINTS, pendingPodsText } from "./pod-catalog.ts";
-import { SITE_SETTINGS } from "./site-catalog.ts";
+import { SITE_SETTINGS, STORAGE_SINGLE_POINTS } from "./site-catalog.ts";
 
 type WarningParts = readonly string[];
 
@@ -304,6 +304,7 @@ const SINGLE_POINTS = {
       );
     },
   },
+  ...STORAGE_SINGLE_POINTS,
 } satisfies WarningDefinitions;
 
 const MAINTENANCE = {
@@ -417,8 +418,8 @@ export interface RedundancyLoss {
   readonly lost: number;
   readonly members: number;
   /**
-   * The noun for one element of the redundant group: `quorum member`, or the kind of component that a service
-   * needs, such as `instance`.
+   * The noun for one element of the redundant group: `quorum member`, `monitor`, or the kind of component
+   * that a service needs, such as `instance`.
    */
   readonly member_kind: string;
   /** The workloads to which the members belong, if they are pods. */
@@ -472,7 +473,7 @@ function possibleLossText(parts: WarningParts, figures: SinglePointFigures): str
  * number is omitted for a quorum, which always needs a majority, and when all members are lost.
  */
 function ending({ member_kind, lost, members, needed, advice }: SinglePointFigures): string {
-  const isObvious = member_kind === "quorum member" || lost === members;
+  const isObvious = ["quorum member", "monitor"].includes(member_kind) || lost === members;
   return `${isObvious ? "" : `, and ${needed} must be up`}.${advice === undefined ? "" : ` ${advice}`}`;
 }
 

@@ -16,6 +16,8 @@ import type { FailurePoint, SinglePoints } from "./single-points.ts";
 export interface RedundantGroup extends Term {
   readonly name: string;
   readonly isQuorum: boolean;
+  /** Set if the members are the monitors of a datastore. */
+  readonly memberKind?: "monitor";
 }
 
 /**
@@ -65,7 +67,7 @@ export function fatalLossesIn(model: Model, points: SinglePoints): FatalLosses {
 }
 
 function findLosses(model: Model, points: SinglePoints): FatalLosses {
-  const redundant = redundantIn(model);
+  const redundant = [...redundantIn(model), ...monitorsIn(model)];
   const isMovable = ({ kind, index }: Part) =>
     kind === "instance" || (kind === "host" && model.hosts[index].nestedIn !== undefined);
   const work = redundant.reduce((sum, { parts }) => sum + parts.filter(isMovable).length, 0);
@@ -112,6 +114,17 @@ export function redundantIn({ quorums, services }: Model): RedundantGroup[] {
     terms.map((term) => ({ ...term, name, isQuorum: false })),
   );
   return [...quorumGroups, ...needed].filter(({ need, parts }) => need < parts.length);
+}
+
+/** Returns the monitors of each datastore, including one or two, which tolerate no loss at all. */
+function monitorsIn({ stores }: Model): RedundantGroup[] {
+  return stores.flatMap((store): RedundantGroup[] => {
+    const parts = (store.kind === "replicated" && store.arbitration?.monitors) || [];
+    const need = Math.floor(parts.length / 2) + 1;
+    return parts.length === 0
+      ? []
+      : [{ name: store.name, parts, need, isQuorum: true, memberKind: "monitor" }];
+  });
 }
 
 function talliesOf(

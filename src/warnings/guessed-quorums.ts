@@ -13,12 +13,12 @@ export function guessedQuorums({ scenario, values, legacy }: Resolved, model: Mo
   // The format of release 0.1.0 has neither `election-timeout` nor `primary`.
   if (legacy !== undefined) return [];
   const written = new Set(values.flatMap(({ path, origin }) => (origin === "set by you" ? [path] : [])));
-  // The management plane of a platform that is based on Kubernetes always runs on etcd.
-  const apiServers = model.clusters.flatMap(({ nodes, management }) =>
-    nodes === undefined || management < 0
-      ? []
-      : (model.services[management].oneOf ?? model.services[management].name),
-  );
+  // A management plane that detects host failures, or that manages pods, is Kubernetes and runs on etcd.
+  const apiServers = model.clusters.flatMap(({ nodes, recovery, management }) => {
+    const service = model.services[management];
+    const isKubernetes = nodes !== undefined || recovery.detection === "management";
+    return isKubernetes && service !== undefined ? (service.oneOf ?? service.name) : [];
+  });
   return Object.entries(scenario.services ?? {}).flatMap(([service, { quorum = {} }]) =>
     Object.entries(quorum).flatMap(([name, { members, hangsWithHost, isStacked }]): ScenarioFinding[] => {
       const memberNames = members.flatMap(({ names }) => names);

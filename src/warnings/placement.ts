@@ -24,7 +24,8 @@ export function controlPlaneHosts({ clusters }: Scenario, model: Model): Scenari
   return model.clusters.flatMap((cluster): ScenarioFinding[] => {
     const spec = clusters[cluster.name];
     if (!spec.isSelfManaged || controllerGroups(spec).length > 0) return [];
-    const open = new Set(hostsForInstances(model, cluster));
+    // A witness runs no instances because the scenario says so, and not because of the control plane.
+    const open = new Set([...hostsForInstances(model, cluster), ...(cluster.witnesses ?? [])]);
     const quorumHosts = new Set(managementQuorumHosts(model, cluster));
     const taken = cluster.hosts.filter((host) => !open.has(host) && quorumHosts.has(host));
     if (taken.length === 0) return [];

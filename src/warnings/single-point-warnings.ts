@@ -13,12 +13,13 @@ import {
 import { nounForPods, podGroupOf, summarizePodLosses } from "./pod-losses.ts";
 import { PreventiveRules } from "./preventive-rules.ts";
 import { type FailurePoint, SinglePoints } from "./single-points.ts";
+import { storageSinglePoints } from "./storage-single-points.ts";
 import { toWarning, type Warning } from "./warning.ts";
 
 /**
  * Returns warnings about the single points of failure at the start of a replication. Hosts and domains that
  * would take down a quorum or service in every placement come first, then those that would in some
- * placements, and then storage arrays.
+ * placements, and then those of storage.
  */
 export function singlePointWarnings(model: Model): Warning[] {
   const points = new SinglePoints(model);
@@ -32,6 +33,7 @@ export function singlePointWarnings(model: Model): Warning[] {
     ...possibleFindings(model, possible, points, rules),
     ...summaries,
     ...arrayFindings(arrays, losses, points),
+    ...storageSinglePoints(model, points),
   ].map(toWarning);
 }
 
@@ -81,7 +83,13 @@ function possibleFindings(
   rules: PreventiveRules,
 ): WarningFinding[] {
   const keyOf = ({ of, points: [point] }: PossibleLoss) =>
-    JSON.stringify([rules.groupKeysOf(of), points.familyOf(point), of.isQuorum, of.need, of.parts.length]);
+    JSON.stringify([
+      rules.groupKeysOf(of),
+      points.familyOf(point),
+      of.memberKind ?? of.isQuorum,
+      of.need,
+      of.parts.length,
+    ]);
   return grouped(losses, keyOf).map(([, same]) => {
     const [{ of, placements, points: some }] = same;
     const [point] = some;
@@ -204,8 +212,9 @@ function relationOf(point: FailurePoint, points: SinglePoints): "holds" | "suppo
   return points.isPlace(point) ? "holds" : "supports";
 }
 
-function lossOf({ of: { parts, isQuorum }, lost }: Pick<FatalLoss, "of" | "lost">): RedundancyLoss {
-  return { lost, members: parts.length, member_kind: isQuorum ? "quorum member" : parts[0].kind };
+function lossOf({ of, lost }: Pick<FatalLoss, "of" | "lost">): RedundancyLoss {
+  const { parts, isQuorum, memberKind = isQuorum ? "quorum member" : parts[0].kind } = of;
+  return { lost, members: parts.length, member_kind: memberKind };
 }
 
 function distinct(names: readonly string[]): string[] {

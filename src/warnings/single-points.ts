@@ -87,8 +87,14 @@ export class SinglePoints {
           host < 0
             ? []
             : this.of({ kind: "host", index: host }, placement, disks && (hangsWithHost || isInVm));
-        if (!disks || datastore?.kind !== "external") return hostPoints;
-        return [...new Set([...hostPoints, ...this.ofDomain(datastore.domain)])];
+        if (!disks || datastore === undefined || datastore.kind === "replicated") return hostPoints;
+        const arrays = datastore.kind === "external" ? [datastore.domain] : datastore.arrays;
+        return [
+          ...new Set([
+            ...hostPoints,
+            ...this.#unmetBy([{ effect: "stall", need: 1, domains: arrays }], true),
+          ]),
+        ];
       }
       default:
         return [];

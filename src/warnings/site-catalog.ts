@@ -1,4 +1,4 @@
-/** Defines the wording of the warnings about several sites, stretched storage and failover. See catalog.ts. */
+/** Defines the wording of the warnings about sites, stretched storage and failover. See catalog.ts. */
 
 type Names = readonly string[];
 
@@ -10,5 +10,57 @@ export const SITE_SETTINGS = {
       (fix === "primary"
         ? `For a database, write primary: ${members.join(" + ")} instead, or set election-timeout.`
         : "If it is etcd, say so in its name; otherwise set election-timeout."),
+  },
+  "arrays-not-mirrored": {
+    description: "Two arrays stand in for a mirror across sites.",
+    message: ([cluster, ...arrays]: Names) =>
+      `${cluster} uses ${arrays.join(" and ")} as copies of each other, without a pause, a witness or a ` +
+      `resynchronization, which is too optimistic. Write storage: {mirrored: {arrays: [${arrays.join(", ")}]}}, ` +
+      "with its witness if it has one.",
+  },
+  "no-site-link": {
+    description: "Storage spans two sites that no link joins.",
+    message: ([datastore, ...sites]: Names) =>
+      `${datastore} spans ${sites.join(" and ")}, but no link joins them, so they are never cut off from each ` +
+      `other. Add the domain site-link: {between: [${sites.join(", ")}]}.`,
+  },
+  "unstated-monitors": {
+    description: "Ceph spans two locations, and its monitors are not stated.",
+    message: ([datastore]: Names, { domain_kind }: { domain_kind: string }) =>
+      `The monitors of ${datastore} are assumed to keep their majority, but with two ${domain_kind}s, one has at ` +
+      `least half of them. Specify monitors, or apart: ${domain_kind} and a witness for stretch mode.`,
+  },
+  "unfenced-failover": {
+    description: "Both sides of a partition can accept writes.",
+    message: ([service]: Names) =>
+      `Without fencing, ${service} accepts writes on both sides of a partition and later discards those of ` +
+      "one side. Check its data loss as well as its availability.",
+  },
+};
+
+interface SharedPoint {
+  readonly points: number;
+  readonly probability: number;
+  /** Whether the voters are located in the host or domain, or only depend on it. */
+  readonly relation: "holds" | "supports";
+}
+
+export const STORAGE_SINGLE_POINTS = {
+  "witness-in-data-site": {
+    description: "A witness fails together with one side of its datastore.",
+    message: ([point, datastore]: Names, { relation }: SharedPoint) =>
+      `${point} ${relation} both the witness and one side of ${datastore}, so its loss takes two of three ` +
+      `votes. ${relation === "holds" ? "Move the witness to a third location" : "Make the witness independent of it"}.`,
+  },
+  "copies-in-one-site": {
+    description: "Both sides of a datastore fail together.",
+    message: ([point, datastore]: Names, { relation }: SharedPoint) =>
+      `${point} is a single point of failure: it ${relation} both sides of ${datastore}.`,
+  },
+  "mirror-without-witness": {
+    description: "Only people can fail over from the preferred array.",
+    message: ([preferred, datastore, other]: Names, _: Omit<SharedPoint, "relation">) =>
+      `${preferred} is a single point of failure for ${datastore}: without a witness, ${other} does not take ` +
+      "over by itself.",
   },
 };

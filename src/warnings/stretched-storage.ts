@@ -3,12 +3,13 @@
  * location.
  */
 
-import type { ReplicatedDatastore } from "../model/datastores.ts";
+import type { Datastore, ReplicatedDatastore } from "../model/datastores.ts";
 import type { Model } from "../model/model.ts";
 import { ancestorsOf } from "../scenario/compile/domain-graph.ts";
-import type { Resolved } from "../scenario/index.ts";
+import type { Resolved, Scenario } from "../scenario/index.ts";
 import { pathText } from "../scenario/paths.ts";
 import { KINDS } from "../scenario/schema/kinds.ts";
+import type { StorageSpec } from "../scenario/schema/storage.ts";
 import type { ScenarioFinding } from "./warning.ts";
 
 /** The kinds of failure domains that are physical locations, from the largest to the smallest. */
@@ -16,16 +17,25 @@ const PLACES = Object.keys(KINDS).filter((kind) => KINDS[kind].isPlace);
 
 export function replicasNotStretched({ scenario, values }: Resolved, model: Model): ScenarioFinding[] {
   const userPaths = new Set(values.flatMap(({ path, origin }) => (origin === "set by you" ? [path] : [])));
-  return Object.entries(scenario.clusters).flatMap(([cluster, { storage, instances = {} }]) => {
-    const storages = [storage, ...Object.values(instances).flatMap((group) => group.storage ?? [])];
-    return storages.flatMap(({ name, path }): ScenarioFinding[] => {
-      const store = model.stores.find((candidate) => candidate.name === `${cluster}/${name}`);
-      if (store?.kind !== "replicated" || store.witnessAt === undefined) return [];
-      const place = PLACES.find((kind) => isStretched(model, store, kind));
-      if (place === undefined || userPaths.has(pathText([...path, name, "apart"]))) return [];
-      return [{ code: "replicas-not-stretched", parts: [store.name], figures: { domain_kind: place }, path }];
-    });
+  return declaredStores(scenario, model).flatMap(({ spec: { name, path }, store }): ScenarioFinding[] => {
+    if (store.kind !== "replicated" || store.witnessAt === undefined) return [];
+    const place = PLACES.find((kind) => isStretched(model, store, kind));
+    if (place === undefined || userPaths.has(pathText([...path, name, "apart"]))) return [];
+    return [{ code: "replicas-not-stretched", parts: [store.name], figures: { domain_kind: place }, path }];
   });
+}
+
+/** Returns each `storage` of a cluster or instance group that is a datastore, with that datastore. */
+export function declaredStores(
+  { clusters }: Scenario,
+  model: Model,
+): { spec: StorageSpec; store: Datastore }[] {
+  return Object.entries(clusters).flatMap(([cluster, { storage, instances = {} }]) =>
+    [storage, ...Object.values(instances).flatMap((group) => group.storage ?? [])].flatMap((spec) => {
+      const store = model.stores.find(({ name }) => name === `${cluster}/${spec.name}`);
+      return store === undefined ? [] : [{ spec, store }];
+    }),
+  );
 }
 
 /**

@@ -1,5 +1,6 @@
 /** Warns about failure domains that have no effect on the results. */
 import type { Model } from "../model/model.ts";
+import { domainsOfSites } from "../model/sites.ts";
 import { ancestorsOf } from "../scenario/compile/domain-graph.ts";
 import type { Resolved } from "../scenario/index.ts";
 import { isMap } from "../scenario/paths.ts";
@@ -8,7 +9,7 @@ import type { ScenarioFinding } from "./warning.ts";
 /** Finds the failure domains that contain nothing and that nothing depends on. */
 export function unusedDomains({ scenario, raw }: Resolved, model: Model): ScenarioFinding[] {
   const needed = neededDomains(model);
-  // A domain that only a script or a planned change mentions still counts as unused.
+  // A domain that only a script, a planned change or a link mentions still counts as unused.
   const words = new Set(wordsIn({ ...raw, script: undefined, changes: undefined }));
   return Object.entries(scenario.domains ?? {}).flatMap(([name, { kind }]): ScenarioFinding[] => {
     const isMember = (candidate: string) => candidate === name || candidate.replace(/-\d+$/, "") === name;
@@ -20,11 +21,12 @@ export function unusedDomains({ scenario, raw }: Resolved, model: Model): Scenar
 }
 
 /**
- * Returns the domains that hosts or services depend on, or that trigger a common-cause failure, either
- * directly or through other domains.
+ * Returns the domains that hosts, datastores or services depend on, or that trigger a common-cause failure,
+ * either directly or through other domains. Links always count, because an unused end has its own warning.
  */
-function neededDomains({ domains, hosts, services, commonCauses }: Model): Set<number> {
+function neededDomains({ domains, hosts, stores, services, commonCauses }: Model): Set<number> {
   const direct = [
+    ...domainsOfSites({ domains, stores }),
     ...hosts.flatMap(({ requirements }) => requirements.flatMap((requirement) => requirement.domains)),
     ...services
       .flatMap(({ terms }) => terms.flatMap(({ parts }) => parts))
@@ -35,10 +37,12 @@ function neededDomains({ domains, hosts, services, commonCauses }: Model): Set<n
   return new Set([...distinct, ...[...distinct].flatMap((domain) => [...ancestorsOf(domains, domain)])]);
 }
 
-/** Returns all words in the string values of a scenario, except those under the key `kind`. */
+/** Returns all words in the string values of a scenario, except those under the keys `kind` and `between`. */
 function wordsIn(value: unknown): string[] {
   if (typeof value === "string") return value.split(/[\s+]+/);
   if (Array.isArray(value)) return value.flatMap(wordsIn);
   if (!isMap(value)) return [];
-  return Object.entries(value).flatMap(([key, inner]) => (key === "kind" ? [] : wordsIn(inner)));
+  return Object.entries(value).flatMap(([key, inner]) =>
+    ["kind", "between"].includes(key) ? [] : wordsIn(inner),
+  );
 }

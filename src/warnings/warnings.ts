@@ -27,6 +27,7 @@ import { staleLabels } from "./stale-labels.ts";
 import { replicasNotStretched } from "./stretched-storage.ts";
 import { blockingBudgets, fullTopologies, rescheduledVolumes, unreleasedPods } from "./stuck-pods.ts";
 import { twoMemberQuorums } from "./two-member-quorums.ts";
+import { twoSiteWarnings } from "./two-sites.ts";
 import { unpairedDependencies } from "./unpaired.ts";
 import { unusedDomains } from "./unused-domains.ts";
 import {
@@ -97,6 +98,7 @@ function findingsIn(resolved: Resolved, model: Model): ScenarioFinding[] {
     ...unpairedDependencies(resolved.scenario),
     ...ambiguousNeeds(resolved),
     ...replicasNotStretched(resolved, model),
+    ...twoSiteWarnings(resolved, model),
     ...podClustersOf(resolved.scenario, model).flatMap((pods) => [
       ...convergingReplicas(model, pods),
       ...staleLabels(resolved.scenario, model, pods),

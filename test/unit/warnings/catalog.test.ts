@@ -9,6 +9,7 @@ import { kindOf, toWarning, type Warning, warningLine } from "../../../src/warni
 
 const FILE = "docs/reference/warnings.md";
 const MEMORY = { requested_bytes: 2e9, capacity_bytes: 1e9 };
+const CERTAIN = { points: 1, probability: 1 };
 const LOSS = { lost: 2, members: 4, member_kind: "instance", needed: 3 };
 
 /** An example of each warning. The mapped type makes the compiler require one for every code. */
@@ -45,6 +46,10 @@ const EXAMPLES: { [Code in WarningCode]: Omit<WarningFinding<Code>, "code"> } = 
   "members-counted-together": { parts: ["shop", "web", "db"], figures: { members: 6, needed: 2 } },
   "replicas-not-stretched": { parts: ["prod/vsan"], figures: { domain_kind: "site" } },
   "guessed-quorum-kind": { parts: ["orders", "pg"], figures: { quorum: "patroni", fix: "primary" } },
+  "arrays-not-mirrored": { parts: ["prod", "array-1", "array-2"] },
+  "no-site-link": { parts: ["prod/vsan", "site-1", "site-2"] },
+  "unstated-monitors": { parts: ["prod/ceph"], figures: { domain_kind: "zone" } },
+  "unfenced-failover": { parts: ["orders"] },
   "replicas-can-converge": { parts: ["web"], figures: { vms: "prod/worker", moved_by: "DRS", fix: "rule" } },
   "stale-node-label": {
     parts: ["web"],
@@ -71,6 +76,9 @@ const EXAMPLES: { [Code in WarningCode]: Omit<WarningFinding<Code>, "code"> } = 
     figures: { domain_kind: "rack", probability: 0.5, placements: 8 },
   },
   "single-storage-array": { parts: ["san", "nas", "shop"], figures: { points: 2, place: "room-1" } },
+  "witness-in-data-site": { parts: ["site-1", "prod/vsan"], figures: { ...CERTAIN, relation: "holds" } },
+  "copies-in-one-site": { parts: ["feed", "prod/mirrored"], figures: { ...CERTAIN, relation: "supports" } },
+  "mirror-without-witness": { parts: ["array-1", "prod/mirrored", "array-2"], figures: CERTAIN },
   "drains-blocked": { parts: [], figures: { blocked_share: 0.25, abandoned_share: 1, blocked_s: 1200 } },
   "rollouts-wait": { parts: [], figures: { waiting_s: 7200, horizon_s: 86_400 } },
   "depends-on-default": { parts: ["array"], figures: { cause: "array outage", rate: "every 10y" } },

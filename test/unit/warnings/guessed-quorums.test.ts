@@ -45,6 +45,6 @@ test.each([
 });
 
 test("the management plane of a Kubernetes platform is known to be etcd", () => {
-  expect(guessesIn("api: {quorum: {voters: h}}", "platform: kubevirt, management: api")).toEqual([]);
+  expect(guessesIn("api: {quorum: {voters: h}}", "platform: harvester, management: api")).toEqual([]);
   expect(guessesIn("api: {quorum: {voters: h}}", "platform: vsphere, management: api")).toHaveLength(1);
 });

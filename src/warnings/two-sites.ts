@@ -1,0 +1,106 @@
+/** Warns about scenarios that leave out what decides whether two sites survive the loss of one. */
+import type { Datastore } from "../model/datastores.ts";
+import type { Requirement } from "../model/domains.ts";
+import type { InstanceGroup } from "../model/instances.ts";
+import type { Model } from "../model/model.ts";
+import { siteAround, siteOfDomain } from "../model/sites.ts";
+import { hasRandomFaults } from "../model/without-random-faults.ts";
+import type { Resolved, Scenario } from "../scenario/index.ts";
+import { declaredStores } from "./stretched-storage.ts";
+import type { ScenarioFinding } from "./warning.ts";
+
+export function twoSiteWarnings({ scenario, legacy }: Resolved, model: Model): ScenarioFinding[] {
+  // The format of release 0.1.0 has none of the keys that these warnings suggest.
+  if (legacy !== undefined) return [];
+  return [
+    ...unmirroredArrays(scenario, model),
+    ...missingLinks(scenario, model),
+    ...unstatedMonitors(scenario, model),
+    ...unfencedFailovers(scenario),
+  ];
+}
+
+/**
+ * Finds stretched clusters that imitate a mirror that never stops: their hosts can use either of two arrays,
+ * or their instances restart on the other site's array.
+ */
+function unmirroredArrays(scenario: Scenario, model: Model): ScenarioFinding[] {
+  const { domains, hosts, stores, groups } = model;
+  const isOfArrays = ({ domains: needed }: Requirement): boolean =>
+    needed.length > 0 && needed.every((domain) => domains[domain].level === "array");
+  return model.clusters.flatMap(({ name, hosts: members, recovery }, cluster): ScenarioFinding[] => {
+    const needs = members.map((host) => hosts[host].requirements.filter(isOfArrays));
+    const arrays = [...new Set(needs.flat().flatMap((need) => need.domains))];
+    if (arrays.length !== 2 || needs.some((own) => own.length > 1 || own[0]?.need > 1)) return [];
+    const canMove = (group: InstanceGroup): boolean =>
+      group.cluster === cluster && group.storage === "shared" && (group.recovery ?? recovery).by !== "nobody";
+    if (needs.flat().every((need) => need.domains.length === 1) && !groups.some(canMove)) return [];
+    const isMirrored = (store: Datastore): boolean =>
+      store.cluster === cluster && store.kind === "mirrored" && store.arrays.length === 2;
+    const located = [...arrays.map((array) => domains[array]), ...members.map((host) => hosts[host])];
+    const isStretched = ["site", "zone"].some((level) => placesOf(model, located, level).length > 1);
+    if (!isStretched || stores.some(isMirrored)) return [];
+    const names = arrays.map((array) => domains[array].name);
+    const isArray = (word: string): boolean => word === "array" || names[0].startsWith(word);
+    const written = Object.values(scenario.clusters[name].hosts)
+      .flatMap(({ needs = [] }) => needs)
+      .find((reference) => reference.names.some(isArray));
+    const { path } = written ?? scenario.clusters[name].storage;
+    return [{ code: "arrays-not-mirrored", parts: [name, ...names], path }];
+  });
+}
+
+/** Finds the first datastore on each pair of sites that no link joins. A script can cut sites off itself. */
+function missingLinks(scenario: Scenario, model: Model): ScenarioFinding[] {
+  const { domains } = model;
+  const known = new Set<string>();
+  return declaredStores(scenario, model).flatMap(({ spec, store }): ScenarioFinding[] => {
+    const sites = placesOf(model, holdersOf(model, store), "site");
+    if (sites.length !== 2 || known.has(sites.join()) || !hasRandomFaults(model)) return [];
+    known.add(sites.join());
+    const isJoined = domains.some(({ between = [] }) =>
+      sites.every((site) => between.some((end) => siteOfDomain(domains, end, sites) === site)),
+    );
+    const parts = [store.name, ...sites.map((site) => domains[site].name)];
+    return isJoined ? [] : [{ code: "no-site-link", parts, path: spec.path }];
+  });
+}
+
+/** Finds Ceph datastores on exactly two locations whose monitors are assumed always to have a majority. */
+function unstatedMonitors(scenario: Scenario, model: Model): ScenarioFinding[] {
+  return declaredStores(scenario, model).flatMap(({ spec, store }): ScenarioFinding[] => {
+    if (!spec.store?.voting.hasMonitors || store.kind !== "replicated" || store.arbitration) return [];
+    const holders = holdersOf(model, store);
+    const countOf = (level: string): number => placesOf(model, holders, level).length;
+    const level = ["site", "zone", "room"].find((each) => countOf(each) > 1);
+    if (level === undefined || countOf(level) !== 2) return [];
+    return [
+      { code: "unstated-monitors", parts: [store.name], figures: { domain_kind: level }, path: spec.path },
+    ];
+  });
+}
+
+function unfencedFailovers({ services = {} }: Scenario): ScenarioFinding[] {
+  return Object.entries(services).flatMap(([service, { failover }]): ScenarioFinding[] =>
+    failover?.fencing === false
+      ? [{ code: "unfenced-failover", parts: [service], path: ["services", service, "failover", "fencing"] }]
+      : [],
+  );
+}
+
+type Located = readonly { readonly requirements: readonly Requirement[] }[];
+
+/** Returns the hosts or mirrored arrays that hold the data of `store`. */
+function holdersOf({ domains, hosts }: Model, store: Datastore): Located {
+  if (store.kind === "external") return [];
+  if (store.kind === "mirrored") return store.arrays.map((array) => domains[array]);
+  return hosts.filter((_, host) => store.placeOfHost[host] >= 0);
+}
+
+/** Returns the domains of the kind `level` that contain any of `components`, in ascending order. */
+function placesOf({ domains }: Model, components: Located, level: string): number[] {
+  const places = [...domains.keys()].filter((domain) => domains[domain].level === level);
+  if (places.length === 0) return [];
+  const found = new Set(components.map(({ requirements }) => siteAround(domains, requirements, places)));
+  return places.filter((place) => found.has(place));
+}
