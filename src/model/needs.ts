@@ -6,6 +6,8 @@ import { NONE } from "../kernel/none.ts";
 import type { Requirement } from "./domains.ts";
 import type { Model } from "./model.ts";
 import type { Parts } from "./parts.ts";
+import type { Part } from "./services.ts";
+import { tiebreakersOf } from "./sites.ts";
 
 /** A k-of-n requirement: at least `need` of the components in `parts` must be up. */
 export interface Need {
@@ -13,7 +15,7 @@ export interface Need {
   readonly parts: readonly number[];
   /**
    * The failure domain, quorum or service that goes down if fewer than `need` of `parts` are up. For a
-   * requirement of a host or a datastore, the dependent is not recorded and this is `NONE`.
+   * requirement of a host, a datastore or a pair of sites, the dependent is not recorded and this is `NONE`.
    */
   readonly dependent: number;
 }
@@ -45,13 +47,28 @@ export function needsByPart(model: Model, parts: Parts): Need[][] {
   for (const { requirements } of model.hosts) addRequirements(NONE, requirements);
   for (const [domain, { requirements }] of model.domains.entries())
     addRequirements(parts.firstDomain + domain, requirements);
-  for (const store of model.stores) if (store.kind === "external") add(NONE, 1, asParts([store.domain]));
-  for (const [quorum, { members }] of model.quorums.entries())
+  const addMajority = (dependent: number, voters: readonly Part[]) =>
     add(
-      parts.firstQuorum + quorum,
-      (members.length >> 1) + 1,
-      members.map((member) => parts.of(member)),
+      dependent,
+      (voters.length >> 1) + 1,
+      voters.map((voter) => parts.of(voter)),
     );
+  for (const store of model.stores) {
+    if (store.kind === "external") add(NONE, 1, asParts([store.domain]));
+    else if (store.arbitration !== undefined) {
+      const { sides } = store.arbitration;
+      const places = store.kind === "mirrored" ? store.arrays : sides.map(({ place }) => place);
+      const voters = places.map((index): Part => ({ kind: "domain", index }));
+      const tiebreakers = tiebreakersOf(store.arbitration);
+      if (tiebreakers.length === 0) add(NONE, 1, asParts(places));
+      else addMajority(NONE, [...voters, ...tiebreakers]);
+    }
+  }
+  for (const links of parallelLinks(model)) add(NONE, 1, asParts(links));
+  for (const { service, failover } of model.data ?? [])
+    for (const lock of failover.needs) add(parts.firstService + service, 1, [parts.of(lock)]);
+  for (const [quorum, { members }] of model.quorums.entries())
+    addMajority(parts.firstQuorum + quorum, members);
   for (const [service, { terms }] of model.services.entries()) {
     for (const term of terms)
       add(
@@ -61,4 +78,12 @@ export function needsByPart(model: Model, parts: Parts): Need[][] {
       );
   }
   return byPart;
+}
+
+/** Returns the links of each pair of sites, which reach each other while any of those links is up. */
+function parallelLinks({ domains }: Model): number[][] {
+  const byPair = new Map<string, number[]>();
+  for (const [link, { between }] of domains.entries())
+    if (between !== undefined) byPair.set(between.join(), [...(byPair.get(between.join()) ?? []), link]);
+  return [...byPair.values()];
 }

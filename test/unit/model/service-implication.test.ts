@@ -28,6 +28,13 @@ test("a service needs less if it requires fewer of the same components, has fewe
   expect(pairs).toEqual(["0<3", "1<0", "1<2", "1<3", "2<0", "2<3", "3<4", "5<4"]);
 });
 
+test("a service with a primary can be down while its members are up, so only a service that needs it bounds it", () => {
+  const role = { terms: [{ need: 1, parts: hosts(0, 1) }], hasData: true } as const;
+  const client = { terms: [{ need: 1, parts: [{ kind: "service", index: 0 }] }] } as const;
+  const needsLess = implicationTestOf([role, { terms: [{ need: 2, parts: hosts(0, 1) }] }, client]);
+  expect([needsLess(0, 1), needsLess(0, 2)]).toEqual([false, true]);
+});
+
 test("does not compare a service whose needs are unknown or that counts a component twice", () => {
   expect(implicationTestOf([{}, {}])(0, 1)).toBe(false);
   const twice = { terms: [{ need: 2, parts: hosts(0, 0, 1) }] };

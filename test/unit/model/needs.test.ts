@@ -1,0 +1,34 @@
+/** The k-of-n requirements that links, witnesses, mirrored arrays and the locks of failovers take part in. */
+import { expect, test } from "vitest";
+import { needsByPart } from "../../../src/model/needs.ts";
+import { Parts, partNames } from "../../../src/model/parts.ts";
+import { compile, parseScenario } from "../../../src/scenario/index.ts";
+
+const model = compile(
+  parseScenario(
+    `domains: {site: 2, witness-site: {}, array: {count: 2, in: site}, line: {between: site, count: 2}}
+clusters:
+  c:
+    platform: vsphere
+    management: none
+    storage: {mirrored: {witness: witness-site}}
+    hosts: {h: {count: 4, in: site}}
+    instances: {pg: {count: 2}}
+services: {lock: {needs: h-01}, db: {primary: pg, failover: {needs: lock}}}`,
+    "s.yaml",
+  ),
+);
+const parts = new Parts(model);
+const names = partNames(model);
+
+test.each([
+  ["array-1", "2 of array-1, array-2, witness-site"],
+  ["witness-site", "2 of array-1, array-2, witness-site"],
+  ["line-2", "1 of line-1, line-2"],
+  ["lock", "1 of lock"],
+])("%s helps to satisfy %s", (name, expected) => {
+  const needs = needsByPart(model, parts)[names.indexOf(name)];
+  expect(
+    needs.map(({ need, parts: all }) => `${need} of ${all.map((part) => names[part]).join(", ")}`),
+  ).toEqual([expected]);
+});
