@@ -119,7 +119,7 @@ export class DisasterTrials {
 
   /**
    * Applies `action` to the state `start`, and observes the services for `least` seconds and then until all
-   * are up. If responders were called, the trial is repeated without them to find the services that need them.
+   * are up. If responders were called, the trial is repeated without them to show where they matter.
    */
   private observe(start: SimulationSnapshot, least: number, action: (now: number) => void): RecoveryTrial[] {
     const { simulation, watch } = this;

@@ -116,8 +116,12 @@ export function contingencyModel(
   };
 }
 
-/** Returns a copy of `model` without random failures, planned changes, a script or logged outages. */
-export function withoutOtherFailures(model: Model): Model {
+/**
+ * Returns a copy of `model` without random failures, planned changes, a script or logged outages. A failover
+ * that fails by chance always succeeds, or always fails if `failoversFail` is set.
+ */
+export function withoutOtherFailures(model: Model, failoversFail = false): Model {
+  const rounded = failoversFail ? Math.ceil : Math.floor;
   const quiet = withoutRandomFaults(model);
   return {
     ...quiet,
@@ -125,6 +129,12 @@ export function withoutOtherFailures(model: Model): Model {
     commonCauses: quiet.commonCauses.filter((commonCause) => !isRandomStandbyFailure(model, commonCause)),
     script: [],
     traces: [],
+    ...(model.data && {
+      data: model.data.map(({ failover, ...data }) => ({
+        ...data,
+        failover: { ...failover, failureChance: rounded(failover.failureChance) },
+      })),
+    }),
   };
 }
 
@@ -143,7 +153,8 @@ function isRandomStandbyFailure(
 }
 
 /**
- * Returns the domains on which hosts, datastores, services or quorum members depend, directly or indirectly.
+ * Returns the domains on which hosts, datastores, services or quorum members depend, directly or indirectly,
+ * and the links between those domains.
  */
 export function domainsInUse(model: Model): ReadonlySet<number> {
   const inUse = new Set<number>();
@@ -160,11 +171,17 @@ export function domainsInUse(model: Model): ReadonlySet<number> {
       ...model.quorums.flatMap(({ members }) => members),
     ].flatMap(({ kind, index }) => (kind === "domain" ? [index] : [])),
   ];
-  for (let domain = open.pop(); domain !== undefined; domain = open.pop()) {
-    if (inUse.has(domain)) continue;
-    inUse.add(domain);
-    for (const { domains, batteries = [] } of model.domains[domain].requirements)
-      open.push(...domains, ...batteries);
-  }
+  const addOpen = (): void => {
+    for (let domain = open.pop(); domain !== undefined; domain = open.pop()) {
+      if (inUse.has(domain)) continue;
+      inUse.add(domain);
+      for (const { domains, batteries = [] } of model.domains[domain].requirements)
+        open.push(...domains, ...batteries);
+    }
+  };
+  addOpen();
+  for (const [link, { between }] of model.domains.entries())
+    if (between?.every((end) => inUse.has(end))) open.push(link);
+  addOpen();
   return inUse;
 }

@@ -5,6 +5,7 @@ import type { FailureProcess } from "./failures.ts";
 import type { Model } from "./model.ts";
 import type { ScriptedEvent } from "./script.ts";
 import type { Part } from "./services.ts";
+import { SITE_LINK, siteAround } from "./sites.ts";
 
 export const DISASTER_KINDS = ["site", "link", "witness", "array", "host"] as const;
 export type DisasterKind = (typeof DISASTER_KINDS)[number];
@@ -43,9 +44,10 @@ export function disastersOf(model: Model): Disaster[] {
   const witnesses = witnessesOf(model);
   const isWitness = (domain: number) =>
     witnesses.some(({ kind, index }) => kind === "domain" && index === domain);
-  const links = ofLevel("site-link");
+  const links = ofLevel(SITE_LINK);
   const isRelevant =
     ofLevel("site").length > 1 ||
+    model.stores.some((store) => store.kind !== "external" && store.arbitration?.sides.length === 2) ||
     links.length > 0 ||
     services.some(({ hasData, recovery = [] }) => hasData || recovery.length > 0);
   if (!isRelevant || services.length === 0) return [];
@@ -63,7 +65,10 @@ export function disastersOf(model: Model): Disaster[] {
     ...each("site", [...sites]),
     ...each("link", links),
     ...witnesses.map((part) => loss("witness", [part])),
-    ...each("array", ofLevel("array")),
+    ...each(
+      "array",
+      ofLevel("array").filter((array) => !isWitness(array)),
+    ),
     ...hostLosses(model),
   ];
 }
@@ -72,12 +77,20 @@ function asPart(index: number): Part {
   return { kind: "domain", index };
 }
 
-/** Returns the hosts and domains that vote for a datastore or quorum and have no other role. */
+/** Returns the hosts and domains that only vote for a datastore or quorum, and run no instances. */
 function witnessesOf(model: Model): Part[] {
-  const voters = [
-    ...model.stores.flatMap((store) => (store.kind === "replicated" && store.witnessAt) || []),
-    ...model.quorums.flatMap(({ members }) => members.filter(({ kind }) => kind === "domain")),
-  ];
+  const { domains, hosts, stores, quorums } = model;
+  const isHostless = ({ kind, index }: Part): boolean =>
+    kind === "domain" && hosts.every(({ requirements }) => siteAround(domains, requirements, [index]) < 0);
+  const voters = stores.flatMap((store): Part[] => {
+    if (store.kind === "external") return [];
+    const witness = store.arbitration?.witness ?? (store.kind === "replicated" ? store.witnessAt : undefined);
+    if (witness?.kind === "host") return [witness];
+    return [...(witness === undefined ? [] : [witness]), ...(store.arbitration?.monitors ?? [])].filter(
+      isHostless,
+    );
+  });
+  voters.push(...quorums.flatMap(({ members }) => members.filter(isHostless)));
   return [...new Map(voters.map((part) => [`${part.kind} ${part.index}`, part])).values()];
 }
 
@@ -120,7 +133,7 @@ export function disasterModel(
   disasters: readonly Disaster[],
   failoversFail: boolean,
 ): DisasterModel {
-  const quiet = withoutOtherFailures(model);
+  const quiet = withoutOtherFailures(model, failoversFail);
   const never = fixed(Number.POSITIVE_INFINITY);
   const cause = model.causes.length;
   const processes = quiet.processes.map(
@@ -147,7 +160,6 @@ export function disasterModel(
       script.push({ at: Infinity, cause, part, processes: [index], instances: [], maintenance: [] });
     }
   }
-  const rounded = failoversFail ? Math.ceil : Math.floor;
   return {
     model: {
       ...quiet,
@@ -161,12 +173,6 @@ export function disasterModel(
       stores: model.stores.map((store) =>
         store.kind === "replicated" ? { ...store, salvageChance: Math.floor(store.salvageChance) } : store,
       ),
-      ...(model.data && {
-        data: model.data.map(({ failover, ...data }) => ({
-          ...data,
-          failover: { ...failover, failureChance: rounded(failover.failureChance) },
-        })),
-      }),
     },
     eventOf: ({ kind, index }, isDestroyed) =>
       Number(firstEvent.get(`${kind} ${index}`)) + Number(isDestroyed),

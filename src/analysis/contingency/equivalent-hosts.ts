@@ -2,6 +2,7 @@
 import type { Model } from "../../model/model.ts";
 import { nestedHostByInstance } from "../../model/nesting.ts";
 import type { Part } from "../../model/services.ts";
+import { namedVotersOf } from "../../model/sites.ts";
 import { grouped } from "../../text/format/grouped.ts";
 
 /**
@@ -54,7 +55,9 @@ function hostTraits(model: Model): (string | number)[][] {
   for (const allowed of new Set(rules.filter(({ kind }) => kind === "pin").map((rule) => rule.allowed)))
     distinguish(all.filter((host) => allowed[host] === 1));
   for (const beginsOn of new Set(instances.map((instance) => instance.beginsOn))) distinguish(beginsOn ?? []);
-  for (const { witnessAt } of replicated) distinguish(hostsAmong(witnessAt === undefined ? [] : [witnessAt]));
+  for (const store of stores) distinguish(hostsAmong(namedVotersOf(store)));
+  // The order of a primary and its standbys matters, so each is in a set of its own.
+  for (const member of model.data?.flatMap(({ members }) => members) ?? []) distinguish(hostsAmong([member]));
   for (const { parts } of services.flatMap(({ terms }) => terms)) distinguish(hostsAmong(parts));
   for (const { members } of quorums) distinguish(hostsAmong(members));
   for (const { trigger, processes: hit } of commonCauses) {

@@ -32,7 +32,7 @@ export const RECOVERIES = defineTable({
       dictionary: "cases",
       values: DISASTER_CASES,
       description:
-        "`down`, `failed-failover` or `destroyed` for the loss; `returned` or `rebuilt` for the time after its repair.",
+        "Case: `down`, `failed-failover` or `destroyed` for the loss; `returned` or `rebuilt` for the time after its repair.",
     },
     SERVICE,
     {
