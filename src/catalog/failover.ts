@@ -25,6 +25,7 @@ export const AUTOMATIC_FAILOVER: DefaultTree = {
 export const MANUAL_FAILOVER: DefaultTree = {
   ...ANY_FAILOVER,
   takes: assumed("15m..1h", "responders decide, and then follow a runbook"),
+  switchover: assumed("15m..1h", "a planned move follows the same runbook"),
   lease: assumed("never", "without automatic failover, the primary holds no lock"),
 };
 

@@ -27,7 +27,9 @@ import { checkVolumes } from "./mechanisms/storage/volume-invariants.ts";
 import { kubernetesTimeline } from "./observers/kubernetes-timeline.ts";
 import { type ObservedSnapshot, Observers } from "./observers/observers.ts";
 import { overloadTimeline } from "./observers/overload-timeline.ts";
+import { siteTimeline } from "./observers/site-timeline.ts";
 import { Timeline } from "./observers/timeline.ts";
+import { siteConsequences } from "./site-consequences.ts";
 import { bringUp, startClocks } from "./startup.ts";
 import { checkInvariants } from "./state/invariants.ts";
 import { Path } from "./state/path.ts";
@@ -140,7 +142,12 @@ export class Simulation {
     const isUp = createIsUp(context, mechanisms.dependencies, mechanisms.quorums, mechanisms.services);
     const optional = [
       timeline
-        ? [timeline, kubernetesTimeline(context, timeline), overloadTimeline(context, timeline, isUp)]
+        ? [
+            timeline,
+            kubernetesTimeline(context, timeline),
+            overloadTimeline(context, timeline, isUp),
+            siteTimeline(context, timeline),
+          ]
         : [],
       this.conditions?.listener ?? [],
     ].flat();
@@ -150,6 +157,7 @@ export class Simulation {
       ...recorders,
       consequences(context, mechanisms),
       ...kubernetesConsequences(context, mechanisms),
+      ...siteConsequences(context, mechanisms),
     ]);
   }
 

@@ -37,6 +37,8 @@ export function bringUp(context: Context, mechanisms: Mechanisms, recordOnly: Ev
  * Schedules the first events of all mechanisms that act on their own, such as failures, scripts and rollouts.
  */
 export function startClocks(mechanisms: Mechanisms): void {
+  mechanisms.partitions?.resolve();
+  mechanisms.data?.start();
   mechanisms.failures.start();
   mechanisms.commonCauses.start();
   mechanisms.hosts.start();

@@ -51,4 +51,12 @@ export const LOSSY_RECOVERIES = ["failover", "restart", "restore", "split-brain"
 export type LossyRecovery = (typeof LOSSY_RECOVERIES)[number];
 
 /** What the primary role of a service is waiting for while the service has no working primary. */
-export type RoleWait = "failover" | "switchover" | "responders" | "dependency" | "standby" | "restore";
+export const ROLE_WAITS = [
+  "failover",
+  "switchover",
+  "responders",
+  "dependency",
+  "standby",
+  "restore",
+] as const;
+export type RoleWait = (typeof ROLE_WAITS)[number];

@@ -43,6 +43,12 @@ export function linkedSites(domains: readonly Domain[]): number[] {
   return [...new Set(domains.flatMap(({ between = [] }) => between))].sort((a, b) => a - b);
 }
 
+/** Returns whether the model has links between sites, or a datastore whose voters must be counted. */
+export function hasSites({ domains, stores }: Pick<Model, "domains" | "stores">): boolean {
+  const hasVoters = stores.some((store) => store.kind !== "external" && store.arbitration !== undefined);
+  return hasVoters || domains.some(({ between }) => between !== undefined);
+}
+
 /** Returns the one of `sites` in which a component with these `requirements` is located, or -1. */
 export function siteAround(
   domains: readonly Domain[],
@@ -73,6 +79,13 @@ export function namedVotersOf(store: Datastore): Part[] {
   const tiebreakers = store.arbitration === undefined ? [] : tiebreakersOf(store.arbitration);
   if (store.kind === "replicated") return store.witnessAt === undefined ? tiebreakers : [store.witnessAt];
   return [...store.arrays.map((index): Part => ({ kind: "domain", index })), ...tiebreakers];
+}
+
+/** Returns the named voters of a datastore that has an arbitration, and the links that can separate them. */
+export function votersAndLinks({ domains }: Pick<Model, "domains">, store: Datastore): Part[] {
+  if (store.kind === "external" || store.arbitration === undefined) return [];
+  const links = domains.flatMap(({ between }, index): Part[] => (between ? [{ kind: "domain", index }] : []));
+  return [...namedVotersOf(store), ...links];
 }
 
 /** Returns the links, and the domains that serve as mirrored arrays, witnesses or monitors. */

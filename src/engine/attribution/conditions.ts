@@ -64,6 +64,8 @@ export class Conditions {
    * count.
    */
   private readonly isMigrating: Uint8Array;
+  /** The component that holds or last held the primary role of each service, or -1. */
+  private readonly primaries: Int32Array;
   private readonly touched = new Set<number>();
   private rows: (readonly [time: number, part: number, condition: number, host: number])[] = [];
 
@@ -93,7 +95,14 @@ export class Conditions {
       this.isMigrating[instance] = flag;
       touchInstance(instance);
     };
+    this.primaries = engine.arrays.int32(model.services.length).fill(NONE);
+    for (const { service, members } of model.data ?? [])
+      if (members.length > 0) this.primaries[service] = parts.of(members[0]);
     this.listener = {
+      roleHeld: (service, primary, isNew) => {
+        if (isNew) this.primaries[service] = primary;
+        touch(parts.firstService + service);
+      },
       ...Object.fromEntries(HOST_EVENTS.map((name) => [name, touchHost])),
       ...Object.fromEntries(INSTANCE_EVENTS.map((name) => [name, touchInstance])),
       migrationStarted: migrates(1),
@@ -158,6 +167,7 @@ export class Conditions {
 
   private hostOf(part: number): number {
     const { state, parts } = this.context;
+    if (part >= parts.firstService) return this.primaries[part - parts.firstService];
     if (part < parts.firstInstance || part >= parts.firstDomain) return NONE;
     const host = state.hostOf[part - parts.firstInstance];
     return host === NONE ? this.recorded.hosts[part] : host;

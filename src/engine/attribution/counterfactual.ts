@@ -165,11 +165,24 @@ export class Counterfactual {
         return (
           this.areFailuresExcluded(this.reasons.processesOfService, service) && this.areTermsMet(service)
         );
+      case "failover":
+        return (
+          this.wouldHavePrimary(service) &&
+          this.areFailuresExcluded(this.reasons.processesOfService, service) &&
+          this.areTermsMet(service)
+        );
       case "terms":
         return this.areTermsMet(service);
       default:
         return reason satisfies never;
     }
+  }
+
+  /** Returns whether `service` would have kept its primary, or would have what its failover waits for. */
+  private wouldHavePrimary(service: number): boolean {
+    const { roles, up } = this.reasons;
+    const wouldReturn = (part: number): boolean => up[part] === 0 && this.isUp(part);
+    return this.isExcluded(roles.incident[service]) || roles.awaitedBy(service).some(wouldReturn);
   }
 
   private areTermsMet(service: number): boolean {
@@ -217,12 +230,13 @@ export class Counterfactual {
   }
 
   private wouldHaveMajority(quorum: number): boolean {
-    const { firstMember, memberPart, diskIncident } = this.reasons;
+    const { firstMember, memberPart, diskIncident, severedBy } = this.reasons;
     let votes = 0;
     for (let member = firstMember[quorum]; member < firstMember[quorum + 1]; member++) {
       if (this.reasons.isInGroup[member] === 0) continue;
       const hasDisk = diskIncident[member] === NONE || this.isExcluded(diskIncident[member]);
-      if (hasDisk && this.isUp(memberPart[member])) votes++;
+      const isReached = severedBy[member] === NONE || this.isExcluded(severedBy[member]);
+      if (hasDisk && isReached && this.isUp(memberPart[member])) votes++;
     }
     return votes >= this.reasons.majorityOf(quorum);
   }

@@ -71,5 +71,7 @@ export type QuorumDownReason =
 export type ServiceDownReason =
   /** The service itself has an active failure. Its k-of-n requirements may be unmet as well. */
   | "fault"
+  /** No member holds the service's primary role. It may also have failures or unmet requirements. */
+  | "failover"
   /** One of the service's k-of-n requirements is unmet, because fewer than k of its components are up. */
   | "terms";

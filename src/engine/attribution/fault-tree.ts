@@ -86,12 +86,27 @@ export class FaultTree {
         this.reportFailed(this.reasons.processesOfService, service, depth);
         this.enterTerms(service, depth);
         break;
+      case "failover":
+        this.enterRole(service, depth);
+        this.reportFailed(this.reasons.processesOfService, service, depth);
+        this.enterTerms(service, depth);
+        break;
       case "terms":
         this.enterTerms(service, depth);
         break;
       default:
         reason satisfies never;
     }
+  }
+
+  /** Reports the incident that took the primary of `service` down, and whatever holds up its failover. */
+  private enterRole(service: number, depth: number): void {
+    const { roles } = this.reasons;
+    const primary = roles.primary[service];
+    const incident = roles.incident[service];
+    if (primary >= this.parts.firstDomain || !this.seek(primary, incident, depth))
+      this.report(incident, depth);
+    for (const part of roles.awaitedBy(service)) this.enterIfDown(part, depth);
   }
 
   private enterTerms(service: number, depth: number): void {
@@ -134,10 +149,11 @@ export class FaultTree {
   }
 
   private enterMissingVoters(quorum: number, depth: number): void {
-    const { firstMember, memberPart, diskIncident } = this.reasons;
+    const { firstMember, memberPart, diskIncident, severedBy } = this.reasons;
     for (let member = firstMember[quorum]; member < firstMember[quorum + 1]; member++) {
       if (this.reasons.isInGroup[member] === 0) continue;
       if (diskIncident[member] !== NONE) this.reportAt(memberPart[member], diskIncident[member], depth);
+      if (severedBy[member] !== NONE) this.reportAt(memberPart[member], severedBy[member], depth);
       this.enterIfDown(memberPart[member], depth);
     }
   }

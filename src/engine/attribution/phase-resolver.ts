@@ -61,6 +61,12 @@ export class PhaseResolver {
           this.reasons.phaseOfFaults(this.reasons.processesOfService, service, ELECTION),
           this.phaseOfTerms(service),
         );
+      case "failover":
+        return Math.max(
+          this.reasons.roles.phase[service],
+          this.reasons.phaseOfFaults(this.reasons.processesOfService, service, ELECTION),
+          this.phaseOfTerms(service),
+        );
       case "terms":
         return this.phaseOfTerms(service);
       default:
@@ -129,11 +135,12 @@ export class PhaseResolver {
    * order of `PHASES`: for example, a booting member returns before one that awaits repair.
    */
   private phaseOfMissingVoters(quorum: number): Phase {
-    const { firstMember, memberPart, diskIncident } = this.reasons;
+    const { firstMember, memberPart, diskIncident, severedBy } = this.reasons;
     const phases: Phase[] = [];
     for (let member = firstMember[quorum]; member < firstMember[quorum + 1]; member++) {
       if (this.reasons.isInGroup[member] === 0 || this.reasons.canVote(member)) continue;
-      phases.push(diskIncident[member] === NONE ? this.phaseOfPart(memberPart[member]) : RESTORE);
+      if (diskIncident[member] !== NONE) phases.push(RESTORE);
+      else phases.push(severedBy[member] === NONE ? this.phaseOfPart(memberPart[member]) : REPAIR);
     }
     const missing = this.reasons.missingVotes(quorum);
     // A group that has its majority but waits for a cold start needs its last member.

@@ -4,7 +4,7 @@
  * than one whose loss has not been detected.
  */
 export const PHASES = [
-  /** A quorum group has its majority and waits for a leader election. */
+  /** A quorum group has its majority and waits for a leader election, or an automatic failover runs. */
   "election",
   /** An instance is paused for the switchover of its live migration. */
   "migration",
@@ -24,7 +24,7 @@ export const PHASES = [
   "storage",
   /** Recovery waits for planned maintenance to finish. */
   "maintenance",
-  /** A quorum group waits for a member with a lost disk to be replaced, or for a restore from backup. */
+  /** A quorum group waits for a member with a lost disk to be replaced, or data is restored from backup. */
   "restore",
   /** Recovery waits for a failed component to be repaired. */
   "repair",

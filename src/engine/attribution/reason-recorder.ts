@@ -9,6 +9,8 @@ import { NONE } from "../../kernel/none.ts";
 import type { Effect } from "../../model/effects.ts";
 import type { Model } from "../../model/model.ts";
 import type { Parts } from "../../model/parts.ts";
+import type { RoleWait } from "../../model/service-data.ts";
+import { hasSites } from "../../model/sites.ts";
 import type { Context } from "../mechanisms/context.ts";
 import { Listener } from "../mechanisms/dispatcher.ts";
 import { type ClusterState, LOST, OFF, RUNNING } from "../state/state.ts";
@@ -44,6 +46,8 @@ export class ReasonRecorder extends Listener {
    * moment of failure: `MAINTENANCE` for planned work, otherwise `REPAIR`.
    */
   private readonly firstPhase: Uint8Array;
+  /** For each host, the incident that last partitioned it. The array is empty in a model without sites. */
+  private readonly partitionedBy: Int32Array;
 
   constructor({ model, engine, state, parts }: Context, reasons: Reasons) {
     super();
@@ -56,6 +60,7 @@ export class ReasonRecorder extends Listener {
     this.firstPhase = Uint8Array.from(model.processes, (_, process) =>
       planned.has(process) ? MAINTENANCE : REPAIR,
     );
+    this.partitionedBy = engine.arrays.int32(hasSites(model) ? model.hosts.length : 0);
     this.ownerOf = Int32Array.from(model.processes, (process) => parts.ownerOf(process));
     this.isManagement = new Uint8Array(model.services.length);
     for (const { management } of model.clusters) if (management >= 0) this.isManagement[management] = 1;
@@ -142,10 +147,15 @@ export class ReasonRecorder extends Listener {
 
   override hostReturned(host: number): void {
     this.reasons.hostPhase[host] = NO_PHASE;
+    // A host that returns on the losing side of a partition is from now on down because of that partition.
+    if (this.state.partitioned[host] === 1 && host < this.partitionedBy.length)
+      this.reasons.downIncident[host] = this.partitionedBy[host];
     this.markHostChanged(host);
   }
 
   override effectBegan(host: number, effect: Effect): void {
+    if (effect === "partition" && host < this.partitionedBy.length)
+      this.partitionedBy[host] = this.engine.queue.incident;
     if (effect === "stall") this.setHost(host, this.reasons.up[host], 1);
   }
 
@@ -268,6 +278,18 @@ export class ReasonRecorder extends Listener {
       this.reasons.firstMember[quorum + 1],
     );
     this.reasons.isInGroup.fill(1, this.reasons.firstMember[quorum], this.reasons.firstMember[quorum + 1]);
+  }
+
+  override memberSevered(quorum: number, member: number, isSevered: boolean): void {
+    this.reasons.severedBy[this.memberOf(quorum, member)] = isSevered ? this.engine.queue.incident : NONE;
+  }
+
+  override roleWaiting(service: number, wait: RoleWait, primary: number): void {
+    this.reasons.roles.waiting(service, wait, primary, this.engine.queue.incident);
+  }
+
+  override roleHeld(service: number): void {
+    this.reasons.roles.held(service);
   }
 
   private markChanged(part: number): void {

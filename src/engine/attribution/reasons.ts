@@ -10,6 +10,7 @@ import type { FailureProcess } from "../../model/failures.ts";
 import { flatten, type Lists } from "../../model/lists.ts";
 import type { Model } from "../../model/model.ts";
 import type { Parts } from "../../model/parts.ts";
+import { votersAndLinks } from "../../model/sites.ts";
 import type { Context } from "../mechanisms/context.ts";
 import type { ClusterState } from "../state/state.ts";
 import { DirtyParts } from "./dirty-parts.ts";
@@ -32,6 +33,7 @@ import {
   RESTART,
   STORAGE,
 } from "./phases.ts";
+import { RoleRecords } from "./role-records.ts";
 import { type RequirementShortfall, ShortfallCache, STALLED, UNREACHABLE } from "./shortfalls.ts";
 
 /** Looks up which components store an instance's volume. */
@@ -104,6 +106,9 @@ export class Reasons {
   readonly awaitsAllMembers: Uint8Array;
   /** Holds 1 for each quorum group that is down because the disk of a follower has stalled. */
   readonly waitsForDisk: Uint8Array;
+  /** For each quorum member, the incident that cut it off from the rest of its group, or -1. */
+  readonly severedBy: Int32Array;
+  readonly roles: RoleRecords;
   readonly shortfalls: ShortfallCache;
   /** The component index of the VM that backs each nested host, or -1 for a physical host. */
   readonly outerOf: Int32Array;
@@ -128,7 +133,7 @@ export class Reasons {
   moment = 0;
   /**
    * The cached result of the latest `holdersDown` call. `down` lists the unavailable components that store
-   * replicas of the data set with index `set`. The entry is valid while its `moment` equals `this.moment`.
+   * replicas of the volume with the ID `set`. The entry is valid while its `moment` equals `this.moment`.
    */
   private lastHolders = { set: NONE, moment: NONE, down: [] as readonly number[] };
   /** The number of hosts in each cluster that are up and have their storage. */
@@ -137,6 +142,8 @@ export class Reasons {
   readonly stalledIn: Int32Array;
 
   private readonly holders: VolumeHolders;
+  /** For each datastore, the arrays, witness, monitors and links on which its votes depend. */
+  private readonly votersOf: readonly (readonly number[])[];
   private readonly model: Model;
   private readonly state: ClusterState;
   private readonly parts: Parts;
@@ -173,6 +180,9 @@ export class Reasons {
     this.awaitsAllMembers = arrays.uint8(model.quorums.length);
     this.dataIncident = arrays.int32(model.quorums.length).fill(NONE);
     this.waitsForDisk = arrays.uint8(model.quorums.length);
+    this.severedBy = arrays.int32(this.memberPart.length).fill(NONE);
+    this.roles = new RoleRecords(context);
+    this.votersOf = model.stores.map((store) => votersAndLinks(model, store).map((part) => parts.of(part)));
     this.shortfalls = new ShortfallCache(context, this.up);
     this.outerOf = Int32Array.from(model.hosts, ({ nestedIn }) =>
       nestedIn === undefined ? NONE : parts.firstInstance + nestedIn,
@@ -214,18 +224,20 @@ export class Reasons {
   /** Returns whether a quorum member can vote: it belongs to its group, has its disk and is available. */
   canVote(member: number): boolean {
     const hasVote = this.isInGroup[member] === 1 && this.diskIncident[member] === NONE;
-    return hasVote && this.up[this.memberPart[member]] === 1;
+    return hasVote && this.severedBy[member] === NONE && this.up[this.memberPart[member]] === 1;
   }
 
   /** Returns the components that hold a replica or witness of the instance's volume and are down. */
   holdersDown(instance: number): readonly number[] {
-    const set = this.holders.dataSetOf(instance);
+    const set = this.volumeOf(instance);
     const last = this.lastHolders;
     if (last.set === set && last.moment === this.moment) return last.down;
     const down: number[] = [];
     this.holders.visitHolders(instance, (part) => {
       if (this.up[part] === 0) down.push(part);
     });
+    for (const part of this.votersOf[this.state.groupOf(instance).store] ?? [])
+      if (this.up[part] === 0 && !down.includes(part)) down.push(part);
     this.lastHolders = { set, moment: this.moment, down };
     return down;
   }
@@ -296,6 +308,7 @@ export class Reasons {
 
   /** Returns why a service is down. */
   ofService(service: number): ServiceDownReason {
+    if (this.roles.isWaiting(service)) return "failover";
     return this.isAnyFailed(this.processesOfService, service) ? "fault" : "terms";
   }
 

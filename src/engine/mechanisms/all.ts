@@ -1,5 +1,6 @@
 /** Constructs all mechanisms of a simulation, and passes each the mechanisms that it calls directly. */
 
+import { hasSites } from "../../model/sites.ts";
 import { BadChanges } from "./changes/bad-changes.ts";
 import { HostStages } from "./changes/host-stages.ts";
 import { Maintenance } from "./changes/maintenance.ts";
@@ -7,6 +8,7 @@ import { OperatorErrors } from "./changes/operator-errors.ts";
 import { RollingStages } from "./changes/rolling-stages.ts";
 import { Rollouts } from "./changes/rollouts.ts";
 import type { Context, Mechanism } from "./context.ts";
+import { DataServices } from "./data/data-services.ts";
 import { Demand } from "./demand/demand.ts";
 import { CommonCauses } from "./failures/common-causes.ts";
 import { Dependencies } from "./failures/dependencies.ts";
@@ -48,6 +50,7 @@ import { SelfFencing } from "./recovery/self-fencing.ts";
 import { StorageLoss } from "./recovery/storage-loss.ts";
 import { Responders } from "./responders.ts";
 import { Services } from "./services.ts";
+import { Partitions } from "./sites/partitions.ts";
 import { HangingGuests } from "./storage/hanging-guests.ts";
 import { Volumes } from "./storage/volumes.ts";
 
@@ -134,6 +137,10 @@ export function createMechanisms(context: Context) {
     placement,
     restart,
   });
+  const partitions = hasSites(context.model)
+    ? new Partitions(context, { dependencies, quorums, volumes, responders, instances, detection })
+    : undefined;
+  const data = context.model.data && new DataServices(context, { isUp, services, partitions, responders });
   return {
     // `createIsSettled` checks the mechanisms in this order, so `quorums` and `volumes`, the likeliest to
     // have unfinished work, come first.
@@ -182,6 +189,8 @@ export function createMechanisms(context: Context) {
     overload,
     monitor,
     kubernetes,
+    partitions,
+    data,
   } satisfies Record<string, Mechanism | undefined>;
 }
 

@@ -29,6 +29,9 @@ import type { Responders } from "./responders.ts";
  */
 const ROUNDS_MAX = 100;
 
+const SEVERED_AND_UP = 1;
+const SEVERED_AND_DOWN = 2;
+
 export class QuorumGroups implements Mechanism {
   private readonly context: Context;
   private readonly rebuilds: QuorumRebuilds;
@@ -58,7 +61,10 @@ export class QuorumGroups implements Mechanism {
    * Rebuilding a group removes the members that are unavailable.
    */
   private readonly isEnrolled: Uint8Array;
+  /** For each member, 1 while it is available and not severed. */
   private readonly up: Uint8Array;
+  /** For each member, 0 unless it is severed: cut off from the side on which its group continues. */
+  private readonly severed: Uint8Array;
   private readonly hasDisk: Uint8Array;
   /** For each member, 1 if its replacement is ready but cannot join until the group has a leader. */
   private readonly isReplacementDue: Uint8Array;
@@ -114,6 +120,7 @@ export class QuorumGroups implements Mechanism {
     this.repairStream = Int32Array.from(quorums, ({ name }) => engine.stream(`${name}|replacement`));
     this.isEnrolled = engine.arrays.uint8(count).fill(1);
     this.up = engine.arrays.uint8(count);
+    this.severed = engine.arrays.uint8(count);
     this.hasDisk = engine.arrays.uint8(count).fill(1);
     this.isReplacementDue = engine.arrays.uint8(count);
     this.leader = engine.arrays.int32(quorums.length).fill(NONE);
@@ -147,11 +154,47 @@ export class QuorumGroups implements Mechanism {
     const { start, items } = this.membersAt;
     for (let i = start[part]; i < start[part + 1]; i++) {
       const member = items[i];
-      this.up[member] = up ? 1 : 0;
-      if (this.isEnrolled[member] === 0) this.removedMemberChanged(member, up);
-      else if (this.hasDisk[member] === 1) this.memberChanged(member, up);
-      this.rebuilds.memberChanged(this.groupOf[member]);
+      if (this.severed[member] === 0) this.setUp(member, up);
+      else this.severed[member] = up ? SEVERED_AND_UP : SEVERED_AND_DOWN;
     }
+  }
+
+  /** Severs the members of `group` for whose component `isInside` is false, and reconnects the others. */
+  confine(group: number, isInside: (part: number) => boolean): void {
+    for (const severs of [false, true])
+      for (let member = this.firstMember[group]; member < this.firstMember[group + 1]; member++) {
+        const part = this.memberPart[member];
+        if (isInside(part) === severs || (this.severed[member] !== 0) === severs) continue;
+        const isUp = this.isRunning(member);
+        this.severed[member] = severs ? (isUp ? SEVERED_AND_UP : SEVERED_AND_DOWN) : 0;
+        this.context.events.memberSevered(group, part, severs);
+        if (isUp) this.setUp(member, !severs);
+      }
+  }
+
+  /** Returns whether the member at `position` in `group` is severed, and whether it could vote otherwise. */
+  standingOf(group: number, position: number): { readonly isSevered: boolean; readonly hasVote: boolean } {
+    const member = this.firstMember[group] + position;
+    return {
+      isSevered: this.severed[member] !== 0,
+      hasVote: this.isRunning(member) && this.hasDisk[member] === 1,
+    };
+  }
+
+  /** Returns the component that leads `group`, or -1. */
+  leadingPartOf(group: number): number {
+    return this.leader[group] === NONE ? NONE : this.memberPart[this.leader[group]];
+  }
+
+  private isRunning(member: number): boolean {
+    return this.up[member] === 1 || this.severed[member] === SEVERED_AND_UP;
+  }
+
+  private setUp(member: number, up: boolean): void {
+    this.up[member] = up ? 1 : 0;
+    if (this.isEnrolled[member] === 0) this.removedMemberChanged(member, up);
+    else if (this.hasDisk[member] === 1) this.memberChanged(member, up);
+    this.rebuilds.memberChanged(this.groupOf[member]);
   }
 
   /**
@@ -516,10 +559,10 @@ export class QuorumGroups implements Mechanism {
     return this.up[member] === 1 && this.hasDisk[member] === 1 && !this.stalls.isStalled(member);
   }
 
-  /** Returns whether no member of `group` is up and has its disk. A stalled member counts as up. */
+  /** Returns whether no member of `group` is up and has its disk. A stalled or severed member counts as up. */
   private areAllDown(group: number): boolean {
     for (let member = this.firstMember[group]; member < this.firstMember[group + 1]; member++) {
-      if (this.up[member] === 1 && this.hasDisk[member] === 1) return false;
+      if (this.isRunning(member) && this.hasDisk[member] === 1) return false;
     }
     return true;
   }

@@ -56,6 +56,13 @@ export class Services implements Mechanism {
     return this.unmetTerms[service] === 0;
   }
 
+  /** Returns whether every requirement of `service` is met, whether or not the service itself has failed. */
+  areTermsMet(service: number): boolean {
+    for (let term = this.firstTerm[service]; term < this.firstTerm[service + 1]; term++)
+      if (this.spareOf(term) < 0) return false;
+    return true;
+  }
+
   /** Returns how many more components of the requirement `term` are available than it needs. */
   spareOf(term: number): number {
     return this.available[term] - this.need[term];

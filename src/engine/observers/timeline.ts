@@ -112,7 +112,7 @@ export class Timeline extends Listener {
    * The code of the first datastore in the timeline's "part" column, which numbers all components first and
    * the datastores after them.
    */
-  private readonly firstStore: number;
+  readonly firstStore: number;
   private replication = 0;
   /** The cause of each incident of the current replication, indexed by incident number. */
   private causes: number[] = [];
@@ -533,6 +533,12 @@ export class Timeline extends Listener {
   note(event: TimelineEvent, part: number, at: number, incident = this.engine.queue.incident): void {
     const row = this.add(EVENT[event], part, incident);
     this.rows.columns.at[row] = at;
+  }
+
+  /** Adds a row about the component `part` whose duration is `seconds`. */
+  noteLength(event: TimelineEvent, part: number, seconds: number): void {
+    const row = this.add(EVENT[event], part);
+    this.rows.columns.duration_s[row] = seconds;
   }
 
   /** Adds a timeline row at the current time and returns its index. */

@@ -50,6 +50,7 @@ const migrations = phrasesAbout({ layer: MIGRATION, noun: "instances", isQuiet: 
 const hosts = phrasesAbout({ layer: HOST, noun: "hosts" });
 const nodes = phrasesAbout({ layer: HOST, noun: "nodes" });
 const volumes = phrasesAbout({ layer: VOLUME, noun: "instances" });
+const datastores = phrasesAbout({ layer: VOLUME, noun: "datastores" });
 const instances = phrasesAbout({ layer: INSTANCE, noun: "instances" });
 const restarts = phrasesAbout({ layer: INSTANCE, noun: "instances", isQuiet: true });
 const quorums = phrasesAbout({ layer: QUORUM, noun: "quorum groups", tone: "warning" });
@@ -269,6 +270,58 @@ export const PHRASES: Readonly<Record<PhraseKey, EventPhrase>> = {
     "are dropped by their datastore after repeated failures",
   ),
   "storage host readmitted": hosts("rejoins its datastore", "rejoin their datastore", GOOD),
+  "voter cut off": quorums("loses contact with a member", "lose contact with a member"),
+  "voter reconnected": quorums("regains contact with a member", "regain contact with a member", PLAIN),
+  "storage in all sites": datastores(
+    "serves from all its sites again",
+    "serve from all their sites again",
+    GOOD,
+  ),
+  "storage in one site": datastores("continues alone", "continue in one site", WARNING),
+  "storage stopped": datastores(
+    "stops, because no site has both a majority and current data",
+    "stop, because no site has both a majority and current data",
+    WARNING,
+  ),
+  "votes moved": datastores(
+    "gives the majority of its votes",
+    "give the majority of their votes to one site",
+  ),
+  "takeover awaited": datastores(
+    "needs an operator to force an array into service",
+    "need an operator to force an array into service",
+    WARNING,
+  ),
+  "array destroyed": domains("is destroyed with its data", "are destroyed with their data", BAD),
+  "role awaits failover": services("starts a failover", "start a failover"),
+  "role awaits switchover": services("starts a planned switchover", "start a planned switchover"),
+  "role awaits responders": services("needs an operator to recover", "need an operator to recover", WARNING),
+  "role awaits dependency": services(
+    "has no primary while a dependency of its failover is unavailable",
+    "have no primary while a dependency of their failover is unavailable",
+    WARNING,
+  ),
+  "role awaits standby": services("has no standby to promote", "have no standby to promote", WARNING),
+  "role awaits restore": services("must be restored from backup", "must be restored from backup", WARNING),
+  "role moved": services("moves its primary role", "move their primary roles"),
+  "failover failed": services("fails to promote a standby", "fail to promote a standby", WARNING),
+  "split brain": services(
+    "has a second primary that accepts writes",
+    "have second primaries that accept writes",
+    BAD,
+  ),
+  "writes lost in failover": services("loses writes in the failover", "lose writes in the failover", BAD),
+  "writes lost in restart": services("loses writes in the restart", "lose writes in the restart", BAD),
+  "writes lost in restore": services(
+    "loses the writes since its last backup",
+    "lose the writes since the last backup",
+    BAD,
+  ),
+  "writes lost in split-brain": services(
+    "discards the writes of its second primary",
+    "discard the writes of a second primary",
+    BAD,
+  ),
   "node not ready": nodes("is marked NotReady", "are marked NotReady", QUIET),
   "node tainted": nodes("is tainted as unreachable", "are tainted as unreachable", QUIET),
   "node untainted": nodes(

@@ -137,7 +137,7 @@ const SUCCESSORS_OF_WAIT = [
 ] as const;
 
 /** Returns whether an event needs no line, because a simultaneous or later event implies it. */
-function isImplied({ event, part, duration }: ReplayedEvent, now: Instant): boolean {
+function isImplied({ event, part, at, duration }: ReplayedEvent, now: Instant): boolean {
   switch (event) {
     case "incident opened":
     case "migration started":
@@ -167,6 +167,10 @@ function isImplied({ event, part, duration }: ReplayedEvent, now: Instant): bool
       return now.has("quorum down", part);
     case "leader elected":
       return now.has("quorum up", part);
+    case "voter cut off":
+      return now.has("effect began", at);
+    case "voter reconnected":
+      return now.has("effect ended", at);
     case "quorum down":
       return now.has("quorum data lost", part);
     case "instance available":
@@ -212,7 +216,8 @@ function kindOf({ event, part, cause, detail }: ReplayedEvent, now: Instant): Ph
 
 /** Returns the detail that follows the colon in an event's line, such as its cause, or an empty string. */
 function noteOf(replayed: ReplayedEvent, now: Instant): string {
-  const { event, part, detail } = replayed;
+  const { event, part, detail, duration = 0 } = replayed;
+  if (isLoss(event)) return `the last ${formatDuration(duration)}`;
   switch (event) {
     case "drain blocked":
     case "drain forced":
@@ -233,6 +238,11 @@ function noteOf(replayed: ReplayedEvent, now: Instant): string {
   }
 }
 
+/** Returns whether the duration of `event` is an amount of lost writes. */
+function isLoss(event: string): boolean {
+  return event.startsWith("writes lost");
+}
+
 function causeText(cause = ""): string {
   return cause === INJECTED_CAUSE ? "injected failure" : cause;
 }
@@ -247,7 +257,7 @@ function lineOf(phrased: readonly PhrasedEvent[], lost: number, start: number): 
 function singularSentence({ phrase, note, event }: PhrasedEvent, start: number): string {
   const { part, at, target, duration } = event;
   const where = placeOf(event, at, target);
-  const length = duration === undefined ? "" : formatDuration(duration);
+  const length = duration === undefined || isLoss(event.event) ? "" : formatDuration(duration);
   // Omit the duration if it equals the time since the incident began, which the line already shows.
   const isRedundant = phrase.layer !== SERVICE && length === formatDuration(event.time - start);
   const isPause = event.event === "instance stunned" || event.event === "disk stalled";
@@ -266,6 +276,11 @@ function placeOf({ event }: ReplayedEvent, at: string | undefined, target: strin
       return ` from ${at}`;
     case "pod preempted":
       return ` by ${at}`;
+    case "storage in one site":
+      return ` in ${at}`;
+    case "votes moved":
+    case "role moved":
+      return ` to ${at}`;
     case "piece rebuilt":
       return at === undefined ? "" : ` on ${at}`;
     case "migration started":
@@ -274,6 +289,9 @@ function placeOf({ event }: ReplayedEvent, at: string | undefined, target: strin
     case "predecessor awaited":
     case "voter disk lost":
     case "voter replaced":
+    case "voter cut off":
+    case "voter reconnected":
+    case "split brain":
       return ` (${at})`;
     default:
       return "";

@@ -273,6 +273,11 @@ export class Dependencies implements Mechanism {
     if (--this.reasonsOf(effect)[host] === 0) this.context.events.effectEnded(host, effect);
   }
 
+  /** Returns how many causes currently impose `effect` on `host`. */
+  causesOf(host: number, effect: Effect): number {
+    return this.reasonsOf(effect)[host];
+  }
+
   private becameUnmet(requirement: number): void {
     const after = this.after[requirement];
     if (after === undefined) {

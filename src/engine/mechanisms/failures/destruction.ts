@@ -1,10 +1,11 @@
 /**
  * Destructive failures of a failure domain, such as a fire, which destroy the disks of each host at the
  * moment the host goes down. `Dependencies` decides which hosts go down, so redundancy and batteries protect
- * a host as in any other failure.
+ * a host as in any other failure. The arrays that go down are destroyed too.
  */
 import { NONE } from "../../../kernel/none.ts";
 import { type Dependent, dependentsOf, passesEffect } from "../../../model/dependents.ts";
+import { hasSites } from "../../../model/sites.ts";
 import type { Context, Mechanism } from "../context.ts";
 import type { Dependencies } from "./dependencies.ts";
 
@@ -33,6 +34,9 @@ export class Destruction implements Mechanism {
    */
   private readonly reachedIn: Int32Array;
   private readonly streams: Int32Array;
+  /** The random streams of the arrays whose destruction matters, and the last incident that reached each. */
+  private readonly arrayStreams: ReadonlyMap<number, number>;
+  private readonly arrayReachedIn: Int32Array;
 
   constructor(context: Context, dependencies: Dependencies) {
     this.context = context;
@@ -48,6 +52,13 @@ export class Destruction implements Mechanism {
     this.underWay = engine.arrays.int32(1);
     this.reachedIn = engine.arrays.int32(hosts.length).fill(NONE);
     this.streams = Int32Array.from(hosts, ({ name }) => engine.stream(`${name}|destroyed with a domain`));
+    const domains = model.data !== undefined || hasSites(model) ? model.domains : [];
+    this.arrayStreams = new Map(
+      domains.flatMap(({ name, level }, domain) =>
+        level === "array" ? [[domain, engine.stream(`${name}|destroyed with a domain`)]] : [],
+      ),
+    );
+    this.arrayReachedIn = engine.arrays.int32(domains.length).fill(NONE);
   }
 
   /**
@@ -97,5 +108,12 @@ export class Destruction implements Mechanism {
           if (engine.streams.uniform(this.streams[subject]) < diskLossPerHost) events.disksLost(subject);
         }
       }
+    for (const domain of affected) {
+      const stream = this.arrayStreams.get(domain);
+      if (stream === undefined || this.arrayReachedIn[domain] === incident) continue;
+      this.arrayReachedIn[domain] = incident;
+      if (domain === failed || engine.streams.uniform(stream) < diskLossPerHost)
+        events.arrayDestroyed(domain);
+    }
   }
 }

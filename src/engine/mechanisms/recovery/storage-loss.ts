@@ -1,7 +1,7 @@
 /**
  * The response to a host losing its shared storage while other hosts keep theirs. Its instances either hang
  * until the storage returns, or are killed after a delay and restarted on a host that can run them (the
- * conservative policy of vSphere VM Component Protection). Instances in datastores are not covered, because
+ * conservative policy of vSphere VM Component Protection). Instances in replicated datastores are not covered, because
  * no other host could reach their volumes either.
  */
 
@@ -53,7 +53,9 @@ export class StorageLoss implements Mechanism {
     while (instance >= 0) {
       const next = state.nextOn[instance];
       const isStopped = state.phase[instance] !== RUNNING && !this.restart.isHung(instance);
-      const hangs = !isStopped && state.groupOf(instance).storage === "shared";
+      const { storage, store } = state.groupOf(instance);
+      const isOnMirror = model.stores[store]?.kind === "mirrored" && state.groupOf(instance).hangsWithHost;
+      const hangs = !isStopped && (storage === "shared" || isOnMirror);
       if (hangs && this.placement.hasPlaceFor(instance, wish)) this.restart.kill(instance);
       instance = next;
     }

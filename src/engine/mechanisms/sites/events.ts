@@ -24,8 +24,8 @@ export class SiteEvents extends KubernetesEvents {
   roleHeld(_service: number, _primary: number, _isNew: boolean): void {}
   /** A failover has failed, and responders must complete it. */
   failoverFailed(_service: number): void {}
-  /** The component `standby` has been promoted although the primary still accepts writes. */
-  brainSplit(_service: number, _standby: number): void {}
+  /** The component `rival` accepts writes beside the primary, from which it is cut off. */
+  brainSplit(_service: number, _rival: number): void {}
   /**
    * A recovery has discarded the last `seconds` of the writes of a service. The event is repeated for each
    * service that needs that service.

@@ -66,6 +66,8 @@ export interface DataSets {
    * slot.
    */
   readonly slotOf: Int32Array;
+  /** For each data set, the number of copies in each slot, which is how many failures a slot can count as. */
+  readonly copiesPerSlot: Int32Array;
   /** For each replica or witness, its initial host if hosts are taken in the listed order. */
   readonly initialHostOf: Int32Array;
   readonly tieBreaker: readonly ReplicaTieBreaker[];
@@ -145,6 +147,7 @@ function columnsOf(sets: readonly DataSet[]): DataSets {
     slotOf: Int32Array.from(replicas, ({ host, n, set }) =>
       isStriped(sets[set]) ? sets[set].store.placeOfHost[host] : n,
     ),
+    copiesPerSlot: Int32Array.from(sets, ({ store }) => store.copiesPerPlace ?? 1),
     initialHostOf: Int32Array.from(replicas, ({ host }) => host),
     tieBreaker: sets.map(({ name }) => tieBreakerFor(name)),
   };

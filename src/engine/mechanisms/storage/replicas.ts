@@ -25,6 +25,14 @@ export const EMPTY = 2;
  */
 export const ABSENT = 3;
 
+/** The rules by which the volumes of a datastore are available. A stretched datastore changes its rule. */
+export const BY_REPLICAS = 0;
+/** The witness does not count, because it cannot be reached. */
+export const WITNESS_CUT_OFF = 1;
+/** One site owns the data, so any current copy is enough. */
+export const ANY_COPY = 2;
+export const NO_MAJORITY = 3;
+
 type ReplicaFilter = (replica: number) => boolean;
 const ANY: ReplicaFilter = () => true;
 
@@ -33,6 +41,8 @@ export class Replicas {
   /** The state of each replica or witness: `CURRENT`, `STALE`, `EMPTY` or `ABSENT`. */
   readonly state: Uint8Array;
   readonly hostOf: Int32Array;
+  /** For each datastore, the rule by which its volumes are available, such as `BY_REPLICAS`. */
+  readonly rule: Uint8Array;
   /**
    * The replicas and witnesses (tie-breaking voters without data) that are out of date, empty or missing, or
    * whose host is unreachable or being drained.
@@ -66,6 +76,7 @@ export class Replicas {
     const hosts = model.hosts.length + model.domains.length;
     this.state = arrays.uint8(count);
     this.hostOf = arrays.int32(count);
+    this.rule = arrays.uint8(model.stores.length);
     this.degraded = new BitSet(count, (length) => arrays.int32(length));
     this.emptiest = new EmptiestHostIndex(model, arrays, state.ranks);
     this.isReachable = arrays.uint8(hosts);
@@ -214,13 +225,15 @@ export class Replicas {
    * failure domains, so that each copy has a separate location.
    */
   couldHoldAll(set: number): boolean {
-    const { firstReplica, firstWitness, slotOf, minServing } = this.sets;
+    const { firstReplica, firstWitness, slotOf, minServing, copiesPerSlot } = this.sets;
     let slots = 0;
     let last = NONE;
+    let inSlot = 0;
     for (let replica = firstReplica[set]; replica < firstWitness[set]; replica++) {
-      if (!this.serves(replica) || slotOf[replica] === last) continue;
+      if (!this.serves(replica)) continue;
+      inSlot = slotOf[replica] === last ? inSlot + 1 : 1;
       last = slotOf[replica];
-      if (++slots >= minServing[set]) return true;
+      if (inSlot <= copiesPerSlot[set] && ++slots >= minServing[set]) return true;
     }
     return false;
   }
@@ -306,32 +319,35 @@ export class Replicas {
   }
 
   private isUpDespite(set: number, isGone: ReplicaFilter): boolean {
-    const { firstReplica, firstWitness, tolerance, copies } = this.sets;
-    return (
-      this.slotsWith(set, firstReplica[set + 1], isGone) <= tolerance[set] &&
-      this.slotsWith(set, firstWitness[set], isGone) < copies[set]
-    );
+    const { firstReplica, firstWitness, tolerance, copies, storeIndex } = this.sets;
+    const rule = this.rule[storeIndex[set]];
+    const copiesGone = this.slotsWith(set, firstWitness[set], isGone);
+    if (rule === NO_MAJORITY || copiesGone >= copies[set]) return false;
+    if (rule === BY_REPLICAS) return this.slotsWith(set, firstReplica[set + 1], isGone) <= tolerance[set];
+    return rule === ANY_COPY || copiesGone < tolerance[set];
   }
 
   /**
    * Counts the degraded replicas of `set` (a volume, or a whole striped datastore) for which `isGone` returns
-   * true. In a striped datastore, replicas in the same failure domain count once. `end` is the replica index
+   * true. In a striped datastore, replicas in the same failure domain count once per copy that it holds. `end` is the replica index
    * at which counting stops. Witnesses come after the data replicas, so pass `firstWitness[set]` to leave
    * them out.
    */
   private slotsWith(set: number, end: number, isGone: ReplicaFilter): number {
     const { degraded } = this;
-    const { firstReplica, slotOf } = this.sets;
+    const { firstReplica, slotOf, copiesPerSlot } = this.sets;
     let slots = 0;
     let last = NONE;
+    let inSlot = 0;
     for (
       let replica = degraded.next(firstReplica[set], end);
       replica !== NONE;
       replica = degraded.next(replica + 1, end)
     ) {
-      if (this.state[replica] === ABSENT || slotOf[replica] === last || !isGone(replica)) continue;
+      if (this.state[replica] === ABSENT || !isGone(replica)) continue;
+      inSlot = slotOf[replica] === last ? inSlot + 1 : 1;
       last = slotOf[replica];
-      slots++;
+      if (inSlot <= copiesPerSlot[set]) slots++;
     }
     return slots;
   }

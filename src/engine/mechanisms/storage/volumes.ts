@@ -175,6 +175,15 @@ export class Volumes implements Mechanism {
     this.rebuilds.beginQueued();
   }
 
+  /** Changes the rule, such as `NO_MAJORITY`, by which the volumes of the datastore `store` are available. */
+  setRule(store: number, rule: number): void {
+    if (this.replicas.rule[store] === rule) return;
+    this.replicas.rule[store] = rule;
+    for (let set = 0; set < this.sets.count; set++)
+      if (this.sets.storeIndex[set] === store && !this.lost.has(set)) this.reevaluate(set);
+    this.rebuilds.beginQueued();
+  }
+
   /**
    * Marks all replicas on `host` as reachable or unreachable. An unreachable replica starts a countdown to
    * its rebuild, and a returning replica cancels it. For a witness located in a failure domain instead of on

@@ -1,0 +1,65 @@
+/** Records why the primary role of each service is vacant, for the attribution of its downtime. */
+import { NONE } from "../../kernel/none.ts";
+import type { RoleWait } from "../../model/service-data.ts";
+import { ROLE_WAITS } from "../../model/service-data.ts";
+import type { Context } from "../mechanisms/context.ts";
+import { ELECTION, MANAGEMENT, OPERATOR, type Phase, RESTORE } from "./phases.ts";
+
+const PHASE_OF_WAIT: Readonly<Record<RoleWait, Phase>> = {
+  failover: ELECTION,
+  switchover: ELECTION,
+  standby: ELECTION,
+  responders: OPERATOR,
+  dependency: MANAGEMENT,
+  restore: RESTORE,
+};
+
+export class RoleRecords {
+  /** For each service with a vacant role, the incident in which it lost its primary. */
+  readonly incident: Int32Array;
+  /** For each service with a vacant role, the component that was its primary. */
+  readonly primary: Int32Array;
+  readonly phase: Uint8Array;
+  /** For each service, the index in `ROLE_WAITS` of what its role waits for, or -1. */
+  private readonly wait: Int32Array;
+  private readonly awaited: ReadonlyMap<number, Partial<Record<RoleWait, readonly number[]>>>;
+
+  constructor({ model, engine: { arrays }, parts }: Context) {
+    const count = model.data === undefined ? 0 : model.services.length;
+    this.incident = arrays.int32(count);
+    this.primary = arrays.int32(count);
+    this.phase = arrays.uint8(count);
+    this.wait = arrays.int32(count).fill(NONE);
+    this.awaited = new Map(
+      model.data?.map(({ service, members, failover }) => [
+        service,
+        {
+          standby: members.map((part) => parts.of(part)),
+          dependency: failover.needs.map((part) => parts.of(part)),
+        },
+      ]),
+    );
+  }
+
+  isWaiting(service: number): boolean {
+    return service < this.wait.length && this.wait[service] !== NONE;
+  }
+
+  /** Returns the components whose return would let the failover of `service` proceed, if they are down. */
+  awaitedBy(service: number): readonly number[] {
+    return this.awaited.get(service)?.[ROLE_WAITS[this.wait[service]]] ?? [];
+  }
+
+  waiting(service: number, wait: RoleWait, primary: number, incident: number): void {
+    // A failover that responders carry out counts as their time.
+    const isManual = wait === "failover" && this.isWaiting(service) && this.phase[service] === OPERATOR;
+    this.incident[service] = incident;
+    this.primary[service] = primary;
+    this.phase[service] = isManual ? OPERATOR : PHASE_OF_WAIT[wait];
+    this.wait[service] = ROLE_WAITS.indexOf(wait);
+  }
+
+  held(service: number): void {
+    this.wait[service] = NONE;
+  }
+}

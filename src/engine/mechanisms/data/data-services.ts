@@ -1,0 +1,140 @@
+/**
+ * Connects the roles of all services that have data to the events of the simulation. A role reacts in a timer
+ * without delay, so that it sees the whole effect of a failure, such as a site that takes both members down.
+ */
+import { NONE } from "../../../kernel/none.ts";
+import type { Context, Mechanism } from "../context.ts";
+import { Holders } from "./holders.ts";
+import { LaggingVolumes } from "./lagging-volumes.ts";
+import { Losses } from "./losses.ts";
+import { ROLE_TIMERS, Role, type RoleDependencies } from "./role.ts";
+import { SharedDisks } from "./shared-disks.ts";
+
+export class DataServices implements Mechanism {
+  readonly sharedDisks: SharedDisks;
+  private readonly context: Context;
+  private readonly holders: Holders;
+  private readonly losses: Losses;
+  private readonly volumes: LaggingVolumes;
+  private readonly roles: readonly Role[];
+  /** For each component, the positions in `roles` of the roles that it affects. */
+  private readonly rolesOf: readonly (readonly number[])[];
+  /** The components that can hold the data of any role. */
+  private readonly watched: readonly number[];
+  private readonly timer: number;
+
+  constructor(context: Context, deps: Omit<RoleDependencies, "holders" | "losses">) {
+    this.context = context;
+    const { model, engine, parts } = context;
+    const { data = [] } = model;
+    this.sharedDisks = new SharedDisks(context);
+    this.volumes = new LaggingVolumes(context);
+    this.holders = new Holders(context, deps.isUp);
+    this.losses = new Losses(context, (member, service) =>
+      this.standsBy(parts.firstService + member, service),
+    );
+    const first = engine.timers.block(data.length * ROLE_TIMERS, (at) =>
+      this.roles[Math.floor(at / ROLE_TIMERS)].expired(at % ROLE_TIMERS),
+    );
+    const all = { ...deps, holders: this.holders, losses: this.losses };
+    this.roles = data.map((each, i) => new Role(context, all, each, first + i * ROLE_TIMERS));
+    this.timer = engine.timers.block(data.length, (role) => this.update(role));
+    const rolesOf: number[][] = Array.from({ length: parts.count }, () => []);
+    const backups = model.domains.flatMap(({ level }, domain) =>
+      level === "backup" ? [parts.firstDomain + domain] : [],
+    );
+    this.roles.forEach(({ copies }, role) => {
+      for (const part of new Set([...copies.partsOf.flat(), ...copies.needs.flat(), ...backups]))
+        rolesOf[part].push(role);
+    });
+    this.rolesOf = rolesOf;
+    this.watched = [...new Set(this.roles.flatMap(({ copies }) => copies.partsOf.flat()))];
+    deps.responders.onArrivalsChanged(() => {
+      for (const role of this.roles) role.arrivalsChanged();
+    });
+  }
+
+  start(): void {
+    this.volumes.start();
+    for (const role of this.roles) role.start();
+  }
+
+  hasUnfinishedWork(): boolean {
+    const { queue } = this.context.engine;
+    return this.roles.some((role, i) => queue.isPending(this.timer + i) || role.isUnsettled());
+  }
+
+  partChanged(part: number, up: boolean): void {
+    const { firstInstance, firstDomain, firstQuorum } = this.context.parts;
+    for (const role of this.rolesOf[part]) this.wake(role);
+    if (part < firstInstance) {
+      if (up) this.wakeAll((role) => !role.isHeld);
+    } else if (part < firstDomain) this.volumes.availabilityChanged(part - firstInstance, up);
+    else if (part < firstQuorum && up) this.sharedDisks.domainReturned(part - firstDomain);
+  }
+
+  wakeAll(matches: (role: Role) => boolean = () => true): void {
+    for (let role = 0; role < this.roles.length; role++) if (matches(this.roles[role])) this.wake(role);
+  }
+
+  /** Records that the component `part` has lost its data. See `Holders.wipe`. */
+  wipe(part: number, isRestoring: boolean): void {
+    if (this.rolesOf[part].length > 0) this.holders.wipe(part, isRestoring);
+    for (const role of this.rolesOf[part]) this.wake(role);
+  }
+
+  /** Records that the host or instance `part`, and everything nested in it, is about to stop gracefully. */
+  partStopping(part: number): void {
+    const { parts } = this.context;
+    if (part >= parts.firstInstance) this.volumes.instanceStopping(part - parts.firstInstance);
+    for (const role of this.roles)
+      if (role.copies.partsOf[role.holder].some((each) => this.runsIn(part, each))) role.primaryStopping();
+  }
+
+  instanceStarting(instance: number): void {
+    const seconds = this.volumes.takeLoss(instance);
+    if (seconds === 0) return;
+    const { model, parts } = this.context;
+    const part = parts.firstInstance + instance;
+    for (const role of this.rolesOf[part]) {
+      const { service } = this.roles[role].data;
+      const isUsed = model.services[service].terms.some((term) =>
+        term.parts.some((each) => parts.of(each) === part),
+      );
+      if (isUsed && !this.standsBy(part, service)) this.losses.announce(service, seconds, "restart");
+    }
+  }
+
+  private update(role: number): void {
+    // Every role must see the lost data of a shared component before that component counts as refilled.
+    if (this.holders.isAnyWiped(this.watched)) {
+      for (const { copies } of this.roles) copies.findEmpty();
+      this.holders.refill(this.watched);
+    }
+    this.roles[role].update();
+  }
+
+  private wake(role: number): void {
+    const { queue } = this.context.engine;
+    if (!queue.isPending(this.timer + role)) queue.schedule(this.timer + role, queue.now);
+  }
+
+  /** Returns whether the component `part` is a member of the role of `service` that is not its working primary. */
+  private standsBy(part: number, service: number): boolean {
+    const role = this.roles.find(({ data }) => data.service === service);
+    if (role === undefined || !role.copies.members.includes(part)) return false;
+    return role.copies.members[role.holder] !== part;
+  }
+
+  /** Returns whether `part` is the component `outer`, or runs on it at any depth of nesting. */
+  private runsIn(outer: number, part: number): boolean {
+    const { model, state, parts } = this.context;
+    if (part === outer || part >= parts.firstDomain) return part === outer;
+    if (part >= parts.firstInstance) {
+      const host = state.hostOf[part - parts.firstInstance];
+      return host !== NONE && this.runsIn(outer, host);
+    }
+    const { nestedIn } = model.hosts[part];
+    return nestedIn !== undefined && this.runsIn(outer, parts.firstInstance + nestedIn);
+  }
+}

@@ -1,0 +1,90 @@
+/** Finds the hosts, instances and domains that hold a service's data, and tracks which have lost it. */
+import { NONE } from "../../../kernel/none.ts";
+import type { Part } from "../../../model/services.ts";
+import type { Context } from "../context.ts";
+import type { IsUp } from "../is-up.ts";
+
+/** The values of `Holders.wiped`. A datastore or quorum group restores its own data once it has hosts. */
+const INTACT = 0;
+const WIPED = 1;
+const WIPED_AND_RESTORING = 2;
+
+export class Holders {
+  private readonly context: Context;
+  private readonly isUp: IsUp;
+  private readonly hasOwnData: ReadonlySet<number>;
+  /** For each component, whether it has lost its data since it was last up. */
+  private readonly wiped: Uint8Array;
+
+  constructor(context: Context, isUp: IsUp) {
+    this.context = context;
+    this.isUp = isUp;
+    this.hasOwnData = new Set(context.model.data?.map(({ service }) => service));
+    this.wiped = context.engine.arrays.uint8(context.parts.count);
+  }
+
+  /** Returns the component indices of `part` and of everything that it consists of, outermost first. */
+  partsOf(part: Part): number[] {
+    const { model, parts } = this.context;
+    const found = new Map([[parts.of(part), part]]);
+    for (const { kind, index } of found.values()) {
+      const terms = kind === "service" ? model.services[index].terms : [];
+      const inner = kind === "quorum" ? model.quorums[index].members : terms.flatMap((term) => term.parts);
+      for (const each of inner) found.set(parts.of(each), each);
+    }
+    return [...found.keys()];
+  }
+
+  /** Records that `part` has lost its data. `isRestoring` is true if it restores that data by itself. */
+  wipe(part: number, isRestoring: boolean): void {
+    this.wiped[part] = Math.max(this.wiped[part], isRestoring ? WIPED_AND_RESTORING : WIPED);
+  }
+
+  /** Records that those of `parts` that are up have copied their data back from their peers. */
+  refill(parts: readonly number[]): void {
+    for (const part of parts) if (this.wiped[part] !== INTACT && this.isUp(part)) this.wiped[part] = INTACT;
+  }
+
+  /** Records that the data of `parts` has been restored from backup. */
+  restored(parts: readonly number[]): void {
+    for (const part of parts) this.wiped[part] = INTACT;
+  }
+
+  isAnyWiped(parts: readonly number[]): boolean {
+    return parts.some((part) => this.wiped[part] !== INTACT);
+  }
+
+  /**
+   * Returns whether the data of `part` is gone. A service has lost its data if one of its requirements has
+   * fewer components with data than it needs. Ephemeral instances, and services that look after their own
+   * data, do not count.
+   */
+  isGone(part: number): boolean {
+    const { model, state, parts } = this.context;
+    if (part < parts.firstService) return this.wiped[part] !== INTACT;
+    const keeps = (each: Part): boolean =>
+      (each.kind === "instance" && state.groupOf(each.index).storage === "ephemeral") ||
+      (each.kind === "service" && this.hasOwnData.has(each.index)) ||
+      !this.isGone(parts.of(each));
+    return model.services[part - parts.firstService].terms.some(
+      (term) => term.parts.filter(keeps).length < term.need,
+    );
+  }
+
+  /** Returns whether one of `parts` is being restored by its datastore or quorum, on hosts that are up. */
+  isAnyRestoring(parts: readonly number[]): boolean {
+    const { model, state } = this.context;
+    if (!parts.some((part) => this.wiped[part] === WIPED_AND_RESTORING)) return false;
+    return model.clusters[this.clusterOf(parts)].hosts.some((host) => state.isServing(host));
+  }
+
+  /** Returns the cluster of the first host or instance among `among`, or the model's first cluster. */
+  clusterOf(among: readonly number[]): number {
+    const { model, state, parts } = this.context;
+    const part = among.find((each) => each < parts.firstDomain) ?? NONE;
+    if (part === NONE) return 0;
+    return part < parts.firstInstance
+      ? model.hosts[part].cluster
+      : state.clusterOf(part - parts.firstInstance);
+  }
+}

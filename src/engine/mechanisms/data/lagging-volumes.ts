@@ -1,0 +1,62 @@
+/**
+ * Finds the writes that an instance loses on a datastore with asynchronous replication. Its latest writes are
+ * only on its own host, so they are lost if the instance fails there and starts on another host.
+ */
+import { NONE } from "../../../kernel/none.ts";
+import type { Context } from "../context.ts";
+import { RecoveryPoints } from "./recovery-points.ts";
+
+export class LaggingVolumes {
+  private readonly context: Context;
+  private readonly points: RecoveryPoints;
+  /** Maps each instance on such a datastore to the number of its copy. */
+  private readonly copyOf: ReadonlyMap<number, number>;
+  /** For each copy, the host on which its instance failed, or -1. */
+  private readonly lostOn: Int32Array;
+  /** For each copy, the writes that it lacked when its instance became unavailable, in seconds. */
+  private readonly age: Float64Array;
+  /** For each copy, the time at which its instance was last shut down gracefully, in seconds. */
+  private readonly stoppedAt: Float64Array;
+
+  constructor(context: Context) {
+    this.context = context;
+    const { model, engine, state } = context;
+    const copies = model.instances.flatMap(({ name }, instance) => {
+      const store = model.stores[state.groupOf(instance).store];
+      const replication = store?.kind === "replicated" ? store.replication : undefined;
+      return replication === undefined ? [] : [{ name: `${name}|volume`, replication, instance }];
+    });
+    this.points = new RecoveryPoints(engine, copies);
+    this.copyOf = new Map(copies.map(({ instance }, copy) => [instance, copy]));
+    this.lostOn = engine.arrays.int32(copies.length).fill(NONE);
+    this.age = engine.arrays.float64(copies.length);
+    this.stoppedAt = engine.arrays.float64(copies.length).fill(-Infinity);
+  }
+
+  start(): void {
+    this.points.start();
+  }
+
+  instanceStopping(instance: number): void {
+    const copy = this.copyOf.get(instance);
+    if (copy !== undefined) this.stoppedAt[copy] = this.context.engine.queue.now;
+  }
+
+  availabilityChanged(instance: number, up: boolean): void {
+    const copy = this.copyOf.get(instance);
+    if (copy === undefined) return;
+    const { engine, state } = this.context;
+    const { now } = engine.queue;
+    this.lostOn[copy] = up || this.stoppedAt[copy] === now ? NONE : state.hostOf[instance];
+    if (!up) this.age[copy] = now - this.points.pointOf(copy);
+  }
+
+  /** Returns the writes that `instance`, which is starting, has left behind on another host, in seconds. */
+  takeLoss(instance: number): number {
+    const copy = this.copyOf.get(instance);
+    if (copy === undefined || [NONE, this.context.state.hostOf[instance]].includes(this.lostOn[copy]))
+      return 0;
+    this.lostOn[copy] = NONE;
+    return this.age[copy];
+  }
+}

@@ -1,0 +1,41 @@
+/** Announces lost writes for a service and for every service that needs it. */
+import { NONE } from "../../../kernel/none.ts";
+import type { LossyRecovery } from "../../../model/service-data.ts";
+import type { Context } from "../context.ts";
+
+export class Losses {
+  private readonly context: Context;
+  /** For each service, the services that have it in one of their requirements. */
+  private readonly dependents: readonly (readonly number[])[];
+  private readonly isStandby: (member: number, service: number) => boolean;
+  /** For each service, the incident of its latest loss and the size of that loss in seconds. */
+  private readonly incident: Int32Array;
+  private readonly seconds: Float64Array;
+
+  /** `isStandby` tells whether the service `member` only stands by for `service`, which then loses nothing. */
+  constructor(context: Context, isStandby: (member: number, service: number) => boolean) {
+    this.context = context;
+    this.isStandby = isStandby;
+    const { services } = context.model;
+    const dependents: number[][] = services.map(() => []);
+    services.forEach(({ terms }, service) => {
+      for (const { kind, index } of terms.flatMap(({ parts }) => parts))
+        if (kind === "service") dependents[index].push(service);
+    });
+    this.dependents = dependents;
+    this.incident = context.engine.arrays.int32(services.length).fill(NONE);
+    this.seconds = context.engine.arrays.float64(services.length);
+  }
+
+  /** Announces a loss of `seconds` of writes, unless the same incident has already lost at least as much. */
+  announce(service: number, seconds: number, recovery: LossyRecovery): void {
+    const { engine, events } = this.context;
+    const { incident } = engine.queue;
+    if (seconds <= 0 || (this.incident[service] === incident && this.seconds[service] >= seconds)) return;
+    this.incident[service] = incident;
+    this.seconds[service] = seconds;
+    events.writesLost(service, seconds, recovery);
+    for (const dependent of this.dependents[service])
+      if (!this.isStandby(service, dependent)) this.announce(dependent, seconds, recovery);
+  }
+}

@@ -1,0 +1,97 @@
+/**
+ * Tracks how old each copy of some data is. A copy receives writes while its stream runs. A synchronous
+ * stream is never behind, a lagging one is behind by its lag, and a periodic one delivers at fixed intervals,
+ * whose phase is random in each replication. A stream that restarts delivers its backlog with the next write.
+ */
+import { sample } from "../../../kernel/distributions.ts";
+import type { Engine } from "../../../kernel/engine.ts";
+import type { Replication } from "../../../model/service-data.ts";
+
+export interface CopySpec {
+  /** A name that is unique in the model, from which the copy's random numbers are derived. */
+  readonly name: string;
+  readonly replication: Replication;
+}
+
+/** The value of `since` for a copy whose stream is not running. */
+const STOPPED = Infinity;
+
+export class RecoveryPoints {
+  private readonly engine: Engine;
+  private readonly specs: readonly CopySpec[];
+  private readonly streams: Int32Array;
+  /** For each copy, the time at which its stream started, in seconds. */
+  private readonly since: Float64Array;
+  /** For each copy, the time of the last write that it had when its stream last stopped, in seconds. */
+  private readonly point: Float64Array;
+  /** For each copy, the time at which its stream last stopped, in seconds. */
+  private readonly stopped: Float64Array;
+  /** For each periodic copy, the time of one of its transfers, in seconds. */
+  private readonly phase: Float64Array;
+
+  constructor(engine: Engine, specs: readonly CopySpec[]) {
+    this.engine = engine;
+    this.specs = specs;
+    this.streams = Int32Array.from(specs, ({ name }) => engine.stream(`${name}|replication`));
+    this.since = engine.arrays.float64(specs.length).fill(-Infinity);
+    this.point = engine.arrays.float64(specs.length);
+    this.stopped = engine.arrays.float64(specs.length);
+    this.phase = engine.arrays.float64(specs.length);
+  }
+
+  /** Draws the phases of periodic transfers. Every stream has been running since before time 0. */
+  start(): void {
+    this.specs.forEach(({ replication }, copy) => {
+      if (replication.mode === "periodic")
+        this.phase[copy] = replication.every * this.engine.streams.uniform(this.streams[copy]);
+    });
+  }
+
+  isRunning(copy: number): boolean {
+    return this.since[copy] !== STOPPED;
+  }
+
+  /** Starts or stops the stream of `copy`. */
+  setRunning(copy: number, isRunning: boolean): void {
+    if (isRunning === this.isRunning(copy)) return;
+    const { now } = this.engine.queue;
+    if (!isRunning) {
+      this.point[copy] = this.pointOf(copy);
+      this.stopped[copy] = now;
+    }
+    this.since[copy] = isRunning ? now : STOPPED;
+  }
+
+  /** Records that `copy`, whose stream is not running, has every write until now. */
+  markCurrent(copy: number): void {
+    this.point[copy] = this.stopped[copy] = this.engine.queue.now;
+  }
+
+  /** Returns the time until which the stream of `copy` has run, in seconds. */
+  ranUntil(copy: number): number {
+    return this.isRunning(copy) ? this.engine.queue.now : this.stopped[copy];
+  }
+
+  /** Returns the time of the last write that `copy` has, in seconds. */
+  pointOf(copy: number): number {
+    if (!this.isRunning(copy)) return this.point[copy];
+    const delivered = this.lastDelivery(copy);
+    return delivered >= this.since[copy] ? delivered : this.point[copy];
+  }
+
+  /** Returns whether `copy` has missed a periodic transfer and still waits for the next one. */
+  isOverdue(copy: number): boolean {
+    return this.specs[copy].replication.mode === "periodic" && this.pointOf(copy) < this.lastDelivery(copy);
+  }
+
+  /** Returns the time of the last write that an uninterrupted stream would have delivered, in seconds. */
+  private lastDelivery(copy: number): number {
+    const { queue, streams } = this.engine;
+    const { replication } = this.specs[copy];
+    if (replication.mode === "synchronous") return queue.now;
+    if (replication.mode === "lagging")
+      return queue.now - sample(replication.lag, streams, this.streams[copy]);
+    const phase = this.phase[copy];
+    return phase + Math.floor((queue.now - phase) / replication.every) * replication.every;
+  }
+}

@@ -1,0 +1,194 @@
+/**
+ * Decides whether a stretched datastore may accept writes. Each side and the witness have one vote, and the
+ * datastore needs two. A side that continues alone becomes the owner of the data: the datastore then needs
+ * that side until the other has caught up. A datastore with monitors needs a majority of those instead.
+ */
+import { sample } from "../../../kernel/distributions.ts";
+import { NONE } from "../../../kernel/none.ts";
+import type { Arbitration } from "../../../model/sites.ts";
+import type { Context } from "../context.ts";
+import { EVERYWHERE, type SiteMap } from "./site-map.ts";
+
+/** The copies of a datastore's data. A `side` is a position in `Arbitration.sides`. */
+export interface StoredCopies {
+  /** Returns the hosts or the array that hold the copy of `side`, as component indices. */
+  holdersOf(side: number): readonly number[];
+  /** Returns whether `side` has any current data, on a holder for which `counts` is true. */
+  hasCurrent(side: number, counts: (part: number) => boolean): boolean;
+  /** Returns how many replicas of `side` are behind or on a holder that is not present. */
+  missingOn(side: number): number;
+  /** Returns whether a replica that can be reached is still catching up. */
+  isResyncing(): boolean;
+  /** Starts or stops I/O according to the votes. */
+  apply(verdict: Verdict): void;
+}
+
+export interface Verdict {
+  readonly mayWrite: boolean;
+  /** The sides that take part, as a bit mask. */
+  readonly sides: number;
+  readonly hasWitness: boolean;
+  /** The side that owns the data, or -1. */
+  readonly owner: number;
+}
+
+const ANYWHERE = (): boolean => true;
+/** The values of `Arbiter.announced` other than a side that continues alone. */
+const ALL_SIDES = -1;
+const STOPPED = -2;
+
+/** The first timer and the state arrays that all arbiters share, with one entry per datastore. */
+export interface ArbiterState {
+  readonly ownerTimer: number;
+  readonly owner: Int32Array;
+  readonly sides: Int32Array;
+  readonly announced: Int32Array;
+}
+
+/** Allocates the state of all arbiters. `votesMoved` is called with a datastore whose owner is due. */
+export function arbiterState({ model, engine }: Context, votesMoved: (store: number) => void): ArbiterState {
+  const { length } = model.stores;
+  return {
+    ownerTimer: engine.timers.block(length, votesMoved),
+    owner: engine.arrays.int32(length).fill(NONE),
+    sides: engine.arrays.int32(length),
+    announced: engine.arrays.int32(length).fill(ALL_SIDES),
+  };
+}
+
+export class Arbiter {
+  readonly store: number;
+  readonly rules: Arbitration;
+  readonly copies: StoredCopies;
+  private readonly context: Context;
+  private readonly map: SiteMap;
+  private readonly state: ArbiterState;
+  private readonly witness: number;
+  private readonly stream: number;
+
+  constructor(
+    context: Context,
+    map: SiteMap,
+    state: ArbiterState,
+    store: number,
+    rules: Arbitration,
+    copies: StoredCopies,
+  ) {
+    this.context = context;
+    this.map = map;
+    this.state = state;
+    this.store = store;
+    this.rules = rules;
+    this.copies = copies;
+    this.witness = rules.witness === undefined ? NONE : context.parts.of(rules.witness);
+    this.stream = context.engine.stream(`${context.model.stores[store].name}|votes`);
+  }
+
+  get isServing(): boolean {
+    return this.state.announced[this.store] !== STOPPED;
+  }
+
+  /** Returns whether `side` took part in the latest vote. */
+  takesPart(side: number): boolean {
+    return (this.state.sides[this.store] & (1 << side)) !== 0;
+  }
+
+  /** Returns the sides of the datastore that are present among the sites `within`, as a bit mask. */
+  sidesIn(within: number): number {
+    let sides = 0;
+    for (let side = 0; side < this.rules.sides.length; side++)
+      if (this.copies.holdersOf(side).some((part) => this.map.isPresentOn(within, part))) sides |= 1 << side;
+    return sides;
+  }
+
+  /** Returns whether the sites `within` have the votes to continue, and current data. */
+  canContinueIn(within: number): boolean {
+    const isThere = (part: number): boolean => this.map.isPresentOn(within, part);
+    const { sides } = this.rules;
+    const hasData = sides.length === 0 || sides.some((_, side) => this.copies.hasCurrent(side, isThere));
+    return hasData && this.hasVotes(within, this.sidesIn(within));
+  }
+
+  /** Counts the votes among the sites `within`, on which the datastore's cluster continues. */
+  update(within: number): void {
+    const { store, state, copies } = this;
+    const sides = this.sidesIn(within);
+    const hasWitness = this.hasWitnessIn(within);
+    state.sides[store] = sides;
+    this.releaseOwner(sides, hasWitness);
+    const isServing = this.canContinueIn(within);
+    const alone = this.rules.sides.length === 2 && (sides === 1 || sides === 2) ? sides - 1 : ALL_SIDES;
+    this.announce(isServing ? alone : STOPPED);
+    this.awaitOwner(isServing ? alone : NONE);
+    copies.apply({ mayWrite: this.hasVotes(within, sides), sides, hasWitness, owner: state.owner[store] });
+  }
+
+  /** Makes the side that continues alone the owner. Call `update` afterward. */
+  moveVotes(): void {
+    const side = this.state.announced[this.store];
+    this.setOwner(side);
+    if (this.rules.ownerHasMajority) this.context.events.votesMoved(this.store, this.rules.sides[side].place);
+  }
+
+  /** Makes `side` the owner of the data, as responders do when they force it into service. */
+  setOwner(side: number): void {
+    this.state.owner[this.store] = side;
+  }
+
+  private hasWitnessIn(within: number): boolean {
+    return this.witness !== NONE && this.map.isPresentOn(within, this.witness);
+  }
+
+  private hasVotes(within: number, sides: number): boolean {
+    const { monitors, ownerHasMajority } = this.rules;
+    if (monitors.length > 0) {
+      const present = monitors.filter((monitor) =>
+        this.map.isPresentOn(within, this.context.parts.of(monitor)),
+      );
+      return 2 * present.length > monitors.length;
+    }
+    const owner = this.state.owner[this.store];
+    if (owner !== NONE && (sides & (1 << owner)) === 0) return false;
+    if (owner !== NONE && ownerHasMajority) return true;
+    return (sides & 1) + (sides >> 1) + (this.hasWitnessIn(within) ? 1 : 0) >= 2;
+  }
+
+  /** Ends the ownership once both sides are current again, or once the owner's data is destroyed. */
+  private releaseOwner(sides: number, hasWitness: boolean): void {
+    const { rules, copies } = this;
+    const owner = this.state.owner[this.store];
+    if (owner !== NONE && !copies.hasCurrent(owner, ANYWHERE)) this.setOwner(NONE);
+    if (sides !== 2 ** rules.sides.length - 1 || (owner === NONE && !rules.prefersWithoutWitness)) return;
+    if (copies.isResyncing()) return;
+    if (!hasWitness && rules.sides.some((_, side) => copies.missingOn(side) > 0)) return;
+    this.setOwner(rules.prefersWithoutWitness && !this.isWitnessReached() ? 0 : NONE);
+  }
+
+  private isWitnessReached(): boolean {
+    const { map, witness } = this;
+    if (!this.hasWitnessIn(EVERYWHERE)) return false;
+    const site = map.siteOf(witness);
+    return this.rules.sides.some((_, side) => map.reaches(site, map.siteOf(this.copies.holdersOf(side)[0])));
+  }
+
+  /** Runs the timer after which `side`, which continues alone, becomes the owner. Pass -1 to stop it. */
+  private awaitOwner(side: number): void {
+    const { queue, streams } = this.context.engine;
+    const timer = this.state.ownerTimer + this.store;
+    if (side === NONE || this.state.owner[this.store] !== NONE) queue.cancel(timer);
+    else if (!queue.isPending(timer)) {
+      const delay = sample(this.rules.ownerAfter, streams, this.stream);
+      if (delay === 0) this.setOwner(side);
+      else queue.schedule(timer, queue.now + delay);
+    }
+  }
+
+  private announce(status: number): void {
+    const { store, state, context } = this;
+    if (status === state.announced[store]) return;
+    state.announced[store] = status;
+    context.engine.queue.cancel(state.ownerTimer + store);
+    if (status === STOPPED) context.events.storageStopped(store);
+    else context.events.storageContinues(store, this.rules.sides[status]?.place ?? NONE);
+  }
+}

@@ -1,0 +1,69 @@
+/** Presents the replicas of a datastore on hosts to its arbiter, and applies the arbiter's verdicts to them. */
+import { NONE } from "../../../kernel/none.ts";
+import type { Arbitration } from "../../../model/sites.ts";
+import { ABSENT, ANY_COPY, BY_REPLICAS, CURRENT, NO_MAJORITY, WITNESS_CUT_OFF } from "../storage/replicas.ts";
+import type { Volumes } from "../storage/volumes.ts";
+import type { StoredCopies, Verdict } from "./arbiter.ts";
+import type { SiteMap } from "./site-map.ts";
+
+export class HostCopies implements StoredCopies {
+  private readonly volumes: Volumes;
+  private readonly map: SiteMap;
+  private readonly store: number;
+  private readonly rules: Arbitration;
+  /** The first data set of the datastore, or -1 if it holds no volume. */
+  private readonly firstSet: number;
+
+  constructor(volumes: Volumes, map: SiteMap, store: number, rules: Arbitration) {
+    this.volumes = volumes;
+    this.map = map;
+    this.store = store;
+    this.rules = rules;
+    this.firstSet = volumes.replicas.sets.storeIndex.indexOf(store);
+  }
+
+  holdersOf(side: number): readonly number[] {
+    return this.rules.sides[side].hosts;
+  }
+
+  hasCurrent(side: number, counts: (host: number) => boolean): boolean {
+    const hasOne = (host: number): boolean => this.count(host, (state) => state === CURRENT, 1) > 0;
+    return this.firstSet === NONE || this.holdersOf(side).some((host) => counts(host) && hasOne(host));
+  }
+
+  missingOn(side: number): number {
+    let missing = 0;
+    for (const host of this.holdersOf(side)) {
+      const isPresent = this.map.isPresent(host);
+      missing += this.count(host, (state) => state !== ABSENT && (!isPresent || state !== CURRENT));
+    }
+    return missing;
+  }
+
+  isResyncing(): boolean {
+    const { degraded, state, sets, hostOf, isReachable } = this.volumes.replicas;
+    return degraded.between(0, state.length).some((replica) => {
+      const isBehind = state[replica] !== CURRENT && state[replica] !== ABSENT;
+      return (
+        isBehind && sets.storeIndex[sets.setOf[replica]] === this.store && isReachable[hostOf[replica]] === 1
+      );
+    });
+  }
+
+  apply({ mayWrite, hasWitness, owner }: Verdict): void {
+    if (this.firstSet === NONE) return;
+    const lacksWitness =
+      !hasWitness && this.volumes.replicas.sets.store[this.firstSet].witnessAt !== undefined;
+    const whileWriting = owner !== NONE ? ANY_COPY : lacksWitness ? WITNESS_CUT_OFF : BY_REPLICAS;
+    this.volumes.setRule(this.store, mayWrite ? whileWriting : NO_MAJORITY);
+  }
+
+  /** Counts up to `most` of the datastore's replicas on `host` whose state `matches`. */
+  private count(host: number, matches: (state: number) => boolean, most = Infinity): number {
+    const { firstOn, nextOn, state, sets } = this.volumes.replicas;
+    let count = 0;
+    for (let replica = firstOn[host]; replica !== NONE && count < most; replica = nextOn[replica])
+      if (sets.storeIndex[sets.setOf[replica]] === this.store && matches(state[replica])) count++;
+    return count;
+  }
+}

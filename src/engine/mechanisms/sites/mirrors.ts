@@ -1,0 +1,173 @@
+/**
+ * Tracks the data on mirrored arrays. When an array is lost, I/O pauses and then continues on the other one,
+ * which makes the lost array stale until it has caught up. Responders can force a current array without a
+ * majority into service. If every current array is destroyed, the volumes are restored from backup.
+ */
+import { type Distribution, sample } from "../../../kernel/distributions.ts";
+import { NONE } from "../../../kernel/none.ts";
+import type { MirroredDatastore } from "../../../model/datastores.ts";
+import type { Context } from "../context.ts";
+import type { Responders } from "../responders.ts";
+import { tryRestore } from "../storage/backups.ts";
+import type { StoredCopies, Verdict } from "./arbiter.ts";
+
+export interface MirrorListener {
+  /** The data of a mirror has changed, so its votes must be counted again. */
+  readonly changed: () => void;
+  /** Responders have forced the array of `side` into service. */
+  readonly forced: (store: number, side: number) => void;
+}
+
+/** The timers of each mirror. */
+const RESUME = 0;
+const RESYNC = 1;
+const TAKEOVER = 2;
+const RESTORE = 3;
+const TIMERS = 4;
+
+export class Mirrors {
+  private readonly context: Context;
+  private readonly responders: Responders;
+  private readonly listener: MirrorListener;
+  private readonly stores: readonly number[];
+  private readonly instancesOf: readonly (readonly number[])[];
+  private readonly timer: number;
+  private readonly streams: Int32Array;
+  /** For each datastore, the sides whose arrays have all the data, as a bit mask. */
+  private readonly current: Int32Array;
+  /** For each datastore, the sides whose arrays are up and reachable, as a bit mask. */
+  private readonly present: Int32Array;
+  /** For each datastore, 1 while it has the votes and the data to serve, even if its I/O is paused. */
+  private readonly isUp: Uint8Array;
+
+  constructor(context: Context, responders: Responders, listener: MirrorListener) {
+    this.context = context;
+    this.responders = responders;
+    this.listener = listener;
+    const { model, engine, state } = context;
+    const { length } = model.stores;
+    this.stores = model.stores.flatMap(({ kind }, store) => (kind === "mirrored" ? [store] : []));
+    this.instancesOf = model.stores.map(({ kind, cluster }, store) =>
+      kind === "mirrored"
+        ? model.clusters[cluster].instances.filter((each) => state.groupOf(each).store === store)
+        : [],
+    );
+    this.timer = engine.timers.block(length * TIMERS, (at) =>
+      this.expired(Math.floor(at / TIMERS), at % TIMERS),
+    );
+    this.streams = Int32Array.from(model.stores, ({ name }) => engine.stream(`${name}|mirror`));
+    this.current = engine.arrays.int32(length);
+    this.present = engine.arrays.int32(length);
+    this.isUp = engine.arrays.uint8(length).fill(1);
+    for (const store of this.stores) this.current[store] = this.present[store] = this.allSidesOf(store);
+  }
+
+  /** Returns whether any array is stale or empty. */
+  isAnyBehind(): boolean {
+    return this.stores.some((store) => this.current[store] !== this.allSidesOf(store));
+  }
+
+  copiesOf(store: number): StoredCopies {
+    const holders = this.mirror(store).arrays.map((array) => [this.context.parts.firstDomain + array]);
+    const isCurrent = (side: number): boolean => (this.current[store] & (1 << side)) !== 0;
+    return {
+      holdersOf: (side) => holders[side],
+      hasCurrent: (side, counts) => isCurrent(side) && counts(holders[side][0]),
+      missingOn: (side) => (isCurrent(side) ? 0 : 1),
+      isResyncing: () => this.current[store] !== this.allSidesOf(store),
+      apply: (verdict) => this.apply(store, verdict),
+    };
+  }
+
+  arrayDestroyed(domain: number): void {
+    for (const store of this.stores) {
+      const side = this.mirror(store).arrays.indexOf(domain);
+      if (side === NONE || (this.current[store] & (1 << side)) === 0) continue;
+      this.current[store] &= ~(1 << side);
+      if (this.current[store] === 0)
+        for (const instance of this.instancesOf[store]) this.context.events.volumeLost(instance);
+      this.listener.changed();
+    }
+  }
+
+  private apply(store: number, { mayWrite, sides }: Verdict): void {
+    const { queue } = this.context.engine;
+    const { pause, resync, restore } = this.mirror(store);
+    const current = this.current[store];
+    const isUp = mayWrite && (sides & current) !== 0;
+    const hasLostOne = (this.present[store] & ~sides) !== 0;
+    const wasUp = this.isUp[store] === 1;
+    this.present[store] = sides;
+    this.isUp[store] = isUp ? 1 : 0;
+    const isPausing =
+      hasLostOne || (queue.isPending(this.timerOf(store, RESUME)) && (current & ~sides) !== 0);
+    this.run(store, RESUME, isUp && wasUp && isPausing, pause);
+    if (isUp && !queue.isPending(this.timerOf(store, RESUME))) this.current[store] &= sides;
+    this.run(store, RESYNC, isUp && (sides & ~current) !== 0, resync);
+    this.run(store, RESTORE, current === 0 && sides !== 0, restore);
+    this.awaitTakeover(store, !mayWrite && (sides & current) !== 0);
+    this.report(store, wasUp && !isUp);
+  }
+
+  /** Starts the timer `kind` unless it is running, or stops it if `isDue` is false. */
+  private run(
+    store: number,
+    kind: number,
+    isDue: boolean,
+    duration: Distribution,
+    from?: () => number,
+  ): void {
+    const { queue, streams } = this.context.engine;
+    const timer = this.timerOf(store, kind);
+    if (!isDue) queue.cancel(timer);
+    else if (!queue.isPending(timer))
+      queue.schedule(timer, (from?.() ?? queue.now) + sample(duration, streams, this.streams[store]));
+  }
+
+  private awaitTakeover(store: number, isNeeded: boolean): void {
+    const { engine, events } = this.context;
+    const { queue } = engine;
+    const { cluster, takeover } = this.mirror(store);
+    const wasAwaited = queue.isPending(this.timerOf(store, TAKEOVER));
+    this.run(store, TAKEOVER, isNeeded, takeover, () =>
+      this.responders.taskFrom(cluster, queue.incident, queue.now),
+    );
+    if (!wasAwaited && queue.isPending(this.timerOf(store, TAKEOVER))) events.takeoverAwaited(store);
+  }
+
+  private expired(store: number, kind: number): void {
+    const present = this.present[store];
+    const usable = present & this.current[store];
+    if (kind === RESTORE && !tryRestore(this.context, this.timerOf(store, kind))) return;
+    if (kind === RESUME) this.current[store] = usable;
+    else if (kind === TAKEOVER) this.listener.forced(store, (usable & 1) === 1 ? 0 : 1);
+    else this.current[store] |= present;
+    if (kind === RESTORE) this.listener.forced(store, (present & 1) === 1 ? 0 : 1);
+    this.listener.changed();
+  }
+
+  private report(store: number, hasStopped: boolean): void {
+    const { state, engine, events } = this.context;
+    const isDown = this.isUp[store] === 0 || engine.queue.isPending(this.timerOf(store, RESUME)) ? 1 : 0;
+    const instances = this.instancesOf[store];
+    if (!hasStopped && state.volumeDown[instances[0]] === isDown) return;
+    for (const instance of instances) {
+      if (hasStopped) events.volumeDown(instance);
+      if (state.volumeDown[instance] === isDown) continue;
+      state.volumeDown[instance] = isDown;
+      events.volumeChanged(instance);
+    }
+  }
+
+  private timerOf(store: number, kind: number): number {
+    return this.timer + store * TIMERS + kind;
+  }
+
+  private allSidesOf(store: number): number {
+    return 2 ** this.mirror(store).arrays.length - 1;
+  }
+
+  private mirror(store: number): MirroredDatastore {
+    return this.context.model.stores[store] as MirroredDatastore;
+  }
+}

@@ -1,0 +1,133 @@
+/**
+ * Resolves partitions between sites. Each cluster continues on exactly one side, and its hosts on the other
+ * sides are cut off. Each quorum group counts only the members on one side. The votes of stretched datastores
+ * are counted on their cluster's side, so two sides never both accept writes. All this happens in a timer
+ * without delay, after the other events of the same instant.
+ */
+import { outermostFirst } from "../../../model/nesting.ts";
+import type { Context, Mechanism } from "../context.ts";
+import type { Dependencies } from "../failures/dependencies.ts";
+import type { Instances } from "../instances.ts";
+import type { QuorumGroups } from "../quorum.ts";
+import type { Detection } from "../recovery/detection.ts";
+import type { Responders } from "../responders.ts";
+import type { Volumes } from "../storage/volumes.ts";
+import { Arbiter, arbiterState } from "./arbiter.ts";
+import { Ghosts } from "./ghosts.ts";
+import { HostCopies } from "./host-copies.ts";
+import { Mirrors } from "./mirrors.ts";
+import { SideRanking } from "./side-ranking.ts";
+import { EVERYWHERE, SiteMap } from "./site-map.ts";
+
+export interface PartitionDependencies {
+  readonly dependencies: Dependencies;
+  readonly quorums: QuorumGroups;
+  readonly volumes: Volumes;
+  readonly responders: Responders;
+  readonly instances: Instances;
+  readonly detection: Detection;
+}
+
+export class Partitions implements Mechanism {
+  readonly map: SiteMap;
+  readonly mirrors: Mirrors;
+  /** For each quorum group, the side on which it continues. */
+  readonly sideOfQuorum: Int32Array;
+  private readonly context: Context;
+  private readonly deps: PartitionDependencies;
+  private readonly ranking: SideRanking;
+  private readonly ghosts: Ghosts;
+  private readonly arbiters = new Map<number, Arbiter>();
+  private readonly arbitersOf: readonly (readonly Arbiter[])[];
+  private readonly clusters: readonly number[];
+  private readonly sideOfCluster: Int32Array;
+  private readonly timer: number;
+
+  constructor(context: Context, deps: PartitionDependencies) {
+    this.context = context;
+    this.deps = deps;
+    const { model, engine } = context;
+    const { arbiters } = this;
+    const map = new SiteMap(context, deps.dependencies);
+    this.map = map;
+    this.timer = engine.timers.block(1, () => this.resolve());
+    this.mirrors = new Mirrors(context, deps.responders, {
+      changed: () => this.wake(),
+      forced: (store, side) => arbiters.get(store)?.setOwner(side),
+    });
+    const state = arbiterState(context, (store) => {
+      arbiters.get(store)?.moveVotes();
+      this.resolve();
+    });
+    model.stores.forEach((datastore, store) => {
+      if (datastore.kind === "external" || datastore.arbitration === undefined) return;
+      const rules = datastore.arbitration;
+      const copies =
+        datastore.kind === "mirrored"
+          ? this.mirrors.copiesOf(store)
+          : new HostCopies(deps.volumes, map, store, rules);
+      arbiters.set(store, new Arbiter(context, map, state, store, rules, copies));
+    });
+    this.arbitersOf = model.clusters.map((_, cluster) =>
+      [...arbiters.values()].filter(({ store }) => model.stores[store].cluster === cluster),
+    );
+    this.ranking = new SideRanking(context, map, deps.quorums);
+    this.ghosts = new Ghosts(context, map, arbiters, deps.instances, deps.detection);
+    this.clusters = outermostFirst(model);
+    this.sideOfCluster = engine.arrays.int32(model.clusters.length).fill(EVERYWHERE);
+    this.sideOfQuorum = engine.arrays.int32(model.quorums.length).fill(EVERYWHERE);
+  }
+
+  hasUnfinishedWork(): boolean {
+    return this.context.engine.queue.isPending(this.timer) || this.mirrors.isAnyBehind();
+  }
+
+  /** Resolves the partitions and counts the votes again, once the current events have been handled. */
+  wake(): void {
+    const { queue } = this.context.engine;
+    if (!queue.isPending(this.timer)) queue.schedule(this.timer, queue.now);
+  }
+
+  resolve(): void {
+    const sides = this.map.sides();
+    for (const cluster of this.clusters) {
+      const arbiters = this.arbitersOf[cluster];
+      const side = sides.length === 1 ? EVERYWHERE : this.ranking.ofCluster(cluster, arbiters, sides);
+      const isSplit = side !== EVERYWHERE || this.sideOfCluster[cluster] !== EVERYWHERE;
+      this.sideOfCluster[cluster] = side;
+      if (isSplit) this.severHosts(cluster, side);
+      for (const arbiter of arbiters) arbiter.update(side);
+      if (isSplit || arbiters.length > 0) this.ghosts.update(cluster);
+    }
+    for (let group = 0; group < this.sideOfQuorum.length; group++) {
+      if (sides.length === 1 && this.sideOfQuorum[group] === EVERYWHERE) continue;
+      const side = this.ranking.ofQuorum(group, sides);
+      this.sideOfQuorum[group] = side;
+      this.deps.quorums.confine(group, (part) => this.map.isOn(side, part));
+    }
+    this.context.events.sidesChosen();
+  }
+
+  /**
+   * Cuts off the hosts of `cluster` that are not on `side`. The others rejoin first, so that a cluster that
+   * changes sides is never without hosts.
+   */
+  private severHosts(cluster: number, side: number): void {
+    const { model } = this.context;
+    const { map } = this;
+    const { hosts } = model.clusters[cluster];
+    // A nested host changes its site with its VM, so it is severed only while that VM runs.
+    const isOutside = (host: number): boolean =>
+      !map.isOn(side, host) && (model.hosts[host].nestedIn === undefined || map.isPresent(host));
+    for (const host of hosts) {
+      if (map.isSevered[host] === 0 || isOutside(host)) continue;
+      map.isSevered[host] = 0;
+      this.deps.dependencies.hostReleased(host, "partition");
+    }
+    for (const host of hosts) {
+      if (map.isSevered[host] === 1 || !isOutside(host)) continue;
+      map.isSevered[host] = 1;
+      this.deps.dependencies.hostAffected(host, "partition");
+    }
+  }
+}

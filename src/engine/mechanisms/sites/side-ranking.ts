@@ -1,0 +1,113 @@
+/** Chooses the side of a partition on which a cluster or a quorum group continues. */
+import { NONE } from "../../../kernel/none.ts";
+import type { Context } from "../context.ts";
+import type { QuorumGroups } from "../quorum.ts";
+import type { Arbiter } from "./arbiter.ts";
+import type { SiteMap } from "./site-map.ts";
+
+/** The merits of a side, from the most to the least important. */
+type Merits = readonly (number | boolean)[];
+
+export class SideRanking {
+  private readonly context: Context;
+  private readonly map: SiteMap;
+  private readonly quorums: QuorumGroups;
+  /** For each quorum group, the component indices of its members. */
+  private readonly members: readonly (readonly number[])[];
+
+  constructor(context: Context, map: SiteMap, quorums: QuorumGroups) {
+    this.context = context;
+    this.map = map;
+    this.quorums = quorums;
+    this.members = context.model.quorums.map(({ members }) =>
+      members.map((member) => context.parts.of(member)),
+    );
+  }
+
+  /**
+   * Returns the side on which `cluster` continues. Its stretched datastores decide if it has any, and
+   * otherwise its storage and quorums do. A tie leaves the cluster where it is.
+   */
+  ofCluster(cluster: number, arbiters: readonly Arbiter[], sides: readonly number[]): number {
+    const { map } = this;
+    const stretched = arbiters.filter(({ rules }) => rules.sides.length === 2);
+    const present = this.context.model.clusters[cluster].hosts.filter((host) => map.isPresent(host));
+    return bestOf(sides, (side) => {
+      const hosts = present.filter((host) => map.isOn(side, host));
+      const taking = stretched.map((arbiter) => arbiter.sidesIn(side));
+      const missing = stretched.map(({ copies }, i) =>
+        taking[i] === 0 ? 0 : copies.missingOn(taking[i] >> 1),
+      );
+      return [
+        hosts.length > 0,
+        arbiters.filter((arbiter) => arbiter.canContinueIn(side)).length,
+        taking.filter((mask) => mask === 3).length,
+        ...(stretched.length > 0 ? [] : this.meritsWithoutArbiter(cluster, side, hosts)),
+        hosts.every((host) => map.isSevered[host] === 0),
+        -missing.reduce((sum, count) => sum + count, 0),
+        taking.filter((mask) => (mask & 1) === 1).length,
+        hosts.length,
+      ];
+    });
+  }
+
+  /** Returns the side with the most members of `group`, or among equals the one with its leader. */
+  ofQuorum(group: number, sides: readonly number[]): number {
+    const leader = this.quorums.leadingPartOf(group);
+    return bestOf(sides, (side) => {
+      const voters = this.members[group]
+        .flatMap((part, position) =>
+          this.map.isOn(side, part) ? [this.quorums.standingOf(group, position)] : [],
+        )
+        .filter(({ hasVote }) => hasVote);
+      return [
+        voters.length,
+        leader !== NONE && this.map.isOn(side, leader),
+        voters.every(({ isSevered }) => !isSevered),
+      ];
+    });
+  }
+
+  private meritsWithoutArbiter(cluster: number, side: number, hosts: readonly number[]): Merits {
+    const { model, state } = this.context;
+    const isReplicated = model.stores.some(
+      (store) => store.kind === "replicated" && store.cluster === cluster,
+    );
+    const { terms = [] } = model.services[model.clusters[cluster].management] ?? {};
+    const managing = terms.flatMap(({ parts }) => parts.filter(({ kind }) => kind === "quorum"));
+    const hosted = [...this.members.keys()].filter((group) =>
+      this.members[group].some((part) => this.isIn(cluster, part)),
+    );
+    return [
+      hosts.some((host) => state.stalled[host] === 0),
+      isReplicated ? new Set(hosts.map((host) => this.map.siteOf(host))).size : 0,
+      managing.filter(({ index }) => this.hasMajority(index, side)).length,
+      hosted.filter((group) => this.hasMajority(group, side)).length,
+    ];
+  }
+
+  private hasMajority(group: number, side: number): boolean {
+    const members = this.members[group];
+    return 2 * members.filter((part) => this.map.isPresentOn(side, part)).length > members.length;
+  }
+
+  /** Returns whether `part` is a host of `cluster`, or runs on one at any depth of nesting. */
+  private isIn(cluster: number, part: number): boolean {
+    const { model, state, parts } = this.context;
+    if (part >= parts.firstDomain) return false;
+    const host = part < parts.firstInstance ? part : state.hostOf[part - parts.firstInstance];
+    if (host === NONE) return false;
+    const { nestedIn } = model.hosts[host];
+    if (model.hosts[host].cluster === cluster) return true;
+    return nestedIn !== undefined && this.isIn(cluster, parts.firstInstance + nestedIn);
+  }
+}
+
+function bestOf(sides: readonly number[], meritsOf: (side: number) => Merits): number {
+  if (sides.length === 1) return sides[0];
+  const rated = sides.map((side) => ({ side, merits: meritsOf(side).map(Number) }));
+  return rated.reduce((best, next) => {
+    const at = next.merits.findIndex((merit, i) => merit !== best.merits[i]);
+    return at !== NONE && next.merits[at] > best.merits[at] ? next : best;
+  }).side;
+}

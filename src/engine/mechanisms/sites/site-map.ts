@@ -1,0 +1,129 @@
+/**
+ * Tracks which sites can reach each other. A set of sites is a bit mask over `linkedSites`. Two sites are cut
+ * off from each other while all their links are down, because traffic is not routed through a third site. A
+ * component outside these sites has the empty mask, so it belongs to every side of a partition.
+ */
+import { NONE } from "../../../kernel/none.ts";
+import { linkedSites, siteAround, siteOfDomain } from "../../../model/sites.ts";
+import { HOST_UP, RUNNING } from "../../state/state.ts";
+import type { Context } from "../context.ts";
+import type { Dependencies } from "../failures/dependencies.ts";
+
+/** The only side while no two sites are cut off from each other. */
+export const EVERYWHERE = -1;
+
+const WHOLE: readonly number[] = [EVERYWHERE];
+
+export class SiteMap {
+  /** For each host, 1 while it is on another side than the one on which its cluster continues. */
+  readonly isSevered: Uint8Array;
+  private readonly context: Context;
+  private readonly dependencies: Dependencies;
+  private readonly ofHost: Int32Array;
+  private readonly ofDomain: Int32Array;
+  /** For each link, the positions of its two sites and all links between them. */
+  private readonly pairs: ReadonlyMap<number, { ends: readonly number[]; links: readonly number[] }>;
+  /** For each site, the sites from which it is cut off. */
+  private readonly cutFrom: Int32Array;
+
+  constructor(context: Context, dependencies: Dependencies) {
+    this.context = context;
+    this.dependencies = dependencies;
+    const { domains, hosts } = context.model;
+    const sites = linkedSites(domains);
+    const maskOf = (site: number): number => (site === NONE ? 0 : 1 << sites.indexOf(site));
+    this.ofHost = Int32Array.from(hosts, ({ requirements }) =>
+      maskOf(siteAround(domains, requirements, sites)),
+    );
+    this.ofDomain = Int32Array.from(domains, (_, domain) => maskOf(siteOfDomain(domains, domain, sites)));
+    const links = domains.flatMap(({ between }, link) => (between === undefined ? [] : [{ link, between }]));
+    this.pairs = new Map(
+      links.map(({ link, between }) => {
+        const parallel = links.filter((other) => other.between.every((end) => between.includes(end)));
+        return [
+          link,
+          { ends: between.map((end) => sites.indexOf(end)), links: parallel.map((each) => each.link) },
+        ];
+      }),
+    );
+    this.cutFrom = context.engine.arrays.int32(sites.length);
+    this.isSevered = context.engine.arrays.uint8(hosts.length);
+  }
+
+  get isPartitioned(): boolean {
+    return this.cutFrom.some((sites) => sites !== 0);
+  }
+
+  domainChanged(domain: number): void {
+    const pair = this.pairs.get(domain);
+    if (pair === undefined) return;
+    const [a, b] = pair.ends;
+    const isCut = !pair.links.some((link) => this.dependencies.isUp(link));
+    this.cutFrom[a] = isCut ? this.cutFrom[a] | (1 << b) : this.cutFrom[a] & ~(1 << b);
+    this.cutFrom[b] = isCut ? this.cutFrom[b] | (1 << a) : this.cutFrom[b] & ~(1 << a);
+  }
+
+  /** Returns the sides of the partition: each largest set of sites that can all reach each other. */
+  sides(): readonly number[] {
+    if (!this.isPartitioned) return WHOLE;
+    const found: number[] = [];
+    // This is the Bron-Kerbosch enumeration of maximal cliques, with the first candidate as the pivot.
+    const extend = (side: number, candidates: number, excluded: number): void => {
+      if ((candidates | excluded) === 0) found.push(side);
+      if (candidates === 0) return;
+      const pivot = lowestOf(candidates);
+      let [left, done] = [candidates, excluded];
+      for (let todo = candidates & (this.cutFrom[pivot] | (1 << pivot)); todo !== 0; todo &= todo - 1) {
+        const site = lowestOf(todo);
+        const reached = ~(this.cutFrom[site] | (1 << site));
+        extend(side | (1 << site), left & reached, done & reached);
+        left &= ~(1 << site);
+        done |= 1 << site;
+      }
+    };
+    extend(0, 2 ** this.cutFrom.length - 1, 0);
+    return found;
+  }
+
+  /** Returns the site in which the host, instance or domain `part` is now, as a mask. */
+  siteOf(part: number): number {
+    const { model, state, parts } = this.context;
+    if (part >= parts.firstDomain) return this.ofDomain[part - parts.firstDomain];
+    const host = part < parts.firstInstance ? part : state.hostOf[part - parts.firstInstance];
+    if (host === NONE) return 0;
+    const { nestedIn } = model.hosts[host];
+    return nestedIn === undefined ? this.ofHost[host] : this.siteOf(parts.firstInstance + nestedIn);
+  }
+
+  isOn(side: number, part: number): boolean {
+    return side === EVERYWHERE || (this.siteOf(part) & ~side) === 0;
+  }
+
+  /** Returns whether no link that is down lies between the sites `a` and `b`, which are given as masks. */
+  reaches(a: number, b: number): boolean {
+    return a === 0 || (this.cutFrom[lowestOf(a)] & b) === 0;
+  }
+
+  /** Returns whether the host, instance or domain `part` would be reachable if all links were up. */
+  isPresent(part: number): boolean {
+    const { model, state, parts } = this.context;
+    if (part >= parts.firstDomain) return this.dependencies.isUp(part - parts.firstDomain);
+    if (part >= parts.firstInstance) {
+      const instance = part - parts.firstInstance;
+      const works = state.phase[instance] === RUNNING && state.faults[instance] === 0;
+      return works && this.isPresent(state.hostOf[instance]);
+    }
+    if (state.hostPhase[part] !== HOST_UP) return false;
+    if (this.dependencies.causesOf(part, "partition") > this.isSevered[part]) return false;
+    const { nestedIn } = model.hosts[part];
+    return nestedIn === undefined ? state.cutOff[part] === 0 : this.isPresent(parts.firstInstance + nestedIn);
+  }
+
+  isPresentOn(side: number, part: number): boolean {
+    return this.isOn(side, part) && this.isPresent(part);
+  }
+}
+
+function lowestOf(mask: number): number {
+  return 31 - Math.clz32(mask & -mask);
+}
