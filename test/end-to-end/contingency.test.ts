@@ -1,8 +1,8 @@
 /** Tests `quorate contingency` from the command line. */
-import { readFileSync, writeFileSync } from "node:fs";
+import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { readTable } from "../../src/storage/read-table.ts";
-import { CONTINGENCIES } from "../../src/tables/tables.ts";
+import { CONTINGENCIES, RECOVERIES } from "../../src/tables/tables.ts";
 import { provedTest } from "../support/cases.ts";
 import { useTemporaryFolder } from "../support/temporary-folder.ts";
 import { quorate, twoOfThree, writeScenario } from "./quorate.ts";
@@ -182,4 +182,58 @@ provedTest("warns that uncertain parameters are not sampled", async () => {
   writeFileSync(inFolder("small.yaml"), twoOfThree().replace("1000h", "{unknown: 500h..2000h}"));
   const { stdout } = await quorate(["contingency", "small.yaml", "-q", "-w", "1"], inFolder());
   expect(stdout).toContain("! Uncertain parameters are fixed at their medians");
+});
+
+const TWO_SITES = `domains: {site: 2, link: {between: site}}
+clusters:
+  c: {platform: plain, hosts: {db: {count: 2, in: site, start: 5m}}}
+services:
+  orders:
+    primary: db
+    replication: {lag: 2s}
+    failover: {takes: 50s}
+    backup: {every: 1d, restore: 2h}
+    objective: {rto: 1m, rpo: 1s}
+  reports: {needs: db-02, objective: {rto: 1h}}
+`;
+
+provedTest("prints the disaster-recovery table first, within 80 columns", async () => {
+  writeFileSync(inFolder("sites.yaml"), TWO_SITES);
+  const { stdout, code } = await quorate(["contingency", "sites.yaml", "-q", "--size", "1"], inFolder());
+  expect(code).toBe(0);
+  expect(stdout.indexOf("Disaster recovery")).toBeLessThan(stdout.indexOf("Tested failures"));
+  expect(stdout).toMatch(/site-1 is down\n +orders +100 % +50 s +2 s +no +RPO\n/);
+  expect(stdout).toMatch(/site-2 is down\n +reports +100 % +until repaired +to repair +RTO\n/);
+  expect(stdout).toMatch(/site-2 returns after 24 h\n +reports +100 % +5 min +no\n/);
+  expect(stdout.split("\n").filter((line) => line.length > 80)).toEqual([]);
+});
+
+provedTest("writes the same disaster-recovery table to JSON and Arrow, whatever the workers", async () => {
+  writeFileSync(inFolder("sites.yaml"), TWO_SITES);
+  const run = async (...more: string[]) =>
+    JSON.parse((await quorate(["contingency", "sites.yaml", "-q", "--json", ...more], inFolder())).stdout);
+  const { recoveries } = await run("-w", "1", "-o", "one");
+  await run("-w", "2", "-o", "two");
+  const file = (folder: string) => inFolder(folder, RECOVERIES.file);
+  expect(readFileSync(file("one")).equals(readFileSync(file("two")))).toBe(true);
+  const { rows, columns } = await readTable(file("one"), RECOVERIES);
+  expect(rows).toBe(recoveries.length);
+  expect(columns.recovery_max_s[0]).toBeCloseTo(50, 3);
+  expect(recoveries[0]).toMatchObject({
+    loss: "site-1",
+    case: "down",
+    service: "orders",
+    rpo_breach_share: 1,
+  });
+  expect(recoveries).toContainEqual(
+    expect.objectContaining({
+      loss: "site-2",
+      service: "reports",
+      unrecovered_share: 1,
+      recovery_max_s: null,
+    }),
+  );
+  // Without failure domains there is no table, and the folder does not keep the earlier one.
+  expect(await run("--of", "hosts", "-o", "one")).not.toHaveProperty("recoveries");
+  expect(existsSync(file("one"))).toBe(false);
 });
