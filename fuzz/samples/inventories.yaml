@@ -10,6 +10,22 @@ proxmox:
     - {id: node/p2, type: node, node: p2, status: online, maxcpu: 32, maxmem: 137438953472, cpu: 0.2}
     - {id: qemu/100, type: qemu, vmid: 100, name: web, node: p1, status: running, maxcpu: 2, maxmem: 2147483648, hastate: started}
     - {id: storage/p1/ceph, type: storage, node: p1, plugintype: rbd, content: images, shared: 1}
+ceph:
+  - - {id: node/p1, type: node, node: p1, status: online, maxcpu: 32, maxmem: 137438953472}
+    - {id: node/p2, type: node, node: p2, status: online, maxcpu: 32, maxmem: 137438953472}
+    - {id: node/p3, type: node, node: p3, status: online, maxcpu: 32, maxmem: 137438953472}
+    - {id: node/p4, type: node, node: p4, status: online, maxcpu: 32, maxmem: 137438953472}
+    - {id: qemu/100, type: qemu, vmid: 100, name: web, node: p1, status: running, maxcpu: 2, maxmem: 2147483648, hastate: started}
+  - fsid: f
+    stretch_mode: true
+    tiebreaker_mon: p5
+    mons: [{name: p1, crush_location: "{datacenter=a}"}, {name: p3, crush_location: "{datacenter=b}"}, {name: p5}]
+  - stray: []
+    nodes:
+      - {id: -2, name: a, type: datacenter, children: [-4]}
+      - {id: -3, name: b, type: datacenter, children: [-5]}
+      - {id: -4, name: p2, type: host}
+      - {id: -5, name: p4, type: host}
 nutanix:
   - data: [{extId: h1, hostName: n1, cluster: {uuid: c, name: one}, numberOfCpuCores: 32, memorySizeBytes: 137438953472}]
   - data: [{extId: v1, name: web, cluster: {extId: c}, host: {extId: h1}, memorySizeBytes: 4294967296, numSockets: 2, numCoresPerSocket: 1, powerState: "ON"}]

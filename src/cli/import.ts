@@ -44,6 +44,7 @@ The format of each file is detected from its content, and the files are merged:
   OpenStack   hypervisor, server, flavor, server group and aggregate list
               --long -f json
   Proxmox VE  pvesh get /cluster/resources --output-format json
+  Ceph        ceph mon dump -f json, ceph osd tree -f json, Rook's CephCluster
   Nutanix     vms and hosts from API v4
   NetBox      devices, racks and power-feeds from the REST API
   locations   a CSV file with columns host, site, room, rack, switches, feeds

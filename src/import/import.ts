@@ -13,6 +13,7 @@ import { joinFaultDomains } from "./join/fault-domains.ts";
 import { fillGaps } from "./join/gaps.ts";
 import { joinNodes } from "./join/nodes.ts";
 import { joinPlaces, notePartialPlaces } from "./join/places.ts";
+import { joinStretchedStorage } from "./join/stretched-storage.ts";
 import { joinWitnesses } from "./join/witnesses.ts";
 import { readFiles } from "./read-files.ts";
 import { ESTATE_FILE, type Estate, writeEstate } from "./write/estate.ts";
@@ -30,6 +31,7 @@ export async function importEstate(files: readonly string[], isAnonymous = false
   joinWitnesses(inventory);
   const omitted = joinPlaces(inventory);
   const inferred = joinFaultDomains(inventory);
+  joinStretchedStorage(inventory);
   notePartialPlaces(inventory, omitted, inferred);
   fillGaps(inventory);
   if (inventory.clusters.length === 0) {

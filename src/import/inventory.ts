@@ -18,6 +18,7 @@ export interface Inventory {
    * spelled differently from that of the matching host, and some machines are not hosts.
    */
   readonly places: { readonly host: string; readonly place: Place }[];
+  readonly stretchModes: CephStretchMode[];
   readonly leftOut: { readonly vm: Vm; readonly why: ExclusionReason }[];
   readonly notes: Note[];
 }
@@ -34,7 +35,8 @@ export interface InventoryCluster {
   /** True if the cluster stands for a single host that is in no cluster. */
   readonly isStandalone?: boolean;
   /** The witness of a stretched or two-node vSAN cluster. Several clusters can share one. */
-  witness?: VsanWitness;
+  witness?: StorageWitness;
+  stretched?: StretchedStorage;
   /** The cluster's settings in scenario syntax: `recovery`, `rebalancing` and `spare`. */
   settings: RawMap;
   readonly hosts: InventoryHost[];
@@ -61,10 +63,35 @@ export interface VsphereScope {
   readonly source: string;
 }
 
-export interface VsanWitness {
+export interface StorageWitness {
   readonly name: string;
   /** The hosts that tell where the witness is: the witness host, and the host that runs its appliance. */
   readonly hosts: readonly InventoryHost[];
+}
+
+/** Storage other than vSAN that keeps the data of a cluster at two sites. */
+export interface StretchedStorage {
+  /** The kind of storage that is stretched. Stretched shared storage is a pair of mirrored arrays. */
+  readonly storage: "shared" | "ceph";
+  /** The kind of location that the two sites are. */
+  readonly level: Level;
+  /** The hosts at each of the two sites. */
+  readonly halves: readonly (readonly InventoryHost[])[];
+  /** The tiebreaker, which may be a host of the cluster. */
+  readonly witness: StorageWitness | InventoryHost;
+}
+
+/** The kinds of location that can be the two halves of a stretched cluster, in order of preference. */
+export const HALF_LEVELS: readonly Level[] = ["site", "zone", "room", "row", "rack"];
+
+/** A Ceph cluster in stretch mode. Its monitor map lists the monitors, whereas Rook lists only the sites. */
+export interface CephStretchMode {
+  /** The name of the file that describes it. */
+  readonly name: string;
+  readonly monitors: readonly { readonly name: string; readonly place: Place }[];
+  readonly tiebreaker?: string;
+  readonly dataSites: readonly string[];
+  readonly arbiterSite?: string;
 }
 
 export interface InventoryHost {
@@ -87,6 +114,8 @@ export interface InventoryHost {
   readonly isAssumed?: boolean;
   /** The name of the host's vSAN fault domain. */
   faultDomain?: string;
+  /** The host's hypervisor release, as in "VMware ESXi 8.0.2 build-22380479". */
+  readonly version?: string;
   /** True if the host is itself a VM, as a vSAN witness appliance is. */
   readonly isVirtual?: boolean;
   /** The host's Kubernetes role, if it is a bare-metal node. */
@@ -122,6 +151,8 @@ export interface Vm {
   /** The cores and the memory that are reserved for the VM. */
   readonly reserved?: { readonly cpu: number; readonly memory: number };
   readonly disk?: number;
+  /** The VM's datastore, and the names of the hosts that mount it as far as the export lists them. */
+  readonly datastore?: { readonly name: string; readonly mountedBy: readonly string[] };
   /**
    * The VM's settings, such as its restart priority, as the keys and values of an instance group in a
    * scenario file.
@@ -218,6 +249,8 @@ export interface InventoryVolume {
   readonly scope: "node" | "zone" | "cluster";
   /** True if only one node at a time can attach the volume. */
   readonly isExclusive: boolean;
+  /** True if a Ceph CSI driver provides the volume. */
+  readonly isOnCeph: boolean;
   readonly size: number;
 }
 

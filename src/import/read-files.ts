@@ -39,6 +39,7 @@ export async function readFiles(
     kubernetes: [],
     workloads: new Map(),
     places: [],
+    stretchModes: [],
     leftOut: [],
     notes: [],
   };
@@ -146,8 +147,9 @@ function divided(known: KnownContent, takers: readonly Format[]): KnownContent[]
   for (const taker of takers) {
     const isTaken = (item: RawMap): boolean => taker.isCompanion?.(item, content) ?? false;
     if (taker === format || !content.items.some(isTaken)) continue;
+    const others = takers.filter((other) => other !== taker);
     return [
-      { format, content: partOf(content, (item) => !isTaken(item)) },
+      ...divided({ format, content: partOf(content, (item) => !isTaken(item)) }, others),
       { format: taker, content: partOf(content, isTaken) },
     ];
   }

@@ -1,3 +1,4 @@
+import { ceph } from "./ceph.ts";
 import type { Format } from "./format.ts";
 import { govc } from "./govc.ts";
 import { kubernetesNodes } from "./kubernetes-nodes.ts";
@@ -12,7 +13,8 @@ import { kubernetesWorkloads } from "./workloads/format.ts";
 
 /**
  * The import formats in reading order. The order matters: govc adds to the clusters from RVTools,
- * KubeVirt takes its hosts from the Kubernetes nodes, and workloads run on the remaining nodes.
+ * KubeVirt takes its hosts from the Kubernetes nodes, and workloads run on the remaining nodes. Of the
+ * formats that give locations, a later one overrides an earlier one.
  */
 export const FORMATS: readonly Format[] = [
   rvtools,
@@ -23,6 +25,7 @@ export const FORMATS: readonly Format[] = [
   openstack,
   proxmox,
   nutanix,
+  ceph,
   netbox,
   places,
 ];

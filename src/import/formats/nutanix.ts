@@ -46,6 +46,7 @@ const VM = z.object({
   gpus: anyList,
   pcieDevices: anyList,
   categories: anyList,
+  protectionType: text,
 });
 
 const isHost = (item: RawMap) => "extId" in item && "hostName" in item;
@@ -178,6 +179,13 @@ function noteUnusedSettings(
     "left out",
     [running.filter((vm) => vm.gpus?.length || vm.pcieDevices?.length || vm.isVcpuHardPinningEnabled), "VM"],
     (subject) => `The GPUs, PCIe devices or pinned vCPUs of ${subject}.`,
+  );
+  addNote(
+    inventory,
+    "check",
+    [running.filter(({ protectionType = "" }) => /^(PD|RULE)_PROTECTED$/.test(protectionType)), "VM"],
+    (subject) =>
+      `The exports do not say where the protection policies of ${subject} replicate to. For Metro Availability or disaster recovery, give a service a "primary" and "standbys".`,
   );
   addNote(
     inventory,

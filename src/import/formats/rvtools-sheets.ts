@@ -80,6 +80,7 @@ export const SHEETS = {
       name: ["Host", "vHostName"],
       id: ["Object ID"],
       model: ["Model"],
+      version: ["ESX Version", "vHostFullName"],
       maintenance: ["in Maintenance Mode"],
       quarantine: ["in Quarantine Mode"],
       faultDomain: ["vSAN Fault Domain Name"],

@@ -138,7 +138,7 @@ export const IRRELEVANT: readonly IrrelevantParts[] = [
       Customization Info, Creation date, Change Version, PowerOn, Suspend*, *directory, HW *, Firmware,
       EFI Secure boot, EnableUUID, CBT, Num Monitors, Video Ram*, Op Notification Timeout, Reboot PowerOff,
       Boot Required, Boot retry*, Boot BIOS setup, Boot time, Hot Add, Hot Remove, Numa Hotadd Exposed, Vendor,
-      CPU Model, Serial number, Service tag, OEM specific string, BIOS *, Certificate *, ESX Version,
+      CPU Model, Serial number, Service tag, OEM specific string, BIOS *, Certificate *,
       Assigned License*, Time Zone*, GMT Offset, NTP*, Console, ATS *, *power man. policy, *CPU power man*,
       Host Power Policy, Block size, Max Blocks, # Extents, Major Version, Version, VMFS Upgradeable, MHA, URL,
       SIOC *, Driver, Duplex, PCI, WakeOn`),

@@ -15,6 +15,7 @@ export class VmDetails {
   readonly cpu: (row: SheetRecord<"vInfo">) => SheetRecord<"vCPU"> | undefined;
   readonly memory: (row: SheetRecord<"vInfo">) => SheetRecord<"vMemory"> | undefined;
   readonly #datastores: Map<string, SheetRecord<"vDatastore">[]>;
+  readonly #mounts = new Map<SheetRecord<"vDatastore">, readonly string[]>();
 
   constructor(
     cpu: SheetRecord<"vCPU">[],
@@ -49,6 +50,7 @@ export class VmDetails {
       busy: cores("busy"),
       reserved: { cpu: cores("reserved") ?? 0, memory: inBytes(reserved) ?? 0 },
       disk: inBytes(row.number("disk")),
+      datastore: this.#datastoreOf(row),
       settings: { ...restartSettings(row.text("priority")), storage: this.storageKinds(row).at(0) },
       isVcenter: server !== undefined && hostFinder([name, row.text("dnsName") ?? name])(server).length > 0,
     };
@@ -60,14 +62,28 @@ export class VmDetails {
    */
   storageKinds(row: SheetRecord<"vInfo">): string[] {
     const name = datastoreOf(row);
-    const datastores = narrowed(this.#datastores.get(name) ?? [], [
-      (candidate) => candidate.text("server") === row.text("server"),
-      (candidate) =>
-        hostFinder(candidate.text("hostNames")?.split(LIST_SEPARATOR) ?? [])(row.text("host") ?? "").length >
-        0,
-    ]);
+    const datastores = this.#datastoreRows(row);
     if (datastores.length === 0) return /vsan/i.test(name) ? ["vsan"] : [];
     return [...new Set(datastores.map(kindOf))].sort();
+  }
+
+  #datastoreOf(row: SheetRecord<"vInfo">): Vm["datastore"] {
+    const [name, rows] = [datastoreOf(row), this.#datastoreRows(row)];
+    return name === "" ? undefined : { name, mountedBy: rows.length === 1 ? this.#hostsOf(rows[0]) : [] };
+  }
+
+  #datastoreRows(row: SheetRecord<"vInfo">): readonly SheetRecord<"vDatastore">[] {
+    return narrowed(this.#datastores.get(datastoreOf(row)) ?? [], [
+      (candidate) => candidate.text("server") === row.text("server"),
+      (candidate) => hostFinder(this.#hostsOf(candidate))(row.text("host") ?? "").length > 0,
+    ]);
+  }
+
+  /** Returns the hosts that mount a datastore. The list is cached, because thousands of VMs can share it. */
+  #hostsOf(datastore: SheetRecord<"vDatastore">): readonly string[] {
+    const hosts = this.#mounts.get(datastore) ?? datastore.text("hostNames")?.split(LIST_SEPARATOR) ?? [];
+    this.#mounts.set(datastore, hosts);
+    return hosts;
   }
 }
 

@@ -373,6 +373,7 @@ function hostOf(row: SheetRecord<"vHost">): InventoryHost {
     busy: cores && usage !== undefined ? (cores * usage) / 100 : undefined,
     vcpus: row.number("vcpus"),
     faultDomain: row.text("faultDomain"),
+    version: row.text("version"),
     isVirtual: /^VMware/i.test(row.text("model") ?? ""),
     place: {},
   };

@@ -1,6 +1,6 @@
 /**
  * Turns vSAN fault domains into locations. A fault domain becomes a rack, unless the location data has the
- * racks. It then becomes a site, room or row that contains them.
+ * racks. It then becomes a row that contains them. The halves of a stretched cluster are also sites.
  */
 import { grouped } from "../../text/format/grouped.ts";
 import {
@@ -124,15 +124,16 @@ function enclose(domains: readonly VsanFaultDomain[], all: readonly InventoryHos
   const isNamed = (level: Level) =>
     isMatched(level) &&
     domains.every(({ name, hosts }) => hosts[0].place[level]?.toLowerCase() === name.toLowerCase());
-  const levels = [...ABOVE_RACK, "rack" as const];
-  if (isTwoNode(cluster) || levels.some(isStretched ? isNamed : isMatched)) return undefined;
+  const isLocated = isStretched ? ABOVE_RACK.some(isNamed) : [...ABOVE_RACK, "rack" as const].some(isMatched);
+  if (isTwoNode(cluster) || isLocated) return undefined;
   const racks = domains.map(({ hosts }) => new Set(hosts.map((host) => pathOf(host, "rack"))));
   const isRackShared =
     new Set(racks.flatMap((own) => [...own])).size < racks.flatMap((own) => [...own]).length;
   // The two halves of a stretched cluster are sites, unless the location data already separates them. In the
   // other cases, a fault domain becomes a row, which adds a name but no failures.
   const isSite = isStretched && !ABOVE_RACK.some(isMatched);
-  if (!isSite && (isRackShared || (isStretched && hasRepeatedRackNames(all)))) return undefined;
+  if (!isSite && (isRackShared || isNamed("rack") || (isStretched && hasRepeatedRackNames(all))))
+    return undefined;
   const level = (isSite ? (["site", "room", "row"] as const) : (["row"] as const)).find(
     (free) =>
       cluster.hosts.every(({ place }) => place[free] === undefined) &&

@@ -11,8 +11,8 @@ import {
   type Inventory,
   type InventoryCluster,
   type InventoryHost,
+  type StorageWitness,
   type Vm,
-  type VsanWitness,
   vcenterKey,
 } from "../inventory.ts";
 
@@ -158,7 +158,7 @@ function removeWitnessHosts(
 function assignWitnesses(
   inventory: Inventory,
   clusters: readonly InventoryCluster[],
-  witnesses: readonly VsanWitness[],
+  witnesses: readonly StorageWitness[],
 ): void {
   const free = new Set(witnesses);
   // Longer names go first, so that the cluster edge1 does not take the witness of edge10.

@@ -1,6 +1,7 @@
 /** Generates the YAML of one cluster in estate.yaml: its settings, host groups and instance groups. */
 
 import { pluralize } from "../../text/format/format.ts";
+import type { InventoryCluster } from "../inventory.ts";
 import { defaultsOf } from "../platform-defaults.ts";
 import type { ClusterSetting, ClusterWriteContext } from "./context.ts";
 import { demandOf } from "./demand.ts";
@@ -12,6 +13,7 @@ import { storageOf } from "./storage.ts";
 
 export interface WrittenCluster {
   readonly name: string;
+  readonly source: InventoryCluster;
   readonly hosts: readonly HostGroup[];
   readonly instances: readonly WrittenInstanceGroup[];
   /** True if the cluster's VMs use shared storage that the exports do not describe. */
@@ -56,8 +58,16 @@ export function writeCluster(context: ClusterWriteContext, isFirst: boolean): Wr
         : [...entry(2, key), ...groups.flatMap((group) => entry(3, group.name, group.written, group.remark))],
     ),
   ];
-  const isShared = storage.usual === "shared" && instances.length > 0;
-  return { name, hosts, instances, isShared, hasVcenter: isFirst && management.length === 0, lines };
+  const isShared = storage.written(storage.usual) === "shared" && instances.length > 0;
+  return {
+    name,
+    source: cluster,
+    hosts,
+    instances,
+    isShared,
+    hasVcenter: isFirst && management.length === 0,
+    lines,
+  };
 }
 
 /**

@@ -2,11 +2,13 @@ import type { RawMap } from "../../scenario/paths.ts";
 import type { InventoryCluster, InventoryWorkload, Kubernetes, NodeRole, Note } from "../inventory.ts";
 import type { EstateDomains } from "./domains.ts";
 import type { EstateNames } from "./names.ts";
+import type { EstateSites } from "./sites.ts";
 
 /** The state shared by the functions that generate the YAML of one cluster. */
 export interface ClusterWriteContext {
   readonly cluster: InventoryCluster;
   readonly domains: EstateDomains;
+  readonly sites: EstateSites;
   /** The names that all clusters, hosts and failure domains have in estate.yaml. */
   readonly names: EstateNames;
   /** Assigns names to the host groups and instance groups that the import generates for this cluster. */
@@ -22,7 +24,8 @@ export interface ClusterWriteContext {
 }
 
 /** The state shared by the functions that generate the YAML of a Kubernetes cluster with workloads. */
-export interface KubernetesWriteContext extends Pick<ClusterWriteContext, "domains" | "names" | "notes"> {
+export interface KubernetesWriteContext
+  extends Pick<ClusterWriteContext, "domains" | "sites" | "names" | "notes"> {
   readonly kubernetes: Kubernetes;
   readonly workloads: readonly InventoryWorkload[];
   /** The prefix for the names of the cluster and its services, which is empty if it is the only one. */

@@ -25,6 +25,7 @@ export class EstateDomains {
   readonly #placesByKey = new Map<string, InventoryDomain>();
   readonly #supplies = new Map<InventoryHost, InventoryDomain[]>();
   readonly #all: InventoryDomain[];
+  readonly #byName: ReadonlyMap<string, InventoryDomain>;
   /**
    * Contains "switch" if every host is connected to exactly the switches nearest to it, such as those in its
    * own rack. Likewise, contains "feed" for power feeds. The generated scenario then needs only `1 of switch`
@@ -70,6 +71,7 @@ export class EstateDomains {
         ...(isRepeated ? [`${names.of(within)}-${baseName}`] : [baseName, `${kind}-${baseName}`]),
       );
     }
+    this.#byName = new Map(this.#all.map((domain) => [names.of(domain), domain]));
     this.#nearest = SUPPLIES.filter(
       (kind) => this.has(kind) && hosts.every((host) => this.#usesNearestSupplies(host, kind)),
     );
@@ -91,17 +93,25 @@ export class EstateDomains {
   }
 
   /**
-   * Returns the name of the innermost location that `machine` shares with the hosts of the estate. The
-   * machine need not be one of those hosts.
+   * Returns the name of the innermost location that `machine` shares with the hosts of the estate or, if
+   * `level` is given, of the shared location of that kind. The machine need not be one of those hosts.
    */
-  placeAround(machine: InventoryHost): string | undefined {
+  placeAround(machine: InventoryHost, level?: Level): string | undefined {
     const place = this.#levels
       .map(
         (kind, i) =>
-          machine.place[kind] && this.#placesByKey.get(keyOf(machine, this.#levels.slice(0, i + 1))),
+          (level ?? kind) === kind &&
+          machine.place[kind] &&
+          this.#placesByKey.get(keyOf(machine, this.#levels.slice(0, i + 1))),
       )
       .findLast(Boolean);
     return place ? this.#names.of(place) : undefined;
+  }
+
+  /** Returns the name of a location, followed by the names of the locations around it. */
+  chainOf(name: string): string[] {
+    const within = this.#byName.get(name)?.within;
+    return within === undefined ? [name] : [name, ...this.chainOf(this.#names.of(within))];
   }
 
   /**

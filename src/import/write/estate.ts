@@ -24,7 +24,7 @@ import { comment, entry } from "./lines.ts";
 import { type Missing, missingIn } from "./missing.ts";
 import { EstateNames, sortByName, stemOf } from "./names.ts";
 import { proposedServices } from "./services.ts";
-import { witnessDomains } from "./vsan.ts";
+import { EstateSites } from "./sites.ts";
 import { writeKubernetes } from "./workloads.ts";
 
 export const ESTATE_FILE = "estate.yaml";
@@ -49,6 +49,8 @@ export interface Estate {
   readonly services: readonly string[];
 }
 
+const LINKS_ASSUMED =
+  'The exports do not describe the network between sites, so each pair has one link. For redundant links, set "count" on the link.';
 const NAMES_MAX = 3;
 /** The number of services that the proposed ones leave free for the user. */
 const SERVICES_FREE = 100;
@@ -77,7 +79,7 @@ export function writeEstate(inventory: Inventory, titles: readonly string[], isA
     [...hosts.filter(runsPods), ...nodeVms].flatMap((node) => stemOf(names.of(node)) ?? []),
   );
   const domains = new EstateDomains(hosts, names);
-  const witnesses = witnessDomains(clusters, domains, names);
+  const sites = new EstateSites(clusters, domains, names);
   const prefixes = new EstateNames(isAnonymous);
   for (const kubernetes of sortByName(inventory.kubernetes, ({ name }) => name))
     prefixes.assign(kubernetes, "kubernetes", kubernetes.name);
@@ -89,7 +91,7 @@ export function writeEstate(inventory: Inventory, titles: readonly string[], isA
     const isFirst = cluster.platform === "vsphere" && !written.some(({ hasVcenter }) => hasVcenter);
     written.push(
       writeCluster(
-        { cluster, domains, names, groupNames: names.inner(), prefixOf, nodeStems, notes },
+        { cluster, domains, sites, names, groupNames: names.inner(), prefixOf, nodeStems, notes },
         isFirst,
       ),
     );
@@ -97,9 +99,20 @@ export function writeEstate(inventory: Inventory, titles: readonly string[], isA
   const basic = proposedServices(written, { names, prefixOf });
   const withPods = sortByName([...inventory.workloads], ([{ name }]) => name).flatMap(
     ([kubernetes, workloads]) => {
-      const context = { kubernetes, workloads, prefix: prefixOf({ of: kubernetes }), domains, names, notes };
+      const prefix = prefixOf({ of: kubernetes });
+      const context = { kubernetes, workloads, prefix, domains, sites, names, notes };
       return writeKubernetes(context, written, basic.find(([, , apiOf]) => apiOf === kubernetes)?.[0]) ?? [];
     },
+  );
+  addNote(
+    { notes },
+    "check",
+    [
+      clusters.filter(({ stretched }) => stretched?.storage === "ceph" && !sites.isUsed(stretched.witness)),
+      "cluster",
+    ],
+    (subject) =>
+      `No VM or volume of ${subject} is known to be on Ceph, so its stretch mode is not modeled. Add the workloads with their storage classes.`,
   );
   const proposed = [...basic, ...withPods.flatMap((cluster) => cluster.services)];
   // Platforms add services of their own, at most one for each cluster.
@@ -114,7 +127,7 @@ export function writeEstate(inventory: Inventory, titles: readonly string[], isA
     (subject) =>
       `No service is proposed for ${subject}, because a scenario may have only ${MODEL_LIMITS.services.toLocaleString("en-US")}.`,
   );
-  const missing = missingIn(written, domains);
+  const missing = missingIn(written, domains, sites.missingLinks(clusters));
   const summary = summaryOf(
     clusters,
     withPods.flatMap(({ workloads }) => workloads),
@@ -129,6 +142,7 @@ export function writeEstate(inventory: Inventory, titles: readonly string[], isA
     ...section("Approximations", [roundingOf(clusters, written), ...sentences("rounded")]),
     ...section("Assumptions", [
       "Failure rates and repair times are defaults. Run quorate explain to list them.",
+      ...(sites.hasLinks ? [LINKS_ASSUMED] : []),
       ...sentences("assumed"),
     ]),
     ...section(
@@ -139,7 +153,7 @@ export function writeEstate(inventory: Inventory, titles: readonly string[], isA
     ),
     ...block("domains", [
       ...domains.written().flatMap(([kind, domain]) => entry(1, kind, domain)),
-      ...witnesses,
+      ...sites.lines,
     ]),
     ...block(
       "clusters",

@@ -21,7 +21,12 @@ export interface Missing {
   readonly lines: readonly string[];
 }
 
-export function missingIn(clusters: readonly WrittenCluster[], domains: EstateDomains): Missing {
+/** `links` has the entries of the links between sites that clusters span but the estate lacks. */
+export function missingIn(
+  clusters: readonly WrittenCluster[],
+  domains: EstateDomains,
+  links: readonly string[],
+): Missing {
   const [racks, switches, feeds] = (["rack", "switch", "feed"] as const).map((kind) => !domains.has(kind));
   const arrays = clusters.some(({ isShared }) => isShared);
   const needs = [...domains.rackNeeds, ...(switches ? ["1 of switch"] : []), ...(feeds ? ["1 of feed"] : [])];
@@ -35,6 +40,7 @@ export function missingIn(clusters: readonly WrittenCluster[], domains: EstateDo
     ...(switches ? entry(1, "switch", racks && !isBare ? { count: 2 } : { count: 2, per: "rack" }) : []),
     ...(feeds ? entry(1, "feed", { count: 2 }) : []),
     ...(arrays ? entry(1, "array", {}) : []),
+    ...links,
   ].filter((line) => isBare || !racks || !line.startsWith("  rack:"));
   const clusterLines = clusters.flatMap(({ name, hosts, isShared }) => {
     const hostLines = hosts.flatMap(({ name: group, written }) => {
@@ -49,9 +55,13 @@ export function missingIn(clusters: readonly WrittenCluster[], domains: EstateDo
     ];
     return settingLines.length === 0 ? [] : [...entry(1, name), ...settingLines];
   });
-  const kinds = Object.entries({ racks, switches, "power feeds": feeds, "storage arrays": arrays }).flatMap(
-    ([kind, isMissing]) => (isMissing ? [kind] : []),
-  );
+  const kinds = Object.entries({
+    racks,
+    switches,
+    "power feeds": feeds,
+    "storage arrays": arrays,
+    "links between sites": links.length > 0,
+  }).flatMap(([kind, isMissing]) => (isMissing ? [kind] : []));
   const sections = Object.entries({ domains: domainLines, clusters: clusterLines });
   return {
     kinds,

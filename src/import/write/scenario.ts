@@ -10,7 +10,7 @@ import { comment, entry } from "./lines.ts";
 export function firstScenario({ missing, services }: Estate): string {
   const prose = (text: string) => comment(0, text, "", "##");
   const commentedOut = (lines: readonly string[]) => lines.map((line) => `# ${line}`);
-  const byList = missing.kinds.some((kind) => kind !== "storage arrays")
+  const byList = missing.kinds.some((kind) => ["racks", "switches", "power feeds"].includes(kind))
     ? " To keep host locations up to date automatically, import a CSV file with the columns host, room, rack, switches and feeds instead."
     : "";
   const lines = [

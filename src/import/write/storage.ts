@@ -4,6 +4,7 @@ import { addNote, type Vm } from "../inventory.ts";
 import { defaultsOf } from "../platform-defaults.ts";
 import type { ClusterSetting, ClusterWriteContext } from "./context.ts";
 import { mostCommon } from "./names.ts";
+import { stretchedStorage } from "./stretched.ts";
 import { vsanStorage } from "./vsan.ts";
 
 export interface ClusterDiskStorage {
@@ -25,7 +26,7 @@ export function isDistributed(storage: string): boolean {
  * needs two, and so does vSAN with a witness), so smaller clusters fall back to shared or local storage.
  */
 export function storageOf(context: ClusterWriteContext): ClusterDiskStorage {
-  const { vms, hosts, platform, witness } = context.cluster;
+  const { vms, hosts, platform, witness, stretched } = context.cluster;
   const platformDefault = defaultsOf(platform).storage.name;
   const exported = mostCommon(vms.flatMap(({ settings }) => settings.storage ?? [])) ?? platformDefault;
   const instead = hosts.length === 1 ? "local" : "shared";
@@ -40,12 +41,15 @@ export function storageOf(context: ClusterWriteContext): ClusterDiskStorage {
       `The disks of ${subject} are modeled as ${instead} storage because the cluster has too few hosts for distributed storage.`,
   );
   const usual = possible();
-  const vsan = vms.some((vm) => possible(vm.settings.storage) === "vsan") ? vsanStorage(context) : "vsan";
-  const written = (storage: string) => (storage === "vsan" ? vsan : storage);
+  const isUsed = (kind?: string): boolean => vms.some((vm) => possible(vm.settings.storage) === kind);
+  const vsan = isUsed("vsan") ? vsanStorage(context) : "vsan";
+  const spanning = isUsed(stretched?.storage) ? stretchedStorage(context, context.cluster) : undefined;
+  const written = (storage: string): string | RawMap =>
+    storage === "vsan" ? vsan : ((storage === stretched?.storage ? spanning : undefined) ?? storage);
   return {
     usual,
     of: (vm) => possible(vm.settings.storage),
     written,
-    settings: usual === platformDefault ? [] : [["storage", written(usual)]],
+    settings: written(usual) === platformDefault ? [] : [["storage", written(usual)]],
   };
 }

@@ -1,39 +1,16 @@
-/** Generates the settings of a cluster's vSAN datastore, and the failure domains of the vSAN witnesses. */
+/** Generates the settings of a cluster's vSAN datastore. */
 import type { RawMap } from "../../scenario/paths.ts";
 import { grouped } from "../../text/format/grouped.ts";
-import { addNote, type InventoryCluster, type Level } from "../inventory.ts";
+import { addNote, HALF_LEVELS, type Level } from "../inventory.ts";
 import type { ClusterWriteContext } from "./context.ts";
-import type { EstateDomains } from "./domains.ts";
-import { entry } from "./lines.ts";
-import type { EstateNames } from "./names.ts";
+import { linkHalves, preferredSite } from "./stretched.ts";
 
 /** The kinds of location that can keep replicas apart, in order of preference. */
 const SEPARATORS: readonly Level[] = ["rack", "site", "room", "zone", "row"];
 
-/**
- * Names the witnesses of `clusters` and returns their lines under the scenario key `domains`. A witness is a
- * site without hosts, or a rack without hosts if it shares a location with hosts of the estate.
- */
-export function witnessDomains(
-  clusters: readonly InventoryCluster[],
-  domains: EstateDomains,
-  names: EstateNames,
-): string[] {
-  return [...new Set(clusters.flatMap(({ witness }) => witness ?? []))].flatMap((witness) => {
-    const name = names.assign(
-      witness,
-      "witness",
-      witness.name.replace(/^([^.]*[a-z][^.]*)\..*/i, "$1"),
-      witness.name,
-    );
-    const place = witness.hosts.map((host) => domains.placeAround(host)).findLast(Boolean);
-    return entry(1, name, { kind: place ? "rack" : "site", in: place }, "vSAN witness");
-  });
-}
-
 /** Returns the value of the scenario key `storage` that keeps vSAN's replicas in separate fault domains. */
 export function vsanStorage(context: ClusterWriteContext): string | RawMap {
-  const { cluster, domains, names } = context;
+  const { cluster, domains, sites } = context;
   const { hosts, witness } = cluster;
   const faultDomains = grouped(hosts, (host) => host.faultDomain?.toLowerCase() ?? host).map(
     ([, own]) => own,
@@ -43,7 +20,7 @@ export function vsanStorage(context: ClusterWriteContext): string | RawMap {
     return "vsan";
   const placesAt = (level: Level, among = hosts) =>
     new Set(among.map((host) => domains.placeOf(host, level)));
-  const usable = SEPARATORS.filter(
+  const usable = (witness ? HALF_LEVELS : SEPARATORS).filter(
     (level) => !placesAt(level).has(undefined) && placesAt(level).size >= needed,
   );
   const exact = usable.find(
@@ -52,8 +29,7 @@ export function vsanStorage(context: ClusterWriteContext): string | RawMap {
       faultDomains.every((own) => placesAt(level, own).size === 1),
   );
   const isPerHost = faultDomains.length === hosts.length;
-  const apart =
-    exact ?? (isPerHost ? "host" : ((witness ? usable.at(1) : undefined) ?? usable.at(0) ?? "host"));
+  const apart = exact ?? (isPerHost ? "host" : (usable.at(0) ?? "host"));
   const note = (text: (subject: string) => string) => addNote(context, "check", [[cluster], "cluster"], text);
   if (exact === undefined && !isPerHost)
     note(
@@ -66,5 +42,29 @@ export function vsanStorage(context: ClusterWriteContext): string | RawMap {
       ? `Treated ${subject} as two-node vSAN, with a replica on each host and an external witness.`
       : `Treated ${subject} with two fault domains as stretched vSAN, with a witness and one replica in each fault domain${exact ? ` (modeled as a ${exact})` : ""}. The exports have no storage policies, so every VM on vSAN is assumed to be mirrored.`,
   );
-  return { vsan: { copies: 2, apart, witness: names.of(witness) } };
+  const layout = { copies: 2, apart, witness: sites.witness(witness, "vSAN witness") };
+  const adaptiveQuorum = apart === "host" || hasAdaptiveQuorum(context) ? undefined : false;
+  // The hosts of a two-node cluster are normally cabled to each other, unless they are in different sites.
+  if (exact === undefined || (hosts.length === 2 && exact !== "site"))
+    return { vsan: { ...layout, adaptiveQuorum } };
+  linkHalves(context, cluster, { halves: faultDomains, level: exact, witness });
+  const preferred = preferredSite(context, cluster, faultDomains, exact);
+  return { vsan: { ...layout, preferred, adaptiveQuorum } };
+}
+
+/** Returns false if a host is older than ESXi 7.0 Update 3, which calls itself 7.0.3. */
+function hasAdaptiveQuorum(context: ClusterWriteContext): boolean {
+  const { cluster } = context;
+  const releases = cluster.hosts.flatMap(({ version = "" }) => {
+    const [, major, minor, update] = /\b(\d\d?)\.(\d)(?:(?:\.| ?U(?:pdate)? ?)(\d))?/i.exec(version) ?? [];
+    return major === undefined ? [] : Number(`${major}${minor}${update ?? 0}`);
+  });
+  const isOld = releases.some((release) => release < 703);
+  if (isOld || (releases.length === 0 && cluster.hosts.length > 2))
+    addNote(context, "assumed", [[cluster], "cluster"], (subject) =>
+      isOld
+        ? `Some hosts of ${subject} are older than ESXi 7.0 U3, so vSAN does not survive losing the witness after a fault domain ("adaptiveQuorum: false").`
+        : `The exports have no ESXi version for ${subject}, so 7.0 U3 or later is assumed. For earlier releases, set "adaptiveQuorum: false" under "storage".`,
+    );
+  return !isOld;
 }

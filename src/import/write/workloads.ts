@@ -12,6 +12,7 @@ import { entry, scalarOrList } from "./lines.ts";
 import { mostCommon, sortByName, stemOf } from "./names.ts";
 import { exactSize, type NodeGroup, nodeGroupsOf, TopologyLabels, writtenSize } from "./nodes.ts";
 import { fittedWorkloads } from "./pod-capacity.ts";
+import { stretchedStorage } from "./stretched.ts";
 
 export interface WrittenKubernetes {
   /** The cluster's name. If some nodes are physical, it takes the place of their bare-metal cluster. */
@@ -46,11 +47,21 @@ export function writeKubernetes(
     sum(workloads, ({ count }) => count),
     "pod",
   )}`;
+  const isOnCeph = workloads.some(({ volume }) => volume?.isOnCeph);
+  const ceph =
+    metal && isOnCeph && groups.every(({ hosts }) => hosts)
+      ? stretchedStorage(context, metal.source)
+      : undefined;
   const instances = workloads.flatMap((workload, i) => {
     const places = [...affinityOf(workload, groups), ...initialNodesOf(workload, nodeNames, name)];
     const remark =
       names.isAnonymous || groupNames[i] === workload.name ? undefined : forDisplay(workload.label);
-    return entry(3, groupNames[i], { ...settingsOf(workload, labels), in: scalarOrList(places) }, remark);
+    return entry(
+      3,
+      groupNames[i],
+      { ...settingsOf(workload, labels, ceph), in: scalarOrList(places) },
+      remark,
+    );
   });
   const lines = [
     ...entry(1, name, undefined, size),
@@ -63,7 +74,11 @@ export function writeKubernetes(
     ),
     ...(instances.length === 0 ? [] : [...entry(2, "instances"), ...instances]),
   ];
-  noteAssumptions(context, workloads, api);
+  noteAssumptions(
+    context,
+    workloads.filter(({ volume }) => !(ceph && volume?.isOnCeph)),
+    api,
+  );
   const namesakes = new Map(grouped(workloads, (workload) => workload.name));
   const services = workloads.map((workload, i): [string, RawMap] => {
     // A service can be named worker even if nodes such as worker-1 keep its group from having that name.
@@ -158,7 +173,8 @@ function workloadNames(
   return chosen.map((name) => (all.has(stemOf(name) ?? "") ? name.replace(/-(\d+)$/, "_$1") : name));
 }
 
-function settingsOf(workload: InventoryWorkload, labels: TopologyLabels): RawMap {
+/** `ceph` is the value of the key `storage` for volumes on Ceph, if Ceph is in stretch mode. */
+function settingsOf(workload: InventoryWorkload, labels: TopologyLabels, ceph: RawMap | undefined): RawMap {
   const { kind, count, priority, preempts, volume, budget } = workload;
   const keysOf = (keys: readonly string[]): unknown =>
     scalarOrList([...new Set(keys.flatMap((key) => labels.nameOf(key) ?? []))]);
@@ -182,7 +198,8 @@ function settingsOf(workload: InventoryWorkload, labels: TopologyLabels): RawMap
     apart: keysOf(workload.apart),
     preferApart: keysOf(workload.preferApart),
     spread: scalarOrList(spread),
-    storage: volume && (volume.scope === "node" ? "local" : "shared"),
+    storage:
+      volume && (volume.scope === "node" ? "local" : ((volume.isOnCeph ? ceph : undefined) ?? "shared")),
     disk: volume?.size ? exactSize(Math.ceil(volume.size)) : undefined,
     accessMode: volume && !volume.isExclusive ? "ReadWriteMany" : undefined,
     zonal: (volume?.scope === "zone" && labels.hasZones) || undefined,

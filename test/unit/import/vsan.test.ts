@@ -72,7 +72,11 @@ describe("a stretched cluster survives the loss of either fault domain", () => {
     ["with two nodes", exportOf(hostsOf("metro", ["East", "West"])), "metro-witness"],
   ])("%s", async (_, files, witness) => {
     const { text, at, services, checks } = await imported(files);
-    expect(at("clusters.metro.storage")).toEqual({ vsan: { copies: 2, apart: "rack", witness } });
+    const layout =
+      at("clusters.metro.hosts.host-24x384.count") === 2
+        ? { apart: "rack" }
+        : { apart: "site", preferred: "east" };
+    expect(at("clusters.metro.storage")).toEqual({ vsan: { copies: 2, witness, ...layout } });
     expect(services).toEqual(["metro-vms"]);
     expect(checks).toContainEqual(expect.stringMatching(/\(metro\).* as (stretched|two-node) vSAN/));
     expectRestartOnly(text, ["east", "west"]);

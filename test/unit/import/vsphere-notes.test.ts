@@ -138,7 +138,7 @@ describe("govc output", () => {
       faultDomainInfo: { name: `side${i % 2}` },
     }));
     const { at } = await imported({ ...rvtools, "g.json": govc({ vsanHostConfig }) });
-    expect(at("clusters.esx.storage.vsan")).toMatchObject({ copies: 2, apart: "rack" });
+    expect(at("clusters.esx.storage.vsan")).toMatchObject({ copies: 2, apart: "site" });
   });
 
   test("has its unmodeled rules and settings named", async () => {

@@ -1,6 +1,7 @@
 /** Recognizes workloads and the Kubernetes objects that accompany them, with or without a `kind`. */
 import { isMap, type RawMap, valueAt } from "../../../scenario/paths.ts";
 import type { Listing } from "../../files/listing.ts";
+import { isCephCluster } from "../ceph.ts";
 import { isKubevirtObject, isOfKind } from "../kubernetes.ts";
 
 /** The API groups of the kinds that are read. Operators reuse some of these kinds in their own groups. */
@@ -59,9 +60,9 @@ export function isWorkload(item: RawMap, listing: Listing): boolean {
   return kind === "Deployment" || kind === "StatefulSet";
 }
 
-/** Returns true for every Kubernetes object except nodes and KubeVirt VMs, which other formats read. */
+/** Returns true for every Kubernetes object except those that other formats read, such as nodes. */
 export function isBesideWorkloads(item: RawMap, listing: Listing): boolean {
-  if (isNode(item, listing) || isKubevirtObject(item, listing)) return false;
+  if (isNode(item, listing) || isKubevirtObject(item, listing) || isCephCluster(item, listing)) return false;
   const hasKind = typeof (item.kind ?? listing.envelope.kind) === "string";
   return manifestKindOf(item, listing) !== undefined || (hasKind && isMap(item.metadata));
 }

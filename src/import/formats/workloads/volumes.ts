@@ -20,12 +20,14 @@ const LOCAL =
 /** Matches the provisioners of cloud disks, which by default exist in one zone. */
 const ZONAL =
   /^(ebs\.csi\.aws\.com|pd\.csi\.storage\.gke\.io|disk\.csi\.azure\.com|kubernetes\.io\/(aws-ebs|gce-pd|azure-disk))$/;
+const CEPH = /\.csi\.ceph\.com$/;
 const ZONE_KEY = /zone$/i;
 const NODE_KEY = /(hostname|node(name)?)$/i;
 
 interface ClaimFacts {
   readonly size: number;
   readonly isExclusive: boolean;
+  readonly isOnCeph: boolean;
   readonly scope: InventoryVolume["scope"] | "unknown";
   /** The nodes that can attach the volume, if its PersistentVolume restricts them. */
   readonly nodes?: readonly KubernetesNode[];
@@ -97,6 +99,7 @@ export class ClusterVolumes {
       volume: {
         scope: scope ?? "cluster",
         isExclusive: all.some(({ isExclusive }) => isExclusive),
+        isOnCeph: all.some(({ isOnCeph }) => isOnCeph),
         size: maxOf(replicas, (claims) => sum(claims, ({ size }) => size)),
       },
       nodes: replicas.map((claims) => {
@@ -134,7 +137,8 @@ export class ClusterVolumes {
       : (claim?.spec?.accessModes ?? []);
     const isExclusive =
       !modes.some((mode) => mode.endsWith("Many")) && !volume?.spec.nfs && !/nfs/.test(driver ?? "");
-    const facts = { size: claim?.spec?.resources?.requests?.storage ?? 0, isExclusive };
+    const isOnCeph = driver === undefined ? /ceph/.test(className ?? "") : CEPH.test(driver);
+    const facts = { size: claim?.spec?.resources?.requests?.storage ?? 0, isExclusive, isOnCeph };
     if (volume !== undefined) return { ...facts, ...this.#reachOf(volume) };
     if (LOCAL.test(driver ?? className ?? "")) return { ...facts, scope: "node" };
     const keys = storageClass?.allowedTopologies.flatMap((term) => term.matchLabelExpressions) ?? [];

@@ -1,0 +1,141 @@
+/**
+ * Reads the layout of a Ceph cluster: `ceph osd tree -f json` for the locations of its hosts, and
+ * `ceph mon dump -f json` or Rook's CephCluster for stretch mode.
+ */
+import { basename } from "node:path";
+import { z } from "zod";
+import type { RawMap } from "../../scenario/paths.ts";
+import { itemsOf, type Listing } from "../files/listing.ts";
+import { HALF_LEVELS, type Inventory, type Level, type Place } from "../inventory.ts";
+import type { Format } from "./format.ts";
+
+/** The kinds of location that the CRUSH bucket types stand for. */
+const BUCKET_LEVELS = new Map<string, Level>([
+  ["datacenter", "site"],
+  ["zone", "zone"],
+  ["room", "room"],
+  ["row", "row"],
+  ["rack", "rack"],
+]);
+
+const TREE = z.object({
+  nodes: z.array(
+    z.object({
+      id: z.number(),
+      name: z.string(),
+      type: z.string(),
+      children: z.array(z.number()).default([]),
+    }),
+  ),
+});
+
+const MONITOR_MAP = z.object({
+  stretch_mode: z.boolean().default(false),
+  tiebreaker_mon: z.string().default(""),
+  mons: z.array(z.object({ name: z.string(), crush_location: z.string().default("") })),
+});
+
+const ROOK_CLUSTER = z.object({
+  spec: z.object({
+    mon: z
+      .object({
+        stretchCluster: z
+          .object({ zones: z.array(z.object({ name: z.string(), arbiter: z.boolean().optional() })) })
+          .nullish(),
+      })
+      .optional(),
+  }),
+});
+
+const isTree = (item: RawMap): boolean => Array.isArray(item.nodes) && Array.isArray(item.stray);
+const isMonitorMap = (item: RawMap): boolean => "fsid" in item && "mons" in item;
+export const isCephCluster = (item: RawMap, { envelope }: Listing): boolean =>
+  (item.kind ?? String(envelope.kind).replace(/List$/, "")) === "CephCluster";
+
+export const ceph: Format = {
+  title: "Ceph",
+  knowsListing: (listing) =>
+    listing.items.some((item) => isTree(item) || isMonitorMap(item) || isCephCluster(item, listing)),
+  isCompanion: isCephCluster,
+  irrelevant: [
+    {
+      reason: "Addresses, versions, ranks and momentary states do not determine where the data is.",
+      fields: [
+        /^(epoch|fsid|modified|created|min_mon_release\w*|election_strategy|disallowed_leaders.*)$/,
+        /^(removed_ranks.*|auth_\w+|features|quorum|stray|metadata|status)(\.|$)/,
+        /^mons\.(rank|addr|public_addrs?|priority|weight|time_added)$/,
+        /^nodes\.(type_id|pool_weights|device_class|crush_weight|depth|exists|status|reweight|primary_affinity)$/,
+      ],
+    },
+    {
+      reason: "The images, directories and dashboards of Rook do not determine where the data is.",
+      fields: [
+        /^spec\.(cephVersion|dataDirHostPath|dashboard|monitoring|mgr|resources|crashCollector|logCollector)$/,
+        /^spec\.mon\.(count|allowMultiplePerNode|stretchCluster\.(failureDomainLabel|subFailureDomain))$/,
+      ],
+    },
+  ],
+  read({ listings }, inventory) {
+    for (const listing of listings) {
+      const name = basename(listing.file);
+      for (const { nodes } of itemsOf([listing], isTree, TREE)) addTree(nodes, inventory);
+      for (const map of itemsOf([listing], isMonitorMap, MONITOR_MAP)) addMonitors(name, map, inventory);
+      for (const { spec } of itemsOf([listing], isCephCluster, ROOK_CLUSTER)) {
+        const zones = spec.mon?.stretchCluster?.zones;
+        if (zones === undefined) inventory.notes.push({ kind: "check", names: [name], text: notStretched });
+        else
+          inventory.stretchModes.push({
+            name,
+            monitors: [],
+            dataSites: zones.filter(({ arbiter }) => !arbiter).map((zone) => zone.name),
+            arbiterSite: zones.find(({ arbiter }) => arbiter)?.name,
+          });
+      }
+    }
+  },
+};
+
+function notStretched(file: string): string {
+  return `The Ceph cluster${file} is not in stretch mode, so its settings are not imported.`;
+}
+
+/** Adds the location of each host of the CRUSH hierarchy that is inside a data center, room or the like. */
+function addTree(nodes: z.infer<typeof TREE>["nodes"], { places }: Inventory): void {
+  const parentOf = new Map(nodes.flatMap((node) => node.children.map((child) => [child, node] as const)));
+  for (const host of nodes.filter(({ type }) => type === "host")) {
+    // A set ends the walk even if an edited file has a cycle.
+    const chain = new Set([host]);
+    for (const { id } of chain) chain.add(parentOf.get(id) ?? host);
+    const place = placeOf([...chain].map(({ type, name }) => [type, name]));
+    if (Object.keys(place).length > 0) places.push({ host: host.name, place });
+  }
+}
+
+function addMonitors(name: string, map: z.infer<typeof MONITOR_MAP>, inventory: Inventory): void {
+  if (!map.stretch_mode) {
+    inventory.notes.push({ kind: "check", names: [name], text: notStretched });
+    return;
+  }
+  // Ceph prints a location as in {datacenter=north,rack=r1}.
+  const monitors = map.mons.map((monitor) => {
+    const buckets = monitor.crush_location.matchAll(/([\w-]{1,64})=([^,{}\s]+)/g);
+    return { name: monitor.name, place: placeOf([...buckets].map(([, ...bucket]) => bucket)) };
+  });
+  const sitesOf = (isTiebreaker: boolean): string[] =>
+    monitors
+      .filter((monitor) => (monitor.name === map.tiebreaker_mon) === isTiebreaker)
+      .flatMap(({ place }) => HALF_LEVELS.flatMap((level) => place[level] ?? []).slice(0, 1));
+  inventory.stretchModes.push({
+    name,
+    monitors,
+    tiebreaker: map.tiebreaker_mon,
+    dataSites: [...new Set(sitesOf(false))],
+    arbiterSite: sitesOf(true).at(0),
+  });
+}
+
+function placeOf(buckets: readonly (readonly string[])[]): Place {
+  return Object.fromEntries(
+    buckets.flatMap(([type, name]) => (BUCKET_LEVELS.has(type) ? [[BUCKET_LEVELS.get(type), name]] : [])),
+  );
+}

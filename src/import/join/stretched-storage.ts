@@ -1,0 +1,152 @@
+/**
+ * Finds the clusters whose shared datastores or Ceph pools span two sites. It runs after the hosts have their
+ * locations. Stretched vSAN is found earlier, in witnesses.ts, because its fault domains define locations.
+ */
+import { grouped } from "../../text/format/grouped.ts";
+import { hostFinder } from "../../text/host-names.ts";
+import {
+  addNote,
+  type CephStretchMode,
+  HALF_LEVELS,
+  type Inventory,
+  type InventoryCluster,
+  type InventoryHost,
+  type Level,
+  type Place,
+} from "../inventory.ts";
+import { defaultsOf } from "../platform-defaults.ts";
+
+export function joinStretchedStorage(inventory: Inventory): void {
+  for (const mode of inventory.stretchModes) joinStretchMode(inventory, mode);
+  for (const cluster of inventory.clusters)
+    if (cluster.platform === "vsphere") joinMetroArrays(inventory, cluster);
+}
+
+/** Returns the hosts of each location at `level`, if all of `hosts` are in exactly two such locations. */
+function halvesOf(hosts: readonly InventoryHost[], level: Level): InventoryHost[][] | undefined {
+  const places = grouped(hosts, ({ place }) => place[level]?.toLowerCase());
+  const isSplit = places.length === 2 && places.every(([name]) => name !== undefined);
+  return isSplit ? places.map(([, own]) => own) : undefined;
+}
+
+/**
+ * Assumes mirrored arrays if most of a cluster's VMs on shared storage use datastores that hosts of both its
+ * sites mount. No vSphere export shows the mirroring itself.
+ */
+function joinMetroArrays(inventory: Inventory, cluster: InventoryCluster): void {
+  const note = (text: (subject: string) => string): void =>
+    addNote(inventory, "check", [[cluster], "cluster"], text);
+  const shared = cluster.vms.filter(({ settings }) => (settings.storage ?? "shared") === "shared");
+  if (shared.length === 0) return;
+  const halves = halvesOf(cluster.hosts, "site");
+  if (halves === undefined) {
+    if (hasTwoHostGroups(cluster) && cluster.hosts.some(({ place }) => place.site === undefined))
+      note(
+        (subject) =>
+          `Soft VM-host rules divide the hosts of ${subject} in two, as in a metro cluster. If these are two sites, import a location table with the column "site".`,
+      );
+    return;
+  }
+  const spellings = hostFinder(cluster.hosts.map(({ name }) => name));
+  const spanning = grouped(shared, ({ datastore }) => datastore?.name).flatMap(([name, vms]) => {
+    const mounts = new Set([
+      ...(vms[0].datastore?.mountedBy ?? []).flatMap(spellings),
+      ...vms.flatMap(({ host }) => host?.name ?? []),
+    ]);
+    const spans = halves.every((half) => half.some((host) => mounts.has(host.name)));
+    return name !== undefined && spans ? vms : [];
+  });
+  if (2 * spanning.length <= shared.length) {
+    note(
+      (subject) =>
+        `The exports do not show that most VMs of ${subject} use datastores that both sites mount. The storage is modeled as one that no site outage affects. Set "storage" to the real arrays.`,
+    );
+    return;
+  }
+  const witness = cluster.witness ?? { name: `${cluster.name}-witness`, hosts: [] };
+  cluster.stretched = { storage: "shared", level: "site", halves, witness };
+  const mirrored = new Set(spanning);
+  addNote(
+    inventory,
+    "check",
+    [shared.filter((vm) => !mirrored.has(vm)), "VM"],
+    (vms) => `Modeled the disks of ${vms} as mirrored, although their datastores may be at only one site.`,
+  );
+}
+
+/** Returns true if the soft VM-host rules use two host groups that together are exactly the cluster. */
+function hasTwoHostGroups({ rules, hosts }: InventoryCluster): boolean {
+  const groups = grouped(
+    rules.flatMap((rule) => (rule.kind === "on" && !rule.must && rule.hosts?.length ? [rule.hosts] : [])),
+    (group) => String(group.map(({ name }) => name)),
+  ).map(([, [group]]) => group);
+  const members = groups.flat();
+  return groups.length === 2 && members.length === hosts.length && new Set(members).size === hosts.length;
+}
+
+/** Applies Ceph's stretch mode to the cluster whose hosts run Ceph, or explains why it cannot. */
+function joinStretchMode(inventory: Inventory, mode: CephStretchMode): void {
+  const skip = (why: string): void =>
+    addNote(
+      inventory,
+      "check",
+      [[mode], "file"],
+      (files) => `Ignored Ceph's stretch mode in ${files}: ${why}`,
+    );
+  const isIn = ({ place }: InventoryHost, site?: string): boolean =>
+    site !== undefined && HALF_LEVELS.some((level) => place[level]?.toLowerCase() === site.toLowerCase());
+  const hostsCalled = ({ hosts }: InventoryCluster, names: readonly string[]): InventoryHost[] => {
+    const found = new Set(names.flatMap(hostFinder(hosts.map(({ name }) => name))));
+    return hosts.filter(({ name }) => found.has(name));
+  };
+  const monitorNames = mode.monitors.map(({ name }) => name);
+  const clusters = inventory.clusters.filter(
+    (cluster) =>
+      Object.hasOwn(defaultsOf(cluster.platform).on.storage, "ceph") &&
+      (hostsCalled(cluster, monitorNames).length > 1 ||
+        mode.dataSites.filter((site) => cluster.hosts.some((host) => isIn(host, site))).length > 1),
+  );
+  if (clusters.length !== 1) {
+    skip(
+      clusters.length === 0
+        ? "its monitors or zones match the physical hosts of no cluster that can run Ceph."
+        : "its monitors or zones match several clusters. Import each cluster separately.",
+    );
+    return;
+  }
+  const [cluster] = clusters;
+  // A monitor is named after its host, except under Rook, whose nodes have their zones already.
+  for (const { name, place } of mode.monitors)
+    for (const host of hostsCalled(cluster, [name])) host.place = filledIn(host.place, place);
+  const named = hostsCalled(cluster, mode.tiebreaker ? [mode.tiebreaker] : []);
+  const arbiters = cluster.hosts.filter((host) => named.includes(host) || isIn(host, mode.arbiterSite));
+  const holders = cluster.hosts.filter((host) => !arbiters.includes(host));
+  const level = HALF_LEVELS.find((candidate) => halvesOf(holders, candidate));
+  const halves = level && halvesOf(holders, level);
+  if (level === undefined || halves === undefined) {
+    skip(
+      'the hosts other than the tiebreaker are not all in two known sites. Add the output of "ceph osd tree -f json" or a location table.',
+    );
+    return;
+  }
+  if (halves.some((half) => half.length < 2)) {
+    skip("each site needs two hosts for its two replicas.");
+    return;
+  }
+  if (arbiters.length > 1) {
+    skip("the arbiter zone has several hosts, but a witness can be only one of them.");
+    return;
+  }
+  const [host] = arbiters;
+  // The tiebreaker must be outside both data sites, so it gets a site of its own if no export gives one.
+  if (host !== undefined) host.place = filledIn(host.place, { [level]: `${host.name}-site` });
+  const witness = host ?? { name: mode.tiebreaker || mode.arbiterSite || "tiebreaker", hosts: [] };
+  cluster.stretched = { storage: "ceph", level, halves, witness };
+  for (const { settings } of cluster.vms) settings.storage ??= "ceph";
+}
+
+/** Returns `place` with the levels that it lacks taken from `fallback`. */
+function filledIn(place: Place, fallback: Place): Place {
+  const lacking = HALF_LEVELS.filter((level) => place[level] === undefined && fallback[level] !== undefined);
+  return { ...place, ...Object.fromEntries(lacking.map((level) => [level, fallback[level]])) };
+}

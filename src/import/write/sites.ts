@@ -1,0 +1,132 @@
+/** Generates the failure domains that stretched storage adds: witnesses, arrays and links between sites. */
+import { LINKED_SITES_MAX } from "../../model/sites.ts";
+import { grouped } from "../../text/format/grouped.ts";
+import type { InventoryCluster, InventoryHost, Level, StorageWitness } from "../inventory.ts";
+import type { EstateDomains } from "./domains.ts";
+import { entry } from "./lines.ts";
+import { type EstateNames, sortByName } from "./names.ts";
+
+/** The largest number of sites of one cluster for which a link between each pair is proposed. */
+const MESH_MAX = 4;
+
+export class EstateSites {
+  readonly #domains: EstateDomains;
+  readonly #names: EstateNames;
+  /** The lines of the witnesses and arrays that a cluster uses, by the name of their entry. */
+  readonly #entries = new Map<string, string[]>();
+  /** The name of each pair of arrays, by its sites. Clusters that span the same sites share the arrays. */
+  readonly #pairs = new Map<string, string>();
+  /** The lines of each link, by the names of its two ends. */
+  readonly #links = new Map<string, string[]>();
+  /** The locations that links join, including the proposed links. */
+  readonly #ends = new Set<string>();
+  readonly #used = new Set<StorageWitness | InventoryHost>();
+  /** The location of each witness that shares one with hosts of the estate. */
+  readonly #witnessPlaces = new Map<string, string>();
+
+  /** Names the witnesses of `clusters`, so that they take precedence over the names of groups. */
+  constructor(clusters: readonly InventoryCluster[], domains: EstateDomains, names: EstateNames) {
+    this.#domains = domains;
+    this.#names = names;
+    const witnesses = clusters.flatMap(({ witness, stretched }) => [witness, stretched?.witness]);
+    for (const witness of new Set(witnesses))
+      if (witness !== undefined && "hosts" in witness)
+        names.assign(witness, "witness", witness.name.replace(/^([^.]*[a-z][^.]*)\..*/i, "$1"), witness.name);
+  }
+
+  /** The lines under the scenario key `domains`. */
+  get lines(): string[] {
+    return [...this.#entries.values(), ...this.#links.values()].flat();
+  }
+
+  get hasLinks(): boolean {
+    return this.#links.size > 0;
+  }
+
+  /** Returns true if the storage of a cluster refers to `witness`. */
+  isUsed(witness: StorageWitness | InventoryHost): boolean {
+    return this.#used.has(witness);
+  }
+
+  /**
+   * Returns the name of a witness. Unless it is a host of the estate, it is declared as a site without hosts,
+   * or as a rack without hosts if it shares a location with hosts of the estate.
+   */
+  witness(witness: StorageWitness | InventoryHost, remark: string): string {
+    const name = this.#names.of(witness);
+    this.#used.add(witness);
+    if (!("hosts" in witness)) return name;
+    const place = witness.hosts.map((host) => this.#domains.placeAround(host)).findLast(Boolean);
+    if (place !== undefined) this.#witnessPlaces.set(name, place);
+    this.#entries.set(name, entry(1, name, { kind: place ? "rack" : "site", in: place }, remark));
+    return name;
+  }
+
+  /**
+   * Links the two `sites`, which are locations at `level`, to each other and to the site of the witness.
+   * Returns false, and adds no link, if a scenario cannot have these links beside the earlier ones.
+   */
+  connect(sites: readonly string[], level: Level, witness: StorageWitness | InventoryHost): boolean {
+    const machines = "hosts" in witness ? witness.hosts : [witness];
+    const around = machines.map((machine) => this.#domains.placeAround(machine, level)).findLast(Boolean);
+    const third = around ?? this.#names.of(witness);
+    const isApart = !this.#chainOf(third).some((place) => sites.includes(place));
+    const ends = isApart ? [...sites, third] : sites;
+    if (!this.#canLink(ends)) return false;
+    for (const [a, b] of pairsOf(ends))
+      if (!this.#links.has(keyOfLink(a, b)))
+        this.#links.set(keyOfLink(a, b), this.#linkEntry(a, b, "assumed"));
+    for (const end of ends) this.#ends.add(end);
+    return true;
+  }
+
+  /** Declares an array in each of the two `sites`, and returns the name of the pair. */
+  arrays(sites: readonly string[]): string {
+    const key = JSON.stringify(sites);
+    const name = this.#pairs.get(key) ?? this.#names.reserve("metro-array");
+    this.#pairs.set(key, name);
+    const places = Object.fromEntries(sites.map((site) => [site, 1]));
+    this.#entries.set(name, entry(1, name, { kind: "array", in: places }, "assumed"));
+    return name;
+  }
+
+  /** Returns entries of the scenario key `domains` for the links that clusters span but the estate lacks. */
+  missingLinks(clusters: readonly InventoryCluster[]): string[] {
+    const pairs = clusters.flatMap(({ hosts }) => {
+      const known = new Set(hosts.flatMap((host) => this.#domains.placeOf(host, "site") ?? []));
+      const sites = sortByName([...known], String);
+      if (sites.length < 2 || sites.length > MESH_MAX || !this.#canLink(sites)) return [];
+      for (const site of sites) this.#ends.add(site);
+      return pairsOf(sites);
+    });
+    return grouped(pairs, ([a, b]) => keyOfLink(a, b))
+      .filter(([key]) => !this.#links.has(key))
+      .flatMap(([, [[a, b]]]) => this.#linkEntry(a, b));
+  }
+
+  /** Returns the name of a location or witness, followed by the names of the locations around it. */
+  #chainOf(name: string): string[] {
+    const place = this.#witnessPlaces.get(name);
+    return place === undefined ? this.#domains.chainOf(name) : [name, ...this.#domains.chainOf(place)];
+  }
+
+  /** Links can join only a limited number of locations, and none that is inside another. */
+  #canLink(ends: readonly string[]): boolean {
+    const all = new Set([...this.#ends, ...ends]);
+    const isNested = (end: string): boolean =>
+      this.#chainOf(end).some((place) => place !== end && all.has(place));
+    return all.size <= LINKED_SITES_MAX && ![...all].some(isNested);
+  }
+
+  #linkEntry(a: string, b: string, remark?: string): string[] {
+    return entry(1, this.#names.reserve(`${a}-${b}-link`), { between: [a, b] }, remark);
+  }
+}
+
+function keyOfLink(a: string, b: string): string {
+  return JSON.stringify([a, b].sort());
+}
+
+function pairsOf(names: readonly string[]): [string, string][] {
+  return names.flatMap((name, i) => names.slice(i + 1).map((other): [string, string] => [name, other]));
+}
