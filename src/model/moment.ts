@@ -45,7 +45,8 @@ export interface Moment {
   readonly conditions: Uint8Array;
   /**
    * The current or most recent host of each instance. Like `conditions`, the array has one entry per
-   * component of any kind. The entry is -1 if the component is not an instance or has never run.
+   * component of any kind. For a service with a primary, the entry is the component that holds or last held
+   * that role. It is -1 for all other components, and for an instance that has never run.
    */
   readonly hosts: Int32Array;
 }

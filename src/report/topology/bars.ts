@@ -4,6 +4,7 @@
  */
 import type { Requirement } from "../../model/domains.ts";
 import type { Model } from "../../model/model.ts";
+import { grouped } from "../../text/format/grouped.ts";
 import type { Bar, Box } from "./boxes.ts";
 import { type BoxNesting, SITE } from "./nesting.ts";
 
@@ -11,7 +12,8 @@ type BarDependency = Omit<Bar, "hosts">;
 
 /**
  * Draws each failure domain that hosts share, such as a power feed, as a bar. A domain that only one host
- * uses, such as its power supply, gets no bar. Returns those domains for each host.
+ * uses, such as its power supply, gets no bar; the function returns those domains for each host. The links
+ * between two sites share a bar.
  */
 export function addBars(model: Model, nesting: BoxNesting, boxes: ReadonlyMap<number, Box>): number[][] {
   const site = boxes.get(SITE)!;
@@ -35,8 +37,11 @@ export function addBars(model: Model, nesting: BoxNesting, boxes: ReadonlyMap<nu
     else place(needed, hosts, site);
   }
   const drawn = new Set([...boxes.keys(), ...[...bars.values()].flatMap(({ domains }) => domains)]);
-  for (const domain of model.domains.keys()) {
-    if (drawn.has(domain)) continue;
+  const links = [...model.domains.keys()].filter((domain) => model.domains[domain].between !== undefined);
+  for (const [, domains] of grouped(links, (link) => String(model.domains[link].between?.toSorted())))
+    site.bars.push({ domains, need: 1, isRedundant: domains.length > 1, isBelow: true, hosts: [] });
+  for (const [domain, { between }] of model.domains.entries()) {
+    if (drawn.has(domain) || between !== undefined) continue;
     const box = boxes.get(nesting.parentOfDomain[domain]) ?? site;
     box.bars.push({ domains: [domain], need: 1, isRedundant: false, isBelow: true, hosts: [] });
   }

@@ -3,6 +3,7 @@ import { Component } from "preact";
 import { conditionOf, isInService } from "../../model/moment.ts";
 import { abbreviated, endOf } from "./names.ts";
 import { CONDITION_TEXT, Part, type PictureView } from "./part.tsx";
+import { isPrimary } from "./plan.ts";
 import type { SiteSnapshot } from "./snapshot.ts";
 
 /** For each host, the component indexes of the instances that run on that host. */
@@ -62,7 +63,9 @@ function dedicatedParts({ plan }: PictureView, host: number): number[] {
 
 function hasChanged(before: HostProps, now: HostProps, host: number): boolean {
   const { parts, hostIn } = now.view.plan;
-  const differs = (part: number) => before.view.moment.conditions[part] !== now.view.moment.conditions[part];
+  const differs = (part: number) =>
+    before.view.moment.conditions[part] !== now.view.moment.conditions[part] ||
+    isPrimary(now.view.plan, before.view.moment, part) !== isPrimary(now.view.plan, now.view.moment, part);
   const [were, are] = [before.guests[host], now.guests[host]];
   if (differs(host) || were.length !== are.length || dedicatedParts(now.view, host).some(differs))
     return true;
@@ -82,10 +85,19 @@ function cell(view: PictureView, guests: Guests, part: number) {
   const { groups, instances, clusters, hosts } = plan.model;
   const isPod = groups[instances[part - plan.parts.firstInstance].group].workload !== undefined;
   const isNode = inner >= 0 && clusters[hosts[inner].cluster].kubernetes !== undefined;
-  const classes = ["cell", condition, role, inner >= 0 && "nest", isPod && "pod", isNeeded && "needed"];
+  const primary = (isPrimary(plan, moment, part) || isPrimary(plan, moment, inner)) && "primary";
+  const classes = [
+    "cell",
+    condition,
+    role,
+    primary,
+    inner >= 0 && "nest",
+    isPod && "pod",
+    isNeeded && "needed",
+  ];
   const label = inner >= 0 ? endOf(plan.names[part]) : role && abbreviated(plan.names[part]);
   const name = isNode ? `${plan.names[part]} (${plan.names[inner]})` : plan.names[part];
-  const title = [name, CONDITION_TEXT[condition]].filter(Boolean).join(": ");
+  const title = [primary ? `${name} (primary)` : name, CONDITION_TEXT[condition]].filter(Boolean).join(": ");
   return (
     <i key={part} class={classes.filter(Boolean).join(" ")} data-part={live && part} title={title}>
       {plan.scale === "rows" && label}

@@ -3,6 +3,7 @@ import type { ComponentChildren } from "preact";
 import { type Condition, conditionOf } from "../../model/moment.ts";
 import { formatDuration } from "../../text/format/format.ts";
 import type { Box } from "./boxes.ts";
+import { isPrimary } from "./plan.ts";
 import type { SiteSnapshot } from "./snapshot.ts";
 
 export interface PictureView extends SiteSnapshot {
@@ -50,11 +51,25 @@ interface PartProps {
 export function Part({ view, part, kind, children }: PartProps) {
   const { plan, moment, live } = view;
   const condition = conditionOf(moment, part);
-  const classes = ["part", kind, condition, plan.roles.get(part), live?.needed?.has(part) && "needed"];
+  const classes = [
+    "part",
+    kind,
+    condition,
+    plan.roles.get(part),
+    isPrimary(plan, moment, part) && "primary",
+    live?.needed?.has(part) && "needed",
+  ];
   const attributes = { class: classes.filter(Boolean).join(" "), title: plan.names[part] };
+  const storageRole = plan.storageRoles.get(part);
   const content = (
     <>
-      <b>{plan.names[part]}</b> {children}
+      <b>{plan.names[part]}</b>{" "}
+      {storageRole !== undefined && (
+        <small class="role" title={storageRole}>
+          {storageRole}
+        </small>
+      )}
+      {children}
       {condition !== "up" && <span class="condition">{CONDITION_TEXT[condition]}</span>}
       <Letters view={view} part={part} />
     </>

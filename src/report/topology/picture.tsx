@@ -6,6 +6,7 @@ import { pluralize } from "../../text/format/format.ts";
 import { nameList } from "../../text/format/name-list.ts";
 import type { Bar, Box } from "./boxes.ts";
 import { type Guests, guestsOf, HostView } from "./host.tsx";
+import { isLink, Links } from "./links.tsx";
 import { LETTERS_MAX, Part, type PictureView } from "./part.tsx";
 import { abbreviationsOf, isFoldable, type SitePlan } from "./plan.ts";
 
@@ -28,7 +29,8 @@ interface BoxProps {
 function Inside({ view, guests, box }: BoxProps) {
   const bars = (list: readonly Bar[]) =>
     list.map((bar) => <Bars key={bar} view={view} box={box} bar={bar} />);
-  const loose = box.bars.filter(({ hosts }) => hosts.length === 0);
+  const links = box.bars.filter((bar) => isLink(view.plan.model, bar));
+  const loose = box.bars.filter((bar) => bar.hosts.length === 0 && !links.includes(bar));
   return (
     <>
       {bars(box.bars.filter(({ isBelow }) => !isBelow))}
@@ -48,6 +50,7 @@ function Inside({ view, guests, box }: BoxProps) {
       )}
       {bars(box.bars.filter(({ isBelow, hosts }) => isBelow && hosts.length > 0).reverse())}
       {loose.length > 0 && <div class="loose">{bars(loose)}</div>}
+      <Links view={view} links={links} />
     </>
   );
 }
@@ -138,6 +141,9 @@ function Legend({ plan }: { readonly plan: SitePlan }): VNode {
   const hasInstances = model.instances.length > 0;
   const isInstance = (part: number): boolean => part >= parts.firstInstance && part < parts.firstDomain;
   const hasRequiredInstance = [...roles].some(([part, role]) => role === "single" && isInstance(part));
+  const hasStandbys = (model.data ?? []).some(
+    ({ members }) => members.length > 1 && members.some(({ kind }) => kind !== "service"),
+  );
   const hasNestedHosts = model.hosts.some(({ nestedIn }) => nestedIn !== undefined);
   const hasServices = letters.length > 0;
   const entries: [isShown: boolean, classes: string, sign: string, meaning: string][] = [
@@ -147,6 +153,8 @@ function Legend({ plan }: { readonly plan: SitePlan }): VNode {
     [hasInstances, "cell stalled", "", "unreachable or without storage"],
     [hasNestedHosts, "cell nest", "", "nested host, such as a Kubernetes node VM"],
     [model.quorums.length > 0, "cell voter", "", "quorum member"],
+    [hasStandbys, "cell replica primary", "", "primary"],
+    [hasStandbys, "cell replica", "", "standby"],
     [hasRequiredInstance, "cell single", "", "required instance (no redundancy)"],
     [hasServices, "letter", letters[0], "blast radius: a failure here interrupts this service"],
     [hasServices, "letter lasts", letters[0], "single point of failure: the service is still down 1 h later"],

@@ -1,13 +1,18 @@
 /** The static layout of the topology picture: how components nest, and how they are labeled. */
 
 import type { Model } from "../../model/model.ts";
+import type { Moment } from "../../model/moment.ts";
 import { nestedHostByInstance } from "../../model/nesting.ts";
 import { Parts, partNames } from "../../model/parts.ts";
+import type { ServiceData } from "../../model/service-data.ts";
 import { grouped } from "../../text/format/grouped.ts";
 import { addBars } from "./bars.ts";
 import { type Box, boxesOf, bundle } from "./boxes.ts";
 import { abbreviated, endOf, lettersFor, shortNames } from "./names.ts";
 import { nest, SITE } from "./nesting.ts";
+import { storageRolesOf } from "./storage-roles.ts";
+
+type HighlightedRole = "voter" | "single" | "replica";
 
 export interface SitePlan {
   readonly model: Model;
@@ -20,8 +25,13 @@ export interface SitePlan {
   readonly names: readonly string[];
   /** Each service's short code, such as "K", shown on components whose loss takes it down. */
   readonly letters: readonly string[];
-  /** The highlighted components: quorum members, and components that a service cannot do without. */
-  readonly roles: ReadonlyMap<number, "voter" | "single">;
+  /**
+   * The highlighted components: quorum members, primaries and standbys (`replica`), and components that a
+   * service cannot do without.
+   */
+  readonly roles: ReadonlyMap<number, HighlightedRole>;
+  /** The label of each witness, monitor, mirrored array and preferred site. */
+  readonly storageRoles: ReadonlyMap<number, string>;
   /** For each instance, the index of the nested host that runs in it, or -1. */
   readonly hostIn: Int32Array;
   /** For each host, the failure domains that no other host needs, such as its own power supplies. */
@@ -56,17 +66,19 @@ export function planOf(model: Model): SitePlan {
     ],
     letters: lettersFor(model.services.map(({ name }) => name)),
     roles: rolesOf(model, parts),
+    storageRoles: storageRolesOf(model, parts),
     hostIn: nestedHostByInstance(model),
     dedicatedDomains,
     parentOfDomain: nesting.parentOfDomain,
   };
 }
 
-function rolesOf({ services, quorums }: Model, parts: Parts): SitePlan["roles"] {
+function rolesOf({ services, quorums, data = [] }: Model, parts: Parts): SitePlan["roles"] {
   const singles = services.flatMap(({ terms }) =>
     terms.flatMap((term) => (term.need === term.parts.length ? term.parts : [])),
   );
-  return new Map<number, "voter" | "single">([
+  return new Map<number, HighlightedRole>([
+    ...data.flatMap(({ members }) => members.map((part) => [parts.of(part), "replica"] as const)),
     ...singles.map((part) => [parts.of(part), "single"] as const),
     ...quorums.flatMap(({ members }) => members.map((part) => [parts.of(part), "voter"] as const)),
   ]);
@@ -92,6 +104,18 @@ export function abbreviationsOf({
     label: abbreviated(name),
     name,
   }));
+}
+
+/** Returns the component that holds or last held the primary role of `service`, or -1 if it has no primary. */
+export function primaryOf({ parts }: SitePlan, { hosts }: Moment, service: number): number {
+  return hosts[parts.firstService + service];
+}
+
+/** Returns whether `part` is the primary of a service that has standbys. */
+export function isPrimary(plan: SitePlan, moment: Moment, part: number): boolean {
+  const holds = ({ service, members }: ServiceData): boolean =>
+    members.length > 1 && primaryOf(plan, moment, service) === part;
+  return plan.roles.has(part) && (plan.model.data ?? []).some(holds);
 }
 
 /** Returns whether `box` starts collapsed, showing only a summary of its hosts. */

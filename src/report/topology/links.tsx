@@ -1,0 +1,38 @@
+/** Draws the links between sites, each as a line between the names of the two sites that it joins. */
+import type { Model } from "../../model/model.ts";
+import { isInService } from "../../model/moment.ts";
+import type { Bar } from "./boxes.ts";
+import { Part, type PictureView } from "./part.tsx";
+
+export function isLink({ domains }: Model, bar: Bar): boolean {
+  return domains[bar.domains[0]].between !== undefined;
+}
+
+/** Each of `links` holds the parallel links between one pair of sites. */
+export function Links({ view, links }: { readonly view: PictureView; readonly links: readonly Bar[] }) {
+  const { model, parts } = view.plan;
+  if (links.length === 0) return null;
+  const isUp = (domain: number): boolean => isInService(view.moment, parts.firstDomain + domain);
+  return (
+    <div class="links">
+      {links.map(({ domains }) => {
+        const [from, to] = (model.domains[domains[0]].between ?? []).map((site) => (
+          <span key={site} class={isUp(site) ? "end" : "end down"} title={model.domains[site].name}>
+            {model.domains[site].name}
+          </span>
+        ));
+        return (
+          <div key={domains[0]} class={domains.some(isUp) ? "site-link" : "site-link cut"}>
+            {from}
+            <div>
+              {domains.map((domain) => (
+                <Part key={domain} view={view} part={parts.firstDomain + domain} kind="bar" />
+              ))}
+            </div>
+            {to}
+          </div>
+        );
+      })}
+    </div>
+  );
+}

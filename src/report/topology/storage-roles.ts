@@ -1,0 +1,34 @@
+/** Describes what sites, arrays and hosts do for stretched storage, such as being its witness. */
+import type { Model } from "../../model/model.ts";
+import type { Parts } from "../../model/parts.ts";
+import type { Part } from "../../model/services.ts";
+import { grouped } from "../../text/format/grouped.ts";
+import { nameList } from "../../text/format/name-list.ts";
+
+/** Returns a label such as "witness of prod/vsan" for each component that has a role in a datastore. */
+export function storageRolesOf({ stores, domains }: Model, parts: Parts): ReadonlyMap<number, string> {
+  const roles = stores.flatMap((store) => {
+    if (store.kind === "external" || store.arbitration === undefined) return [];
+    const { sides, witness, monitors } = store.arbitration;
+    const role = (part: Part, label: string, of = store.name) => ({ part: parts.of(part), label, of });
+    const arrays = store.kind === "mirrored" ? store.arrays : [];
+    return [
+      ...arrays.flatMap((index) =>
+        arrays
+          .filter((other) => other !== index)
+          .map((other) => role({ kind: "domain", index }, "mirrored with", domains[other].name)),
+      ),
+      ...(sides.length > 1 ? [role({ kind: "domain", index: sides[0].place }, "preferred by")] : []),
+      ...(witness === undefined ? [] : [role(witness, "witness of")]),
+      ...monitors.map((monitor) => role(monitor, "monitor of")),
+    ];
+  });
+  return new Map(
+    grouped(roles, ({ part }) => part).map(([part, own]) => [
+      part,
+      grouped(own, ({ label }) => label)
+        .map(([label, same]) => `${label} ${nameList([...new Set(same.map(({ of }) => of))], 2)}`)
+        .join("; "),
+    ]),
+  );
+}
