@@ -1,5 +1,8 @@
 /** Computes what a service depends on, and how many more failures it can tolerate. */
+import { mean } from "../kernel/distributions.ts";
+import type { Model } from "../model/model.ts";
 import { isInService, type Moment } from "../model/moment.ts";
+import type { Failover } from "../model/service-data.ts";
 import type { Part } from "../model/services.ts";
 import type { SitePlan } from "../report/topology/plan.ts";
 
@@ -15,7 +18,7 @@ interface KOfN {
 
 /**
  * Returns the k-of-n conditions that `service` needs, including those of the quorums and services it
- * requires.
+ * requires, and of those without which its primary loses its lease.
  */
 export function needsOf(plan: SitePlan, service: number): KOfN[] {
   const { model, parts, names } = plan;
@@ -32,11 +35,18 @@ export function needsOf(plan: SitePlan, service: number): KOfN[] {
     const { members, name } = model.quorums[index];
     return atLeast(Math.floor(members.length / 2) + 1, members, `${name} members`);
   };
-  return model.services[service].terms.flatMap(({ need, parts: members }) => {
+  const failover = failoverOf(model, service);
+  const leased = failover !== undefined && Number.isFinite(mean(failover.lease)) ? failover.needs : [];
+  const terms = [...model.services[service].terms, { need: leased.length, parts: leased }];
+  return terms.flatMap(({ need, parts: members }) => {
     if (need < members.length) return atLeast(need, members);
     const plain = members.filter((part) => !isMadeOfOthers(part));
     return [...atLeast(plain.length, plain), ...members.filter(isMadeOfOthers).flatMap(behind)];
   });
+}
+
+function failoverOf({ data = [] }: Model, service: number): Failover | undefined {
+  return data.find((candidate) => candidate.service === service)?.failover;
 }
 
 /**
@@ -59,6 +69,12 @@ export function marginOf(needs: readonly KOfN[], moment: Moment): (KOfN & { have
 export function partsBehind(plan: SitePlan, part: Part): number[] {
   const { services, quorums } = plan.model;
   const members = part.kind === "quorum" ? quorums[part.index].members : [];
-  const needed = part.kind === "service" ? services[part.index].terms.flatMap(({ parts }) => parts) : members;
+  const needed =
+    part.kind === "service"
+      ? [
+          ...services[part.index].terms.flatMap(({ parts }) => parts),
+          ...(failoverOf(plan.model, part.index)?.needs ?? []),
+        ]
+      : members;
   return [plan.parts.of(part), ...needed.flatMap((inner) => partsBehind(plan, inner))];
 }

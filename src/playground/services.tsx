@@ -5,7 +5,7 @@
 import type { ComponentChildren } from "preact";
 import { useMemo } from "preact/hooks";
 import { isInService, type Moment } from "../model/moment.ts";
-import type { SitePlan } from "../report/topology/plan.ts";
+import { primaryOf, type SitePlan } from "../report/topology/plan.ts";
 import { formatCount, pluralize } from "../text/format/format.ts";
 import { marginOf, needsOf } from "./margin.ts";
 
@@ -57,6 +57,7 @@ export function Services({ plan, moment, live }: ServicesProps) {
       {model.services.map(({ name }, service) => {
         const isUp = isInService(moment, parts.firstService + service);
         const isPointed = live?.pointed === service;
+        const primary = primaryOf(plan, moment, service);
         return (
           <button
             key={name}
@@ -68,6 +69,7 @@ export function Services({ plan, moment, live }: ServicesProps) {
           >
             <span class="state">
               <i class="letter lasts">{letters[service]}</i> <b>{name}</b>{" "}
+              {primary >= 0 && <span class="primary">on {plan.names[primary]} </span>}
               <strong>{isUp ? "up" : <>down {live?.since(service)}</>}</strong>
             </span>
             <Margin margin={marginOf(needs[service], moment)} />

@@ -33,14 +33,18 @@ export class PlaygroundSimulator {
   readonly #resolved: Resolved;
   readonly #model: Model;
   readonly #leftOut: readonly string[];
+  readonly #converted: readonly string[];
   readonly #run: ReturnType<typeof createTaskHandler>;
   #recorder!: Recorder;
 
   /** Compiles `design`. Throws a ScenarioError if it is invalid. */
   constructor(design: PlaygroundDesign) {
-    const { written, leftOut } =
-      design.platform === undefined ? { written: design, leftOut: [] } : onPlatform(design, design.platform);
+    const { written, leftOut, converted } =
+      design.platform === undefined
+        ? { written: design, leftOut: [], converted: [] }
+        : onPlatform(design, design.platform);
     this.#leftOut = leftOut;
+    this.#converted = converted;
     this.#resolved = readScenario(written);
     this.#model = compile(this.#resolved);
     this.#run = createTaskHandler({ models: [this.#model], migrations: false }, ParameterSampleSimulator);
@@ -64,6 +68,7 @@ export class PlaygroundSimulator {
         currentPlatform === undefined ? [] : PLATFORM_NAMES.filter((name) => name !== currentPlatform),
       platform: currentPlatform,
       leftOut: this.#leftOut,
+      converted: this.#converted,
     };
   }
 

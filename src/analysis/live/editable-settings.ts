@@ -24,6 +24,24 @@ const RATES: Readonly<Record<string, string>> = {
   tested: "test interval",
 };
 
+/** The labels of the keys of a stretched datastore and of a service's data, by their path within those. */
+const STORAGE_KEYS: Readonly<Record<string, string>> = {
+  witness: "storage witness",
+  preferred: "preferred site",
+  adaptiveQuorum: "adaptive quorum",
+  takeover: "manual takeover time",
+  "replication.lag": "storage replication lag",
+  "replication.every": "storage replication interval",
+};
+const DATA_KEYS: Readonly<Record<string, string>> = {
+  "failover.by": "failover decided by",
+  "failover.takes": "failover time",
+  "failover.fails": "probability that a failover fails",
+  "replication.lag": "replication lag",
+  "replication.every": "replication interval",
+  "backup.every": "backup interval",
+};
+
 export function editableSettingsOf({ values, raw, legacy }: Resolved): EditableSetting[] {
   return legacy === undefined
     ? settingsIn(values, raw)
@@ -111,6 +129,42 @@ function settingsIn(values: Resolved["values"], raw: Resolved["raw"]): EditableS
     const cluster = keys[0] === "clusters" && keysAt("clusters").length > 1 ? `${keys[1]}/` : "";
     return [{ heading: "Failure rates", label: `${cluster}${owner} ${failure}: ${RATES[key]}`, path, value }];
   });
+  /** Returns the settings among `labels` that are in force under the scenario key `owner`. */
+  const present = (heading: string, owner: readonly string[], labels: typeof DATA_KEYS): EditableSetting[] =>
+    Object.entries(labels).flatMap(([keys, label]) => {
+      const path = pathText([...owner, ...keys.split(".")]);
+      const value = inForce.get(path);
+      if (value === undefined) return [];
+      const deciders =
+        keys === "failover.by"
+          ? [...new Set(["automatic", "people", ...keysAt("people"), value])]
+          : undefined;
+      return {
+        heading,
+        label,
+        path,
+        value,
+        choices: keys === "adaptiveQuorum" ? ["true", "false"] : deciders,
+      };
+    });
+  const ofStorage = (cluster: string): EditableSetting[] =>
+    keysAt("clusters", cluster, "storage").flatMap((kind) =>
+      present(`Cluster ${cluster}`, ["clusters", cluster, "storage", kind], STORAGE_KEYS),
+    );
+  const links = keysAt("domains")
+    .filter((name) => keysAt("domains", name).includes("between"))
+    .map((name): EditableSetting => {
+      const path = pathText(["domains", name, "count"]);
+      return {
+        heading: "Links",
+        label: `${name}: number of parallel links`,
+        path,
+        value: inForce.get(path) ?? "",
+      };
+    });
+  const data = keysAt("services").flatMap((name) =>
+    present(`Service ${name}`, ["services", name], DATA_KEYS),
+  );
   const only = inForce.get("only") ?? "";
   const layer = {
     heading: "Failure causes",
@@ -119,5 +173,11 @@ function settingsIn(values: Resolved["values"], raw: Resolved["raw"]): EditableS
     value: only,
     choices: [...new Set(["", "infrastructure", only])],
   };
-  return [layer, ...keysAt("clusters").flatMap(ofCluster), ...rates];
+  return [
+    layer,
+    ...keysAt("clusters").flatMap((cluster) => [...ofCluster(cluster), ...ofStorage(cluster)]),
+    ...links,
+    ...data,
+    ...rates,
+  ];
 }

@@ -1,12 +1,13 @@
 /** Moves a scenario to a different virtualization platform. */
 
+import { ALL_PLATFORMS } from "../../catalog/platforms/index.ts";
 import type { Cluster } from "../../model/clusters.ts";
 import type { Model } from "../../model/model.ts";
 import type { WrittenScenario } from "../../model/uncertain-parameters.ts";
 import { compile } from "../../scenario/compile/compile.ts";
 import { readScenario } from "../../scenario/load/load.ts";
 import { ScenarioError } from "../../scenario/load/problems.ts";
-import { parsePath, pathText } from "../../scenario/paths.ts";
+import { isMap, parsePath, pathText, type RawMap, valueAt } from "../../scenario/paths.ts";
 
 /** The keys of clusters and instance groups whose allowed values depend on the platform. */
 const CHOICES = ["recovery", "rebalancing", "storage", "eviction", "proactive"];
@@ -23,31 +24,51 @@ export function switchableClusters({ clusters, hosts }: Model): Cluster[] {
 
 /**
  * Sets `platform` on every cluster that runs VMs on physical hosts. Settings that the platform does not
- * support revert to its defaults, and their paths are listed in `leftOut`. Throws a ScenarioError if the
- * scenario is still invalid.
+ * support revert to its defaults, and their paths are listed in `leftOut`. Stretched storage is replaced by
+ * the platform's equivalent instead, as `converted` describes. Throws a ScenarioError if the scenario is still
+ * invalid.
  */
 export function onPlatform(
   written: WrittenScenario,
   platform: string,
-): { written: WrittenScenario; leftOut: string[] } {
-  const model = compile(readScenario(written));
+): { written: WrittenScenario; leftOut: string[]; converted: string[] } {
+  const resolved = readScenario(written);
+  const model = compile(resolved);
   const overrides = { ...written.overrides };
   for (const { name } of switchableClusters(model))
     overrides[pathText(["clusters", name, "platform"])] = platform;
   const leftOut: string[] = [];
+  const converted = new Map<string, string>();
   for (;;) {
     try {
       compile(readScenario({ ...written, overrides }));
-      return { written: { ...written, overrides }, leftOut };
+      return { written: { ...written, overrides }, leftOut, converted: [...converted.values()] };
     } catch (error) {
       const unsupported =
         error instanceof ScenarioError ? error.problems.flatMap(({ path }) => choiceAt(path)) : [];
       const next = unsupported.find((path) => !leftOut.includes(path));
       if (next === undefined) throw error;
-      leftOut.push(next);
-      overrides[next] = null;
+      const equivalent = converted.delete(next)
+        ? undefined
+        : stretchedOn(platform, valueAt(resolved.written, parsePath(next)));
+      if (equivalent === undefined) leftOut.push(next);
+      else converted.set(next, `${Object.keys(equivalent)[0]} for ${next}`);
+      overrides[next] = equivalent ?? null;
     }
   }
+}
+
+/**
+ * Returns the `storage` on `platform` that has the same sites and witness as the setting `written`, or
+ * undefined if that is not stretched storage. A platform without stretched storage gets generic replication.
+ */
+function stretchedOn(platform: string, written: unknown): RawMap | undefined {
+  const [settings] = isMap(written) ? Object.values(written) : [];
+  if (!isMap(settings) || typeof settings.witness !== "string") return undefined;
+  const { apart = "host", witness, preferred } = settings;
+  const stores = Object.entries(ALL_PLATFORMS.find(({ name }) => name === platform)?.storage ?? {});
+  const own = apart === "host" ? undefined : stores.find(([, { stretch }]) => stretch !== undefined)?.[0];
+  return { [own ?? "replicated"]: { apart, witness, ...(preferred !== undefined && { preferred }) } };
 }
 
 /**

@@ -96,7 +96,8 @@ function Field({ setting: { label, path, value, choices } }: { readonly setting:
 }
 
 /** Converts the text of a field to a scenario value. Empty text becomes null, which removes the key. */
-function scenarioValueOf(text: string): string | number | null {
+function scenarioValueOf(text: string): string | number | boolean | null {
   if (text === "") return null;
+  if (text === "true" || text === "false") return text === "true";
   return Number.isFinite(Number(text)) ? Number(text) : text;
 }

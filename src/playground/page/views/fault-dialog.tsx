@@ -7,6 +7,7 @@ import type { UserAction } from "../../../analysis/live/injected-faults.ts";
 import { conditionOf } from "../../../model/moment.ts";
 import { guestsOf } from "../../../report/topology/host.tsx";
 import { CONDITION_TEXT } from "../../../report/topology/part.tsx";
+import { primaryOf } from "../../../report/topology/plan.ts";
 import { formatDuration } from "../../../text/format/format.ts";
 import { DAY, parseUnit } from "../../../text/units.ts";
 import { clock, session } from "../state/session.ts";
@@ -43,7 +44,8 @@ export function FaultDialog({ site, part, choose }: FaultDialogProps) {
   return (
     <Dialog title={names[part]} onClose={() => choose(undefined)}>
       <p class="quiet">
-        {describe(site, part)}. State: {CONDITION_TEXT[condition] || "up"}.
+        {[describe(site, part), ...rolesOf(site, part)].join(", ")}. State:{" "}
+        {CONDITION_TEXT[condition] || "up"}.
       </p>
       {isOver ? (
         <p>The timeline ends here. Go back in time to inject a failure.</p>
@@ -78,7 +80,11 @@ export function FaultDialog({ site, part, choose }: FaultDialogProps) {
 }
 
 function describe({ plan: { model, parts, names }, moment }: Site, part: number): string {
-  if (part >= parts.firstDomain) return `Failure domain (${model.domains[part - parts.firstDomain].level})`;
+  if (part >= parts.firstDomain) {
+    const { level, between } = model.domains[part - parts.firstDomain];
+    const ends = between?.map((site) => model.domains[site].name);
+    return ends === undefined ? `Failure domain (${level})` : `Link between ${ends.join(" and ")}`;
+  }
   if (part >= parts.firstInstance) {
     const { workload } = model.groups[model.instances[part - parts.firstInstance].group];
     const noun = workload === undefined ? "Instance" : `Pod of a ${workload.kind}`;
@@ -87,6 +93,18 @@ function describe({ plan: { model, parts, names }, moment }: Site, part: number)
   }
   const { name, platform, kubernetes } = model.clusters[model.hosts[part].cluster];
   return `${kubernetes === undefined ? "Host" : "Node"} in cluster ${name} (${platform})`;
+}
+
+/** Returns what `part` does for datastores and services, such as "primary of postgres". */
+function rolesOf({ plan, moment }: Site, part: number): string[] {
+  const { model, parts, storageRoles } = plan;
+  const inServices = (model.data ?? [])
+    .filter(({ members }) => members.some((member) => parts.of(member) === part))
+    .map(({ service }) => {
+      const role = primaryOf(plan, moment.value, service) === part ? "primary" : "standby";
+      return `${role} of ${model.services[service].name}`;
+    });
+  return [storageRoles.get(part) ?? [], inServices].flat();
 }
 
 /**

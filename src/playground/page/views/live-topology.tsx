@@ -40,7 +40,7 @@ export function LiveTopology({
     // A tap on one of many identical instances selects their host, because that is usually what the user
     // means and the host's dialog lists the instances.
     // A pod inside a VM is selected itself, because the VM's dialog does not list it.
-    const selector = "button, .rows :is(.voter, .single, .nest, .nest > .pod)";
+    const selector = "button, .rows :is(.voter, .single, .replica, .nest, .nest > .pod)";
     const part = (target as Element).closest<HTMLElement>(selector)?.dataset.part;
     if (part === undefined) return;
     clock.pause();

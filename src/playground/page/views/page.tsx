@@ -83,6 +83,7 @@ function Pane({ site }: { readonly site: Site }) {
         <h2>
           {nameOf(site)}{" "}
           {Object.keys(session.choices.value.changes).length > 0 && <small>with your edits </small>}
+          {begun.converted.length > 0 && <small>with stretched {begun.converted.join(", ")} </small>}
           {begun.leftOut.length > 0 && (
             <small>with this platform's defaults for {begun.leftOut.join(", ")}</small>
           )}
