@@ -88,10 +88,12 @@ export const HALF_LEVELS: readonly Level[] = ["site", "zone", "room", "row", "ra
 export interface CephStretchMode {
   /** The name of the file that describes it. */
   readonly name: string;
-  readonly monitors: readonly { readonly name: string; readonly place: Place }[];
+  readonly monitors: readonly string[];
   readonly tiebreaker?: string;
   readonly dataSites: readonly string[];
   readonly arbiterSite?: string;
+  /** The node label that names each node's site, and the kind of location that it stands for. */
+  readonly siteLabel?: { readonly key: string; readonly level: Level };
 }
 
 export interface InventoryHost {

@@ -5,6 +5,7 @@
 import { basename } from "node:path";
 import { z } from "zod";
 import type { RawMap } from "../../scenario/paths.ts";
+import { hostFinder } from "../../text/host-names.ts";
 import { itemsOf, type Listing } from "../files/listing.ts";
 import { HALF_LEVELS, type Inventory, type Level, type Place } from "../inventory.ts";
 import type { Format } from "./format.ts";
@@ -40,7 +41,10 @@ const ROOK_CLUSTER = z.object({
     mon: z
       .object({
         stretchCluster: z
-          .object({ zones: z.array(z.object({ name: z.string(), arbiter: z.boolean().optional() })) })
+          .object({
+            failureDomainLabel: z.string().default(""),
+            zones: z.array(z.object({ name: z.string(), arbiter: z.boolean().optional() })),
+          })
           .nullish(),
       })
       .optional(),
@@ -71,7 +75,7 @@ export const ceph: Format = {
       reason: "The images, directories and dashboards of Rook do not determine where the data is.",
       fields: [
         /^spec\.(cephVersion|dataDirHostPath|dashboard|monitoring|mgr|resources|crashCollector|logCollector)$/,
-        /^spec\.mon\.(count|allowMultiplePerNode|stretchCluster\.(failureDomainLabel|subFailureDomain))$/,
+        /^spec\.mon\.(count|allowMultiplePerNode|stretchCluster\.subFailureDomain)$/,
       ],
     },
   ],
@@ -80,17 +84,7 @@ export const ceph: Format = {
       const name = basename(listing.file);
       for (const { nodes } of itemsOf([listing], isTree, TREE)) addTree(nodes, inventory);
       for (const map of itemsOf([listing], isMonitorMap, MONITOR_MAP)) addMonitors(name, map, inventory);
-      for (const { spec } of itemsOf([listing], isCephCluster, ROOK_CLUSTER)) {
-        const zones = spec.mon?.stretchCluster?.zones;
-        if (zones === undefined) inventory.notes.push({ kind: "check", names: [name], text: notStretched });
-        else
-          inventory.stretchModes.push({
-            name,
-            monitors: [],
-            dataSites: zones.filter(({ arbiter }) => !arbiter).map((zone) => zone.name),
-            arbiterSite: zones.find(({ arbiter }) => arbiter)?.name,
-          });
-      }
+      for (const { spec } of itemsOf([listing], isCephCluster, ROOK_CLUSTER)) addRook(name, spec, inventory);
     }
   },
 };
@@ -121,16 +115,37 @@ function addMonitors(name: string, map: z.infer<typeof MONITOR_MAP>, inventory: 
     const buckets = monitor.crush_location.matchAll(/([\w-]{1,64})=([^,{}\s]+)/g);
     return { name: monitor.name, place: placeOf([...buckets].map(([, ...bucket]) => bucket)) };
   });
+  // A monitor is named after its host, except under Rook, whose nodes have their zones already.
+  const spellings = hostFinder(inventory.clusters.flatMap(({ hosts }) => hosts.map((host) => host.name)));
+  for (const { name: host, place } of monitors)
+    if (spellings(host).length > 0) inventory.places.push({ host, place });
   const sitesOf = (isTiebreaker: boolean): string[] =>
     monitors
       .filter((monitor) => (monitor.name === map.tiebreaker_mon) === isTiebreaker)
       .flatMap(({ place }) => HALF_LEVELS.flatMap((level) => place[level] ?? []).slice(0, 1));
   inventory.stretchModes.push({
     name,
-    monitors,
+    monitors: monitors.map((monitor) => monitor.name),
     tiebreaker: map.tiebreaker_mon,
     dataSites: [...new Set(sitesOf(false))],
     arbiterSite: sitesOf(true).at(0),
+  });
+}
+
+function addRook(name: string, { mon }: z.infer<typeof ROOK_CLUSTER>["spec"], inventory: Inventory): void {
+  if (!mon?.stretchCluster) {
+    inventory.notes.push({ kind: "check", names: [name], text: notStretched });
+    return;
+  }
+  const { zones, failureDomainLabel: key } = mon.stretchCluster;
+  // Rook's topology labels end with the type of a CRUSH bucket, as in topology.rook.io/datacenter.
+  const level = BUCKET_LEVELS.get(key.replace(/^.*\//, ""));
+  inventory.stretchModes.push({
+    name,
+    monitors: [],
+    dataSites: zones.filter(({ arbiter }) => !arbiter).map((zone) => zone.name),
+    arbiterSite: zones.find(({ arbiter }) => arbiter)?.name,
+    siteLabel: level && { key, level },
   });
 }
 

@@ -12,7 +12,6 @@ import {
   type InventoryCluster,
   type InventoryHost,
   type Level,
-  type Place,
 } from "../inventory.ts";
 import { defaultsOf } from "../platform-defaults.ts";
 
@@ -93,17 +92,17 @@ function joinStretchMode(inventory: Inventory, mode: CephStretchMode): void {
       [[mode], "file"],
       (files) => `Ignored Ceph's stretch mode in ${files}: ${why}`,
     );
+  locateByLabel(inventory, mode);
   const isIn = ({ place }: InventoryHost, site?: string): boolean =>
     site !== undefined && HALF_LEVELS.some((level) => place[level]?.toLowerCase() === site.toLowerCase());
   const hostsCalled = ({ hosts }: InventoryCluster, names: readonly string[]): InventoryHost[] => {
     const found = new Set(names.flatMap(hostFinder(hosts.map(({ name }) => name))));
     return hosts.filter(({ name }) => found.has(name));
   };
-  const monitorNames = mode.monitors.map(({ name }) => name);
   const clusters = inventory.clusters.filter(
     (cluster) =>
       Object.hasOwn(defaultsOf(cluster.platform).on.storage, "ceph") &&
-      (hostsCalled(cluster, monitorNames).length > 1 ||
+      (hostsCalled(cluster, mode.monitors).length > 1 ||
         mode.dataSites.filter((site) => cluster.hosts.some((host) => isIn(host, site))).length > 1),
   );
   if (clusters.length !== 1) {
@@ -115,9 +114,6 @@ function joinStretchMode(inventory: Inventory, mode: CephStretchMode): void {
     return;
   }
   const [cluster] = clusters;
-  // A monitor is named after its host, except under Rook, whose nodes have their zones already.
-  for (const { name, place } of mode.monitors)
-    for (const host of hostsCalled(cluster, [name])) host.place = filledIn(host.place, place);
   const named = hostsCalled(cluster, mode.tiebreaker ? [mode.tiebreaker] : []);
   const arbiters = cluster.hosts.filter((host) => named.includes(host) || isIn(host, mode.arbiterSite));
   const holders = cluster.hosts.filter((host) => !arbiters.includes(host));
@@ -139,14 +135,25 @@ function joinStretchMode(inventory: Inventory, mode: CephStretchMode): void {
   }
   const [host] = arbiters;
   // The tiebreaker must be outside both data sites, so it gets a site of its own if no export gives one.
-  if (host !== undefined) host.place = filledIn(host.place, { [level]: `${host.name}-site` });
+  if (host !== undefined) host.place = { ...host.place, [level]: host.place[level] ?? `${host.name}-site` };
   const witness = host ?? { name: mode.tiebreaker || mode.arbiterSite || "tiebreaker", hosts: [] };
   cluster.stretched = { storage: "ceph", level, halves, witness };
   for (const { settings } of cluster.vms) settings.storage ??= "ceph";
+  addNote(
+    inventory,
+    "check",
+    [cluster.vms.filter((vm) => host !== undefined && vm.host === host), "VM"],
+    (vms) =>
+      `The exports have ${vms} on Ceph's tiebreaker. In the model, that host runs only instances that name it under "in".`,
+  );
 }
 
-/** Returns `place` with the levels that it lacks taken from `fallback`. */
-function filledIn(place: Place, fallback: Place): Place {
-  const lacking = HALF_LEVELS.filter((level) => place[level] === undefined && fallback[level] !== undefined);
-  return { ...place, ...Object.fromEntries(lacking.map((level) => [level, fallback[level]])) };
+/** Gives each physical Kubernetes node the location that its label for Rook's sites names. */
+function locateByLabel({ clusters }: Inventory, { siteLabel }: CephStretchMode): void {
+  if (siteLabel === undefined) return;
+  const { key, level } = siteLabel;
+  for (const host of clusters.flatMap(({ hosts }) => hosts)) {
+    const site = host.node?.object?.labels[key];
+    if (site) host.place = { ...host.place, [level]: host.place[level] ?? site };
+  }
 }
