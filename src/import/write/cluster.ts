@@ -1,5 +1,6 @@
 /** Generates the YAML of one cluster in estate.yaml: its settings, host groups and instance groups. */
 
+import type { RawMap } from "../../scenario/paths.ts";
 import { pluralize } from "../../text/format/format.ts";
 import type { InventoryCluster } from "../inventory.ts";
 import { defaultsOf } from "../platform-defaults.ts";
@@ -10,6 +11,7 @@ import { instanceGroups, type WrittenInstanceGroup } from "./instances.ts";
 import { limitsOf, platformOf } from "./limits.ts";
 import { entry } from "./lines.ts";
 import { storageOf } from "./storage.ts";
+import { corosyncWithQuorumDevice } from "./stretched.ts";
 
 export interface WrittenCluster {
   readonly name: string;
@@ -19,6 +21,8 @@ export interface WrittenCluster {
   /** True if the cluster's VMs use shared storage that the exports do not describe. */
   readonly isShared: boolean;
   readonly hasVcenter: boolean;
+  /** The name and definition of the service that replaces the platform's management plane, if any. */
+  readonly managementService?: [string, RawMap];
   readonly lines: readonly string[];
 }
 
@@ -35,6 +39,8 @@ export function writeCluster(context: ClusterWriteContext, isFirst: boolean): Wr
   const management = isFirst && vcenter === undefined ? assumedVcenter(context, open) : [];
   const instances = instanceGroups(context, { open, hasControllers, storage, vcenter });
   const limits = limitsOf(context, open, instances);
+  const managementService = corosyncWithQuorumDevice(context);
+  if (managementService !== undefined) management.push(["management", managementService[0]]);
   const settings: ClusterSetting[] = [
     platformOf(cluster, open),
     ...management,
@@ -66,6 +72,7 @@ export function writeCluster(context: ClusterWriteContext, isFirst: boolean): Wr
     instances,
     isShared,
     hasVcenter: isFirst && management.length === 0,
+    managementService,
     lines,
   };
 }

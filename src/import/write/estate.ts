@@ -23,7 +23,7 @@ import { EstateDomains } from "./domains.ts";
 import { comment, entry } from "./lines.ts";
 import { type Missing, missingIn } from "./missing.ts";
 import { EstateNames, sortByName, stemOf } from "./names.ts";
-import { proposedServices } from "./services.ts";
+import { type ProposedService, proposedServices } from "./services.ts";
 import { EstateSites } from "./sites.ts";
 import { writeKubernetes } from "./workloads.ts";
 
@@ -96,7 +96,10 @@ export function writeEstate(inventory: Inventory, titles: readonly string[], isA
       ),
     );
   }
-  const basic = proposedServices(written, { names, prefixOf });
+  const basic: ProposedService[] = [
+    ...proposedServices(written, { names, prefixOf }),
+    ...written.flatMap(({ managementService }) => (managementService ? [managementService] : [])),
+  ];
   const withPods = sortByName([...inventory.workloads], ([{ name }]) => name).flatMap(
     ([kubernetes, workloads]) => {
       const prefix = prefixOf({ of: kubernetes });

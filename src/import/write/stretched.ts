@@ -43,6 +43,27 @@ export function stretchedStorage(context: StretchContext, cluster: InventoryClus
   return { mirrored: { arrays, witness: witnessName, preferred } };
 }
 
+/**
+ * Returns the name and definition of a corosync quorum with a vote at Ceph's tiebreaker, if that is outside a
+ * Proxmox cluster with two equal halves. Without such a quorum device, neither half could run alone.
+ */
+export function corosyncWithQuorumDevice(context: ClusterWriteContext): [string, RawMap] | undefined {
+  const { cluster, names, sites } = context;
+  if (cluster.platform !== "proxmox" || cluster.stretched === undefined) return undefined;
+  const { halves, witness } = cluster.stretched;
+  if (!("hosts" in witness) || !sites.isUsed(witness) || halves[0].length !== halves[1].length)
+    return undefined;
+  addNote(
+    context,
+    "check",
+    [[cluster], "cluster"],
+    (subject) =>
+      `Assumed that ${subject} has a QDevice beside Ceph's tiebreaker. Without one, losing either site stops the other; in that case, remove it from the corosync quorum.`,
+  );
+  const name = names.of(cluster);
+  return [names.reserve(`${name}-corosync`), { quorum: { corosync: [name, names.of(witness)] } }];
+}
+
 /** Adds the links between the two halves of `cluster` and its witness, which must already be declared. */
 export function linkHalves(
   context: StretchContext,
