@@ -1,8 +1,8 @@
 /** Datastores, which hold the volumes of instances. */
 import type { Distribution } from "../kernel/distributions.ts";
+import type { Arbitration } from "./arbitration.ts";
 import type { Replication } from "./service-data.ts";
 import type { Part } from "./services.ts";
-import type { Arbitration } from "./sites.ts";
 
 /** A datastore: an array, a mirrored pair of arrays, or storage replicated on the hosts of a cluster. */
 export type Datastore = ExternalDatastore | MirroredDatastore | ReplicatedDatastore;

@@ -54,7 +54,7 @@ export interface Domain {
    */
   readonly isPlace?: true;
   readonly effect: Effect;
-  /** For a link, the two locations that it joins. They are cut off from each other while all their links are down. */
+  /** For a link, the two locations that it joins. They are cut off while all their links are down. */
   readonly between?: readonly [number, number];
   /**
    * The time that the domain takes to start once its requirements are met again, in seconds. By default, it

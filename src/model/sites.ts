@@ -1,6 +1,7 @@
-/** The links between sites, and the rules by which stretched storage decides which side continues. */
-import type { Distribution } from "../kernel/distributions.ts";
+/** The links between sites, and the components that vote on stretched storage. */
+
 import { NONE } from "../kernel/none.ts";
+import type { Arbitration } from "./arbitration.ts";
 import type { Datastore } from "./datastores.ts";
 import type { Domain, Requirement } from "./domains.ts";
 import type { Model } from "./model.ts";
@@ -11,32 +12,6 @@ export const SITE_LINK = "site-link";
 
 /** The maximum number of sites that links can join, so that a set of sites fits in a bit mask. */
 export const LINKED_SITES_MAX = 30;
-
-/** One side of a stretched datastore, which has a full copy of the data and one vote. */
-export interface StorageSide {
-  /** The domain that is the side's location, or its array if that has no location of its own. */
-  readonly place: number;
-  /** The hosts of the datastore's cluster in that location. */
-  readonly hosts: readonly number[];
-}
-
-/** The voters of a datastore, which serves only where a majority of them can reach each other. */
-export interface Arbitration {
-  /** The sides that hold data, with the preferred one first. The list is empty if `monitors` vote instead. */
-  readonly sides: readonly StorageSide[];
-  /** The tiebreaker, which votes but holds no data. */
-  readonly witness?: Part;
-  readonly monitors: readonly Part[];
-  /**
-   * The time after which a side that continues alone becomes the owner of the data, in seconds, or Infinity.
-   * The datastore then needs the owner, and one replica or witness fewer, until the other side has caught up.
-   */
-  readonly ownerAfter: Distribution;
-  /** Whether the owner has a majority by itself, so that it survives the loss of the witness. */
-  readonly ownerHasMajority: boolean;
-  /** Whether the preferred side becomes the owner while neither side has a witness. */
-  readonly prefersWithoutWitness: boolean;
-}
 
 /** Returns the domains that links join, in ascending order. */
 export function linkedSites(domains: readonly Domain[]): number[] {

@@ -14,7 +14,6 @@ import type { ProactivePolicy } from "../../model/policies/proactive.ts";
 import type { RebalancingPolicy } from "../../model/policies/rebalancing.ts";
 import type { RecoveryPolicy } from "../../model/policies/recovery.ts";
 import type { DefaultTree, DefaultValue, SourcedDefault } from "../sourced-default.ts";
-import type { StretchRules } from "./stretched.ts";
 
 /** The engine's policies for a cluster and for a datastore that is replicated on its hosts. */
 export interface EnginePolicies {
@@ -81,6 +80,14 @@ export interface Choice extends Policies {
 
 /** The available choices, keyed by their names in a scenario. The first is the default. */
 export type Choices = Readonly<Record<string, Choice>>;
+
+/** How the votes of a datastore change after one of its two sides is lost. See `Arbitration`. */
+export interface StretchRules {
+  readonly ownerAfter: SourcedDefault;
+  readonly ownerHasMajority: boolean;
+  /** The number of data replicas with a witness, if that differs from the datastore's usual default. */
+  readonly copies?: SourcedDefault;
+}
 
 /** A datastore that is replicated on the hosts of a cluster, with the engine policies that it implies. */
 export interface PlatformDatastore extends Pick<Policies, "store" | "recovery"> {

@@ -1,14 +1,7 @@
 /** The defaults of mirrored arrays, and the voting rules of datastores that are stretched over two sites. */
-import { assumed, type SourcedDefault, sourced } from "../sourced-default.ts";
+import { assumed, sourced } from "../sourced-default.ts";
+import type { StretchRules } from "./platform.ts";
 import { FROM_BACKUP } from "./server.ts";
-
-/** How the votes of a datastore change after one of its two sides is lost. See `Arbitration`. */
-export interface StretchRules {
-  readonly ownerAfter: SourcedDefault;
-  readonly ownerHasMajority: boolean;
-  /** The number of data replicas with a witness, if that differs from the datastore's usual default. */
-  readonly copies?: SourcedDefault;
-}
 
 export const VSAN_STRETCH: StretchRules = {
   ownerAfter: assumed(

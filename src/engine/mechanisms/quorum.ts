@@ -559,7 +559,9 @@ export class QuorumGroups implements Mechanism {
     return this.up[member] === 1 && this.hasDisk[member] === 1 && !this.stalls.isStalled(member);
   }
 
-  /** Returns whether no member of `group` is up and has its disk. A stalled or severed member counts as up. */
+  /**
+   * Returns whether no member of `group` is up and has its disk. A stalled or severed member counts as up.
+   */
   private areAllDown(group: number): boolean {
     for (let member = this.firstMember[group]; member < this.firstMember[group + 1]; member++) {
       if (this.isRunning(member) && this.hasDisk[member] === 1) return false;

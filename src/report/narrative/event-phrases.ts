@@ -301,7 +301,11 @@ export const PHRASES: Readonly<Record<PhraseKey, EventPhrase>> = {
     "have no primary while a dependency of their failover is unavailable",
     WARNING,
   ),
-  "role awaits standby": services("has no standby to promote", "have no standby to promote", WARNING),
+  "role awaits standby": services(
+    "has no working primary or standby",
+    "have no working primary or standby",
+    WARNING,
+  ),
   "role awaits restore": services("must be restored from backup", "must be restored from backup", WARNING),
   "role moved": services("moves its primary role", "move their primary roles"),
   "failover failed": services("fails to promote a standby", "fail to promote a standby", WARNING),

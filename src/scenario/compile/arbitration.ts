@@ -1,8 +1,9 @@
 /** Compiles the sides and voters of mirrored arrays, stretched datastores and datastores with monitors. */
 import { fixed } from "../../kernel/distributions.ts";
+import type { Arbitration, StorageSide } from "../../model/arbitration.ts";
 import type { MirroredDatastore } from "../../model/datastores.ts";
 import type { Part } from "../../model/services.ts";
-import { type Arbitration, type StorageSide, siteAround, siteOfDomain } from "../../model/sites.ts";
+import { siteAround, siteOfDomain } from "../../model/sites.ts";
 import type { KeyPath } from "../paths.ts";
 import type { Name } from "../schema/reference.ts";
 import type { MirrorSpec, VotingSpec } from "../schema/storage.ts";
@@ -128,7 +129,7 @@ export function arbitrationOf(
       hosts: positions.map((position) => holders[position]),
     }));
   if (monitors !== undefined)
-    return { ...rules, sides: [], monitors: monitorsOf(compilation, monitors, sides(), path) };
+    return { ...rules, sides: [], monitors: monitorsOf(compilation, monitors, holders, path) };
   if (witness === undefined) return undefined;
   const found = apart === "host" ? [] : sides();
   if (found.some(({ place }) => place < 0)) return undefined;
@@ -147,23 +148,23 @@ export function arbitrationOf(
   return undefined;
 }
 
-/** Returns the named monitors, or the given number of hosts, taken from each of `places` in turn. */
+/**
+ * Returns the named monitors, or the given number of `holders`, spread as evenly as their locations allow.
+ */
 function monitorsOf(
   compilation: Compilation,
   monitors: number | readonly Name[],
-  places: readonly StorageSide[],
+  holders: readonly number[],
   path: KeyPath,
 ): Part[] {
   if (typeof monitors === "number") {
-    const inTurn = places
-      .flatMap(({ hosts }) => hosts.map((index, turn) => ({ index, turn })))
-      .sort((a, b) => a.turn - b.turn);
+    const inTurn = spreadOrder(compilation, holders, 0);
     if (inTurn.length < monitors)
       compilation.report(
         path,
         `${monitors} monitors need as many hosts; specify monitors: ${inTurn.length} or fewer`,
       );
-    return inTurn.slice(0, monitors).map(({ index }) => ({ kind: "host", index }));
+    return inTurn.slice(0, monitors).map((index) => ({ kind: "host", index }));
   }
   const parts = monitors.flatMap((name): Part[] => {
     const found = compilation.names.find(name, ["host", "domain"], "host or domain");
@@ -174,7 +175,21 @@ function monitorsOf(
   return parts;
 }
 
-/** Returns `sides` with the one that `preferred` names first. `namesOf` lists the domains that identify a side. */
+/** Orders `members` by taking one from each location in turn. `depth` 0 means the outermost locations. */
+function spreadOrder(compilation: Compilation, members: readonly number[], depth: number): number[] {
+  const { domains, hosts } = compilation;
+  const places = positionsBy(members, (host) =>
+    locationsOf(domains, hosts[host].requirements).at(-1 - depth),
+  );
+  return [...places]
+    .map(([place, positions]) => ({ place, inside: positions.map((position) => members[position]) }))
+    .map(({ place, inside }) => (place === undefined ? inside : spreadOrder(compilation, inside, depth + 1)))
+    .flatMap((inside) => inside.map((host, turn) => ({ host, turn })))
+    .sort((a, b) => a.turn - b.turn)
+    .map(({ host }) => host);
+}
+
+/** Returns `sides` with the `preferred` one first. `namesOf` lists the domains that identify a side. */
 function preferredFirst<Side extends StorageSide>(
   compilation: Compilation,
   sides: readonly Side[],

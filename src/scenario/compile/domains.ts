@@ -63,8 +63,7 @@ export function addDomains(compilation: Compilation): void {
     }
   for (const entry of declared) addLocations(compilation, entry);
   for (const { name, spec, indices } of declared)
-    if (spec.between !== undefined)
-      for (const link of indices) checkLinkEnds(compilation, link, ["domains", name, "between"]);
+    if (spec.between !== undefined) checkLinkEnds(compilation, indices, ["domains", name, "between"]);
   for (const entry of declared) addNeeds(compilation, entry);
   compilation.domainsWithin = new WeakMap();
   const pathOf = (index: number) => [

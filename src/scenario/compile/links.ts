@@ -43,17 +43,15 @@ export function pairsBetween(compilation: Compilation, between: readonly Name[],
 }
 
 /** Reports a link whose end lies inside the end of another link. Call this once locations are known. */
-export function checkLinkEnds(compilation: Compilation, link: number, path: KeyPath): void {
-  const { domains } = compilation;
-  const sites = linkedSites(domains);
-  for (const end of domains[link].between ?? []) {
-    const outer = siteAround(domains, domains[end].requirements, sites);
-    if (outer >= 0)
-      compilation.report(
-        path,
-        `${domains[end].name} is inside ${domains[outer].name}, and both have links; link either the inner or the outer locations`,
-      );
-  }
+export function checkLinkEnds(compilation: Compilation, links: readonly number[], path: KeyPath): void {
+  const { domains, sites } = compilation;
+  const outerOf = (end: number): number => siteAround(domains, domains[end].requirements, sites);
+  const end = links.flatMap((link) => domains[link].between ?? []).find((each) => outerOf(each) >= 0);
+  if (end !== undefined)
+    compilation.report(
+      path,
+      `${domains[end].name} is inside ${domains[outerOf(end)].name}, and both have links; link either the inner or the outer locations`,
+    );
 }
 
 /**

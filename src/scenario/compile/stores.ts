@@ -48,7 +48,13 @@ export function reportUnknownStorage(
     });
   const redundant = isOfCluster ? redundantArrays(name, arrays) : undefined;
   if (redundant !== undefined) {
-    const advice = `write \`storage: shared\`, and \`needs: ${redundant}\` on each host group`;
+    const listed = redundant.replace(/^\S+ of /, "").split(" + ");
+    const members = listed.flatMap((each) => compilation.names.indicesOf(each, ["domain"]));
+    const isPair = members.length === 2 && !members.some((array) => compilation.arrayNetworks.has(array));
+    const advice =
+      isPair && redundant.startsWith("1 of ")
+        ? `write \`storage: {mirrored: {arrays: [${listed.join(", ")}]}}\``
+        : `write \`storage: shared\`, and \`needs: ${redundant}\` on each host group`;
     compilation.report(path, `"storage" takes one name; for redundant arrays, ${advice}`);
     return;
   }

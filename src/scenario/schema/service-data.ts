@@ -1,15 +1,15 @@
 /** The schema of a service's data: its primary and standbys, their replication and failover, and backups. */
 import { AUTOMATIC_FAILOVER, BACKUP, MANUAL_FAILOVER, REPLICATION } from "../../catalog/failover.ts";
-import { isMap, valueAt } from "../paths.ts";
-import type { ConfigNode } from "./config-node.ts";
+import { isMap, type RawMap, valueAt } from "../paths.ts";
+import { type ConfigNode, InvalidValueError } from "./config-node.ts";
 import { map } from "./maps.ts";
 import { durationOrNever, percentage, positiveDuration } from "./quantities.ts";
 import { name, names } from "./reference.ts";
 import { replication } from "./replication.ts";
 import { time } from "./time.ts";
-import { flag, optional, setting } from "./type.ts";
+import { flag, optional, setting, type Type, type ValueOf } from "./type.ts";
 
-const failover = map({
+const failoverKeys = map({
   takes: setting(time, "time until a standby serves, after the loss of the primary or the team's response"),
   by: setting(name, "who decides: `automatic`, `people` or the name of a team"),
   needs: optional(names, "services or quorums without which no standby is promoted, such as Patroni's etcd"),
@@ -20,6 +20,15 @@ const failover = map({
   failback: setting(durationOrNever, "time after its return at which the first primary gets the role back"),
   fencing: setting(flag, "`false` promotes a standby in a partition, so that both sides accept writes"),
 });
+
+const failover: Type<ValueOf<typeof failoverKeys>> = {
+  ...failoverKeys,
+  read: (node) => {
+    const by = ({ automatic: "automatic", people: "people", manual: "people" } as RawMap)[String(node.value)];
+    if (typeof by === "string") throw new InvalidValueError(`expected a map; write {by: ${by}}`);
+    return failoverKeys.read(node);
+  },
+};
 
 export const backup = map({
   every: setting(positiveDuration, "interval between backups"),
@@ -51,6 +60,10 @@ export function withDataDefaults(node: ConfigNode): ConfigNode {
         );
     return written.backup === undefined ? node : node.withDefaults({ ...defaults, backup: BACKUP });
   }
+  if (written.standby !== undefined && typeof written.standby !== "boolean")
+    throw new InvalidValueError(
+      '"standby" is true or false; to name the standbys of the primary, write "standbys"',
+    );
   if (valueAt(written, ["failover", "lease"]) !== undefined && !valueAt(written, ["failover", "needs"]))
     node.report(
       '"lease" applies only to a failover with "needs"; name the service that holds the lock, or remove it',

@@ -1,6 +1,11 @@
 /** The schema of `storage`: an array's name, mirrored arrays, or a datastore that is replicated on hosts. */
-import { type EnginePolicies, majority, type PlatformDatastore } from "../../catalog/platforms/platform.ts";
-import { MIRRORED_ARRAYS, type StretchRules } from "../../catalog/platforms/stretched.ts";
+import {
+  type EnginePolicies,
+  majority,
+  type PlatformDatastore,
+  type StretchRules,
+} from "../../catalog/platforms/platform.ts";
+import { MIRRORED_ARRAYS } from "../../catalog/platforms/stretched.ts";
 import {
   assumed,
   type DefaultTree,

@@ -6,6 +6,8 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { parse, stringify } from "yaml";
 import { kubernetes } from "../../../src/catalog/platforms/kubernetes.ts";
+import { proxmox } from "../../../src/catalog/platforms/proxmox.ts";
+import { vsphere } from "../../../src/catalog/platforms/vsphere.ts";
 import { type DefaultTree, isSourcedDefault } from "../../../src/catalog/sourced-default.ts";
 import { compile, parseScenario } from "../../../src/scenario/index.ts";
 import { isMap, type RawMap } from "../../../src/scenario/paths.ts";
@@ -13,6 +15,8 @@ import { typeOn } from "../../../src/scenario/schema/clusters.ts";
 import { KINDS } from "../../../src/scenario/schema/kinds.ts";
 import { scenario } from "../../../src/scenario/schema/scenario.ts";
 import { line } from "../../../src/scenario/schema/script.ts";
+import { DATA_KEYS } from "../../../src/scenario/schema/service-data.ts";
+import { storageOn } from "../../../src/scenario/schema/storage.ts";
 import { type Settings, shortText, type Type } from "../../../src/scenario/schema/type.ts";
 
 const FILE = "docs/reference/scenario.md";
@@ -60,7 +64,8 @@ function kindsTable(): string {
       if (value === "") return startText(failure as DefaultTree);
       return value.endsWith("%") ? `AFR ${value}` : `MTBF ${value}`;
     });
-    const row = `${LOSSES[effect as keyof typeof LOSSES]} | ${rates.join("; ") || "none"}`;
+    const loss = kind === "site-link" ? "partition" : LOSSES[effect as keyof typeof LOSSES];
+    const row = `${loss} | ${rates.join("; ") || "none"}`;
     rows.set(row, [...(rows.get(row) ?? []), `\`${kind}\``]);
   }
   const lines = [...rows].map(([row, kinds]) => `| ${kinds.join(" ")} | ${row} |`);
@@ -85,6 +90,23 @@ function page(): string {
 test(`${FILE} lists the current keys of the scenario language`, () => {
   if (process.env.UPDATE_DOCS !== undefined) writeFileSync(FILE, page());
   else expect(written).toBe(page());
+});
+
+test("the section on two sites gives a question for each key of failover, backup and stretched storage", () => {
+  const section = written.slice(written.indexOf("## Two sites"), written.indexOf("## Responders"));
+  const rows = section.split("\n").filter((row) => /^\| [^|]*\? \|/.test(row));
+  const keysIn = (key: "failover" | "backup") =>
+    Object.keys(DATA_KEYS[key].type.settings ?? {}).map((each) => `${key}.${each}`);
+  const stores = { ...vsphere.storage, ...proxmox.storage };
+  const storageKeys = [
+    ...JSON.stringify(storageOn(stores).schema).matchAll(/"(\w+)":\{[^{]*"description"/g),
+  ].map(([, key]) => key);
+  const keys = ["between", "primary", "standbys", ...keysIn("failover"), ...keysIn("backup"), ...storageKeys];
+  expect(storageKeys).toEqual(expect.arrayContaining(["takeover", "minSize", "adaptiveQuorum"]));
+  const unexplained = keys.filter((key) => !rows.some((row) => row.includes(`\`${key}`)));
+  expect(
+    unexplained.filter((key) => !["apart", "awaits", "rebuild", "items", "lag", "every"].includes(key)),
+  ).toEqual([]);
 });
 
 const OUTAGES = "host,down,up\nesx-03,2025-03-01,2025-03-02\nesx-03,2026-04-01,2026-04-02\n";

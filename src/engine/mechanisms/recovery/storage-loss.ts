@@ -1,8 +1,8 @@
 /**
  * The response to a host losing its shared storage while other hosts keep theirs. Its instances either hang
  * until the storage returns, or are killed after a delay and restarted on a host that can run them (the
- * conservative policy of vSphere VM Component Protection). Instances in replicated datastores are not covered, because
- * no other host could reach their volumes either.
+ * conservative policy of vSphere VM Component Protection). Instances in replicated datastores are not
+ * covered, because no other host could reach their volumes either.
  */
 
 import { sample } from "../../../kernel/distributions.ts";

@@ -5,7 +5,7 @@
  */
 import { sample } from "../../../kernel/distributions.ts";
 import { NONE } from "../../../kernel/none.ts";
-import type { Arbitration } from "../../../model/sites.ts";
+import type { Arbitration } from "../../../model/arbitration.ts";
 import type { Context } from "../context.ts";
 import { EVERYWHERE, type SiteMap } from "./site-map.ts";
 

@@ -1,6 +1,8 @@
-/** Presents the replicas of a datastore on hosts to its arbiter, and applies the arbiter's verdicts to them. */
+/**
+ * Presents the replicas of a datastore on hosts to its arbiter, and applies the arbiter's verdicts to them.
+ */
 import { NONE } from "../../../kernel/none.ts";
-import type { Arbitration } from "../../../model/sites.ts";
+import type { Arbitration } from "../../../model/arbitration.ts";
 import { ABSENT, ANY_COPY, BY_REPLICAS, CURRENT, NO_MAJORITY, WITNESS_CUT_OFF } from "../storage/replicas.ts";
 import type { Volumes } from "../storage/volumes.ts";
 import type { StoredCopies, Verdict } from "./arbiter.ts";

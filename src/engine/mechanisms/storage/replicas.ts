@@ -329,9 +329,9 @@ export class Replicas {
 
   /**
    * Counts the degraded replicas of `set` (a volume, or a whole striped datastore) for which `isGone` returns
-   * true. In a striped datastore, replicas in the same failure domain count once per copy that it holds. `end` is the replica index
-   * at which counting stops. Witnesses come after the data replicas, so pass `firstWitness[set]` to leave
-   * them out.
+   * true. In a striped datastore, replicas in the same failure domain count once per copy that it holds.
+   * `end` is the replica index at which counting stops. Witnesses come after the data replicas, so pass
+   * `firstWitness[set]` to leave them out.
    */
   private slotsWith(set: number, end: number, isGone: ReplicaFilter): number {
     const { degraded } = this;
