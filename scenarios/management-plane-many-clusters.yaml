@@ -66,7 +66,7 @@ changes:
   patches: {to: [management, work-a, work-b], every: 30d}
 services:
   vcenter: {needs: vcenter/host}
-  provisioning: {needs: vcenter, quorum: {supervisor: supervisor}, objective: 99.9%}
+  provisioning: {needs: vcenter, quorum: {supervisor: supervisor}, election-timeout: 1s, objective: 99.9%}
   guest-api: {quorum: {guest-etcd: control}, objective: 99.95%}
   guest-workload: {needs: 90% of pod}
   work-b-vms: {needs: 90% of vm}

@@ -34,6 +34,6 @@ clusters:
       logging: {count: 3, cpu: 8, memory: 32GB, priority: low, storage: datastore}
       worker: {count: 12, cpu: 8, memory: 32GB, storage: datastore}
 services:
-  database: {quorum: {database-majority: database}, objective: 99.95%}
+  database: {quorum: {database-majority: database}, election-timeout: 1s, objective: 99.95%}
   worker-capacity: {needs: 80% of worker}
   logging: {needs: 2 of logging}

@@ -49,7 +49,7 @@ clusters:
 changes:
   patches: {to: hosting, every: 30d}
 services:
-  required-api: {quorum: {required: required}, objective: 99.95%}
-  preferred-api: {quorum: {preferred: preferred}, objective: 99.95%}
-  spread-api: {quorum: {spread: spread}, objective: 99.95%}
+  required-api: {quorum: {required: required}, election-timeout: 1s, objective: 99.95%}
+  preferred-api: {quorum: {preferred: preferred}, election-timeout: 1s, objective: 99.95%}
+  spread-api: {quorum: {spread: spread}, election-timeout: 1s, objective: 99.95%}
   hosting-management: {quorum: {hosting-etcd: controller}}
