@@ -15,10 +15,9 @@
 import { sample } from "../../kernel/distributions.ts";
 import { NONE } from "../../kernel/none.ts";
 import { isNoticeable } from "../../model/effects.ts";
-import { flatten, type Lists } from "../../model/lists.ts";
-import { HOST_UP, RUNNING } from "../state/state.ts";
 import type { Context, Mechanism } from "./context.ts";
 import { MemberStalls } from "./member-stalls.ts";
+import { QuorumMembers, SEVERED_AND_DOWN, SEVERED_AND_UP } from "./quorum-members.ts";
 import { QuorumRebuilds } from "./quorum-rebuilds.ts";
 import type { Responders } from "./responders.ts";
 
@@ -29,10 +28,8 @@ import type { Responders } from "./responders.ts";
  */
 const ROUNDS_MAX = 100;
 
-const SEVERED_AND_UP = 1;
-const SEVERED_AND_DOWN = 2;
-
 export class QuorumGroups implements Mechanism {
+  readonly members: QuorumMembers;
   private readonly context: Context;
   private readonly rebuilds: QuorumRebuilds;
   private readonly stalls: MemberStalls;
@@ -41,31 +38,6 @@ export class QuorumGroups implements Mechanism {
   private readonly electionStream: Int32Array;
   private readonly repairStream: Int32Array;
 
-  /**
-   * For each quorum member, the index of its quorum group. Members are numbered consecutively across all
-   * groups.
-   */
-  private readonly groupOf: Int32Array;
-  /**
-   * For each quorum group, the index of its first member. Members are numbered consecutively across all
-   * groups. A final entry holds the total number of members.
-   */
-  private readonly firstMember: Int32Array;
-  /** For each quorum member, the component index of its host or instance. */
-  private readonly memberPart: Int32Array;
-  /** For each component, its quorum member indices, one for each quorum group that it belongs to. */
-  private readonly membersAt: Lists;
-
-  /**
-   * For each quorum member, 1 while it belongs to its group and counts toward the size of the majority.
-   * Rebuilding a group removes the members that are unavailable.
-   */
-  private readonly isEnrolled: Uint8Array;
-  /** For each member, 1 while it is available and not severed. */
-  private readonly up: Uint8Array;
-  /** For each member, 0 unless it is severed: cut off from the side on which its group continues. */
-  private readonly severed: Uint8Array;
-  private readonly hasDisk: Uint8Array;
   /** For each member, 1 if its replacement is ready but cannot join until the group has a leader. */
   private readonly isReplacementDue: Uint8Array;
   /** For each quorum group, such as an etcd cluster, the member that is its leader, or -1 if it has none. */
@@ -88,40 +60,26 @@ export class QuorumGroups implements Mechanism {
 
   constructor(context: Context, responders: Responders) {
     this.context = context;
-    const { model, engine, parts } = context;
+    const { model, engine } = context;
     const { quorums } = model;
-    this.groupOf = Int32Array.from(quorums.flatMap(({ members }, group) => members.map(() => group)));
-    this.memberPart = Int32Array.from(quorums.flatMap(({ members }) => members.map((m) => parts.of(m))));
-    this.firstMember = new Int32Array(quorums.length + 1);
-    quorums.forEach(({ members }, group) => {
-      this.firstMember[group + 1] = this.firstMember[group] + members.length;
-    });
-    const membersAt: number[][] = Array.from({ length: parts.count }, () => []);
-    this.memberPart.forEach((part, member) => {
-      membersAt[part].push(member);
-    });
-    this.membersAt = flatten(membersAt);
-    const count = this.groupOf.length;
+    this.members = new QuorumMembers(context);
+    const count = this.members.groupOf.length;
     this.electedTimer = engine.timers.block(quorums.length, (group) => this.elected(group));
     this.rebuilds = new QuorumRebuilds(context, responders, {
-      size: (group) => this.memberCount(group),
+      size: (group) => this.members.memberCount(group),
       voters: (group) => this.votingCount(group),
-      recoverable: (group) => this.recoverableCount(group),
+      recoverable: (group) => this.members.recoverableCount(group),
       isCold: (group) => this.isCold[group] === 1,
-      hasAvailableMember: (group) => this.hasAvailableMember(group),
+      hasAvailableMember: (group) => this.members.hasAvailableMember(group),
       reform: (group) => this.reform(group),
     });
     this.stalls = new MemberStalls(context, count, {
       stallChanged: (member, isStalled) => this.stallChanged(member, isStalled),
-      clientsMoved: (member) => this.publish(this.groupOf[member]),
+      clientsMoved: (member) => this.publish(this.members.groupOf[member]),
     });
     this.replacedTimer = engine.timers.block(count, (member) => this.replaced(member));
     this.electionStream = Int32Array.from(quorums, ({ name }) => engine.stream(`${name}|election`));
     this.repairStream = Int32Array.from(quorums, ({ name }) => engine.stream(`${name}|replacement`));
-    this.isEnrolled = engine.arrays.uint8(count).fill(1);
-    this.up = engine.arrays.uint8(count);
-    this.severed = engine.arrays.uint8(count);
-    this.hasDisk = engine.arrays.uint8(count).fill(1);
     this.isReplacementDue = engine.arrays.uint8(count);
     this.leader = engine.arrays.int32(quorums.length).fill(NONE);
     this.isServing = engine.arrays.uint8(quorums.length);
@@ -151,50 +109,41 @@ export class QuorumGroups implements Mechanism {
    * its majority.
    */
   partChanged(part: number, up: boolean): void {
-    const { start, items } = this.membersAt;
+    const { start, items } = this.members.membersAt;
     for (let i = start[part]; i < start[part + 1]; i++) {
       const member = items[i];
-      if (this.severed[member] === 0) this.setUp(member, up);
-      else this.severed[member] = up ? SEVERED_AND_UP : SEVERED_AND_DOWN;
+      if (this.members.severed[member] === 0) this.setUp(member, up);
+      else this.members.severed[member] = up ? SEVERED_AND_UP : SEVERED_AND_DOWN;
     }
   }
 
   /** Severs the members of `group` for whose component `isInside` is false, and reconnects the others. */
   confine(group: number, isInside: (part: number) => boolean): void {
     for (const severs of [false, true])
-      for (let member = this.firstMember[group]; member < this.firstMember[group + 1]; member++) {
-        const part = this.memberPart[member];
-        if (isInside(part) === severs || (this.severed[member] !== 0) === severs) continue;
-        const isUp = this.isRunning(member);
-        this.severed[member] = severs ? (isUp ? SEVERED_AND_UP : SEVERED_AND_DOWN) : 0;
+      for (
+        let member = this.members.firstMember[group];
+        member < this.members.firstMember[group + 1];
+        member++
+      ) {
+        const part = this.members.memberPart[member];
+        if (isInside(part) === severs || (this.members.severed[member] !== 0) === severs) continue;
+        const isUp = this.members.isRunning(member);
+        this.members.severed[member] = severs ? (isUp ? SEVERED_AND_UP : SEVERED_AND_DOWN) : 0;
         this.context.events.memberSevered(group, part, severs);
         if (isUp) this.setUp(member, !severs);
       }
   }
 
-  /** Returns whether the member at `position` in `group` is severed, and whether it could vote otherwise. */
-  standingOf(group: number, position: number): { readonly isSevered: boolean; readonly hasVote: boolean } {
-    const member = this.firstMember[group] + position;
-    return {
-      isSevered: this.severed[member] !== 0,
-      hasVote: this.isRunning(member) && this.hasDisk[member] === 1,
-    };
-  }
-
   /** Returns the component that leads `group`, or -1. */
   leadingPartOf(group: number): number {
-    return this.leader[group] === NONE ? NONE : this.memberPart[this.leader[group]];
-  }
-
-  private isRunning(member: number): boolean {
-    return this.up[member] === 1 || this.severed[member] === SEVERED_AND_UP;
+    return this.leader[group] === NONE ? NONE : this.members.memberPart[this.leader[group]];
   }
 
   private setUp(member: number, up: boolean): void {
-    this.up[member] = up ? 1 : 0;
-    if (this.isEnrolled[member] === 0) this.removedMemberChanged(member, up);
-    else if (this.hasDisk[member] === 1) this.memberChanged(member, up);
-    this.rebuilds.memberChanged(this.groupOf[member]);
+    this.members.up[member] = up ? 1 : 0;
+    if (this.members.isEnrolled[member] === 0) this.removedMemberChanged(member, up);
+    else if (this.members.hasDisk[member] === 1) this.memberChanged(member, up);
+    this.rebuilds.memberChanged(this.members.groupOf[member]);
   }
 
   /**
@@ -202,10 +151,10 @@ export class QuorumGroups implements Mechanism {
    * leads a quorum group and a follower times out within `pause` seconds, the group elects another leader.
    */
   memberPausedBriefly(part: number, pause: number): void {
-    const { start, items } = this.membersAt;
+    const { start, items } = this.members.membersAt;
     for (let i = start[part]; i < start[part + 1]; i++) {
       const member = items[i];
-      const group = this.groupOf[member];
+      const group = this.members.groupOf[member];
       if (this.leader[group] !== member) continue;
       const { electionTimeout } = this.context.model.quorums[group];
       const election = this.drawElection(group, electionTimeout, electionTimeout, member);
@@ -221,15 +170,15 @@ export class QuorumGroups implements Mechanism {
       this.memberPausedBriefly(part, pause);
       return;
     }
-    const { start, items } = this.membersAt;
+    const { start, items } = this.members.membersAt;
     for (let i = start[part]; i < start[part + 1]; i++) this.stalls.beginFor(items[i], pause);
   }
 
   /** Stalls or resumes the members that keep their log on the storage of `host`, which itself has failed. */
   hostStorageChanged(host: number, isStalled: boolean): void {
-    const { start, items } = this.membersAt;
+    const { start, items } = this.members.membersAt;
     for (let i = start[host]; i < start[host + 1]; i++) {
-      if (!this.context.model.quorums[this.groupOf[items[i]]].hangsWithHost) continue;
+      if (!this.context.model.quorums[this.members.groupOf[items[i]]].hangsWithHost) continue;
       if (isStalled) this.stalls.begin(items[i]);
       else this.stalls.end(items[i]);
     }
@@ -240,10 +189,10 @@ export class QuorumGroups implements Mechanism {
    * leader that is about to shut down gracefully.
    */
   memberStopping(part: number): void {
-    const { start, items } = this.membersAt;
+    const { start, items } = this.members.membersAt;
     for (let i = start[part]; i < start[part + 1]; i++) {
       const member = items[i];
-      const group = this.groupOf[member];
+      const group = this.members.groupOf[member];
       if (this.leader[group] !== member) continue;
       const successor = this.chooseLeader(group, member);
       if (successor !== NONE) this.leader[group] = successor;
@@ -255,7 +204,9 @@ export class QuorumGroups implements Mechanism {
    * is not replaced yet.
    */
   hasUnfinishedWork(): boolean {
-    return this.hasDisk.includes(0) || this.isEnrolled.includes(0) || this.stalls.isAnyStalled();
+    return (
+      this.members.hasDisk.includes(0) || this.members.isEnrolled.includes(0) || this.stalls.isAnyStalled()
+    );
   }
 
   /**
@@ -263,35 +214,36 @@ export class QuorumGroups implements Mechanism {
    * either replaces that member or, if too few disks remain for a majority, must be restored from backup.
    */
   diskLost(part: number): void {
-    const { start, items } = this.membersAt;
+    const { start, items } = this.members.membersAt;
     for (let i = start[part]; i < start[part + 1]; i++) {
       const member = items[i];
-      if (this.hasDisk[member] === 0 || this.isEnrolled[member] === 0) continue;
-      const group = this.groupOf[member];
-      this.hasDisk[member] = 0;
+      if (this.members.hasDisk[member] === 0 || this.members.isEnrolled[member] === 0) continue;
+      const group = this.members.groupOf[member];
+      this.members.hasDisk[member] = 0;
       this.context.events.memberDiskLost(group, part);
-      if (this.up[member] === 1) this.memberChanged(member, false);
+      if (this.members.up[member] === 1) this.memberChanged(member, false);
       if (this.rebuilds.isDataLost(group)) continue;
-      if (this.intactDiskCount(group) < this.majority(group)) this.loseData(group);
+      if (this.members.intactDiskCount(group) < this.members.majority(group)) this.loseData(group);
       else this.schedule(this.replacedTimer + member, group, this.context.model.quorums[group].replacement);
     }
   }
 
   private memberChanged(member: number, up: boolean): void {
-    const group = this.groupOf[member];
-    if (!up && this.areAllDown(group)) this.isCold[group] = 1;
+    const group = this.members.groupOf[member];
+    if (!up && this.members.areAllDown(group)) this.isCold[group] = 1;
     if (up) {
       if (this.leader[group] === NONE) this.regain(group);
       this.rebuilds.voterReturned(group);
       return;
     }
     if (this.leader[group] === NONE) {
-      if (member === this.incumbent[group] && !this.mayResume(member)) this.incumbent[group] = NONE;
+      if (member === this.incumbent[group] && !this.members.mayResume(member)) this.incumbent[group] = NONE;
       this.restartElection(group, member);
     } else if (!this.hasMajority(group)) {
       const { electionTimeout } = this.context.model.quorums[group];
       // The only member of a group has no followers to miss, so it never steps down.
-      const tenure = this.memberCount(group) === 1 ? Infinity : electionTimeout * (1 + this.uniform(group));
+      const tenure =
+        this.members.memberCount(group) === 1 ? Infinity : electionTimeout * (1 + this.uniform(group));
       this.suspendLeader(group, tenure);
       this.stepDown(group);
       this.loseMajority(group);
@@ -300,8 +252,8 @@ export class QuorumGroups implements Mechanism {
 
   private stallChanged(member: number, isStalled: boolean): void {
     const { model, events } = this.context;
-    const group = this.groupOf[member];
-    if (this.up[member] === 1 && this.hasDisk[member] === 1) {
+    const group = this.members.groupOf[member];
+    if (this.members.up[member] === 1 && this.members.hasDisk[member] === 1) {
       if (isStalled && this.isUp(group)) {
         // The stalled member no longer counts as a voter, but it still has its share of the clients.
         const blocks =
@@ -330,20 +282,8 @@ export class QuorumGroups implements Mechanism {
    */
   private suspendLeader(group: number, seconds: number): void {
     const leader = this.leader[group];
-    this.incumbent[group] = this.mayResume(leader) ? leader : NONE;
+    this.incumbent[group] = this.members.mayResume(leader) ? leader : NONE;
     this.deposedAt[group] = this.context.engine.queue.now + seconds;
-  }
-
-  /** Returns whether `member` still runs and has its disk, even if it is paused, stalled or unreachable. */
-  private mayResume(member: number): boolean {
-    const { state, parts } = this.context;
-    const part = this.memberPart[member];
-    if (this.hasDisk[member] === 0) return false;
-    if (part >= parts.firstDomain) return true;
-    return (
-      (part < parts.firstInstance || state.phase[part - parts.firstInstance] === RUNNING) &&
-      this.isRecoverable(part)
-    );
   }
 
   /**
@@ -414,7 +354,11 @@ export class QuorumGroups implements Mechanism {
       const [from, span] = round === 0 ? [least, range] : [electionTimeout, electionTimeout];
       let first = Number.POSITIVE_INFINITY;
       let second = Number.POSITIVE_INFINITY;
-      for (let member = this.firstMember[group]; member < this.firstMember[group + 1]; member++) {
+      for (
+        let member = this.members.firstMember[group];
+        member < this.members.firstMember[group + 1];
+        member++
+      ) {
         if (member === excluded || !this.canVote(member)) continue;
         const timeout = from + span * this.uniform(group);
         if (timeout < first) {
@@ -440,7 +384,11 @@ export class QuorumGroups implements Mechanism {
     this.leader[group] = this.winner[group];
     this.incumbent[group] = NONE;
     this.publish(group, isElected);
-    for (let member = this.firstMember[group]; member < this.firstMember[group + 1]; member++) {
+    for (
+      let member = this.members.firstMember[group];
+      member < this.members.firstMember[group + 1];
+      member++
+    ) {
       if (this.isReplacementDue[member] === 1) this.join(member);
     }
   }
@@ -454,7 +402,11 @@ export class QuorumGroups implements Mechanism {
   private publish(group: number, isElected = false): void {
     const { parts, events } = this.context;
     let isServing = this.leader[group] !== NONE;
-    for (let member = this.firstMember[group]; isServing && member < this.firstMember[group + 1]; member++) {
+    for (
+      let member = this.members.firstMember[group];
+      isServing && member < this.members.firstMember[group + 1];
+      member++
+    ) {
       if (this.stalls.blocksClients(member)) isServing = false;
     }
     if (isServing === this.isUp(group)) return;
@@ -464,7 +416,7 @@ export class QuorumGroups implements Mechanism {
   }
 
   private replaced(member: number): void {
-    const group = this.groupOf[member];
+    const group = this.members.groupOf[member];
     if (this.rebuilds.isDataLost(group)) return;
     if (this.leader[group] === NONE) this.isReplacementDue[member] = 1;
     else this.join(member);
@@ -472,14 +424,18 @@ export class QuorumGroups implements Mechanism {
 
   private join(member: number): void {
     this.isReplacementDue[member] = 0;
-    this.hasDisk[member] = 1;
-    this.isEnrolled[member] = 1;
-    this.context.events.memberReplaced(this.groupOf[member], this.memberPart[member]);
+    this.members.hasDisk[member] = 1;
+    this.members.isEnrolled[member] = 1;
+    this.context.events.memberReplaced(this.members.groupOf[member], this.members.memberPart[member]);
   }
 
   private loseData(group: number): void {
     const { engine, events } = this.context;
-    for (let member = this.firstMember[group]; member < this.firstMember[group + 1]; member++) {
+    for (
+      let member = this.members.firstMember[group];
+      member < this.members.firstMember[group + 1];
+      member++
+    ) {
       engine.queue.cancel(this.replacedTimer + member);
       this.isReplacementDue[member] = 0;
     }
@@ -501,12 +457,16 @@ export class QuorumGroups implements Mechanism {
     this.isCold[group] = 0;
     this.incumbent[group] = NONE;
     events.dataRestored(group);
-    for (let member = this.firstMember[group]; member < this.firstMember[group + 1]; member++) {
+    for (
+      let member = this.members.firstMember[group];
+      member < this.members.firstMember[group + 1];
+      member++
+    ) {
       engine.queue.cancel(this.replacedTimer + member);
       this.isReplacementDue[member] = 0;
-      this.isEnrolled[member] = this.up[member];
-      this.hasDisk[member] = this.up[member];
-      if (this.up[member] === 0) events.memberRemoved(group, this.memberPart[member]);
+      this.members.isEnrolled[member] = this.members.up[member];
+      this.members.hasDisk[member] = this.members.up[member];
+      if (this.members.up[member] === 0) events.memberRemoved(group, this.members.memberPart[member]);
     }
     this.regain(group);
   }
@@ -516,37 +476,10 @@ export class QuorumGroups implements Mechanism {
    * cancels the rejoin if the member goes down again.
    */
   private removedMemberChanged(member: number, up: boolean): void {
-    const group = this.groupOf[member];
+    const group = this.members.groupOf[member];
     if (up) this.schedule(this.replacedTimer + member, group, this.context.model.quorums[group].replacement);
     else this.context.engine.queue.cancel(this.replacedTimer + member);
     this.isReplacementDue[member] = 0;
-  }
-
-  /**
-   * Returns whether the quorum member `part` could vote again without a host repair. That is the case if its
-   * host is up, even if the member is cut off from the network or has yet to start. `part` is an instance or
-   * the host itself.
-   */
-  private isRecoverable(part: number): boolean {
-    const { state, parts } = this.context;
-    const instance = part - parts.firstInstance;
-    const host = instance < 0 ? part : state.hostOf[instance];
-    return host !== NONE && state.hostPhase[host] === HOST_UP;
-  }
-
-  private recoverableCount(group: number): number {
-    let recoverable = 0;
-    for (let member = this.firstMember[group]; member < this.firstMember[group + 1]; member++) {
-      if (this.isEnrolled[member] === 1 && this.isRecoverable(this.memberPart[member])) recoverable++;
-    }
-    return recoverable;
-  }
-
-  private hasAvailableMember(group: number): boolean {
-    for (let member = this.firstMember[group]; member < this.firstMember[group + 1]; member++) {
-      if (this.up[member] === 1) return true;
-    }
-    return false;
   }
 
   private schedule(timer: number, group: number, delay: Parameters<typeof sample>[0]): void {
@@ -556,22 +489,18 @@ export class QuorumGroups implements Mechanism {
   }
 
   private canVote(member: number): boolean {
-    return this.up[member] === 1 && this.hasDisk[member] === 1 && !this.stalls.isStalled(member);
-  }
-
-  /**
-   * Returns whether no member of `group` is up and has its disk. A stalled or severed member counts as up.
-   */
-  private areAllDown(group: number): boolean {
-    for (let member = this.firstMember[group]; member < this.firstMember[group + 1]; member++) {
-      if (this.isRunning(member) && this.hasDisk[member] === 1) return false;
-    }
-    return true;
+    return (
+      this.members.up[member] === 1 && this.members.hasDisk[member] === 1 && !this.stalls.isStalled(member)
+    );
   }
 
   private votingCount(group: number): number {
     let voters = 0;
-    for (let member = this.firstMember[group]; member < this.firstMember[group + 1]; member++) {
+    for (
+      let member = this.members.firstMember[group];
+      member < this.members.firstMember[group + 1];
+      member++
+    ) {
       if (this.canVote(member)) voters++;
     }
     return voters;
@@ -579,7 +508,7 @@ export class QuorumGroups implements Mechanism {
 
   /** Returns how many more members of `group` can vote than a majority needs. */
   spareVotes(group: number): number {
-    return this.votingCount(group) - this.majority(group);
+    return this.votingCount(group) - this.members.majority(group);
   }
 
   private hasMajority(group: number): boolean {
@@ -593,7 +522,7 @@ export class QuorumGroups implements Mechanism {
   private canElect(group: number): boolean {
     const { coldStart } = this.context.model.quorums[group];
     if (this.isCold[group] === 0 || coldStart === "majority") return this.hasMajority(group);
-    return coldStart === "all" && this.votingCount(group) === this.memberCount(group);
+    return coldStart === "all" && this.votingCount(group) === this.members.memberCount(group);
   }
 
   /**
@@ -605,47 +534,23 @@ export class QuorumGroups implements Mechanism {
     const { state, parts } = this.context;
     let chosen = NONE;
     let best = -1;
-    for (let member = this.firstMember[group]; member < this.firstMember[group + 1]; member++) {
+    for (
+      let member = this.members.firstMember[group];
+      member < this.members.firstMember[group + 1];
+      member++
+    ) {
       if (member === excluded || !this.canVote(member)) continue;
       if (!state.ranks.isRandom) return member;
-      const score = this.uniform(group) + (this.memberPart[member] < parts.firstDomain ? 1 : 0);
+      const score = this.uniform(group) + (this.members.memberPart[member] < parts.firstDomain ? 1 : 0);
       if (score <= best) continue;
       best = score;
       chosen = member;
     }
-    for (let member = this.firstMember[group]; member < chosen; member++) {
-      if (member !== excluded && this.canVote(member) && this.areOfOneInstanceGroup(member, chosen))
+    for (let member = this.members.firstMember[group]; member < chosen; member++) {
+      if (member !== excluded && this.canVote(member) && this.members.areOfOneInstanceGroup(member, chosen))
         return member;
     }
     return chosen;
-  }
-
-  private areOfOneInstanceGroup(member: number, other: number): boolean {
-    const { model, state, parts } = this.context;
-    const a = this.memberPart[member] - parts.firstInstance;
-    const b = this.memberPart[other] - parts.firstInstance;
-    if (Math.min(a, b) < 0 || Math.max(a, b) >= model.instances.length) return false;
-    return state.groupOf(a) === state.groupOf(b);
-  }
-
-  private intactDiskCount(group: number): number {
-    let disks = 0;
-    for (let member = this.firstMember[group]; member < this.firstMember[group + 1]; member++) {
-      disks += this.hasDisk[member];
-    }
-    return disks;
-  }
-
-  private memberCount(group: number): number {
-    let members = 0;
-    for (let member = this.firstMember[group]; member < this.firstMember[group + 1]; member++) {
-      members += this.isEnrolled[member];
-    }
-    return members;
-  }
-
-  private majority(group: number): number {
-    return Math.floor(this.memberCount(group) / 2) + 1;
   }
 
   private uniform(group: number): number {

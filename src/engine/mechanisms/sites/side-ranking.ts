@@ -57,7 +57,7 @@ export class SideRanking {
     return bestOf(sides, (side) => {
       const voters = this.members[group]
         .flatMap((part, position) =>
-          this.map.isOn(side, part) ? [this.quorums.standingOf(group, position)] : [],
+          this.map.isOn(side, part) ? [this.quorums.members.standingOf(group, position)] : [],
         )
         .filter(({ hasVote }) => hasVote);
       return [
