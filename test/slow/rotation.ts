@@ -2,18 +2,18 @@
  * Chooses the slow tests that CI runs for a commit. The commit hash gives a number, the turn, and the turn
  * gives the sample:
  *
- * - every test of the `ALWAYS` files,
+ * - every test of the `ALWAYS` file, and on even turns every test of the notebooks,
  * - one in `period` tests of each ordinary file in test/slow/,
  * - three in `period` of the other files that have a `provedTest`, each in full,
  * - a single test of one of the `LONG` files, so that no sample has two tests that take minutes.
  */
 import { execFileSync } from "node:child_process";
 
-/**
- * The files that every sample runs in full. Installation must work at every commit, and the notebooks spend
- * most of their time in setup anyway.
- */
-const ALWAYS = ["test/slow/package.test.ts", "test/slow/notebooks/"];
+/** The file that every sample runs in full, because installation must work at every commit. */
+const ALWAYS = "test/slow/package.test.ts";
+
+/** The notebooks run all together or not at all, because they spend most of their time in setup. */
+export const NOTEBOOKS = "test/slow/notebooks/";
 
 /**
  * The files whose tests take up to a few minutes each, with the number of turns that each file gets per
@@ -30,6 +30,7 @@ const TURNS = {
   importing: 1,
   "kubernetes-guide": 1,
   "package-long": 4,
+  "placement-coverage": 1,
   "plain-and-branches": 1,
   sweeping: 1,
   tutorial: 1,
@@ -79,7 +80,8 @@ export function sampledFiles({ period, turn }: Sample, files: readonly string[])
 /** Returns whether `sample` includes the test at `index` among the `count` tests of `file`. */
 export function isSampled(sample: Sample, file: string, index: number, count: number): boolean {
   const { period, turn } = sample;
-  if (!file.startsWith("test/slow/") || ALWAYS.some((path) => file.startsWith(path))) return true;
+  if (!file.startsWith("test/slow/") || file === ALWAYS) return true;
+  if (file.startsWith(NOTEBOOKS)) return turn % 2 === 0;
   if (LONG.includes(file))
     return file === longFileOf(sample) && index === Math.floor(turn / LONG.length) % count;
   // Without an offset, the tests of all short files would fall on the first few turns.

@@ -1,4 +1,4 @@
-/** Skips the tests that are not in the sample of `SAMPLE=12 npm run prove` (rotation.ts). */
+/** Skips the tests that are not in the sample of `SAMPLE=24 npm run prove` (rotation.ts). */
 import { beforeEach, inject, type RunnerTask } from "vitest";
 import { isSampled } from "./rotation.ts";
 

@@ -1,13 +1,13 @@
 /**
  * The configuration of `npm run prove`. It runs the slow tests and the notebooks, which take minutes. It also
  * repeats the tests that compare with exact values or measure frequencies, with ten times as many random
- * cases. `SAMPLE=12` runs only a sample (rotation.ts).
+ * cases. `SAMPLE=24` runs only a sample (rotation.ts).
  */
 import { readdirSync, readFileSync } from "node:fs";
 import { defineConfig } from "vitest/config";
 import { BaseSequencer, type TestSpecification } from "vitest/node";
 import tests from "../../vitest.config.ts";
-import { LONG, longFileOf, sampledFiles, sampleOf, TOO_LONG } from "./rotation.ts";
+import { isSampled, LONG, longFileOf, NOTEBOOKS, sampledFiles, sampleOf, TOO_LONG } from "./rotation.ts";
 
 const FOLDERS = [
   "slow",
@@ -86,9 +86,9 @@ function projects() {
     `Sample: SAMPLE=${sample.period} SAMPLE_TURN=${sample.turn} npm run prove (its long test is in ${long})`,
   );
   const include = [...filesIn(["slow"]), ...sampledFiles(sample, filesWithProvedTests())];
-  return [
-    project("sample", 1, include, [SPEED, FRAMES, ...TOO_LONG, ...LONG.filter((file) => file !== long)]),
-  ];
+  const others = LONG.filter((file) => file !== long);
+  const notebooks = isSampled(sample, NOTEBOOKS, 0, 1) ? [] : [`${NOTEBOOKS}**`];
+  return [project("sample", 1, include, [SPEED, FRAMES, ...TOO_LONG, ...others, ...notebooks])];
 }
 
 export default defineConfig({

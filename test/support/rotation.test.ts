@@ -39,13 +39,13 @@ provedTest.each([1, 2, 17, 68])("each of the %i tests of each long file gets a t
   }
 });
 
-test.each(["test/slow/package.test.ts", "test/slow/notebooks/notebooks.test.ts"])(
-  "every turn runs all of %s",
-  (file) => {
-    expect(existsSync(file)).toBe(true);
-    for (const turn of range(24)) expect(sampled(turn, file, 3)).toEqual([0, 1, 2]);
-  },
-);
+test.each([
+  ["test/slow/package.test.ts", [3, 3, 3, 3]],
+  ["test/slow/notebooks/notebooks.test.ts", [3, 0, 3, 0]],
+])("of three tests in %s, successive turns run %j", (file, counts) => {
+  expect(existsSync(file)).toBe(true);
+  expect(range(4).map((turn) => sampled(turn, file, 3).length)).toEqual(counts);
+});
 
 test("every file that is listed as long exists", () => {
   expect(LONG_FILES.filter((file) => !existsSync(file))).toEqual([]);
