@@ -3,6 +3,7 @@
 import type { ReplicationRunner } from "../../workers/task.ts";
 import { type BranchPlan, scalePlan, sharedPlan } from "../engine/rare-events/branch-plan.ts";
 import { sourceClasses } from "../engine/rare-events/source-classes.ts";
+import { strataOf } from "../engine/rare-events/strata.ts";
 import { RunAccumulator, summarizeModel } from "../metrics/accumulators/run-accumulator.ts";
 import type { ServiceAccumulator } from "../metrics/accumulators/service-accumulator.ts";
 import { chanceValues } from "../metrics/definitions/service/exceedance-chance.ts";
@@ -83,13 +84,16 @@ export async function chooseSampling(
     sharedPlan(
       tunings.map(({ plan }) => plan),
       sources[model],
-      models[model].horizon,
+      models[model],
     );
+  const isDeep = (model: number) => strataOf(models[model], sources[model].length).isDeep;
   for (const [i, model] of models.entries()) {
     const started = performance.now();
     const tuning = await tuneBranches(runners[i], model, seed, {
       signal,
-      ...(i > 0 && { known: { plan: shared(i), branchFraction: tunings[0].branchFraction } }),
+      // A plan for other strata says nothing about several simultaneous failures.
+      ...(i > 0 &&
+        isDeep(i) === isDeep(0) && { known: { plan: shared(i), branchFraction: tunings[0].branchFraction } }),
       onProgress: (done, of) => onProgress?.({ phase: "learn", done, of, elapsed: secondsSince(started) }, i),
     });
     if (tuning === undefined) return undefined;

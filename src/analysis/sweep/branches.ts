@@ -65,7 +65,7 @@ export type PointRunner = (runner: ReplicationRunner, model: Model, point: numbe
  */
 export function pointRunner(learned: readonly BranchPlan[], job: Job): PointRunner {
   return (runner, model, number) => {
-    const plan = () => scalePlan(sharedPlan(learned, sourceClasses(model), model.horizon), BRANCH_FRACTION);
+    const plan = () => scalePlan(sharedPlan(learned, sourceClasses(model), model), BRANCH_FRACTION);
     const sampling = learned.length === 0 ? runner : withBranches(runner, plan());
     return job.withCheckpoints(sampling, { number, model, tables: serviceTablesOf(model) });
   };

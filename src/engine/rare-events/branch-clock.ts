@@ -20,7 +20,7 @@ import { type BranchPlan, firstPlan, frequencyOf } from "./branch-plan.ts";
 import { Episode, type IsSettled } from "./episode.ts";
 import { DIMENSIONS, type LowDiscrepancySequence, weylElement } from "./low-discrepancy-sequence.ts";
 import type { Sources } from "./sources.ts";
-import { IN_MAINTENANCE, stratumAfter, stratumCount, UNDISTURBED } from "./strata.ts";
+import { IN_MAINTENANCE, type Strata, strataOf, stratumAfter, stratumCount, UNDISTURBED } from "./strata.ts";
 
 /**
  * Stops importance sampling from injecting failures that occur often enough by chance. Injection stops when
@@ -94,6 +94,7 @@ export class BranchClock extends Listener {
   readonly episode: Episode;
   private readonly context: Context;
   private readonly sources: Sources;
+  private readonly strata: Strata;
   private readonly timer: number;
   private readonly sequence: LowDiscrepancySequence;
   /**
@@ -203,7 +204,8 @@ export class BranchClock extends Listener {
     this.context = context;
     this.sequence = sequence;
     this.sources = sources;
-    this.plan = firstPlan(sources.classes, context.model.horizon);
+    this.plan = firstPlan(sources.classes, context.model);
+    this.strata = strataOf(context.model, sources.classes.length);
     const { engine } = context;
     this.episode = new Episode(context, isSettled, () => this.endEpisode());
     context.path.weightChanged = () => this.reschedule();
@@ -221,7 +223,7 @@ export class BranchClock extends Listener {
     this.stratum = engine.arrays.int32(1);
     this.weight = engine.arrays.float64(1);
     this.secondsPerDemand = Float64Array.from(classes, ({ odds = 0, rate }) => odds / rate);
-    this.exposure = engine.counts.float64(stratumCount(classes.length) * classes.length);
+    this.exposure = engine.counts.float64(stratumCount(this.strata) * classes.length);
     this.failures = engine.arrays.int32(1);
     this.firstClass = engine.arrays.int32(1);
     this.zeroWeightFrom = engine.arrays.float64(1).fill(Infinity);
@@ -267,8 +269,7 @@ export class BranchClock extends Listener {
   }
 
   private currentStratum(): number {
-    if (this.failures[0] > 0)
-      return stratumAfter(this.failures[0], this.firstClass[0], this.sources.classes.length);
+    if (this.failures[0] > 0) return stratumAfter(this.failures[0], this.firstClass[0], this.strata);
     return this.hostsInMaintenance[0] > 0 ? IN_MAINTENANCE : UNDISTURBED;
   }
 

@@ -11,9 +11,18 @@
 
 import type { Model } from "../../model/model.ts";
 import { STEP } from "../mechanisms/demand/profiles.ts";
+import { MAX_OVERSAMPLING, withExploration } from "./exploration.ts";
 import type { PilotStatistics } from "./pilot-statistics.ts";
 import { type SourceClass, sourceClasses } from "./source-classes.ts";
-import { IN_MAINTENANCE, stratumAfter, stratumCount, translateStratum, UNDISTURBED } from "./strata.ts";
+import {
+  AFTER_FIRST,
+  IN_MAINTENANCE,
+  type Strata,
+  strataOf,
+  stratumCount,
+  translateStratum,
+  UNDISTURBED,
+} from "./strata.ts";
 
 export interface BranchPlan {
   /**
@@ -36,6 +45,10 @@ export function frequencyOf(
   sourceClass: number,
 ): number {
   return frequencies[stratum * classes.length + sourceClass];
+}
+
+function strataOfPlan({ classes: { length: classes }, frequencies }: BranchPlan): Strata {
+  return { classes, isDeep: frequencies.length > stratumCount({ classes }) * classes };
 }
 
 /**
@@ -83,11 +96,11 @@ const PLACEMENT_COST_IN_EVENTS = 1;
 const PRIOR_BRANCHES = 20;
 
 /**
- * Importance sampling spreads part of its effort evenly over all kinds of failure and system states. That
- * part may inject a failure at most this many times as often as it occurs naturally. Without the limit, a
- * state that the system is hardly ever in would get its whole share of injections in one short burst.
+ * In deep strata, the mean toward which an impact is shrunk may account for at most this share of a
+ * statistic. The last failure of a rare chain would otherwise make the same failure look costly in every
+ * common state.
  */
-const MAX_OVERSAMPLING = 1e6;
+const PRIOR_SHARE_MAX = 0.1;
 
 /**
  * Returns the approximate CPU cost of one simulation event of the model, relative to an event in a model with
@@ -113,9 +126,9 @@ export function overheadInEvents(model: Model): number {
  * sources gets the same number of branches. Failures are injected only while the system is healthy, never on
  * top of another.
  */
-export function firstPlan(sources: readonly SourceClass[], horizon: number): BranchPlan {
-  const exposure = new Float64Array(stratumCount(sources.length) * sources.length);
-  exposure.fill(horizon, UNDISTURBED * sources.length, (UNDISTURBED + 1) * sources.length);
+export function firstPlan(sources: readonly SourceClass[], model: Model): BranchPlan {
+  const exposure = new Float64Array(stratumCount(strataOf(model, sources.length)) * sources.length);
+  exposure.fill(model.horizon, UNDISTURBED * sources.length, (UNDISTURBED + 1) * sources.length);
   const branches = new Float64Array(exposure.length);
   return planFor(sources, exposure, branches.fill(INITIAL_BRANCHES / sources.length));
 }
@@ -129,15 +142,16 @@ export function firstPlan(sources: readonly SourceClass[], horizon: number): Bra
 export function sharedPlan(
   plans: readonly BranchPlan[],
   sources: readonly SourceClass[],
-  horizon: number,
+  model: Model,
 ): BranchPlan {
-  const initial = firstPlan(sources, horizon);
+  const initial = firstPlan(sources, model);
+  const strata = strataOf(model, sources.length);
   const classIndices = plans.map(({ classes }) => initial.classes.map((name) => classes.indexOf(name)));
   const frequencies = initial.frequencies.map((fallback, cell) => {
     const sourceClass = cell % sources.length;
     const known = plans.flatMap((plan, i) => {
       const localStratum = Math.floor(cell / sources.length);
-      const stratum = translateStratum(localStratum, classIndices[i], plan.classes.length);
+      const stratum = translateStratum(localStratum, classIndices[i], strata, strataOfPlan(plan));
       return stratum === undefined || classIndices[i][sourceClass] < 0
         ? []
         : [frequencyOf(plan, stratum, classIndices[i][sourceClass])];
@@ -160,7 +174,7 @@ export function planForParameterSample(plan: BranchPlan, model: Model, sample: M
     ...sampled,
     name: known.find(({ members }) => members.includes(sampled.members[0]))?.name ?? sampled.name,
   }));
-  return sharedPlan([plan], sources, sample.horizon);
+  return sharedPlan([plan], sources, sample);
 }
 
 /**
@@ -194,20 +208,22 @@ const FIRST_FAILURE_SHARE = 0.3;
  * - Each kind gets at least 10% as many injections during maintenance as in a healthy system.
  * Maintenance needs this minimum because a failure can be a hundred times as harmful while particular hosts
  * are out of service. Too few injections would miss those brief periods.
+ * `destructive` flags the classes that can destroy disks, which deep strata explore more.
  */
 export function nextPlan(
   sources: readonly SourceClass[],
   pilot: PilotStatistics,
   events: number,
   evenShare: number,
+  destructive: readonly boolean[],
 ): BranchPlan {
   const classes = sources.length;
   const exposure = pilot.exposure.map((seconds) => seconds / pilot.replications);
   const cost = costsOf(pilot);
   const expected = exposure.map((seconds, cell) => seconds * sources[cell % classes].rate);
   for (const cell of overlappingCells(sources, pilot)) expected[cell] = 0;
-  const values = relativeMeanSquares(pilot);
-  const firstFailures = expected.slice().fill(0, stratumAfter(1, 0, classes) * classes);
+  const values = relativeMeanSquares(sources, pilot);
+  const firstFailures = expected.slice().fill(0, AFTER_FIRST * classes);
   const first = minimaxAllocation(
     firstFailures,
     cost,
@@ -222,7 +238,11 @@ export function nextPlan(
     if (expected[cell] > 0)
       best[cell] = Math.max(best[cell], evenShare * best[UNDISTURBED * classes + sourceClass]);
   }
-  const least = (evenShare * events) / stratumCount(classes) / classes;
+  if (pilot.isDeep) {
+    const cells = { strata: pilot, expected, cost, destructive };
+    return planFor(sources, exposure, withExploration(best, cells, evenShare * events));
+  }
+  const least = (evenShare * events) / stratumCount(pilot) / classes;
   return planFor(
     sources,
     exposure,
@@ -244,14 +264,12 @@ const MAX_OVERLAP = 0.7;
  * them would need long chains of nested copies of the simulation, one per overlapping failure. Such chains
  * are rarely sampled, so most runs would underestimate the result, and a few would greatly overestimate it.
  */
-function overlappingCells(
-  sources: readonly SourceClass[],
-  { classes, branches, branchSeconds }: PilotStatistics,
-): number[] {
+function overlappingCells(sources: readonly SourceClass[], pilot: PilotStatistics): number[] {
+  const { classes, branches, branchSeconds } = pilot;
   const overlaps = shrunkenMeans(branchSeconds, branches, classes).map(
     (seconds, cell) => seconds * sources[cell % classes].rate,
   );
-  const sums = new Float64Array(stratumCount(classes));
+  const sums = new Float64Array(stratumCount(pilot));
   const cells = [...overlaps.keys()].sort((a, b) => overlaps[a] - overlaps[b]);
   return cells.filter((cell) => {
     const stratum = Math.floor(cell / classes);
@@ -329,7 +347,9 @@ export function branchingVariances(
   const exposure = pilot.exposure.map((seconds) => seconds / pilot.replications);
   const expected = exposure.map((seconds, cell) => seconds * sources[cell % sources.length].rate);
   const branches = exposure.map((seconds, cell) => seconds * frequencies[cell]);
-  return relativeMeanSquares(pilot).map((meanSquares) => varianceOf(meanSquares, expected, branches));
+  return relativeMeanSquares(sources, pilot).map((meanSquares) =>
+    varianceOf(meanSquares, expected, branches),
+  );
 }
 
 /**
@@ -338,16 +358,16 @@ export function branchingVariances(
  * `[statistic][cell]`. A cell pairs a system state with a failure class, such as "host crashes during
  * maintenance".
  */
-function relativeMeanSquares({
-  classes,
-  branches,
-  squares,
-  totals,
-  replications,
-}: PilotStatistics): Float64Array[] {
+function relativeMeanSquares(sources: readonly SourceClass[], pilot: PilotStatistics): Float64Array[] {
+  const { classes, isDeep, exposure, branches, squares, totals, replications } = pilot;
   return squares.map((sums, statistic) => {
     const expected = totals[statistic] / replications;
-    const means = shrunkenMeans(sums, branches, classes);
+    const largestPrior = (cell: number): number => {
+      if (!isDeep || cell < AFTER_FIRST * classes || expected === 0) return Infinity;
+      const impact = (PRIOR_SHARE_MAX * totals[statistic]) / (exposure[cell] * sources[cell % classes].rate);
+      return impact * impact;
+    };
+    const means = shrunkenMeans(sums, branches, classes, largestPrior);
     return means.map((square) => (expected > 0 ? Math.max(0, square) / (expected * expected) : 0));
   });
 }
@@ -362,12 +382,18 @@ function costsOf({ classes, branches, branchEvents }: PilotStatistics): Float64A
  * Returns smoothed averages, `sums / counts`, of a quantity measured per injected failure, such as its
  * duration. There is one entry per pair of system state and failure class, such as "host crashes during
  * maintenance". An entry with few samples is noisy, so it is pulled toward the average for its class. That
- * average is computed separately for first failures and for failures on top of another.
+ * average is computed separately for first failures and for failures on top of another, and is at most
+ * `largestPrior`.
  */
-function shrunkenMeans(sums: Float64Array, counts: Float64Array, classes: number): Float64Array {
+function shrunkenMeans(
+  sums: Float64Array,
+  counts: Float64Array,
+  classes: number,
+  largestPrior = (_cell: number): number => Infinity,
+): Float64Array {
   const groupOf = (cell: number) => {
     const stratum = Math.floor(cell / classes);
-    const isFirst = stratum < stratumAfter(1, 0, classes);
+    const isFirst = stratum < AFTER_FIRST;
     return (isFirst ? 0 : classes) + (cell % classes);
   };
   const groupSums = new Float64Array(2 * classes);
@@ -379,6 +405,6 @@ function shrunkenMeans(sums: Float64Array, counts: Float64Array, classes: number
   return sums.map((sum, cell) => {
     const group = groupOf(cell);
     const expected = groupCounts[group] > 0 ? groupSums[group] / groupCounts[group] : 0;
-    return (sum + PRIOR_BRANCHES * expected) / (counts[cell] + PRIOR_BRANCHES);
+    return (sum + PRIOR_BRANCHES * Math.min(expected, largestPrior(cell))) / (counts[cell] + PRIOR_BRANCHES);
   });
 }

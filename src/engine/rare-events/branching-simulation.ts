@@ -90,7 +90,7 @@ export class BranchingSimulation {
     this.sources = parts.sources as Sources;
     this.sequence = parts.sequence as LowDiscrepancySequence;
     this.clock = parts.clock as BranchClock;
-    this.plan = firstPlan(this.sources.classes, model.horizon);
+    this.plan = firstPlan(this.sources.classes, model);
     this.statistics = pilotStatisticsFor(model, this.sources.classes.length);
   }
 
@@ -100,7 +100,7 @@ export class BranchingSimulation {
    * derived from the model. Returns the total number of events simulated.
    */
   run(seed: string, replication: number, plan?: BranchPlan): number {
-    this.plan = plan ?? firstPlan(this.sources.classes, this.model.horizon);
+    this.plan = plan ?? firstPlan(this.sources.classes, this.model);
     this.seed = seed;
     this.replication = replication;
     this.branches = 0;

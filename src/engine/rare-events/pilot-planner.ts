@@ -3,6 +3,7 @@
  * simulation. It runs rounds of a few pilot replications, and each round uses the rates learned from all
  * earlier ones. Round sizes are fixed, so the result depends only on the model and the seed.
  */
+
 import type { Model } from "../../model/model.ts";
 import { momentsOf, variance } from "../../statistics/moments.ts";
 import {
@@ -14,6 +15,7 @@ import {
   relativeEventCost,
   scalePlan,
 } from "./branch-plan.ts";
+import { destructiveClasses, hasUnexploredStratum } from "./exploration.ts";
 import {
   addPilotStatistics,
   isMostlyBroken,
@@ -29,6 +31,12 @@ import { NEGLIGIBLE_SHARE, type UnluckyPlacements } from "./unlucky-placements.t
  * replications the real run needs.
  */
 const ROUNDS: readonly number[] = [2, 4, 12];
+
+/**
+ * Configures the extra rounds of a model with deep strata. Each round reaches one more simultaneous failure,
+ * so they continue, up to `rounds`, until every stratum that was reached has had failures injected.
+ */
+const EXPLORATION = { replications: 3, rounds: 4 };
 
 /**
  * The lower bound on a replication's budget for simulating injected failures, in events. The budget normally
@@ -84,9 +92,11 @@ export interface PriorPilot {
 export class PilotPlanner {
   private readonly model: Model;
   private readonly sources: readonly SourceClass[];
+  private readonly destructive: readonly boolean[];
   private readonly statistics: PilotStatistics;
   private readonly unlucky: UnluckySample[] = [];
   private mayReduceBranches: boolean;
+  private explorationsLeft = EXPLORATION.rounds;
   /**
    * A multiplier (1, 1/2, 1/4, ...) on the number of events spent simulating injected failures. It is below 1
    * if running more replications is a better use of the time.
@@ -102,7 +112,7 @@ export class PilotPlanner {
   /**
    * Creates a planner that uses rounds of trial replications to tune how often importance sampling injects
    * failures into `model`. Given `prior`, the tuning result for a similar model, it starts from that result
-   * and runs only the last round.
+   * and skips the early rounds.
    */
   constructor(model: Model, prior?: PriorPilot) {
     this.model = model;
@@ -110,8 +120,10 @@ export class PilotPlanner {
     this.statistics = pilotStatisticsFor(model, this.sources.length);
     this.mayReduceBranches = prior === undefined;
     this.branchFraction = prior?.branchFraction ?? 1;
-    this.plan = prior?.plan ?? firstPlan(this.sources, model.horizon);
-    this.roundsLeft = prior === undefined ? ROUNDS : ROUNDS.slice(-1);
+    this.plan = prior?.plan ?? firstPlan(this.sources, model);
+    this.destructive = destructiveClasses(model, this.sources);
+    // A variant can lose data in ways that the prior model cannot, so deep strata are always explored.
+    this.roundsLeft = prior === undefined ? ROUNDS : ROUNDS.slice(this.statistics.isDeep ? -2 : -1);
   }
 
   get isMostlyBroken(): boolean {
@@ -141,14 +153,24 @@ export class PilotPlanner {
     for (const pilot of round) addPilotStatistics(this.statistics, pilot);
     const wasSurvey = this.roundsLeft[0] === SURVEY.replications;
     this.roundsLeft = this.roundsLeft.slice(1);
+    if (
+      this.roundsLeft.length === 1 &&
+      !wasSurvey &&
+      this.explorationsLeft > 0 &&
+      hasUnexploredStratum(this.statistics)
+    ) {
+      this.explorationsLeft--;
+      this.roundsLeft = [EXPLORATION.replications, ...this.roundsLeft];
+    }
     const nominalEvents =
       this.statistics.nominalEvents / this.statistics.replications + overheadInEvents(this.model);
     const events = Math.max(MIN_BRANCH_EVENTS / relativeEventCost(this.model), nominalEvents);
     if (this.mayReduceBranches && (wasSurvey || this.roundsLeft.length === 0))
       this.reduceBranches(round, nominalEvents, events);
-    const evenShare =
-      this.roundsLeft.length > 0 && this.branchFraction === 1 ? PILOT_EVEN_SHARE : FINAL_EVEN_SHARE;
-    this.plan = nextPlan(this.sources, this.pooled(), this.branchFraction * events, evenShare);
+    const isExploring = this.statistics.isDeep && this.roundsLeft.length > 1;
+    const fraction = isExploring ? 1 : this.branchFraction;
+    const evenShare = this.roundsLeft.length > 0 && fraction === 1 ? PILOT_EVEN_SHARE : FINAL_EVEN_SHARE;
+    this.plan = nextPlan(this.sources, this.pooled(), fraction * events, evenShare, this.destructive);
     if (
       this.mayReduceBranches &&
       !wasSurvey &&
@@ -203,7 +225,7 @@ export class PilotPlanner {
   private reduceBranches(round: readonly PilotStatistics[], nominalEvents: number, events: number): void {
     const pooled = this.pooled();
     const variances = (plan: BranchPlan) => branchingVariances(this.sources, pooled, plan);
-    const usual = nextPlan(this.sources, pooled, events, FINAL_EVEN_SHARE);
+    const usual = nextPlan(this.sources, pooled, events, FINAL_EVEN_SHARE, this.destructive);
     const fromPlacement: number[] = [];
     for (const { service, variance } of this.harmfulPlacements()) fromPlacement[service] = variance;
     this.branchFraction = bestBranchFraction(

@@ -6,10 +6,9 @@
 import type { Model } from "../../model/model.ts";
 import { STATISTICS_PER_SERVICE } from "../observers/availability.ts";
 import { recoveryTotalCount } from "../observers/recovery-totals.ts";
-import { IN_MAINTENANCE, stratumCount, UNDISTURBED } from "./strata.ts";
+import { IN_MAINTENANCE, type Strata, strataOf, stratumCount, UNDISTURBED } from "./strata.ts";
 
-export interface PilotStatistics {
-  readonly classes: number;
+export interface PilotStatistics extends Strata {
   replications: number;
   /**
    * The number of events in the main simulation. It excludes the copies of the simulation into which
@@ -58,11 +57,11 @@ export interface PilotStatistics {
   readonly squares: readonly Float64Array[];
 }
 
-export function emptyPilotStatistics(services: number, classes: number, recoveryTotals = 0): PilotStatistics {
+export function emptyPilotStatistics(services: number, strata: Strata, recoveryTotals = 0): PilotStatistics {
   const statistics = STATISTICS_PER_SERVICE * services + recoveryTotals;
-  const cells = stratumCount(classes) * classes;
+  const cells = stratumCount(strata) * strata.classes;
   return {
-    classes,
+    ...strata,
     replications: 0,
     nominalEvents: 0,
     events: 0,
@@ -77,7 +76,7 @@ export function emptyPilotStatistics(services: number, classes: number, recovery
 
 /** Returns empty statistics for `model`, whose failures form `classes` classes. */
 export function pilotStatisticsFor(model: Model, classes: number): PilotStatistics {
-  return emptyPilotStatistics(model.services.length, classes, recoveryTotalCount(model));
+  return emptyPilotStatistics(model.services.length, strataOf(model, classes), recoveryTotalCount(model));
 }
 
 /**

@@ -3,11 +3,13 @@
  * sampling. Only sources with known rates are included. The sources in one class are expected to have similar
  * consequences.
  */
+
 import { isNever, mean } from "../../kernel/distributions.ts";
 import { hasHazard } from "../../kernel/hazard.ts";
 import type { Change } from "../../model/changes.ts";
 import { isOnDemand } from "../../model/common-causes.ts";
 import type { Model } from "../../model/model.ts";
+import { recoveryTotalCount } from "../observers/recovery-totals.ts";
 
 export interface SourceClass {
   readonly name: string;
@@ -86,18 +88,23 @@ const SMALL_GROUP_SHARE = 1 / 6;
  * cluster's name with numbers masked, so that "cell-1" and "cell-2" share a group. Hosts in a small, critical
  * set get the suffix " (few)", so that they are sampled separately. A set is critical if it forms a quorum or
  * a service requires it. It is small if it makes up less than `SMALL_GROUP_SHARE` of the cluster, such as 3
- * hosts out of 100.
+ * hosts out of 100. In a model with data, an RTO or an RPO, any set short of the whole cluster is small, and
+ * the hosts that are a primary or a standby get a group of their own.
  */
-function kindsOfHosts({ clusters, hosts, quorums, services }: Model): string[] {
+function kindsOfHosts(model: Model): string[] {
+  const { clusters, hosts, quorums, services, data = [] } = model;
+  const small = recoveryTotalCount(model) > 0 ? 1 : SMALL_GROUP_SHARE;
   const kinds = hosts.map(({ cluster }) => withoutNumbers(clusters[cluster].name));
   const needed = services.flatMap(({ terms }) => terms.map(({ parts }) => parts));
   const few = [...quorums.map(({ members }) => members), ...needed].flatMap((parts) =>
     parts.filter(
       ({ kind, index }) =>
-        kind === "host" && parts.length < SMALL_GROUP_SHARE * clusters[hosts[index].cluster].hosts.length,
+        kind === "host" && parts.length < small * clusters[hosts[index].cluster].hosts.length,
     ),
   );
   for (const host of new Set(few.map(({ index }) => index))) kinds[host] += " (few)";
+  const copies = data.flatMap(({ members }) => members).filter(({ kind }) => kind === "host");
+  for (const host of new Set(copies.map(({ index }) => index))) kinds[host] += " (data)";
   return kinds;
 }
 

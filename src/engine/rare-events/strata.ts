@@ -1,49 +1,69 @@
 /**
- * The stratum (category of system state) in which nothing is failed or in maintenance. Importance sampling
- * injects failures separately in each stratum, because the harm of a failure depends on what else is down.
- * The other strata are: maintenance in progress, one failure in progress (one stratum per kind of failure),
- * and several failures in progress.
+ * Numbers the strata, the categories of system state in which importance sampling injects failures
+ * separately, because the harm of a failure depends on what else is down. The strata are: nothing failed,
+ * maintenance in progress, one failure in progress (one stratum per class of failure), and several failures
+ * in progress.
  */
-export const UNDISTURBED = 0;
-/**
- * The stratum (category of system state for importance sampling) in which nothing is failed, but a host is
- * being drained or maintained.
- */
-export const IN_MAINTENANCE = 1;
-const AFTER_FIRST = 2;
-/**
- * Importance sampling groups system states into strata by the failures in progress. All states with at least
- * this many simultaneous failures share the last stratum.
- */
-const MAX_FAILURES = 4;
+import type { Model } from "../../model/model.ts";
+import { recoveryTotalCount } from "../observers/recovery-totals.ts";
 
-export function stratumCount(classes: number): number {
-  return stratumAfter(MAX_FAILURES, 0, classes) + 1;
+/** The stratum in which nothing is failed or in maintenance. */
+export const UNDISTURBED = 0;
+/** The stratum in which nothing is failed, but a host is being drained or maintained. */
+export const IN_MAINTENANCE = 1;
+/** The first of the strata in which a failure is in progress. */
+export const AFTER_FIRST = 2;
+/** All states with at least this many simultaneous failures count as having this many. */
+const MAX_FAILURES = 4;
+/** The most classes of failure for deep strata, whose statistics grow with the square of that number. */
+const DEEP_CLASSES_MAX = 64;
+
+/** The layout of the strata of one model. */
+export interface Strata {
+  /** The number of failure classes. */
+  readonly classes: number;
+  /**
+   * Whether the strata of several failures also depend on the class of the first. A loss of data can take a
+   * chain of rare failures, which would get hardly any branches in a stratum shared with routine ones.
+   */
+  readonly isDeep?: boolean;
+}
+
+/** Returns the strata of `model`, which are deep if it has data, an RTO or an RPO. */
+export function strataOf(model: Model, classes: number): Strata {
+  return { classes, isDeep: recoveryTotalCount(model) > 0 && classes <= DEEP_CLASSES_MAX };
+}
+
+export function stratumCount(strata: Strata): number {
+  return stratumAfter(MAX_FAILURES, strata.classes - 1, strata) + 1;
 }
 
 /**
- * Converts a stratum number from one model's numbering to another's. A stratum is a system state, such as
- * "healthy" or "one host crash in progress". Each failure class adds one stratum, so models with different
- * classes number their strata differently. `classes` is the number of classes in the target model.
- * `classIndices` gives each class's index there, or -1 if it is missing. Returns undefined if the target
- * model lacks the stratum.
+ * Converts a stratum from the layout `from` to the layout `to` of another model. `classIndices` gives each
+ * class's index in that model, or -1 if it is missing. Returns undefined if that model lacks the stratum.
  */
 export function translateStratum(
   stratum: number,
   classIndices: readonly number[],
-  classes: number,
+  from: Strata,
+  to: Strata,
 ): number | undefined {
-  const first = stratum - AFTER_FIRST;
-  if (first < 0) return stratum;
-  if (first >= classIndices.length) return stratum - classIndices.length + classes;
-  return classIndices[first] < 0 ? undefined : AFTER_FIRST + classIndices[first];
+  if (stratum < AFTER_FIRST) return stratum;
+  const isSeveral = stratum >= AFTER_FIRST + from.classes;
+  if (isSeveral && !from.isDeep !== !to.isDeep) return undefined;
+  if (isSeveral && !from.isDeep) return stratum - from.classes + to.classes;
+  const first = classIndices[firstClassOf(stratum, from)];
+  const failures = 1 + Math.floor((stratum - AFTER_FIRST) / from.classes);
+  return first < 0 ? undefined : stratumAfter(failures, first, to);
 }
 
-/**
- * Returns the number of the stratum (system state) while failures are in progress. `failures` is how many
- * there are, at least 1. With one failure, the stratum depends on its class index, `first`. With several, it
- * depends only on their count. `classes` is the total number of failure classes.
- */
-export function stratumAfter(failures: number, first: number, classes: number): number {
-  return failures === 1 ? AFTER_FIRST + first : AFTER_FIRST + classes + Math.min(failures, MAX_FAILURES) - 2;
+/** Returns the stratum in which `failures` failures are in progress, the first of them of class `first`. */
+export function stratumAfter(failures: number, first: number, { classes, isDeep }: Strata): number {
+  const more = Math.min(failures, MAX_FAILURES) - 1;
+  return AFTER_FIRST + (isDeep || more === 0 ? more * classes + first : classes + more - 1);
+}
+
+/** Returns the class of the first failure in a stratum that has one failure in progress, or is deep. */
+export function firstClassOf(stratum: number, { classes }: Strata): number {
+  return (stratum - AFTER_FIRST) % classes;
 }

@@ -6,7 +6,7 @@
 import { type BranchPath, beginBranchReplay } from "../../engine/rare-events/branch-path.ts";
 import { planForParameterSample } from "../../engine/rare-events/branch-plan.ts";
 import { BranchingSimulation } from "../../engine/rare-events/branching-simulation.ts";
-import { stratumCount } from "../../engine/rare-events/strata.ts";
+import { strataOf, stratumCount } from "../../engine/rare-events/strata.ts";
 import { Simulation, type SimulationOptions } from "../../engine/simulation.ts";
 import type { Model } from "../../model/model.ts";
 import { sourceNames } from "../../model/source-numbers.ts";
@@ -47,7 +47,7 @@ export function samplePathOf(
   // The stored importance-sampling plan has injection rates for each group of similar failures. Another
   // version of the simulator may have formed different groups, which makes the plan unusable.
   const classes = simulation.classes.length;
-  if (sampledPlan.frequencies.length !== stratumCount(classes) * classes) return undefined;
+  if (sampledPlan.frequencies.length !== stratumCount(strataOf(sampled, classes)) * classes) return undefined;
   const branch = simulation.findBranchPath(number, seed, replication, sampledPlan);
   if (branch === undefined) return undefined;
   const names = sourceNames(sampled);

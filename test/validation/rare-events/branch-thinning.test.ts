@@ -25,10 +25,10 @@ provedTest.each([5, 13, 40, 200])(
   "the unavailability is exact when %i second failures are planned during a repair",
   (planned) => {
     const simulation = new BranchingSimulation(model);
-    const frequencies = new Float64Array(stratumCount(1));
+    const frequencies = new Float64Array(stratumCount({ classes: 1 }));
     frequencies[UNDISTURBED] = 20 / model.horizon;
     const weightOfFirst = 2 / MTBF / frequencies[UNDISTURBED];
-    frequencies[stratumAfter(1, 0, 1)] = planned / REPAIR / weightOfFirst;
+    frequencies[stratumAfter(1, 0, { classes: 1 })] = planned / REPAIR / weightOfFirst;
     const plan = { classes: simulation.classes.map(({ name }) => name), frequencies };
     const shares = Array.from({ length: 100 }, (_, replication) => {
       simulation.run(SEED, replication, plan);

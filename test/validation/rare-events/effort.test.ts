@@ -7,7 +7,7 @@ import {
 
 /** Pilot replications of 1,000 events each, whose downtimes have a variance of 5 times their squared mean. */
 const pilot: readonly PilotStatistics[] = [0, 0, 0, 0, 5].map((downtime) => ({
-  ...emptyPilotStatistics(1, 1),
+  ...emptyPilotStatistics(1, { classes: 1 }),
   totals: Float64Array.of(downtime),
 }));
 const VARIANCE = 5;
