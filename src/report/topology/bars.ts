@@ -58,7 +58,7 @@ function place(needed: BarDependency, hosts: ReadonlySet<number>, box: Box): voi
 
 /**
  * Returns the direct and indirect dependencies of `host`, the most indirect first, except those drawn as
- * enclosing boxes.
+ * enclosing boxes or as links between sites.
  */
 function neededBy(
   { hosts, domains, stores }: Model,
@@ -83,7 +83,8 @@ function neededBy(
     }
     const bars =
       need < members.length ? [needed] : members.map((domain) => ({ ...needed, domains: [domain], need: 1 }));
-    found.push(...bars.filter((bar) => bar.domains.some((domain) => !boxes.has(domain))));
+    const needsBar = (domain: number): boolean => !boxes.has(domain) && domains[domain].between === undefined;
+    found.push(...bars.filter((bar) => bar.domains.some(needsBar)));
   };
   for (const requirement of hosts[host].requirements) visit(requirement);
   for (const store of stores) {

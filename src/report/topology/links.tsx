@@ -5,7 +5,7 @@ import type { Bar } from "./boxes.ts";
 import { Part, type PictureView } from "./part.tsx";
 
 export function isLink({ domains }: Model, bar: Bar): boolean {
-  return domains[bar.domains[0]].between !== undefined;
+  return bar.domains.every((domain) => domains[domain].between !== undefined);
 }
 
 /** Each of `links` holds the parallel links between one pair of sites. */

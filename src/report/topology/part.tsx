@@ -61,15 +61,17 @@ export function Part({ view, part, kind, children }: PartProps) {
   ];
   const attributes = { class: classes.filter(Boolean).join(" "), title: plan.names[part] };
   const storageRole = plan.storageRoles.get(part);
+  const role = storageRole && (
+    <small class="role" title={storageRole}>
+      ({storageRole})
+    </small>
+  );
   const content = (
     <>
       <b>{plan.names[part]}</b>{" "}
-      {storageRole !== undefined && (
-        <small class="role" title={storageRole}>
-          {storageRole}
-        </small>
-      )}
+      {kind === "host" && role}
       {children}
+      {kind !== "host" && role}
       {condition !== "up" && <span class="condition">{CONDITION_TEXT[condition]}</span>}
       <Letters view={view} part={part} />
     </>

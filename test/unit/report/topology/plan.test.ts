@@ -53,6 +53,12 @@ test.each([
     "~feed-a ~feed-b 4",
   ],
   ["room: {}, rack: 2", "in: rack", "?room rack-1(2) rack-2(2)"],
+  ["site: 2, link: {between: site, count: 2}", "in: site", "?link-1|link-2 site-1(2) site-2(2)"],
+  [
+    "site: 2, link: {between: site}, array: {in: site-1}",
+    "in: site, needs: array",
+    "=array ?link site-1(2) site-2(2)",
+  ],
 ])("lays out the domains %s with hosts %s", (domains, hosts, expected) => {
   expect(layoutText(site(domains, hosts))).toBe(expected);
 });
