@@ -116,6 +116,8 @@ describe.skipIf(isMissing).each(["run", "comparison", "sweep"] as const)("the re
       expect(charts.length).toBeGreaterThanOrEqual({ run: 4, comparison: 9, sweep: 1 }[kind]);
       for (const drawing of [".picture", ".close-up"])
         expect(await page.locator(`${drawing}:visible`).count()).toBe(RESULTS[kind].length);
+      const boxes = await page.locator(".picture .box:visible").count();
+      expect(await page.locator(".picture .box > .head:visible").count()).toBe(boxes);
       for (const { classes, width, height, leastText } of charts) {
         expect(classes).toEqual([size]);
         expect(width).toBeGreaterThan(250);
