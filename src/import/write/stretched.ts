@@ -16,7 +16,9 @@ type StretchContext = Pick<ClusterWriteContext, "domains" | "sites" | "notes">;
 const SECONDARY_NAME = /secondary|non.?preferred/i;
 const PREFERRED_NAME = /preferred|primary/i;
 
-/** Returns the value of the scenario key `storage` for the `stretched` storage of `cluster`, if it has any. */
+/**
+ * Returns the value of the scenario key `storage` for the `stretched` storage of `cluster`, if it has any.
+ */
 export function stretchedStorage(context: StretchContext, cluster: InventoryCluster): RawMap | undefined {
   if (cluster.stretched === undefined) return undefined;
   const { storage, level, halves, witness } = cluster.stretched;

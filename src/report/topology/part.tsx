@@ -68,8 +68,7 @@ export function Part({ view, part, kind, children }: PartProps) {
   );
   const content = (
     <>
-      <b>{plan.names[part]}</b>{" "}
-      {kind === "host" && role}
+      <b>{plan.names[part]}</b> {kind === "host" && role}
       {children}
       {kind !== "host" && role}
       {condition !== "up" && <span class="condition">{CONDITION_TEXT[condition]}</span>}

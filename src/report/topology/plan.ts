@@ -106,7 +106,9 @@ export function abbreviationsOf({
   }));
 }
 
-/** Returns the component that holds or last held the primary role of `service`, or -1 if it has no primary. */
+/**
+ * Returns the component that holds or last held the primary role of `service`, or -1 if it has no primary.
+ */
 export function primaryOf({ parts }: SitePlan, { hosts }: Moment, service: number): number {
   return hosts[parts.firstService + service];
 }
