@@ -5,7 +5,7 @@
 import { type Disaster, type DisasterModel, disasterModel } from "../model/disasters.ts";
 import { WEEK } from "../model/hours.ts";
 import type { Model } from "../model/model.ts";
-import type { LossyRecovery } from "../model/service-data.ts";
+import type { LossyRecovery, RoleWait } from "../model/service-data.ts";
 import { DAY } from "../text/units.ts";
 import type { Mechanisms } from "./mechanisms/all.ts";
 import type { Context } from "./mechanisms/context.ts";
@@ -47,7 +47,7 @@ export class DisasterTrials {
   private readonly simulation: Simulation;
   private readonly eventOf: DisasterModel["eventOf"];
   private readonly times: DisasterTimes;
-  /** The time for which services are observed after a repair, which covers a failback. */
+  /** The time for which services are observed after a repair, which covers a refill and a failback. */
   private readonly afterRepair: number;
   private watch!: RecoveryWatch;
   private healthy!: SimulationSnapshot;
@@ -62,8 +62,8 @@ export class DisasterTrials {
     const failbacks = (model.data ?? []).map(({ failover }) => failover.failback).filter(Number.isFinite);
     this.eventOf = prepared.eventOf;
     this.times = times;
-    this.afterRepair = DAY + Math.max(0, ...failbacks);
-    const horizon = times.at + WEEK + times.duration + this.afterRepair + RECOVERY_MAX;
+    this.afterRepair = failbacks.length === 0 ? DAY : WEEK + Math.max(...failbacks);
+    const horizon = times.at + WEEK + times.duration + this.afterRepair + RECOVERY_MAX + DAY;
     this.simulation = new Simulation(
       { ...prepared.model, warmUp: times.at, horizon },
       {
@@ -90,22 +90,36 @@ export class DisasterTrials {
 
   /** Simulates a loss from the healthy state, with the disks destroyed if `isDestroyed` is set. */
   lose(disaster: Disaster, isDestroyed: boolean): LossTrial {
-    const { simulation, watch } = this;
+    const { simulation, watch, healthy } = this;
     let processes: number[] = [];
-    let beforeRepair: SimulationSnapshot | undefined;
-    watch.hasFailedOver = false;
-    const trials = this.observe(this.healthy, Math.max(DAY, this.times.duration), (from) => {
+    const fail = (): void => {
+      simulation.restore(healthy);
+      watch.reset();
       processes = this.fail(disaster, isDestroyed);
-      simulation.advance(from + this.times.duration);
-      beforeRepair ??= simulation.snapshot();
-    });
-    const repair = () =>
-      this.observe(beforeRepair ?? this.healthy, this.afterRepair, () =>
-        simulation.intervene(({ failures }) => {
-          for (const process of processes) failures.repairNow(process);
-        }),
-      );
-    return { trials, hasFailedOver: watch.hasFailedOver, repair };
+      simulation.advance(this.now + this.times.duration);
+    };
+    const repair = (): void =>
+      simulation.intervene(({ failures }) => {
+        for (const process of processes) failures.repairNow(process);
+      });
+    watch.hasFailedOver = false;
+    watch.wereRespondersCalled = false;
+    fail();
+    const beforeRepair = simulation.snapshot();
+    const trials = this.observe(Math.max(0, DAY - this.times.duration), fail);
+    const { hasFailedOver, wereRespondersCalled } = watch;
+    const afterRepair = (): RecoveryTrial[] => {
+      simulation.restore(beforeRepair);
+      watch.reset();
+      watch.wereRespondersCalled = wereRespondersCalled;
+      repair();
+      // Responders who came for the loss are still at work, so the repetition without them starts earlier.
+      return this.observe(this.afterRepair, () => {
+        fail();
+        repair();
+      });
+    };
+    return { trials, hasFailedOver, repair: afterRepair };
   }
 
   /** Fails the components of `disaster`, and returns the failure processes that keep them down. */
@@ -118,25 +132,20 @@ export class DisasterTrials {
   }
 
   /**
-   * Applies `action` to the state `start`, and observes the services for `least` seconds and then until all
-   * are up. If responders were called, the trial is repeated without them to show where they matter.
+   * Observes the services for `least` seconds and then until all are up. If responders were called, `repeat`
+   * reaches the present again without them, which shows the services that need them.
    */
-  private observe(start: SimulationSnapshot, least: number, action: (now: number) => void): RecoveryTrial[] {
+  private observe(least: number, repeat: () => void): RecoveryTrial[] {
     const { simulation, watch } = this;
-    const { queue } = simulation.context.engine;
-    simulation.restore(start);
-    watch.reset();
-    const from = queue.now;
-    action(from);
+    const from = this.now;
     simulation.advance(from + least);
-    while (watch.isAnyDown() && queue.now < from + RECOVERY_MAX) simulation.advance(queue.now + DAY);
+    while (watch.isAnyDown() && this.now < from + RECOVERY_MAX) simulation.advance(this.now + DAY);
     const trials = watch.trials();
     const hasRecovered = ({ outage }: RecoveryTrial) => outage > 0 && outage < Infinity;
     if (!watch.wereRespondersCalled || !trials.some(hasRecovered)) return trials;
     const end = Math.max(from + least, watch.lastRecovery);
-    simulation.restore(start);
     watch.withoutResponders(() => {
-      action(from);
+      repeat();
       simulation.advance(end);
     });
     return trials.map((trial, service) =>
@@ -144,6 +153,10 @@ export class DisasterTrials {
         ? { ...trial, needsPeople: true }
         : trial,
     );
+  }
+
+  private get now(): number {
+    return this.simulation.context.engine.queue.now;
   }
 }
 
@@ -159,7 +172,10 @@ class RecoveryWatch extends Listener {
   private readonly downSince: Float64Array;
   private readonly longest: Float64Array;
   private readonly dataLoss: Float64Array;
-  private readonly isRestored: Uint8Array;
+  /** For each service, 1 if it was down for manual work that does not wait for responders. */
+  private readonly isManual: Uint8Array;
+  /** The time at which people last began a planned move of a primary role, in seconds. */
+  private switchedAt = Number.NaN;
   private areRespondersAbsent = false;
 
   constructor(context: Context, mechanisms: Mechanisms) {
@@ -170,7 +186,7 @@ class RecoveryWatch extends Listener {
     this.downSince = new Float64Array(length);
     this.longest = new Float64Array(length);
     this.dataLoss = new Float64Array(length);
-    this.isRestored = new Uint8Array(length);
+    this.isManual = new Uint8Array(length);
     // Every manual task asks `workFrom` for its start, so wrapping that method covers all mechanisms.
     const { responders } = mechanisms;
     const workFrom = responders.workFrom.bind(responders);
@@ -184,9 +200,9 @@ class RecoveryWatch extends Listener {
     const { now } = this.context.engine.queue;
     for (const service of this.downSince.keys())
       this.downSince[service] = this.mechanisms.services.isUp(service) ? Number.NaN : now;
-    for (const values of [this.longest, this.dataLoss, this.isRestored]) values.fill(0);
-    this.wereRespondersCalled = false;
+    for (const values of [this.longest, this.dataLoss, this.isManual]) values.fill(0);
     this.lastRecovery = now;
+    this.switchedAt = Number.NaN;
   }
 
   withoutResponders(action: () => void): void {
@@ -203,7 +219,7 @@ class RecoveryWatch extends Listener {
     return Array.from(this.downSince, (since, service) => ({
       outage: Number.isNaN(since) ? this.longest[service] : Infinity,
       dataLoss: this.dataLoss[service],
-      needsPeople: Number.isNaN(since) && this.isRestored[service] === 1,
+      needsPeople: Number.isNaN(since) && this.isManual[service] === 1,
     }));
   }
 
@@ -214,8 +230,14 @@ class RecoveryWatch extends Listener {
     if (up) {
       this.longest[service] = Math.max(this.longest[service], now - this.downSince[service]);
       this.lastRecovery = now;
-    }
+    } else if (now === this.switchedAt) this.isManual[service] = 1;
     this.downSince[service] = up ? Number.NaN : now;
+  }
+
+  override roleWaiting(service: number, wait: RoleWait): void {
+    const { model, engine } = this.context;
+    if (wait === "switchover" && !model.data?.find((data) => data.service === service)?.failover.isAutomatic)
+      this.switchedAt = engine.queue.now;
   }
 
   override roleHeld(_service: number, _primary: number, isNew: boolean): void {
@@ -225,6 +247,6 @@ class RecoveryWatch extends Listener {
   override writesLost(service: number, seconds: number, recovery: LossyRecovery): void {
     this.dataLoss[service] = Math.max(this.dataLoss[service], seconds);
     // A restore from backup is manual work, even where its duration includes the response.
-    if (recovery === "restore") this.isRestored[service] = 1;
+    if (recovery === "restore") this.isManual[service] = 1;
   }
 }

@@ -202,9 +202,12 @@ provedTest("prints the disaster-recovery table first, within 80 columns", async 
   const { stdout, code } = await quorate(["contingency", "sites.yaml", "-q", "--size", "1"], inFolder());
   expect(code).toBe(0);
   expect(stdout.indexOf("Disaster recovery")).toBeLessThan(stdout.indexOf("Tested failures"));
-  expect(stdout).toMatch(/site-1 is down\n +orders +100 % +50 s +2 s +no +RPO\n/);
-  expect(stdout).toMatch(/site-2 is down\n +reports +100 % +until repaired +to repair +RTO\n/);
+  expect(stdout).toMatch(/site-1 is down\n +orders +100 % +50 s +2 s +no\n/);
+  expect(stdout).toMatch(/site-2 is down\n +reports +100 % +never +to repair\n/);
   expect(stdout).toMatch(/site-2 returns after 24 h\n +reports +100 % +5 min +no\n/);
+  expect(stdout).toContain("! orders can exceed its RPO of 1 s if site-1 is down");
+  expect(stdout).toContain("! reports can exceed its RTO of 1 h if site-2 is down.");
+  expect(stdout).not.toContain("orders can exceed its RTO");
   expect(stdout.split("\n").filter((line) => line.length > 80)).toEqual([]);
 });
 

@@ -94,11 +94,10 @@ function figuresOf(
 ): Omit<Recovery, "loss" | "kind" | "case" | "service"> {
   const shareOf = (test: (trial: RecoveryTrial) => boolean) => trials.filter(test).length / trials.length;
   const positive = (values: number[]) => values.filter((value) => value > TOLERANCE).sort((a, b) => a - b);
-  // Of several objectives of one kind, the strictest counts.
   const above = (values: readonly number[], kind: RecoveryObjective["kind"]) => {
-    const limits = (service.recovery ?? []).flatMap((each) => (each.kind === kind ? each.limit : []));
-    const breaches = values.filter((value) => value > Math.min(...limits) + TOLERANCE);
-    return limits.length === 0 ? Number.NaN : breaches.length / trials.length;
+    const limit = strictestLimit(service, kind);
+    const breaches = values.filter((value) => value > limit + TOLERANCE);
+    return limit === Infinity ? Number.NaN : breaches.length / trials.length;
   };
   // The upper median is always an observed value, so it is defined if half of the outages do not end.
   const median = (sorted: readonly number[]) => sorted[sorted.length >> 1] ?? 0;
@@ -118,4 +117,9 @@ function figuresOf(
     rto_breach_share: above(outages, "rto"),
     rpo_breach_share: ofData(above(losses, "rpo")),
   };
+}
+
+/** Returns the lowest RTO or RPO of a service in seconds, or Infinity if it has none. */
+export function strictestLimit({ recovery = [] }: Service, kind: RecoveryObjective["kind"]): number {
+  return Math.min(...recovery.flatMap((each) => (each.kind === kind ? each.limit : [])));
 }

@@ -1,11 +1,12 @@
 /** The disaster-recovery table of `quorate contingency`, with a group of rows for each loss. */
-import type { Recovery, RecoveryTable } from "../../analysis/contingency/recoveries.ts";
+import { type Recovery, type RecoveryTable, strictestLimit } from "../../analysis/contingency/recoveries.ts";
 import { RECOVERY_MAX } from "../../engine/disaster-trials.ts";
 import type { ContingencyTimes } from "../../model/contingency.ts";
 import type { DisasterCase } from "../../model/disasters.ts";
 import type { Service } from "../../model/services.ts";
 import { formatDuration, formatWholePercent, pluralize } from "../../text/format/format.ts";
 import { grouped } from "../../text/format/grouped.ts";
+import { formatRecoveryLimit } from "../../text/format/objective.ts";
 import { rough, TIME } from "../../text/format/rough.ts";
 import {
   type Blocks,
@@ -15,13 +16,19 @@ import {
   type RowGroup,
   section,
   text,
+  warn,
 } from "../document/document.ts";
 
 /** The case from which each other case must differ to be shown. */
 const COMPARED_WITH: Partial<Record<DisasterCase, DisasterCase>> = {
+  "failed-failover": "down",
   destroyed: "down",
   rebuilt: "returned",
 };
+
+/** The factor by which two times must differ to count as different, which is more than sampling explains. */
+const DISTINCT_RATIO = 1.25;
+const LOSSES_NAMED_MAX = 4;
 
 export function recoverySection(table: RecoveryTable, times: ContingencyTimes): Blocks {
   const { rows, services } = table;
@@ -39,8 +46,8 @@ export function recoverySection(table: RecoveryTable, times: ContingencyTimes): 
         ["recovery time (worst)", recoveryCell],
         ["data lost (worst)", dataLossCell],
         ["people needed", peopleCell],
-        ["exceeds", breachCell],
       ]),
+      text(...breachesIn(table, times.duration).map(warn)),
       text(...notesOn(table, shown, times).map(quiet)),
     )
   );
@@ -54,11 +61,9 @@ function groupsOf(
 ): RowGroup<Recovery>[] {
   const byCase = new Map(grouped(rows, (row) => row.case));
   return [...byCase].map(([each, all]) => {
-    const others = byCase.get(COMPARED_WITH[each] ?? each) ?? all;
-    const listed = all.filter((row, i) => {
-      if (each === "failed-failover") return row.people_share > 0;
-      return isAffected(row) && (others === all || differ(row, others[i]));
-    });
+    const base = COMPARED_WITH[each];
+    const others = new Map((base && byCase.get(base))?.map((row) => [row.service, row]));
+    const listed = all.filter((row) => isAffected(row) && isWorse(row, others.get(row.service)));
     const spared = each === "down" ? all.filter((row) => !isAffected(row)) : [];
     return {
       title: titleOf(all[0], duration),
@@ -71,7 +76,7 @@ function titleOf({ loss, case: each }: Recovery, duration: number): string {
   const [is, returns] = loss.includes(" + ") ? ["are", "return"] : ["is", "returns"];
   return {
     down: `${loss} ${is} down`,
-    "failed-failover": `${loss} ${is} down, and the failover fails`,
+    "failed-failover": `${loss} ${is} down and the failover fails`,
     returned: `${loss} ${returns} after ${formatDuration(duration)}`,
     destroyed: `${loss} ${is} destroyed`,
     rebuilt: `${loss} ${returns} without data after ${formatDuration(duration)}`,
@@ -82,23 +87,31 @@ function isAffected({ outage_share, data_loss_share }: Recovery): boolean {
   return outage_share > 0 || data_loss_share > 0;
 }
 
-/** Returns whether two rows would look different. */
-function differ(a: Recovery, b: Recovery): boolean {
-  const [first, second] = [a, b].map((row) =>
-    JSON.stringify([recoveryCell(row), dataLossCell(row), peopleCell(row), breachCell(row)]),
+/** Returns whether `row` is clearly worse than the row `base` of another case, if there is one. */
+function isWorse(row: Recovery, base: Recovery | undefined): boolean {
+  if (base === undefined) return true;
+  const times = ["recovery_median_s", "recovery_max_s", "data_loss_median_s", "data_loss_max_s"] as const;
+  const shares = ["people_share", "rto_breach_share", "rpo_breach_share"] as const;
+  return (
+    times.some((key) => row[key] > base[key] * DISTINCT_RATIO) ||
+    shares.some((key) => row[key] > 0 && base[key] === 0)
   );
-  return first !== second;
 }
 
-/** Replaces the rows of each set of identical services by that of its worst member. */
+/** Replaces the rows of each set of identical services by one row with the worst value of each figure. */
 function worstOfSets(rows: readonly Recovery[], services: readonly Service[]): Recovery[] {
   const setOf = new Map(services.map(({ name, oneOf = name }) => [name, oneOf]));
-  return grouped(rows, ({ service }) => setOf.get(service)).map(([set, members]) => {
-    const worst = members.reduce((a, b) =>
-      (b.recovery_max_s - a.recovery_max_s || b.data_loss_max_s - a.data_loss_max_s) > 0 ? b : a,
+  const worseOf = (a: Recovery, b: Recovery): Recovery => {
+    const higher = Object.entries(b).filter(
+      ([key, value]) => typeof value === "number" && value > Number(a[key as keyof Recovery]),
     );
-    return members.length === 1 ? worst : { ...worst, service: `${set} (worst of ${members.length})` };
-  });
+    return { ...a, ...Object.fromEntries(higher) };
+  };
+  return grouped(rows, ({ service }) => setOf.get(service)).map(([set, members]) =>
+    members.length === 1
+      ? members[0]
+      : { ...members.reduce(worseOf), service: `${set} (worst of ${members.length})` },
+  );
 }
 
 /** Returns one row for all the services that a loss does not affect. */
@@ -120,21 +133,24 @@ function typicalAndWorst(typical: string, worst: string): Cell {
 function recoveryCell(row: Recovery): Cell | undefined {
   const { outage_share, unrecovered_share, recovery_median_s, recovery_max_s } = row;
   if (outage_share === 0) return undefined;
-  const endless = isAfterRepair(row) ? `over ${formatDuration(RECOVERY_MAX)}` : "until repaired";
+  const endless = isAfterRepair(row) ? `over ${formatDuration(RECOVERY_MAX)}` : "never";
   const time = (seconds: number) => (seconds === Infinity ? endless : rough(seconds, TIME));
   const cell = typicalAndWorst(time(recovery_median_s), time(recovery_max_s));
-  return unrecovered_share > 0 ? { ...cell, tone: "bad" } : cell;
+  return unrecovered_share > 0 || row.rto_breach_share > 0 ? { ...cell, tone: "bad" } : cell;
 }
 
 function isAfterRepair(row: Recovery): boolean {
   return row.case === "returned" || row.case === "rebuilt";
 }
 
-function dataLossCell({ data_loss_share, data_loss_median_s, data_loss_max_s }: Recovery): Cell | undefined {
-  if (Number.isNaN(data_loss_share)) return undefined;
+function dataLossCell(row: Recovery): Cell | undefined {
+  const { data_loss_share, data_loss_median_s, data_loss_max_s, rpo_breach_share } = row;
+  // The data that the loss itself costs is in its own row, which "none" would seem to contradict.
+  if (Number.isNaN(data_loss_share) || (data_loss_share === 0 && isAfterRepair(row))) return undefined;
   const time = (seconds: number) =>
     seconds === 0 ? "none" : seconds === Infinity ? "all" : rough(seconds, TIME);
-  return typicalAndWorst(time(data_loss_median_s), time(data_loss_max_s));
+  const cell = typicalAndWorst(time(data_loss_median_s), time(data_loss_max_s));
+  return rpo_breach_share > 0 ? { ...cell, tone: "bad" } : cell;
 }
 
 function peopleCell(row: Recovery): string | undefined {
@@ -147,9 +163,27 @@ function peopleCell(row: Recovery): string | undefined {
   return isAlways ? "yes" : "at times";
 }
 
-function breachCell({ rto_breach_share, rpo_breach_share }: Recovery): Cell | undefined {
-  const breached = [...(rto_breach_share > 0 ? ["RTO"] : []), ...(rpo_breach_share > 0 ? ["RPO"] : [])];
-  return breached.length === 0 ? undefined : { estimate: breached.join(", "), interval: "", tone: "bad" };
+/** Returns a sentence for each RTO and RPO that any replication exceeds, with the mildest case of each loss. */
+function breachesIn({ rows, services }: RecoveryTable, duration: number): string[] {
+  const rowsOf = new Map(grouped(rows, ({ service }) => service));
+  return grouped(services, ({ name, oneOf = name }) => oneOf).flatMap(([name, members]) =>
+    (["rto", "rpo"] as const).flatMap((kind) => {
+      const breaches = members
+        .flatMap((member) => rowsOf.get(member.name) ?? [])
+        .filter((row) => row[`${kind}_breach_share`] > 0);
+      if (breaches.length === 0) return [];
+      const limit = formatRecoveryLimit(strictestLimit(members[0], kind));
+      const events = grouped(breaches, ({ loss }) => loss).map(([, [first]]) => titleOf(first, duration));
+      return `${name} can exceed its ${kind.toUpperCase()} of ${limit} if ${anyOf(events)}.`;
+    }),
+  );
+}
+
+function anyOf(events: readonly string[]): string {
+  const named = events.slice(0, LOSSES_NAMED_MAX);
+  if (events.length > named.length)
+    return `${named.join(", ")}, and after ${pluralize(events.length - named.length, "other loss", "other losses")}`;
+  return named.length === 1 ? named[0] : `${named.slice(0, -1).join(", ")} or ${named.at(-1)}`;
 }
 
 function notesOn(
@@ -161,8 +195,10 @@ function notesOn(
   const hasData = services.filter((service) => service.hasData).length;
   return [
     `Each loss was simulated in ${pluralize(replications, "replication")}, ${when}. Times are the median of the replications with an outage or data loss, with the worst in parentheses.`,
+    shown.some((row) => row.unrecovered_share > 0 && !isAfterRepair(row)) &&
+      '"never" means that the service does not recover without a repair.',
     shown.some((row) => row.case !== "down") &&
-      "The other cases of a loss list only what changes. After a return, times count from the return.",
+      "The other cases of a loss list only what gets worse. After a return, times count from the return.",
     hasData < services.length &&
       "Data loss is simulated only for services that depend on a primary, a backup or asynchronous replication.",
   ].filter((note) => note !== false);

@@ -1,12 +1,16 @@
 /** The disaster-recovery table of small scenarios whose recovery times follow from their settings. */
+import picocolors from "picocolors";
 import { describe, expect, test } from "vitest";
 import { type Recovery, summarizeRecoveries } from "../../../../src/analysis/contingency/recoveries.ts";
 import { contingencyModel } from "../../../../src/model/contingency.ts";
 import { type DisasterCase, disastersOf } from "../../../../src/model/disasters.ts";
 import type { Model } from "../../../../src/model/model.ts";
+import { renderTerminal } from "../../../../src/report/document/terminal.ts";
+import { recoverySection } from "../../../../src/report/views/recoveries.ts";
 import { DAY, HOUR } from "../../../../src/text/units.ts";
 import { type RecoverySetup, RecoverySimulator } from "../../../../workers/recovery-task.ts";
 import { type Fragment, modelOf, vms, vsphere } from "../../../behaviour/timelines/scenario-builders.ts";
+import { provedTest } from "../../../support/cases.ts";
 
 const MINUTE = 60;
 /** The seconds from a host failure until its VMs run elsewhere: 28 s to detect and prepare, and 60 s to boot. */
@@ -64,6 +68,17 @@ describe("the loss of a site", () => {
     });
     expect(row("site-1", "returned").recovery_max_s).toBeCloseTo(10 * MINUTE, 3);
     expect(row("site-2").rto_breach_share).toBe(0);
+  });
+
+  test("needs people after the return if they must reset guests that hung meanwhile", () => {
+    const more = { domains: { site: { count: 2 }, array: { in: "site-2" } } };
+    const returned = (diskTimeout: string) =>
+      tableOf(twoSites({ storage: "array", policies: { recovery: { diskTimeout } } }, more)).row(
+        "array",
+        "returned",
+      );
+    expect(returned("3m")).toMatchObject({ outage_share: 1, people_share: 1 });
+    expect(returned("never").people_share).toBe(0);
   });
 
   test("has no table with a single site, or with racks only", () => {
@@ -173,9 +188,12 @@ describe("a primary with a standby in the other site", () => {
   test("shows the switchover of a failback after the return", () => {
     const { row } = database({ failover: { failback: "3d", switchover: "10s" } });
     expect(row("site-1", "returned").recovery_max_s).toBeCloseTo(10, 3);
+    expect(row("site-1", "returned").people_share).toBe(0);
+    const manual = database({ failover: { failback: "3d", by: "people" } });
+    expect(manual.row("site-1", "returned").people_share).toBe(1);
   });
 
-  test("loses half an interval of periodic replication in the median, and up to a whole one", () => {
+  provedTest("loses half an interval of periodic replication in the median, and up to a whole one", () => {
     const { row } = database({ replication: { every: "1h" } }, 40, { isSpread: true });
     // The median of 40 uniform values has a standard error of 0.08 intervals.
     expect(Math.abs(row("site-1").data_loss_median_s / HOUR - 0.5)).toBeLessThan(0.2);
@@ -192,4 +210,32 @@ test("a service with only a backup loses data only if its site is destroyed", ()
   expect(row("site-1", "destroyed").data_loss_max_s).toBeLessThanOrEqual(6 * HOUR);
   expect(row("site-1", "rebuilt").recovery_max_s).toBeGreaterThanOrEqual(2 * HOUR);
   expect(row("site-1", "rebuilt").people_share).toBe(1);
+});
+
+describe("the printed table", () => {
+  const printed = (model: Model) => {
+    const blocks = [recoverySection(tableOf(model).table, { at: HOUR, apart: 0, duration: DAY })];
+    return renderTerminal({ title: "Test", blocks }, { width: 80, colors: picocolors.createColors(false) });
+  };
+  const primary = { primary: ["esx-01", "esx-03"], replication: "synchronous" };
+
+  test("lists a further case only if it is worse, and names the case that exceeds an objective", () => {
+    const app = {
+      ...primary,
+      failover: { takes: "50s", fails: "1%", repair: "30m" },
+      objective: { rto: "5m" },
+    };
+    const output = printed(twoSites({ instances: undefined }, { services: { app } }));
+    expect(output).toMatch(/site-1 is down\n +app +100 % +50 s +none +no\n/);
+    expect(output).toMatch(/site-1 is down and the failover fails\n +app +100 % .* yes\n/);
+    expect(output).not.toMatch(/destroyed|returns/);
+    expect(output).toContain("app can exceed its RTO of 5 min if site-1 is down and the failover fails");
+  });
+
+  test("has one row for identical services, and one for all that a loss spares", () => {
+    const services = { shop: { count: 3, ...primary, failover: { takes: "50s" } } };
+    const output = printed(twoSites({ instances: undefined }, { services }));
+    expect(output).toMatch(/site-1 is down\n +shop \(worst of 3\) +100 % +50 s/);
+    expect(output).toMatch(/site-2 is down\n +all services +none/);
+  });
 });
