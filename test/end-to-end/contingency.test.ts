@@ -206,7 +206,7 @@ provedTest("prints the disaster-recovery table first, within 80 columns", async 
   expect(stdout).toMatch(/site-2 is down\n +reports +100 % +never +to repair\n/);
   expect(stdout).toMatch(/site-2 returns after 24 h\n +reports +100 % +5 min +no\n/);
   expect(stdout).toContain("! orders can exceed its RPO of 1 s if site-1 is down");
-  expect(stdout).toContain("! reports can exceed its RTO of 1 h if site-2 is down.");
+  expect(stdout).toContain("! reports can exceed its RTO of 1 h if site-2 is down or link is down.");
   expect(stdout).not.toContain("orders can exceed its RTO");
   expect(stdout.split("\n").filter((line) => line.length > 80)).toEqual([]);
 });

@@ -163,7 +163,7 @@ function peopleCell(row: Recovery): string | undefined {
   return isAlways ? "yes" : "at times";
 }
 
-/** Returns a sentence for each RTO and RPO that any replication exceeds, with the mildest case of each loss. */
+/** Returns a sentence for each RTO and RPO that a replication exceeds, with the first case of each loss. */
 function breachesIn({ rows, services }: RecoveryTable, duration: number): string[] {
   const rowsOf = new Map(grouped(rows, ({ service }) => service));
   return grouped(services, ({ name, oneOf = name }) => oneOf).flatMap(([name, members]) =>

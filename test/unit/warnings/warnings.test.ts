@@ -156,7 +156,7 @@ test("a quorum of two members gets a warning, unlike a quorum of one or three", 
 test("a stretched cluster gets a warning if its replicas are separated only by the default of one per host", () => {
   const stretched = (storage: string, hosts = "n: {count: 4, SIZE, in: site}") =>
     warningsIn(
-      site("vsphere", hosts, 2, "site: {count: 2}, office: {}").replace(
+      site("vsphere", hosts, 2, "site: {count: 2}, link: {between: site}, office: {}").replace(
         "    hosts:",
         `    storage: {vsan: {${storage}}}\n    hosts:`,
       ),
