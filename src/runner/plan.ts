@@ -5,6 +5,7 @@ import { Exceedances } from "../metrics/accumulators/exceedances.ts";
 import { type RunAccumulator, summarizeModel } from "../metrics/accumulators/run-accumulator.ts";
 import { unseenOverloadShare } from "../metrics/definitions/service/degraded.ts";
 import {
+  exceedanceChance,
   REPLICATIONS_WITH_EVENTS_MIN,
   replicationsExceeding,
   replicationsToConfirm,
@@ -82,7 +83,7 @@ export function withDegradedSlos(plan: Plan, { model, services }: RunAccumulator
 }
 
 /** The factor by which a run of the default size may exceed its limit on effort to confirm an RTO or RPO. */
-const CONFIRMATION_EFFORT = 3;
+const CONFIRMATION_EFFORT = 10;
 
 /**
  * The bound that a run of the default size seeks for the annual chance of a data loss that it did not see.
@@ -93,13 +94,20 @@ const UNSEEN_LOSS_CHANCE = 0.01;
  * Extends a run of the default size until it can confirm each RTO and RPO that was hardly ever breached, and
  * has a useful bound for each service that hardly ever lost data.
  */
-export function withRecoverySlos(plan: Plan, { services }: RunAccumulator, confidence: number): Plan {
+export function withRecoverySlos(
+  plan: Plan,
+  { services, uncertainty }: RunAccumulator,
+  confidence: number,
+): Plan {
   const { goal, step = 1 } = plan;
   if (goal === undefined || !isDefaultGoal(goal)) return plan;
   const most = Math.min(CONFIRMATION_EFFORT * goal.maximum, DEFAULT_PRECISION_GOAL.maximum);
   const needs = services.flatMap(({ recovery }) =>
     recovery
-      .filter(({ breaches }) => replicationsExceeding(breaches) < REPLICATIONS_WITH_EVENTS_MIN)
+      .filter(({ slo, breaches }) => {
+        if (replicationsExceeding(breaches) >= REPLICATIONS_WITH_EVENTS_MIN) return false;
+        return exceedanceChance(breaches, { confidence, uncertainty }).lower <= 1 - slo.years;
+      })
       .map(({ slo, breaches }) => step * Math.ceil(needToConfirm(slo, breaches, confidence) / step))
       .filter((need) => need <= most),
   );

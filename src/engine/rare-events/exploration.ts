@@ -6,7 +6,15 @@ import type { Model } from "../../model/model.ts";
 import { SourceNumbers } from "../../model/source-numbers.ts";
 import type { PilotStatistics } from "./pilot-statistics.ts";
 import type { SourceClass } from "./source-classes.ts";
-import { AFTER_FIRST, firstClassOf, IN_MAINTENANCE, type Strata } from "./strata.ts";
+import {
+  AFTER_FIRST,
+  failuresIn,
+  firstClassOf,
+  IN_MAINTENANCE,
+  type Strata,
+  stratumAfter,
+  stratumCount,
+} from "./strata.ts";
 
 /**
  * Importance sampling spreads part of its effort evenly over all kinds of failure and system states. That
@@ -15,8 +23,11 @@ import { AFTER_FIRST, firstClassOf, IN_MAINTENANCE, type Strata } from "./strata
  */
 export const MAX_OVERSAMPLING = 1e6;
 
-/** The share of the exploration that goes to chains of failures that can each destroy disks. */
-const DESTRUCTIVE_SHARE = 0.5;
+/**
+ * The fewest branches per replication with which a cell is explored beyond `MAX_OVERSAMPLING`. With fewer,
+ * the pilot cannot measure the states that follow, and the run would start bursts of branches in them.
+ */
+const BRANCHES_MIN = 0.5;
 
 /** The cells of a plan. A cell pairs a stratum with a class of failures. */
 interface PlanCells {
@@ -41,28 +52,28 @@ export function destructiveClasses(model: Model, sources: readonly SourceClass[]
   return sources.map(({ members }) => members.some(isDestructive));
 }
 
-/** Adds to the `branches` of each cell of deep strata its share of `events`, the budget for exploration. */
-export function withExploration(
-  branches: Float64Array,
-  { strata, expected, cost, destructive }: PlanCells,
-  events: number,
-): Float64Array {
+/**
+ * Adds to the `branches` of each cell of deep strata its share of `events`, the budget for exploration. A
+ * third of it is spread as in shallow strata, a third over single cells, and a third over the cells of chains
+ * in which each failure can destroy disks.
+ */
+export function withExploration(branches: Float64Array, cells: PlanCells, events: number): Float64Array {
+  const { strata, expected, cost, destructive } = cells;
   const { classes } = strata;
   const stratumOf = (cell: number): number => Math.floor(cell / classes);
   const open = [...expected.keys()].filter((cell) => expected[cell] > 0);
   const isInChain = (cell: number): boolean =>
     destructive[cell % classes] &&
     (stratumOf(cell) < AFTER_FIRST || destructive[firstClassOf(stratumOf(cell), strata)]);
-  const inChains = open.filter(isInChain).length;
-  const forChains = inChains > 0 ? DESTRUCTIVE_SHARE * events : 0;
-  const extra = new Float64Array(branches.length);
+  const extra = pooledShares(cells, events / 3);
+  for (const chosen of [open, open.filter(isInChain)].map((all) => affordable(all, cells, events / 3))) {
+    const each = events / 3 / chosen.reduce((sum, cell) => sum + cost[cell], 0);
+    for (const cell of chosen) extra[cell] += each;
+  }
   /** For each class, the cell in which most of its failures occur. */
   const usual: (number | undefined)[] = [];
-  for (const cell of open) {
-    const share = (events - forChains) / open.length + (isInChain(cell) ? forChains / inChains : 0);
-    extra[cell] = share / cost[cell];
+  for (const cell of open)
     if (expected[cell] >= expected[usual[cell % classes] ?? cell]) usual[cell % classes] = cell;
-  }
   // A burst needs a path of high weight, and only branches of low weight follow a failure that is injected.
   const mayBurst = (stratum: number): boolean => {
     if (stratum < AFTER_FIRST) return stratum === IN_MAINTENANCE;
@@ -75,11 +86,49 @@ export function withExploration(
   });
 }
 
-/** Returns whether the pilot has reached a deep stratum in which it has not injected any failure yet. */
-export function hasUnexploredStratum({ classes, isDeep, exposure, branches }: PilotStatistics): boolean {
-  const isUsed = (cells: Float64Array, first: number): boolean =>
-    cells.subarray(first, first + classes).some((amount) => amount > 0);
-  for (let first = AFTER_FIRST * classes; isDeep && first < exposure.length; first += classes)
-    if (isUsed(exposure, first) && !isUsed(branches, first)) return true;
+/** Spreads `events` evenly over the cells of shallow strata, and returns the branches of each deep cell. */
+function pooledShares({ strata, expected, cost }: PlanCells, events: number): Float64Array {
+  const { classes } = strata;
+  const pooledCellOf = (cell: number): number => {
+    const stratum = Math.floor(cell / classes);
+    if (stratum < AFTER_FIRST) return cell;
+    const pooled = stratumAfter(failuresIn(stratum, strata), firstClassOf(stratum, strata), { classes });
+    return pooled * classes + (cell % classes);
+  };
+  const pooled = new Float64Array(stratumCount({ classes }) * classes);
+  expected.forEach((failures, cell) => {
+    pooled[pooledCellOf(cell)] += failures;
+  });
+  return expected.map((failures, cell) => {
+    if (failures === 0) return 0;
+    return (
+      failures * Math.min(events / pooled.length / cost[cell] / pooled[pooledCellOf(cell)], MAX_OVERSAMPLING)
+    );
+  });
+}
+
+/** Returns those of `candidates` up to the most simultaneous failures that `events` suffice to explore. */
+function affordable(candidates: readonly number[], { strata, cost }: PlanCells, events: number): number[] {
+  const depthOf = (cell: number): number => failuresIn(Math.floor(cell / strata.classes), strata);
+  let chosen = candidates.filter((cell) => depthOf(cell) === 0);
+  for (let depth = 1; chosen.length < candidates.length; depth++) {
+    const deeper = candidates.filter((cell) => depthOf(cell) <= depth);
+    if (BRANCHES_MIN * deeper.reduce((sum, cell) => sum + cost[cell], 0) > events) break;
+    chosen = deeper;
+  }
+  return chosen;
+}
+
+/**
+ * Returns whether the `frequencies` of a plan explore a stratum in which the pilot has injected nothing yet.
+ */
+export function exploresNewStratum(pilot: PilotStatistics, frequencies: Float64Array): boolean {
+  const { classes, exposure, branches, replications } = pilot;
+  for (let first = AFTER_FIRST * classes; first < exposure.length; first += classes) {
+    const isNew = branches.subarray(first, first + classes).every((count) => count === 0);
+    const isPlanned = (seconds: number, i: number): boolean =>
+      seconds * frequencies[first + i] >= BRANCHES_MIN * replications;
+    if (isNew && exposure.subarray(first, first + classes).some(isPlanned)) return true;
+  }
   return false;
 }

@@ -15,7 +15,7 @@ import {
   relativeEventCost,
   scalePlan,
 } from "./branch-plan.ts";
-import { destructiveClasses, hasUnexploredStratum } from "./exploration.ts";
+import { destructiveClasses, exploresNewStratum } from "./exploration.ts";
 import {
   addPilotStatistics,
   isMostlyBroken,
@@ -34,7 +34,7 @@ const ROUNDS: readonly number[] = [2, 4, 12];
 
 /**
  * Configures the extra rounds of a model with deep strata. Each round reaches one more simultaneous failure,
- * so they continue, up to `rounds`, until every stratum that was reached has had failures injected.
+ * so they continue, up to `rounds`, until the budget reaches no new stratum.
  */
 const EXPLORATION = { replications: 3, rounds: 4 };
 
@@ -153,24 +153,21 @@ export class PilotPlanner {
     for (const pilot of round) addPilotStatistics(this.statistics, pilot);
     const wasSurvey = this.roundsLeft[0] === SURVEY.replications;
     this.roundsLeft = this.roundsLeft.slice(1);
-    if (
-      this.roundsLeft.length === 1 &&
-      !wasSurvey &&
-      this.explorationsLeft > 0 &&
-      hasUnexploredStratum(this.statistics)
-    ) {
-      this.explorationsLeft--;
-      this.roundsLeft = [EXPLORATION.replications, ...this.roundsLeft];
-    }
     const nominalEvents =
       this.statistics.nominalEvents / this.statistics.replications + overheadInEvents(this.model);
     const events = Math.max(MIN_BRANCH_EVENTS / relativeEventCost(this.model), nominalEvents);
+    if (!wasSurvey && this.roundsLeft.length === 1 && this.addExploration(events)) return;
     if (this.mayReduceBranches && (wasSurvey || this.roundsLeft.length === 0))
       this.reduceBranches(round, nominalEvents, events);
-    const isExploring = this.statistics.isDeep && this.roundsLeft.length > 1;
-    const fraction = isExploring ? 1 : this.branchFraction;
-    const evenShare = this.roundsLeft.length > 0 && fraction === 1 ? PILOT_EVEN_SHARE : FINAL_EVEN_SHARE;
-    this.plan = nextPlan(this.sources, this.pooled(), fraction * events, evenShare, this.destructive);
+    const evenShare =
+      this.roundsLeft.length > 0 && this.branchFraction === 1 ? PILOT_EVEN_SHARE : FINAL_EVEN_SHARE;
+    this.plan = nextPlan(
+      this.sources,
+      this.pooled(),
+      this.branchFraction * events,
+      evenShare,
+      this.destructive,
+    );
     if (
       this.mayReduceBranches &&
       !wasSurvey &&
@@ -180,6 +177,18 @@ export class PilotPlanner {
       this.roundsLeft = [SURVEY.replications, ...this.roundsLeft];
       this.plan = scalePlan(this.plan, SURVEY.fraction);
     }
+  }
+
+  /** Plans an extra round with `events` for its branches if that would explore a new deep stratum. */
+  private addExploration(events: number): boolean {
+    if (!this.statistics.isDeep || this.explorationsLeft === 0) return false;
+    const pooled = this.pooled();
+    const plan = nextPlan(this.sources, pooled, events, PILOT_EVEN_SHARE, this.destructive);
+    if (!exploresNewStratum(pooled, plan.frequencies)) return false;
+    this.plan = plan;
+    this.explorationsLeft--;
+    this.roundsLeft = [EXPLORATION.replications, ...this.roundsLeft];
+    return true;
   }
 
   /** Returns the statistics of all rounds, plus those of the unlucky placements at their probability. */

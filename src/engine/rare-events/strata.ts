@@ -53,8 +53,7 @@ export function translateStratum(
   if (isSeveral && !from.isDeep !== !to.isDeep) return undefined;
   if (isSeveral && !from.isDeep) return stratum - from.classes + to.classes;
   const first = classIndices[firstClassOf(stratum, from)];
-  const failures = 1 + Math.floor((stratum - AFTER_FIRST) / from.classes);
-  return first < 0 ? undefined : stratumAfter(failures, first, to);
+  return first < 0 ? undefined : stratumAfter(failuresIn(stratum, from), first, to);
 }
 
 /** Returns the stratum in which `failures` failures are in progress, the first of them of class `first`. */
@@ -66,4 +65,9 @@ export function stratumAfter(failures: number, first: number, { classes, isDeep 
 /** Returns the class of the first failure in a stratum that has one failure in progress, or is deep. */
 export function firstClassOf(stratum: number, { classes }: Strata): number {
   return (stratum - AFTER_FIRST) % classes;
+}
+
+/** Returns the number of failures in progress in a stratum that has at most one, or is deep. */
+export function failuresIn(stratum: number, { classes }: Strata): number {
+  return stratum < AFTER_FIRST ? 0 : 1 + Math.floor((stratum - AFTER_FIRST) / classes);
 }
