@@ -202,6 +202,19 @@ describe("a primary with a standby in the other site", () => {
   });
 });
 
+test("a failover without fencing loses one side's writes when the link returns", () => {
+  const clusterIn = (site: string) => ({ platform: "plain", hosts: { db: { in: site } } });
+  const failover = { takes: "1m", fencing: false };
+  const model = modelOf({
+    domains: { site: { count: 2 }, link: { between: "site" } },
+    clusters: { east: clusterIn("site-1"), west: clusterIn("site-2") },
+    services: { app: { primary: ["east/db", "west/db"], failover } },
+  });
+  const { row } = tableOf(model);
+  expect(row("link")).toMatchObject({ outage_share: 0, data_loss_share: 0 });
+  expect(row("link", "returned").data_loss_max_s).toBeCloseTo(DAY - MINUTE, 3);
+});
+
 test("a service with only a backup loses data only if its site is destroyed", () => {
   const services = { app: { needs: "esx-01", backup: { every: "6h", restore: "2h" } } };
   const { row } = tableOf(twoSites({}, { services }), 10, { isSpread: true });
