@@ -268,7 +268,8 @@ function ownerRules(
 ): Pick<VotingSpec, "ownerAfter" | "ownerHasMajority"> {
   if (rules === undefined) return { ownerAfter: fixed(Number.POSITIVE_INFINITY), ownerHasMajority: false };
   const meaning = "time until a site that continues alone needs one replica or witness fewer";
-  const ownerAfter = node.withValue(undefined).at("votesMoveAfter", meaning, rules.ownerAfter).read(time);
+  const policies = node.withValue(undefined).at("policies");
+  const ownerAfter = policies.at("votesMoveAfter", meaning, rules.ownerAfter).read(time);
   return { ownerAfter, ownerHasMajority: rules.ownerHasMajority };
 }
 
