@@ -1,6 +1,7 @@
 /**
  * Wires the mechanisms of partitions between sites and of services' data to the rest of the simulation, as
- * consequences.ts does for the other mechanisms. These reactions run last, and only in a model that needs them.
+ * consequences.ts does for the other mechanisms. These reactions run last, and only in a model that needs
+ * them.
  */
 import type { Mechanisms } from "./mechanisms/all.ts";
 import type { Context } from "./mechanisms/context.ts";
@@ -20,6 +21,10 @@ function partitionConsequences({ parts }: Context, partitions: Partitions): Even
   const wakeIfPartitioned = (): void => {
     if (partitions.map.isPartitioned) partitions.wake();
   };
+  const abandon = (host: number): void => {
+    partitions.ghosts.hostAbandoned(host);
+    wake();
+  };
   return {
     partChanged(part) {
       const isDomain = part >= parts.firstDomain && part < parts.firstQuorum;
@@ -31,6 +36,10 @@ function partitionConsequences({ parts }: Context, partitions: Partitions): Even
     effectEnded: wake,
     hostLost: wake,
     hostReturned: wake,
+    hostEvicted: abandon,
+    verdictWithheld: abandon,
+    hostLeftToResponders: abandon,
+    hostReconnected: (host) => partitions.ghosts.hostReconnected(host),
     disksLost: wake,
     redundancyRestored: wake,
     instanceRunning: wakeIfPartitioned,

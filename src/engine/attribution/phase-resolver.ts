@@ -63,7 +63,7 @@ export class PhaseResolver {
         );
       case "failover":
         return Math.max(
-          this.reasons.roles.phase[service],
+          this.phaseOfRole(service),
           this.reasons.phaseOfFaults(this.reasons.processesOfService, service, ELECTION),
           this.phaseOfTerms(service),
         );
@@ -72,6 +72,15 @@ export class PhaseResolver {
       default:
         return reason satisfies never;
     }
+  }
+
+  /** Returns the phase of a vacant role. If its working members are empty, it waits for the nearest other. */
+  private phaseOfRole(service: number): Phase {
+    const { roles, up } = this.reasons;
+    const down = roles.awaitsStandby(service)
+      ? roles.awaitedBy(service).filter((part) => up[part] === 0)
+      : [];
+    return down.length === 0 ? roles.phase[service] : Math.min(...down.map((part) => this.phaseOfPart(part)));
   }
 
   private phaseOfTerms(service: number): Phase {

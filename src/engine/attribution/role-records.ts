@@ -45,6 +45,11 @@ export class RoleRecords {
     return service < this.wait.length && this.wait[service] !== NONE;
   }
 
+  /** Returns whether no member of `service` is both up and has the data. */
+  awaitsStandby(service: number): boolean {
+    return ROLE_WAITS[this.wait[service]] === "standby";
+  }
+
   /** Returns the components whose return would let the failover of `service` proceed, if they are down. */
   awaitedBy(service: number): readonly number[] {
     return this.awaited.get(service)?.[ROLE_WAITS[this.wait[service]]] ?? [];

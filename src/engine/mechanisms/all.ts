@@ -138,7 +138,7 @@ export function createMechanisms(context: Context) {
     restart,
   });
   const partitions = hasSites(context.model)
-    ? new Partitions(context, { dependencies, quorums, volumes, responders, instances, detection })
+    ? new Partitions(context, { dependencies, quorums, volumes, responders, instances, detection, restart })
     : undefined;
   const data = context.model.data && new DataServices(context, { isUp, services, partitions, responders });
   return {

@@ -6,6 +6,7 @@
 import { NONE } from "../../../kernel/none.ts";
 import type { ServiceData } from "../../../model/service-data.ts";
 import type { Part } from "../../../model/services.ts";
+import { HOST_UP, RUNNING } from "../../state/state.ts";
 import type { Context } from "../context.ts";
 import type { IsUp } from "../is-up.ts";
 import type { Services } from "../services.ts";
@@ -67,6 +68,23 @@ export class Copies {
     return this.isEmpty[member] === 0;
   }
 
+  /** Returns the first member that is up, or -1. */
+  firstUp(): number {
+    return this.members.findIndex((_, member) => this.isUp(member));
+  }
+
+  /** Returns the member onto which a backup can be restored, or -1. */
+  restoreTarget(): number {
+    const up = this.firstUp();
+    return up !== NONE ? up : this.partsOf.findIndex((parts) => this.deps.holders.isAnyRestoring(parts));
+  }
+
+  /** Records that the empty `member` has all the data again. */
+  fill(member: number): void {
+    this.isEmpty[member] = 0;
+    this.points.markCurrent(member);
+  }
+
   /** Marks the members that have lost their data as empty. */
   findEmpty(): void {
     const { holders } = this.deps;
@@ -81,22 +99,14 @@ export class Copies {
     return map === undefined || !map.isPartitioned || map.reaches(this.siteOf(a), this.siteOf(b));
   }
 
-  /** Returns whether everything that a failover needs is up, on a side that `member` belongs to. */
+  /** Returns whether everything that a failover needs is up, and `member` can reach it. */
   hasNeeds(member: number): boolean {
     return this.needs.every((parts) => this.deps.isUp(parts[0]) && this.reachesNeed(member, parts));
   }
 
-  /** Returns whether `member` would be up if its site were not cut off. */
+  /** Returns whether `member` is down only because a partition has cut it off, and so still runs. */
   isOnlyCutOff(member: number): boolean {
-    const { parts } = this.context;
-    const map = this.deps.partitions?.map;
-    const leaves = this.partsOf[member].filter((part) => part < parts.firstDomain);
-    return (
-      !this.isUp(member) &&
-      map !== undefined &&
-      map.isPartitioned &&
-      leaves.every((part) => map.isPresent(part))
-    );
+    return !this.isUp(member) && this.runsWithoutNetwork(this.members[member]);
   }
 
   /**
@@ -112,23 +122,64 @@ export class Copies {
     return best;
   }
 
+  /** Returns whether `part` is up, or would be if its site or its VM's site were not cut off. */
+  private runsWithoutNetwork(part: number): boolean {
+    const { model, state, parts } = this.context;
+    if (this.deps.isUp(part)) return true;
+    if (part >= parts.firstService)
+      return model.services[part - parts.firstService].terms.every(
+        (term) => term.parts.filter((each) => this.runsWithoutNetwork(parts.of(each))).length >= term.need,
+      );
+    if (part >= parts.firstDomain) return false;
+    if (part < parts.firstInstance) {
+      const { nestedIn } = model.hosts[part];
+      if (state.hostPhase[part] !== HOST_UP) return false;
+      const isVmCutOff = nestedIn !== undefined && this.isCutOff(parts.firstInstance + nestedIn);
+      return isVmCutOff || (state.partitioned[part] === 1 && state.cutOff[part] === 0);
+    }
+    const instance = part - parts.firstInstance;
+    const works = state.phase[instance] === RUNNING && state.faults[instance] + state.hangs[instance] === 0;
+    // A datastore serves only the side on which its cluster continues.
+    return works && state.groupOf(instance).store === NONE && this.isCutOff(state.hostOf[instance]);
+  }
+
+  private isCutOff(part: number): boolean {
+    return !this.deps.isUp(part) && this.runsWithoutNetwork(part);
+  }
+
+  /**
+   * Returns whether `member` can reach `need`. A quorum serves through each of its connected members, because
+   * a follower forwards requests to the leader.
+   */
   private reachesNeed(member: number, need: readonly number[]): boolean {
-    const { parts } = this.context;
+    const { model, parts } = this.context;
     const { partitions, isUp } = this.deps;
     if (partitions === undefined || !partitions.map.isPartitioned) return true;
     const { map, sideOfQuorum } = partitions;
     const site = this.siteOf(member);
+    const isReached = (part: number): boolean => isUp(part) && map.reaches(site, map.siteOf(part));
+    const servesMember = (quorum: number): boolean =>
+      model.quorums[quorum].members
+        .map((voter) => parts.of(voter))
+        .some((voter) => map.isOn(sideOfQuorum[quorum], voter) && isReached(voter));
     const quorums = need.filter((part) => part >= parts.firstQuorum && part < parts.firstService);
-    if (quorums.length > 0)
-      return quorums.every((part) => (site & ~sideOfQuorum[part - parts.firstQuorum]) === 0);
-    return need.some((part) => part < parts.firstQuorum && isUp(part) && map.reaches(site, map.siteOf(part)));
+    if (quorums.length > 0) return quorums.every((part) => servesMember(part - parts.firstQuorum));
+    const leaves = need.filter((part) => part < parts.firstQuorum);
+    return leaves.length === 0 || leaves.some(isReached);
   }
 
-  /** Returns the site of `member` as a mask. A service is where the first of its working components is. */
+  /**
+   * Returns the site of `member` as a mask. A service is where the first of its components with a site is,
+   * and those that work come first.
+   */
   private siteOf(member: number): number {
-    const { parts } = this.context;
     const { partitions, isUp } = this.deps;
-    const leaves = this.partsOf[member].filter((part) => part < parts.firstQuorum);
-    return partitions?.map.siteOf(leaves.find(isUp) ?? leaves[0]) ?? 0;
+    let found = 0;
+    for (const part of this.partsOf[member]) {
+      const site = part < this.context.parts.firstQuorum ? (partitions?.map.siteOf(part) ?? 0) : 0;
+      if (site !== 0 && isUp(part)) return site;
+      found ||= site;
+    }
+    return found;
   }
 }

@@ -3,11 +3,13 @@
  * without delay, so that it sees the whole effect of a failure, such as a site that takes both members down.
  */
 import { NONE } from "../../../kernel/none.ts";
+import type { LossyRecovery } from "../../../model/service-data.ts";
 import type { Context, Mechanism } from "../context.ts";
 import { Holders } from "./holders.ts";
 import { LaggingVolumes } from "./lagging-volumes.ts";
 import { Losses } from "./losses.ts";
-import { ROLE_TIMERS, Role, type RoleDependencies } from "./role.ts";
+import { Role, type RoleDependencies } from "./role.ts";
+import { ROLE_TIMERS } from "./role-timers.ts";
 import { SharedDisks } from "./shared-disks.ts";
 
 export class DataServices implements Mechanism {
@@ -30,9 +32,7 @@ export class DataServices implements Mechanism {
     this.sharedDisks = new SharedDisks(context);
     this.volumes = new LaggingVolumes(context);
     this.holders = new Holders(context, deps.isUp);
-    this.losses = new Losses(context, (member, service) =>
-      this.standsBy(parts.firstService + member, service),
-    );
+    this.losses = new Losses(context, (...loss) => this.forwardLoss(...loss));
     const first = engine.timers.block(data.length * ROLE_TIMERS, (at) =>
       this.roles[Math.floor(at / ROLE_TIMERS)].expired(at % ROLE_TIMERS),
     );
@@ -67,10 +67,12 @@ export class DataServices implements Mechanism {
   partChanged(part: number, up: boolean): void {
     const { firstInstance, firstDomain, firstQuorum } = this.context.parts;
     for (const role of this.rolesOf[part]) this.wake(role);
-    if (part < firstInstance) {
-      if (up) this.wakeAll((role) => !role.isHeld);
-    } else if (part < firstDomain) this.volumes.availabilityChanged(part - firstInstance, up);
-    else if (part < firstQuorum && up) this.sharedDisks.domainReturned(part - firstDomain);
+    const isInstance = part >= firstInstance && part < firstDomain;
+    if (isInstance) this.volumes.availabilityChanged(part - firstInstance, up);
+    if (isInstance || !up || part >= firstQuorum) return;
+    if (part >= firstDomain) this.sharedDisks.domainReturned(part - firstDomain);
+    // A restore may have been waiting for this host or array.
+    this.wakeAll((role) => !role.isHeld);
   }
 
   wakeAll(matches: (role: Role) => boolean = () => true): void {
@@ -101,7 +103,7 @@ export class DataServices implements Mechanism {
       const isUsed = model.services[service].terms.some((term) =>
         term.parts.some((each) => parts.of(each) === part),
       );
-      if (isUsed && !this.standsBy(part, service)) this.losses.announce(service, seconds, "restart");
+      if (isUsed) this.forwardLoss(part, service, seconds, "restart");
     }
   }
 
@@ -119,11 +121,12 @@ export class DataServices implements Mechanism {
     if (!queue.isPending(this.timer + role)) queue.schedule(this.timer + role, queue.now);
   }
 
-  /** Returns whether the component `part` is a member of the role of `service` that is not its working primary. */
-  private standsBy(part: number, service: number): boolean {
+  /** Passes a loss in the component `part` on to `service`, or to its role if `part` is a member of that. */
+  private forwardLoss(part: number, service: number, seconds: number, recovery: LossyRecovery): void {
     const role = this.roles.find(({ data }) => data.service === service);
-    if (role === undefined || !role.copies.members.includes(part)) return false;
-    return role.copies.members[role.holder] !== part;
+    const member = role?.copies.members.indexOf(part) ?? NONE;
+    if (member === NONE) this.losses.announce(service, seconds, recovery);
+    else role?.memberLostWrites(member, seconds, recovery);
   }
 
   /** Returns whether `part` is the component `outer`, or runs on it at any depth of nesting. */

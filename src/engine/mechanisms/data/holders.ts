@@ -71,11 +71,22 @@ export class Holders {
     );
   }
 
-  /** Returns whether one of `parts` is being restored by its datastore or quorum, on hosts that are up. */
+  /**
+   * Returns whether one of `parts` is being restored by its datastore or quorum, which has somewhere to
+   * write.
+   */
   isAnyRestoring(parts: readonly number[]): boolean {
     const { model, state } = this.context;
-    if (!parts.some((part) => this.wiped[part] === WIPED_AND_RESTORING)) return false;
+    if (!parts.some((part) => this.wiped[part] === WIPED_AND_RESTORING && this.hasArray(part))) return false;
     return model.clusters[this.clusterOf(parts)].hosts.some((host) => state.isServing(host));
+  }
+
+  /** Returns false if `part` is an instance on mirrored arrays that are all down. */
+  private hasArray(part: number): boolean {
+    const { model, state, parts } = this.context;
+    if (part >= parts.firstDomain) return true;
+    const store = model.stores[state.groupOf(part - parts.firstInstance).store];
+    return store?.kind !== "mirrored" || store.arrays.some((array) => this.isUp(parts.firstDomain + array));
   }
 
   /** Returns the cluster of the first host or instance among `among`, or the model's first cluster. */

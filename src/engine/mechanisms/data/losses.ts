@@ -3,19 +3,21 @@ import { NONE } from "../../../kernel/none.ts";
 import type { LossyRecovery } from "../../../model/service-data.ts";
 import type { Context } from "../context.ts";
 
+/** Passes a loss of writes in the component `part` on to `service`, which needs that component. */
+export type LossForwarder = (part: number, service: number, seconds: number, recovery: LossyRecovery) => void;
+
 export class Losses {
   private readonly context: Context;
   /** For each service, the services that have it in one of their requirements. */
   private readonly dependents: readonly (readonly number[])[];
-  private readonly isStandby: (member: number, service: number) => boolean;
+  private readonly forward: LossForwarder;
   /** For each service, the incident of its latest loss and the size of that loss in seconds. */
   private readonly incident: Int32Array;
   private readonly seconds: Float64Array;
 
-  /** `isStandby` tells whether the service `member` only stands by for `service`, which then loses nothing. */
-  constructor(context: Context, isStandby: (member: number, service: number) => boolean) {
+  constructor(context: Context, forward: LossForwarder) {
     this.context = context;
-    this.isStandby = isStandby;
+    this.forward = forward;
     const { services } = context.model;
     const dependents: number[][] = services.map(() => []);
     services.forEach(({ terms }, service) => {
@@ -29,13 +31,13 @@ export class Losses {
 
   /** Announces a loss of `seconds` of writes, unless the same incident has already lost at least as much. */
   announce(service: number, seconds: number, recovery: LossyRecovery): void {
-    const { engine, events } = this.context;
+    const { engine, events, parts } = this.context;
     const { incident } = engine.queue;
     if (seconds <= 0 || (this.incident[service] === incident && this.seconds[service] >= seconds)) return;
     this.incident[service] = incident;
     this.seconds[service] = seconds;
     events.writesLost(service, seconds, recovery);
     for (const dependent of this.dependents[service])
-      if (!this.isStandby(service, dependent)) this.announce(dependent, seconds, recovery);
+      this.forward(parts.firstService + service, dependent, seconds, recovery);
   }
 }

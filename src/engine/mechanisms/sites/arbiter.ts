@@ -20,10 +20,10 @@ export interface StoredCopies {
   /** Returns whether a replica that can be reached is still catching up. */
   isResyncing(): boolean;
   /** Starts or stops I/O according to the votes. */
-  apply(verdict: Verdict): void;
+  apply(verdict: VoteResult): void;
 }
 
-export interface Verdict {
+export interface VoteResult {
   readonly mayWrite: boolean;
   /** The sides that take part, as a bit mask. */
   readonly sides: number;

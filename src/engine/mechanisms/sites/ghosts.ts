@@ -1,16 +1,23 @@
 /**
  * Stops the instances that still run on the losing side of a partition, where they have no storage, so that
  * the platform restarts them on the winning side. vSAN does this itself (VSAN.AutoTerminateGhostVm), and
- * vSphere HA takes over the locks of such VMs on an array. Platforms that fence or evict an unreachable host
- * need none of this.
+ * vSphere HA takes over the locks of such VMs on an array. A platform that fences an unreachable host needs
+ * none of this. If the platform gives up on the host without fencing it, responders move the instances.
  */
 import { sample } from "../../../kernel/distributions.ts";
 import { HOST_UP, STARTING } from "../../state/state.ts";
 import type { Context } from "../context.ts";
 import type { Instances } from "../instances.ts";
 import type { Detection } from "../recovery/detection.ts";
+import type { Restart } from "../recovery/restart.ts";
 import type { Arbiter } from "./arbiter.ts";
 import type { SiteMap } from "./site-map.ts";
+
+export interface GhostDependencies {
+  readonly instances: Instances;
+  readonly detection: Detection;
+  readonly restart: Restart;
+}
 
 export class Ghosts {
   private readonly context: Context;
@@ -18,27 +25,37 @@ export class Ghosts {
   private readonly arbiters: ReadonlyMap<number, Arbiter>;
   private readonly timer: number;
   private readonly streams: Int32Array;
+  private readonly deps: GhostDependencies;
+  /** For each host, 1 while it is cut off and its platform will not move its remaining instances. */
+  private readonly isAbandoned: Uint8Array;
 
   /** Creates the mechanism. `arbiters` holds the arbiter of each datastore that has one. */
   constructor(
     context: Context,
     map: SiteMap,
     arbiters: ReadonlyMap<number, Arbiter>,
-    instances: Instances,
-    detection: Detection,
+    deps: GhostDependencies,
   ) {
+    this.deps = deps;
     this.context = context;
     this.map = map;
     this.arbiters = arbiters;
     const { model, engine } = context;
     this.streams = Int32Array.from(model.clusters, ({ name }) => engine.stream(`${name}|losing side`));
+    this.isAbandoned = engine.arrays.uint8(model.hosts.length);
     this.timer = engine.timers.block(model.clusters.length, (cluster) => {
-      for (const host of model.clusters[cluster].hosts) {
-        const ghosts = this.ghostsOn(host);
-        for (const instance of ghosts) instances.lose(instance);
-        if (ghosts.length > 0) detection.awaitPreparation(host);
-      }
+      for (const host of model.clusters[cluster].hosts)
+        if (this.stopGhostsOn(host)) deps.detection.awaitPreparation(host);
     });
+  }
+
+  /** Records that the platform has given up on `host` without stopping it. Call `update` afterward. */
+  hostAbandoned(host: number): void {
+    if (this.context.state.isCutOff(host)) this.isAbandoned[host] = 1;
+  }
+
+  hostReconnected(host: number): void {
+    this.isAbandoned[host] = 0;
   }
 
   /** Runs the detection timer of `cluster` while it has instances to stop. */
@@ -46,13 +63,25 @@ export class Ghosts {
     const { model, engine } = this.context;
     const { queue, streams } = engine;
     const { hosts, recovery, kubernetes } = model.clusters[cluster];
-    if (recovery.whenSilent !== "leave" || kubernetes !== undefined) return;
+    if (kubernetes !== undefined) return;
+    for (const host of hosts)
+      if (this.isAbandoned[host] === 1 && this.stopGhostsOn(host)) this.deps.restart.verdictWithheld(host);
+    if (recovery.whenSilent !== "leave") return;
     if (!hosts.some((host) => this.ghostsOn(host).length > 0)) queue.cancel(this.timer + cluster);
     else if (!queue.isPending(this.timer + cluster))
       queue.schedule(
         this.timer + cluster,
         queue.now + sample(recovery.deadAfter, streams, this.streams[cluster]),
       );
+  }
+
+  /**
+   * Stops the instances on `host` whose storage serves the other side, and returns whether there were any.
+   */
+  private stopGhostsOn(host: number): boolean {
+    const ghosts = this.ghostsOn(host);
+    for (const instance of ghosts) this.deps.instances.lose(instance);
+    return ghosts.length > 0;
   }
 
   private ghostsOn(host: number): readonly number[] {

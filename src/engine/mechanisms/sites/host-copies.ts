@@ -5,7 +5,7 @@ import { NONE } from "../../../kernel/none.ts";
 import type { Arbitration } from "../../../model/arbitration.ts";
 import { ABSENT, ANY_COPY, BY_REPLICAS, CURRENT, NO_MAJORITY, WITNESS_CUT_OFF } from "../storage/replicas.ts";
 import type { Volumes } from "../storage/volumes.ts";
-import type { StoredCopies, Verdict } from "./arbiter.ts";
+import type { StoredCopies, VoteResult } from "./arbiter.ts";
 import type { SiteMap } from "./site-map.ts";
 
 export class HostCopies implements StoredCopies {
@@ -52,7 +52,7 @@ export class HostCopies implements StoredCopies {
     });
   }
 
-  apply({ mayWrite, hasWitness, owner }: Verdict): void {
+  apply({ mayWrite, hasWitness, owner }: VoteResult): void {
     if (this.firstSet === NONE) return;
     const lacksWitness =
       !hasWitness && this.volumes.replicas.sets.store[this.firstSet].witnessAt !== undefined;

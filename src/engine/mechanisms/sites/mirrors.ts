@@ -9,7 +9,7 @@ import type { MirroredDatastore } from "../../../model/datastores.ts";
 import type { Context } from "../context.ts";
 import type { Responders } from "../responders.ts";
 import { tryRestore } from "../storage/backups.ts";
-import type { StoredCopies, Verdict } from "./arbiter.ts";
+import type { StoredCopies, VoteResult } from "./arbiter.ts";
 
 export interface MirrorListener {
   /** The data of a mirror has changed, so its votes must be counted again. */
@@ -90,7 +90,7 @@ export class Mirrors {
     }
   }
 
-  private apply(store: number, { mayWrite, sides }: Verdict): void {
+  private apply(store: number, { mayWrite, sides }: VoteResult): void {
     const { queue } = this.context.engine;
     const { pause, resync, restore } = this.mirror(store);
     const current = this.current[store];

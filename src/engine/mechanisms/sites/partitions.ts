@@ -7,36 +7,32 @@
 import { outermostFirst } from "../../../model/nesting.ts";
 import type { Context, Mechanism } from "../context.ts";
 import type { Dependencies } from "../failures/dependencies.ts";
-import type { Instances } from "../instances.ts";
 import type { QuorumGroups } from "../quorum.ts";
-import type { Detection } from "../recovery/detection.ts";
 import type { Responders } from "../responders.ts";
 import type { Volumes } from "../storage/volumes.ts";
 import { Arbiter, arbiterState } from "./arbiter.ts";
-import { Ghosts } from "./ghosts.ts";
+import { type GhostDependencies, Ghosts } from "./ghosts.ts";
 import { HostCopies } from "./host-copies.ts";
 import { Mirrors } from "./mirrors.ts";
 import { SideRanking } from "./side-ranking.ts";
 import { EVERYWHERE, SiteMap } from "./site-map.ts";
 
-export interface PartitionDependencies {
+export interface PartitionDependencies extends GhostDependencies {
   readonly dependencies: Dependencies;
   readonly quorums: QuorumGroups;
   readonly volumes: Volumes;
   readonly responders: Responders;
-  readonly instances: Instances;
-  readonly detection: Detection;
 }
 
 export class Partitions implements Mechanism {
   readonly map: SiteMap;
   readonly mirrors: Mirrors;
+  readonly ghosts: Ghosts;
   /** For each quorum group, the side on which it continues. */
   readonly sideOfQuorum: Int32Array;
   private readonly context: Context;
   private readonly deps: PartitionDependencies;
   private readonly ranking: SideRanking;
-  private readonly ghosts: Ghosts;
   private readonly arbiters = new Map<number, Arbiter>();
   private readonly arbitersOf: readonly (readonly Arbiter[])[];
   private readonly clusters: readonly number[];
@@ -72,7 +68,7 @@ export class Partitions implements Mechanism {
       [...arbiters.values()].filter(({ store }) => model.stores[store].cluster === cluster),
     );
     this.ranking = new SideRanking(context, map, deps.quorums);
-    this.ghosts = new Ghosts(context, map, arbiters, deps.instances, deps.detection);
+    this.ghosts = new Ghosts(context, map, arbiters, deps);
     this.clusters = outermostFirst(model);
     this.sideOfCluster = engine.arrays.int32(model.clusters.length).fill(EVERYWHERE);
     this.sideOfQuorum = engine.arrays.int32(model.quorums.length).fill(EVERYWHERE);

@@ -1,0 +1,61 @@
+/** The timers of one primary role, and the random stream from which their durations are drawn. */
+import { type Distribution, sample } from "../../../kernel/distributions.ts";
+import type { Engine } from "../../../kernel/engine.ts";
+
+/** Ends a failover, switchover, repair or restore. */
+export const STEP = 0;
+/** Fires when responders arrive. */
+export const ARRIVAL = 1;
+/** Demotes a primary that has lost its lock. */
+export const LEASE = 2;
+/** Returns the role to the first member. */
+export const FAILBACK = 3;
+/** Promotes a standby beside the primary, from which it is cut off. */
+export const SPLIT = 4;
+/** Fires when an empty standby has copied the data. */
+export const SEED = 5;
+export const ROLE_TIMERS = 6;
+
+export class RoleTimers {
+  private readonly engine: Engine;
+  private readonly first: number;
+  private readonly stream: number;
+
+  /** Wraps the `ROLE_TIMERS` timers from `first` onward, which belong to the service named `service`. */
+  constructor(engine: Engine, first: number, service: string) {
+    this.engine = engine;
+    this.first = first;
+    this.stream = engine.stream(`${service}|failover`);
+  }
+
+  /** Returns the engine's index of the timer `kind`. */
+  indexOf(kind: number): number {
+    return this.first + kind;
+  }
+
+  isRunning(kind: number): boolean {
+    return this.engine.queue.isPending(this.first + kind);
+  }
+
+  /** Starts the timer `kind`, to fire `duration` after the time `from`, but not in the past. */
+  start(kind: number, duration: Distribution | number, from = this.engine.queue.now): void {
+    const { queue, streams } = this.engine;
+    const seconds = typeof duration === "number" ? duration : sample(duration, streams, this.stream);
+    queue.schedule(this.first + kind, Math.max(queue.now, from + seconds));
+  }
+
+  stop(kind: number): void {
+    this.engine.queue.cancel(this.first + kind);
+  }
+
+  /** Starts the timer `kind` unless it is running, or stops it if `isDue` is false. */
+  runWhile(kind: number, isDue: boolean, duration: Distribution | number): void {
+    if (!isDue) this.stop(kind);
+    else if (!this.isRunning(kind)) this.start(kind, duration);
+  }
+
+  /** Returns true with the given probability. */
+  happens(chance: number): boolean {
+    return this.engine.streams.uniform(this.stream) < chance;
+  }
+}

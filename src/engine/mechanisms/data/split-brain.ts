@@ -1,0 +1,82 @@
+/**
+ * Tracks a second member that accepts writes beside the primary, which is possible only without fencing. The
+ * writes of this rival are discarded when it meets the primary again or stops.
+ */
+import { NONE } from "../../../kernel/none.ts";
+import type { ServiceData } from "../../../model/service-data.ts";
+import type { Context } from "../context.ts";
+import type { Copies } from "./copies.ts";
+import type { Losses } from "./losses.ts";
+import { type RoleTimers, SPLIT } from "./role-timers.ts";
+
+export class SplitBrain {
+  private readonly context: Context;
+  private readonly data: ServiceData;
+  private readonly copies: Copies;
+  private readonly timers: RoleTimers;
+  private readonly losses: Losses;
+  /** The rival, or -1, as the only entry. */
+  private readonly member: Int32Array;
+  /** The time of the rival's first write that the primary lacks, in seconds, as the only entry. */
+  private readonly since: Float64Array;
+
+  constructor(context: Context, data: ServiceData, copies: Copies, timers: RoleTimers, losses: Losses) {
+    this.context = context;
+    this.data = data;
+    this.copies = copies;
+    this.timers = timers;
+    this.losses = losses;
+    this.member = context.engine.arrays.int32(1).fill(NONE);
+    this.since = context.engine.arrays.float64(1);
+  }
+
+  /** The member that accepts writes beside the primary, or -1. */
+  get rival(): number {
+    return this.member[0];
+  }
+
+  /** Ends a split that is over, and runs the timer of the next one, while `holder` is the working primary. */
+  update(holder: number): void {
+    const { service, failover } = this.data;
+    if (failover.isFenced) return;
+    if (this.rival !== NONE && !this.runsApartFrom(holder, this.rival)) {
+      this.member[0] = NONE;
+      this.losses.announce(service, this.context.engine.queue.now - this.since[0], "split-brain");
+    }
+    this.timers.runWhile(SPLIT, this.rival === NONE && this.challengerOf(holder) !== NONE, failover.takes);
+  }
+
+  /** Lets the standby that has waited in vain for `holder` promote itself. */
+  timedOut(holder: number): void {
+    this.begin(this.challengerOf(holder), this.context.engine.queue.now);
+  }
+
+  /** Records that the member `next` has taken the role from `former`, which lost it at the time `since`. */
+  promoted(next: number, former: number, since: number): void {
+    if (next === this.rival) this.member[0] = NONE;
+    const isUnfenced = !this.data.failover.isFenced && this.rival === NONE;
+    if (isUnfenced && this.copies.isOnlyCutOff(former)) this.begin(former, since);
+  }
+
+  /** Returns a standby that promotes itself, because nothing fences the primary that it cannot reach. */
+  private challengerOf(holder: number): number {
+    const { copies } = this;
+    if (!this.data.failover.isAutomatic) return NONE;
+    return copies.freshest(
+      (member) => this.runsApartFrom(holder, member) && copies.hasData(member) && copies.hasNeeds(member),
+    );
+  }
+
+  private runsApartFrom(holder: number, member: number): boolean {
+    const { copies } = this;
+    if (member === holder) return false;
+    return copies.isUp(member) ? !copies.reach(holder, member) : copies.isOnlyCutOff(member);
+  }
+
+  private begin(rival: number, since: number): void {
+    if (rival === NONE) return;
+    this.member[0] = rival;
+    this.since[0] = since;
+    this.context.events.brainSplit(this.data.service, this.copies.members[rival]);
+  }
+}

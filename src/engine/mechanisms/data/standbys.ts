@@ -1,0 +1,88 @@
+/**
+ * Replicates the writes of a primary to its standbys and its backup, refills empty standbys, and finds the
+ * standby that can take over. `holder` is always the member that holds the primary role, or held it last.
+ */
+import { NONE } from "../../../kernel/none.ts";
+import type { RoleWait, ServiceData } from "../../../model/service-data.ts";
+import type { Context } from "../context.ts";
+import type { Copies } from "./copies.ts";
+import { type RoleTimers, SEED } from "./role-timers.ts";
+
+export class Standbys {
+  private readonly context: Context;
+  private readonly data: ServiceData;
+  private readonly copies: Copies;
+  private readonly timers: RoleTimers;
+
+  constructor(context: Context, data: ServiceData, copies: Copies, timers: RoleTimers) {
+    this.context = context;
+    this.data = data;
+    this.copies = copies;
+    this.timers = timers;
+  }
+
+  /** Runs the streams to the copies that `holder`, which is working, can reach. */
+  feed(holder: number): void {
+    const { copies } = this;
+    for (let member = 0; member < copies.members.length; member++)
+      copies.points.setRunning(member, this.isReached(holder, member) && copies.hasData(member));
+    copies.points.setRunning(copies.backup, this.context.state.backups[0] > 0);
+    this.timers.runWhile(SEED, this.firstEmpty(holder) !== NONE, this.data.restore);
+  }
+
+  /** Stops all streams. A primary that stops gracefully first sends its last writes to its standbys. */
+  cutOff(holder: number, isGraceful: boolean): void {
+    const { points, backup } = this.copies;
+    for (let copy = 0; copy <= backup; copy++) {
+      const isFlushed = isGraceful && copy !== backup && points.isRunning(copy);
+      points.setRunning(copy, false);
+      if (isFlushed || copy === holder) points.markCurrent(copy);
+    }
+  }
+
+  /** Records that an empty standby has finished copying the data of `holder`. */
+  seeded(holder: number): void {
+    const member = this.firstEmpty(holder);
+    if (member !== NONE) this.copies.fill(member);
+  }
+
+  /** Returns whether a standby is empty, or has missed a periodic transfer and waits for the next one. */
+  isAnyBehind(): boolean {
+    const { isEmpty, members, points } = this.copies;
+    return isEmpty.includes(1) || members.some((_, copy) => points.isRunning(copy) && points.isOverdue(copy));
+  }
+
+  isCandidate(holder: number, member: number): boolean {
+    const { copies } = this;
+    return member !== holder && copies.isUp(member) && copies.hasData(member) && copies.hasNeeds(member);
+  }
+
+  /** Returns the standby that a failover would promote, or -1. */
+  candidate(holder: number): number {
+    return this.copies.freshest((member) => this.isCandidate(holder, member));
+  }
+
+  /** Returns the first standby that receives the writes of `holder` and could take over from it, or -1. */
+  follower(holder: number): number {
+    const { copies } = this;
+    return copies.freshest((member) => copies.points.isRunning(member) && this.isCandidate(holder, member));
+  }
+
+  /** Returns what prevents every standby from being promoted, if anything does. */
+  obstacle(holder: number): RoleWait | undefined {
+    if (this.candidate(holder) !== NONE) return undefined;
+    const { copies } = this;
+    const isAnyReady = copies.members.some((_, member) => copies.isUp(member) && copies.hasData(member));
+    return isAnyReady ? "dependency" : "standby";
+  }
+
+  private isReached(holder: number, member: number): boolean {
+    return member !== holder && this.copies.isUp(member) && this.copies.reach(holder, member);
+  }
+
+  /** Returns the first empty standby that `holder` can reach, or -1. */
+  private firstEmpty(holder: number): number {
+    const { copies } = this;
+    return copies.members.findIndex((_, member) => !copies.hasData(member) && this.isReached(holder, member));
+  }
+}
