@@ -18,7 +18,7 @@ export class DataServices implements Mechanism {
   private readonly holders: Holders;
   private readonly losses: Losses;
   private readonly volumes: LaggingVolumes;
-  private readonly roles: readonly Role[];
+  readonly roles: readonly Role[];
   /** For each component, the positions in `roles` of the roles that it affects. */
   private readonly rolesOf: readonly (readonly number[])[];
   /** The components that can hold the data of any role. */
