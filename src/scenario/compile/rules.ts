@@ -225,6 +225,7 @@ export function hostsAt(
   let hostsIn: Map<number, number> | undefined;
   const fits = ({ kind, indices }: NameMatch): boolean => {
     if (kind === "host") return suits(indices.filter(isInCluster).length, 0);
+    if (indices.some((domain) => compilation.domains[domain].between !== undefined)) return false;
     hostsIn ??= hostsByDomain(compilation, hosts);
     const count = indices.reduce((sum, domain) => sum + (hostsIn?.get(domain) ?? 0), 0);
     return suits(count, indices.length);

@@ -110,7 +110,12 @@ export function witnessOf(
   if (found === undefined) return undefined;
   const { hosts, domains } = found;
   const [host] = hosts;
-  if (hosts.length > 1)
+  if (domains.some((domain) => compilation.domains[domain].between !== undefined))
+    compilation.report(
+      witness.path,
+      `${JSON.stringify(witness.name)} is a link; name the site or host of the witness`,
+    );
+  else if (hosts.length > 1)
     compilation.report(
       witness.path,
       `${JSON.stringify(witness.name)} covers ${hosts.length} hosts, but the witness is a single host; name one of them, or a domain without hosts`,

@@ -39,7 +39,7 @@ function definedNames({ people, domains, clusters, changes, services }: RawMap):
     Object.keys(entries ?? {}),
   );
   const kinds = Object.keys(domains ?? {}).flatMap((name) => kindOfName(name) ?? []);
-  return [...names, ...kinds, "nobody", "controllers"].map(stem);
+  return [...names, ...kinds, "nobody", "controllers", "automatic", "people", "none"].map(stem);
 }
 
 /**

@@ -110,7 +110,7 @@ const mirroredArrays = map({
   arrays: setting(names, "the two arrays", sourced("array", "the domains of the kind array")),
   witness: optional(
     name,
-    "domain or host of the witness (mediator); without one, the preferred side decides",
+    "domain or host of the witness (mediator), or `none`; without one, the preferred side decides",
   ),
   preferred,
   pause: setting(time, "I/O stall when an array or the link is lost", MIRRORED_ARRAYS.pause),
@@ -207,8 +207,8 @@ export function storageOn(platformStores: Readonly<Record<string, PlatformDatast
         );
       const { name, inside: chosen } = chosenIn(node, types);
       const inside = chosen ?? node.withValue({}).at(name);
-      if (name === MIRRORED) return { name, ...common, mirror: inside.read(mirroredArrays) };
-      const values = inside.read(storeTypes[name]);
+      if (name === MIRRORED) return { name, ...common, mirror: withoutNone(inside.read(mirroredArrays)) };
+      const values = withoutNone(inside.read(storeTypes[name]));
       // Stop after an error, so that its consequences are not reported as further errors.
       if (values === undefined || !node.hasNoErrors) return { name, ...common };
       const voting = votingOf(inside, stores[name], values);
@@ -229,6 +229,12 @@ export function storageOn(platformStores: Readonly<Record<string, PlatformDatast
       };
     },
   };
+}
+
+/** Drops `witness: none`, with which a scenario removes the witness of a file that it includes. */
+function withoutNone<Keys extends { readonly witness?: number | Name }>(keys: Keys): Keys {
+  const isNone = typeof keys?.witness === "object" && keys.witness.name === "none";
+  return isNone ? { ...keys, witness: undefined } : keys;
 }
 
 /** Returns the voting settings of the datastore at `node`, and reports those that do not fit together. */

@@ -66,6 +66,17 @@ test("the primary comes first, and only its service and the services that need i
   expect(model.services.filter(({ hasData }) => hasData).map(({ name }) => name)).toEqual(["s", "app"]);
 });
 
+test("`witness: none` leaves mirrored arrays without a witness", () => {
+  const [store] = modelWith({ storage: "{mirrored: {witness: none}}" }).stores;
+  expect(store).toEqual(modelWith({ storage: "mirrored" }).stores[0]);
+});
+
+test("`by: people` is not reported as an undefined name beside another error", () => {
+  expect(() => modelWith({ service: "primary: db, failover: {by: people, fails: 200%}" })).toThrow(
+    /^(?!.*not defined).*too large/s,
+  );
+});
+
 const ceph = (keys: string) => ({ platform: "proxmox", storage: `{ceph: {${keys}}}` });
 
 test.each([
@@ -78,6 +89,7 @@ test.each([
   [{ storage: "1 of array" }, "write `storage: {mirrored: {arrays: [array]}}`"],
   [{ storage: "{mirrored: {arrays: array-1}}" }, "a mirror needs exactly two arrays, not 1"],
   [{ storage: "{mirrored: {preferred: witness-site}}" }, "write site-1 or site-2"],
+  [{ domains: "link: {between: site}", storage: "{mirrored: {witness: link}}" }, '"link" is a link'],
   [{ storage: "{vsan: {preferred: site-1}}" }, '"preferred" applies only to a stretched datastore'],
   [{ storage: "{replicated: {replication: {lag: 1s, every: 1m}}}" }, "either continuous or periodic"],
   [ceph("witness: witness-site"), "needs copies in exactly two locations"],
