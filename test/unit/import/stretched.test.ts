@@ -208,6 +208,23 @@ describe("a vSphere cluster on shared storage", () => {
     expect(minutesDown(text, "metro-array-1")).toBeLessThan(1);
   });
 
+  test("takes the corrections that its notes propose", async () => {
+    const estate = await textOf({ ...onDatastores(ONE), ...located(hosts, HALVES) });
+    const corrected = (storage: string): Model => {
+      const overlay = `{include: estate.yaml, domains: {east-west-link: {count: 2}}, clusters: {metro: {storage: ${storage}}}}`;
+      return compile(parseScenario(overlay, "s.yaml", {}, { "estate.yaml": estate }));
+    };
+    const model = corrected("{mirrored: {witness: none, preferred: west}}");
+    const [store] = model.stores;
+    const { witness, sides = [] } = (store.kind === "mirrored" && store.arbitration) || {};
+    expect([witness, sides.map(({ place }) => model.domains[place].name)]).toEqual([
+      undefined,
+      ["west", "east"],
+    ]);
+    expect(linksOf(model).filter((link) => link === "east west")).toHaveLength(2);
+    expect(corrected("metro-array-1").stores.map(({ name }) => name)).not.toContain("metro/mirrored");
+  });
+
   test("has none if each site has its own datastore, and the scenario proposes the link", async () => {
     const files = onDatastores(TWO, { lun1: "metro1, metro2", lun2: "metro3, metro4" });
     const { at, checks, missing } = await imported({ ...files, ...located(hosts, HALVES) });
