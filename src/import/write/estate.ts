@@ -25,6 +25,7 @@ import { type Missing, missingIn } from "./missing.ts";
 import { EstateNames, sortByName, stemOf } from "./names.ts";
 import { type ProposedService, proposedServices } from "./services.ts";
 import { EstateSites } from "./sites.ts";
+import { noteUnwrittenStretches } from "./stretched.ts";
 import { writeKubernetes } from "./workloads.ts";
 
 export const ESTATE_FILE = "estate.yaml";
@@ -107,16 +108,7 @@ export function writeEstate(inventory: Inventory, titles: readonly string[], isA
       return writeKubernetes(context, written, basic.find(([, , apiOf]) => apiOf === kubernetes)?.[0]) ?? [];
     },
   );
-  addNote(
-    { notes },
-    "check",
-    [
-      clusters.filter(({ stretched }) => stretched?.storage === "ceph" && !sites.isUsed(stretched.witness)),
-      "cluster",
-    ],
-    (subject) =>
-      `No VM or volume of ${subject} is known to be on Ceph, so its stretch mode is not modeled. Add the workloads with their storage classes.`,
-  );
+  noteUnwrittenStretches({ domains, sites, notes }, clusters);
   const proposed = [...basic, ...withPods.flatMap((cluster) => cluster.services)];
   // Platforms add services of their own, at most one for each cluster.
   const services = proposed.slice(

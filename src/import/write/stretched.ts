@@ -20,7 +20,7 @@ const PREFERRED_NAME = /preferred|primary/i;
  * Returns the value of the scenario key `storage` for the `stretched` storage of `cluster`, if it has any.
  */
 export function stretchedStorage(context: StretchContext, cluster: InventoryCluster): RawMap | undefined {
-  if (cluster.stretched === undefined) return undefined;
+  if (cluster.stretched === undefined || !isInTwoPlaces(context, cluster.stretched)) return undefined;
   const { storage, level, halves, witness } = cluster.stretched;
   const note = (text: (subject: string) => string): void =>
     addNote(context, "check", [[cluster], "cluster"], text);
@@ -43,6 +43,35 @@ export function stretchedStorage(context: StretchContext, cluster: InventoryClus
   const preferred = preferredSite(context, cluster, halves, level);
   const arrays = context.sites.arrays(sitesOf(context, halves, level));
   return { mirrored: { arrays, witness: witnessName, preferred } };
+}
+
+/** Returns false if a half is several locations of one name, such as a zone that is divided among rooms. */
+function isInTwoPlaces({ domains }: StretchContext, { halves, level }: StretchedStorage): boolean {
+  return halves.every((hosts) => new Set(hosts.map((host) => domains.placeOf(host, level))).size === 1);
+}
+
+/**
+ * Explains why the stretched storage of some `clusters` is not in the estate. Call this after writing them.
+ */
+export function noteUnwrittenStretches(context: StretchContext, clusters: readonly InventoryCluster[]): void {
+  const divided = clusters.filter(({ stretched }) => stretched && !isInTwoPlaces(context, stretched));
+  addNote(
+    context,
+    "check",
+    [divided, "cluster"],
+    (subject) =>
+      `The storage of ${subject} is not modeled as stretched, because the location data divides one of its two sites. Make the locations agree.`,
+  );
+  const unused = clusters.filter(
+    ({ stretched }) => stretched?.storage === "ceph" && !context.sites.isUsed(stretched.witness),
+  );
+  addNote(
+    context,
+    "check",
+    [unused.filter((cluster) => !divided.includes(cluster)), "cluster"],
+    (subject) =>
+      `No VM or volume of ${subject} is known to be on Ceph, so its stretch mode is not modeled. Add the workloads with their storage classes.`,
+  );
 }
 
 /**

@@ -349,6 +349,15 @@ describe("Ceph on Proxmox VE", () => {
       /ceph osd tree/,
     ],
     [
+      "two room names recur in three sites",
+      {
+        "r.json": resources(FOUR),
+        "m.json": monitors(),
+        "places.csv": "host,site,room\np1,ams,r1\np2,utr,r1\np3,rtm,r2\np4,rtm,r2\n",
+      },
+      /divides one of its two sites/,
+    ],
+    [
       "Ceph runs on other hosts",
       { "r.json": resources(["x1", "x2", "x3"], ["x1"]), "m.json": monitors() },
       /of no cluster/,
