@@ -13,14 +13,24 @@
  * each successful start, not with time. If a start fails with probability p, each success adds p / (1 - p) to
  * the expected number of natural failures.
  */
+
 import { NONE } from "../../kernel/none.ts";
 import type { Context } from "../mechanisms/context.ts";
 import { Listener } from "../mechanisms/dispatcher.ts";
 import { type BranchPlan, firstPlan, frequencyOf } from "./branch-plan.ts";
 import { Episode, type IsSettled } from "./episode.ts";
 import { DIMENSIONS, type LowDiscrepancySequence, weylElement } from "./low-discrepancy-sequence.ts";
+import type { MissingCopies } from "./missing-copies.ts";
 import type { Sources } from "./sources.ts";
-import { IN_MAINTENANCE, type Strata, strataOf, stratumAfter, stratumCount, UNDISTURBED } from "./strata.ts";
+import {
+  IN_MAINTENANCE,
+  type Strata,
+  strataOf,
+  stratumAfter,
+  stratumAtLevel,
+  stratumCount,
+  UNDISTURBED,
+} from "./strata.ts";
 
 /**
  * Stops importance sampling from injecting failures that occur often enough by chance. Injection stops when
@@ -95,6 +105,11 @@ export class BranchClock extends Listener {
   private readonly context: Context;
   private readonly sources: Sources;
   private readonly strata: Strata;
+  private readonly copies: MissingCopies;
+  /**
+   * The `copyLevel` of the services' data, in a one-element array. It is 0 unless a failure is in progress.
+   */
+  private readonly level: Int32Array;
   private readonly timer: number;
   private readonly sequence: LowDiscrepancySequence;
   /**
@@ -199,10 +214,17 @@ export class BranchClock extends Listener {
    */
   isBudgetSpent = false;
 
-  constructor(context: Context, sources: Sources, sequence: LowDiscrepancySequence, isSettled: IsSettled) {
+  constructor(
+    context: Context,
+    sources: Sources,
+    sequence: LowDiscrepancySequence,
+    isSettled: IsSettled,
+    copies: MissingCopies,
+  ) {
     super();
     this.context = context;
     this.sequence = sequence;
+    this.copies = copies;
     this.sources = sources;
     this.plan = firstPlan(sources.classes, context.model);
     this.strata = strataOf(context.model, sources.classes.length);
@@ -224,6 +246,7 @@ export class BranchClock extends Listener {
     this.weight = engine.arrays.float64(1);
     this.secondsPerDemand = Float64Array.from(classes, ({ odds = 0, rate }) => odds / rate);
     this.exposure = engine.counts.float64(stratumCount(this.strata) * classes.length);
+    this.level = engine.arrays.int32(1);
     this.failures = engine.arrays.int32(1);
     this.firstClass = engine.arrays.int32(1);
     this.zeroWeightFrom = engine.arrays.float64(1).fill(Infinity);
@@ -268,7 +291,22 @@ export class BranchClock extends Listener {
     return this.zeroWeightFrom[0];
   }
 
+  /** Whether `followCopies` must be called after each event. */
+  get followsCopies(): boolean {
+    return this.strata.isDeep === true && this.copies.isWatching;
+  }
+
+  /** Changes the stratum if a copy of some data has been lost or regained during a failure. */
+  followCopies(): void {
+    const level = this.failures[0] > 0 ? this.copies.level() : 0;
+    if (level === this.level[0]) return;
+    this.level[0] = level;
+    this.reschedule();
+  }
+
   private currentStratum(): number {
+    if (this.failures[0] > 0 && this.level[0] > 0)
+      return stratumAtLevel(this.level[0], this.firstClass[0], this.strata);
     if (this.failures[0] > 0) return stratumAfter(this.failures[0], this.firstClass[0], this.strata);
     return this.hostsInMaintenance[0] > 0 ? IN_MAINTENANCE : UNDISTURBED;
   }

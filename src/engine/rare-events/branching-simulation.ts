@@ -4,6 +4,7 @@
  * weighted by its likelihood ratio, so rare failures are sampled often while estimates stay unbiased. See
  * docs/methods/rare-events.md.
  */
+
 import { NONE } from "../../kernel/none.ts";
 import type { Model } from "../../model/model.ts";
 import type { ColumnBatch } from "../../tables/table.ts";
@@ -14,6 +15,7 @@ import { BranchClock, type BranchStart } from "./branch-clock.ts";
 import { type BranchPath, type BranchPoint, enterBranch } from "./branch-path.ts";
 import { type BranchPlan, COPY_COST_IN_EVENTS, firstPlan } from "./branch-plan.ts";
 import { LowDiscrepancySequence } from "./low-discrepancy-sequence.ts";
+import { MissingCopies } from "./missing-copies.ts";
 import { type PilotStatistics, pilotStatisticsFor } from "./pilot-statistics.ts";
 import { Sources } from "./sources.ts";
 
@@ -82,9 +84,19 @@ export class BranchingSimulation {
     const extension: SimulationOptions["extension"] = (context, mechanisms): Extension => {
       const sources = new Sources(context, mechanisms);
       const sequence = new LowDiscrepancySequence(sources.classes);
-      const clock = new BranchClock(context, sources, sequence, createIsSettled(mechanisms));
+      const clock = new BranchClock(
+        context,
+        sources,
+        sequence,
+        createIsSettled(mechanisms),
+        new MissingCopies(mechanisms.data),
+      );
       Object.assign(parts, { sources, sequence, clock });
-      return { listeners: [clock.episode, clock], isStopped: () => clock.isDue || clock.isBranchOver };
+      return {
+        listeners: [clock.episode, clock],
+        isStopped: () => clock.isDue || clock.isBranchOver,
+        ...(clock.followsCopies && { afterEvent: () => clock.followCopies() }),
+      };
     };
     this.simulation = new Simulation(model, { ...options, extension });
     this.sources = parts.sources as Sources;

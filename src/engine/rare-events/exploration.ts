@@ -10,6 +10,7 @@ import {
   AFTER_FIRST,
   failuresIn,
   firstClassOf,
+  hasMissingCopies,
   IN_MAINTENANCE,
   type Strata,
   stratumAfter,
@@ -54,17 +55,21 @@ export function destructiveClasses(model: Model, sources: readonly SourceClass[]
 
 /**
  * Adds to the `branches` of each cell of deep strata its share of `events`, the budget for exploration. A
- * third of it is spread as in shallow strata, a third over single cells, and a third over the cells of chains
- * in which each failure can destroy disks.
+ * third of it is spread as in shallow strata, a third over single cells, and a third over the cells
+ * that destroy disks when other disks are destroyed or copies of data are missing.
  */
 export function withExploration(branches: Float64Array, cells: PlanCells, events: number): Float64Array {
   const { strata, expected, cost, destructive } = cells;
   const { classes } = strata;
   const stratumOf = (cell: number): number => Math.floor(cell / classes);
   const open = [...expected.keys()].filter((cell) => expected[cell] > 0);
-  const isInChain = (cell: number): boolean =>
-    destructive[cell % classes] &&
-    (stratumOf(cell) < AFTER_FIRST || destructive[firstClassOf(stratumOf(cell), strata)]);
+  const isInChain = (cell: number): boolean => {
+    const stratum = stratumOf(cell);
+    if (!destructive[cell % classes]) return false;
+    return (
+      stratum < AFTER_FIRST || hasMissingCopies(stratum, strata) || destructive[firstClassOf(stratum, strata)]
+    );
+  };
   const extra = pooledShares(cells, events / 3);
   for (const chosen of [open, open.filter(isInChain)].map((all) => affordable(all, cells, events / 3))) {
     const each = events / 3 / chosen.reduce((sum, cell) => sum + cost[cell], 0);

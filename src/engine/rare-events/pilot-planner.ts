@@ -6,6 +6,7 @@
 
 import type { Model } from "../../model/model.ts";
 import { momentsOf, variance } from "../../statistics/moments.ts";
+import { STATISTICS_PER_SERVICE } from "../observers/availability.ts";
 import {
   type BranchPlan,
   branchingVariances,
@@ -237,9 +238,11 @@ export class PilotPlanner {
     const usual = nextPlan(this.sources, pooled, events, FINAL_EVEN_SHARE, this.destructive);
     const fromPlacement: number[] = [];
     for (const { service, variance } of this.harmfulPlacements()) fromPlacement[service] = variance;
+    // Data losses and breaches vary because few branches have one, which the pilot's prediction understates.
+    const firstRecovery = STATISTICS_PER_SERVICE * this.model.services.length;
     this.branchFraction = bestBranchFraction(
       round,
-      variances(this.plan),
+      variances(this.plan).fill(Infinity, firstRecovery),
       variances(usual),
       nominalEvents,
       events,

@@ -4,7 +4,9 @@
  * maintenance in progress, one failure in progress (one stratum per class of failure), and several failures
  * in progress.
  */
+
 import type { Model } from "../../model/model.ts";
+import { STATISTICS_PER_SERVICE } from "../observers/availability.ts";
 import { recoveryTotalCount } from "../observers/recovery-totals.ts";
 
 /** The stratum in which nothing is failed or in maintenance. */
@@ -15,27 +17,39 @@ export const IN_MAINTENANCE = 1;
 export const AFTER_FIRST = 2;
 /** All states with at least this many simultaneous failures count as having this many. */
 const MAX_FAILURES = 4;
-/** The most classes of failure for deep strata, whose statistics grow with the square of that number. */
-const DEEP_CLASSES_MAX = 64;
+/** All states with at least this many missing copies of a service's data count as having this many. */
+const MAX_MISSING = 3;
+/** The number of missing copies at each `copyLevel`. */
+const MISSING_AT_LEVEL: readonly number[] = [0, 1, 1, 2, 2, 2, 3, 3, 3, 3];
+/** The number of deep strata for each class of the first failure. */
+const DEEP_LAYERS = MAX_FAILURES + MISSING_AT_LEVEL.length - 1;
+/** The most numbers that the pilot statistics of deep strata may have, at 8 bytes each. */
+const DEEP_STATISTICS_MAX = 2_000_000;
 
 /** The layout of the strata of one model. */
 export interface Strata {
   /** The number of failure classes. */
   readonly classes: number;
   /**
-   * Whether the strata of several failures also depend on the class of the first. A loss of data can take a
-   * chain of rare failures, which would get hardly any branches in a stratum shared with routine ones.
+   * Whether the strata of several failures also depend on the class of the first, and states with missing
+   * copies of data have their own. A loss of data can take a chain of rare failures, which would get hardly
+   * any branches in a stratum shared with routine ones.
    */
   readonly isDeep?: boolean;
 }
 
-/** Returns the strata of `model`, which are deep if it has data, an RTO or an RPO. */
+/** Returns the strata of `model`, which are deep if it has data, an RTO or an RPO and is not too large. */
 export function strataOf(model: Model, classes: number): Strata {
-  return { classes, isDeep: recoveryTotalCount(model) > 0 && classes <= DEEP_CLASSES_MAX };
+  const totals = recoveryTotalCount(model);
+  const statistics = totals + STATISTICS_PER_SERVICE * model.services.length;
+  return {
+    classes,
+    isDeep: totals > 0 && statistics * DEEP_LAYERS * classes * classes <= DEEP_STATISTICS_MAX,
+  };
 }
 
-export function stratumCount(strata: Strata): number {
-  return stratumAfter(MAX_FAILURES, strata.classes - 1, strata) + 1;
+export function stratumCount({ classes, isDeep }: Strata): number {
+  return AFTER_FIRST + (isDeep ? DEEP_LAYERS * classes : classes + MAX_FAILURES - 1);
 }
 
 /**
@@ -53,7 +67,7 @@ export function translateStratum(
   if (isSeveral && !from.isDeep !== !to.isDeep) return undefined;
   if (isSeveral && !from.isDeep) return stratum - from.classes + to.classes;
   const first = classIndices[firstClassOf(stratum, from)];
-  return first < 0 ? undefined : stratumAfter(failuresIn(stratum, from), first, to);
+  return first < 0 ? undefined : AFTER_FIRST + layerOf(stratum, from) * to.classes + first;
 }
 
 /** Returns the stratum in which `failures` failures are in progress, the first of them of class `first`. */
@@ -67,7 +81,34 @@ export function firstClassOf(stratum: number, { classes }: Strata): number {
   return (stratum - AFTER_FIRST) % classes;
 }
 
-/** Returns the number of failures in progress in a stratum that has at most one, or is deep. */
-export function failuresIn(stratum: number, { classes }: Strata): number {
-  return stratum < AFTER_FIRST ? 0 : 1 + Math.floor((stratum - AFTER_FIRST) / classes);
+/**
+ * Ranks the state of a service's copies from 0, for all of them current. `missing` counts those that are
+ * down, cut off or empty, and `empty` those that have lost their data.
+ */
+export function copyLevel(missing: number, empty: number): number {
+  const counted = Math.min(missing, MAX_MISSING);
+  return (counted * (counted + 1)) / 2 + Math.min(empty, counted);
+}
+
+/** Returns the deep stratum for a `copyLevel` above 0, after a first failure of the class `first`. */
+export function stratumAtLevel(level: number, first: number, { classes }: Strata): number {
+  return AFTER_FIRST + (MAX_FAILURES + level - 1) * classes + first;
+}
+
+/** Returns whether copies of some data are missing in a deep stratum. */
+export function hasMissingCopies(stratum: number, strata: Strata): boolean {
+  return layerOf(stratum, strata) >= MAX_FAILURES;
+}
+
+/** Returns the number of failures in progress in a deep stratum, or of the copies that are missing. */
+export function failuresIn(stratum: number, strata: Strata): number {
+  const layer = layerOf(stratum, strata);
+  return layer < MAX_FAILURES ? layer + 1 : MISSING_AT_LEVEL[layer - MAX_FAILURES + 1];
+}
+
+/**
+ * Returns the position of a deep stratum among those with the same first class, or -1 if nothing has failed.
+ */
+function layerOf(stratum: number, { classes }: Strata): number {
+  return stratum < AFTER_FIRST ? -1 : Math.floor((stratum - AFTER_FIRST) / classes);
 }

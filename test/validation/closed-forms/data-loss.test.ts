@@ -130,4 +130,22 @@ describe("the pilot run finds a rare loss", () => {
     },
     60_000,
   );
+
+  provedTest(
+    "of a primary whose two standbys have merely crashed",
+    () => {
+      const scenario = `
+clusters:
+  c:
+    platform: plain
+    hosts:
+      h: {count: 3, failures: {crash: {mtbf: 30d, repair: 5m}, fire: {mtbf: 40y, repair: 4.38h, effect: destroyed}}}
+services: {db: {primary: h, replication: synchronous, failover: {takes: 0.1s}, backup: {restore: 1s}}}`;
+      // Any one of the three can be the last copy that is up, and is then the primary.
+      const missing = 300 / (30 * DAY) + WINDOW / 40;
+      const [{ metrics }] = pilotedRuns(scenario, 1, 1);
+      expectInterval(metrics.chance_of_data_loss, (3 * missing ** 2) / 40, 0.1);
+    },
+    60_000,
+  );
 });

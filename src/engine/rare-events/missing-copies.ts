@@ -1,0 +1,40 @@
+/**
+ * Measures how close the services with a primary are to a loss of data, for the strata of importance
+ * sampling.
+ */
+import type { DataServices } from "../mechanisms/data/data-services.ts";
+import type { Role } from "../mechanisms/data/role.ts";
+import { copyLevel } from "./strata.ts";
+
+/** The most services that are watched, because each is examined after every event of a failure. */
+const ROLES_MAX = 16;
+
+export class MissingCopies {
+  private readonly roles: readonly Role[];
+
+  constructor(data: DataServices | undefined) {
+    this.roles = (data?.roles ?? []).filter(({ copies }) => copies.members.length > 1).slice(0, ROLES_MAX);
+  }
+
+  get isWatching(): boolean {
+    return this.roles.length > 0;
+  }
+
+  /** Returns the highest `copyLevel` of any service. */
+  level(): number {
+    let level = 0;
+    for (const role of this.roles) level = Math.max(level, levelOf(role));
+    return level;
+  }
+}
+
+function levelOf({ copies, holder, isHeld }: Role): number {
+  let missing = 0;
+  let empty = 0;
+  for (let member = 0; member < copies.members.length; member++) {
+    const isCutOff = isHeld && member !== holder && !copies.points.isRunning(member);
+    if (!copies.hasData(member)) empty++;
+    else if (isCutOff || !copies.isUp(member)) missing++;
+  }
+  return copyLevel(missing + empty, empty);
+}
