@@ -1,7 +1,7 @@
 /** Chooses between importance sampling and plain Monte Carlo, based on pilot replications. */
 
 import type { ReplicationRunner } from "../../workers/task.ts";
-import { type BranchPlan, scalePlan, sharedPlan } from "../engine/rare-events/branch-plan.ts";
+import { type BranchPlan, nearOwnPlan, scalePlan, sharedPlan } from "../engine/rare-events/branch-plan.ts";
 import { sourceClasses } from "../engine/rare-events/source-classes.ts";
 import { strataOf } from "../engine/rare-events/strata.ts";
 import { RunAccumulator, summarizeModel } from "../metrics/accumulators/run-accumulator.ts";
@@ -54,6 +54,11 @@ const RARE_OUTAGE_LIMIT = 0.3;
  */
 const RARE_RECOVERY_LIMIT = 0.07;
 
+/**
+ * Scales the shared plan of variants with deep strata, which takes about twice the work of their own plans.
+ */
+const SHARED_DEEP_FRACTION = 0.5;
+
 interface MethodOptions {
   readonly method?: Method;
   readonly seed: string;
@@ -91,9 +96,10 @@ export async function chooseSampling(
     const started = performance.now();
     const tuning = await tuneBranches(runners[i], model, seed, {
       signal,
-      // A plan for other strata says nothing about several simultaneous failures.
+      // Variants can lose data in very different ways, so each explores its own deep strata.
       ...(i > 0 &&
-        isDeep(i) === isDeep(0) && { known: { plan: shared(i), branchFraction: tunings[0].branchFraction } }),
+        !isDeep(i) &&
+        !isDeep(0) && { known: { plan: shared(i), branchFraction: tunings[0].branchFraction } }),
       onProgress: (done, of) => onProgress?.({ phase: "learn", done, of, elapsed: secondsSince(started) }, i),
     });
     if (tuning === undefined) return undefined;
@@ -112,9 +118,12 @@ export async function chooseSampling(
       events: tunings[i].nominalEvents,
       leastReplications: tunings[i].leastReplications,
     }));
-  const branchFraction = models.some(({ unknowns }) => unknowns) ? branchFractionWithUncertainty(pilots) : 1;
-  return tunings.map(({ events, nominalEvents, leastReplications }, i) => ({
-    runner: withBranches(runners[i], scalePlan(shared(i), branchFraction)),
+  const branchFraction = Math.min(
+    models.some(({ unknowns }) => unknowns) ? branchFractionWithUncertainty(pilots) : 1,
+    models.length > 1 && models.every((_, i) => isDeep(i)) ? SHARED_DEEP_FRACTION : 1,
+  );
+  return tunings.map(({ plan, events, nominalEvents, leastReplications }, i) => ({
+    runner: withBranches(runners[i], scalePlan(nearOwnPlan(shared(i), plan), branchFraction)),
     pilot: pilots[i],
     leastReplications,
     events: events - (1 - branchFraction) * (events - nominalEvents),

@@ -90,9 +90,13 @@ provedTest("an RPO that nothing breaches is undecided until the rule of three co
 provedTest("a comparison pairs the data lost, and qualifies a verdict on cost", async () => {
   const others = `variants:
   synchronous: {services.db.replication: synchronous, clusters.c.hosts.spare.cost: 5000 EUR/y}`;
-  const scenario = pair("99.9%", others).replace("failures: none", "failures: none, cost: 1000 EUR/y");
+  const scenario = pair("[99.9%, {rpo: 10s}]", others).replace(
+    "failures: none",
+    "failures: none, cost: 1000 EUR/y",
+  );
   const { text } = await command("compare", scenario, "--method", "plain", "-n", "2000", "--no-report");
   expect(text).toMatch(/Service db loses [23]\S* s .*?more of its writes per year in s than in synchronous/);
+  expect(text).toMatch(/ s 10 s: not met [\d.]+ % synchronous 10 s: met below 0.15 %/);
   const rows = await readRows(inFolder("out", DIFFERENCES.file), DIFFERENCES);
   const chance = rows.find(({ metric }) => metric === "chance_of_data_loss");
   expect(chance?.verdict).toBe("better");

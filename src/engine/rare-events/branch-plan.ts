@@ -10,6 +10,7 @@
  */
 
 import type { Model } from "../../model/model.ts";
+import { exp, log } from "../../statistics/numerics/elementary.ts";
 import { STEP } from "../mechanisms/demand/profiles.ts";
 import { MAX_OVERSAMPLING, withExploration } from "./exploration.ts";
 import type { PilotStatistics } from "./pilot-statistics.ts";
@@ -137,7 +138,8 @@ export function firstPlan(sources: readonly SourceClass[], model: Model): Branch
  * Merges the importance-sampling `plans` of several models, so that a comparison injects the same failures
  * into each (common random numbers). A plan gives an injection rate for each kind of failure in each system
  * state, such as healthy or in maintenance. The result takes the highest of the plans' rates. Where no plan
- * has an entry, it uses the default rate that the function `firstPlan()` computes.
+ * has an entry, it uses the default rate that the function `firstPlan()` computes. In deep strata, the rates
+ * of two models can differ by many orders of magnitude, so the result takes their geometric mean there.
  */
 export function sharedPlan(
   plans: readonly BranchPlan[],
@@ -156,9 +158,33 @@ export function sharedPlan(
         ? []
         : [frequencyOf(plan, stratum, classIndices[i][sourceClass])];
     });
-    return known.length === 0 ? fallback : Math.max(...known);
+    if (known.length === 0) return fallback;
+    return strata.isDeep && cell >= AFTER_FIRST * sources.length ? typicalOf(known) : Math.max(...known);
   });
   return { ...initial, frequencies };
+}
+
+/** Returns the geometric mean of the `frequencies` that are not 0. */
+function typicalOf(frequencies: readonly number[]): number {
+  const used = frequencies.filter((frequency) => frequency > 0);
+  if (used.length < 2) return used[0] ?? 0;
+  return exp(used.reduce((sum, frequency) => sum + log(frequency), 0) / used.length);
+}
+
+/**
+ * The factor by which a shared rate in a deep stratum may differ from the rate that a model's pilot chose.
+ */
+const SHARED_RATIO_MAX = 3;
+
+/** Returns `shared`, but with the rates of the model's `own` plan in deep strata where they are far apart. */
+export function nearOwnPlan(shared: BranchPlan, own: BranchPlan): BranchPlan {
+  if (!strataOfPlan(own).isDeep) return shared;
+  const frequencies = shared.frequencies.map((frequency, cell) => {
+    const wanted = own.frequencies[cell];
+    const isNear = frequency <= SHARED_RATIO_MAX * wanted && wanted <= SHARED_RATIO_MAX * frequency;
+    return isNear || cell < AFTER_FIRST * own.classes.length ? frequency : wanted;
+  });
+  return { ...shared, frequencies };
 }
 
 /**

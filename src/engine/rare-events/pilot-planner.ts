@@ -37,7 +37,7 @@ const ROUNDS: readonly number[] = [2, 4, 12];
  * Configures the extra rounds of a model with deep strata. Each round reaches one more simultaneous failure,
  * so they continue, up to `rounds`, until the budget reaches no new stratum.
  */
-const EXPLORATION = { replications: 3, rounds: 4 };
+const EXPLORATION = { replications: 2, rounds: 4 };
 
 /**
  * The lower bound on a replication's budget for simulating injected failures, in events. The budget normally
@@ -113,7 +113,7 @@ export class PilotPlanner {
   /**
    * Creates a planner that uses rounds of trial replications to tune how often importance sampling injects
    * failures into `model`. Given `prior`, the tuning result for a similar model, it starts from that result
-   * and skips the early rounds.
+   * and runs only the last round.
    */
   constructor(model: Model, prior?: PriorPilot) {
     this.model = model;
@@ -123,8 +123,7 @@ export class PilotPlanner {
     this.branchFraction = prior?.branchFraction ?? 1;
     this.plan = prior?.plan ?? firstPlan(this.sources, model);
     this.destructive = destructiveClasses(model, this.sources);
-    // A variant can lose data in ways that the prior model cannot, so deep strata are always explored.
-    this.roundsLeft = prior === undefined ? ROUNDS : ROUNDS.slice(this.statistics.isDeep ? -2 : -1);
+    this.roundsLeft = prior === undefined ? ROUNDS : ROUNDS.slice(-1);
   }
 
   get isMostlyBroken(): boolean {

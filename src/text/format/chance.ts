@@ -3,7 +3,8 @@ import type { Estimate, Formatted } from "./estimate.ts";
 import { CHANCE_MIN, PERCENT, PLAIN, rough, roughly, type Scale } from "./rough.ts";
 
 /**
- * Formats a chance as `2.4 %` or `1.2e-9` with its interval. An estimate of 0 gives "none seen" and a bound.
+ * Formats a chance as `2.4 %` or `1.2e-7 %` with its interval. An estimate of 0 gives "none seen" and a
+ * bound.
  */
 export function formatRareChance(chance: Estimate): Formatted {
   if (chance.estimate <= 0.99) return formatRare(chance, PERCENT, CHANCE_MIN);
@@ -19,19 +20,31 @@ export function formatRareRate(rate: Estimate): Formatted {
 /** `least` is the smallest value that is written without an exponent. */
 function formatRare(value: Estimate, scale: Scale, least: number): Formatted {
   const { estimate, lower, upper } = value;
-  const text = (x: number): string => (x > 0 && x < least ? x.toExponential(1) : rough(x, scale));
+  const text = (x: number): string => {
+    const [number, unit] = scale(x);
+    return x > 0 && x < least ? `${number.toExponential(1)}${unit}` : rough(x, scale);
+  };
   const hasBounds = Number.isFinite(lower) && Number.isFinite(upper);
   if (estimate === 0) return { estimate: "none seen", interval: hasBounds ? `below ${text(upper)}` : "" };
   if (estimate >= least) return roughly(value, scale);
   const isWide = hasBounds && text(lower) !== text(upper);
-  return { estimate: text(estimate), interval: isWide ? `${text(lower)} … ${text(upper)}` : "" };
+  return {
+    estimate: text(estimate),
+    interval: isWide ? `${text(lower).replace(" %", "")} … ${text(upper).replace(" %", "")}` : "",
+  };
 }
 
-/** Formats a difference between two chances with signs, as `−2.4 points` or `+1.2e-9`, with its interval. */
+/**
+ * Formats a difference between two chances with signs, as `−2.4 points` or `+1.2e-7 points`, with its
+ * interval.
+ */
 export function formatRareChange(change: Estimate): Formatted {
   const { estimate, lower, upper } = change;
   if (Math.abs(estimate) >= CHANCE_MIN) return roughly(change, (value) => [100 * value, " points"], "+");
-  const text = (x: number): string => `${x < 0 ? "−" : "+"}${Math.abs(x).toExponential(1)}`;
+  const text = (x: number): string => `${x < 0 ? "−" : "+"}${Math.abs(100 * x).toExponential(1)}`;
   const hasBounds = Number.isFinite(lower) && Number.isFinite(upper);
-  return { estimate: text(estimate), interval: hasBounds ? `${text(lower)} … ${text(upper)}` : "" };
+  return {
+    estimate: `${text(estimate)} points`,
+    interval: hasBounds ? `${text(lower)} … ${text(upper)}` : "",
+  };
 }

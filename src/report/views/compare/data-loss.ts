@@ -5,7 +5,7 @@ import { inBrackets, roughly, TIME } from "../../../text/format/rough.ts";
 import { VariantPairs } from "./variant-pairs.ts";
 
 /** The least additional data loss that qualifies a conclusion, in seconds of writes per year. */
-const MENTIONED_MIN = 0.001;
+const MENTIONED_MIN = 1;
 
 export interface LossExcess {
   readonly service: string;

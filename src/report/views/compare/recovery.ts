@@ -1,9 +1,22 @@
+import type { Threshold } from "../../../metrics/definitions/service/thresholds.ts";
 import { hasRecoveryFigures, type Result, type ServiceResult } from "../../../metrics/estimates/result.ts";
+import type { Interval } from "../../../statistics/interval.ts";
+import { complementInterval } from "../../../statistics/nines.ts";
 import { formatRareChance } from "../../../text/format/chance.ts";
-import { type Cell, type ColumnOf, numeric, type Section, section } from "../../document/document.ts";
+import { formatRecoveryLimit } from "../../../text/format/objective.ts";
+import {
+  type Cell,
+  type ColumnOf,
+  groupedTable,
+  numeric,
+  type Section,
+  section,
+  type TableBlock,
+} from "../../document/document.ts";
 import type { RunData } from "../../read/run-data.ts";
 import { RECOVERY_HEADING, recoveryFigures, scriptRecoveryColumns, shortDuration } from "../run/recovery.ts";
 import { withCi } from "../services.ts";
+import { VERDICTS } from "../verdict.ts";
 import { DIFFERENCE_VERDICTS } from "./change.ts";
 import { type Compared, pairsIn } from "./variant-pairs.ts";
 
@@ -12,6 +25,13 @@ export interface VariantRow {
   readonly variant: string;
   readonly service: ServiceResult;
 }
+
+interface VariantSlos {
+  readonly variant: string;
+  readonly slos: readonly Threshold[];
+}
+
+const KINDS = ["rto", "rpo"] as const;
 
 /** Returns whether the named service has data, an RTO or an RPO in any of `runs`. */
 export function hasRecoveryIn(runs: readonly Result[], name: string): boolean {
@@ -44,6 +64,9 @@ function hasLossIn(runs: readonly Result[], name: string): boolean {
   );
 }
 
+/** Two chances count as similar if they differ by less than this share. */
+const SIMILAR_SHARE = 0.1;
+
 const SHORT_VERDICTS = {
   better: "lower",
   worse: "higher",
@@ -53,10 +76,66 @@ const SHORT_VERDICTS = {
 
 /** Says how the chance of losing data differs from the baseline's, if both simulate data loss. */
 function chanceVerdict({ runs, differences }: Compared, { variant, service }: VariantRow): Cell | undefined {
-  const change = pairsIn(differences, service.name, "chance_of_data_loss").find(
-    (pair) => pair.variant === variant && pair.than === runs[0].run.scenario.name,
+  const baseline = runs[0].run.scenario.name;
+  const pairs = pairsIn(differences, service.name, "chance_of_data_loss").filter(
+    ({ than }) => than === baseline,
   );
+  if (variant === baseline && pairs.length > 0) return { estimate: "baseline", interval: "", tone: "quiet" };
+  const change = pairs.find((pair) => pair.variant === variant);
+  const own = service.metrics.chance_of_data_loss?.estimate ?? 0;
+  if (change?.verdict !== "alike" && change && Math.max(-change.lower, change.upper) < SIMILAR_SHARE * own)
+    return { estimate: "similar", interval: "" };
   return change && { ...DIFFERENCE_VERDICTS[change.verdict], estimate: SHORT_VERDICTS[change.verdict] };
+}
+
+/** Returns the RTOs and RPOs of the named service in each of `runs` that has any. */
+export function recoverySlosIn(runs: readonly Result[], name: string): VariantSlos[] {
+  return runs.flatMap(({ run, services }) => {
+    const { thresholds = [] } = services.find((service) => service.name === name) ?? {};
+    const slos = thresholds.filter(({ recovery }) => recovery !== undefined);
+    return slos.length === 0 ? [] : { variant: run.scenario.name, slos };
+  });
+}
+
+/** Shows the verdict on each RTO and RPO in each variant, with the chance of a breach that it rests on. */
+export function recoverySloTable(
+  { runs, differences }: Compared,
+  names: readonly string[],
+): TableBlock | undefined {
+  const groups = names.flatMap((name) => {
+    const variants = recoverySlosIn(runs, name);
+    // A service with several RTOs or RPOs has one row for each position in their lists.
+    const rows = variants.flatMap(({ variant, slos }) => {
+      const [rtos, rpos] = KINDS.map((kind) => slos.filter(({ recovery }) => recovery?.kind === kind));
+      const length = Math.max(rtos.length, rpos.length);
+      return Array.from({ length }, (_, i) => ({ variant, rto: rtos.at(i), rpo: rpos.at(i) }));
+    });
+    return rows.length === 0 ? [] : { title: `service ${name}`, rows };
+  });
+  type Row = (typeof groups)[number]["rows"][number];
+  const period = runs.every(({ run }) => run.happened !== undefined) ? "" : " in a year";
+  return groupedTable("Verdicts on the RTOs and RPOs in each variant", groups, [
+    [differences.length > 0 ? "variant" : "scenario", ({ variant }) => variant],
+    ...KINDS.flatMap((kind): ColumnOf<Row>[] => [
+      [kind.toUpperCase(), (row) => row[kind] && limitCell(row[kind])],
+      [
+        numeric(`chance of an ${kind.toUpperCase()} breach${period}`),
+        (row) => breachText(row[kind]?.reached),
+      ],
+    ]),
+  ]);
+}
+
+function limitCell({ recovery, verdict }: Threshold): Cell {
+  const { estimate, tone } = VERDICTS[verdict];
+  return { estimate: `${formatRecoveryLimit(recovery?.limit ?? 0)}: ${estimate}`, interval: "", tone };
+}
+
+function breachText(complying: Interval | undefined): string | undefined {
+  if (complying === undefined) return undefined;
+  const breach = complementInterval(complying);
+  const { estimate, interval } = formatRareChance(breach);
+  return breach.estimate === 0 && interval !== "" ? interval : estimate;
 }
 
 /** Charts the distributions of the named service, with one curve for each variant. */

@@ -1,15 +1,13 @@
 /** The summary of several runs: each service in each variant, changes against the baseline, and costs. */
 
 import type { Result } from "../../../metrics/estimates/result.ts";
-import { grouped } from "../../../text/format/grouped.ts";
-import { joined } from "../../../text/format/joined.ts";
 import { type Blocks, type Line, quiet, text } from "../../document/document.ts";
 import { intervalNote, leadingServices, omittedServices, SCRIPT_NOTE } from "../services.ts";
 import { openSloLines } from "../verdict.ts";
 import { breakEvenLines, costTable } from "./costs.ts";
 import { isDegraded } from "./degraded.ts";
 import { rebalancingBlocks } from "./rebalancing.ts";
-import { hasRecoveryIn } from "./recovery.ts";
+import { hasRecoveryIn, recoverySlosIn, recoverySloTable } from "./recovery.ts";
 import { infrastructureNote, serviceTables } from "./service-tables.ts";
 import { sloGroups, sloTable } from "./slo-table.ts";
 import type { Compared } from "./variant-pairs.ts";
@@ -34,12 +32,12 @@ export function comparisonSummary(compared: Compared, options: SummaryOptions): 
   return [
     serviceTables(compared, names, areScripts(runs)),
     sloTable(compared, names),
+    recoverySloTable(compared, names),
     rebalancingBlocks(compared, areScripts(runs)),
     costTable(runs, differences),
     text(
       ...breakEvenLines(runs, differences, names[0]),
       ...missedSloLines(runs, names),
-      ...missedRecoveryLines(runs, names),
       ...warnings,
       omittedServices(serviceNames(runs).length - names.length, elsewhere),
       infrastructureNote(differences, names),
@@ -67,23 +65,6 @@ function missedSloLines(runs: readonly Result[], names: readonly string[]): Line
   });
 }
 
-/** Returns one sentence for each missed RTO or RPO, which names the runs that miss it. */
-function missedRecoveryLines(runs: readonly Result[], names: readonly string[]): Line[] {
-  const missed = runs.flatMap(({ run, services }) =>
-    services
-      .filter(({ name }) => names.includes(name))
-      .flatMap(({ name, thresholds }) =>
-        thresholds
-          .filter(({ recovery, verdict }) => recovery !== undefined && verdict === "missed")
-          .map(({ words }) => ({ claim: `${name} misses its ${words}`, scenario: run.scenario.name })),
-      ),
-  );
-  return grouped(missed, ({ claim }) => claim).map(([claim, found]) => ({
-    text: `In ${joined(found.map(({ scenario }) => scenario))}: ${claim}.`,
-    tone: "bad",
-  }));
-}
-
 export function areScripts(runs: readonly Result[]): boolean {
   return runs.every(({ run }) => run.happened !== undefined);
 }
@@ -99,7 +80,11 @@ export function serviceNames(runs: readonly Result[]): string[] {
 export function fittingServices(runs: readonly Result[], rows: number): string[] {
   let left = rows;
   return serviceNames(runs).filter((name, i) => {
-    const tables = 1 + Number(isDegraded(runs, name)) + Number(hasRecoveryIn(runs, name));
+    const tables =
+      1 +
+      Number(isDegraded(runs, name)) +
+      Number(hasRecoveryIn(runs, name)) +
+      Number(recoverySlosIn(runs, name).length > 0);
     left -= (runs.length + 1) * (tables + sloGroups(runs, name).length);
     return i === 0 || left >= 0;
   });

@@ -1,0 +1,43 @@
+/** Tests how models with and without deep strata share their plans of importance sampling. */
+import { expect, test } from "vitest";
+import {
+  firstPlan,
+  frequencyOf,
+  nearOwnPlan,
+  sharedPlan,
+} from "../../../src/engine/rare-events/branch-plan.ts";
+import { sourceClasses } from "../../../src/engine/rare-events/source-classes.ts";
+import { strataOf, stratumAfter, UNDISTURBED } from "../../../src/engine/rare-events/strata.ts";
+import { modelFor } from "../../support/simulate.ts";
+
+/** Returns a model with two classes of failure, and a function that makes plans of one frequency for it. */
+function planned(objective: string) {
+  const failures = "{crash: {mtbf: 1y, repair: 1h}, hang: {mtbf: 2y, repair: 1h}}";
+  const text = `clusters: {c: {platform: plain, hosts: {h: {count: 2, failures: ${failures}}}}}
+services: {s: {needs: 1 of h, objective: ${objective}}}`;
+  const model = modelFor(text, {});
+  const sources = sourceClasses(model);
+  const initial = firstPlan(sources, model);
+  const planOf = (frequency: number) => ({
+    ...initial,
+    frequencies: initial.frequencies.map(() => frequency),
+  });
+  return { model, sources, planOf, strata: strataOf(model, sources.length) };
+}
+
+test("deep plans share the highest first frequency, and the geometric mean of later ones", () => {
+  const { model, sources, planOf, strata } = planned("{rto: 1h}");
+  const shared = sharedPlan([planOf(1), planOf(100)], sources, model);
+  const second = stratumAfter(2, 1, strata);
+  expect(frequencyOf(shared, UNDISTURBED, 0)).toBe(100);
+  expect(frequencyOf(shared, second, 0)).toBeCloseTo(10);
+  expect(frequencyOf(nearOwnPlan(shared, planOf(1)), second, 0)).toBe(1);
+  expect(frequencyOf(nearOwnPlan(shared, planOf(5)), second, 0)).toBeCloseTo(10);
+});
+
+test("a model without an RTO takes only the strata of up to one failure from a deep plan", () => {
+  const { model, sources, planOf, strata } = planned("99.9%");
+  const shared = sharedPlan([planOf(1), planned("{rto: 1h}").planOf(100)], sources, model);
+  expect(frequencyOf(shared, stratumAfter(1, 1, strata), 0)).toBe(100);
+  expect(frequencyOf(shared, stratumAfter(2, 1, strata), 0)).toBe(1);
+});
