@@ -144,12 +144,12 @@ export class PhaseResolver {
    * order of `PHASES`: for example, a booting member returns before one that awaits repair.
    */
   private phaseOfMissingVoters(quorum: number): Phase {
-    const { firstMember, memberPart, diskIncident, severedBy } = this.reasons;
+    const { firstMember, memberPart, diskIncident, up } = this.reasons;
     const phases: Phase[] = [];
     for (let member = firstMember[quorum]; member < firstMember[quorum + 1]; member++) {
       if (this.reasons.isInGroup[member] === 0 || this.reasons.canVote(member)) continue;
       if (diskIncident[member] !== NONE) phases.push(RESTORE);
-      else phases.push(severedBy[member] === NONE ? this.phaseOfPart(memberPart[member]) : REPAIR);
+      else phases.push(up[memberPart[member]] === 0 ? this.phaseOfPart(memberPart[member]) : REPAIR);
     }
     const missing = this.reasons.missingVotes(quorum);
     // A group that has its majority but waits for a cold start needs its last member.
@@ -168,6 +168,7 @@ export class PhaseResolver {
       case "fault":
         return this.reasons.phaseOfFaults(this.reasons.processesOfInstance, instance, REPAIR);
       case "host":
+        if (this.reasons.detectsGhosts[this.state.clusterOf(instance)] === 1) return DETECTION;
         return this.phaseOfHost(this.reasons.instanceHost[instance]);
       case "stall":
         return REPAIR;

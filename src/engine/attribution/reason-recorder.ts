@@ -284,6 +284,11 @@ export class ReasonRecorder extends Listener {
     this.reasons.severedBy[this.memberOf(quorum, member)] = isSevered ? this.engine.queue.incident : NONE;
   }
 
+  override ghostsSuspected(cluster: number, isSuspected: boolean): void {
+    this.reasons.detectsGhosts[cluster] = isSuspected ? 1 : 0;
+    this.reasons.changes.addAll();
+  }
+
   override roleWaiting(service: number, wait: RoleWait, primary: number): void {
     this.reasons.roles.waiting(service, wait, primary, this.engine.queue.incident);
   }

@@ -108,6 +108,8 @@ export class Reasons {
   readonly waitsForDisk: Uint8Array;
   /** For each quorum member, the incident that cut it off from the rest of its group, or -1. */
   readonly severedBy: Int32Array;
+  /** Holds 1 for each cluster that is detecting the instances on the losing side of a partition. */
+  readonly detectsGhosts: Uint8Array;
   readonly roles: RoleRecords;
   readonly shortfalls: ShortfallCache;
   /** The component index of the VM that backs each nested host, or -1 for a physical host. */
@@ -181,6 +183,7 @@ export class Reasons {
     this.dataIncident = arrays.int32(model.quorums.length).fill(NONE);
     this.waitsForDisk = arrays.uint8(model.quorums.length);
     this.severedBy = arrays.int32(this.memberPart.length).fill(NONE);
+    this.detectsGhosts = arrays.uint8(model.clusters.length);
     this.roles = new RoleRecords(context);
     this.votersOf = model.stores.map((store) => votersAndLinks(model, store).map((part) => parts.of(part)));
     this.shortfalls = new ShortfallCache(context, this.up);

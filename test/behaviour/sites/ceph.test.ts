@@ -103,6 +103,7 @@ describe("without stretch mode", () => {
     [`${FOUR}, monitors: 4`, "link", "none"],
     [`${FOUR}, monitors: [a-01, b-01, witness-site]`, "P", "S"],
     [`${FOUR}, monitors: [a-01, b-01, witness-site]`, "P, then W", "none"],
+    [`${FOUR}, monitors: [a-03, b-03, witness-site]`, "P-W, then a-03", "both"],
     [`${FOUR}, monitors: [a-02, a-03, b-03]`, "a-03 and b-03", "none"],
   ])("with %s, after %s, VMs run in: %s", (settings, ...row) => expectRow(ceph(settings), row));
 });

@@ -1,6 +1,8 @@
 /** Runs a disaster drill, which is a scenario with a script, and reports its outcome by name. */
 import { PHASES } from "../../../src/engine/attribution/phases.ts";
+import { FaultInjector } from "../../../src/engine/fault-injector.ts";
 import { Simulation } from "../../../src/engine/simulation.ts";
+import { withInjectionPoints } from "../../../src/model/injection-points.ts";
 import type { Model } from "../../../src/model/model.ts";
 import { partNames } from "../../../src/model/parts.ts";
 import { LOSSY_RECOVERIES } from "../../../src/model/service-data.ts";
@@ -37,8 +39,10 @@ export class Drill {
   private rows: ReturnType<typeof rowsOf> | undefined;
 
   /** Starts `scenario`, which is YAML text, with the entries of `script` as its only faults. */
-  constructor(scenario: string, script: readonly string[], seed = "drill") {
-    this.model = modelFor(`${scenario}\nonly: script\nscript: [${script.join(", ")}]`, {});
+  constructor(scenario: string, script: readonly string[]) {
+    this.model = modelFor(`${scenario}\nonly: script\nscript: [${script.join(", ")}]`, {
+      change: withInjectionPoints,
+    });
     this.names = partNames(this.model).map((name) => name.slice(name.indexOf("/") + 1));
     this.simulation = new Simulation(this.model, {
       checked: true,
@@ -46,7 +50,21 @@ export class Drill {
       migrations: true,
       hostOrder: "listed",
     });
-    this.simulation.begin(seed, 0);
+    this.restart();
+  }
+
+  /** Returns to time 0, which is cheaper than compiling the scenario again. */
+  restart(): this {
+    this.rows = undefined;
+    this.simulation.take();
+    this.simulation.begin("drill", 0);
+    return this;
+  }
+
+  /** Fails the host, instance or domain `part` now, for `length` seconds. */
+  inject(part: string, length: number): void {
+    if (!this.names.includes(part)) throw new Error(`there is no ${part}`);
+    new FaultInjector(this.simulation).fail(this.names.indexOf(part), length);
   }
 
   /** Simulates up to `time`, in seconds. */

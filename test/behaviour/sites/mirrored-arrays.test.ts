@@ -79,6 +79,9 @@ describe("with a witness", () => {
     // Derived: an array that loses its peer continues only if it reaches the witness.
     ["P-W, then P", "S"],
     ["S-W, then S", "P"],
+    ["P-W, then P-array", "both"],
+    ["S-W, then S-array", "both"],
+    ["P-W, then S-array", "none"],
     ["P-W, then S", "none"],
     ["S-W, then P", "none"],
     ["P and W", "none"],
@@ -140,6 +143,15 @@ describe("with a witness", () => {
     expect(outcomeOf(drill.at(10 * HOUR - 1))).toBe("none");
     expect(outcomeOf(drill.at(12 * HOUR))).toBe("both");
   });
+});
+
+test.each<TableRow>([
+  ["P", "none"],
+  ["S", "P"],
+  ["link", "P"],
+])("with the witness in the preferred site, after %s, VMs run in: %s", (...row) => {
+  const domains = `${ARRAYS}, mediator: {kind: software, in: site-1}`;
+  expectRow(mirror("witness: mediator, takeover: never", { domains }), row);
 });
 
 describe("without a witness", () => {
@@ -230,5 +242,5 @@ describe("one array that both sites use", () => {
   });
 
   test("is out of reach if the hosts on its side are down", () =>
-    expectRow(single(2), ["b, then link", "none"]));
+    expectRow(single(2), ["b-01 and b-02 and b-03, then link", "none"]));
 });

@@ -1,6 +1,6 @@
 /** A cluster with one VM in each of two sites, on which tests check the rows of vendors' failure tables. */
 import { expect } from "vitest";
-import { Drill, fail, HOUR, METRO } from "./drill.ts";
+import { Drill, HOUR, METRO } from "./drill.ts";
 
 export interface StretchedSetup {
   readonly storage: string;
@@ -19,7 +19,7 @@ export const BOOT = 60;
 export function stretched(setup: StretchedSetup): string {
   const { storage, platform = "vsphere", hosts = "", cluster = "", domains = "", services = "" } = setup;
   return `
-horizon: 2d
+horizon: 18h
 domains: {${METRO}${domains}}
 people: {operators: {response: 20m}}
 clusters:
@@ -65,13 +65,22 @@ export function outcomeOf(drill: Drill): string {
   return OUTCOMES[initials] ?? initials;
 }
 
-/** Starts a drill in which `failures` begin an hour apart, from the first hour, and all end after 10 hours. */
+/** The drill of each scenario that `drillOf` has used. Compiling takes longer than simulating a row. */
+const drills = new Map<string, Drill>();
+
+/**
+ * Simulates `failures`, which begin an hour apart from the first hour, and all end after 10 hours. The drill
+ * is valid until the next call.
+ */
 export function drillOf(setup: StretchedSetup, failures: string): Drill {
-  const script = failures.split(", then ").map((step, i) => {
-    const names = step.split(" and ").map((name) => COMPONENTS[name] ?? name);
-    return fail(names.join(", "), (i + 1) * HOUR, (9 - i) * HOUR);
+  const scenario = stretched(setup);
+  const drill = drills.get(scenario)?.restart() ?? new Drill(scenario, []);
+  drills.set(scenario, drill);
+  failures.split(", then ").forEach((step, i) => {
+    drill.at((i + 1) * HOUR);
+    for (const name of step.split(" and ")) drill.inject(COMPONENTS[name] ?? name, (9 - i) * HOUR);
   });
-  return new Drill(stretched(setup), script);
+  return drill;
 }
 
 /** Expects the outcome of `row` within an hour of its last failure, and both VMs to run after the repairs. */

@@ -132,7 +132,15 @@ describe("a partition", () => {
     expectOne(drill.durations("first"), 5, 7);
     expectOne(drill.durations("second"), LEAST, MOST);
     for (const service of ["first", "second"]) expect(drill.outages(service)[0].causes).toEqual(["link"]);
-    expect(drill.outages("second")[0].phases.boot).toBeGreaterThanOrEqual(BOOT);
+    expect(Object.keys(drill.outages("second")[0].phases).sort()).toEqual(["boot", "detection"]);
+  });
+
+  test("that takes a quorum's majority lasts until HA has restarted a member", () => {
+    const services = ", api: {quorum: {etcd: [one, two]}}";
+    const [outage] = drillOf({ ...vsan(), services }, "link").outages("api");
+    expectOne([outage.duration], LEAST, MOST + 10);
+    // The member that keeps running pauses with its volume at first.
+    expect(Object.keys(outage.phases).sort()).toEqual(["boot", "detection", "election", "storage"]);
   });
 
   test.each([

@@ -7,6 +7,8 @@ export class SiteEvents extends KubernetesEvents {
   sidesChosen(): void {}
   /** A member of a quorum group has lost or regained contact with the side on which the group continues. */
   memberSevered(_quorum: number, _member: number, _isSevered: boolean): void {}
+  /** The platform has begun or ceased to detect the instances of `cluster` that a partition left behind. */
+  ghostsSuspected(_cluster: number, _isSuspected: boolean): void {}
   /** A stretched datastore continues in the domain `site` alone, or in all its sites if that is -1. */
   storageContinues(_store: number, _site: number): void {}
   /** No side of a datastore has both a majority of the votes and current data, so it stops. */

@@ -44,6 +44,7 @@ export class Ghosts {
     this.streams = Int32Array.from(model.clusters, ({ name }) => engine.stream(`${name}|losing side`));
     this.isAbandoned = engine.arrays.uint8(model.hosts.length);
     this.timer = engine.timers.block(model.clusters.length, (cluster) => {
+      context.events.ghostsSuspected(cluster, false);
       for (const host of model.clusters[cluster].hosts)
         if (this.stopGhostsOn(host)) deps.detection.awaitPreparation(host);
     });
@@ -60,19 +61,20 @@ export class Ghosts {
 
   /** Runs the detection timer of `cluster` while it has instances to stop. */
   update(cluster: number): void {
-    const { model, engine } = this.context;
+    const { model, engine, events } = this.context;
     const { queue, streams } = engine;
     const { hosts, recovery, kubernetes } = model.clusters[cluster];
     if (kubernetes !== undefined) return;
     for (const host of hosts)
       if (this.isAbandoned[host] === 1 && this.stopGhostsOn(host)) this.deps.restart.verdictWithheld(host);
     if (recovery.whenSilent !== "leave") return;
-    if (!hosts.some((host) => this.ghostsOn(host).length > 0)) queue.cancel(this.timer + cluster);
-    else if (!queue.isPending(this.timer + cluster))
-      queue.schedule(
-        this.timer + cluster,
-        queue.now + sample(recovery.deadAfter, streams, this.streams[cluster]),
-      );
+    const timer = this.timer + cluster;
+    const hasGhosts = hosts.some((host) => this.ghostsOn(host).length > 0);
+    if (hasGhosts === queue.isPending(timer)) return;
+    if (hasGhosts)
+      queue.schedule(timer, queue.now + sample(recovery.deadAfter, streams, this.streams[cluster]));
+    else queue.cancel(timer);
+    events.ghostsSuspected(cluster, queue.isPending(timer));
   }
 
   /**

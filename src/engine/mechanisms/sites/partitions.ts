@@ -91,7 +91,7 @@ export class Partitions implements Mechanism {
       const side = sides.length === 1 ? EVERYWHERE : this.ranking.ofCluster(cluster, arbiters, sides);
       const isSplit = side !== EVERYWHERE || this.sideOfCluster[cluster] !== EVERYWHERE;
       this.sideOfCluster[cluster] = side;
-      if (isSplit) this.severHosts(cluster, side);
+      if (isSplit) this.severHosts(cluster, this.ranking.ofHosts(cluster, arbiters, sides, side));
       for (const arbiter of arbiters) arbiter.update(side);
       if (isSplit || arbiters.length > 0) this.ghosts.update(cluster);
     }

@@ -51,6 +51,24 @@ export class SideRanking {
     });
   }
 
+  /**
+   * Returns the side on which the hosts of `cluster` stay connected, if its votes are counted on `voting`. A
+   * host need not reach a witness, but only the hosts and arrays on that side.
+   */
+  ofHosts(cluster: number, arbiters: readonly Arbiter[], sides: readonly number[], voting: number): number {
+    if (sides.length === 1) return voting;
+    const { map } = this;
+    const hosts = this.context.model.clusters[cluster].hosts.filter((host) => map.isPresent(host));
+    const holders = arbiters.flatMap(({ rules, copies }) =>
+      rules.sides.flatMap((_, i) => copies.holdersOf(i)),
+    );
+    const core = [...hosts, ...holders].filter((part) => map.isPresentOn(voting, part));
+    return bestOf(
+      sides.filter((side) => core.every((part) => map.isOn(side, part))),
+      (side) => [hosts.filter((host) => map.isOn(side, host)).length, side === voting],
+    );
+  }
+
   /** Returns the side with the most members of `group`, or among equals the one with its leader. */
   ofQuorum(group: number, sides: readonly number[]): number {
     const leader = this.quorums.leadingPartOf(group);
