@@ -30,6 +30,7 @@ clusters:
   prod:
     platform: vsphere
     management: none
+    rebalancing: none
     storage: {mirrored: {preferred: site-1}}
     hosts: {esx: {count: 2, per: site, cost: 10 kEUR/y}}
     instances: {db: {in: {esx-01: 1}}}
@@ -52,10 +53,10 @@ variants:
   # Each site has its own cluster. The standby receives the changes every 5 minutes, and people promote it.
   asynchronous:
     clusters.prod: &first
-      {platform: vsphere, management: none, storage: array-1, instances: {db: {}},
+      {platform: vsphere, management: none, rebalancing: none, storage: array-1, instances: {db: {}},
        hosts: {esx: {count: 2, in: site-1, cost: 10 kEUR/y}}}
     clusters.second: &second
-      {platform: vsphere, management: none, storage: array-2, instances: {db: {}},
+      {platform: vsphere, management: none, rebalancing: none, storage: array-2, instances: {db: {}},
        hosts: {esx: {count: 2, in: site-2, cost: 10 kEUR/y}}}
     services.orders.needs: null
     services.orders.primary: [prod/db, second/db]
@@ -67,7 +68,7 @@ variants:
     clusters.prod: *first
     clusters.second: *second
     clusters.third:
-      {platform: vsphere, management: none, storage: array-3, instances: {db: {}},
+      {platform: vsphere, management: none, rebalancing: none, storage: array-3, instances: {db: {}},
        hosts: {esx: {count: 2, in: site-3, cost: 10 kEUR/y}}}
     services.etcd: {quorum: {etcd: [prod/db, second/db, third/db]}}
     services.orders.needs: null
