@@ -5,7 +5,7 @@
 #
 # Question: What do a second site, a witness and a third site each buy?
 #
-#     quorate compare scenarios/two-sites.yaml --replications 100
+#     quorate compare scenarios/two-sites.yaml --replications 20
 #
 # Result: A second site prevents the week of downtime and the restore that follow a fire. Without a witness,
 # and with asynchronous replication, responders must still act when site-1 or its array fails, so both designs
@@ -29,6 +29,7 @@ clusters:
   # The baseline stretches one cluster over both sites, on mirrored arrays without a witness.
   prod:
     platform: vsphere
+    # vCenter and DRS are left out, because HA restarts do not need them.
     management: none
     rebalancing: none
     storage: {mirrored: {preferred: site-1}}

@@ -1,0 +1,33 @@
+/** Follows docs/guides/disaster-recovery.md from an empty folder. UPDATE_ANSWERS=1 rewrites the output in it. */
+import { readFileSync, writeFileSync } from "node:fs";
+import { expect, test } from "vitest";
+import { parse } from "yaml";
+import { quorate, REPOSITORY } from "../end-to-end/quorate.ts";
+import { codeBlocksIn } from "../regression/docs/markdown.ts";
+import { useTemporaryFolder } from "../support/temporary-folder.ts";
+
+const inFolder = useTemporaryFolder();
+const PAGE = `${REPOSITORY}/docs/guides/disaster-recovery.md`;
+/** Matches a console block with the number of lines to show and the command. */
+const BLOCK = /```console (\d+)\n\$ quorate (.*)\n[\s\S]*?```\n/g;
+
+test("the YAML in docs/guides/disaster-recovery.md is part of the bundled scenario", () => {
+  const scenario = parse(readFileSync(`${REPOSITORY}/scenarios/two-sites.yaml`, "utf8"));
+  const blocks = codeBlocksIn(readFileSync(PAGE, "utf8")).filter(({ language }) => language === "yaml");
+  expect(blocks).not.toEqual([]);
+  for (const { code } of blocks) expect(scenario).toMatchObject(parse(code));
+});
+
+test("docs/guides/disaster-recovery.md shows the actual output of its commands", async () => {
+  await quorate(["init", "--example", "two-sites"], inFolder());
+  const text = readFileSync(PAGE, "utf8");
+  let shown = text;
+  for (const [block, lines, command] of text.matchAll(BLOCK)) {
+    const { stdout, stderr } = await quorate([...command.split(" "), "--quiet"], inFolder());
+    expect(stderr).toBe("");
+    const printed = [...block.split("\n", 2), ...stdout.split("\n", Number(lines)), "[...]", "```", ""];
+    shown = shown.replace(block, () => printed.join("\n"));
+  }
+  if (process.env.UPDATE_ANSWERS !== undefined) writeFileSync(PAGE, shown);
+  else expect(shown, "UPDATE_ANSWERS=1 rewrites the guide").toBe(text);
+});
