@@ -113,15 +113,12 @@ export function recoverySloTable(
     return rows.length === 0 ? [] : { title: `service ${name}`, rows };
   });
   type Row = (typeof groups)[number]["rows"][number];
-  const period = runs.every(({ run }) => run.happened !== undefined) ? "" : " in a year";
+  const period = runs.every(({ run }) => run.happened !== undefined) ? "" : "/year";
   return groupedTable("Verdicts on the RTOs and RPOs in each variant", groups, [
     [differences.length > 0 ? "variant" : "scenario", ({ variant }) => variant],
     ...KINDS.flatMap((kind): ColumnOf<Row>[] => [
-      [kind.toUpperCase(), (row) => row[kind] && limitCell(row[kind])],
-      [
-        numeric(`chance of an ${kind.toUpperCase()} breach${period}`),
-        (row) => breachText(row[kind]?.reached),
-      ],
+      [{ title: "verdict", span: kind.toUpperCase() }, (row) => row[kind] && limitCell(row[kind])],
+      [numeric(`breach chance${period}`, kind.toUpperCase()), (row) => breachText(row[kind]?.reached)],
     ]),
   ]);
 }
