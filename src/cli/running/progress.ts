@@ -183,7 +183,8 @@ function fittingText(
 /** Formats the count, the rate and the remaining time: `412 of 1,000 replications, 83/s, 7 s left`. */
 function workText({ phase, done, of, elapsed }: Progress, counted: string): string {
   const rate = done / Math.max(elapsed, 1e-3);
-  const left = phase === "pilot" || phase === "learn" ? "" : `, ${formatWait((of - done) / rate)} left`;
+  const isPredictable = done > 0 && phase !== "pilot" && phase !== "learn";
+  const left = isPredictable ? `, ${formatWait((of - done) / rate)} left` : "";
   const speed = rate >= 1 ? `${formatCount(rate)}/s` : `${formatCount(rate * 60)}/min`;
   return `${formatCount(done)} of ${formatCount(of)}${counted}, ${speed}${left}`;
 }

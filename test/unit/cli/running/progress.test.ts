@@ -39,6 +39,16 @@ function report(out: Output, intervalMs: number): void {
   printer.clear();
 }
 
+test("gives no remaining time before the first unit of work is done", () => {
+  const out = new Output(true, 110);
+  let time = 0;
+  const printer = new ProgressPrinter(out, () => time);
+  for (; time <= 60_000; time += 20_000)
+    printer.update({ phase: "run", done: 0, of: 6, elapsed: time / 1000 });
+  expect(out.text).toContain("0 of 6 replications, 0/min");
+  expect(out.text).not.toContain("left");
+});
+
 test("prints a plain line after every tenth of the run when the output is not a terminal", () => {
   const out = new Output(false);
   report(out, 30);
