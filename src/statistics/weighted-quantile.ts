@@ -79,3 +79,17 @@ export function distinct(values: Float64Array): Float64Array {
   const sorted = values.slice().sort();
   return sorted.filter((value, i) => value !== sorted[i - 1]);
 }
+
+/**
+ * Returns the `values` at which their cumulative share of the `weights` passes a whole percent, ascending.
+ */
+export function weightedPercentiles(values: Float64Array, weights: Float64Array): number[] {
+  const percent = weights.reduce((sum, weight) => sum + weight, 0) / 100;
+  const percentiles: number[] = [];
+  let sum = 0;
+  for (const row of Uint32Array.from(values.keys()).sort((a, b) => values[a] - values[b])) {
+    if (Math.floor((sum + weights[row]) / percent) > Math.floor(sum / percent)) percentiles.push(values[row]);
+    sum += weights[row];
+  }
+  return percentiles;
+}

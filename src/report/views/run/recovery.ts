@@ -30,6 +30,9 @@ import { metricColumns } from "../metrics.ts";
 import { degradedCell, downtimeCell, leadingServices, withCi } from "../services.ts";
 import { CURVES_MAX, LANDMARKS, shareBeyond } from "./durations.ts";
 
+/** The tables of losses by recovery and by cause give the rate, so the overview omits it. */
+const { data_losses_per_year: _rate, ...LISTED_METRICS } = DATA_LOSS;
+
 export const RECOVERY_HEADING = { title: "Recovery time and data loss", label: "Recovery" } as const;
 
 /** Formats a duration without its interval, or returns undefined if there is none. */
@@ -109,7 +112,7 @@ export function recoverySection(
       table(
         "Data loss",
         services.filter(({ metrics }) => metrics.chance_of_data_loss),
-        [["service", ({ name }) => name], ...metricColumns(DATA_LOSS)],
+        [["service", ({ name }) => name], ...metricColumns(LISTED_METRICS)],
         {
           hasTitle: true,
           isStacked: true,
