@@ -74,6 +74,15 @@ describe("a destroyed copy", () => {
     expect([drill.durations("db"), drill.losses("db")]).toMatchObject([[60], [{ lost: 2 }]]);
   });
 
+  test.each([
+    [5, "failover", 5 * HOUR, 5 * HOUR + 2],
+    [40, "restore", 0, 6 * HOUR],
+  ])("whose standby has been cut off for %i hours is recovered by a %s", (hours, recovery, least, most) => {
+    const drill = new Drill(scenario, [fail("link", T - hours * HOUR, 3 * DAY), FIRE]);
+    expect(drill.at(T + 5 * HOUR).isUp("db")).toBe(true);
+    expectLoss(drill.losses("db"), recovery, least, most);
+  });
+
   test("can take over again once it has been refilled, even if the primary has stalled meanwhile", () => {
     const script = [FIRE, fail("spare", REFILLED - HOUR, 5), fail("site-2", REFILLED + 10 * MINUTE, DAY)];
     expect(new Drill(scenario, script).durations("db")).toEqual([60, 5, 60]);

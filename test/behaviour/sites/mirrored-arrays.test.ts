@@ -229,6 +229,10 @@ describe("with non-uniform access", () => {
   });
 });
 
+test("unnamed shared storage follows its cluster, so HA restarts the VMs of the losing side", () => {
+  expectOne(drillOf({ storage: "shared" }, "link").durations("second"), RESTART_LEAST, RESTART_MOST);
+});
+
 describe("one array that both sites use", () => {
   const single = (site: number): StretchedSetup => ({
     storage: "array",

@@ -203,6 +203,7 @@ export class Role {
     const { rival } = this.split;
     const stage = this.integers[STAGE];
     if (stage === SWITCHING || stage === RESTORING) return;
+    if (!copies.hasData(holder) && rival === NONE) this.standbys.discardOutdated(this.times[LAST_WRITE]);
     if (copies.isUp(holder) && copies.hasData(holder) && this.hasLock()) this.hold(holder);
     else if (!copies.isEmpty.includes(0)) this.restore();
     else if (rival !== NONE && this.standbys.isCandidate(holder, rival)) this.promote(rival);

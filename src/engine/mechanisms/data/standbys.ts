@@ -46,6 +46,19 @@ export class Standbys {
     if (member !== NONE) this.copies.fill(member);
   }
 
+  /**
+   * Gives up the standbys that had missed more than a backup interval when the primary was destroyed at the
+   * time `lostAt`, if the backup is newer and available.
+   */
+  discardOutdated(lostAt: number): void {
+    const { isEmpty, members, points, backup } = this.copies;
+    if (this.context.state.backups[0] === 0) return;
+    for (let member = 0; member < members.length; member++) {
+      const isOutdated = lostAt - points.ranUntil(member) > this.data.backupEvery;
+      if (isOutdated && points.pointOf(member) < points.pointOf(backup)) isEmpty[member] = 1;
+    }
+  }
+
   /** Returns whether a standby is empty, or has missed a periodic transfer and waits for the next one. */
   isAnyBehind(): boolean {
     const { isEmpty, members, points } = this.copies;

@@ -93,7 +93,7 @@ export class Ghosts {
     return state.instancesOn(host).filter((instance) => {
       const { storage, store, restartsElsewhere } = state.groupOf(instance);
       if (state.phase[instance] < STARTING || !restartsElsewhere) return false;
-      if (storage === "shared") return isSevered && state.stalled[host] === 1;
+      if (storage === "shared") return isSevered;
       const arbiter = this.arbiters.get(store);
       if (arbiter === undefined) return isSevered && this.isServedElsewhere(instance);
       const isLeftOut = arbiter.rules.sides.some(
