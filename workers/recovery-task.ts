@@ -1,4 +1,5 @@
 /** Runs one replication of the disaster-recovery table: every loss, in every case that applies to it. */
+
 import {
   type DisasterTimes,
   DisasterTrials,
@@ -6,12 +7,8 @@ import {
   type RecoveryTrial,
 } from "../src/engine/disaster-trials.ts";
 import type { SimulationOptions } from "../src/engine/simulation.ts";
-import {
-  type Disaster,
-  type DisasterCase,
-  hasFallibleFailover,
-  isDestructible,
-} from "../src/model/disasters.ts";
+import type { DisasterCase } from "../src/model/disaster-cases.ts";
+import { type Disaster, hasFallibleFailover, isDestructible } from "../src/model/disasters.ts";
 import type { Model } from "../src/model/model.ts";
 
 /** The data that each worker receives once, at startup. */

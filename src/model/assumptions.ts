@@ -21,6 +21,8 @@ export interface Assumptions {
   readonly firstQuorum: number;
   /** The scaling of each quorum's restore time. */
   readonly restores: readonly Scaling[];
+  /** The services, as components, whose failovers and restores can wait for responders. */
+  readonly withData: readonly number[];
 }
 
 /** How a frequency or duration scales with assumptions: an index into `Assumptions.dependences`, or -1. */

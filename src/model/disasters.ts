@@ -1,25 +1,12 @@
 /** Selects the losses that a disaster-recovery review examines, and builds the model that simulates them. */
 import { fixed } from "../kernel/distributions.ts";
 import { domainsInUse, withoutOtherFailures } from "./contingency.ts";
+import type { DisasterKind } from "./disaster-cases.ts";
 import type { FailureProcess } from "./failures.ts";
 import type { Model } from "./model.ts";
 import type { ScriptedEvent } from "./script.ts";
 import type { Part } from "./services.ts";
 import { SITE_LINK, siteAround } from "./sites.ts";
-
-export const DISASTER_KINDS = ["site", "link", "witness", "array", "host"] as const;
-export type DisasterKind = (typeof DISASTER_KINDS)[number];
-
-/**
- * The ways in which each loss is examined:
- * - "down": the components fail and keep their data.
- * - "failed-failover": the same, but every failover that can fail does.
- * - "returned": the time after components that were down are repaired.
- * - "destroyed": the components fail, and the disks in them are lost.
- * - "rebuilt": the time after destroyed components return with empty disks.
- */
-export const DISASTER_CASES = ["down", "failed-failover", "returned", "destroyed", "rebuilt"] as const;
-export type DisasterCase = (typeof DISASTER_CASES)[number];
 
 export interface Disaster {
   readonly name: string;

@@ -38,7 +38,7 @@ export const SITE_SETTINGS = {
   },
 };
 
-interface SharedPoint {
+export interface SharedPoint {
   readonly points: number;
   readonly probability: number;
   /** Whether the voters are located in the host or domain, or only depend on it. */

@@ -65,6 +65,8 @@ interface TracedIncident {
   readonly exposure: Scaling;
   readonly restore: Scaling;
   readonly isOfHost: boolean;
+  /** Whether the chain passes a service with data, whose recovery by responders is not that of a guest. */
+  readonly hasData: boolean;
 }
 
 const CERTAIN: FailureScalings = {
@@ -84,6 +86,7 @@ const UNTRACED: TracedIncident = {
   exposure: NONE,
   restore: NONE,
   isOfHost: false,
+  hasData: false,
 };
 
 export class AssumedDowntime {
@@ -167,7 +170,7 @@ export class AssumedDowntime {
   /** Divides an outage among products. The incident `last` began it while the `earlier` ones were ongoing. */
   #addPhases(
     frequency: Product,
-    { failure, recovery, restore, isOfHost }: TracedIncident,
+    { failure, recovery, restore, isOfHost, hasData }: TracedIncident,
     earlier: readonly TracedIncident[],
     outages: ColumnsOf<typeof OUTAGES>,
     row: number,
@@ -193,7 +196,7 @@ export class AssumedDowntime {
     if (operator > 0) {
       const isRestarted =
         recovery?.by === "automatic" && waiting === 0 && (isOfHost || !recovery.fencingNeedsPower);
-      if (isRestarted && recovery.stuck)
+      if (isRestarted && recovery.stuck && !hasData)
         add(exposed.times(recovery.stuck.frequency).times(recovery.stuck.duration), operator);
       else add(exposed.times(recovery?.response ?? failure.operator), operator);
     }
@@ -207,7 +210,7 @@ export class AssumedDowntime {
    * Interprets the chain in rows `first` to `end` (exclusive), which leads from an incident to the service.
    */
   #trace({ cause, part }: ColumnsOf<typeof CHAINS>, first: number, end: number): TracedIncident {
-    const { firstInstance, recoveryOf, recoveries, firstQuorum, restores } = this.#assumptions;
+    const { firstInstance, recoveryOf, recoveries, firstQuorum, restores, withData } = this.#assumptions;
     const origin = this.#failureOf(cause[first], part[first]);
     const cascade = end > first + 1 ? this.#cascades.get(part[first + 1]) : undefined;
     const triggered = cascade?.needs.includes(part[first]) === false ? cascade.failure : undefined;
@@ -227,7 +230,16 @@ export class AssumedDowntime {
       else if (current.by === "operator" && exposure !== NONE) exposure = current.response;
     }
     const frequencies = [origin.frequency, triggered?.frequency ?? NONE];
-    return { failure, frequencies, recovery, exposure, restore, isOfHost: part[first] < firstInstance };
+    const hasData = withData.length > 0 && part.subarray(first, end).some((each) => withData.includes(each));
+    return {
+      failure,
+      frequencies,
+      recovery,
+      exposure,
+      restore,
+      isOfHost: part[first] < firstInstance,
+      hasData,
+    };
   }
 }
 

@@ -2,7 +2,7 @@
 import { type Recovery, type RecoveryTable, strictestLimit } from "../../analysis/contingency/recoveries.ts";
 import { RECOVERY_MAX } from "../../engine/disaster-trials.ts";
 import type { ContingencyTimes } from "../../model/contingency.ts";
-import type { DisasterCase } from "../../model/disasters.ts";
+import type { DisasterCase } from "../../model/disaster-cases.ts";
 import type { Service } from "../../model/services.ts";
 import { formatDuration, formatWholePercent, pluralize } from "../../text/format/format.ts";
 import { grouped } from "../../text/format/grouped.ts";

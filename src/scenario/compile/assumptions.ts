@@ -63,6 +63,7 @@ class AssumptionCompiler {
       recoveries: this.#recoveries(),
       firstQuorum,
       restores: this.#restores(),
+      withData: (this.#model.data ?? []).map(({ service }) => this.#parts.firstService + service),
     };
   }
 
