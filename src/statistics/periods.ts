@@ -130,7 +130,8 @@ export class Periods {
   levelOf(share: number): number {
     if (share <= this.shareAt(0)) return 0;
     for (let upTo = this.#highest; ; upTo /= REFINEMENT) {
-      const { total } = this.#cdfsUpTo(upTo);
+      // Moment matching makes the CDF overshoot beside a frequent duration. Sorting removes such crossings.
+      const total = this.#cdfsUpTo(upTo).total.toSorted();
       const cell = total.findIndex((value) => value >= share);
       if (cell < 0) return upTo;
       if (cell <= CELLS / REFINEMENT) continue;

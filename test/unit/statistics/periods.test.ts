@@ -136,3 +136,21 @@ describe.each([
     );
   });
 });
+
+test.each([40, 45, 50, 60])(
+  "a p99 beyond outages of exactly %i min is the length of the rarer outages",
+  (minutes) => {
+    // Short outages occur 0.099 times per year and long ones 0.011 times. A long one is in 1.09 % of years.
+    const amounts = Float64Array.of(60 * minutes, 60 * (minutes + 120));
+    const episodes = {
+      amounts,
+      weights: Float64Array.of(0.198, 0.022),
+      replicationOf: Float64Array.of(0, 1),
+    };
+    const years = new Periods(
+      { seen: new Float64Array(2), replications: 2, length: 1, episodes },
+      31_536_000,
+    );
+    expect(Math.abs(years.levelOf(0.99) / amounts[1] - 1)).toBeLessThan(0.03);
+  },
+);
