@@ -55,10 +55,16 @@ function dataConsequences(
   partitions?: Partitions,
 ): EventHandlers {
   const { sharedDisks } = data;
+  const replicasChanged = (): void => data.volumes.replicasChanged();
   const plannedWork = new Set(model.changes.flatMap(({ stages }) => stages.flatMap(({ work = [] }) => work)));
   return {
     partChanged: (part, up) => data.partChanged(part, up),
     sidesChosen: () => data.wakeAll(),
+    effectBegan: replicasChanged,
+    effectEnded: replicasChanged,
+    hostLost: replicasChanged,
+    hostReturned: replicasChanged,
+    redundancyRestored: replicasChanged,
     instanceStarting: (instance) => data.instanceStarting(instance),
 
     instanceMoved() {
@@ -66,7 +72,11 @@ function dataConsequences(
     },
 
     instanceStopping: (instance) => data.partStopping(parts.firstInstance + instance),
-    hostTakenOut: (host) => data.partStopping(host),
+
+    hostTakenOut(host) {
+      data.partStopping(host);
+      replicasChanged();
+    },
 
     processFailed(process) {
       if (plannedWork.has(process)) data.partStopping(parts.ownerOf(model.processes[process]));

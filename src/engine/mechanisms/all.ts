@@ -140,7 +140,8 @@ export function createMechanisms(context: Context) {
   const partitions = hasSites(context.model)
     ? new Partitions(context, { dependencies, quorums, volumes, responders, instances, detection, restart })
     : undefined;
-  const data = context.model.data && new DataServices(context, { isUp, services, partitions, responders });
+  const data =
+    context.model.data && new DataServices(context, { isUp, services, partitions, responders }, volumes);
   return {
     // `createIsSettled` checks the mechanisms in this order, so `quorums` and `volumes`, the likeliest to
     // have unfinished work, come first.

@@ -208,6 +208,24 @@ describe("a datastore with asynchronous replication", () => {
     expect(losses).toMatchObject([{ lost: 30, recovery: "restart", cause: host() }]);
   });
 
+  test("loses the writes that piled up while the link to the other replica was down", () => {
+    const stretched = `
+horizon: 12d
+domains: {site: 2, arbiter: {kind: site}, link: {between: site}}
+clusters:
+  prod:
+    platform: vsphere
+    management: none
+    storage: {replicated: {apart: site, witness: arbiter, replication: {lag: 30s}}}
+    hosts: {a: {count: 4, in: site}}
+    instances: {main: {in: {a-01: 1}}}
+services: {db: {needs: main}}`;
+    const losses = new Drill(stretched, [fail("link", T, DAY), fail("site-1", T + 10 * HOUR, DAY)]).losses(
+      "db",
+    );
+    expect(losses).toMatchObject([{ lost: 10 * HOUR + 30, recovery: "restart" }]);
+  });
+
   test("loses nothing when a VM is migrated, or returns on its own host", () => {
     const script = [`{at: 1d, maintain: ${host()}}`, fail("main", T, HOUR)];
     expect(new Drill(lagging(), script).losses("db")).toEqual([]);

@@ -5,6 +5,7 @@
 import { NONE } from "../../../kernel/none.ts";
 import type { LossyRecovery } from "../../../model/service-data.ts";
 import type { Context, Mechanism } from "../context.ts";
+import type { Volumes } from "../storage/volumes.ts";
 import { Holders } from "./holders.ts";
 import { LaggingVolumes } from "./lagging-volumes.ts";
 import { Losses } from "./losses.ts";
@@ -17,7 +18,7 @@ export class DataServices implements Mechanism {
   private readonly context: Context;
   private readonly holders: Holders;
   private readonly losses: Losses;
-  private readonly volumes: LaggingVolumes;
+  readonly volumes: LaggingVolumes;
   readonly roles: readonly Role[];
   /** For each component, the positions in `roles` of the roles that it affects. */
   private readonly rolesOf: readonly (readonly number[])[];
@@ -25,12 +26,12 @@ export class DataServices implements Mechanism {
   private readonly watched: readonly number[];
   private readonly timer: number;
 
-  constructor(context: Context, deps: Omit<RoleDependencies, "holders" | "losses">) {
+  constructor(context: Context, deps: Omit<RoleDependencies, "holders" | "losses">, volumes: Volumes) {
     this.context = context;
     const { model, engine, parts } = context;
     const { data = [] } = model;
     this.sharedDisks = new SharedDisks(context);
-    this.volumes = new LaggingVolumes(context);
+    this.volumes = new LaggingVolumes(context, volumes);
     this.holders = new Holders(context, deps.isUp);
     this.losses = new Losses(context, (...loss) => this.forwardLoss(...loss));
     const first = engine.timers.block(data.length * ROLE_TIMERS, (at) =>

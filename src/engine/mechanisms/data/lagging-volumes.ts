@@ -1,13 +1,16 @@
 /**
  * Finds the writes that an instance loses on a datastore with asynchronous replication. Its latest writes are
- * only on its own host, so they are lost if the instance fails there and starts on another host.
+ * only on its own host, so they are lost if the instance fails there and starts on another host. Writes pile up
+ * while no second replica can be reached.
  */
 import { NONE } from "../../../kernel/none.ts";
 import type { Context } from "../context.ts";
+import type { Volumes } from "../storage/volumes.ts";
 import { RecoveryPoints } from "./recovery-points.ts";
 
 export class LaggingVolumes {
   private readonly context: Context;
+  private readonly volumes: Volumes;
   private readonly points: RecoveryPoints;
   /** Maps each instance on such a datastore to the number of its copy. */
   private readonly copyOf: ReadonlyMap<number, number>;
@@ -18,7 +21,8 @@ export class LaggingVolumes {
   /** For each copy, the time at which its instance was last shut down gracefully, in seconds. */
   private readonly stoppedAt: Float64Array;
 
-  constructor(context: Context) {
+  constructor(context: Context, volumes: Volumes) {
+    this.volumes = volumes;
     this.context = context;
     const { model, engine, state } = context;
     const copies = model.instances.flatMap(({ name }, instance) => {
@@ -35,6 +39,19 @@ export class LaggingVolumes {
 
   start(): void {
     this.points.start();
+  }
+
+  /** Starts and stops the transfers after replicas have become reachable or unreachable. */
+  replicasChanged(): void {
+    const { replicas } = this.volumes;
+    const { firstReplica, firstWitness } = replicas.sets;
+    for (const [instance, copy] of this.copyOf) {
+      const set = this.volumes.dataSetOf(instance);
+      let serving = 0;
+      for (let replica = firstReplica[set]; replica < firstWitness[set]; replica++)
+        if (replicas.serves(replica)) serving++;
+      this.points.setRunning(copy, serving >= 2);
+    }
   }
 
   instanceStopping(instance: number): void {

@@ -24,7 +24,7 @@ export function checkVolumes(context: Context, volumes: Volumes): void {
       );
     }
     checkPlaces(replicas, set);
-    if (!serves || !isSettled) continue;
+    if (!serves || !isSettled || sets.store[set].replication !== undefined) continue;
     for (let replica = sets.firstReplica[set]; replica < sets.firstReplica[set + 1]; replica++) {
       const isCurrent = replicas.state[replica] === CURRENT;
       check(

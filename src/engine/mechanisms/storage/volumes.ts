@@ -387,13 +387,13 @@ export class Volumes implements Mechanism {
 
   /**
    * Resumes I/O to the replicated data `set`. Replicas on unreachable hosts miss the new writes, so they
-   * become stale.
+   * become stale. With asynchronous replication they only fall behind, and can still serve.
    */
   private resume(set: number): void {
     const { state, hostOf, isReachable } = this.replicas;
     this.isPaused[set] = 0;
     for (
-      let replica = this.replicas.nextDegraded(set);
+      let replica = this.sets.store[set].replication ? NONE : this.replicas.nextDegraded(set);
       replica !== NONE;
       replica = this.replicas.nextDegraded(set, replica + 1)
     ) {
