@@ -306,7 +306,11 @@ export const PHRASES: Readonly<Record<PhraseKey, EventPhrase>> = {
     "have no working primary or standby",
     WARNING,
   ),
-  "role awaits restore": services("must be restored from backup", "must be restored from backup", WARNING),
+  "role awaits restore": services(
+    "waits for a restore from backup",
+    "wait for a restore from backup",
+    WARNING,
+  ),
   "role moved": services("moves its primary role", "move their primary roles"),
   "failover failed": services("fails to promote a standby", "fail to promote a standby", WARNING),
   "split brain": services(

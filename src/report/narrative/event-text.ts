@@ -167,6 +167,10 @@ function isImplied({ event, part, at, duration }: ReplayedEvent, now: Instant): 
       return now.has("quorum down", part);
     case "leader elected":
       return now.has("quorum up", part);
+    case "role awaits restore":
+      return now.has("role awaits responders", part);
+    case "role awaits standby":
+      return now.has("service up", part);
     case "voter cut off":
       return now.has("effect began", at);
     case "voter reconnected":

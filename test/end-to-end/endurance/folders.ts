@@ -42,9 +42,14 @@ export function resultIn(folder: string): Record<string, string> {
   const hashOf = (name: string) => {
     const bytes = readFileSync(join(folder, name));
     const content = name.endsWith("run.json")
-      ? JSON.stringify({ ...JSON.parse(String(bytes)), timing: 0 })
+      ? JSON.stringify({ ...JSON.parse(String(bytes)), timing: 0 }, withoutScenarioPath)
       : bytes;
     return createHash("sha256").update(content).digest("hex").slice(0, 12);
   };
   return Object.fromEntries(files.map((name) => [name, hashOf(name)]));
+}
+
+/** Drops the file in the location of a warning, because a resumed run reads its own copy of the scenario. */
+function withoutScenarioPath(key: string, value: unknown): unknown {
+  return key === "location" ? { ...(value as object), file: undefined } : value;
 }

@@ -104,9 +104,9 @@ test("the section on two sites gives a question for each key of failover, backup
   const keys = ["between", "primary", "standbys", ...keysIn("failover"), ...keysIn("backup"), ...storageKeys];
   expect(storageKeys).toEqual(expect.arrayContaining(["takeover", "minSize", "adaptiveQuorum"]));
   const unexplained = keys.filter((key) => !rows.some((row) => row.includes(`\`${key}`)));
-  expect(
-    unexplained.filter((key) => !["apart", "awaits", "rebuild", "items", "lag", "every"].includes(key)),
-  ).toEqual([]);
+  expect(unexplained.filter((key) => !["apart", "awaits", "items", "lag", "every"].includes(key))).toEqual(
+    [],
+  );
 });
 
 const OUTAGES = "host,down,up\nesx-03,2025-03-01,2025-03-02\nesx-03,2026-04-01,2026-04-02\n";

@@ -93,7 +93,7 @@ export function designSections(data: SweepData, answer: SweepAnswer, limits: Swe
   });
   const overloaded = run.selection === undefined ? 0 : (run.overloaded?.length ?? 0);
   const skipped = run.design.points - designs.length - overloaded;
-  const reason = run.interrupted ? "before the interruption" : "(more expensive than the chosen design)";
+  const reason = run.interrupted ? "before the interruption" : "(no cheaper than the chosen design)";
   return [
     sections,
     text(
