@@ -1,4 +1,6 @@
-/** Follows docs/guides/disaster-recovery.md from an empty folder. UPDATE_ANSWERS=1 rewrites the output in it. */
+/**
+ * Follows docs/guides/disaster-recovery.md from an empty folder. UPDATE_ANSWERS=1 rewrites the output in it.
+ */
 import { readFileSync, writeFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { parse } from "yaml";
