@@ -46,7 +46,11 @@ const PLACES: readonly Place[] = [
   [`${CLUSTER}.instances.worker.spread`, { over: "rack" }],
   ["domains.switch"],
   ["domains.battery", { lasts: "10m" }],
+  ["domains.link"],
   ["services.capacity"],
+  ["services.database", { primary: "worker" }],
+  ["services.database.replication"],
+  ["services.database.failover", { needs: "kubernetes-api" }],
   ["services.capacity.needs"],
   ["services.capacity.objective"],
   ["changes.patches"],
@@ -66,6 +70,7 @@ const PLACES: readonly Place[] = [
   [`${CLUSTER}.recovery.ha`],
   [`${CLUSTER}.storage`],
   [`${CLUSTER}.storage.vsan`],
+  [`${CLUSTER}.storage.vsan`, { apart: "room", witness: "small-site" }],
   ...PLATFORM_NAMES.map((platform): Place => [CLUSTER, { platform }]),
   ...[KUBERNETES, `${KUBERNETES}.hosts.node`, `${KUBERNETES}.instances.web`].map((path): Place => [path]),
   ["domains"],
@@ -170,7 +175,14 @@ function scenarioWith(fragment: unknown, [path, context = {}]: Place): unknown {
     instances: { web: { count: 3 } },
   };
   const kubernetes = path.startsWith(KUBERNETES) ? nested(KUBERNETES, pods) : {};
-  return [failure, kubernetes, nested(path, context), nested(path, fragment)].reduce(merged, BASE);
+  const database = path.startsWith("services.database.") ? nested("services.database.primary", "worker") : {};
+  const sites = path === "domains.link" ? { domains: { site: { count: 2 }, witness: {} } } : {};
+  const isMirror = isMap(fragment) && fragment.storage === "mirrored";
+  const arrays = isMirror ? nested("domains.array.count", 2) : {};
+  return [failure, kubernetes, database, sites, arrays, nested(path, context), nested(path, fragment)].reduce(
+    merged,
+    BASE,
+  );
 }
 
 function merged(below: unknown, above: unknown): unknown {

@@ -1,7 +1,7 @@
 /**
  * Finds the writes that an instance loses on a datastore with asynchronous replication. Its latest writes are
- * only on its own host, so they are lost if the instance fails there and starts on another host. Writes pile up
- * while no second replica can be reached.
+ * only on its own host, so they are lost if the instance fails there and starts on another host. Writes pile
+ * up while no second replica can be reached.
  */
 import { NONE } from "../../../kernel/none.ts";
 import type { Context } from "../context.ts";
