@@ -8,7 +8,7 @@ export const SITE_SETTINGS = {
     message: ([service, ...members]: Names, { quorum, fix }: { quorum: string; fix?: "primary" }) =>
       `The quorum ${quorum} of ${service} has no known kind, so it fails over like etcd, in about 2 s. ` +
       (fix === "primary"
-        ? `For a database, write primary: ${members.join(" + ")} instead, or set election-timeout.`
+        ? `For a database, write primary: ${members.length > 1 ? `[${members.join(", ")}]` : members[0]} instead, or set election-timeout.`
         : "If it is etcd, say so in its name; otherwise set election-timeout."),
   },
   "arrays-not-mirrored": {

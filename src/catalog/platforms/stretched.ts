@@ -3,6 +3,9 @@ import { assumed, sourced } from "../sourced-default.ts";
 import type { StretchRules } from "./platform.ts";
 import { FROM_BACKUP } from "./server.ts";
 
+/** The description of `StretchRules.ownerAfter`. */
+export const VOTES_MOVE_AFTER = "time until a site that continues alone needs one replica or witness fewer";
+
 export const VSAN_STRETCH: StretchRules = {
   ownerAfter: assumed(
     "30s..5m",

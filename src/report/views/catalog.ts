@@ -2,6 +2,7 @@
 
 import type { FieldData } from "../../catalog/field-data/index.ts";
 import type { Choices, Options, Platform, Policies } from "../../catalog/platforms/platform.ts";
+import { VOTES_MOVE_AFTER } from "../../catalog/platforms/stretched.ts";
 import {
   type DefaultTree,
   isSourcedDefault,
@@ -21,13 +22,22 @@ export function platformsView(platforms: readonly Platform[]): Blocks {
 
 export function platformView(platform: Platform): Document {
   const { name, title, recovery, rebalancing, storage, options, cluster, hosts, instances } = platform;
-  const datastores = Object.entries(storage).map(([key, { does, copies, witnesses, need, ...policies }]) =>
-    section(
-      { title: key },
-      text(does),
-      settingList([entry("copies", copies, "number of data replicas")]),
-      parameterList(policies),
-    ),
+  const datastores = Object.entries(storage).map(
+    ([key, { does, copies, stretch, recovery = {}, store = {} }]) =>
+      section(
+        { title: key },
+        text(does),
+        settingList([entry("copies", copies, "number of data replicas")]),
+        parameterList({ recovery, store }),
+        stretch &&
+          section(
+            { title: "With a witness and two sites" },
+            list([
+              entry("votesMoveAfter", stretch.ownerAfter, VOTES_MOVE_AFTER),
+              ...defaultEntries(stretch.copies ? { copies: stretch.copies } : {}),
+            ]),
+          ),
+      ),
   );
   return {
     title: `${name}: ${title}`,

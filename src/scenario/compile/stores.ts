@@ -34,7 +34,9 @@ export function reportUnknownStorage(
 ): void {
   const { name, path } = storage;
   const isOfCluster = storage === cluster.storage;
-  const words = ["shared", "local", "empty", ...Object.keys(cluster.on.storage), "replicated", "mirrored"];
+  const words = ["shared", "local", "empty", ...Object.keys(cluster.on.storage), "replicated"];
+  if (compilation.names.indicesOf("array", ["domain"]).length === 2 && compilation.arrayNetworks.size === 0)
+    words.push("mirrored");
   // `storage` can be set on a cluster or on an instance group. On an instance group, an array name must refer
   // to exactly one storage array. That array must not list a network in its `needs`, as an iSCSI array might.
   // Neither restriction applies on a cluster.

@@ -61,7 +61,7 @@ const domainOf = (kind: string) =>
     in: optional(places, "location: the enclosing domains"),
     between: optional(
       names,
-      "makes the domain a link that joins locations: `between: site` or `between: [site, witness]`",
+      "makes the domain a link that joins locations: `between: zone` or `between: [zone-1, zone-2]`",
     ),
     needs: optional(
       references,

@@ -79,8 +79,7 @@ const NOTES: Readonly<Record<string, readonly string[]>> = {
     ["psu", "psus", "powerSupply", "powerSupplies", "parts"],
   "a witness is a domain: add `domains: {small-site: {}}`, and set `quorum: {corosync: [pve, small-site]}` on the service":
     ["witness", "qdevice", "quorumDevice", "qnetd", "arbiter", "arbitrator", "tiebreaker", "tieBreaker"],
-  "inject a network partition with a script: `script: [{at: 10d, fail: site-2, effect: partitioned, for: 20m}]`":
-    ["between", "connects"],
+  "a link between sites is a domain: add `domains: {link: {between: site}}`": ["between", "connects"],
   "array controllers are domains: add `domains: {controller: 2}`, and set `needs: 1 of controller` on the array":
     ["controllers", "controller"],
   "for identical services, add `services: {tenant: {count: 3}}`, and set `per: tenant` on their instances": [

@@ -58,7 +58,7 @@ const objectiveMap = map({
   rto: optional(chosenDuration, "recovery time objective: maximum duration of an outage"),
   rpo: optional(
     quantity("duration", { isChosen: true }),
-    "recovery point objective: maximum period of writes that a recovery loses; `0s` allows no loss",
+    "recovery point objective: maximum period of writes that a recovery loses; zero allows no loss",
   ),
   years: optional(
     share,

@@ -18,7 +18,7 @@ const failoverKeys = map({
   repair: setting(time, "time that responders take to complete a failed failover"),
   switchover: setting(time, "downtime when the role moves for maintenance or failback"),
   failback: setting(durationOrNever, "time after its return at which the first primary gets the role back"),
-  fencing: setting(flag, "`false` promotes a standby in a partition, so that both sides accept writes"),
+  fencing: setting(flag, "whether a primary stops before a standby is promoted; otherwise both can write"),
 });
 
 const failover: Type<ValueOf<typeof failoverKeys>> = {
@@ -40,7 +40,7 @@ export const DATA_KEYS = {
   standbys: optional(names, "further standbys, such as a copy in another cluster"),
   replication: optional(
     replication,
-    "how far standbys are behind: `synchronous`, `{lag: 2s}` or `{every: 5m}`",
+    "how far standbys are behind: `synchronous`, `replication: {lag: 2s}` or `replication: {every: 5m}`",
   ),
   failover: optional(failover, "how the primary role moves to a standby"),
   backup: optional(backup, "backups, which limit the data lost when every copy is destroyed"),

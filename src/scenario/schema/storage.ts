@@ -5,7 +5,7 @@ import {
   type PlatformDatastore,
   type StretchRules,
 } from "../../catalog/platforms/platform.ts";
-import { MIRRORED_ARRAYS } from "../../catalog/platforms/stretched.ts";
+import { MIRRORED_ARRAYS, VOTES_MOVE_AFTER } from "../../catalog/platforms/stretched.ts";
 import {
   assumed,
   type DefaultTree,
@@ -82,7 +82,7 @@ const monitorSettings = {
 const adaptiveSettings = {
   adaptiveQuorum: optional(
     flag,
-    "`false` keeps the votes fixed after the loss of a site, as before vSAN 7.0 U3",
+    "whether the votes move after the loss of a site, as they do since vSAN 7.0 U3",
   ),
 };
 
@@ -273,9 +273,8 @@ function ownerRules(
   rules?: StretchRules,
 ): Pick<VotingSpec, "ownerAfter" | "ownerHasMajority"> {
   if (rules === undefined) return { ownerAfter: fixed(Number.POSITIVE_INFINITY), ownerHasMajority: false };
-  const meaning = "time until a site that continues alone needs one replica or witness fewer";
   const policies = node.withValue(undefined).at("policies");
-  const ownerAfter = policies.at("votesMoveAfter", meaning, rules.ownerAfter).read(time);
+  const ownerAfter = policies.at("votesMoveAfter", VOTES_MOVE_AFTER, rules.ownerAfter).read(time);
   return { ownerAfter, ownerHasMajority: rules.ownerHasMajority };
 }
 

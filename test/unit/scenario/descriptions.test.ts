@@ -33,7 +33,7 @@ const ENTRIES: Readonly<Record<string, string>> = {
 };
 
 /** Values that descriptions quote and that the schema accepts as free text. */
-const FREE_TEXT_VALUES = ["host", "hypervisor", "nobody", "repair", "restart", "migration"];
+const FREE_TEXT_VALUES = ["host", "hypervisor", "nobody", "repair", "restart", "migration", "automatic"];
 
 /** The first path at which each description occurs. */
 const descriptions = new Map<string, readonly string[]>();
@@ -70,7 +70,9 @@ const examples = quotes.filter(({ text }) => text.includes(": "));
 
 test("descriptions put YAML examples between backticks, where this file finds them", () => {
   expect(examples.length).toBeGreaterThanOrEqual(15);
-  expect(described.filter(([description]) => /[{[]/.test(description.replace(/`.*?`/g, "")))).toEqual([]);
+  expect(
+    described.filter(([description]) => /[{[]/.test(description.replace(/`.*?`| \(default: .*/g, ""))),
+  ).toEqual([]);
 });
 
 test("every quoted word is a key or a value of the language", () => {
@@ -83,6 +85,11 @@ test.each(examples)("the example $text is valid at its key", ({ text, path }) =>
   expect(Object.keys(example)).toEqual([key]);
   // An outage log needs a file, and a mapping of names needs one that contains the name.
   const log = path[0] === "script" && { script: { file: "esx07.csv" }, "clusters.prod.hosts.esx.count": 8 };
-  const scenario = applyOverrides(BASE, { ...log, [path.join(".")]: example[key] });
+  const link = key === "between" && { "domains.switch": {} };
+  const primary = key === "replication" && { "services.shop": { primary: "worker" } };
+  const scenario = applyOverrides(applyOverrides(BASE, { ...link, ...primary }), {
+    ...log,
+    [path.join(".")]: example[key],
+  });
   expect(errorsOf(scenario)).toEqual([]);
 });

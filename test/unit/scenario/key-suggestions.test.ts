@@ -228,9 +228,9 @@ describe("advice that takes more than one line leads to a valid scenario", () =>
       " hosts: {pve: 2},",
       "",
     );
-    const message = errorOf(`domains: {site: 2, link: {between: [site-1, site-2]}}\n${cluster}`);
-    const [, script] = /`(script: .*?)`/.exec(message) ?? [];
-    expect(errorOf(`domains: {site: 2}\n${cluster}\n${script}`)).toBe("");
+    const message = errorOf(`domains: {site: 2, link: {connects: [site-1, site-2]}}\n${cluster}`);
+    const [, link] = /`domains: \{(.*?)\}`/.exec(message) ?? [];
+    expect(errorOf(`domains: {site: 2, ${link}}\n${cluster}`)).toBe("");
   });
 
   test("for a host that depends only on a battery", () => {

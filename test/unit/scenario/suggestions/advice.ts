@@ -8,8 +8,34 @@ export type Advice = readonly [mistake: string, correction?: string];
 
 const FAILURE = "FAILURES.x";
 const TWO_ARRAYS = "domains.array-b: {}";
+const PRIMARY = "services.api: {primary: db}";
+
+/** Adds two sites with an array in each, and the cluster `metro` on them, which has the given `keys`. */
+const metro = (keys: string, hosts = ""): string =>
+  `domains.site: 2, domains.san: {kind: array, per: site}, clusters.metro: {hosts: {m: {count: 4, in: site, ${hosts}}}, instances: {vm: 1}, ${keys}}`;
+const ceph = (keys: string): string => metro(`platform: proxmox, storage: {ceph: {${keys}}}`);
+const STORAGE = "clusters.metro.storage";
 
 export const ERRORS: readonly Advice[] = [
+  // These cases have mistakes in links, stretched storage, failover and recovery objectives.
+  ["domains.site: 2, domains.link: {kind: site-link}", "domains.link.«between: site»"],
+  ["domains.site: 2, domains.link: {between: site-1}", "domains.link.between: «[site-1, site-2]»"],
+  [ceph("minSize: 4"), `${STORAGE}.ceph.minSize: «3»`],
+  [ceph("monitors: 5"), `${STORAGE}.ceph.«monitors: 4»`],
+  [ceph("apart: site, copies: 3"), `${STORAGE}.ceph.copies: 4 # «a multiple of 2»`],
+  [
+    metro("platform: vsphere, storage: {mirrored: {arrays: san, preferred: room}}"),
+    `${STORAGE}.mirrored.preferred: «site-2»`,
+  ],
+  [metro("platform: vsphere, storage: 1 of san"), "clusters.metro.«storage: {mirrored: {arrays: [san]}}»"],
+  [`${PRIMARY}, services.api.replication: async`, "services.api.replication: «{lag: 2s}»"],
+  [`${PRIMARY}, services.api.replication: {lag: 1s, every: 1m}`, "services.api.replication: «{every: 5m}»"],
+  [`${PRIMARY}, services.api.failover: manual`, "services.api.failover: «{by: people}»"],
+  [`${PRIMARY}, services.api.standby: node`, "services.api.standby: null, services.api.«standbys»: node"],
+  ["services.api: {primary: db-1}", "services.api.«standbys»: db"],
+  ["services.api.objective: {rpo: 1h}", "services.api.«backup: {every: 1d, restore: 4h}»"],
+  ["services.api.objective: {rto: 100d}", "«horizon: 1001d»"],
+  ["services.api.objective: {rto: 1h, hours: Mon}", "services.api.objective: [«{rto: 1h}»]"],
   // These cases have mistakes in a Kubernetes cluster.
   ["clusters.k8s: {platform: kubernetes, hosts: {node: 2}, instances: {pod: {apart: hots}}}"],
   [
@@ -252,10 +278,7 @@ export const ERRORS: readonly Advice[] = [
     "PROD.qdevice: cloud",
     "PROD.qdevice: null, PROD.hosts.pve: 2, WEB: 1, domains.«small-site: {}», services.api.«quorum: {corosync: [pve, small-site]}»",
   ],
-  [
-    "domains.link: {between: [a, b]}",
-    "domains.link: null, domains.site: 2, domains.room.in: site-2, «script: [{at: 10d, fail: site-2, effect: partitioned, for: 20m}]»",
-  ],
+  ["domains.link: {connects: [a, b]}", "domains.site: 2, domains.«link: {between: site}»"],
   ["domains.array-b.controllers: 2", "domains.«controller: 2», domains.array-b: {«needs: 1 of controller»}"],
   [
     "services.shop.per: tenant",
@@ -311,6 +334,17 @@ export const ERRORS: readonly Advice[] = [
 
 /** The cases for warnings. Each correction must be valid, and must also remove the warning. */
 export const WARNINGS: readonly Advice[] = [
+  ["services.sql: {quorum: {postgres: db}}", "services.sql: {«primary: db»}"],
+  ["services.sql: {quorum: {postgres: [db-1, db-2, db-3]}}", "services.sql: {«primary: [db-1, db-2, db-3]»}"],
+  ["services.lock: {quorum: {majority: node}}", "services.lock.«election-timeout»: 1s"],
+  [
+    metro("platform: vsphere, storage: shared", "needs: 1 of san"),
+    "clusters.metro.hosts.m.needs: null, clusters.metro.«storage: {mirrored: {arrays: [san-1, san-2]}}»",
+  ],
+  [
+    metro("platform: vsphere, storage: {mirrored: {arrays: san}}"),
+    "domains.«site-link: {between: [site-1, site-2]}»",
+  ],
   ["services.shop.needs: db", "services.shop.needs: «2 of db»"],
   ["services.shop.needs: db", "services.shop.needs: «all of db»"],
   ["services.shop.needs: 1 of db + prod/web", "services.shop.needs: «any of db + prod/web»"],

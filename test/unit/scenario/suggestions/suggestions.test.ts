@@ -143,12 +143,19 @@ describe("a suggestion keeps the meaning of what was written", () => {
     ]);
   });
 
-  test("for `storage: 1 of array` with two arrays, by stalling disks only when both are down", () => {
-    expect(() => modelOf(site(2, "storage: 1 of array"))).toThrow(
+  test("for `storage: 1 of array` with two arrays, by mirroring them", () => {
+    const mirror = "storage: {mirrored: {arrays: [array]}}";
+    expect(() => modelOf(site(2, "storage: 1 of array"))).toThrow(`write \`${mirror}\``);
+    const { stores } = modelOf(site(2, mirror).replace("hosts:", "instances: {vm: 1}, hosts:"));
+    expect(stores).toMatchObject([{ kind: "mirrored", arrays: [0, 1] }]);
+  });
+
+  test("for `storage: 1 of array` with three arrays, by stalling disks only when all are down", () => {
+    expect(() => modelOf(site(3, "storage: 1 of array"))).toThrow(
       "write `storage: shared`, and `needs: 1 of array` on",
     );
-    const { hosts, groups } = modelOf(site(2, "storage: shared", "needs: 1 of array"));
-    expect(hosts[0].requirements).toEqual([{ effect: "stall", need: 1, domains: [0, 1] }]);
-    expect(groups).toEqual(modelOf(site(2, "storage: array")).groups);
+    const { hosts, groups } = modelOf(site(3, "storage: shared", "needs: 1 of array"));
+    expect(hosts[0].requirements).toEqual([{ effect: "stall", need: 1, domains: [0, 1, 2] }]);
+    expect(groups).toEqual(modelOf(site(3, "storage: array")).groups);
   });
 });
