@@ -16,9 +16,9 @@
 #   orders: available 99.998465 % (99.998437 to 99.998486 %)
 #   one-site/orders: available 99.98469 % (99.98460 to 99.98478 %)
 #   witness/orders: available 99.999856 % (99.999821 to 99.999862 %)
-#   asynchronous/orders: available 99.998480 % (99.998460 to 99.998499 %)
-#   three-sites/orders: available 99.9999243 % (99.9999235 to 99.9999250 %)
-#   three-sites/etcd: available 99.99998600 % (99.99998555 to 99.99998641 %)
+#   asynchronous/orders: available 99.998475 % (99.998450 to 99.998493 %)
+#   three-sites/orders: available 99.9999237 % (99.9999230 to 99.9999245 %)
+#   three-sites/etcd: available 99.9999858 % (99.9999851 to 99.9999864 %)
 title: A database in one, two and three sites
 people:
   operators: {count: 2, hours: Mon..Fri 08:00..18:00, response: 10m, onCall: {median: 30m, p95: 2h}}
