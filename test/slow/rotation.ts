@@ -24,6 +24,7 @@ const TURNS = {
   backtest: 1,
   batch: 1,
   branches: 1,
+  "disaster-recovery-guide": 1,
   fuzz: 2,
   "going-on": 1,
   importance: 1,
