@@ -13,9 +13,9 @@
 # docs/guides/disaster-recovery.md explains the figures.
 #
 # Answer (95 % intervals of quorate run):
-#   orders: available 99.998465 % (99.998437 to 99.998486 %)
+#   orders: available 99.998467 % (99.998439 to 99.998489 %)
 #   one-site/orders: available 99.98469 % (99.98460 to 99.98478 %)
-#   witness/orders: available 99.999856 % (99.999821 to 99.999862 %)
+#   witness/orders: available 99.999854 % (99.999832 to 99.999861 %)
 #   asynchronous/orders: available 99.998475 % (99.998450 to 99.998493 %)
 #   three-sites/orders: available 99.9999237 % (99.9999230 to 99.9999245 %)
 #   three-sites/etcd: available 99.9999858 % (99.9999851 to 99.9999864 %)

@@ -106,6 +106,14 @@ describe("with a witness", () => {
       ]);
   });
 
+  test.each(["down", "destroyed"])(
+    "another failure does not shorten the pause for an array that is %s",
+    (effect) => {
+      const script = [fail("array-2", HOUR, 5 * HOUR, effect), fail("witness-link-2", HOUR + 5, HOUR)];
+      expect(new Drill(stretched(mirror(WITNESS)), script).durations("first")).toEqual([PAUSE]);
+    },
+  );
+
   test("the loss of the witness does not interrupt I/O [1]", () => {
     expect(drillOf(mirror(WITNESS), "W").outages("first")).toEqual([]);
   });

@@ -99,8 +99,9 @@ export class Mirrors {
     const wasUp = this.isUp[store] === 1;
     this.present[store] = sides;
     this.isUp[store] = isUp ? 1 : 0;
-    const isPausing =
-      hasLostOne || (queue.isPending(this.timerOf(store, RESUME)) && (current & ~sides) !== 0);
+    // A pause ends early only if the lost array returns.
+    const isOneAbsent = sides !== this.allSidesOf(store);
+    const isPausing = hasLostOne || (queue.isPending(this.timerOf(store, RESUME)) && isOneAbsent);
     this.run(store, RESUME, isUp && wasUp && isPausing, pause);
     if (isUp && !queue.isPending(this.timerOf(store, RESUME))) this.current[store] &= sides;
     this.run(store, RESYNC, isUp && (sides & ~current) !== 0, resync);
