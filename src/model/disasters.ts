@@ -51,6 +51,7 @@ export function disastersOf(model: Model): Disaster[] {
   return [
     ...each("site", [...sites]),
     ...each("link", links),
+    ...parallelLinks(model, links).map((parallel) => loss("link", parallel.map(asPart))),
     ...witnesses.map((part) => loss("witness", [part])),
     ...each(
       "array",
@@ -58,6 +59,14 @@ export function disastersOf(model: Model): Disaster[] {
     ),
     ...hostLosses(model),
   ];
+}
+
+/** Returns the sets of `links` that join the same two sites. Only the loss of a whole set partitions them. */
+function parallelLinks({ domains }: Model, links: readonly number[]): number[][] {
+  const endsOf = (link: number): string => String(domains[link].between);
+  return [...new Set(links.map(endsOf))]
+    .map((ends) => links.filter((link) => endsOf(link) === ends))
+    .filter(({ length }) => length > 1);
 }
 
 function asPart(index: number): Part {

@@ -147,6 +147,13 @@ describe("a mirrored pair of arrays", () => {
     expect(row("array-2")).toMatchObject({ people_share: 0, unrecovered_share: 0 });
   });
 
+  test("survives each of two parallel links, and restarts instances when both are lost", () => {
+    const domains = { ...LINKED, link: { between: "site", count: 2 } };
+    const { row } = tableOf(twoSites({ storage: { mirrored: { witness: "witness-site" } } }, { domains }));
+    expect([row("link-1").outage_share, row("link-2").outage_share]).toEqual([0, 0]);
+    expect(row("link-1 + link-2")).toMatchObject({ kind: "link", outage_share: 1, unrecovered_share: 0 });
+  });
+
   test("restarts the instances of the other site when the link is lost", () => {
     const { row } = mirror({ witness: "witness-site", preferred: "site-2" });
     expect(row("link")).toMatchObject({ outage_share: 1, unrecovered_share: 0, people_share: 0 });
