@@ -7,7 +7,6 @@ import { ServiceAccumulators, serviceTablesOf } from "../../metrics/accumulators
 import { storedRows } from "../../metrics/accumulators/stored-rows.ts";
 import { yearsOf } from "../../metrics/definitions/service/periods.ts";
 import type { RunManifest } from "../../metrics/estimates/manifest.ts";
-import { hasRecoveryFigures } from "../../metrics/estimates/result.ts";
 import { uncertaintyOf } from "../../model/uncertain-parameters.ts";
 import { readResult, type StoredResult } from "../../runner/stored/read-result.ts";
 import { survivalCurve } from "../../statistics/survival.ts";
@@ -53,9 +52,9 @@ async function readShown({ folder, result }: StoredResult): Promise<ShownService
       index,
       hasBranches,
       survival: hasBranches
-        ? weightedSurvival(outages.durations, outages, confidence, hasRecoveryFigures(service))
+        ? weightedSurvival(outages.durations, outages, confidence)
         : survivalOf(record, confidence),
-      lossSurvival: losses?.largest ? weightedSurvival(losses.sizes, losses, confidence, true) : [],
+      lossSurvival: losses?.largest ? weightedSurvival(losses.sizes, losses, confidence) : [],
       outages: outages.length,
       censored: outages.ended.values().filter((ended) => ended === 0).length,
       years: yearsOf(record, confidence, uncertainty)?.downtimes() ?? new Float64Array(0),
@@ -73,12 +72,11 @@ function survivalOf({ outages: { durations, ended } }: ServiceAccumulator, confi
 /** The approximate number of points in the survival curve of weighted outages or losses. */
 const POINTS = 100;
 
-/** With `hasPercentiles`, the curve also steps at each percentile, so that no fixed duration is skipped. */
+/** Returns a survival curve that also steps at each percentile, so that no fixed duration is skipped. */
 function weightedSurvival(
   sizes: NumberList,
   rows: Pick<OutageLog, "weights" | "replicationIndexes">,
   confidence: number,
-  hasPercentiles: boolean,
 ): StepPoint[] {
   const [values, weights, clusters] = [sizes, rows.weights, rows.replicationIndexes].map((column) =>
     column.values(),
@@ -87,7 +85,7 @@ function weightedSurvival(
   const levels = distinct(values);
   const step = Math.max(1, (levels.length - 1) / POINTS);
   const shown = levels.filter((_, i) => Math.floor(i / step) > Math.floor((i - 1) / step));
-  const percentiles = hasPercentiles ? weightedPercentiles(values, weights) : [];
+  const percentiles = weightedPercentiles(values, weights);
   return Array.from(distinct(Float64Array.from([...shown, ...percentiles])), (x) => {
     const { estimate, lower, upper } = shareUpTo(x);
     return { x, share: 1 - estimate, lower: 1 - upper, upper: 1 - lower };
