@@ -31,9 +31,12 @@ export const COMMANDS = {
 
 /**
  * Returns the hash of each result file in `folder`, by file name. It ignores the timing in run.json, and the
- * request, checksums and temporary files.
+ * request, checksums and temporary files. `replacer` edits run.json as in `JSON.stringify`.
  */
-export function resultIn(folder: string): Record<string, string> {
+export function resultIn(
+  folder: string,
+  replacer?: (key: string, value: unknown) => unknown,
+): Record<string, string> {
   const names = readdirSync(folder, { recursive: true, encoding: "utf8" }).sort();
   const files = names.filter(
     (name) =>
@@ -42,14 +45,9 @@ export function resultIn(folder: string): Record<string, string> {
   const hashOf = (name: string) => {
     const bytes = readFileSync(join(folder, name));
     const content = name.endsWith("run.json")
-      ? JSON.stringify({ ...JSON.parse(String(bytes)), timing: 0 }, withoutScenarioPath)
+      ? JSON.stringify({ ...JSON.parse(String(bytes)), timing: 0 }, replacer)
       : bytes;
     return createHash("sha256").update(content).digest("hex").slice(0, 12);
   };
   return Object.fromEntries(files.map((name) => [name, hashOf(name)]));
-}
-
-/** Drops the file in the location of a warning, because a resumed run reads its own copy of the scenario. */
-function withoutScenarioPath(key: string, value: unknown): unknown {
-  return key === "location" ? { ...(value as object), file: undefined } : value;
 }

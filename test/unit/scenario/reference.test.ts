@@ -103,7 +103,7 @@ test("the section on two sites gives a question for each key of failover, backup
   ].map(([, key]) => key);
   const keys = ["between", "primary", "standbys", ...keysIn("failover"), ...keysIn("backup"), ...storageKeys];
   expect(storageKeys).toEqual(expect.arrayContaining(["takeover", "minSize", "adaptiveQuorum"]));
-  const unexplained = keys.filter((key) => !rows.some((row) => row.includes(`\`${key}`)));
+  const unexplained = keys.filter((key) => !rows.some((row) => new RegExp(`\`${key}[\`:]`).test(row)));
   expect(unexplained.filter((key) => !["apart", "awaits", "items", "lag", "every"].includes(key))).toEqual(
     [],
   );

@@ -195,7 +195,10 @@ describe("with folders written by 0.2.0,", () => {
     const { code, stderr } = await command(`resume ${folder}${flags} -q --no-report`);
     expect([code, stderr]).toEqual([0, expect.stringMatching(/different engine version.*recomputed/)]);
     await command(`run effect.yaml ${fresh} -o fresh -q --no-report`);
-    expect(resultIn(inFolder(folder))).toEqual(resultIn(inFolder("fresh")));
+    // A warning names the file that was read, and `resume` reads the folder's own copy of the scenario.
+    const withoutFile = (key: string, value: unknown) =>
+      key === "location" ? { ...(value as object), file: undefined } : value;
+    expect(resultIn(inFolder(folder), withoutFile)).toEqual(resultIn(inFolder("fresh"), withoutFile));
     expect(rowsIn(inFolder(folder, "outages.arrow"))).toEqual([]);
   });
 
