@@ -4,7 +4,7 @@ import type { StretchRules } from "./platform.ts";
 import { FROM_BACKUP } from "./server.ts";
 
 /** The description of `StretchRules.ownerAfter`. */
-export const VOTES_MOVE_AFTER = "time until a site that continues alone needs one replica or witness fewer";
+export const VOTES_MOVE_AFTER = "time until a site that continues alone owns the data (not a scenario key)";
 
 export const VSAN_STRETCH: StretchRules = {
   ownerAfter: assumed(

@@ -13,11 +13,17 @@ const failoverKeys = map({
   takes: setting(time, "time until a standby serves, after the loss of the primary or the team's response"),
   by: setting(name, "who decides: `automatic`, `people` or the name of a team"),
   needs: optional(names, "services or quorums without which no standby is promoted, such as Patroni's etcd"),
-  lease: setting(time, "time for which the primary keeps serving without `needs`, or `never` to stop"),
+  lease: setting(
+    time,
+    "time for which the primary serves after it loses `needs`; with `never`, it keeps serving",
+  ),
   fails: setting(percentage, "probability that a failover fails"),
   repair: setting(time, "time that responders take to complete a failed failover"),
   switchover: setting(time, "downtime when the role moves for maintenance or failback"),
-  failback: setting(durationOrNever, "time after its return at which the first primary gets the role back"),
+  failback: setting(
+    durationOrNever,
+    "time for which the original primary must be healthy before the role returns to it",
+  ),
   fencing: setting(flag, "whether a primary stops before a standby is promoted; otherwise both can write"),
 });
 
