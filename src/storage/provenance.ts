@@ -9,8 +9,9 @@ import { ResultsError } from "./results-error.ts";
 export const STORED_FORMAT = 7;
 
 /**
- * The version of the engine's results. Increment it when any scenario and seed produce different numbers.
- * Replications from different engine versions are never mixed.
+ * A counter of changes to the engine's results. Increment it in every commit after which any scenario and
+ * seed produce different numbers, and update the stored answers (docs/contributing/testing.md). Replications
+ * from different engine versions are never mixed.
  */
 export const ENGINE_VERSION = 7;
 

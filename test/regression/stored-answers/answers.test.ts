@@ -19,7 +19,7 @@ function answers({
   return { engine, input, digest: { ...metricDigest(metrics), outages: rowHashes(outages as never) } };
 }
 
-const STORED = parseAnswers(answersText(answers({})));
+const STORED = parseAnswers(answersText(answers({})), 2);
 
 test("a new column or metric needs no new engine version, whatever its position", () => {
   const now = answers({
@@ -42,6 +42,12 @@ test.each([{ engine: 3 }, { input: "b" }])("changed answers can be stored after 
   const now = answers({ ...change, outages: [{ duration_s: 2 }] });
   expect(problemWith(STORED, now, false)).toContain("UPDATE_ANSWERS");
   expect(problemWith(STORED, now, true)).toBeUndefined();
+});
+
+test("a new engine version leaves the file of unchanged answers as it is", () => {
+  const now = answers({ engine: 3 });
+  expect(problemWith(STORED, now, false)).toBeUndefined();
+  expect(answersText(now)).toBe(answersText(STORED));
 });
 
 test("the engine version cannot be lowered", () => {

@@ -16,6 +16,8 @@ export interface Answers {
   readonly digest: Digest;
 }
 
+export const HOW_TO_UPDATE = "To store the answers, run: UPDATE_ANSWERS=1 npx vitest run stored-answers";
+
 export function hashOf(value: unknown): string {
   const exact = (_: string, item: unknown) =>
     typeof item === "number" && !Number.isFinite(item) ? String(item) : item;
@@ -41,35 +43,36 @@ export function problemWith(
   isUpdate: boolean,
 ): string | undefined {
   if (stored !== undefined && now.engine < stored.engine) return "ENGINE_VERSION must never decrease.";
-  if (stored === undefined || stored.engine !== now.engine || stored.input !== now.input)
-    return isUpdate
-      ? undefined
-      : "No answers are stored for this scenario and engine version. Set UPDATE_ANSWERS=1.";
+  if (stored === undefined || stored.input !== now.input)
+    return isUpdate ? undefined : `No answers are stored for this scenario. ${HOW_TO_UPDATE}`;
   const changed = changedValues(stored.digest, now.digest);
   if (changed.length === 0) return undefined;
+  if (stored.engine < now.engine)
+    return isUpdate ? undefined : `These answers changed with ENGINE_VERSION. ${HOW_TO_UPDATE}`;
   return [
     "The results changed, and ENGINE_VERSION did not. If the change is intended, raise it in src/storage/provenance.ts,",
-    "set UPDATE_ANSWERS=1, and give the reason in CHANGELOG.md.",
+    `and give the reason in CHANGELOG.md. ${HOW_TO_UPDATE}`,
     ...changed.slice(0, 10),
   ].join("\n");
 }
 
-export function answersText({ engine, input, digest }: Answers): string {
+export function answersText({ input, digest }: Answers): string {
   const groups = Object.entries(digest).map(([group, values]) =>
     `${group}: ${Object.entries(values)
       .map(([name, value]) => `${name}=${value}`)
       .join(" ")}`.trimEnd(),
   );
-  return `${[`engine ${engine}, input ${input}`, ...groups].join("\n")}\n`;
+  return `${[`input ${input}`, ...groups].join("\n")}\n`;
 }
 
-export function parseAnswers(text: string): Answers {
+/** Parses a file of answers. `engine` is the engine version that engine-version.txt records for all files. */
+export function parseAnswers(text: string, engine: number): Answers {
   const [head, ...lines] = text.trimEnd().split("\n");
-  const [, engine, input] = /^engine (\d+), input (\w+)$/.exec(head) ?? [];
-  if (engine === undefined) throw new Error(`"${head}" does not name an engine version and an input`);
+  const [, input] = /^input (\w+)$/.exec(head) ?? [];
+  if (input === undefined) throw new Error(`"${head}" does not name an input`);
   const groups = lines.map((line) => {
     const [group, ...pairs] = line.split(" ");
     return [group.slice(0, -1), Object.fromEntries(pairs.map((pair) => pair.split("=")))];
   });
-  return { engine: Number(engine), input, digest: Object.fromEntries(groups) };
+  return { engine, input, digest: Object.fromEntries(groups) };
 }

@@ -12,21 +12,28 @@ import { compile, parseScenario, parseVariants, type Resolved } from "../../../s
 import { ENGINE_VERSION } from "../../../src/storage/provenance.ts";
 import { useTemporaryFolder } from "../../support/temporary-folder.ts";
 import { CURRENT_SCENARIOS } from "../scenarios/current.ts";
-import { answersText, type Digest, hashOf, parseAnswers, problemWith } from "./answers.ts";
+import { answersText, type Digest, HOW_TO_UPDATE, hashOf, parseAnswers, problemWith } from "./answers.ts";
 import { digestOf, digestOfFolder, withFailures } from "./result-digest.ts";
 
 const inFolder = useTemporaryFolder();
 const IS_UPDATE = process.env.UPDATE_ANSWERS !== undefined;
+const FOLDER = "test/regression/stored-answers";
+const ENGINE_FILE = `${FOLDER}/engine-version.txt`;
+const storedEngine = () => Number(readFileSync(ENGINE_FILE, "utf8"));
+
+/** The number of files of answers that this update has written. */
+let updated = 0;
 
 function expectStored(name: string, { written, files }: Resolved, digest: Digest): void {
-  const file = `test/regression/stored-answers/${name}.txt`;
-  const stored = existsSync(file) ? parseAnswers(readFileSync(file, "utf8")) : undefined;
+  const file = `${FOLDER}/${name}.txt`;
+  const stored = existsSync(file) ? parseAnswers(readFileSync(file, "utf8"), storedEngine()) : undefined;
   const { title: _, ...settings } = written;
   const now = { engine: ENGINE_VERSION, input: hashOf([settings, files]), digest };
   expect(problemWith(stored, now, IS_UPDATE)).toBeUndefined();
   if (!IS_UPDATE) return;
   mkdirSync(dirname(file), { recursive: true });
   writeFileSync(file, answersText(now));
+  updated++;
 }
 
 /**
@@ -46,8 +53,10 @@ describe("plain Monte Carlo gives the stored answers", () => {
   });
 });
 
+const platforms = scenarios.filter(([name]) => name.startsWith("same-workload"));
+
 describe("frequent failures give the stored answers on every platform", () => {
-  it.each(scenarios.filter(([name]) => name.startsWith("same-workload")))("for %s", (name, resolved) => {
+  it.each(platforms)("for %s", (name, resolved) => {
     expectStored(
       `much-fails/${name}`,
       resolved,
@@ -95,4 +104,11 @@ describe("importance sampling gives the stored answers", () => {
     expect(result.run.failures).toBe("forced");
     expectStored(`importance-sampling/${name}`, resolved, digestOfFolder(inFolder("run")));
   });
+});
+
+// This test comes last. If a partial update recorded the version, the other answers could no longer be replaced.
+it("the stored answers belong to the current engine version", () => {
+  const isComplete = updated === scenarios.length + platforms.length + Object.keys(SAMPLED).length;
+  if (isComplete) writeFileSync(ENGINE_FILE, `${ENGINE_VERSION}\n`);
+  expect(storedEngine(), HOW_TO_UPDATE).toBe(ENGINE_VERSION);
 });
