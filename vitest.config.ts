@@ -8,6 +8,7 @@ export default defineConfig({
   test: {
     include: ["test/**/*.test.ts"],
     exclude: ["test/slow/**"],
+    tags: [{ name: "docs", description: "Generates a committed file (test/support/generated-files.ts)." }],
     testTimeout: 120_000,
     hookTimeout: 120_000,
     // All cores: by default one is left idle, half of a small machine.

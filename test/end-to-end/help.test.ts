@@ -1,15 +1,18 @@
-/** Tests of `--help`. UPDATE_DOCS=1 regenerates the table of commands in docs/reference/cli.md. */
+/**
+ * Tests of `--help`. `npm run docs:update cli` regenerates the table of commands in docs/reference/cli.md.
+ */
 import { spawnSync } from "node:child_process";
-import { readFileSync, writeFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { pathToFileURL } from "node:url";
 import { expect, test } from "vitest";
+import { expectGenerated } from "../support/generated-files.ts";
 import { commandsIn } from "./help-examples.ts";
 import { PROGRAM, quorate, REPOSITORY } from "./quorate.ts";
 
 const REFERENCE = `${REPOSITORY}/docs/reference/cli.md`;
 const TABLE_HEAD = "| Command | Description |\n|---|---|\n";
 
-test("docs/reference/cli.md lists every command with its description", async () => {
+test("docs/reference/cli.md lists every command with its description", { tags: ["docs"] }, async () => {
   const help = (await quorate(["--help"], REPOSITORY)).stdout;
   const commands = commandsIn(help);
   expect(commands).toContain("completion");
@@ -23,8 +26,7 @@ test("docs/reference/cli.md lists every command with its description", async () 
   const page = readFileSync(REFERENCE, "utf8");
   expect(page).toContain(TABLE_HEAD);
   const updated = page.replace(/^\| Command \|.*\n(?:\|.*\n)+/m, () => table);
-  if (process.env.UPDATE_DOCS !== undefined) writeFileSync(REFERENCE, updated);
-  else expect(page).toBe(updated);
+  expectGenerated(REFERENCE, updated);
 });
 
 /** The source of a module loader hook that prints the URL of every module that is loaded. */

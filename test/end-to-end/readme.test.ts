@@ -1,6 +1,7 @@
-import { readFileSync, writeFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { provedTest } from "../support/cases.ts";
+import { expectGenerated } from "../support/generated-files.ts";
 import { useTemporaryFolder } from "../support/temporary-folder.ts";
 import { quorate, REPOSITORY, writeScenario } from "./quorate.ts";
 
@@ -20,7 +21,8 @@ test("the scenario in the README runs", async () => {
 });
 
 provedTest(
-  "the sample output is what `npm start` prints, on one screen (UPDATE_ANSWERS=1 regenerates it)",
+  "the sample output is what `npm start` prints, on one screen (docs:update readme-sample)",
+  { tags: ["docs"] },
   async () => {
     const { stdout } = await quorate(
       ["run", `${REPOSITORY}/scenarios/opencenter-vsphere.yaml`, "-q"],
@@ -31,7 +33,6 @@ provedTest(
     const lines = stdout.trimEnd().split("\n");
     expect(lines.length).toBeLessThanOrEqual(27);
     expect(lines.filter(({ length }) => length > 80)).toEqual([]);
-    if (process.env.UPDATE_ANSWERS !== undefined) writeFileSync(`${REPOSITORY}/README.md`, shown);
-    else expect(readme).toBe(shown);
+    expectGenerated(`${REPOSITORY}/README.md`, shown);
   },
 );

@@ -6,6 +6,7 @@ import { describe, expect, test } from "vitest";
 import { readTable } from "../../src/storage/read-table.ts";
 import { OUTAGES, REPLICATIONS, TIMELINE } from "../../src/tables/tables.ts";
 import { provedTest } from "../support/cases.ts";
+import { expectGenerated } from "../support/generated-files.ts";
 import { useTemporaryFolder } from "../support/temporary-folder.ts";
 import { hasPolars, readWithPolars } from "../unit/storage/polars.ts";
 import { quorate, REPOSITORY, twoOfThree, writeScenario } from "./quorate.ts";
@@ -308,12 +309,11 @@ describe("timeline.arrow", () => {
   });
 });
 
-test("docs/guides/investigate.md shows the actual output of replay", async () => {
+test("docs/guides/investigate.md shows the actual output of replay", { tags: ["docs"] }, async () => {
   const path = `${REPOSITORY}/docs/guides/investigate.md`;
   const text = readFileSync(path, "utf8");
   const [, command] = /\n {4}quorate (replay .*)\n/.exec(text) ?? [];
   const { stdout } = await quorate(command.split(" "), REPOSITORY);
   const shown = text.replace(/\n```\n[\s\S]*?```\n/, `\n\`\`\`\n${stdout}\`\`\`\n`);
-  if (process.env.UPDATE_ANSWERS !== undefined) writeFileSync(path, shown);
-  else expect(shown, "UPDATE_ANSWERS=1 rewrites the guide").toBe(text);
+  expectGenerated(path, shown);
 });

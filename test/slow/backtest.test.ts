@@ -2,22 +2,22 @@
  * Measures how often a backtest raises an alarm, on logs simulated from the model itself and on logs with
  * doubled failure rates.
  */
-import { readFileSync, writeFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { FALSE_ALARM_RATE } from "../../src/analysis/backtest/backtest.ts";
 import { quorate, REPOSITORY } from "../end-to-end/quorate.ts";
+import { expectGeneratedAtRelease } from "../support/generated-files.ts";
 import { reportMeasurement } from "../support/measurements.ts";
 import { A_YEAR, countAlarms, modelOf, plainSite } from "../unit/analysis/backtest/logs.ts";
 
-test("docs/guides/calibrate.md shows the actual output of backtest", async () => {
+test("the backtest of docs/guides/calibrate.md rejects its model", { tags: ["docs"] }, async () => {
   const file = `${REPOSITORY}/docs/guides/calibrate.md`;
   const page = readFileSync(file, "utf8");
   const [block, command] = /\$ quorate (backtest .*)\n[\s\S]*?```/.exec(page) ?? ["", ""];
   const { code, stdout } = await quorate([...command.split(" "), "-q"], REPOSITORY);
   expect(code).toBe(99);
   const updated = page.replace(block, () => `$ quorate ${command}\n${stdout}\`\`\``);
-  if (process.env.UPDATE_ANSWERS !== undefined) writeFileSync(file, updated);
-  else expect(page, "UPDATE_ANSWERS=1 updates the page").toBe(updated);
+  expectGeneratedAtRelease(file, updated);
 });
 
 /**

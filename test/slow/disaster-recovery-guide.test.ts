@@ -1,11 +1,13 @@
 /**
- * Follows docs/guides/disaster-recovery.md from an empty folder. UPDATE_ANSWERS=1 rewrites the output in it.
+ * Follows docs/guides/disaster-recovery.md from an empty folder. `npm run docs:update disaster-recovery`
+ * rewrites the output in it.
  */
-import { readFileSync, writeFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { parse } from "yaml";
 import { quorate, REPOSITORY } from "../end-to-end/quorate.ts";
 import { codeBlocksIn } from "../regression/docs/markdown.ts";
+import { expectGeneratedAtRelease } from "../support/generated-files.ts";
 import { useTemporaryFolder } from "../support/temporary-folder.ts";
 
 const inFolder = useTemporaryFolder();
@@ -20,7 +22,7 @@ test("the YAML in docs/guides/disaster-recovery.md is part of the bundled scenar
   for (const { code } of blocks) expect(scenario).toMatchObject(parse(code));
 });
 
-test("docs/guides/disaster-recovery.md shows the actual output of its commands", async () => {
+test("the commands of docs/guides/disaster-recovery.md work as written", { tags: ["docs"] }, async () => {
   await quorate(["init", "--example", "two-sites"], inFolder());
   const text = readFileSync(PAGE, "utf8");
   let shown = text;
@@ -30,6 +32,5 @@ test("docs/guides/disaster-recovery.md shows the actual output of its commands",
     const printed = [...block.split("\n", 2), ...stdout.split("\n", Number(lines)), "[...]", "```", ""];
     shown = shown.replace(block, () => printed.join("\n"));
   }
-  if (process.env.UPDATE_ANSWERS !== undefined) writeFileSync(PAGE, shown);
-  else expect(shown, "UPDATE_ANSWERS=1 rewrites the guide").toBe(text);
+  expectGeneratedAtRelease(PAGE, shown);
 });

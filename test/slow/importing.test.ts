@@ -1,11 +1,12 @@
 /**
  * Follows the import guide from an empty folder, and measures the cost of importing large workbooks.
- * UPDATE_ANSWERS=1 regenerates the guide and its example files.
+ * `npm run docs:update import` regenerates the guide and its example files.
  */
 import { spawnSync } from "node:child_process";
 import { cpSync, readFileSync, writeFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { PROGRAM, quorate, REPOSITORY } from "../end-to-end/quorate.ts";
+import { docsMode, expectGeneratedAtRelease } from "../support/generated-files.ts";
 import { reportMeasurement } from "../support/measurements.ts";
 import { useTemporaryFolder } from "../support/temporary-folder.ts";
 import { largeSheets, siteNodes, sitePlaces, siteSheets, siteVms } from "../unit/import/site.ts";
@@ -43,9 +44,8 @@ test.each([
   expect(megabytes).toBeLessThan(1000);
 });
 
-test("docs/guides/import.md shows the actual output and files of its commands", async () => {
-  const isUpdated = process.env.UPDATE_ANSWERS !== undefined;
-  if (isUpdated) writeExamples();
+test("the commands of docs/guides/import.md work as written", { tags: ["docs"] }, async () => {
+  if (docsMode() === "update") writeExamples();
   cpSync(EXAMPLES, inFolder(), { recursive: true });
   const text = readFileSync(PAGE, "utf8");
   let shown = text;
@@ -65,7 +65,6 @@ test("docs/guides/import.md shows the actual output and files of its commands", 
       shown = shown.replace(block, () => `${block.split("\n", 2).join("\n")}\n${lines.join("\n")}\n\`\`\`\n`);
     }
   }
-  if (isUpdated) writeFileSync(PAGE, shown);
-  else expect(shown, "UPDATE_ANSWERS=1 rewrites the guide").toBe(text);
+  expectGeneratedAtRelease(PAGE, shown);
   expect([codes[0], codes.at(-1)]).toEqual([0, 99]);
 });

@@ -1,7 +1,11 @@
-/** Follows docs/guides/kubernetes.md from an empty folder. UPDATE_ANSWERS=1 rewrites the output in it. */
+/**
+ * Follows docs/guides/kubernetes.md from an empty folder. `npm run docs:update kubernetes` rewrites the
+ * output in it.
+ */
 import { cpSync, readFileSync, writeFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { quorate, REPOSITORY } from "../end-to-end/quorate.ts";
+import { expectGeneratedAtRelease } from "../support/generated-files.ts";
 import { useTemporaryFolder } from "../support/temporary-folder.ts";
 
 const inFolder = useTemporaryFolder();
@@ -9,7 +13,7 @@ const PAGE = `${REPOSITORY}/docs/guides/kubernetes.md`;
 /** Matches the scenario, or a console block with the number of lines to show and the command. */
 const BLOCK = /```(?:yaml\n([\s\S]*?)|console (\d+)\n\$ quorate (.*)\n[\s\S]*?)```\n/g;
 
-test("docs/guides/kubernetes.md shows the actual output of its commands", async () => {
+test("the commands of docs/guides/kubernetes.md work as written", { tags: ["docs"] }, async () => {
   cpSync(`${REPOSITORY}/examples/kubernetes`, inFolder("exports"), { recursive: true });
   const text = readFileSync(PAGE, "utf8");
   let shown = text;
@@ -24,6 +28,5 @@ test("docs/guides/kubernetes.md shows the actual output of its commands", async 
     const printed = [...block.split("\n", 2), ...stdout.split("\n", Number(lines)), "[...]", "```", ""];
     shown = shown.replace(block, () => printed.join("\n"));
   }
-  if (process.env.UPDATE_ANSWERS !== undefined) writeFileSync(PAGE, shown);
-  else expect(shown, "UPDATE_ANSWERS=1 rewrites the guide").toBe(text);
+  expectGeneratedAtRelease(PAGE, shown);
 });

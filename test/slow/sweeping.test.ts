@@ -1,16 +1,17 @@
 /**
- * Runs the commands of docs/guides/sweep.md and compares their output with the guide, up to the line with the
- * timing. A block that begins with "..." shows only the sensitivity table. UPDATE_ANSWERS=1 rewrites them.
+ * Runs the commands of docs/guides/sweep.md, which quotes their output up to the line with the timing. A
+ * block that begins with "..." shows only the sensitivity table. `npm run docs:update sweep` rewrites the
+ * blocks.
  */
 import { readFileSync, writeFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { quorate, REPOSITORY } from "../end-to-end/quorate.ts";
+import { expectGeneratedAtRelease } from "../support/generated-files.ts";
 import { useTemporaryFolder } from "../support/temporary-folder.ts";
 
 const inFolder = useTemporaryFolder();
 const PATH = `${REPOSITORY}/docs/guides/sweep.md`;
 const BLOCK = /```console\n\$ quorate ((?:.*\\\n)*.*)\n([\s\S]*?)```\n/g;
-const isUpdate = process.env.UPDATE_ANSWERS !== undefined;
 
 /** Splits a multi-line command into its arguments, some of which are in single quotes. */
 function wordsOf(command: string): string[] {
@@ -18,7 +19,7 @@ function wordsOf(command: string): string[] {
   return [...words].map(([, quoted, plain]) => quoted ?? plain);
 }
 
-test("docs/guides/sweep.md shows the real output of its commands", async () => {
+test("the commands of docs/guides/sweep.md work as written", { tags: ["docs"] }, async () => {
   const text = readFileSync(PATH, "utf8");
   writeFileSync(inFolder("edge-site.yaml"), /```yaml\n([\s\S]*?)```/.exec(text)?.[1] ?? "");
   const blocks = [...text.matchAll(BLOCK)];
@@ -36,6 +37,5 @@ test("docs/guides/sweep.md shows the real output of its commands", async () => {
       : paragraphs.slice(1, end < 0 ? undefined : end).join("\n\n");
     shown = shown.replace(block, () => `\`\`\`console\n$ quorate ${command}\n${part}\n\`\`\`\n`);
   }
-  if (isUpdate) writeFileSync(PATH, shown);
-  else expect(shown, "UPDATE_ANSWERS=1 rewrites the guide").toBe(text);
+  expectGeneratedAtRelease(PATH, shown);
 });

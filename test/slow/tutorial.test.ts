@@ -1,11 +1,12 @@
 /**
- * Runs the tutorial's commands in order in one folder, and compares their output with the page. If a number
+ * Runs the tutorial's commands in order in one folder. If a number
  * follows `console`, the block shows only that many lines. Timings are omitted, because they vary.
- * UPDATE_ANSWERS=1 regenerates the blocks.
+ * `npm run docs:update tutorial` regenerates the blocks.
  */
-import { readFileSync, writeFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { quorate, REPOSITORY } from "../end-to-end/quorate.ts";
+import { expectGeneratedAtRelease } from "../support/generated-files.ts";
 import { useTemporaryFolder } from "../support/temporary-folder.ts";
 
 const inFolder = useTemporaryFolder();
@@ -15,7 +16,7 @@ const BLOCK = /```console ?(\d*)\n\$ quorate (.*)\n[\s\S]*?```\n/g;
 /** Returns whether an output line reports how long the run took. */
 const isTiming = (line: string) => /per second|simulated|^years\.$/.test(line);
 
-test("docs/tutorial.md shows the actual output of its commands", async () => {
+test("the commands of docs/tutorial.md work as written", { tags: ["docs"] }, async () => {
   const text = readFileSync(PATH, "utf8");
   const [, init] = /^ {4}quorate (init .*)$/m.exec(text) ?? [];
   expect((await quorate(init.split(" "), inFolder())).code).toBe(0);
@@ -31,8 +32,7 @@ test("docs/tutorial.md shows the actual output of its commands", async () => {
     const head = `\`\`\`console${maxLines === "" ? "" : ` ${maxLines}`}\n$ quorate ${command}\n`;
     shown = shown.replace(block, () => `${head}${lines.join("\n")}\n\`\`\`\n`);
   }
-  if (process.env.UPDATE_ANSWERS !== undefined) writeFileSync(PATH, shown);
-  else expect(shown, "UPDATE_ANSWERS=1 writes it anew").toBe(text);
+  expectGeneratedAtRelease(PATH, shown);
 });
 
 test("every scenario excerpt in the tutorial is in the example file", () => {

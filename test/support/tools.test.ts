@@ -17,6 +17,12 @@ describe.each([
     expect(check).toThrow(`${name} is missing`);
   });
 
+  test("the check throws in docs:check, which must not pass a page that it has not compared", () => {
+    vi.stubEnv("CI", undefined);
+    vi.stubEnv("QUORATE_DOCS", "check");
+    expect(check).toThrow(`${name} is missing`);
+  });
+
   provedTest.each([undefined, "false"])("tests are skipped with a message when CI is %s", (value) => {
     vi.stubEnv("CI", value);
     const write = vi.spyOn(process.stderr, "write").mockReturnValue(true);

@@ -6,16 +6,19 @@
  *     test.runIf(hasProgram("zsh"))("...", () => { ... });
  */
 import { spawnSync } from "node:child_process";
+import { docsMode } from "./generated-files.ts";
 
 /** The Python that tests run. `.ci/notebooks` installs one that has all the modules they need. */
 export const PYTHON: string = process.env.QUORATE_PYTHON ?? "python3";
 
 /**
- * Returns `isInstalled`. If the tool is missing, throws in CI, and elsewhere prints the tool's name and
- * `installHint`.
+ * Returns `isInstalled`. If the tool is missing, throws in CI, `docs:update` and `docs:check`, and elsewhere
+ * prints the tool's name and `installHint`.
  */
 export function hasTool(name: string, isInstalled: boolean, installHint: string): boolean {
   if (isInstalled) return true;
+  if (docsMode() !== undefined)
+    throw new Error(`${name} is missing, and docs:${docsMode()} needs it for this page. ${installHint}`);
   if (!["", "false", "0"].includes(process.env.CI ?? "")) {
     throw new Error(`${name} is missing, and CI does not skip the tests that need it. ${installHint}`);
   }

@@ -5,7 +5,7 @@
  *     # Answer (95 % intervals of quorate run):
  *     #   kubernetes-api: available 99.9985 % (99.9921 to 99.9997 %)
  *
- * `UPDATE_ANSWERS=1 npm run prove -- answers` regenerates the answers.
+ * `npm run docs:update scenarios` regenerates the answers.
  */
 import type { ServiceEstimates } from "../../../src/metrics/estimates/result.ts";
 import type { Model } from "../../../src/model/model.ts";

@@ -1,6 +1,6 @@
 /**
- * The header of every bundled scenario describes what it models and has an answer for each service. The tests
- * in test/slow/ check that the answers are correct.
+ * The header of every bundled scenario describes what it models and has an answer for each service.
+ * `npm run docs:check scenarios` checks that the answers are current.
  */
 import { readFileSync } from "node:fs";
 import { expect, it } from "vitest";

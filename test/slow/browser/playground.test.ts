@@ -1,11 +1,12 @@
 /**
- * Tests docs/playground.html, from which the documentation's screenshots are taken. UPDATE_DOCS=1 regenerates
- * both.
+ * Tests docs/playground.html, from which the documentation's screenshots are taken.
+ * `npm run docs:update playground` regenerates both.
  */
-import { copyFileSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import type { Browser } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { REPOSITORY } from "../../end-to-end/quorate.ts";
+import { docsMode, expectGeneratedAtRelease } from "../../support/generated-files.ts";
 import { useTemporaryFolder } from "../../support/temporary-folder.ts";
 import { browserIsMissing, startBrowser } from "./browsers.ts";
 import { DESK, player, scenarioFile } from "./player.ts";
@@ -20,7 +21,8 @@ const SITES = [
   "two-hundred-servers-openstack",
 ];
 const DOCS = `${REPOSITORY}/docs`;
-const UPDATES = process.env.UPDATE_DOCS !== undefined;
+/** The most events that a screenshot steps through to reach the state that it shows. */
+const STEPS_MAX = 200;
 
 const inFolder = useTemporaryFolder();
 
@@ -45,32 +47,37 @@ describe.skipIf(browserIsMissing("chromium"))("the playground", () => {
     },
   );
 
-  test("equals what the program currently writes, and each of its sites opens", async () => {
+  test("opens each of its sites", { tags: ["docs"] }, async () => {
     const { select, sees } = await open();
     for (const site of SITES.toReversed()) {
       await select("Scenario", site);
       await sees("h1", /^title: "?(.*?)"?$/m.exec(readFileSync(scenarioFile(site), "utf8"))![1]);
     }
-    if (UPDATES) copyFileSync(inFolder("site.html"), `${DOCS}/playground.html`);
-    const isSame = readFileSync(inFolder("site.html")).equals(readFileSync(`${DOCS}/playground.html`));
-    expect(isSame, "UPDATE_DOCS=1 regenerates it").toBe(true);
+    expectGeneratedAtRelease(`${DOCS}/playground.html`, readFileSync(inFolder("site.html"), "utf8"));
   });
 
-  test.runIf(UPDATES)("provides the screenshots for the documentation", async () => {
-    const { page, choose, press, select, sees, textOf } = await open("reduce");
-    const picture = async (name: string, until: RegExp) => {
-      while (!until.test(await textOf(".now"))) await press("Next event");
-      await sees(".long-run", /^(availability [^a-z]+)+$/);
-      await page.waitForTimeout(3000);
-      await page.screenshot({ path: `${DOCS}/images/${name}.png` });
-    };
-    await select("Timeline", "replication 0");
-    await choose("rack-1");
-    await press("Inject and stay paused");
-    await sees(".service.down", "down");
-    await picture("play", /Starting: \d\d/);
-    await select("Compare with", "platform kubevirt");
-    await sees(".whole", "Full timeline");
-    await picture("play-beside", /5 hosts\n.*Waiting for an operator/);
-  });
+  test.runIf(docsMode() === "update")(
+    "provides the screenshots",
+    { tags: ["docs"], timeout: 600_000 },
+    async () => {
+      const { page, choose, press, select, sees, textOf } = await open("reduce");
+      const picture = async (name: string, until: RegExp) => {
+        for (let step = 0; !until.test(await textOf(".now")); step++) {
+          expect(step, `The timeline of ${name}.png does not reach ${until}`).toBeLessThan(STEPS_MAX);
+          await press("Next event");
+        }
+        await sees(".long-run", /^(availability [^a-z]+)+$/);
+        await page.waitForTimeout(3000);
+        await page.screenshot({ path: `${DOCS}/images/${name}.png` });
+      };
+      await select("Timeline", "replication 0");
+      await choose("rack-1");
+      await press("Inject and stay paused");
+      await sees(".service.down", "down");
+      await picture("play", /Starting: \d\d/);
+      await select("Compare with", "platform kubevirt");
+      await sees(".whole", "Full timeline");
+      await picture("play-beside", /5 hosts\n.*Waiting for an operator/);
+    },
+  );
 });

@@ -15,6 +15,7 @@ import { VERDICTS } from "../../../src/tables/schemas/batch.ts";
 import type { Table } from "../../../src/tables/table.ts";
 import { DIFFERENCES, METRICS } from "../../../src/tables/tables.ts";
 import { quorate, REPOSITORY } from "../../end-to-end/quorate.ts";
+import { docsMode, expectGeneratedAtRelease } from "../../support/generated-files.ts";
 import { hasPython, PYTHON } from "../../support/tools.ts";
 import { executeNotebook, hasKernel } from "./jupyter.ts";
 import {
@@ -33,7 +34,7 @@ const IN_PYTHON = "voters-python.ipynb";
 const SERVICE = "three-members";
 /** The ids of the cells that display a figure. */
 const FIGURES = ["differences-figure", "survival-figure", "causes-figure"];
-const UPDATE = "UPDATE_ANSWERS=1 npm run prove -- notebooks regenerates it";
+const UPDATE = "npm run docs:update notebooks regenerates it";
 
 const hasDeno = hasKernel("deno");
 const hasJupyter = hasKernel("python3") && hasPython("ipykernel", "pandas", "matplotlib");
@@ -79,18 +80,18 @@ describe.each([IN_TYPESCRIPT, IN_PYTHON])("the notebook %s", (name) => {
 });
 
 describe("the TypeScript notebook", () => {
-  it("reproduces its committed outputs when it is run as one module", () => {
+  it.runIf(docsMode())("reproduces its committed outputs as one module", { tags: ["docs"] }, () => {
     const outputs = [...shown.values()].flat();
-    if (process.env.UPDATE_ANSWERS !== undefined) writeShown(pathOf(IN_TYPESCRIPT), shown);
+    if (docsMode() === "update") writeShown(pathOf(IN_TYPESCRIPT), shown);
     else expect(outputs, UPDATE).toEqual(shownIn(readNotebook(pathOf(IN_TYPESCRIPT))));
   });
 
-  it.each(FIGURES)("produces the same %s as docs/guides/analyze.md shows", (cell) => {
+  it.each(FIGURES)("produces the %s of docs/guides/analyze.md", { tags: ["docs"] }, (cell) => {
     const [figure, ...others] = figuresOf(shown.get(cell) ?? []);
     const image = join(REPOSITORY, "docs", "images", `voters-${cell}.svg`);
+    expect(figure).toContain("<svg");
     expect(others).toEqual([]);
-    if (process.env.UPDATE_ANSWERS !== undefined) writeFileSync(image, `${figure}\n`);
-    else expect(`${figure}\n`, UPDATE).toBe(readFileSync(image, "utf8"));
+    expectGeneratedAtRelease(image, `${figure}\n`);
   });
 
   // Retry, because an output is occasionally lost between this kernel and nbconvert (in 5 of 48 executions on
@@ -129,15 +130,16 @@ describe("the Python notebook", () => {
       expect(figuresOf(shownIn(executed)).length).toBe(FIGURES.length + 1);
     });
 
-    // Figures are not compared, because their markup depends on the version of matplotlib.
-    it("reproduces its committed tables, and ends with the chart that the guide shows", () => {
+    // docs:check compares only tables, because the markup of figures depends on the version of matplotlib.
+    it("is committed with the chart that the guide shows", { tags: ["docs"] }, () => {
       const image = join(REPOSITORY, "docs", "images", "voters-batch-figure.svg");
-      if (process.env.UPDATE_ANSWERS !== undefined) {
+      if (docsMode() === "update") {
         writeShown(pathOf(IN_PYTHON), new Map(codeCells(executed).map(({ id }) => [id, shownBy(id)])));
         writeFileSync(image, figuresOf(shownBy("batch-figure"))[0]);
       }
       const committed = shownIn(readNotebook(pathOf(IN_PYTHON)));
-      expect(markdownOf(shownIn(executed)), UPDATE).toEqual(markdownOf(committed));
+      if (docsMode() === "check")
+        expect(markdownOf(shownIn(executed)), UPDATE).toEqual(markdownOf(committed));
       expect(figuresOf(committed.slice(-1)), UPDATE).toEqual([readFileSync(image, "utf8")]);
     });
 

@@ -1,13 +1,16 @@
-/** docs/reference/field-data.md has a generated summary of each data set. UPDATE_DOCS=1 regenerates them. */
-import { readFileSync, writeFileSync } from "node:fs";
+/**
+ * docs/reference/field-data.md has a generated summary of each data set. `npm run docs:update field-data`
+ * regenerates them.
+ */
+import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { FIELD_DATA, type FieldData } from "../../../src/catalog/field-data/index.ts";
 import { type DefaultTree, isSourcedDefault } from "../../../src/catalog/sourced-default.ts";
 import { shortText } from "../../../src/scenario/schema/type.ts";
+import { expectGenerated } from "../../support/generated-files.ts";
 
 const FILE = "docs/reference/field-data.md";
-const MARKER =
-  "<!-- Generated below this line: UPDATE_DOCS=1 npx vitest run test/unit/catalog/documentation.test.ts -->\n";
+const MARKER = "<!-- Generated below this line: npm run docs:update field-data -->\n";
 const RATE_LABELS = { mtbf: "MTBF", afr: "AFR", lifetime: "lifetime", chance: "probability" };
 
 function rateText(failure: DefaultTree): string {
@@ -29,11 +32,10 @@ function summary({ name, title, citation, leavesOut, kinds }: FieldData): string
   return `## ${name}\n\n${title}. ${citation}.\n\nFailures: ${rates.join("; ")}.\n\nLimitations:\n\n${limitations}`;
 }
 
-test(`${FILE} summarizes every data set with its source, rates and limitations`, () => {
+test(`${FILE} summarizes every data set with its source, rates and limitations`, { tags: ["docs"] }, () => {
   const text = readFileSync(FILE, "utf8");
   const head = text.slice(0, text.indexOf(MARKER) + MARKER.length);
   expect(head).toContain(MARKER);
   const page = `${head}\n${FIELD_DATA.map(summary).join("\n")}`;
-  if (process.env.UPDATE_DOCS !== undefined) writeFileSync(FILE, page);
-  else expect(text).toBe(page);
+  expectGenerated(FILE, page);
 });

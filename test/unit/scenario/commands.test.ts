@@ -1,10 +1,10 @@
-import { readFileSync } from "node:fs";
 import { Command } from "commander";
 import { afterEach, expect, test, vi } from "vitest";
 import { register as registerExplain } from "../../../src/cli/explain.ts";
 import { register as registerSchema } from "../../../src/cli/schema.ts";
 import { register as registerValidate } from "../../../src/cli/validate.ts";
 import { provedTest } from "../../support/cases.ts";
+import { expectGenerated } from "../../support/generated-files.ts";
 
 const REFERENCE = "scenarios/opencenter-vsphere.yaml";
 
@@ -95,6 +95,6 @@ test("explain prints every value, as text or as JSON", async () => {
   await expect(quorate("explain", "no-such-file")).rejects.toThrow("there is no such file");
 });
 
-test("schema prints the committed schema", async () => {
-  expect((await quorate("schema")).out).toBe(readFileSync("scenarios/schema.json", "utf8"));
+test("schema prints the committed schema", { tags: ["docs"] }, async () => {
+  expectGenerated("scenarios/schema.json", (await quorate("schema")).out);
 });

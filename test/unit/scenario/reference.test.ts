@@ -1,8 +1,8 @@
 /**
  * docs/reference/scenario.md lists every key of the scenario language, and its examples are valid.
- * UPDATE_DOCS=1 regenerates its tables.
+ * `npm run docs:update scenario` regenerates its tables.
  */
-import { readFileSync, writeFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { parse, stringify } from "yaml";
 import { kubernetes } from "../../../src/catalog/platforms/kubernetes.ts";
@@ -18,6 +18,7 @@ import { line } from "../../../src/scenario/schema/script.ts";
 import { DATA_KEYS } from "../../../src/scenario/schema/service-data.ts";
 import { storageOn } from "../../../src/scenario/schema/storage.ts";
 import { type Settings, shortText, type Type } from "../../../src/scenario/schema/type.ts";
+import { expectGenerated } from "../../support/generated-files.ts";
 
 const FILE = "docs/reference/scenario.md";
 const written = readFileSync(FILE, "utf8");
@@ -87,9 +88,8 @@ function page(): string {
   });
 }
 
-test(`${FILE} lists the current keys of the scenario language`, () => {
-  if (process.env.UPDATE_DOCS !== undefined) writeFileSync(FILE, page());
-  else expect(written).toBe(page());
+test(`${FILE} lists the current keys of the scenario language`, { tags: ["docs"] }, () => {
+  expectGenerated(FILE, page());
 });
 
 test("the section on two sites gives a question for each key of failover, backup and stretched storage", () => {

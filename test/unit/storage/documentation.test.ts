@@ -1,8 +1,9 @@
 /**
  * Checks that docs/reference/results.md matches the table schemas, the metric definitions and the schema of
- * run.json. UPDATE_DOCS=1 regenerates its column and metric tables and keeps the text that follows them.
+ * run.json. `npm run docs:update results` regenerates its column and metric tables and keeps the text that
+ * follows them.
  */
-import { readFileSync, writeFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { COMPONENT, deprecatedColumns } from "../../../src/compat/storage/old-columns.ts";
 import { COST_ITEMS, DOWNTIME_COST, ITEM_TOTALS } from "../../../src/metrics/definitions/cost.ts";
@@ -17,6 +18,7 @@ import * as shared from "../../../src/tables/schemas/columns.ts";
 import { DOWNTIME_PER_YEAR } from "../../../src/tables/schemas/outages.ts";
 import type { Column, Table } from "../../../src/tables/table.ts";
 import { ACTIVITY, OUTAGES, TABLES, TIMELINE, VERDICTS } from "../../../src/tables/tables.ts";
+import { expectGenerated } from "../../support/generated-files.ts";
 
 const FILE = "docs/reference/results.md";
 const DOCUMENTED: readonly Table[] = [...TABLES, VERDICTS, TIMELINE];
@@ -126,13 +128,12 @@ function updated(text: string, heading: string, content: string): string {
 
 const text = readFileSync(FILE, "utf8");
 
-test(`${FILE} describes every column and metric`, () => {
+test(`${FILE} describes every column and metric`, { tags: ["docs"] }, () => {
   const whole = [...generated].reduce(
     (before, [heading, content]) => updated(before, heading, content),
     text,
   );
-  if (process.env.UPDATE_DOCS !== undefined) writeFileSync(FILE, whole);
-  else expect(text).toBe(whole);
+  expectGenerated(FILE, whole);
 });
 
 test(`${FILE} links to the section of every table`, () => {

@@ -1,11 +1,12 @@
 /**
- * Tests the catalog of warnings, and the table of their codes in the manual. UPDATE_DOCS=1 regenerates that
- * table.
+ * Tests the catalog of warnings, and the table of their codes in the manual. `npm run docs:update warnings`
+ * regenerates that table.
  */
-import { readFileSync, writeFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { CATALOG, type WarningCode, type WarningFinding } from "../../../src/warnings/catalog.ts";
 import { kindOf, toWarning, type Warning, warningLine } from "../../../src/warnings/warning.ts";
+import { expectGenerated } from "../../support/generated-files.ts";
 
 const FILE = "docs/reference/warnings.md";
 const MEMORY = { requested_bytes: 2e9, capacity_bytes: 1e9 };
@@ -122,7 +123,7 @@ test("a warning has the kind of its code, and none if the code is unknown", () =
   expect(kindOf({ ...example("note"), code: "from-a-later-release" as WarningCode })).toBeUndefined();
 });
 
-test(`${FILE} lists every code`, () => {
+test(`${FILE} lists every code`, { tags: ["docs"] }, () => {
   const rows = Object.entries(CATALOG).flatMap(([kind, entries]) => [
     `| **${kind}** ||`,
     ...Object.entries(entries).map(([code, { description }]) => `| \`${code}\` | ${description} |`),
@@ -130,6 +131,5 @@ test(`${FILE} lists every code`, () => {
   const text = readFileSync(FILE, "utf8");
   const head = "| code | meaning |\n|---|---|\n";
   const updated = `${text.slice(0, text.indexOf(head))}${head}${rows.join("\n")}\n`;
-  if (process.env.UPDATE_DOCS !== undefined) writeFileSync(FILE, updated);
-  else expect(text).toBe(updated);
+  expectGenerated(FILE, updated);
 });
