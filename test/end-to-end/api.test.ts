@@ -1,12 +1,13 @@
 /**
  * Tests the programming interface as a program uses it: the examples run, and the types match the results.
  */
-import { execFileSync } from "node:child_process";
+
 import { mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import type { ServiceResult } from "../../src/index.ts";
 import { provedTest } from "../support/cases.ts";
+import { execFileSync } from "../support/processes.ts";
 import { useTemporaryFolder } from "../support/temporary-folder.ts";
 import { quorate, REPOSITORY, twoOfThree, writeScenario } from "./quorate.ts";
 

@@ -1,8 +1,9 @@
 /** Tests the completion scripts in real shells. */
-import { execFileSync } from "node:child_process";
+
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { beforeEach, describe, expect, test } from "vitest";
 import { provedTest } from "../support/cases.ts";
+import { execFileSync } from "../support/processes.ts";
 import { useTemporaryFolder } from "../support/temporary-folder.ts";
 import { hasProgram } from "../support/tools.ts";
 import { PROGRAM, quorate, twoOfThree, writeScenario } from "./quorate.ts";

@@ -1,9 +1,10 @@
 /** Tests SLOs as CI gates: each kind of objective passes or fails according to its exact value. */
-import { spawnSync } from "node:child_process";
+
 import { readFileSync, writeFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { parse } from "yaml";
 import { provedTest } from "../support/cases.ts";
+import { spawnSync } from "../support/processes.ts";
 import { useTemporaryFolder } from "../support/temporary-folder.ts";
 import { PROGRAM, quorate, REPOSITORY, writeScenario } from "./quorate.ts";
 

@@ -1,11 +1,12 @@
 /**
  * Tests of `--help`. `npm run docs:update cli` regenerates the table of commands in docs/reference/cli.md.
  */
-import { spawnSync } from "node:child_process";
+
 import { readFileSync } from "node:fs";
 import { pathToFileURL } from "node:url";
 import { expect, test } from "vitest";
 import { expectGenerated } from "../support/generated-files.ts";
+import { spawnSync } from "../support/processes.ts";
 import { commandsIn } from "./help-examples.ts";
 import { PROGRAM, quorate, REPOSITORY } from "./quorate.ts";
 

@@ -1,6 +1,6 @@
-import { type ChildProcess, spawn } from "node:child_process";
 import { existsSync, readdirSync, writeFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
+import { type ChildProcess, spawn, until } from "../support/processes.ts";
 
 /** The path of the built program. `npm test` builds it first. */
 export const PROGRAM = fileURLToPath(new URL("../../dist/src/cli/main.js", import.meta.url));
@@ -51,9 +51,7 @@ export function finished(child: ChildProcess): Promise<Finished> {
 /** Resolves once the run in `folder` has written its first checkpoint. */
 export async function checkpointWritten(folder: string): Promise<void> {
   const unfinished = `${folder}/unfinished`;
-  while (!existsSync(unfinished) || !readdirSync(unfinished).some((name) => name.endsWith(".part"))) {
-    await new Promise((resolve) => setTimeout(resolve, 20));
-  }
+  await until(() => existsSync(unfinished) && readdirSync(unfinished).some((name) => name.endsWith(".part")));
 }
 
 /**

@@ -1,5 +1,5 @@
 /** Tests what quorate reads, writes and sends to the terminal when its input files are untrusted. */
-import { execFileSync, spawnSync } from "node:child_process";
+
 import {
   linkSync,
   mkdirSync,
@@ -13,6 +13,7 @@ import {
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { provedTest } from "../support/cases.ts";
+import { execFileSync, spawnSync } from "../support/processes.ts";
 import { useTemporaryFolder } from "../support/temporary-folder.ts";
 import { PROGRAM, quorate, twoOfThree } from "./quorate.ts";
 

@@ -2,16 +2,22 @@
  * Runs the recipes of docs/guides/batch.md with fewer replications, and checks that they equal a run on one
  * machine.
  */
-import { type ChildProcess, execFile, spawn } from "node:child_process";
+
 import { randomBytes } from "node:crypto";
 import { existsSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { hostname, userInfo } from "node:os";
-import { setTimeout as sleep } from "node:timers/promises";
-import { promisify } from "node:util";
-import { beforeEach, expect, onTestFinished, test } from "vitest";
+import { beforeEach, expect, test } from "vitest";
 import { parse } from "yaml";
 import { resultIn, SITE } from "../end-to-end/endurance/folders.ts";
-import { checkpointWritten, PROGRAM, quorate, REPOSITORY, writeScenario } from "../end-to-end/quorate.ts";
+import {
+  checkpointWritten,
+  finished,
+  PROGRAM,
+  quorate,
+  REPOSITORY,
+  writeScenario,
+} from "../end-to-end/quorate.ts";
+import { spawn, until } from "../support/processes.ts";
 import { useTemporaryFolder } from "../support/temporary-folder.ts";
 import { hasProgram } from "../support/tools.ts";
 
@@ -28,8 +34,18 @@ const environment = () => ({
   PATH: `${inFolder("bin")}:${PATH}`,
   SLURM_CONF: inFolder("slurm.conf"),
 });
-const shell = async (line: string) =>
-  (await promisify(execFile)("bash", ["-c", line], { cwd: inFolder(), env: environment() })).stdout;
+
+/** Runs a command, which must succeed, and returns its output. */
+async function outputOf(
+  [command, ...args]: string[],
+  env: NodeJS.ProcessEnv = environment(),
+): Promise<string> {
+  const { code, stdout, stderr } = await finished(spawn(command, args, { cwd: inFolder(), env }));
+  expect(code, stdout + stderr).toBe(0);
+  return stdout;
+}
+
+const shell = (line: string) => outputOf(["bash", "-c", line]);
 
 beforeEach(() => {
   mkdirSync(inFolder("bin"));
@@ -44,9 +60,8 @@ async function expectOneRun(): Promise<void> {
   expect(resultIn(inFolder("run"))).toEqual(resultIn(inFolder("whole")));
 }
 
-async function until(condition: () => Promise<boolean>): Promise<void> {
-  while (!(await condition().catch(() => false))) await sleep(200);
-}
+const retry = (condition: () => Promise<boolean>) =>
+  until(() => condition().catch(() => false), { interval: 200 });
 
 /** Starts a single-node Slurm cluster on this machine, with a separate key, ports and files. */
 async function startSlurm(): Promise<void> {
@@ -61,18 +76,14 @@ async function startSlurm(): Promise<void> {
     SchedulerParameters=sched_interval=1,batch_sched_delay=0`.split(/\s+/);
   const nodes = [`NodeName=${host} NodeAddr=127.0.0.1 CPUs=2`, `PartitionName=all Nodes=${host} Default=YES`];
   writeFileSync(inFolder("slurm.conf"), `${[...settings, ...nodes].join("\n")}\n`);
-  const daemons: ChildProcess[] = [];
-  onTestFinished(() => {
-    for (const daemon of daemons) daemon.kill("SIGKILL");
-  });
   const daemon = (name: string, ...args: string[]) =>
-    daemons.push(spawn(name, args, { env: environment(), stdio: "ignore" }));
+    spawn(name, args, { env: environment(), stdio: "ignore" });
   const fileOptions = ["key", "pid", "seed"].map((file) => `--${file}-file=${here}/${file}`);
   daemon("munged", "--foreground", "--force", `--socket=${here}/munge`, ...fileOptions);
-  await until(async () => existsSync(inFolder("munge")));
+  await retry(async () => existsSync(inFolder("munge")));
   daemon("slurmctld", "-D");
   daemon("slurmd", "-D");
-  await until(async () => (await shell("sinfo -h -o %t")).trim() === "idle");
+  await retry(async () => (await shell("sinfo -h -o %t")).trim() === "idle");
 }
 
 test.runIf(hasSlurm)(
@@ -83,11 +94,11 @@ test.runIf(hasSlurm)(
     await checkpointWritten(inFolder("run"));
     // Retry, because there are moments between two tasks when none is running.
     let task = "";
-    await until(async () => {
+    await retry(async () => {
       [task] = (await shell("squeue -h -t running -o %i --sort=-i")).split("\n");
       return task !== "" && (await shell(`scontrol requeue ${task}`)) === "";
     });
-    await until(async () => (await shell("squeue -h")) === "");
+    await retry(async () => (await shell("squeue -h")) === "");
     expect(await shell(`scontrol show job ${task}`)).toMatch(/JobState=COMPLETED.*Restarts=1/s);
     expect((await shell("cat slurm-*_*.out")).match(/Shard \d of 8 is complete/g)).toHaveLength(8);
     expect(readFileSync(inFolder("answer.txt"), "utf8")).toContain("99 %: met");
@@ -109,10 +120,7 @@ test("the Kubernetes Job is valid under the published API types, and its pods' s
   const [{ command, args }] = job.spec.template.spec.containers;
   for (let index = 0; index < job.spec.completions; index++) {
     const env = { ...environment(), JOB_COMPLETION_INDEX: `${index}` };
-    const { stdout } = await promisify(execFile)(command[0], [...command.slice(1), ...args], {
-      cwd: inFolder(),
-      env,
-    });
+    const stdout = await outputOf([...command, ...args], env);
     expect(stdout).toContain(`Shard ${index + 1} of ${job.spec.completions} is complete`);
   }
   await shell("quorate resume run");

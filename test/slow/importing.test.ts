@@ -2,12 +2,13 @@
  * Follows the import guide from an empty folder, and measures the cost of importing large workbooks.
  * `npm run docs:update import` regenerates the guide and its example files.
  */
-import { spawnSync } from "node:child_process";
+
 import { cpSync, readFileSync, writeFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { PROGRAM, quorate, REPOSITORY } from "../end-to-end/quorate.ts";
 import { docsMode, expectGeneratedAtRelease } from "../support/generated-files.ts";
 import { reportMeasurement } from "../support/measurements.ts";
+import { spawnSync } from "../support/processes.ts";
 import { useTemporaryFolder } from "../support/temporary-folder.ts";
 import { largeSheets, siteNodes, sitePlaces, siteSheets, siteVms } from "../unit/import/site.ts";
 import { csv, workbook } from "../unit/import/workbook.ts";

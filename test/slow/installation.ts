@@ -3,13 +3,14 @@
  * cache. The npm in PATH is used, so `npx --package npm@10 -c "npm run prove -- slow/package"` tests another
  * version.
  */
-import { execFileSync, spawn } from "node:child_process";
+
 import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { delimiter, join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { afterAll, expect } from "vitest";
 import { finished, REPOSITORY } from "../end-to-end/quorate.ts";
+import { execFileSync, spawn } from "../support/processes.ts";
 
 const temporary = mkdtempSync(join(tmpdir(), "quorate-package-"));
 afterAll(() => rmSync(temporary, { recursive: true, force: true }));

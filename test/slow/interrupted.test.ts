@@ -1,5 +1,5 @@
 /** Tests which results each command keeps after Ctrl-C. test/end-to-end/run.test.ts covers a single run. */
-import type { ChildProcess } from "node:child_process";
+
 import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { tableFromIPC } from "apache-arrow";
 import { expect, test } from "vitest";
@@ -11,6 +11,7 @@ import {
   twoOfThree,
   writeScenario,
 } from "../end-to-end/quorate.ts";
+import type { ChildProcess } from "../support/processes.ts";
 import { useTemporaryFolder } from "../support/temporary-folder.ts";
 
 const inFolder = useTemporaryFolder();

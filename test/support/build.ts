@@ -5,5 +5,8 @@
 import { execSync } from "node:child_process";
 
 export function setup(): void {
-  execSync("npx tsc -p tsconfig.build.json --noCheck && npm run --silent bundle", { stdio: "inherit" });
+  execSync("npx tsc -p tsconfig.build.json --noCheck && npm run --silent bundle", {
+    stdio: "inherit",
+    timeout: 600_000,
+  });
 }

@@ -5,8 +5,9 @@
  *
  *     test.runIf(hasProgram("zsh"))("...", () => { ... });
  */
-import { spawnSync } from "node:child_process";
+
 import { docsMode } from "./generated-files.ts";
+import { spawnSync } from "./processes.ts";
 
 /** The Python that tests run. `.ci/notebooks` installs one that has all the modules they need. */
 export const PYTHON: string = process.env.QUORATE_PYTHON ?? "python3";

@@ -2,13 +2,14 @@
  * Stops real processes in every possible way. Finished work must be kept, and resuming must give the same
  * result as an uninterrupted run.
  */
-import { type ChildProcess, spawn } from "node:child_process";
+
 import { existsSync, readFileSync, rmSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
 import { expect } from "vitest";
 import { shellWord } from "../../../src/text/shell-word.ts";
 import { cases, provedTest } from "../../support/cases.ts";
 import { reportMeasurement } from "../../support/measurements.ts";
+import { type ChildProcess, spawn, until } from "../../support/processes.ts";
 import { useTemporaryFolder } from "../../support/temporary-folder.ts";
 import { hasProgram, hasTool } from "../../support/tools.ts";
 import { uniforms } from "../../unit/statistics/random.ts";
@@ -136,7 +137,7 @@ provedTest.runIf(process.platform === "linux" && hasProgram("script"))(
     });
     await checkpointWritten(inFolder("out"));
     terminal.kill("SIGKILL");
-    while (!existsSync(inFolder("code"))) await sleep(50);
+    await until(() => existsSync(inFolder("code")));
     expect(readFileSync(inFolder("code"), "utf8")).toBe("99\n");
   },
 );

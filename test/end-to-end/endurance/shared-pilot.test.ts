@@ -1,10 +1,10 @@
 /** Tests that shards and resumed runs share one pilot run through the results folder. */
 import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { setTimeout as sleep } from "node:timers/promises";
 import { expect } from "vitest";
 import { withChecksum } from "../../../src/runner/checkpoints/request.ts";
 import { completeFolder } from "../../../src/storage/folder/checksums.ts";
 import { provedTest } from "../../support/cases.ts";
+import { until } from "../../support/processes.ts";
 import { useTemporaryFolder } from "../../support/temporary-folder.ts";
 import { finished, quorate, start, writeScenario } from "../quorate.ts";
 import { COMMANDS, resultIn } from "./folders.ts";
@@ -30,10 +30,6 @@ function unfinished(suffix: string): string[] {
   const folder = inFolder("out", "unfinished");
   const names = existsSync(folder) ? readdirSync(folder) : [];
   return names.filter((name) => name.endsWith(suffix)).map((name) => inFolder("out", "unfinished", name));
-}
-
-async function until(isReady: () => boolean): Promise<void> {
-  while (!isReady()) await sleep(5);
 }
 
 /** Replaces the choices of a saved pilot by plain Monte Carlo, which a repeated pilot would not choose. */
@@ -69,10 +65,10 @@ provedTest("shards that start together equal one run, even if one is killed duri
   const shard = (part: string) => start(commandLine(COMMANDS.run, "out", "--part", part), inFolder());
   const victim = shard("1/3");
   const killed = finished(victim);
-  await until(() => unfinished(".claim").length > 0);
+  await until(() => unfinished(".claim").length > 0, { interval: 5 });
   victim.kill("SIGSTOP");
   const others = ["2/3", "3/3"].map(shard).map(finished);
-  await until(() => unfinished(".lock").length === 3);
+  await until(() => unfinished(".lock").length === 3, { interval: 5 });
   victim.kill("SIGKILL");
   await killed;
   expect((await Promise.all(others)).map(({ code }) => code)).toEqual([0, 0]);
@@ -91,7 +87,7 @@ provedTest("Ctrl-C stops a shard that waits for the pilot of another host", asyn
   writeFileSync(claim, "far-away 1 0\n");
   const shard = start(commandLine(COMMANDS.run, "out", "--part", "2/2"), inFolder());
   const outcome = finished(shard);
-  await until(() => unfinished(".lock").length > 0);
+  await until(() => unfinished(".lock").length > 0, { interval: 5 });
   shard.kill("SIGINT");
   expect(await outcome).toMatchObject({ code: 130, stdout: expect.stringContaining("was interrupted") });
   expect([unfinished(".claim"), unfinished(".pilot"), unfinished(".lock")]).toEqual([[claim], [], []]);

@@ -1,6 +1,7 @@
 /** Detects Jupyter's installed kernels and executes notebooks in them. */
-import { execFileSync, spawn } from "node:child_process";
+
 import { finished } from "../../end-to-end/quorate.ts";
+import { execFileSync, spawn } from "../../support/processes.ts";
 import { hasPython, hasTool, PYTHON } from "../../support/tools.ts";
 import { type Notebook, pathOf, readNotebook } from "./notebook.ts";
 

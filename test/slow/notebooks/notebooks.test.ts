@@ -4,7 +4,7 @@
  * Jupyter, pandas and matplotlib are installed. QUORATE_PYTHON selects the Python to use
  * (test/support/tools.ts).
  */
-import { execFileSync } from "node:child_process";
+
 import { mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -16,6 +16,7 @@ import type { Table } from "../../../src/tables/table.ts";
 import { DIFFERENCES, METRICS } from "../../../src/tables/tables.ts";
 import { quorate, REPOSITORY } from "../../end-to-end/quorate.ts";
 import { docsMode, expectGeneratedAtRelease } from "../../support/generated-files.ts";
+import { execFileSync } from "../../support/processes.ts";
 import { hasPython, PYTHON } from "../../support/tools.ts";
 import { executeNotebook, hasKernel } from "./jupyter.ts";
 import {

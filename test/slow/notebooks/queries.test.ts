@@ -1,7 +1,7 @@
 /**
  * Runs every query that the documentation and the report publish, and compares its result with metrics.arrow.
  */
-import { execFileSync } from "node:child_process";
+
 import {
   mkdirSync,
   mkdtempSync,
@@ -17,6 +17,7 @@ import { parseHTML } from "linkedom";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { quorate, REPOSITORY, twoOfThree, writeScenario } from "../../end-to-end/quorate.ts";
 import { rowsIn, unpack } from "../../regression/compat/storage/released.ts";
+import { execFileSync } from "../../support/processes.ts";
 import { hasProgram, hasPython, PYTHON } from "../../support/tools.ts";
 import { queryWithDuckDb } from "../../unit/storage/duckdb.ts";
 

@@ -1,9 +1,9 @@
 /** Compiles the cells of a TypeScript notebook as one module, and runs it with Node instead of Jupyter. */
 
-import { spawn } from "node:child_process";
 import { mkdirSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { type Finished, finished, REPOSITORY } from "../../end-to-end/quorate.ts";
+import { spawn } from "../../support/processes.ts";
 import { codeCells, type Notebook, type Shown } from "./notebook.ts";
 
 /**

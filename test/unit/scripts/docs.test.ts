@@ -1,9 +1,10 @@
 /** Tests how `npm run docs:update` and `npm run docs:check` choose the tests to run. */
-import { spawnSync } from "node:child_process";
+
 import { expect, test } from "vitest";
 import { stagesFor } from "../../../scripts/docs/pages.mjs";
 import { filesIn } from "../../regression/docs/markdown.ts";
 import { CURRENT_SCENARIOS } from "../../regression/scenarios/current.ts";
+import { spawnSync } from "../../support/processes.ts";
 
 const testsFor = (...names: string[]) => stagesFor(names).map(({ tests }) => tests);
 

@@ -1,9 +1,10 @@
 /** Programs of both releases still type-check, and get the values and fields that they got then. */
-import { spawnSync } from "node:child_process";
+
 import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { REPOSITORY } from "../../../end-to-end/quorate.ts";
+import { spawnSync } from "../../../support/processes.ts";
 import { useTemporaryFolder } from "../../../support/temporary-folder.ts";
 import { fieldsOf, keepNonFinite } from "./fields.mjs";
 import { fixture, RELEASES, recordOf } from "./release.ts";

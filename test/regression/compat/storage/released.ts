@@ -1,9 +1,10 @@
 /** Unpacks and reads the result folders that each release wrote; see fixtures/README.md. */
-import { execFileSync } from "node:child_process";
+
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { tableFromIPC } from "apache-arrow";
 import { REPOSITORY } from "../../../end-to-end/quorate.ts";
+import { execFileSync } from "../../../support/processes.ts";
 
 export const RELEASES = [
   { release: "0.1.0", format: 1, engine: 0 },

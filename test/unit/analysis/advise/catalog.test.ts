@@ -1,5 +1,5 @@
 /** Checks the patches and the real settings of the catalog, without simulating. */
-import { execFileSync } from "node:child_process";
+
 import { readdirSync, readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { parse, parseAllDocuments, stringify } from "yaml";
@@ -10,6 +10,7 @@ import { SiteDesign } from "../../../../src/analysis/advise/design.ts";
 import { mean } from "../../../../src/kernel/distributions.ts";
 import type { Model } from "../../../../src/model/model.ts";
 import { parseScenario } from "../../../../src/scenario/index.ts";
+import { execFileSync } from "../../../support/processes.ts";
 import { WEAK_SITES } from "../../../support/weak-sites.ts";
 
 const designOf = (text: string, changes: Record<string, unknown> = {}) =>
