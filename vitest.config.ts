@@ -1,4 +1,4 @@
-/** `npm test`: all tests but the notebooks and those of test/slow/, which has a configuration of its own. */
+/** `npm test`: all tests but the `provedTest` cases and test/slow/, which `npm run prove` adds. */
 import { fileURLToPath } from "node:url";
 import { defineConfig } from "vitest/config";
 
@@ -8,7 +8,10 @@ export default defineConfig({
   test: {
     include: ["test/**/*.test.ts"],
     exclude: ["test/slow/**"],
-    tags: [{ name: "docs", description: "Generates a committed file (test/support/generated-files.ts)." }],
+    tags: [
+      { name: "docs", description: "Generates a committed file (test/support/generated-files.ts)." },
+      { name: "ci", description: "Runs in CI, although the rest of its file does not (.ci/run)." },
+    ],
     testTimeout: 120_000,
     hookTimeout: 120_000,
     // All cores: by default one is left idle, half of a small machine.

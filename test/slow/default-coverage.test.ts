@@ -2,7 +2,7 @@
  * Measures the coverage of runs as users start them: with a pilot that stops early, a plan that is sized for
  * the precision, and the stopping rule. The true values are exact.
  */
-import { expect, test } from "vitest";
+import { describe, expect, test } from "vitest";
 import { reportMeasurement } from "../support/measurements.ts";
 import { modelFor } from "../support/simulate.ts";
 import { tailUnavailability } from "../validation/oracles/k-of-n.ts";
@@ -36,23 +36,7 @@ services: {api: {needs: host}}
 
 const LIFETIMES = { host: 1e4, rack: 1e5, room: 1e7 };
 
-test.each([
-  [
-    "a rare pair of hosts beside frequent short faults",
-    HIDDEN_PAIRS,
-    tailUnavailability(3, 2, 48 / 87_648) + 18 / (8760 * 3600),
-  ],
-  [
-    "a room with heavy-tailed repairs, and redundant feeds",
-    REDUNDANT_FEEDS,
-    1 / 6 / 87_600 + (4 / 20_004) ** 2,
-  ],
-  [
-    "one of three clusters in shared racks",
-    textbookEstate(3, LIFETIMES, true),
-    exactUnavailability(1, LIFETIMES),
-  ],
-])("runs to a precision of a tenth cover the exact unavailability for %s", async (_, text, exact) => {
+async function expectCoverage(text: string, exact: number): Promise<void> {
   const model = modelFor(text, {});
   // `runToPrecision` divides by the whole horizon, including the warm-up.
   const expected = exact * (1 - model.warmUp / model.horizon);
@@ -72,4 +56,16 @@ test.each([
   );
   expect(covered).toBeGreaterThan(0.95 * count - 3 * Math.sqrt(0.95 * 0.05 * count));
   expect(Math.abs(bias)).toBeLessThan(0.02);
+}
+
+describe("runs to a precision of a tenth cover the exact unavailability", () => {
+  test("for a rare pair of hosts beside frequent short faults", { tags: ["ci"] }, () =>
+    expectCoverage(HIDDEN_PAIRS, tailUnavailability(3, 2, 48 / 87_648) + 18 / (8760 * 3600)),
+  );
+
+  test("for a room with heavy-tailed repairs, and redundant feeds", () =>
+    expectCoverage(REDUNDANT_FEEDS, 1 / 6 / 87_600 + (4 / 20_004) ** 2));
+
+  test("for one of three clusters in shared racks", () =>
+    expectCoverage(textbookEstate(3, LIFETIMES, true), exactUnavailability(1, LIFETIMES)));
 });

@@ -1,6 +1,6 @@
 /**
- * Runs the commands on 100,000 mutated scenarios, CSV files and results folders (fuzz/). Each test is short
- * enough for CI's sample.
+ * Runs the commands on 100,000 mutated scenarios, CSV files and results folders (fuzz/). Each test has 1,000
+ * cases, to stay within its time limit.
  */
 import { expect, test } from "vitest";
 import { runFuzzCases } from "../support/fuzz-cases.ts";

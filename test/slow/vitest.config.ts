@@ -1,32 +1,16 @@
 /**
- * The configuration of `npm run prove`. It runs the slow tests and the notebooks, which take minutes. It also
- * repeats the tests that compare with exact values or measure frequencies, with ten times as many random
- * cases. `SAMPLE=24` runs only a sample (rotation.ts).
+ * The configuration of `npm run prove`, the complete suite: `npm test`, the `provedTest` cases and test/slow/.
+ * `--shard=1/8` runs an eighth of the files, and QUORATE_TENFOLD=1 runs ten times as many random cases.
  */
-import { readdirSync, readFileSync } from "node:fs";
 import { defineConfig } from "vitest/config";
 import { BaseSequencer, type TestSpecification } from "vitest/node";
 import tests from "../../vitest.config.ts";
-import { isSampled, LONG, longFileOf, NOTEBOOKS, sampledFiles, sampleOf, TOO_LONG } from "./rotation.ts";
 
-const FOLDERS = [
-  "slow",
-  "end-to-end/endurance",
-  "unit/analysis/compare",
-  "unit/analysis/live",
-  "unit/engine/mechanisms/storage",
-  "unit/report/topology",
-  "unit/scenario",
-  "unit/statistics",
-  "validation/closed-forms",
-  "validation/properties",
-  "validation/rare-events",
-];
-
-const sample = sampleOf(process.env);
+const tenfold = process.env.QUORATE_TENFOLD || "0";
+if (!["0", "1"].includes(tenfold)) throw new Error(`QUORATE_TENFOLD is "${tenfold}". Set it to 1 or 0.`);
 
 /** The files that take longest start first, so that the others fill the remaining cores. */
-const FIRST = [sample ? longFileOf(sample) : "test/slow/answers.test.ts", "test/slow/package.test.ts"];
+const FIRST = ["test/slow/fuzz.test.ts", "test/slow/answers.test.ts", "test/slow/package.test.ts"];
 
 class LongestFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
@@ -36,22 +20,9 @@ class LongestFirst extends BaseSequencer {
   }
 }
 
-/**
- * The frame rate and speed tests measure time, so each needs the machine to itself. Samples leave them out,
- * because CI runs on shared machines.
- */
+/** The frame rate and speed tests measure time, so each needs the machine to itself. */
 const FRAMES = "test/slow/browser/frames.test.ts";
 const SPEED = "test/slow/speed.test.ts";
-
-const filesIn = (folders: string[]) => folders.map((folder) => `test/${folder}/**/*.test.ts`);
-
-/** Returns the files that contain a test that only `npm run prove` runs (test/support/cases.ts). */
-function filesWithProvedTests(): string[] {
-  return readdirSync("test", { recursive: true, encoding: "utf8" })
-    .map((file) => `test/${file}`)
-    .filter((file) => file.endsWith(".test.ts") && !file.startsWith("test/slow/"))
-    .filter((file) => readFileSync(file, "utf8").includes("provedTest"));
-}
 
 /** Returns a Vitest project whose files run after all projects with a lower `groupOrder` have finished. */
 function project(name: string, groupOrder: number, include: string[], exclude: string[]) {
@@ -65,36 +36,21 @@ function project(name: string, groupOrder: number, include: string[], exclude: s
       // Each file goes to whichever core is free.
       isolate: true,
       sequence: { groupOrder },
-      setupFiles: ["test/slow/sample.ts"],
       testTimeout: 1_800_000,
       hookTimeout: 1_800_000,
-      provide: { thoroughness: sample ? 1 : 10, isProving: true, sample },
+      provide: { thoroughness: tenfold === "1" ? 10 : 1, isProving: true },
     },
   };
-}
-
-function projects() {
-  if (sample === undefined) {
-    return [
-      project("right", 1, [...filesIn(FOLDERS), ...filesWithProvedTests()], [SPEED, FRAMES]),
-      project("fast", 2, [SPEED], []),
-      project("smooth", 3, [FRAMES], []),
-    ];
-  }
-  const long = longFileOf(sample);
-  console.log(
-    `Sample: SAMPLE=${sample.period} SAMPLE_TURN=${sample.turn} npm run prove (its long test is in ${long})`,
-  );
-  const include = [...filesIn(["slow"]), ...sampledFiles(sample, filesWithProvedTests())];
-  const others = LONG.filter((file) => file !== long);
-  const notebooks = isSampled(sample, NOTEBOOKS, 0, 1) ? [] : [`${NOTEBOOKS}**`];
-  return [project("sample", 1, include, [SPEED, FRAMES, ...TOO_LONG, ...others, ...notebooks])];
 }
 
 export default defineConfig({
   test: {
     globalSetup: tests.test?.globalSetup,
-    projects: projects(),
+    projects: [
+      project("correctness", 1, ["test/**/*.test.ts"], [SPEED, FRAMES]),
+      project("speed", 2, [SPEED], []),
+      project("frame-rate", 3, [FRAMES], []),
+    ],
     sequence: { sequencer: LongestFirst },
     reporters: ["default", "test/slow/findings.ts"],
   },

@@ -1,7 +1,7 @@
 /**
  * Injects a fault at each file system call by which a command writes: the process dies, that call fails, or
  * that and all later calls fail. The folder must then hold the old result, the new result, or checkpoints to
- * resume from, but never a mix of results. `npm test` tries a seeded sample of the calls, and `npm run prove`
+ * resume from, but never a mix of results. `npm test` tries a seeded sample of the calls, and QUORATE_TENFOLD=1
  * tries all.
  */
 import { cpSync, existsSync, readdirSync, rmSync } from "node:fs";

@@ -39,6 +39,7 @@ const KEEP_SAVED = `window.saved = new Promise((resolve) => {
 
 describe.each(BROWSERS)("in %s", (name) => {
   if (browserIsMissing(name)) return void test.skip("is skipped because the browser is not installed");
+  const inCi = name === "chromium" ? { tags: ["ci"] } : {};
   let browser: Browser;
   beforeAll(async () => {
     browser = await startBrowser(name);
@@ -47,51 +48,54 @@ describe.each(BROWSERS)("in %s", (name) => {
   const open = (file: string, options?: Parameters<typeof player>[3]) =>
     player(browser, inFolder(), [file, "-k", "0"], options);
 
-  test.each(["opencenter-vsphere", "two-hundred-servers-openstack", "nested-three-deep"])(
-    "an injected rack failure in %s has the same outages as its exported script on the command line",
-    async (site) => {
-      const { page, press, choose, sees, textOf, select, watches } = await open(scenarioFile(site));
-      await press("Play");
-      await sees(".clock", /day [1-9]/);
-      await press("Pause");
-      await page.getByLabel("Position in the full timeline").fill("0.01");
-      await sees(".whole", "Full timeline");
-      await select("Playback speed", "10×");
-      await choose("rack-1");
-      await sees(".forecast", / down for \d/);
-      const forecasts = await page.locator(".forecast li").allTextContents();
-      await page.evaluate(LISTEN);
-      await press("Inject failure");
-      await sees(".outcome", "down");
-      await watches();
-      const [longest] = (await textOf(".outcome")).split(", ");
-      expect(forecasts).toContain(longest);
-      await sees(".whole", "Full timeline");
-      await press("Export as script");
-      const script = page.getByLabel("Script", { exact: true });
-      await expect.poll(() => script.inputValue(), { timeout: 60_000 }).toContain("fail: rack-1, for: 4h");
-      await press("Copy");
-      await sees("dialog [role=status]", /Copied|Selected/);
-      writeFileSync(
-        inFolder("played.yaml"),
-        readFileSync(scenarioFile(site), "utf8") + (await script.inputValue()),
-      );
-      const command = (await textOf("dialog pre")).split(" ").slice(1);
-      const { stdout } = await quorate([...command, "--from", "3.65d", "--json"], inFolder());
-      const replayed: { service: string; start_s: number; duration_s: number }[] = JSON.parse(stdout).outages;
-      const heard: ReplayedEvent[] = JSON.parse(await page.evaluate("JSON.stringify(heard)"));
-      expect(
-        new IncidentNarrative(heard).outages
-          .map(({ part, from, to }) => `${part} ${from} ${to - from}`)
-          .sort(),
-      ).toEqual(
-        replayed.map(({ service, start_s, duration_s }) => `${service} ${start_s} ${duration_s}`).sort(),
-      );
-      reportMeasurement(
-        `${replayed.length} outages of ${site} in ${name} are those of the command line, to the last bit`,
-      );
-    },
-  );
+  for (const site of ["opencenter-vsphere", "two-hundred-servers-openstack", "nested-three-deep"])
+    test(
+      `an injected rack failure in ${site} has the same outages as its exported script on the command line`,
+      site === "opencenter-vsphere" ? inCi : {},
+      async () => {
+        const { page, press, choose, sees, textOf, select, watches } = await open(scenarioFile(site));
+        await press("Play");
+        await sees(".clock", /day [1-9]/);
+        await press("Pause");
+        await page.getByLabel("Position in the full timeline").fill("0.01");
+        await sees(".whole", "Full timeline");
+        await select("Playback speed", "10×");
+        await choose("rack-1");
+        await sees(".forecast", / down for \d/);
+        const forecasts = await page.locator(".forecast li").allTextContents();
+        await page.evaluate(LISTEN);
+        await press("Inject failure");
+        await sees(".outcome", "down");
+        await watches();
+        const [longest] = (await textOf(".outcome")).split(", ");
+        expect(forecasts).toContain(longest);
+        await sees(".whole", "Full timeline");
+        await press("Export as script");
+        const script = page.getByLabel("Script", { exact: true });
+        await expect.poll(() => script.inputValue(), { timeout: 60_000 }).toContain("fail: rack-1, for: 4h");
+        await press("Copy");
+        await sees("dialog [role=status]", /Copied|Selected/);
+        writeFileSync(
+          inFolder("played.yaml"),
+          readFileSync(scenarioFile(site), "utf8") + (await script.inputValue()),
+        );
+        const command = (await textOf("dialog pre")).split(" ").slice(1);
+        const { stdout } = await quorate([...command, "--from", "3.65d", "--json"], inFolder());
+        const replayed: { service: string; start_s: number; duration_s: number }[] =
+          JSON.parse(stdout).outages;
+        const heard: ReplayedEvent[] = JSON.parse(await page.evaluate("JSON.stringify(heard)"));
+        expect(
+          new IncidentNarrative(heard).outages
+            .map(({ part, from, to }) => `${part} ${from} ${to - from}`)
+            .sort(),
+        ).toEqual(
+          replayed.map(({ service, start_s, duration_s }) => `${service} ${start_s} ${duration_s}`).sort(),
+        );
+        reportMeasurement(
+          `${replayed.length} outages of ${site} in ${name} are those of the command line, to the last bit`,
+        );
+      },
+    );
 
   test("vCenter can be failed and repaired, two hosts failed at once and one maintained, and all of it undone", async () => {
     const { page, press, choose, sees, select, watches } = await open(REFERENCE);
@@ -122,14 +126,18 @@ describe.each(BROWSERS)("in %s", (name) => {
     await sees(".whole", "Full timeline: 0 failures; no outages");
   });
 
-  test("the same rack failure costs minutes on vSphere and hours on KubeVirt without fencing", async () => {
-    const { press, choose, sees, select } = await open(REFERENCE);
-    await select("Compare with", "platform kubevirt");
-    await choose("rack-1");
-    await sees(".forecast", /vsphere.*api down for \d min.*kubevirt.*api down for \d h/);
-    await press("Inject failure");
-    await sees(".close-up", /vsphere.*api down for \d min.*kubevirt.*api down for \d h/);
-  });
+  test(
+    "the same rack failure costs minutes on vSphere and hours on KubeVirt without fencing",
+    inCi,
+    async () => {
+      const { press, choose, sees, select } = await open(REFERENCE);
+      await select("Compare with", "platform kubevirt");
+      await choose("rack-1");
+      await sees(".forecast", /vsphere.*api down for \d min.*kubevirt.*api down for \d h/);
+      await press("Inject failure");
+      await sees(".close-up", /vsphere.*api down for \d min.*kubevirt.*api down for \d h/);
+    },
+  );
 
   test("an edit gives the same result as running the edited scenario, and an invalid edit is reported", async () => {
     const { page, press, sees, textOf } = await open(REFERENCE);
@@ -197,19 +205,23 @@ describe.each(BROWSERS)("in %s", (name) => {
     await sees(".pane > [role=status]", /services down: worker-capacity$/);
   });
 
-  test("markup in names is shown as text, and the content security policy blocks other scripts", async () => {
-    writeFileSync(inFolder("hostile.yaml"), scenario("20h"));
-    const { page, press, sees, textOf } = await open("hostile.yaml");
-    await press("Edit scenario");
-    await sees(".whole", "Full timeline");
-    await press("Next outage");
-    for (const text of Object.values(NAMES)) expect(await textOf("#page")).toContain(text);
-    expect(await page.locator("#page :is(script, img)").count()).toBe(0);
-    expect(await page.evaluate(HANDLERS)).toEqual([]);
-    expect(await page.locator("meta[http-equiv]").getAttribute("content")).toMatch(
-      /^default-src 'none'(?!.*unsafe)/,
-    );
-  });
+  test(
+    "markup in names is shown as text, and the content security policy blocks other scripts",
+    inCi,
+    async () => {
+      writeFileSync(inFolder("hostile.yaml"), scenario("20h"));
+      const { page, press, sees, textOf } = await open("hostile.yaml");
+      await press("Edit scenario");
+      await sees(".whole", "Full timeline");
+      await press("Next outage");
+      for (const text of Object.values(NAMES)) expect(await textOf("#page")).toContain(text);
+      expect(await page.locator("#page :is(script, img)").count()).toBe(0);
+      expect(await page.evaluate(HANDLERS)).toEqual([]);
+      expect(await page.locator("meta[http-equiv]").getAttribute("content")).toMatch(
+        /^default-src 'none'(?!.*unsafe)/,
+      );
+    },
+  );
 
   test.each([
     ["desk, light", "opencenter-vsphere", { ...DESK, colorScheme: "light" }],

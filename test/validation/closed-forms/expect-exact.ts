@@ -1,7 +1,7 @@
 /**
  * Asserts that an estimate is within 4 standard errors of its exact value. The standard error must also be
  * small enough for the comparison to mean something: by default under 5 %, so that a bias of a fifth is
- * noticed, or of 6 % with ten times as many replications in `npm run prove`. One comparison in 16,000 would
+ * noticed, or of 6 % with ten times as many replications (QUORATE_TENFOLD=1). One comparison in 16,000 would
  * fail by chance, but the seeds are fixed.
  */
 

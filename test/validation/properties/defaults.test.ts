@@ -91,7 +91,7 @@ services: {management-plane: {quorum: {platform-etcd: host}}}`;
 
 /** The defaults that have already been tested one by one in an earlier scenario. */
 const tried = new Set<string>();
-/** Testing each default separately takes minutes, so CI's sample only writes them out all together. */
+/** Testing each default separately takes minutes, so only QUORATE_TENFOLD=1 does it. */
 const IS_THOROUGH = cases(1) > 1;
 
 provedTest.each(CURRENT_SCENARIOS)("%s has the same tables with its defaults written out", (file) => {

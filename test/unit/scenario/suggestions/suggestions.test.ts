@@ -81,7 +81,7 @@ test("every message in the source that suggests something has a case in advice.t
 
 provedTest("every suggestion for a plausible mistake at any key is accepted", () => {
   const mistakes = mistakesIn(SITE);
-  // `npm test` tries every 23rd mistake, and `npm run prove` tries all of them.
+  // `npm test` tries every 23rd mistake, and `QUORATE_TENFOLD=1 npm run prove` tries all of them.
   const step = cases(1) > 1 ? 1 : 23;
   let suggestions = 0;
   const faults = mistakes

@@ -1,0 +1,33 @@
+name: CI
+
+on: [push, pull_request]
+
+permissions:
+  contents: read
+
+jobs:
+  ci:
+    strategy:
+      fail-fast: false
+      matrix:
+        # These are the oldest version that package.json allows, and the newest release.
+        node: ["20.19", current]
+    timeout-minutes: 90
+    runs-on: ubuntu-latest
+    # The tests install Debian packages as root. An init process reaps the subprocesses that they kill.
+    container:
+      image: node:${{ matrix.node }}-bookworm
+      options: --init
+    defaults:
+      run:
+        shell: bash
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - name: Let Git use the checkout, which another user owns
+        run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          init-shell: none
+      - run: .ci/run
