@@ -26,7 +26,7 @@ function read(path: string): Page {
 }
 
 export const PAGES: readonly Page[] = [
-  ...["README.md", "CHANGELOG.md", "bench/README.md"].map(read),
+  ...["README.md", "CHANGELOG.md", "CONTRIBUTING.md", "bench/README.md"].map(read),
   ...filesIn("docs", /\.md$/),
 ];
 
