@@ -41,6 +41,10 @@ export abstract class WorkerPool<Task, Value, Failure extends TaskFailure = Task
       concurrentTasksPerWorker: TASKS_PER_THREAD,
       loadBalancer: (_, threads) => this.#choose(threads),
     });
+    // Node can deliver a result after `close` has rejected its task, which piscina reports as an error.
+    this.#piscina.on("error", (error: Error) => {
+      if (!this.#isClosed) throw error;
+    });
     this.#signal = signal;
     signal?.addEventListener("abort", this.#onAbort, { once: true });
   }

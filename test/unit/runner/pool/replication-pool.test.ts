@@ -1,4 +1,4 @@
-import { afterEach, describe, expect, test } from "vitest";
+import { afterEach, describe, expect, onTestFinished, test } from "vitest";
 import { ReplicationPool } from "../../../../src/runner/pool/replication-pool.ts";
 import { ThreadCount, WORK_PER_THREAD } from "../../../../src/runner/pool/thread-count.ts";
 import { eventsOf, overviewOf } from "../../../../src/runner/replay/replay.ts";
@@ -78,6 +78,21 @@ describe("a pool", () => {
     await pool.close();
     expect((await tasks).map(({ status }) => status)).toEqual(Array(4).fill("rejected"));
     await expect(runner.run(taskOf(0, 1))).rejects.toThrow("stopped");
+  });
+
+  test("discards a result that arrives while it closes", async () => {
+    const runner = open();
+    const uncaught: Error[] = [];
+    const record = (error: Error) => uncaught.push(error);
+    process.on("uncaughtException", record);
+    onTestFinished(() => void process.off("uncaughtException", record));
+    await runner.run(taskOf(0, 2));
+    const late = Promise.allSettled([runner.run(taskOf(1, 2))]);
+    // Node is still delivering the first result. Blocking lets the second one join that delivery.
+    Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 400);
+    await pool.close();
+    expect(await late).toMatchObject([{ status: "rejected" }]);
+    expect(uncaught).toEqual([]);
   });
 
   provedTest("samples the same placements as the main thread", async () => {
