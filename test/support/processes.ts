@@ -7,7 +7,7 @@ import { onTestFinished, TestRunner } from "vitest";
 
 export type { ChildProcess } from "node:child_process";
 
-/** The default limit, in milliseconds. The longest subprocess in CI installs the package in about a minute. */
+/** The default limit, in milliseconds. The longest subprocess in CI installs the package in a minute or two. */
 const TIME_LIMIT = 600_000;
 
 const timeoutError = (command: string, args: readonly string[], timeout: number) =>
