@@ -37,8 +37,33 @@ describe("clusters share a sector", () => {
       ["a", "b"],
     ],
     ["if a quorum spans them", "services: {x: {quorum: {etcd: [b/host-1, b/host-2, c/host-1]}}}", ["a", "b"]],
+    [
+      "if a service needs both, and its SLO ignores some downtime",
+      "services: {x: {needs: [a, b], objective: {availability: 99%, excluding: maintenance}}}",
+      ["a", "c"],
+    ],
   ])("%s", (_, services, names) => {
     expect(sectors(services).names).toEqual(names);
+  });
+
+  test.each([
+    ["if one person has a rare, long repair in one of them", 1, "mtbf: 50y, mttr: 30d", 1],
+    ["not if that repair is short", 1, "mtbf: 50y, mttr: 1h", 2],
+    ["not if it is frequent enough for every run to see it", 1, "mtbf: 1y, mttr: 30d", 2],
+    ["not if colleagues are nearly always free", 3, "mtbf: 50y, mttr: 30d", 2],
+    [
+      "if a common cause keeps all of them busy at once",
+      3,
+      "mtbf: 50y, mttr: 30d, hits: {shocks: {mtbf: 100y, chance: 100%}}",
+      1,
+    ],
+  ])("%s", (_, people, failure, count) => {
+    const text = `people: {ops: {count: ${people}}}
+clusters:
+  a: {platform: plain, hosts: {x: {count: 3, failures: {f: {${failure}}}}}}
+  b: {platform: plain, hosts: {y: {count: 1, failures: {f: {mtbf: 30d, mttr: 10m}}}}}
+services: {web: {needs: b}}`;
+    expect(sectorsOf(modelFor(text, {})).count).toBe(count);
   });
 
   test("if one runs on the instances of the other", () => {

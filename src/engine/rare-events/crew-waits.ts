@@ -1,0 +1,71 @@
+/**
+ * Finds the crews whose rare, long repairs keep their other repairs waiting. Such a crew carries the harm of
+ * a failure from one cluster to another.
+ */
+import { isNever, mean } from "../../kernel/distributions.ts";
+import type { Model } from "../../model/model.ts";
+import { grouped } from "../../text/format/grouped.ts";
+
+/** Failures with fewer occurrences per replication than this may be missing from the shortest run. */
+export const RARE_PER_REPLICATION = 1 / 3;
+
+/** A mean wait for a crew is negligible below this share of the crew's shortest mean repair time. */
+const NEGLIGIBLE_WAIT = 0.01;
+
+/** One kind of work for a crew. */
+interface RepairWork {
+  /** The occurrences per second. */
+  readonly rate: number;
+  /** The number of repairs that each occurrence brings at once. */
+  readonly repairs: number;
+  /** The mean duration of one repair, in seconds. */
+  readonly takes: number;
+}
+
+/** Returns the failure processes in the queue of each crew whose rare repairs cause a noticeable wait. */
+export function congestedQueues(model: Model): number[][] {
+  return model.crews.flatMap(({ size }, crew) => {
+    const queue = model.processes.flatMap((process, index) =>
+      process.crew === crew && process.owner !== "service" && !isNever(process.repair) ? index : [],
+    );
+    if (queue.length <= size) return [];
+    const work = workOf(model, queue);
+    const load = work.reduce((sum, { rate, repairs, takes }) => sum + rate * repairs * takes, 0);
+    const wait = work
+      .filter(({ rate }) => rate * model.horizon < RARE_PER_REPLICATION)
+      .reduce((sum, rare) => sum + waitBehind(rare, size, load), 0);
+    return work.some(({ takes }) => wait > NEGLIGIBLE_WAIT * takes) ? [queue] : [];
+  });
+}
+
+/** Returns the work from each group of alike processes in `queue`, and from each common cause of them. */
+function workOf({ processes, commonCauses }: Model, queue: readonly number[]): RepairWork[] {
+  const takes = (process: number): number => mean(processes[process].repair);
+  const lifetime = (process: number): number => mean(processes[process].lifetime);
+  const queued = new Set(queue);
+  return [
+    ...grouped(queue, (process) => `${lifetime(process)} ${takes(process)}`).map(([, alike]) => ({
+      rate: alike.length / lifetime(alike[0]),
+      repairs: 1,
+      takes: takes(alike[0]),
+    })),
+    ...commonCauses.flatMap(({ interval, probability, processes: victims }) => {
+      const hit = victims.filter((process) => queued.has(process));
+      if (hit.length === 0) return [];
+      const expected = probability * hit.length;
+      const rate = Math.min(1, expected) / mean(interval);
+      return { rate, repairs: Math.max(1, expected), takes: takes(hit[0]) };
+    }),
+  ];
+}
+
+/**
+ * Returns the rough mean wait that `work` causes in a crew of `size` people, of whom `load` are busy on
+ * average. It is the mean remaining work, times the chance that all colleagues are busy too.
+ */
+function waitBehind({ rate, repairs, takes }: RepairWork, size: number, load: number): number {
+  const busy = takes * Math.max(1, repairs / size);
+  let wait = rate * busy * busy;
+  for (let colleague = 1; colleague <= size - repairs; colleague++) wait *= Math.min(1, load / colleague);
+  return wait;
+}

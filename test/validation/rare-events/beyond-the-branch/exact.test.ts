@@ -1,0 +1,16 @@
+/** Checks rare failures whose effects outlast their branches, or reach another sector, against exact values. */
+import { expect, test } from "vitest";
+import { modelText, runModel } from "./run.ts";
+
+test.each([
+  // These two are one-year averages of the Markov chain of a first-come, first-served repair queue.
+  ["shared-team", "downtime_per_year", 29_983],
+  ["team-of-two", "downtime_per_year", 6812],
+  // These two are the unavailability of y, which starts the year healthy, divided by the error budget.
+  ["planned-outage", "slo_budget_used", ((48 / 20) * (1 - 24 / 8760)) / 2.19],
+  ["nightly-work-office-hours", "slo_budget_used", ((30 / 60) * (1 - 30 / 8760)) / 0.876],
+])("30 replications of %s give the exact %s", async (name, metric, exact) => {
+  const { estimate, lower, upper } = (await runModel(modelText(name))).metric(metric);
+  expect(Math.abs(estimate - exact)).toBeLessThan(upper - lower + 0.01 * exact);
+  expect(upper - lower).toBeLessThan(0.7 * exact);
+});
