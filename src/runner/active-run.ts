@@ -81,7 +81,10 @@ export class ActiveRun {
     const { scenario, model, options } = run;
     this.#run = run;
     this.plan = run.plan;
-    this.accumulator = new RunAccumulator(summarizeModel(model), uncertaintyOf(options.seed, model));
+    this.accumulator = new RunAccumulator(
+      summarizeModel(model, run.sampling.runner.plan),
+      uncertaintyOf(options.seed, model),
+    );
     const hasWholeCounts = model.legacy !== undefined && run.sampling.runner.plan === undefined;
     this.#layout = {
       metadata: tableMetadata(scenario, model, options),
@@ -159,6 +162,7 @@ export class ActiveRun {
       accumulator,
       isForced: sampling.runner.plan !== undefined,
       plainBecause: sampling.plainBecause,
+      isUnprobed: sampling.isUnprobed,
       plan,
       replications: { asked, finished },
       statisticalWarnings: [

@@ -29,7 +29,11 @@ export async function finishFolder(
     await addReplicationsToMetadata(folder, Object.keys(tables), replications.asked);
   writeScenario(folder, scenario);
   writeResolvedInputs(folder, model, scenario.values);
-  if (plan !== undefined) writeJson(folder, BRANCHES_FILE, { ...plan, frequencies: [...plan.frequencies] });
+  if (plan !== undefined) {
+    // The fixed order gives the same bytes for a plan that was read back from the saved pilot.
+    const { classes, frequencies, lasting, effects } = plan;
+    writeJson(folder, BRANCHES_FILE, { classes, frequencies: [...frequencies], lasting, effects });
+  }
   const service = featuredService(result);
   // The timeline of the worst outage requires another simulation, so it is skipped after Ctrl-C.
   if (service !== undefined && !interrupted) {

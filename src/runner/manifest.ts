@@ -24,6 +24,7 @@ interface RunDetails extends Pick<RunManifest, "replications" | "tables" | "timi
   readonly accumulator: RunAccumulator;
   readonly isForced: boolean;
   readonly plainBecause: string | undefined;
+  readonly isUnprobed?: true;
   /** The planned size of the run. Undefined if the run was interrupted before its size was determined. */
   readonly plan: Plan | undefined;
 }
@@ -40,6 +41,7 @@ export function runManifest(
   {
     isForced,
     plainBecause,
+    isUnprobed,
     plan,
     replications,
     statisticalWarnings,
@@ -64,6 +66,7 @@ export function runManifest(
     method: plan?.goal === undefined ? { kind: "fixed" } : stoppingRuleOf(plan.goal, plan, services),
     ...(isForced && { failures: "forced" }),
     ...(plainBecause !== undefined && { plain_because: plainBecause }),
+    ...(isUnprobed && { unprobed: true }),
     interrupted,
     objectives: services.flatMap(objectivesOf),
     ...(cost !== undefined && { cost: costOf(cost) }),

@@ -1,6 +1,7 @@
 /** Determines the initial number of replications of a run. */
 
 import { legacyGoal } from "../compat/api/run-defaults.ts";
+import { replicationsToSample, unfollowedEffects } from "../engine/rare-events/lasting-effects.ts";
 import { REPLICATIONS_MIN } from "../engine/rare-events/plan-forecast.ts";
 import { Exceedances } from "../metrics/accumulators/exceedances.ts";
 import { type RunAccumulator, summarizeModel } from "../metrics/accumulators/run-accumulator.ts";
@@ -46,9 +47,7 @@ export async function initialPlan(
   const size = goalOf(sampling, model, options);
   if (typeof size === "number") return { replications: size, pilotReplications: 0, services: [] };
   const goal = isDefaultGoal(size) ? forServicesWithSlo(size, model.services) : size;
-  const leastReplications = (sampling.leastReplications ?? [])
-    .filter((_, service) => goal.byService === undefined || goal.byService[service] !== undefined)
-    .reduce((most, count) => Math.max(most, count), 0);
+  const leastReplications = leastReplicationsFor(goal, model, sampling);
   if (model.unknowns !== undefined) return withAtLeast(planOverAllSamples(goal, model), leastReplications);
   if (sampling.runner.plan !== undefined)
     return withAtLeast(firstStage(legacyGoal(goal, model), model, sampling), leastReplications);
@@ -66,6 +65,21 @@ export async function initialPlan(
     },
   );
   return plan && withAtLeast(plan, leastReplications);
+}
+
+/**
+ * Returns the replications that the services of `goal` need to sample their unlucky placements and lasting
+ * effects. An effect that even the largest run cannot sample widens the interval instead.
+ */
+function leastReplicationsFor(goal: PrecisionGoal, { services }: Model, sampling: SamplingSetup): number {
+  const deciding = serviceGoals(goal, services.length).map(({ index }) => index);
+  const names = new Set(deciding.map((service) => services[service].name));
+  return unfollowedEffects(sampling.runner.plan)
+    .filter(({ service }) => names.has(service))
+    .map(replicationsToSample)
+    .filter((count) => count <= goal.maximum)
+    .concat(deciding.map((service) => sampling.leastReplications?.[service] ?? 0))
+    .reduce((most, count) => Math.max(most, count), 0);
 }
 
 /** The least number of replications of a model for which `REPLICATIONS_MIN` exceed the limit on effort. */

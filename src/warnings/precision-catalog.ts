@@ -36,6 +36,17 @@ export const PRECISION_WARNINGS = {
     message: (services: readonly string[], figures: ImprecisionFigures): string =>
       imprecisionText(services, figures, "no SLO"),
   },
+  "lasting-effect": {
+    description: "The run is too short for the harm that outlasts a rare failure.",
+    message: (
+      services: readonly string[],
+      { measure, needed }: { readonly measure: "downtime" | "degraded"; readonly needed: number },
+    ): string =>
+      `${nameList(services, NAMES_MAX, " and ")}: Rare failures have a lasting effect on ` +
+      `${measure === "downtime" ? "downtime" : "degraded time"} that this run may have missed, so the ` +
+      `interval is widened. To sample it, use --replications ${BigInt(needed)} or more` +
+      `${measure === "downtime" ? "" : ", with --method plain for speed"}.`,
+  },
 };
 
 const NAMES_MAX = 3;
@@ -63,4 +74,10 @@ export function imprecisionText(
 /** Formats a relative precision as a percentage, such as `±4.6 %` for 0.046. */
 export function formatPrecision(precision: number): string {
   return `±${Number((100 * precision).toPrecision(2))} %`;
+}
+
+/** Rounds a count up to two significant digits. */
+export function roundedUp(count: number): number {
+  const unit = 10 ** Math.max(0, BigInt(Math.ceil(count)).toString().length - 2);
+  return unit * Math.ceil(count / unit);
 }

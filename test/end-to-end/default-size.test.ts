@@ -10,7 +10,8 @@ const inFolder = useTemporaryFolder();
 
 /**
  * The downtime of `shop` has a relative variance of 1/365 per year, so the minimum of 30 replications gives
- * ±2 %. The repair times of `wiki` have a heavy tail, which takes far more replications.
+ * ±2 %. The repair times of `wiki` have a heavy tail, which takes far more replications. The two rates
+ * are within a factor of ten, so the hosts form one class, which is too frequent to be forced.
  */
 function scenario(objective: string, mttr = "1h"): string {
   return `clusters:
@@ -18,7 +19,7 @@ function scenario(objective: string, mttr = "1h"): string {
     platform: plain
     hosts:
       web: {count: 1, failures: {crash: {mtbf: 12h, mttr: ${mttr}}}}
-      old: {count: 1, failures: {crash: {mtbf: 20d, repair: {median: 1h, p95: 10h}}}}
+      old: {count: 1, failures: {crash: {mtbf: 4d, repair: {median: 10m, p95: 4h}}}}
 services:
   wiki: {needs: old}
   shop: {needs: web${objective && `, objective: ${objective}`}}
@@ -96,8 +97,9 @@ provedTest("a service that is never degraded gets the replications that confirm 
 
 provedTest("the downtime that an SLO excludes does not make a run look precise", async () => {
   // Maintenance of five days per month would hide the variance of the crashes, whose repairs have a heavy tail.
+  // They are too frequent for importance sampling to remove that variance.
   const text = (objective: string) => `clusters:
-  site: {platform: plain, hosts: {web: {count: 1, failures: {crash: {mtbf: 20d, repair: {median: 1h, p95: 10h}}}}}}
+  site: {platform: plain, hosts: {web: {count: 1, failures: {crash: {mtbf: 12h, repair: {median: 10s, p95: 10m}}}}}}
 changes: {patches: {to: site, every: 30d, takes: 5d}}
 services: {shop: {needs: web, objective: ${objective}}}`;
   const sizeOf = async (objective: string) => (await run(text(objective), "--no-report")).size;

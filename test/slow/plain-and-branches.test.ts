@@ -90,7 +90,8 @@ test.each(SITES)(
     const original = simulationOf(site)?.context.model;
     if (original === undefined) return;
     const model = { ...accelerated(original, times), horizon: Math.min(original.horizon, 10 * 86_400) };
-    const branched = simulateBranches(model, 60);
+    // The weighted downtime is skewed, so a smaller sample understates both its mean and its standard error.
+    const branched = simulateBranches(model, 200);
     const plain = simulate(model, 500, { seed: "another" });
     model.services.forEach(({ name }, service) => {
       // With fewer replications that have an outage, the standard error of plain Monte Carlo is unreliable.

@@ -4,6 +4,7 @@ import type { LossAccumulator } from "../../metrics/accumulators/loss-accumulato
 import type { ActivityColumn, RunAccumulator } from "../../metrics/accumulators/run-accumulator.ts";
 import { breachSharesOf, windowsOf } from "../../metrics/definitions/service/breach-chances.ts";
 import { chanceValues } from "../../metrics/definitions/service/exceedance-chance.ts";
+import type { WidenedQuantity } from "../../metrics/definitions/service/lasting-margins.ts";
 import { momentsOf } from "../../statistics/moments.ts";
 import { formatBudgetSlo } from "../../text/format/objective.ts";
 import { YEAR } from "../../text/units.ts";
@@ -11,6 +12,7 @@ import { YEAR } from "../../text/units.ts";
 interface ServiceComparand {
   readonly label: string;
   readonly unit: string;
+  readonly quantity: WidenedQuantity;
   /** Returns the seconds or events per observed second of the service with the index `service`. */
   readonly rates: (run: RunAccumulator, service: number) => Float64Array;
 }
@@ -19,21 +21,25 @@ export const COMPARED_SERVICE_METRICS = {
   infrastructure_downtime_per_year: {
     label: "infrastructure downtime per year",
     unit: "s/year",
+    quantity: "downtime",
     rates: infrastructureShares,
   },
   downtime_per_year: {
     label: "expected downtime per year",
     unit: "s/year",
+    quantity: "downtime",
     rates: ({ services }, service) => services[service].downtimeShares.values(),
   },
   degraded_per_year: {
     label: "degraded time per year",
     unit: "s/year",
+    quantity: "degraded",
     rates: ({ services }, service) => services[service].degradedShares.values(),
   },
   outages_per_year: {
     label: "outages per year",
     unit: "1/year",
+    quantity: "outages",
     rates: ({ services }, service) => {
       const { outageCounts, observed } = services[service];
       return outageCounts.values().map((count) => count / observed);

@@ -6,6 +6,13 @@
 import type { RunAccumulator } from "../../metrics/accumulators/run-accumulator.ts";
 import { costsPerSecond, costTotals } from "../../metrics/definitions/cost.ts";
 import type { IntervalOptions } from "../../metrics/definitions/estimators.ts";
+import {
+  isWidened,
+  type LastingMargins,
+  lastingMargins,
+  NO_MARGINS,
+  widened,
+} from "../../metrics/definitions/service/lasting-margins.ts";
 import { setsOf } from "../../metrics/estimates/sets.ts";
 import type { Model } from "../../model/model.ts";
 import { momentsOf } from "../../statistics/moments.ts";
@@ -40,6 +47,7 @@ interface VariantSample {
   readonly variant: string;
   readonly values: Float64Array;
   readonly fixed?: number;
+  readonly margins?: LastingMargins;
 }
 
 /**
@@ -119,6 +127,7 @@ function serviceDifferences(
     found.map(({ run, index }) => ({
       variant: run.model.name,
       values: COMPARED_SERVICE_METRICS[metric].rates(run, index),
+      margins: lastingMargins(run.services[index], COMPARED_SERVICE_METRICS[metric].quantity),
     }));
   const pairs = (metric: ComparedMetric, samples = samplesOf(metric)): Difference[] =>
     pairsOf(
@@ -138,7 +147,8 @@ function serviceDifferences(
   const least = YEAR * Math.min(...totals.map(({ values }) => momentsOf(values).mean));
   const breaches = found.flatMap(({ run, index }) => {
     const windows = windowBreaches(run, index);
-    return windows === undefined ? [] : { variant: run.model.name, ...windows };
+    const margins = lastingMargins(run.services[index], "breaches");
+    return windows === undefined ? [] : { variant: run.model.name, ...windows, margins };
   });
   const hasSameSlo =
     breaches.length === found.length && new Set(breaches.map(({ words }) => words)).size === 1;
@@ -228,12 +238,18 @@ function pairsOf(
       const [first, second] = [earlier, later].map(({ values }) => values.subarray(0, replications));
       const paired = pairedDifference(first, second, confidence, comparisons);
       const differences = second.map((value, replication) => value - first[replication]);
-      const difference = uncertainty.fromHalves(paired.difference, byHalf(differences));
+      const [subtracted, added] = [earlier, later].map(({ margins = NO_MARGINS }) => margins);
+      const difference = widened(
+        uncertainty.fromHalves(paired.difference, byHalf(differences)),
+        { below: added.below + subtracted.above, above: added.above + subtracted.below },
+        Infinity,
+        -Infinity,
+      );
       const fixedDifference = (later.fixed ?? 0) - (earlier.fixed ?? 0);
       const [estimate, lower, upper] = [difference.estimate, difference.lower, difference.upper].map(
         (value) => value * over + fixedDifference,
       );
-      const hasOnlySamplingError = uncertainty.isNone && fixedDifference === 0;
+      const hasOnlySamplingError = uncertainty.isNone && fixedDifference === 0 && !isWidened(difference);
       const row = rowOf(DIFFERENCES, {
         ...compared,
         variant: later.variant,
@@ -244,7 +260,7 @@ function pairsOf(
         confidence,
         comparisons,
         verdict:
-          paired.verdict === "alike"
+          paired.verdict === "alike" && !isWidened(difference)
             ? verdictOf(fixedDifference, fixedDifference, "alike")
             : verdictOf(lower, upper, "undecided"),
         chance_better: uncertainty.chanceBelow(-fixedDifference / over, differences),

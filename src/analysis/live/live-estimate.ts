@@ -45,7 +45,7 @@ export async function refineEstimate(
   const [simulated] = (await chooseSampling([runner], [model], { seed })) ?? [];
   const minimum =
     simulated.runner.plan === undefined ? REPORTED_REPLICATIONS_MIN.plain : REPORTED_REPLICATIONS_MIN.forced;
-  const record = new RunAccumulator(summarizeModel(model), uncertaintyOf(seed, model));
+  const record = new RunAccumulator(summarizeModel(model, simulated.runner.plan), uncertaintyOf(seed, model));
   const estimate = (isFinal: boolean): LiveEstimate => ({
     unavailabilities: unavailabilitiesOf(record, CONFIDENCE),
     replications: record.replications,

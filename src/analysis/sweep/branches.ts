@@ -72,8 +72,13 @@ export type PointRunner = (runner: ReplicationRunner, model: Model, point: numbe
  */
 export function pointRunner(learned: readonly BranchPlan[], job: Job): PointRunner {
   return (runner, model, number) => {
-    const plan = () => sharedPlan(learned, sourceClasses(model), model);
-    const sampling = learned.length === 0 ? runner : withBranches(runner, plan());
+    const plan = pointPlan(learned, model);
+    const sampling = plan === undefined ? runner : withBranches(runner, plan);
     return job.withCheckpoints(sampling, { number, model, tables: serviceTablesOf(model) });
   };
+}
+
+/** Merges the `learned` plans into one for `model`. Returns undefined for plain Monte Carlo. */
+export function pointPlan(learned: readonly BranchPlan[], model: Model): BranchPlan | undefined {
+  return learned.length === 0 ? undefined : sharedPlan(learned, sourceClasses(model), model);
 }

@@ -4,6 +4,7 @@
  */
 import { z } from "zod";
 import { manifestHead, RUN, SCENARIO } from "../../metrics/estimates/manifest.ts";
+import { lastingEffectWarnings } from "../../metrics/estimates/warnings.ts";
 import { scenarioOf } from "../../runner/stored/scenario.ts";
 import { parsePath } from "../../scenario/paths.ts";
 import { PROVENANCE } from "../../storage/provenance.ts";
@@ -144,7 +145,8 @@ export function sweepManifest(outcome: SweepOutcome): SweepManifest {
       simulated_years: timing.simulatedYears,
     },
   };
-  return { ...run, diagnostics: sweepWarnings(run, points, sweep.warnings) };
+  const lasting = lastingEffectWarnings(points.flatMap(({ undersampled = [] }) => undersampled));
+  return { ...run, diagnostics: sweepWarnings(run, points, [...lasting, ...sweep.warnings]) };
 }
 
 function parameterJson({ name, paths, values }: Parameter): StoredParameter {

@@ -1,7 +1,9 @@
 /** Accumulates the replications of one design point of a sweep and reduces them to estimates. */
 import type { ReplicationBatch } from "../../../workers/task.ts";
+import type { LastingEffect } from "../../engine/rare-events/lasting-effects.ts";
 import type { ServiceAccumulator } from "../../metrics/accumulators/service-accumulator.ts";
 import { type ObservedModel, ServiceAccumulators } from "../../metrics/accumulators/service-accumulators.ts";
+import { undersampledEffects } from "../../metrics/definitions/service/lasting-margins.ts";
 import { sloValues } from "../../metrics/definitions/service/slo-values.ts";
 import type { Slo } from "../../metrics/definitions/service/thresholds.ts";
 import { unavailabilities } from "../../metrics/definitions/service/unavailability.ts";
@@ -23,6 +25,8 @@ export interface PointResult {
    * sampling error. Replication r belongs to group r modulo `GROUPS`.
    */
   readonly groupCounts: Float64Array;
+  /** The lasting effects that the replications may have missed. */
+  readonly undersampled?: readonly LastingEffect[];
 }
 
 export interface PointService extends ServiceEstimates {
@@ -109,6 +113,7 @@ export class PointRecord implements PointObservations {
         };
       }),
       groupCounts,
+      undersampled: numbers.map(recordOf).flatMap(undersampledEffects),
     };
   }
 }

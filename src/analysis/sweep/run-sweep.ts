@@ -1,6 +1,7 @@
 /** Implements `quorate sweep`: simulates many design points of one scenario with common random numbers. */
 
 import { join } from "node:path";
+import type { BranchPlan } from "../../engine/rare-events/branch-plan.ts";
 import { summarizeModel } from "../../metrics/accumulators/run-accumulator.ts";
 import { Job, type Shard, shardRange } from "../../runner/checkpoints/job.ts";
 import { type Request, requestHead } from "../../runner/checkpoints/request.ts";
@@ -13,7 +14,7 @@ import { writeScenario } from "../../storage/run-folder.ts";
 import { writeRows } from "../../storage/write-rows.ts";
 import { SENSITIVITY } from "../../tables/tables.ts";
 import { YEAR } from "../../text/units.ts";
-import { learnBranchPlans, type PointRunner, pointRunner } from "./branches.ts";
+import { learnBranchPlans, type PointRunner, pointPlan, pointRunner } from "./branches.ts";
 import { type WatchedService, watchedNames, watchedServices } from "./candidates.ts";
 import { sweepManifest } from "./manifest.ts";
 import {
@@ -56,13 +57,14 @@ export async function runSweep(sweep: Sweep, requested: RequestedOptions): Promi
       ? await overloadedPoints(sweep, requested.signal)
       : new Map();
     const eligible = [...sweep.candidates.keys()].filter((point) => !excluded.has(point));
-    const { runnerOf, options } = await tuneSampling(job, sweep, requested, eligible);
+    const sampling = await tuneSampling(job, sweep, requested, eligible);
+    const { runnerOf, options } = sampling;
     const services = watchedNames(sweep.candidates);
     const watched = sweep.candidates.map((candidate) => watchedServices(candidate, services));
     const { results, choice } =
       options.select === undefined
         ? { results: await simulateAll(watched, sweep, runnerOf, options), choice: undefined }
-        : await simulateToSelect(watched, { services, eligible }, sweep, runnerOf, options);
+        : await simulateToSelect(watched, { services, eligible }, sweep, sampling);
     const overloaded = choice === undefined ? await overloadedCheapest(sweep, results) : excluded;
     const points = results.map(
       (result, number): SimulatedPoint => ({
@@ -148,6 +150,13 @@ function requestOf(sweep: Sweep, requested: RequestedOptions): Request {
   };
 }
 
+interface SweepSampling {
+  /** The plans of the design points that had a pilot. The list is empty for plain Monte Carlo. */
+  readonly learned: readonly BranchPlan[];
+  readonly runnerOf: PointRunner;
+  readonly options: SweepOptions;
+}
+
 /**
  * Chooses the sampling method with pilot runs at some of `points`, and then the default number of
  * replications that suits it.
@@ -157,7 +166,7 @@ async function tuneSampling(
   sweep: Sweep,
   requested: RequestedOptions,
   points: readonly number[] = [...sweep.candidates.keys()],
-): Promise<{ runnerOf: PointRunner; options: SweepOptions }> {
+): Promise<SweepSampling> {
   const { select, replications } = requested;
   const learned = await learnBranchPlans(job, points, sweep.modelOf, requested);
   const defaultCount =
@@ -167,6 +176,7 @@ async function tuneSampling(
         ? REPLICATIONS_WITH_BRANCHES
         : DEFAULT_REPLICATION_COUNT;
   return {
+    learned,
     runnerOf: pointRunner(learned, job),
     options: { ...requested, replications: replications ?? defaultCount },
   };
@@ -198,13 +208,14 @@ async function simulateToSelect(
   watched: readonly (readonly WatchedService[])[],
   input: Pick<SelectorInput, "services" | "eligible">,
   sweep: Sweep,
-  runnerOf: PointRunner,
-  options: SweepOptions,
+  { runnerOf, learned, options }: SweepSampling,
 ): Promise<{ results: PointResult[]; choice: SweepChoice }> {
   const { seed, workers, signal, confidence, replications } = options;
   const start = performance.now();
   const models = watched.map((_, point) => sweep.modelOf(point));
-  const records = models.map((model, point) => new PointRecord(watched[point], summarizeModel(model)));
+  const records = models.map(
+    (model, point) => new PointRecord(watched[point], summarizeModel(model, pointPlan(learned, model))),
+  );
   const selector = createSelector(
     { ...input, candidates: sweep.candidates, observations: records },
     { confidence, maximum: replications, indifference: options.select?.indifference },

@@ -53,7 +53,7 @@ export async function simulatePoints(
   const range = { seed: options.seed, first: 0, count: options.replications };
   let done = 0;
   await withEachPoint([...points.keys()], modelOf, options, async (point, model, runner) => {
-    const record = new PointRecord(points[point], summarizeModel(model));
+    const record = new PointRecord(points[point], summarizeModel(model, runner.plan));
     await replicate(
       runner,
       range,

@@ -6,6 +6,7 @@
 import type { Model } from "../../model/model.ts";
 import { STATISTICS_PER_SERVICE } from "../observers/availability.ts";
 import { recoveryTotalCount } from "../observers/recovery-totals.ts";
+import type { ProbeOutcome } from "./probes.ts";
 import { IN_MAINTENANCE, type Strata, strataOf, stratumCount, UNDISTURBED } from "./strata.ts";
 
 export interface PilotStatistics extends Strata {
@@ -58,6 +59,8 @@ export interface PilotStatistics extends Strata {
    * cell pairs a system state with a failure class, such as "host crashes during maintenance".
    */
   readonly squares: readonly Float64Array[];
+  /** The outcome of the latest replication, if that was a probe. */
+  probed?: ProbeOutcome;
 }
 
 export function emptyPilotStatistics(services: number, strata: Strata, recoveryTotals = 0): PilotStatistics {

@@ -5,6 +5,11 @@
 
 import { PHASES } from "../../engine/attribution/phases.ts";
 import { COUNTERS } from "../../engine/observers/activity.ts";
+import {
+  type LastingEffect,
+  type LastingFindings,
+  unfollowedEffects,
+} from "../../engine/rare-events/lasting-effects.ts";
 import { type SourceClass, sourceClasses } from "../../engine/rare-events/source-classes.ts";
 import type { Cost } from "../../model/cost.ts";
 import type { Hours } from "../../model/hours.ts";
@@ -72,6 +77,8 @@ export interface ModelSummary {
    */
   readonly softwareCauses?: readonly number[];
   readonly sources?: readonly SourceClass[];
+  /** For each service, the lasting effects that only natural failures show. */
+  readonly lastingEffects?: readonly (readonly LastingEffect[])[];
   /** The business hours of the first repair crew in the scenario. */
   readonly hours?: Hours;
   readonly parts: readonly string[];
@@ -100,13 +107,20 @@ export interface RuleSummary {
   readonly observed: number;
 }
 
-export function summarizeModel(model: Model): ModelSummary {
+/** Summarizes `model`. `findings` come from the plan that its replications follow, if there is one. */
+export function summarizeModel(model: Model, findings: LastingFindings = {}): ModelSummary {
+  const effects = unfollowedEffects(findings);
   return {
     name: model.name,
     services: model.services,
     causes: causeNames(model),
     softwareCauses: softwareCauses(model),
-    sources: sourceClasses(model),
+    sources: sourceClasses(model).map((each) =>
+      findings.lasting?.includes(each.name)
+        ? { ...each, lasts: Math.max(each.lasts, model.horizon / 2) }
+        : each,
+    ),
+    lastingEffects: model.services.map(({ name }) => effects.filter(({ service }) => service === name)),
     hours: model.crews[0]?.hours,
     parts: partNames(model),
     levels: levelsOf(model),

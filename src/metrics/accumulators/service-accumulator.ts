@@ -3,6 +3,7 @@
  * individual outages up to a limit.
  */
 
+import type { LastingEffect } from "../../engine/rare-events/lasting-effects.ts";
 import { NONE } from "../../kernel/none.ts";
 import type { RecoveryObjective, Service } from "../../model/services.ts";
 import type { ColumnsOf } from "../../tables/table.ts";
@@ -51,6 +52,10 @@ export class ServiceAccumulator {
   readonly recovery: readonly { readonly slo: RecoveryObjective; readonly breaches: Exceedances }[];
   /** The share of the usual work that synthesizing histories for one windowed SLO may take. */
   synthesisEffort = 1;
+  /** The lasting effects on the service that only natural failures show. */
+  lastingEffects: readonly LastingEffect[] = [];
+  /** Returns a bound on the share of time that both the branches and the nominal paths have counted. */
+  overcountedShare = (): number => 0;
   /** The duration of the longest outage, in seconds. */
   longest = 0;
   longestCensored = false;

@@ -1,6 +1,7 @@
 /** Distributes the rows of replications to the accumulators of all or some of a model's services. */
 
-import type { SourceClass } from "../../engine/rare-events/source-classes.ts";
+import type { LastingEffect } from "../../engine/rare-events/lasting-effects.ts";
+import { type SourceClass, unseenShare } from "../../engine/rare-events/source-classes.ts";
 import { type Service, simulatesDataLoss } from "../../model/services.ts";
 import type { ColumnBatch, Table } from "../../tables/table.ts";
 import { LOSSES, OUTAGES, REPLICATIONS } from "../../tables/tables.ts";
@@ -13,6 +14,8 @@ export interface ObservedModel {
   readonly services: readonly (AccumulatedService & Partial<Pick<Service, "terms">>)[];
   /** The classes of similar failures that importance sampling injects. */
   readonly sources?: readonly SourceClass[];
+  /** For each service, the lasting effects that only natural failures show. */
+  readonly lastingEffects?: readonly (readonly LastingEffect[])[];
   /** The time at which observation begins in each replication, in seconds. */
   readonly warmUp: number;
   readonly horizon: number;
@@ -38,7 +41,7 @@ export class ServiceAccumulators {
    * outages of each.
    */
   constructor(
-    { services, warmUp, horizon }: ObservedModel,
+    { services, warmUp, horizon, sources = [], lastingEffects = [] }: ObservedModel,
     numbers?: readonly number[],
     outagesMax?: number,
   ) {
@@ -49,8 +52,13 @@ export class ServiceAccumulators {
         : undefined,
     );
     const slos = services.reduce((count, { budgets = [] }) => count + budgets.length, 0);
-    for (const accumulator of this.#byNumber)
-      if (accumulator !== undefined) accumulator.synthesisEffort = Math.min(1, FULL_EFFORT_SLOS / slos);
+    for (const [service, accumulator] of this.#byNumber.entries()) {
+      if (accumulator === undefined) continue;
+      accumulator.synthesisEffort = Math.min(1, FULL_EFFORT_SLOS / slos);
+      accumulator.lastingEffects = lastingEffects[service] ?? [];
+      accumulator.overcountedShare = () =>
+        accumulator.hasBranches ? unseenShare(sources, horizon, accumulator.replications) : 0;
+    }
   }
 
   /**

@@ -99,6 +99,8 @@ export const RUN = z.object({
   failures: z.literal("forced").optional(),
   /** Why the run fell back from importance sampling to plain Monte Carlo. */
   plain_because: z.string().optional(),
+  /** Present if the model was too large to be probed for the lasting effects of rare failures. */
+  unprobed: z.literal(true).optional(),
   interrupted: z.boolean(),
   objectives: z.array(
     z.object({

@@ -2,6 +2,7 @@
 
 import { formatCount } from "../../text/format/format.ts";
 import { isUnseenBound } from "../definitions/service/exceedance-chance.ts";
+import { isWidened } from "../definitions/service/lasting-margins.ts";
 import { REPLICATIONS_TO_DECIDE_MIN } from "../definitions/service/objective.ts";
 import type { Threshold } from "../definitions/service/thresholds.ts";
 import type { ServiceEstimates } from "./result.ts";
@@ -40,6 +41,10 @@ export function verdictReason(service: ServiceEstimates, threshold: Threshold): 
     const needed = (BOUND_MARGIN * observations * Math.log(reached.lower)) / Math.log(1 - threshold.limit);
     const seen = reached.estimate === 1 ? "no breach was seen, but" : "few breaches were seen, and";
     const clause = `${seen} ${formatCount(observations)} replications cannot confirm the target; ${adviceFor(needed)}`;
+    return { label: "too few replications", clause };
+  }
+  if (isWidened(reached)) {
+    const clause = `the ${interval} allows for a lasting effect that the run may have missed`;
     return { label: "too few replications", clause };
   }
   if (hasParameterUncertainty(service)) {

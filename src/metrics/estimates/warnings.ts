@@ -3,15 +3,18 @@
  * rate.
  */
 
+import { type LastingEffect, replicationsToSample } from "../../engine/rare-events/lasting-effects.ts";
 import type { DefaultRate } from "../../scenario/index.ts";
 import { effectiveNumber, replicationsHolding } from "../../statistics/concentration.ts";
 import { countNonZero } from "../../statistics/pilot.ts";
 import { grouped } from "../../text/format/grouped.ts";
 import type { WarningFinding } from "../../warnings/catalog.ts";
+import { roundedUp } from "../../warnings/precision-catalog.ts";
 import { toWarning, type Warning } from "../../warnings/warning.ts";
 import { episodeDowntimes } from "../accumulators/episodes.ts";
 import type { RunAccumulator } from "../accumulators/run-accumulator.ts";
 import type { ServiceAccumulator } from "../accumulators/service-accumulator.ts";
+import { undersampledEffects } from "../definitions/service/lasting-margins.ts";
 import type { ServiceResult } from "./result.ts";
 import { setsOf } from "./sets.ts";
 
@@ -48,7 +51,7 @@ export function warningsOf({ model, services }: RunAccumulator): Warning[] {
     const set = sets.find(({ members }) => members.includes(service));
     return finding === undefined ? [] : [{ finding, set }];
   });
-  return grouped(found, ({ finding, set }) =>
+  const thin = grouped(found, ({ finding, set }) =>
     set === undefined ? finding : `${finding.code} ${set.name}`,
   ).map(([, group]) => {
     const [{ finding, set }] = group;
@@ -58,6 +61,16 @@ export function warningsOf({ model, services }: RunAccumulator): Warning[] {
       parts: group.flatMap((member) => member.finding.parts),
       figures: { replications: finding.figures.replications, set: set.name, set_size: set.members.length },
     });
+  });
+  return [...lastingEffectWarnings(services.flatMap(undersampledEffects)), ...thin];
+}
+
+/** Returns one warning for each measure that the undersampled `effects` concern. */
+export function lastingEffectWarnings(effects: readonly LastingEffect[]): Warning[] {
+  return grouped(effects, ({ measure }) => measure).map(([measure, group]) => {
+    const needed = group.reduce((most, effect) => Math.max(most, replicationsToSample(effect)), 0);
+    const parts = [...new Set(group.map(({ service }) => service))];
+    return toWarning({ code: "lasting-effect", parts, figures: { measure, needed: roundedUp(needed) } });
   });
 }
 

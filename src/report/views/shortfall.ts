@@ -5,7 +5,7 @@ import { DEFAULT_PRECISION_GOAL, formatPrecision } from "../../runner/precision.
 import { formatCount, formatWait } from "../../text/format/format.ts";
 import { shellWord } from "../../text/shell-word.ts";
 import type { WarningCode } from "../../warnings/catalog.ts";
-import { imprecisionText } from "../../warnings/precision-catalog.ts";
+import { imprecisionText, roundedUp } from "../../warnings/precision-catalog.ts";
 import type { Warning } from "../../warnings/warning.ts";
 import { type Line, warn } from "../document/document.ts";
 
@@ -171,12 +171,6 @@ function byImprecision(a: Warning, b: Warning): number {
 function largest(warnings: readonly Warning[], figure: string): number | undefined {
   const values = warnings.map(({ figures }) => Number(figures[figure])).filter(Number.isFinite);
   return values.length === 0 ? undefined : values.reduce((most, value) => Math.max(most, value));
-}
-
-/** Rounds a count up to two significant digits. */
-function roundedUp(count: number): number {
-  const unit = 10 ** Math.max(0, BigInt(Math.ceil(count)).toString().length - 2);
-  return unit * Math.ceil(count / unit);
 }
 
 function sum(values: readonly number[]): number {

@@ -27,7 +27,7 @@ export class Trial {
     this.#runner = runner;
     this.#seed = seed;
     this.accumulator = new RunAccumulator(
-      { ...summarizeModel(model), assumptions: undefined },
+      { ...summarizeModel(model, runner.plan), assumptions: undefined },
       uncertaintyOf(seed, model),
     );
   }

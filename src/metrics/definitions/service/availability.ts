@@ -10,6 +10,7 @@ import {
 } from "../../../text/format/format.ts";
 import { YEAR } from "../../../text/units.ts";
 import { ratePerYear } from "../estimators.ts";
+import { lastingMargins, widened } from "./lasting-margins.ts";
 import type { ServiceMetrics } from "./source.ts";
 
 export const AVAILABILITY = {
@@ -40,7 +41,11 @@ export const AVAILABILITY = {
     description: "Expected number of outages per year.",
     format: formatNumber,
     estimate: ({ accumulator, ...options }) =>
-      ratePerYear(accumulator.outageCounts.values(), accumulator.observed, options),
+      widened(
+        ratePerYear(accumulator.outageCounts.values(), accumulator.observed, options),
+        lastingMargins(accumulator, "outages", YEAR),
+        Infinity,
+      ),
   },
 } satisfies ServiceMetrics;
 

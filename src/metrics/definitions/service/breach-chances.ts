@@ -18,6 +18,7 @@ import { YEAR } from "../../../text/units.ts";
 import { countedHistories } from "../../accumulators/counted-downtime.ts";
 import type { ServiceAccumulator } from "../../accumulators/service-accumulator.ts";
 import type { IntervalOptions } from "../estimators.ts";
+import { lastingMargins, widened } from "./lasting-margins.ts";
 
 /** The distance from 0 or 1 below which a share is a rounding error. */
 const ROUNDING = 1e-12;
@@ -76,7 +77,8 @@ export function breachChances(
   if (count === 0 || accumulator.outages.replications === 0) return {};
   const shares = breachSharesOf(accumulator, slo, options.uncertainty);
   const chanceOf = (values: Float64Array, periods: number, span: number): Interval => {
-    const chance = chanceInterval(values, periods, accumulator.hasBranches, options);
+    const sampled = chanceInterval(values, periods, accumulator.hasBranches, options);
+    const chance = widened(sampled, lastingMargins(accumulator, "breaches"));
     const bound = (counted.upper * span * shareOfWeek(slo.hours)) / Math.min(budget, slo.longest ?? Infinity);
     if (bound >= chance.upper || bound < chance.estimate) return chance;
     return { ...chance, upper: bound, method: `${chance.method}; bounded by the mean downtime` };

@@ -12,6 +12,7 @@ import type { ServiceAccumulator } from "../../accumulators/service-accumulator.
 import { type IntervalOptions, shareOfTime } from "../estimators.ts";
 import { exact, type FamilyValue } from "../metric.ts";
 import { breachChances, errorBudgetOf, windowsOf } from "./breach-chances.ts";
+import { lastingMargins, widened } from "./lasting-margins.ts";
 import type { BudgetEstimates, ServiceFamilies, ServiceSource } from "./source.ts";
 
 /** The root cause of counted downtime in an outage that planned work began, if the SLO excludes that work. */
@@ -119,13 +120,18 @@ export function estimateBudgets(
 
 /** Estimates the share of an SLO's hours with counted downtime, which the total downtime bounds. */
 function meanShare(
-  { observed }: ServiceAccumulator,
+  accumulator: ServiceAccumulator,
   { slo, shares, covered }: CountedDowntime,
   unavailability: Interval,
   options: IntervalOptions,
 ): Interval {
   if (slo.hours === undefined && !slo.excludesMaintenance) return unavailability;
-  return atMost(shareOfTime(shares.values(), options), (unavailability.upper * observed) / covered);
+  const { observed } = accumulator;
+  const margins = lastingMargins(accumulator, "downtime", observed / covered);
+  return atMost(
+    widened(shareOfTime(shares.values(), options), margins),
+    (unavailability.upper * observed) / covered,
+  );
 }
 
 /** Lowers the upper end of `share` to `bound`, which is the upper end for a total that includes it. */

@@ -5,7 +5,8 @@ import { type Interval, scaleInterval } from "../../../statistics/interval.ts";
 import { formatDurationInterval } from "../../../text/format/format.ts";
 import { HOUR, YEAR } from "../../../text/units.ts";
 import type { ServiceAccumulator } from "../../accumulators/service-accumulator.ts";
-import { type IntervalOptions, shareOfTime } from "../estimators.ts";
+import type { IntervalOptions } from "../estimators.ts";
+import { lastingMargins, shareWithMargins, widened } from "./lasting-margins.ts";
 import type { ServiceMetrics } from "./source.ts";
 
 export const DEGRADED = {
@@ -17,7 +18,7 @@ export const DEGRADED = {
     format: formatDurationInterval,
     estimate: (source) =>
       source.accumulator.degradedShares.values().some((share) => share > 0)
-        ? scaleInterval(shareOfTime(source.accumulator.degradedShares.values(), source), YEAR)
+        ? scaleInterval(shareWithMargins(source.accumulator, "degraded", source), YEAR)
         : undefined,
   },
 } satisfies ServiceMetrics;
@@ -36,11 +37,12 @@ export function unseenOverloadShare(observed: number): number {
  */
 export function degradedShare(accumulator: ServiceAccumulator, options: IntervalOptions): Interval {
   const shares = accumulator.degradedShares.values();
-  const interval = shareOfTime(shares, options);
+  const interval = shareWithMargins(accumulator, "degraded", options);
   const chance = unvaryingInterval(0, shares.length, options.confidence).upper;
   const unseen = chance * unseenOverloadShare(accumulator.observed);
   if (shares.some((share) => share !== shares[0]))
     return { ...interval, upper: Math.max(interval.upper, unseen) };
   const method = "all observations equal: bound for an unseen overload";
-  return { ...interval, upper: Math.min(1, interval.estimate + unseen), method };
+  const bound = { ...interval, upper: Math.min(1, interval.estimate + unseen), method };
+  return widened(bound, lastingMargins(accumulator, "degraded"));
 }

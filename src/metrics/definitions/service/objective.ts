@@ -3,6 +3,7 @@
  * budget.
  */
 
+import { replicationsToSample } from "../../../engine/rare-events/lasting-effects.ts";
 import { ownLongRunObjective } from "../../../model/services.ts";
 import { type Interval, scaleInterval } from "../../../statistics/interval.ts";
 import { complementInterval } from "../../../statistics/nines.ts";
@@ -14,6 +15,7 @@ import { YEAR } from "../../../text/units.ts";
 import { wholeYears } from "../../accumulators/yearly-downtime.ts";
 import { exact } from "../metric.ts";
 import { exceedanceChance } from "./exceedance-chance.ts";
+import { undersampledEffects } from "./lasting-margins.ts";
 import { replicationsUpTo } from "./periods.ts";
 import type { ServiceMetrics, ServiceSource } from "./source.ts";
 import { compliantYearShare, OBJECTIVE_TOLERANCE } from "./years.ts";
@@ -74,7 +76,7 @@ export const OBJECTIVE = {
         ? YEARS_THAT_MEET
         : `share of periods (${formatSpan(observed)}) meeting the SLO`,
     description:
-      "Share of years that meet all of the service's SLOs on downtime and data loss, in every window. Share of replications if those are shorter than a year, as `method` states.",
+      "Share of years that meet, in every window, the service's most often breached SLO on downtime or data loss. The lower bound holds for all of them together. Share of replications if those are shorter than a year, as `method` states.",
     format: formatShare,
     estimate: (source) => {
       const recovery = source.accumulator.recovery.filter(({ slo }) => !slo.isScripted);
@@ -130,8 +132,9 @@ export const OBJECTIVE = {
       )
         return undefined;
       const number = replicationsToDecide(accumulator.downtimeShares.values(), 1 - objective, confidence);
+      const effects = undersampledEffects(accumulator).filter(({ measure }) => measure === "downtime");
       return exact(
-        Math.max(number, REPLICATIONS_TO_DECIDE_MIN),
+        Math.max(number, REPLICATIONS_TO_DECIDE_MIN, ...effects.map(replicationsToSample)),
         accumulator.replications,
         "probably, by the estimate and its variance so far",
       );

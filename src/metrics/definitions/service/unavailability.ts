@@ -1,6 +1,5 @@
 /** Estimates the unavailability of services, from which most other service metrics are derived. */
 
-import { unseenShare } from "../../../engine/rare-events/source-classes.ts";
 import { implicationTestOf } from "../../../model/service-implication.ts";
 import { availabilityInterval } from "../../../statistics/availability.ts";
 import type { Interval } from "../../../statistics/interval.ts";
@@ -9,6 +8,7 @@ import type { RunAccumulator } from "../../accumulators/run-accumulator.ts";
 import type { ServiceAccumulator } from "../../accumulators/service-accumulator.ts";
 import type { ObservedModel } from "../../accumulators/service-accumulators.ts";
 import { shareOfTime } from "../estimators.ts";
+import { lastingMargins, shareWithMargins, widened } from "./lasting-margins.ts";
 
 /**
  * Estimates the unavailability of the services whose indexes are in `numbers`. Requires at least one
@@ -18,23 +18,17 @@ import { shareOfTime } from "../estimators.ts";
  * never observed down.
  */
 export function unavailabilities(
-  { services, sources = [], horizon }: ObservedModel,
+  { services }: ObservedModel,
   numbers: readonly number[],
   accumulatorOf: (service: number) => ServiceAccumulator,
   confidence: number,
   uncertainty = NO_UNCERTAINTY,
 ): Interval[] {
   const needsLess = implicationTestOf(services);
-  const estimates = numbers.map((service) => {
-    const { downtimeShares, hasBranches, replications } = accumulatorOf(service);
-    const interval = shareOfTime(downtimeShares.values(), { confidence, uncertainty });
-    const unseen = hasBranches ? unseenShare(sources, horizon, replications) : 0;
-    const margin = Math.sqrt((interval.estimate - interval.lower) ** 2 + (unseen * interval.estimate) ** 2);
-    return {
-      service,
-      interval: unseen === 0 ? interval : { ...interval, lower: Math.max(0, interval.estimate - margin) },
-    };
-  });
+  const estimates = numbers.map((service) => ({
+    service,
+    interval: shareWithMargins(accumulatorOf(service), "downtime", { confidence, uncertainty }),
+  }));
   return estimates.map(({ service, interval }) => {
     let { lower, upper } = interval;
     for (const other of estimates) {
@@ -99,9 +93,10 @@ export function unavailabilityByInfrastructure(
     if (softwareCauses.includes(cause)) continue;
     for (let i = 0; i < seconds.length; i++) shares[i] += seconds[i] / services[service].observed;
   }
-  const interval = shareOfTime(attributed[service].expand(shares), {
+  const sampled = shareOfTime(attributed[service].expand(shares), {
     confidence: overall.confidence,
     uncertainty,
   });
+  const interval = widened(sampled, lastingMargins(services[service], "downtime"));
   return { ...interval, upper: Math.max(interval.estimate, Math.min(interval.upper, overall.upper)) };
 }

@@ -9,6 +9,7 @@ import { complementInterval } from "../../../statistics/nines.ts";
 import { formatShare } from "../../../text/format/format.ts";
 import { formatYearDowntime } from "../../../text/format/objective.ts";
 import { HOUR, YEAR } from "../../../text/units.ts";
+import { lastingMargins, widened } from "./lasting-margins.ts";
 import type { ServiceMetrics, ServiceSource } from "./source.ts";
 
 export const YEARS = {
@@ -65,14 +66,16 @@ export const OBJECTIVE_TOLERANCE = 1e-12;
  * if no failing year was observed.
  */
 export function compliantYearShare(
-  { years, unavailability }: ServiceSource,
+  { accumulator, years, unavailability }: ServiceSource,
   { availability = 0, longest = Infinity }: Omit<YearObjective, "years">,
 ): Interval | undefined {
   const allowed = (1 - availability + OBJECTIVE_TOLERANCE) * YEAR;
-  const share =
+  const sampled =
     longest >= allowed
       ? years?.upTo(allowed)
       : years?.withoutOutageOver(longest, availability > 0 ? allowed : undefined);
+  const { below, above } = lastingMargins(accumulator, "breaches");
+  const share = sampled && widened(sampled, { below: above, above: below });
   const markovBound = 1 - (unavailability.upper * YEAR) / Math.min(allowed, longest);
   if (share === undefined || markovBound <= share.lower || markovBound > share.estimate) return share;
   return { ...share, lower: markovBound, method: `${share.method}; bounded by the mean downtime` };

@@ -66,6 +66,9 @@ export function commandBlocks(
   ];
 }
 
+const UNPROBED =
+  "The model is too large to be probed for lasting effects, so the intervals may omit harm that outlasts the repair of a rare failure.";
+
 /** The version, the sampling method and the precision of a run. */
 export function methodBlocks(run: RunManifest): Blocks {
   const { scenario, seed, quorate, engine, confidence, warm_up_s: warmUp, method, failures } = run;
@@ -76,6 +79,7 @@ export function methodBlocks(run: RunManifest): Blocks {
       `quorate ${quorate}, engine version ${engine}, seed ${seed}`,
       `${replicationsText(run)}${warmUp > 0 ? ` after a warm-up of ${formatSpan(warmUp)}` : ""}, ${formatCount(run.timing.events)} events`,
       `Method: ${sampling}${run.plain_because === undefined ? "" : ` (${run.plain_because})`}`,
+      ...(run.unprobed ? [UNPROBED] : []),
       `Confidence level: ${formatExactPercent(confidence)}`,
       ...stoppingRule(run),
       `SHA-256 of the scenario: ${scenario.sha256}`,

@@ -2,7 +2,14 @@
 import { expect, test } from "vitest";
 import { modelText, runModel } from "./run.ts";
 
+/** The share of a year that follows the first of the failures that occur once in 100 years. */
+const AFTER_FAILURE = 1 - (1 - Math.exp(-0.01)) / 0.01;
+
 test.each([
+  ["crowded-host", "degraded_per_year", AFTER_FAILURE * 31_536_000],
+  ["quorum-in-one-rack", "downtime_per_year", AFTER_FAILURE * 10],
+  // This follows from a two-state Markov chain for the holder of the role, with 10 min for each failover.
+  ["role-on-worse-host", "downtime_per_year", 5.5],
   // These two are one-year averages of the Markov chain of a first-come, first-served repair queue.
   ["shared-team", "downtime_per_year", 29_983],
   ["team-of-two", "downtime_per_year", 6812],

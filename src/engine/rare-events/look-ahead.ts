@@ -1,0 +1,83 @@
+/**
+ * Finds the branches that leave a service degraded after everything has been repaired. A daily peak or a
+ * pending migration can also degrade it at that moment, so the branch and its parent are compared a day
+ * later.
+ */
+import { DAY } from "../../text/units.ts";
+import type { Simulation } from "../simulation.ts";
+import type { BranchClocks } from "./branch-clocks.ts";
+import { sectorsOf } from "./sectors.ts";
+
+/** The share of the branches that are checked halves after this many checks, which limits their cost. */
+const CHECKS_PER_HALVING = 100;
+
+/** The services that a branch of `weight` leaves degraded at `time`. */
+export interface Leftover {
+  readonly services: readonly number[];
+  readonly time: number;
+  readonly weight: number;
+}
+
+/** Checks the branches of one replication. */
+export class LookAhead {
+  /** For each service, the total weight of the branches that left it degraded. */
+  readonly leftDegraded: Float64Array;
+  private readonly simulation: Simulation;
+  private readonly clocks: BranchClocks;
+  /** The services that were not degraded when the outermost branch began. */
+  private healthy: readonly number[] = [];
+  private candidates = 0;
+  private checks = 0;
+
+  constructor(simulation: Simulation, clocks: BranchClocks) {
+    this.simulation = simulation;
+    this.clocks = clocks;
+    this.leftDegraded = new Float64Array(simulation.context.model.services.length);
+  }
+
+  /** Notes the state of the nominal path, from which a branch is about to start. */
+  leaveNominalPath(): void {
+    this.healthy = [...this.leftDegraded.keys()].filter((service) => !this.isDegraded(service));
+  }
+
+  /** Returns what the branch that has just ended leaves behind in its `sectors`, if anything. */
+  checkBranch(sectors: readonly number[]): Leftover | undefined {
+    const { model, engine, parts, path } = this.simulation.context;
+    const { ofPart } = sectorsOf(model);
+    const degraded = this.healthy.filter(
+      (service) =>
+        this.isDegraded(service) && ofPart[parts.firstService + service].some((own) => sectors.includes(own)),
+    );
+    if (degraded.length === 0 || engine.queue.now >= model.horizon) return undefined;
+    const stride = 1 << Math.floor(this.checks / CHECKS_PER_HALVING);
+    if (++this.candidates % stride !== 0) return undefined;
+    this.checks++;
+    const time = Math.min(model.horizon, engine.queue.now + DAY);
+    const services = this.degradedAt(time, degraded);
+    return services.length === 0 ? undefined : { services, time, weight: stride * path.weight };
+  }
+
+  /**
+   * Counts the part of `leftover` that the current path, which is the parent of its branch, does not have.
+   */
+  checkParent({ services, time, weight }: Leftover): void {
+    const anyway = this.degradedAt(time, services);
+    for (const service of services) if (!anyway.includes(service)) this.leftDegraded[service] += weight;
+  }
+
+  /** Returns those of `services` that are degraded at `time` if nothing else fails until then. */
+  private degradedAt(time: number, services: readonly number[]): number[] {
+    let degraded: number[] = [];
+    this.simulation.withRollback(() => {
+      this.clocks.suspend();
+      this.simulation.advanceWithoutNewFaults(time);
+      degraded = services.filter((service) => this.isDegraded(service));
+    });
+    return degraded;
+  }
+
+  private isDegraded(service: number): boolean {
+    const { mechanisms, context } = this.simulation;
+    return mechanisms.degradation.isDegraded(context.parts.firstService + service);
+  }
+}

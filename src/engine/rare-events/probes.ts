@@ -1,0 +1,172 @@
+/** Chooses the probes that search for lasting effects, and judges their outcomes. */
+import type { Model } from "../../model/model.ts";
+import { Parts } from "../../model/parts.ts";
+import { momentsOf, variance } from "../../statistics/moments.ts";
+import { STATISTICS_PER_SERVICE } from "../observers/availability.ts";
+import { RARE_PER_REPLICATION } from "./crew-waits.ts";
+import { memberAt } from "./lanes.ts";
+import { type LastingEffect, NEGLIGIBLE_EFFECT } from "./lasting-effects.ts";
+import { DIMENSIONS, weylElement } from "./low-discrepancy-sequence.ts";
+import { sectorsOf, sectorsOfSources } from "./sectors.ts";
+import { type SourceClass, sourceClasses } from "./source-classes.ts";
+
+/** A pilot replication that searches for lasting effects. One without any setting is a baseline. */
+export interface Probe {
+  /** A failure that is added to the nominal path, as if it had occurred naturally. */
+  readonly failure?: { readonly source: number; readonly time: number };
+  /** Whether to check which services stay degraded after each branch. */
+  readonly looksAhead?: boolean;
+}
+
+export interface ProbeOutcome {
+  /** The replication's totals in the order of `PilotStatistics.totals`, with all degraded times. */
+  readonly totals: Float64Array;
+  /** The names of the classes that failed on the nominal path. */
+  readonly failed: readonly string[];
+  /** For each service, the total weight of the branches that left it degraded, if the probe looks ahead. */
+  readonly leftDegraded: Float64Array;
+}
+
+/** The outcomes of the probes of one class, in the order of their baselines. */
+export interface ProbedClass {
+  readonly sourceClass: SourceClass;
+  readonly outcomes: readonly ProbeOutcome[];
+}
+
+/** Probes fail within this first share of the observed time, which leaves time for the effect to show. */
+const EARLY_SHARE = 0.1;
+/** The start of the sequences that choose the member and the time of each probe. */
+const SEQUENCE_START = 0.25;
+/** An effect is real if its mean square exceeds the variance between baselines by this factor. */
+const NOISE_RATIO = 100;
+/** The fewest baselines from which that variance is estimated. */
+export const BASELINES_MIN = 3;
+
+/** Returns the timed classes that the shortest run may not see on its nominal paths. */
+export function rareClasses(model: Model): SourceClass[] {
+  return sourceClasses(model).filter(
+    ({ odds, sectorRate }) => odds === undefined && sectorRate * model.horizon < RARE_PER_REPLICATION,
+  );
+}
+
+/** Returns the failure of the probe of `sourceClass` that has the number `index`. */
+export function probedFailure(
+  { warmUp, horizon }: Model,
+  sourceClass: SourceClass,
+  index: number,
+): NonNullable<Probe["failure"]> {
+  return {
+    source: memberAt(sourceClass, weylElement(SEQUENCE_START, index, DIMENSIONS.member)),
+    time: warmUp + EARLY_SHARE * (horizon - warmUp) * weylElement(SEQUENCE_START, index, DIMENSIONS.repair),
+  };
+}
+
+/** Returns the position of the degraded time of `service` in the totals of a replication. */
+export function degradedStatistic({ services }: Model, service: number): number {
+  return (STATISTICS_PER_SERVICE - 1) * services.length + service;
+}
+
+/**
+ * Returns the effects that the `probed` classes add to the `baselines`. `downtimes` holds the pilot's mean
+ * downtime of each service. A baseline in which a class with such an effect failed by chance would make
+ * every effect look like noise, so it is left out.
+ */
+export function probedEffects(
+  model: Model,
+  baselines: readonly ProbeOutcome[],
+  probed: readonly ProbedClass[],
+  downtimes: Float64Array,
+): LastingEffect[] {
+  const all = [...baselines.keys()];
+  const withoutFailuresOf = (names: readonly (string | undefined)[]): number[] =>
+    all.filter((i) => !baselines[i].failed.some((name) => names.includes(name)));
+  const judge = (suspects: readonly (string | undefined)[]): LastingEffect[] =>
+    probed.flatMap((each) => {
+      const { name } = each.sourceClass;
+      const choices = [withoutFailuresOf([name, ...suspects]), withoutFailuresOf([name])];
+      const pairs = choices.find(({ length }) => length >= BASELINES_MIN) ?? all;
+      return effectsOfClass(model, each, baselines, pairs, downtimes);
+    });
+  return judge(judge([]).map(({ className }) => className));
+}
+
+/** Compares the probes of one class with their baselines. `pairs` lists the numbers of those that count. */
+function effectsOfClass(
+  model: Model,
+  { sourceClass, outcomes }: ProbedClass,
+  baselines: readonly ProbeOutcome[],
+  pairs: readonly number[],
+  downtimes: Float64Array,
+): LastingEffect[] {
+  const { services, horizon } = model;
+  const failures = sourceClass.rate * horizon;
+  const { firstService } = new Parts(model);
+  const reached = sectorsOfSources(model);
+  const addedTo = (statistic: number): number[] =>
+    pairs.map((i) => outcomes[i].totals[statistic] - baselines[i].totals[statistic]);
+  return services.flatMap(({ name }, service) =>
+    (["downtime", "degraded"] as const).flatMap((measure) => {
+      const statistic = measure === "downtime" ? service : degradedStatistic(model, service);
+      const usual = momentsOf(pairs.map((i) => baselines[i].totals[statistic]));
+      const added = addedTo(statistic);
+      const { mean } = momentsOf(added);
+      const squares = added.map((seconds) => seconds * seconds);
+      const meanSquare = momentsOf(squares).mean;
+      const isLarge =
+        failures * Math.abs(mean) > NEGLIGIBLE_EFFECT * Math.max(usual.mean, downtimes[service]);
+      if (!(isLarge && meanSquare > NOISE_RATIO * variance(usual))) return [];
+      const { source } = probedFailure(model, sourceClass, pairs[squares.indexOf(Math.max(...squares))]);
+      const sectors = sectorsOf(model).ofPart[firstService + service];
+      return {
+        service: name,
+        measure,
+        className: sourceClass.name,
+        isInSector: sectors.some((sector) => reached[source].includes(sector)),
+        failures,
+        harmfulShare: (mean * mean) / meanSquare,
+        seconds: boundOnMean(added),
+        outages: measure === "downtime" ? boundOnMean(addedTo(services.length + service)) : 0,
+      };
+    }),
+  );
+}
+
+/** Returns the mean of `values`, moved away from 0 by two standard errors. */
+function boundOnMean(values: readonly number[]): number {
+  const moments = momentsOf(values);
+  return moments.mean + 2 * Math.sign(moments.mean) * Math.sqrt(variance(moments) / values.length);
+}
+
+/**
+ * Returns an effect for each service that the branches of `outcomes` left degraded, unless the `known`
+ * effects explain most of that. Each degradation can last for the rest of the horizon, which is half of the
+ * observed time on average. The bound is the whole of it, to allow for the error of the few probes.
+ */
+export function leftoverEffects(
+  model: Model,
+  outcomes: readonly ProbeOutcome[],
+  known: readonly LastingEffect[],
+): LastingEffect[] {
+  const seconds = model.horizon - model.warmUp;
+  return model.services.flatMap(({ name }, service) => {
+    const meanOf = (statistic: number): number =>
+      momentsOf(outcomes.map(({ totals }) => totals[statistic])).mean;
+    const failures = momentsOf(outcomes.map(({ leftDegraded }) => leftDegraded[service])).mean;
+    const explained = known
+      .filter((effect) => effect.service === name && effect.measure === "degraded")
+      .reduce((sum, effect) => sum + effect.failures * effect.seconds, 0);
+    const negligible =
+      NEGLIGIBLE_EFFECT * Math.max(meanOf(service), meanOf(degradedStatistic(model, service)));
+    if (failures >= RARE_PER_REPLICATION || (failures * seconds) / 2 <= Math.max(explained, negligible))
+      return [];
+    return {
+      service: name,
+      measure: "degraded",
+      isInSector: true,
+      failures,
+      harmfulShare: 1,
+      seconds,
+      outages: 0,
+    };
+  });
+}

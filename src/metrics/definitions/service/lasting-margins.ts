@@ -1,0 +1,83 @@
+/** Widens the intervals of a service that has too few replications to sample its lasting effects. */
+import {
+  type LastingEffect,
+  NEGLIGIBLE_EFFECT,
+  replicationsToSample,
+} from "../../../engine/rare-events/lasting-effects.ts";
+import type { Interval } from "../../../statistics/interval.ts";
+import { momentsOf } from "../../../statistics/moments.ts";
+import type { ServiceAccumulator } from "../../accumulators/service-accumulator.ts";
+import { type IntervalOptions, shareOfTime } from "../estimators.ts";
+
+/** The amounts by which the true value may lie below and above an interval. */
+export interface LastingMargins {
+  readonly below: number;
+  readonly above: number;
+}
+
+export const NO_MARGINS: LastingMargins = { below: 0, above: 0 };
+
+/** A share of time, the outages per second, or the chance that a window or a year has too much downtime. */
+export type WidenedQuantity = LastingEffect["measure"] | "outages" | "breaches";
+
+const WIDENED = "; widened for a lasting effect";
+
+/** Returns the lasting effects that matter to a service, and that its replications may have missed. */
+export function undersampledEffects(accumulator: ServiceAccumulator): LastingEffect[] {
+  const { lastingEffects, replications, observed } = accumulator;
+  const meanOf = (measure: LastingEffect["measure"]): number =>
+    observed * momentsOf(accumulator[`${measure}Shares`].values()).mean;
+  return lastingEffects.filter(
+    (effect) =>
+      replications < replicationsToSample(effect) &&
+      Math.abs(effect.failures * effect.seconds) > NEGLIGIBLE_EFFECT * meanOf(effect.measure),
+  );
+}
+
+/** Returns the margins for `quantity`, multiplied by `scale`. */
+export function lastingMargins(
+  accumulator: ServiceAccumulator,
+  quantity: WidenedQuantity,
+  scale = 1,
+): LastingMargins {
+  const margins = { ...NO_MARGINS };
+  for (const { measure, failures, seconds, outages } of undersampledEffects(accumulator)) {
+    if ((measure === "degraded") !== (quantity === "degraded")) continue;
+    const perSecond = (quantity === "outages" ? outages : seconds) / accumulator.observed;
+    // At worst, one failure breaches every window of its replication.
+    const each = quantity === "breaches" ? Math.sign(seconds) : perSecond;
+    margins[each < 0 ? "below" : "above"] += scale * failures * Math.abs(each);
+  }
+  return margins;
+}
+
+/** Returns `interval` with `margins` added, within the range from `least` to `most`. */
+export function widened(interval: Interval, { below, above }: LastingMargins, most = 1, least = 0): Interval {
+  if (below === 0 && above === 0) return interval;
+  return {
+    ...interval,
+    lower: Math.max(least, interval.lower - below),
+    upper: Math.min(most, interval.upper + above),
+    method: `${interval.method}${WIDENED}`,
+  };
+}
+
+export function isWidened({ method }: Interval): boolean {
+  return method.includes(WIDENED);
+}
+
+/**
+ * Estimates the share of time that a service is down or degraded, allowing for failures that it did not see.
+ */
+export function shareWithMargins(
+  accumulator: ServiceAccumulator,
+  measure: LastingEffect["measure"],
+  options: IntervalOptions,
+): Interval {
+  const interval = shareOfTime(accumulator[`${measure}Shares`].values(), options);
+  const { estimate, lower } = interval;
+  const overcounted = accumulator.overcountedShare();
+  const margin = Math.sqrt((estimate - lower) ** 2 + (overcounted * estimate) ** 2);
+  const lowered = overcounted === 0 ? interval : { ...interval, lower: Math.max(0, estimate - margin) };
+  return widened(lowered, lastingMargins(accumulator, measure));
+}

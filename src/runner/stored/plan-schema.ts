@@ -1,0 +1,20 @@
+/** Defines the stored form of a `BranchPlan`, which branches.json and the saved pilot share. */
+import { z } from "zod";
+
+const LASTING_EFFECT = z.strictObject({
+  service: z.string(),
+  measure: z.enum(["downtime", "degraded"]),
+  className: z.string().optional(),
+  isInSector: z.boolean(),
+  failures: z.number().positive(),
+  harmfulShare: z.number().positive(),
+  seconds: z.number(),
+  outages: z.number(),
+});
+
+/** The fields of a plan other than its frequencies. Formats before 8 have only `classes`. */
+export const PLAN_FIELDS = {
+  classes: z.array(z.string()),
+  lasting: z.array(z.string()).optional(),
+  effects: z.array(LASTING_EFFECT).optional(),
+};
