@@ -3,6 +3,7 @@
  * governs. The engine does not read them; they serve to trace outages back to assumptions.
  */
 import type { Dependence, RangedValue } from "../statistics/uncertainty/plausible-range.ts";
+import type { ScaledTime } from "../statistics/uncertainty/race.ts";
 
 /**
  * Describes how outages depend on assumptions. A `Scaling` is an index into `dependences`, or -1 for none.
@@ -21,8 +22,16 @@ export interface Assumptions {
   readonly firstQuorum: number;
   /** The scaling of each quorum's restore time. */
   readonly restores: readonly Scaling[];
-  /** The services, as components, whose failovers and restores can wait for responders. */
-  readonly withData: readonly number[];
+  readonly withData: readonly DataScalings[];
+}
+
+/** How the wait of a service with data for its responders scales with assumptions. */
+export interface DataScalings {
+  /** The service, as a component. */
+  readonly part: number;
+  readonly response: Scaling;
+  /** The response and the work of a failover that needs responders. It is empty without standbys. */
+  readonly failover: readonly ScaledTime[];
 }
 
 /** How a frequency or duration scales with assumptions: an index into `Assumptions.dependences`, or -1. */
@@ -41,6 +50,8 @@ export interface FailureScalings {
   readonly standby: Scaling;
   /** The whole time for which the component stays failed. */
   readonly duration: Scaling;
+  /** The terms of that time, which a failover races against. Present if the model has services with data. */
+  readonly times?: readonly ScaledTime[];
   /** The time in the recovery phases of the same names. */
   readonly detection: Scaling;
   readonly operator: Scaling;

@@ -13,7 +13,6 @@ import { warningsOf } from "../metrics/estimates/warnings.ts";
 import type { Model } from "../model/model.ts";
 import { hasObjective } from "../model/services.ts";
 import { uncertaintyOf } from "../model/uncertain-parameters.ts";
-import type { Interval } from "../statistics/interval.ts";
 import { complementInterval } from "../statistics/nines.ts";
 import { writeRows } from "../storage/write-rows.ts";
 import type { Table } from "../tables/table.ts";
@@ -30,7 +29,7 @@ import { withDegradedSlos, withRecoverySlos } from "./plan.ts";
 import { secondsSince } from "./pool/progress.ts";
 import { replicate } from "./pool/replicate.ts";
 import type { PooledRunner } from "./pool/replication-pool.ts";
-import { isDefaultGoal, type Plan, precisionWarnings } from "./precision.ts";
+import { type DecidingEstimate, isDefaultGoal, type Plan, precisionWarnings } from "./precision.ts";
 import { type PathRecorder, recordHere } from "./replay/worst-case.ts";
 import { RunTables, type TableLayout } from "./run-tables.ts";
 import { sloIntervals } from "./slo-intervals.ts";
@@ -75,7 +74,7 @@ export class ActiveRun {
   /** The number of replications that were simulated, as opposed to read from checkpoints. */
   #simulated = 0;
   /** The estimates whose precision decided the size of the run, one for each service. */
-  #intervals: readonly Interval[] = [];
+  #intervals: readonly DecidingEstimate[] = [];
 
   constructor(run: PlannedRun) {
     const { scenario, model, options } = run;

@@ -6,14 +6,14 @@ import { unavailabilitiesWithSamplingError } from "../metrics/definitions/servic
 import { ownLongRunObjective } from "../model/services.ts";
 import { availabilityInterval } from "../statistics/availability.ts";
 import type { Interval } from "../statistics/interval.ts";
-import { precisionOf } from "./precision.ts";
+import { type DecidingEstimate, precisionOf } from "./precision.ts";
 
 /**
  * Returns the least precise of the estimates that each service's SLOs rest on, with sampling error only.
  * These are the downtime that each SLO counts, the chance of losing data, and the degraded time and the
  * chances of breaching an RTO or RPO while their verdicts are open.
  */
-export function sloIntervals(accumulator: RunAccumulator, confidence: number): Interval[] {
+export function sloIntervals(accumulator: RunAccumulator, confidence: number): DecidingEstimate[] {
   const intervalOf = (shares: Float64Array): Interval =>
     accumulator.uncertainty.samplingError(availabilityInterval(shares, confidence), shares);
   const chanceOf = (exceedances: Exceedances): Interval => {
@@ -26,20 +26,26 @@ export function sloIntervals(accumulator: RunAccumulator, confidence: number): I
     const { counted, degradedShares, recovery, losses } = accumulator.services[service];
     const countsAll =
       counted.length === 0 || !Number.isNaN(ownLongRunObjective(objectives)) || objectives.yearly?.length;
-    const intervals = [
+    const intervals: DecidingEstimate[] = [
       ...(countsAll ? [total] : []),
-      ...counted.map(({ shares }) => intervalOf(shares.values())),
+      ...counted.map(({ shares }) => ({
+        ...intervalOf(shares.values()),
+        figure: "the downtime that an SLO counts",
+      })),
     ];
     if (objectives.degraded !== undefined) {
       const degraded = intervalOf(degradedShares.values());
       const isOpen = degraded.lower <= objectives.degraded && objectives.degraded < degraded.upper;
-      if (isOpen && degraded.estimate > 0) intervals.push(degraded);
+      if (isOpen && degraded.estimate > 0) intervals.push({ ...degraded, figure: "the degraded time" });
     }
     const chances = recovery.flatMap(({ slo, breaches }) => {
-      const chance = chanceOf(breaches);
+      const chance = {
+        ...chanceOf(breaches),
+        figure: `the chance of breaching an ${slo.kind.toUpperCase()}`,
+      };
       return chance.lower <= 1 - slo.years && 1 - slo.years < chance.upper ? chance : [];
     });
-    if (losses !== undefined) chances.push(chanceOf(losses.any));
+    if (losses !== undefined) chances.push({ ...chanceOf(losses.any), figure: "the chance of a data loss" });
     intervals.push(...chances.filter(({ estimate }) => estimate > 0));
     return intervals.reduce((widest, interval) => (widthOf(interval) > widthOf(widest) ? interval : widest));
   });

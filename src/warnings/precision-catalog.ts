@@ -14,6 +14,8 @@ export interface ImprecisionFigures {
   readonly unseen?: number;
   /** Set if `reached` belongs to an estimate that an SLO rests on, and not to the total downtime. */
   readonly measure?: "slo";
+  /** That estimate in words, such as "the degraded time". */
+  readonly figure?: string;
 }
 
 export const PRECISION_WARNINGS = {
@@ -54,14 +56,16 @@ const NAMES_MAX = 3;
 /** Returns a sentence that names imprecise `services`, with the precision reached and the `cause`. */
 export function imprecisionText(
   services: readonly string[],
-  { reached, unseen = 0 }: ImprecisionFigures,
+  { reached, unseen = 0, figure }: ImprecisionFigures,
   cause: "limit" | "no SLO",
 ): string {
   const isOne = services.length === 1;
   const names = nameList(services, NAMES_MAX, " and ");
   const subject = cause === "limit" ? `The run stopped at its limit, so ${names}` : `${names} (no SLO)`;
   const details = [
-    ...(reached === undefined ? [] : [`${isOne ? "" : "up to "}${formatPrecision(reached)}`]),
+    ...(reached === undefined
+      ? []
+      : [`${isOne ? "" : "up to "}${formatPrecision(reached)}${figure ? ` in ${figure}` : ""}`]),
     ...(unseen === 0
       ? []
       : reached === undefined && unseen === services.length

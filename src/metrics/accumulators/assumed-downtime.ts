@@ -7,11 +7,16 @@ import { NONE } from "../../kernel/none.ts";
 import type {
   Assumptions,
   CascadeScalings,
+  DataScalings,
   FailureScalings,
   RecoveryScalings,
   Scaling,
 } from "../../model/assumptions.ts";
-import type { DowntimeResponse, DowntimeTerm } from "../../statistics/uncertainty/plausible-range.ts";
+import type {
+  Dependence,
+  DowntimeResponse,
+  DowntimeTerm,
+} from "../../statistics/uncertainty/plausible-range.ts";
 import type { ColumnsOf } from "../../tables/table.ts";
 import type { CHAINS, INCIDENTS, OUTAGES } from "../../tables/tables.ts";
 import type { Rows } from "./columns.ts";
@@ -66,8 +71,8 @@ interface TracedIncident {
   readonly exposure: Scaling;
   readonly restore: Scaling;
   readonly isOfHost: boolean;
-  /** Whether the chain passes a service with data, whose recovery by responders is not that of a guest. */
-  readonly hasData: boolean;
+  /** The first service with data in the chain, whose recovery by responders is not that of a guest. */
+  readonly data: DataScalings | undefined;
 }
 
 const CERTAIN: FailureScalings = {
@@ -87,7 +92,7 @@ const UNTRACED: TracedIncident = {
   exposure: NONE,
   restore: NONE,
   isOfHost: false,
-  hasData: false,
+  data: undefined,
 };
 
 export class AssumedDowntime {
@@ -95,10 +100,16 @@ export class AssumedDowntime {
   /** The failure modes by cause and then by component, where -1 stands for any component. */
   readonly #failures = new Map<number, Map<number, FailureScalings>>();
   readonly #cascades: ReadonlyMap<number, CascadeScalings>;
+  readonly #withData: ReadonlyMap<number, DataScalings>;
+  /** The model's dependences, followed by the races that have occurred. */
+  readonly #dependences: Dependence[];
+  readonly #races = new Map<DataScalings, Map<FailureScalings["times"], Scaling>>();
   readonly #byService: Product[] = [];
 
   constructor(assumptions: Assumptions) {
     this.#assumptions = assumptions;
+    this.#withData = new Map(assumptions.withData.map((data) => [data.part, data]));
+    this.#dependences = [...assumptions.dependences];
     this.#cascades = new Map(assumptions.cascades.map((cascade) => [cascade.part, cascade]));
     for (const failure of assumptions.failures) {
       const byPart = this.#failures.get(failure.cause) ?? new Map<number, FailureScalings>();
@@ -109,8 +120,8 @@ export class AssumedDowntime {
 
   /** Returns the downtime of `service` as a function of the assumptions. */
   of(service: number): DowntimeResponse {
-    const { settings, dependences } = this.#assumptions;
-    return { settings, dependences, terms: this.#byService[service]?.terms() ?? [] };
+    const { settings } = this.#assumptions;
+    return { settings, dependences: this.#dependences, terms: this.#byService[service]?.terms() ?? [] };
   }
 
   /**
@@ -171,7 +182,7 @@ export class AssumedDowntime {
   /** Divides an outage among products. The incident `last` began it while the `earlier` ones were ongoing. */
   #addPhases(
     frequency: Product,
-    { failure, recovery, restore, isOfHost, hasData }: TracedIncident,
+    { failure, recovery, restore, isOfHost, data }: TracedIncident,
     earlier: readonly TracedIncident[],
     outages: ColumnsOf<typeof OUTAGES>,
     row: number,
@@ -197,7 +208,12 @@ export class AssumedDowntime {
     if (operator > 0) {
       const isRestarted =
         recovery?.by === "automatic" && waiting === 0 && (isOfHost || !recovery.fencingNeedsPower);
-      if (isRestarted && recovery.stuck && !hasData)
+      if (data !== undefined) {
+        // Neither the restart nor the repair of the primary can end the wait for a restore.
+        if (outages.restore_s[row] > 0 || data.failover.length === 0)
+          add(exposed.times(data.response), operator);
+        else add(exposed.times(this.#raceOf(data, failure)), isRestarted ? ifLong(operator) : operator);
+      } else if (isRestarted && recovery.stuck)
         add(exposed.times(recovery.stuck.frequency).times(recovery.stuck.duration), operator);
       else add(exposed.times(recovery?.response ?? failure.operator), operator);
     }
@@ -207,11 +223,21 @@ export class AssumedDowntime {
     if (remaining > 1e-9 * outages.duration_s[row]) add(exposed, remaining);
   }
 
+  /** Returns the scaling of the time until responders have failed over, or the primary is repaired. */
+  #raceOf(data: DataScalings, { times }: FailureScalings): Scaling {
+    if (times === undefined || times.length === 0) return data.response;
+    if ([times, data.failover].every(([longest]) => longest.mean === Infinity)) return NONE;
+    const races = this.#races.get(data) ?? new Map<FailureScalings["times"], Scaling>();
+    const race = races.get(times) ?? this.#dependences.push({ rivals: [times, data.failover] }) - 1;
+    this.#races.set(data, races.set(times, race));
+    return race;
+  }
+
   /**
    * Interprets the chain in rows `first` to `end` (exclusive), which leads from an incident to the service.
    */
   #trace({ cause, part }: ColumnsOf<typeof CHAINS>, first: number, end: number): TracedIncident {
-    const { firstInstance, recoveryOf, recoveries, firstQuorum, restores, withData } = this.#assumptions;
+    const { firstInstance, recoveryOf, recoveries, firstQuorum, restores } = this.#assumptions;
     const origin = this.#failureOf(cause[first], part[first]);
     const cascade = end > first + 1 ? this.#cascades.get(part[first + 1]) : undefined;
     const triggered = cascade?.needs.includes(part[first]) === false ? cascade.failure : undefined;
@@ -219,7 +245,9 @@ export class AssumedDowntime {
     let recovery: RecoveryScalings | undefined;
     let exposure = failure.duration;
     let restore = NONE;
+    let data: DataScalings | undefined;
     for (let row = first + 1; row < end; row++) {
+      data ??= this.#withData.get(part[row]);
       const instance = part[row] - firstInstance;
       const quorum = part[row] - firstQuorum;
       if (quorum >= 0 && quorum < restores.length && restore === NONE) restore = restores[quorum];
@@ -231,7 +259,6 @@ export class AssumedDowntime {
       else if (current.by === "operator" && exposure !== NONE) exposure = current.response;
     }
     const frequencies = triggered ? [origin.frequency, triggered.frequency] : [origin.frequency];
-    const hasData = withData.length > 0 && part.subarray(first, end).some((each) => withData.includes(each));
     return {
       failure,
       frequencies,
@@ -239,7 +266,7 @@ export class AssumedDowntime {
       exposure,
       restore,
       isOfHost: part[first] < firstInstance,
-      hasData,
+      data,
     };
   }
 }

@@ -22,6 +22,8 @@ export interface Shortfall {
   readonly precision: number;
   /** The precision of the least precise service. Undefined if none of the services had an outage. */
   readonly reached?: number;
+  /** The figure that has that precision, in words, unless it is the total downtime. */
+  readonly figure?: string;
   /** The number of services that had no outage, whose need cannot be estimated. */
   readonly unseen: number;
   /** The total number of replications that the most demanding service needs, if that is known. */
@@ -59,13 +61,14 @@ export function shortfallOf(
   codes: readonly WarningCode[] = ANY,
 ): Shortfall | undefined {
   const byRun = runs.map(({ run }) => run.diagnostics.filter(({ code }) => codes.includes(code)));
-  const found = byRun.flat();
+  const found = byRun.flat().sort(byImprecision);
   if (found.length === 0) return undefined;
-  const services = new Set(found.toSorted(byImprecision).flatMap(({ parts }) => parts));
+  const services = new Set(found.flatMap(({ parts }) => parts));
   const summary = {
     services: [...services],
     precision: Math.min(...new Set(found.map(({ figures }) => Number(figures.precision)))),
     reached: largest(found, "reached"),
+    figure: found[0].figures.figure?.toString(),
     unseen: Math.min(services.size, Math.max(...byRun.map(unseenIn))),
   };
   const needed = largest(found, "needed");

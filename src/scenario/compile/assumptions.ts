@@ -4,6 +4,7 @@ import { NONE } from "../../kernel/none.ts";
 import type {
   Assumptions,
   CascadeScalings,
+  DataScalings,
   FailureScalings,
   RecoveryScalings,
   Scaling,
@@ -12,7 +13,10 @@ import type { CommonCause } from "../../model/common-causes.ts";
 import type { FailureProcess } from "../../model/failures.ts";
 import type { Model } from "../../model/model.ts";
 import { Parts } from "../../model/parts.ts";
+import type { ServiceData } from "../../model/service-data.ts";
+import type { Part } from "../../model/services.ts";
 import type { Resolved } from "../load/load.ts";
+import { taskResponsePath } from "../load/task-response.ts";
 import type { KeyPath } from "../paths.ts";
 import { RATE_KEYS } from "../schema/rate-multiplier.ts";
 import { AssumedSettings, type Summand } from "./assumed-settings.ts";
@@ -63,7 +67,7 @@ class AssumptionCompiler {
       recoveries: this.#recoveries(),
       firstQuorum,
       restores: this.#restores(),
-      withData: (this.#model.data ?? []).map(({ service }) => this.#parts.firstService + service),
+      withData: (this.#model.data ?? []).map((data) => this.#ofData(data)),
     };
   }
 
@@ -121,7 +125,7 @@ class AssumptionCompiler {
     const { owner, subject, cause, crew, resetBy, tested = 0 } = process;
     const { crews, groups, instances } = this.#model;
     const assumed = this.#assumed;
-    const repair: Summand = [mean(process.repair), [...path, "repair"]];
+    const repair: Summand = [process.repair, [...path, "repair"]];
     const noticed: Summand = [
       meanOf(process.noticed),
       resetBy === "platform" ? undefined : [...path, "noticed"],
@@ -137,6 +141,7 @@ class AssumptionCompiler {
       frequency: assumed.of(this.#rateOf(path)),
       standby: NONE,
       duration: assumed.ofSum([tested / 2], noticed, response, repair),
+      ...(this.#model.data && { times: assumed.timesOf([tested / 2], noticed, response, repair) }),
       detection: assumed.ofSum([tested / 2], noticed),
       operator: assumed.ofSum(response),
       repair: isHardware ? assumed.ofSum(response, repair) : assumed.ofSum(repair),
@@ -148,16 +153,53 @@ class AssumptionCompiler {
     return [...RATE_KEYS, "after"].map((key) => [...path, key]).find((rate) => this.#assumed.has(rate));
   }
 
-  /** Returns the mean time until responders start a task in `cluster`. */
+  /** Returns the time until responders restart an instance in `cluster`. */
   #responseIn(cluster: number): Summand {
     const { name, recovery, isResponseMeasured } = this.#model.clusters[cluster];
     const [team] = this.#model.crews;
-    if (team?.response !== undefined) return [mean(team.onCall ?? team.response)];
+    if (team?.response !== undefined) return [team.onCall ?? team.response];
     const isAssumed = !isResponseMeasured && !isNever(recovery.operator);
     return [
-      mean(recovery.operator),
+      recovery.operator,
       isAssumed ? ["clusters", name, "policies", "recovery", "operator"] : undefined,
     ];
+  }
+
+  #ofData({ service, members, failover }: ServiceData): DataScalings {
+    const { services, crews } = this.#model;
+    const { crew, isAutomatic, takes, repair, failureChance } = failover;
+    const response: Summand =
+      crew === NONE
+        ? this.#taskResponseIn(this.#clusterOf(members[0] ?? { kind: "service", index: service }) ?? 0)
+        : [crews[crew].onCall ?? crews[crew].response ?? 0];
+    const repairPath = ["services", services[service].oneOf ?? services[service].name, "failover", "repair"];
+    const work: Summand[] = isAutomatic
+      ? [[repair, repairPath]]
+      : [[takes], [failureChance * mean(repair), repairPath]];
+    return {
+      part: this.#parts.firstService + service,
+      response: this.#assumed.ofSum(response),
+      failover: members.length === 0 ? [] : this.#assumed.timesOf(response, ...work),
+    };
+  }
+
+  /** Returns the time until responders start a task in `cluster` that is not the restart of an instance. */
+  #taskResponseIn(cluster: number): Summand {
+    const { name = "", assumedResponse = 0 } = this.#model.clusters[cluster] ?? {};
+    const path = taskResponsePath(name);
+    return name === "" || this.#assumed.has(path) ? [assumedResponse, path] : this.#responseIn(cluster);
+  }
+
+  /** Returns the cluster of the first host or instance that `part` is made of. */
+  #clusterOf({ kind, index }: Part): number | undefined {
+    const { hosts, groups, instances, services, quorums } = this.#model;
+    if (kind === "host") return hosts[index].cluster;
+    if (kind === "instance") return groups[instances[index].group].cluster;
+    if (kind === "domain") return undefined;
+    const needed =
+      kind === "quorum" ? quorums[index].members : services[index].terms.flatMap(({ parts }) => parts);
+    const first = needed.find((part) => part.kind !== "domain");
+    return first && this.#clusterOf(first);
   }
 
   /** Returns the failures of the generators that back up each domain wherever it is needed, by domain. */

@@ -159,6 +159,11 @@ export class Compilation {
     return new Map(entries);
   }
 
+  /** Ends the compilation if any error has been reported. */
+  stopIfInvalid(): void {
+    if (this.diagnostics.length > 0) throw new CompilationStopped(this.diagnostics);
+  }
+
   /**
    * Reports that `name` is not defined, and suggests one of the `known` names that are valid at `path`. If
    * the name is only part of a value, `written` is the whole value.
@@ -262,4 +267,14 @@ export class Compilation {
 
 function namesText(names: readonly string[]): string {
   return names.length <= 4 ? names.join(", ") : `${names[0]}, ..., ${names.at(-1)} (${names.length})`;
+}
+
+/** Carries the errors after which a compilation cannot continue. */
+export class CompilationStopped extends Error {
+  readonly diagnostics: readonly Diagnostic[];
+
+  constructor(diagnostics: readonly Diagnostic[]) {
+    super("the scenario is invalid");
+    this.diagnostics = diagnostics;
+  }
 }

@@ -9,6 +9,7 @@ import type { Model } from "../../model/model.ts";
 import { withoutRandomFaults } from "../../model/without-random-faults.ts";
 import type { Resolved } from "../load/load.ts";
 import { scenarioError } from "../load/problems.ts";
+import { isResponseMeasured } from "../load/task-response.ts";
 import type { ClusterSpec } from "../schema/clusters.ts";
 import { datastoreSoftwareOf } from "../schema/platform-software.ts";
 import type { Scenario } from "../schema/scenario.ts";
@@ -17,7 +18,7 @@ import { valueAtQuantile } from "../uncertainty/ranges.ts";
 import { compileAssumptions } from "./assumptions.ts";
 import { compileChanges } from "./changes.ts";
 import { addCommonCauses } from "./common-causes.ts";
-import { Compilation } from "./compilation.ts";
+import { Compilation, CompilationStopped } from "./compilation.ts";
 import { areControllersDedicated, controllerHosts } from "./controllers.ts";
 import { compileCost } from "./cost.ts";
 import { countOf } from "./counts.ts";
@@ -88,20 +89,18 @@ function runCompiler(resolved: Resolved): { model: Model; compilation: Compilati
   try {
     const limits = checkSizes(scenario);
     const compilation = new Compilation(scenario, limits);
-    const throwIfInvalid = () => {
-      if (compilation.diagnostics.length > 0) throw scenarioError(source, compilation.diagnostics);
-    };
     checkBasics(compilation, scenario);
-    throwIfInvalid();
+    compilation.stopIfInvalid();
     checkNesting(compilation);
-    throwIfInvalid();
+    compilation.stopIfInvalid();
     const model = assemble(compilation, resolved);
-    throwIfInvalid();
+    compilation.stopIfInvalid();
     const selected = scenario.only === undefined ? model : ONLY[scenario.only](model);
     checkRecoveryObjectives(compilation, selected);
-    throwIfInvalid();
+    compilation.stopIfInvalid();
     return { model: withScriptedWindows(selected), compilation };
   } catch (error) {
+    if (error instanceof CompilationStopped) throw scenarioError(source, error.diagnostics);
     throw error instanceof ModelTooLargeError ? scenarioError(source, [error.diagnostic]) : error;
   }
 }
@@ -211,7 +210,7 @@ function addCluster(compilation: Compilation, name: string, spec: ClusterSpec): 
     management: services.indexOf(management),
     ...policies,
     ...(spec.overload !== "none" && { overload: spec.overload }),
-    isResponseMeasured: policies.recovery.by === "operator" && spec.recovery.values.takes !== undefined,
+    isResponseMeasured: isResponseMeasured(spec),
     assumedResponse: ASSUMED_RESPONSE,
   });
 }

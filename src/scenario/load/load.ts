@@ -19,6 +19,7 @@ import { includedName, type Parsed, withIncluded } from "./include.ts";
 import { type OutageRecord, readOutages } from "./outage-record.ts";
 import { applyOverrides } from "./overrides.ts";
 import { ScenarioError, type Source, scenarioError, syntaxError } from "./problems.ts";
+import { taskResponses } from "./task-response.ts";
 import { unresolvedNamesIn } from "./unresolved-names.ts";
 import { takeVariants, type WithVariants, writtenInVariant } from "./variants.ts";
 import { checkDocument, parseYaml } from "./yaml.ts";
@@ -150,7 +151,7 @@ export function readScenario(
   const aboveRanges = new Set(
     ranges.flatMap(({ path }) => path.map((_, i) => pathText(path.slice(0, i + 1)))),
   );
-  const read = withoutReplacedRanges(context.values, ranges).map((value) =>
+  const read = withoutReplacedRanges([...context.values, ...taskResponses(scenario)], ranges).map((value) =>
     aboveRanges.has(value.path) ? withRanges(value, written) : value,
   );
   const values = bySection(legacy === undefined ? read : effectiveValues(legacy, scenario, read));

@@ -8,6 +8,9 @@ import { isMap, type RawMap } from "../paths.ts";
 import { type Diagnostic, type ReadContext, SUGGESTIONS_MAX } from "../schema/config-node.ts";
 import { kindOfName } from "../schema/kinds.ts";
 
+/** The words that are valid in place of a name at some keys. */
+const BUILT_IN_NAMES = ["nobody", "controllers", "automatic", "people", "none", "host", "hypervisor"];
+
 /**
  * Returns a diagnostic for each name that the scenario uses but defines nowhere. `written` is the scenario
  * data as the user wrote it. A name that appears there as a key, at any depth, is not reported. The user
@@ -39,19 +42,20 @@ function definedNames({ people, domains, clusters, changes, services }: RawMap):
     Object.keys(entries ?? {}),
   );
   const kinds = Object.keys(domains ?? {}).flatMap((name) => kindOfName(name) ?? []);
-  return [...names, ...kinds, "nobody", "controllers", "automatic", "people", "none"].map(stem);
+  return [...names, ...kinds, ...BUILT_IN_NAMES].map(stem);
 }
 
 /**
  * Returns every string in the scenario data `value` that might be the definition of a name. That includes all
- * keys at any depth, and listed members such as `esx01` in `in: {a07: [esx01]}`. Trailing numbers are
- * stripped, so `rack-2` becomes `rack`.
+ * keys at any depth, kinds, label values, and listed members such as `esx01` in `in: {a07: [esx01]}`.
+ * Trailing numbers are stripped, so `rack-2` becomes `rack`.
  */
 function keysIn(value: unknown): string[] {
   if (Array.isArray(value)) return value.flatMap(keysIn);
   if (!isMap(value)) return [];
   return Object.entries(value).flatMap(([key, inner]) => {
-    const members = key === "in" && isMap(inner) ? Object.values(inner).flat() : [];
+    const listed = ["in", "labels"].includes(key) && isMap(inner) ? Object.values(inner).flat() : [];
+    const members = key === "kind" ? [inner] : listed;
     return [key, ...members.flatMap((member) => String(member).split("..")), ...keysIn(inner)].map(stem);
   });
 }

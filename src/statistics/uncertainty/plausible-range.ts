@@ -3,6 +3,7 @@
  * The downtime is a sum of products of the values, so it can be evaluated again without simulating.
  */
 import { shuffled } from "../sensitivity/latin-hypercube.ts";
+import { meanOfShorter, type Race } from "./race.ts";
 
 /** A setting whose value is assumed. */
 export interface RangedValue {
@@ -19,7 +20,31 @@ export interface RangedValue {
 }
 
 /** The shares of a frequency or duration that are proportional to assumed settings. The rest is constant. */
-export type Dependence = readonly { readonly setting: number; readonly share: number }[];
+type Proportions = readonly { readonly setting: number; readonly share: number }[];
+
+/** How a frequency or duration depends on assumed settings. */
+export type Dependence = Proportions | Race;
+
+/** Returns the factor by which a quantity changes if each setting is multiplied as given. */
+function scaleOf(dependence: Dependence, multiplierOf: (setting: number) => number): number {
+  if ("rivals" in dependence)
+    return meanOfShorter(dependence, multiplierOf) / meanOfShorter(dependence, () => 1);
+  let scale = 1;
+  for (const { setting, share } of dependence) scale += share * (multiplierOf(setting) - 1);
+  return scale;
+}
+
+/** Returns the share of a quantity that would vanish with each of its settings. */
+function proportionsOf(dependence: Dependence): Proportions {
+  if (!("rivals" in dependence)) return dependence;
+  return dependence.rivals
+    .flat()
+    .filter(({ setting }) => setting >= 0)
+    .map(({ setting }) => ({
+      setting,
+      share: 1 - scaleOf(dependence, (each) => (each === setting ? 0 : 1)),
+    }));
+}
 
 /** Downtime that is proportional to each of `factors`, which are indices of dependences and can repeat. */
 export interface DowntimeTerm {
@@ -68,7 +93,7 @@ export function assumptionEffects(response: DowntimeResponse): AssumptionEffect[
   const { settings, dependences, terms } = response;
   const governed = new Map<number, number>();
   for (const { downtime, factors } of terms)
-    for (const { setting, share } of factors.flatMap((factor) => dependences[factor]))
+    for (const { setting, share } of factors.flatMap((factor) => proportionsOf(dependences[factor])))
       governed.set(setting, (governed.get(setting) ?? 0) + share * downtime);
   const leading = new Map<number, RangedValue>();
   for (const [setting] of [...governed].sort(([a, first], [b, second]) => second - first || a - b))
@@ -96,12 +121,20 @@ export function downtimeRange(
   const samplesOf = (factor: number): Float64Array => {
     let samples = sampled.get(factor);
     if (samples !== undefined) return samples;
+    const dependence = dependences[factor];
     samples = new Float64Array(SAMPLES).fill(1);
-    for (const { setting, share } of dependences[factor]) {
-      const value = settings[setting];
-      const errors = errorsOf(value);
-      for (let i = 0; i < SAMPLES; i++) samples[i] += share * (multiplier(value, errors[i]) - 1);
-    }
+    if ("rivals" in dependence) {
+      const errors = new Map(
+        proportionsOf(dependence).map(({ setting }) => [setting, errorsOf(settings[setting])]),
+      );
+      for (let i = 0; i < SAMPLES; i++)
+        samples[i] = scaleOf(dependence, (setting) => errors.get(setting)![i]);
+    } else
+      for (const { setting, share } of dependence) {
+        const value = settings[setting];
+        const errors = errorsOf(value);
+        for (let i = 0; i < SAMPLES; i++) samples[i] += share * (multiplier(value, errors[i]) - 1);
+      }
     sampled.set(factor, samples);
     return samples;
   };
@@ -145,12 +178,8 @@ function ratioAt(
   let sum = 0;
   for (const { downtime, factors } of terms) {
     let product = downtime;
-    for (const factor of factors) {
-      let scale = 1;
-      for (const { setting, share } of dependences[factor])
-        scale += share * (multiplierOf(settings[setting]) - 1);
-      product *= scale;
-    }
+    for (const factor of factors)
+      product *= scaleOf(dependences[factor], (setting) => multiplierOf(settings[setting]));
     sum += product;
   }
   return sum / totalOf(terms);

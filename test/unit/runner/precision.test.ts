@@ -33,12 +33,18 @@ test("without SLOs, the limit on effort concerns every imprecise service, the wo
 test("a service with an SLO is judged by the estimate that the SLO rests on", () => {
   const estimates = services({ shop: within(0.01), wiki: within(0.25) });
   expect(
-    precisionWarnings(plan([0.05, undefined]), estimates, [], [within(0.125), within(0.25)]),
+    precisionWarnings(
+      plan([0.05, undefined]),
+      estimates,
+      [],
+      [{ ...within(0.125), figure: "the degraded time" }, within(0.25)],
+    ),
   ).toMatchObject([
     {
       code: "default-limit-reached",
       parts: ["shop"],
       figures: { reached: 0.125, needed: 309, measure: "slo" },
+      message: "The run stopped at its limit, so shop is imprecise: ±13 % in the degraded time.",
     },
     { code: "imprecise-without-slo", parts: ["wiki"], figures: { reached: 0.25, needed: 1235 } },
   ]);

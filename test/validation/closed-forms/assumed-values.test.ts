@@ -42,6 +42,47 @@ const PAIR = onPlain("feed: {count: 2}", "h: {count: 1, needs: 1 of feed}");
 const FEW: RunOptions = { method: "plain", replications: 500 };
 const FORCED: RunOptions = { method: "forced", replications: 20 };
 
+describe("the wait for a failover", () => {
+  const pair = (failover: string, platform = "plain") => `
+clusters: {c: {platform: ${platform}, hosts: {h: {count: 2, failures: {from: none, f: {mtbf: 40y, repair: 5d}}}}}}
+services: {db: {primary: h, failover: {${failover}}}}`;
+  /** The mean of the built-in response time, a lognormal with a median of 1 h and a p95 of 8 h. */
+  const RESPONSE = 3600 * Math.exp((Math.log(8) / 1.644854) ** 2 / 2);
+
+  test.each([
+    ["is manual", pair("by: people, takes: 10m"), "response"],
+    ["always fails", pair("takes: 1s, fails: 100%, repair: 10m"), "response"],
+    ["is manual on vSphere", pair("by: people, takes: 10m", "vsphere, management: none"), "operator"],
+  ])("goes with the built-in response time if the failover %s", async (_, text, key) => {
+    const { share, growth } = await firstService(text, { ...FORCED, replications: 5 });
+    expectNear(share(key), RESPONSE / (RESPONSE + 600), 0.03);
+    expectNear(growth(key), (3 * RESPONSE + 600) / (RESPONSE + 600), 0.03);
+  });
+
+  test("is not assumed if a team has a response time", async () => {
+    const { each } = await firstService(`people: {ops: {response: 1h}}${pair("by: people")}`, FEW);
+    expect(each.assumed_share).toEqual([]);
+  });
+
+  test("races against the repair of the primary's site", async () => {
+    const { each, downtime } = await firstService(
+      `domains: {site: {count: 2}}
+clusters: {c: {platform: plain, hosts: {h: {count: 2, in: site}}}}
+services: {db: {primary: h, replication: {lag: 2s}, failover: {by: people}}}`,
+      { ...FORCED, replications: 5 },
+    );
+    // These are numerical integrals of min(repair, response + work) / 40 y, which is 134 s at the defaults.
+    for (const [key, lower, upper] of [
+      ["outage.repair", 74, 191],
+      ["response", 91, 193],
+    ] as const) {
+      const { value } = each.downtime_per_year_swing.find(({ of }) => of.endsWith(key))!;
+      expectNear(value.lower / downtime, lower / 134, 0.02);
+      expectNear(value.upper / downtime, upper / 134, 0.02);
+    }
+  });
+});
+
 describe("closed forms", () => {
   test("with one assumed rate, the downtime has the range of that rate", async () => {
     const text = onPlain("feed: {failures: {outage: {repair: 2h}}}", "h: {count: 1, needs: feed}");

@@ -7,8 +7,8 @@ const SECTIONS = ["domains", "clusters", "hosts", "instances", "services", "chan
 /** Shortens `domains.array.failures.outage.mtbf` to `array outage mtbf`. */
 export function parameterName(path: string): string {
   const keys = parsePath(path);
-  // Two internal parameters are named after the scenario keys that replace them.
-  if (keys.slice(2).join(".") === "policies.recovery.operator") return "people response";
+  // These internal parameters are named after the scenario keys that replace them.
+  if (/^policies\.recovery\.(operator|response)$/.test(keys.slice(2).join("."))) return "people response";
   if (keys[0] === "services" && keys[2] === "quorum" && keys[4] === "restore") return `${keys[1]} rebuild`;
   return keys.filter((key, i) => i % 2 === 1 || i === keys.length - 1 || !SECTIONS.includes(key)).join(" ");
 }

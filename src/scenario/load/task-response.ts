@@ -1,0 +1,28 @@
+/** Lists the built-in response time for failovers and restores, where no other setting supplies one. */
+import { RESPONDER_TIMES } from "../../catalog/platforms/server.ts";
+import { isNever } from "../../kernel/distributions.ts";
+import { ConfigNode, type ExplainedValue, ReadContext } from "../schema/config-node.ts";
+import type { Scenario } from "../schema/scenario.ts";
+import { time } from "../schema/time.ts";
+
+const RESPONSE = { ...RESPONDER_TIMES.operator, source: "a responder is paged for a failover or a restore" };
+
+/** Returns the path under which `quorate explain` lists that response time for `cluster`. */
+export function taskResponsePath(cluster: string): string[] {
+  return ["clusters", cluster, "policies", "recovery", "response"];
+}
+
+/** Returns whether the scenario states how long responders take to restart the instances of a cluster. */
+export function isResponseMeasured({ policies, recovery }: Scenario["clusters"][string]): boolean {
+  return policies.recovery.by === "operator" && recovery.values.takes !== undefined;
+}
+
+export function taskResponses({ people = {}, clusters, services = {} }: Scenario): ExplainedValue[] {
+  const hasData = Object.values(services).some(({ backup }) => backup !== undefined);
+  if (!hasData || Object.values(people)[0]?.response !== undefined) return [];
+  const context = new ReadContext();
+  for (const [name, cluster] of Object.entries(clusters))
+    if (isResponseMeasured(cluster) || isNever(cluster.policies.recovery.operator))
+      new ConfigNode(context, taskResponsePath(name), undefined, RESPONSE).read(time);
+  return context.values;
+}
