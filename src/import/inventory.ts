@@ -3,6 +3,7 @@
  * Memory is in bytes.
  */
 import type { RawMap } from "../scenario/paths.ts";
+import type { RealWorkload } from "../scenario/real-names.ts";
 import { UsageError } from "../usage-error.ts";
 
 export const MIB = 2 ** 20;
@@ -32,6 +33,8 @@ export interface InventoryCluster {
   readonly scope?: VsphereScope;
   /** The files that list the VMs of a KubeVirt cluster. Workloads in them belong to it too. */
   readonly files?: readonly string[];
+  /** The Kubernetes nodes that are the hosts of a KubeVirt cluster. */
+  readonly nodes?: readonly KubernetesNode[];
   /** True if the cluster stands for a single host that is in no cluster. */
   readonly isStandalone?: boolean;
   /** The witness of a stretched or two-node vSAN cluster. Several clusters can share one. */
@@ -143,6 +146,10 @@ export type Place = { readonly [L in Level]?: string } & { readonly [S in Supply
 
 export interface Vm {
   readonly name: string;
+  /** The namespace of a KubeVirt VM. */
+  readonly namespace?: string;
+  /** The ID of a guest in Proxmox VE, such as vm:100 or ct:101. */
+  readonly resource?: string;
   /** The IDs by which rules and Kubernetes nodes refer to the VM. */
   readonly ids: readonly string[];
   readonly host?: InventoryHost;
@@ -242,6 +249,7 @@ export interface InventoryWorkload {
   readonly spread: readonly { over: string; skew: number; strict: boolean; honorsTaints: boolean }[];
   readonly volume?: InventoryVolume;
   readonly budget?: InventoryBudget;
+  readonly real: RealWorkload;
   /** The remaining keys of the workload in scenario syntax, such as `maxSurge`. */
   readonly settings: RawMap;
 }
@@ -309,7 +317,10 @@ function checkLimit(items: readonly unknown[], what: string): void {
 /** Adds an empty cluster to the inventory and returns it. */
 export function addCluster(
   inventory: Inventory,
-  identity: Pick<InventoryCluster, "name" | "platform" | "files" | "sizesIn" | "scope" | "isStandalone">,
+  identity: Pick<
+    InventoryCluster,
+    "name" | "platform" | "files" | "nodes" | "sizesIn" | "scope" | "isStandalone"
+  >,
 ): InventoryCluster {
   checkLimit(inventory.clusters, "clusters");
   const cluster = { ...identity, settings: {}, hosts: [], vms: [], rules: [], relaxations: 0 };

@@ -1,4 +1,6 @@
 /** Parses one input file, and finds the format that each of its tables or listings belongs to. */
+
+import { ESTATE_MARK, isNamesText } from "../scenario/real-names.ts";
 import { decodeText } from "../text/decode.ts";
 import { UsageError } from "../usage-error.ts";
 import { csvTable } from "./files/csv-table.ts";
@@ -11,7 +13,7 @@ import { readWorkbook } from "./files/workbook.ts";
 import { yamlDocuments } from "./files/yaml-documents.ts";
 import type { Format } from "./formats/format.ts";
 import { neededSheets } from "./formats/rvtools-sheets.ts";
-import { ESTATE_FILE, ESTATE_MARK } from "./write/estate.ts";
+import { ESTATE_FILE } from "./write/estate.ts";
 
 export interface KnownContent {
   readonly format: Format;
@@ -143,7 +145,11 @@ function unsupportedListing(
   return { is: "unsupported", why, asCompanion: format && { format, read } };
 }
 
-/** Returns true for estate.yaml and for a scenario that includes it. */
+/** Returns true for estate.yaml, its names, and a scenario that includes it. */
 function isOwnOutput(text: string): boolean {
-  return text.startsWith(ESTATE_MARK) || (/^include: .*/m.exec(text)?.[0].includes(ESTATE_FILE) ?? false);
+  return (
+    text.startsWith(ESTATE_MARK) ||
+    isNamesText(text) ||
+    (/^include: .*/m.exec(text)?.[0].includes(ESTATE_FILE) ?? false)
+  );
 }

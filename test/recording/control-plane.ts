@@ -41,7 +41,21 @@ export class ControlPlane {
     this.#bin = bin;
   }
 
+  /** Starts etcd, the API server, the controllers and the scheduler. */
   async start(): Promise<void> {
+    await this.startApi();
+    const common = { kubeconfig: this.#kubeconfig, "secure-port": 0, "leader-elect": false };
+    this.#run("kube-controller-manager", { ...common, "flex-volume-plugin-dir": join(this.#folder, "flex") });
+    this.#run("kube-scheduler", common);
+  }
+
+  /** The whole environment of a shell whose kubectl reaches this API server, and no other. */
+  get environment(): NodeJS.ProcessEnv {
+    return { PATH: this.#bin, HOME: this.#folder, KUBECONFIG: this.#kubeconfig };
+  }
+
+  /** Starts only etcd and the API server, so that no controller changes an object. */
+  async startApi(): Promise<void> {
     const [apiPort, ...etcdPorts] = await freePorts(3);
     const [clientUrl, peerUrl] = etcdPorts.map((port) => `http://${LOOPBACK}:${port}`);
     const etcd = this.#run("etcd", {
@@ -56,9 +70,6 @@ export class ControlPlane {
     // The message proves that the port belongs to this etcd, and not to a program that took it meanwhile.
     await this.waitFor("etcd", () => etcd.output.includes("ready to serve client requests"));
     await this.#startApiServer(apiPort, clientUrl);
-    const common = { kubeconfig: this.#kubeconfig, "secure-port": 0, "leader-elect": false };
-    this.#run("kube-controller-manager", { ...common, "flex-volume-plugin-dir": join(this.#folder, "flex") });
-    this.#run("kube-scheduler", common);
   }
 
   async stop(): Promise<void> {

@@ -4,6 +4,7 @@ import { compile, type Resolved, ScenarioError } from "../../scenario/index.ts";
 import { readScenario } from "../../scenario/load/load.ts";
 import { applyOverrides } from "../../scenario/load/overrides.ts";
 import type { RawMap } from "../../scenario/paths.ts";
+import { type RealNames, readRealNames } from "../../scenario/real-names.ts";
 import { type Patch, patchBetween } from "./patch.ts";
 
 export class SiteDesign {
@@ -13,27 +14,30 @@ export class SiteDesign {
   readonly patch: Patch;
   /** A number that no other design of the same baseline has. */
   readonly id: number;
-  readonly #baseline: Resolved;
+  readonly baseline: SiteDesign;
+  /** The real objects of the scenario's imported estate, or undefined if it has none. */
+  readonly realNames: RealNames | undefined;
   /** The designs of the baseline by their patch, so that equal designs are one object. */
   readonly #known: Map<string, SiteDesign | undefined>;
 
-  private constructor(resolved: Resolved, baseline: Resolved, known: Map<string, SiteDesign | undefined>) {
+  private constructor(resolved: Resolved, baseline?: SiteDesign) {
+    this.baseline = baseline ?? this;
+    this.#known = baseline ? baseline.#known : new Map();
+    this.realNames = baseline ? baseline.realNames : readRealNames(resolved);
     this.resolved = resolved;
     this.model = compile(resolved);
-    this.patch = patchBetween(baseline.written, resolved.written);
-    this.id = known.size;
-    this.#baseline = baseline;
-    this.#known = known;
-    known.set(keyOf(this.patch), this);
+    this.patch = patchBetween(this.baseline.resolved.written, resolved.written);
+    this.id = this.#known.size;
+    this.#known.set(keyOf(this.patch), this);
   }
 
   static baseline(resolved: Resolved): SiteDesign {
-    return new SiteDesign(resolved, resolved, new Map());
+    return new SiteDesign(resolved);
   }
 
   /** Returns this design with `patch` applied, or undefined if that is not a valid scenario. */
   with(patch: Patch): SiteDesign | undefined {
-    const { written, asWritten } = this.#baseline;
+    const { written, asWritten } = this.baseline.resolved;
     const patched = applied(this.resolved.written, patch);
     if (patched === undefined) return undefined;
     const whole = patchBetween(written, patched);
@@ -42,7 +46,7 @@ export class SiteDesign {
     const kept = Object.entries(asWritten.overrides).filter(([path]) => !Object.hasOwn(whole, path));
     try {
       const resolved = readScenario({ ...asWritten, overrides: { ...Object.fromEntries(kept), ...whole } });
-      const design = new SiteDesign(resolved, this.#baseline, this.#known);
+      const design = new SiteDesign(resolved, this.baseline);
       this.#known.set(key, design);
       return design;
     } catch (error) {

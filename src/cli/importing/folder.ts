@@ -1,13 +1,20 @@
 /**
- * Manages the two files of an import: estate.yaml, which every import overwrites, and the user's scenario,
- * which is written only once.
+ * Manages the files of an import: estate.yaml and its real names, which every import overwrites, and the
+ * user's scenario, which is written only once.
  */
-import { existsSync } from "node:fs";
+import { existsSync, rmSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import type { ImportSnapshot } from "../../import/changes.ts";
-import { ESTATE_FILE, ESTATE_MARK } from "../../import/write/estate.ts";
+import { ESTATE_FILE, type Estate } from "../../import/write/estate.ts";
 import { compile, parseRaw, parseScenario, ScenarioError } from "../../scenario/index.ts";
-import { scenarioText } from "../../scenario/input-files.ts";
+import { readInputFile, scenarioText } from "../../scenario/input-files.ts";
+import {
+  ESTATE_MARK,
+  isNamesText,
+  NAMES_FILE,
+  NAMES_MAX_BYTES,
+  namesText,
+} from "../../scenario/real-names.ts";
 import { makeFolders } from "../../storage/folder/entries.ts";
 import { UsageError } from "../../usage-error.ts";
 import { writeNamedFile } from "../running/write-file.ts";
@@ -18,6 +25,7 @@ export const ESTATE_ONLY = `include: ${ESTATE_FILE}`;
 export class ImportFolder {
   readonly scenarioFile: string;
   readonly estateFile: string;
+  readonly #namesFile: string;
   /**
    * The current texts of the scenario file and of estate.yaml, the imported inventory. Each is undefined if
    * its file does not exist.
@@ -39,10 +47,17 @@ export class ImportFolder {
     [this.scenario, this.estate] = [out, this.estateFile].map((file) =>
       existsSync(file) ? scenarioText(file) : undefined,
     );
-    if (this.estate !== undefined && !this.estate.includes(ESTATE_MARK))
-      throw new UsageError(
-        `${this.estateFile} was not written by quorate import and would be overwritten; move it, or choose another folder with --out`,
+    this.#namesFile = join(dirname(out), NAMES_FILE);
+    const foreign = (file: string): UsageError =>
+      new UsageError(
+        `${file} was not written by quorate import and would be overwritten; move it, or choose another folder with --out`,
       );
+    if (this.estate !== undefined && !this.estate.includes(ESTATE_MARK)) throw foreign(this.estateFile);
+    if (
+      existsSync(this.#namesFile) &&
+      !isNamesText(readInputFile(this.#namesFile, NAMES_MAX_BYTES).toString())
+    )
+      throw foreign(this.#namesFile);
     if (this.scenario !== undefined && this.#includedBy(this.scenario) === undefined)
       throw new UsageError(
         `${out} already exists and does not include ${ESTATE_FILE}; add the line "${ESTATE_ONLY}" to it, or choose another file with --out`,
@@ -69,12 +84,15 @@ export class ImportFolder {
   }
 
   /**
-   * Atomically replaces the imported inventory (estate.yaml), and writes the scenario file unless it already
-   * exists.
+   * Atomically replaces the imported inventory (estate.yaml) and its names, and writes the scenario file
+   * unless it already exists.
    */
-  write(estate: string, scenario: string): void {
+  write({ text, realNames }: Estate, scenario: string): void {
     makeFolders(dirname(this.estateFile));
-    writeNamedFile(this.estateFile, estate);
+    writeNamedFile(this.estateFile, text);
+    // The names carry the hash of their estate, so a crash at this point cannot pair it with the old ones.
+    if (realNames === undefined) rmSync(this.#namesFile, { force: true });
+    else writeNamedFile(this.#namesFile, namesText(realNames, text));
     if (this.scenario === undefined) writeNamedFile(this.scenarioFile, scenario, false);
   }
 

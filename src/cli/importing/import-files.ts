@@ -40,7 +40,7 @@ export async function importFiles(files: readonly string[], options: ImportArgum
     process.stderr.write("Interrupted. No files were written.\n");
     return;
   }
-  folder.write(estate.text, firstScenario(estate));
+  folder.write(estate, firstScenario(estate));
 
   const { resolved, model } = now instanceof ScenarioError ? estateOnly : now;
   const remarks = [

@@ -69,6 +69,7 @@ function addKubevirtCluster(source: HostingCluster, isOneOfSeveral: boolean, inv
     name: isOneOfSeveral ? `${platform}-${suffix}` : platform,
     platform,
     files: source.listings.map(({ file }) => file),
+    nodes,
     sizesIn,
   });
   for (const { name, cores, memory, zone, role } of nodes)
@@ -131,6 +132,7 @@ function vmOf({ metadata, spec, status, runs, uids, type }: Guest, cluster: Inve
   );
   return {
     name: metadata.name,
+    namespace: metadata.namespace,
     ids: [...uids, firmware?.uuid, metadata.name].filter((id) => id !== undefined),
     host: runs && status.nodeName ? findOrAddHost(cluster, status.nodeName) : undefined,
     ...(type === undefined

@@ -166,6 +166,7 @@ function clusterOf(listings: readonly Listing[], name: string, inventory: Invent
     const vm = {
       name: guest.name ?? String(vmid),
       ids: [String(vmid)],
+      resource: `${guest.type === "lxc" ? "ct" : "vm"}:${vmid}`,
       host: findOrAddHost(cluster, guest.node),
       cpu: maxcpu || undefined,
       memory: guest.maxmem || undefined,

@@ -1,6 +1,7 @@
 /** Generates the text of estate.yaml from an inventory, along with a summary for the user. */
 
 import { MODEL_LIMITS } from "../../scenario/compile/limits.ts";
+import { ESTATE_MARK, type RealNames } from "../../scenario/real-names.ts";
 import { pluralize } from "../../text/format/format.ts";
 import { grouped } from "../../text/format/grouped.ts";
 import { joined } from "../../text/format/joined.ts";
@@ -23,6 +24,7 @@ import { EstateDomains } from "./domains.ts";
 import { comment, entry } from "./lines.ts";
 import { type Missing, missingIn } from "./missing.ts";
 import { EstateNames, sortByName, stemOf } from "./names.ts";
+import { realNamesOf } from "./real-names.ts";
 import { type ProposedService, proposedServices } from "./services.ts";
 import { EstateSites } from "./sites.ts";
 import { noteUnwrittenStretches } from "./stretched.ts";
@@ -30,14 +32,10 @@ import { writeKubernetes } from "./workloads.ts";
 
 export const ESTATE_FILE = "estate.yaml";
 
-/**
- * The line that identifies a file as one that an import may overwrite. Earlier releases wrote the same line,
- * so the text must not change.
- */
-export const ESTATE_MARK = "# Written by quorate import";
-
 export interface Estate {
   readonly text: string;
+  /** The real objects behind the names in `text`. An anonymous import has none. */
+  readonly realNames?: RealNames;
   /** The size of the inventory in words, such as "4 clusters, 34 hosts, 763 VMs". */
   readonly summary: string;
   /** The excluded VMs in words, such as "42 powered off, 3 templates". It is empty if none was excluded. */
@@ -162,6 +160,7 @@ export function writeEstate(inventory: Inventory, titles: readonly string[], isA
   ];
   return {
     text: `${lines.join("\n")}\n`,
+    realNames: isAnonymous ? undefined : realNamesOf(written, withPods, names),
     summary,
     leftOut,
     checks: sentences("check"),

@@ -19,6 +19,9 @@ export interface WrittenKubernetes {
   readonly name: string;
   readonly lines: readonly string[];
   readonly workloads: readonly InventoryWorkload[];
+  /** The name in estate.yaml of each of `workloads`. */
+  readonly groupNames: readonly string[];
+  readonly nodeNames: NodeGroup["nodes"];
   readonly services: readonly [name: string, service: RawMap][];
 }
 
@@ -88,7 +91,7 @@ export function writeKubernetes(
     const service = names.reserve(names.isTaken(wanted) ? `${wanted}-service` : wanted);
     return [service, { needs: `${replicasNeeded(workload)} of ${name}/${groupNames[i]}` }];
   });
-  return { name, lines, workloads, services };
+  return { name, lines, workloads, groupNames, nodeNames, services };
 }
 
 function noteAssumptions(

@@ -1,8 +1,9 @@
 /** Adds a PodDisruptionBudget that keeps drains from evicting the replicas that a service needs. */
 import { patchAt } from "../patch.ts";
 import type { CatalogEntry } from "./entry.ts";
-import { manifests } from "./settings.ts";
-import { isRedundant } from "./site.ts";
+import { create, patch, selectorOf, workloadTarget } from "./kubectl.ts";
+import { sh, shell } from "./settings.ts";
+import { isRedundant, type SiteGroup } from "./site.ts";
 
 const SOURCE = "https://github.com/kubernetes/api/blob/master/policy/v1/types.go";
 
@@ -12,21 +13,12 @@ export const disruptionBudget: CatalogEntry = {
   kind: "setting",
   sideEffects: "Drains wait for replacement pods, and stall while a replica is unready.",
   propose: ({ workloads }) =>
-    workloads.filter(isRedundant).flatMap(({ path, label, localName, workload, instances, need, votes }) => {
+    workloads.filter(isRedundant).flatMap((group) => {
+      const { path, label, workload, instances, need, votes, imported } = group;
+      if (imported !== undefined && imported.budget === undefined) return [];
       const minAvailable = Math.max(need, votes ? Math.floor(instances.length / 2) + 1 : 1);
       if ((workload?.budget?.minAvailable ?? 0) >= minAvailable || minAvailable >= instances.length)
         return [];
-      const budget = {
-        apiVersion: "policy/v1",
-        kind: "PodDisruptionBudget",
-        metadata: { name: localName },
-        // Null removes the field from an existing budget, which must not have both.
-        spec: {
-          minAvailable,
-          ...(workload?.budget && { maxUnavailable: null }),
-          selector: { matchLabels: { app: localName } },
-        },
-      };
       return {
         subject: label,
         title: `Keep ${minAvailable} of the pods of ${label} during drains`,
@@ -34,7 +26,33 @@ export const disruptionBudget: CatalogEntry = {
           "disruptionBudget.minAvailable": minAvailable,
           "disruptionBudget.maxUnavailable": null,
         }),
-        setting: manifests(`a PodDisruptionBudget with minAvailable: ${minAvailable}`, [budget], SOURCE),
+        setting: shell(
+          `a PodDisruptionBudget with minAvailable: ${minAvailable}`,
+          commandsFor(group, minAvailable),
+          SOURCE,
+        ),
       };
     }),
 };
+
+function commandsFor(group: SiteGroup, minAvailable: number): string[] {
+  const { kubectl } = workloadTarget(group);
+  const { name = "BUDGET_NAME", exists = group.workload?.budget !== undefined } =
+    group.imported?.budget ?? {};
+  // Null removes the other limit, because a budget must not have both.
+  if (exists)
+    return [
+      patch({ kubectl, object: sh`${`pdb/${name}`}` }, "merge", {
+        spec: { minAvailable, maxUnavailable: null },
+      }),
+    ];
+  return [
+    "# No other budget may select these pods, or every drain will fail.",
+    create(kubectl, {
+      apiVersion: "policy/v1",
+      kind: "PodDisruptionBudget",
+      metadata: { name },
+      spec: { minAvailable, selector: selectorOf(group) },
+    }),
+  ];
+}

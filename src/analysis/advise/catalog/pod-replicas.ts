@@ -1,7 +1,8 @@
 /** Adds a replica to a Deployment. */
 import type { CatalogEntry } from "./entry.ts";
+import { scale, workloadTarget } from "./kubectl.ts";
 import { resized } from "./resizing.ts";
-import { SOURCES, sh, shell } from "./settings.ts";
+import { SOURCES, shell } from "./settings.ts";
 
 export const podReplicas: CatalogEntry = {
   id: "pod-replicas",
@@ -19,7 +20,7 @@ export const podReplicas: CatalogEntry = {
       )
       .map((group) => {
         const count = group.instances.length + 1;
-        const command = sh`kubectl scale ${`deployment/${group.localName}`} --replicas=${count}`;
+        const command = scale(workloadTarget(group), count - 1, count);
         return {
           subject: group.label,
           title: `Run ${count} replicas of ${group.label} instead of ${count - 1}`,

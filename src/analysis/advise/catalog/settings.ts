@@ -54,8 +54,31 @@ export function sh(parts: TemplateStringsArray, ...values: readonly (string | nu
   return parts.reduce((text, part, i) => text + shellWord(String(values[i - 1])) + part);
 }
 
-export function shell(summary: string, lines: readonly string[], source: string): RealSetting {
-  return { language: "sh", summary, text: lines.join("\n"), source };
+/** The width at which a command is wrapped, which leaves room for indentation in 80 columns. */
+const COMMAND_WIDTH = 70;
+
+/** Returns `start` followed by the quoted `words`, on as many lines as they need. */
+export function wordList(start: string, words: readonly string[]): string {
+  const lines = [start];
+  for (const word of words.map(shellWord))
+    if (lines[lines.length - 1].length + word.length < COMMAND_WIDTH) lines[lines.length - 1] += ` ${word}`;
+    else lines.push(`  ${word}`);
+  return lines.join(" \\\n");
+}
+
+export function indented(text: string): string {
+  return `  ${text.replaceAll("\n", "\n  ")}`;
+}
+
+/** Joins commands and comments, so that each command runs only if the one before it succeeded. */
+export function chained(steps: readonly string[]): string {
+  const isCommand = (step: string): boolean => !step.startsWith("#");
+  const last = steps.findLastIndex(isCommand);
+  return steps.map((step, i) => (isCommand(step) && i < last ? `${step} &&` : step)).join("\n");
+}
+
+export function shell(summary: string, steps: readonly string[], source: string): RealSetting {
+  return { language: "sh", summary, text: chained(steps), source };
 }
 
 /** Returns Kubernetes manifests, or the fields to merge into existing ones. */

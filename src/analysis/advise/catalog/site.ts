@@ -5,7 +5,9 @@ import type { Model } from "../../../model/model.ts";
 import type { Part } from "../../../model/services.ts";
 import { siteAround } from "../../../model/sites.ts";
 import { isMap, type KeyPath, type RawMap, valueAt } from "../../../scenario/paths.ts";
+import type { RealVm, RealWorkload } from "../../../scenario/real-names.ts";
 import type { SiteDesign } from "../design.ts";
+import { RealObjects } from "./real-objects.ts";
 
 /** The kinds of location, from the largest to the smallest. */
 const LEVELS = ["site", "zone", "room", "row", "rack"];
@@ -32,6 +34,9 @@ export interface SiteCluster extends Cluster {
   readonly locations: readonly Locations[];
   /** The cluster that runs the VMs that are this cluster's hosts, if it is nested. */
   readonly below?: SiteCluster;
+  readonly real: RealObjects;
+  /** Whether the site has several Kubernetes APIs, so that a kubectl command must say which it means. */
+  readonly needsContext: boolean;
 }
 
 export interface SiteGroup extends Omit<InstanceGroup, "cluster"> {
@@ -51,6 +56,10 @@ export interface SiteGroup extends Omit<InstanceGroup, "cluster"> {
   readonly instances: readonly number[];
   /** The names of the instances, without the cluster's prefix. */
   readonly instanceNames: readonly string[];
+  /** The real VM of each instance. */
+  readonly vms: readonly RealVm[];
+  /** What the import recorded of the workload, if the group is an imported one. */
+  readonly imported: RealWorkload | undefined;
   /** Whether the instances vote in a quorum. */
   readonly votes: boolean;
   /** Whether the instances vote in a quorum, or are a primary and its standbys. */
@@ -71,11 +80,12 @@ export class SiteView {
   /** The groups that the scenario defines. Those that a platform adds are left out. */
   readonly groups: readonly SiteGroup[];
 
-  constructor({ model, resolved }: SiteDesign) {
+  constructor(design: SiteDesign) {
+    const { model, resolved } = design;
     this.model = model;
     this.written = resolved.written;
     this.effective = resolved.raw;
-    const clusters = model.clusters.map((_, index) => clusterOf(model, index));
+    const clusters = model.clusters.map((_, index) => clusterOf(design, index));
     this.clusters = clusters.filter(({ path }) => this.at(path) !== undefined);
     this.groups = groupsOf(model, clusters, resolved.written);
   }
@@ -124,7 +134,12 @@ export function withoutCluster(name: string): string {
   return name.slice(name.indexOf("/") + 1);
 }
 
-function clusterOf(model: Model, index: number): SiteCluster {
+function productOf({ platform }: Cluster): string {
+  return PRODUCTS[platform] ?? platform;
+}
+
+function clusterOf(design: SiteDesign, index: number): SiteCluster {
+  const { model, realNames, resolved } = design;
   const { domains, hosts, groups, instances } = model;
   const cluster = model.clusters[index];
   const hostNames = cluster.hosts.map((host) => withoutCluster(hosts[host].name));
@@ -140,10 +155,17 @@ function clusterOf(model: Model, index: number): SiteCluster {
   return {
     ...cluster,
     path: ["clusters", cluster.name],
-    product: PRODUCTS[cluster.platform] ?? cluster.platform,
+    product: productOf(cluster),
     hostNames,
     locations,
-    ...(nestedIn !== undefined && { below: clusterOf(model, groups[instances[nestedIn].group].cluster) }),
+    real: new RealObjects(
+      realNames,
+      cluster.name,
+      Object.keys(resolved.scenario.clusters[cluster.name]?.hosts ?? {}),
+    ),
+    needsContext:
+      model.clusters.filter((each) => each.kubernetes || productOf(each) === "kubevirt").length > 1,
+    ...(nestedIn !== undefined && { below: clusterOf(design, groups[instances[nestedIn].group].cluster) }),
   };
 }
 
@@ -172,6 +194,7 @@ function groupsOf(model: Model, clusters: readonly SiteCluster[], written: RawMa
     if (key === undefined) return [];
     const per = valueAt(written, [...path, key, "per"]);
     const places = [valueAt(written, [...path, key, "in"]) ?? []].flat();
+    const instanceNames = members[index].map((instance) => withoutCluster(instances[instance].name));
     const ownLabel =
       localNames.indexOf(localName) === localNames.lastIndexOf(localName) ? localName : group.name;
     return [
@@ -184,7 +207,9 @@ function groupsOf(model: Model, clusters: readonly SiteCluster[], written: RawMa
         affinity: places.filter((place) => !isMap(place)),
         initialPlacements: places.filter(isMap),
         instances: members[index],
-        instanceNames: members[index].map((instance) => withoutCluster(instances[instance].name)),
+        instanceNames,
+        vms: cluster.real.vms(localName, instanceNames),
+        imported: cluster.real.workload(localName),
         votes: voting.has(index),
         areMembers: voting.has(index) || holding.has(index),
         areNodes: nodes.has(index),

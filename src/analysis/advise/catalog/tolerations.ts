@@ -2,7 +2,9 @@
 import { patchAt } from "../patch.ts";
 import type { CatalogEntry } from "./entry.ts";
 import { managementOutage } from "./hazards.ts";
-import { manifests, SOURCES, templates } from "./settings.ts";
+import { createOrInsert, patch, restartNote, setIfAbsent, TEMPLATE_SPEC, workloadTarget } from "./kubectl.ts";
+import { SOURCES, shell } from "./settings.ts";
+import type { SiteGroup } from "./site.ts";
 
 const SECONDS = 30;
 
@@ -17,19 +19,42 @@ export const tolerations: CatalogEntry = {
   id: "tolerations",
   title: `Replace the pods of lost nodes after ${SECONDS} s`,
   kind: "setting",
-  sideEffects: "Healthy pods are evicted when their node briefly loses contact with the API.",
+  sideEffects:
+    "Every pod restarts once. Healthy pods are evicted when their node briefly loses contact with the API.",
   propose: (site) =>
     site.workloads
       .filter(({ workload }) => workload?.kind === "Deployment" && workload.toleration > 2 * SECONDS)
-      .map(({ path, label, localName, cluster }) => ({
-        subject: label,
-        title: `Replace pods of ${label} ${SECONDS} s after their node is lost`,
-        patch: patchAt(path, { tolerationSeconds: SECONDS }),
-        setting: manifests(
-          `tolerationSeconds: ${SECONDS} for not-ready and unreachable`,
-          templates("Deployment", [localName], { tolerations: TOLERATIONS }),
+      .map((group) => ({
+        subject: group.label,
+        title: `Replace pods of ${group.label} ${SECONDS} s after their node is lost`,
+        patch: patchAt(group.path, { tolerationSeconds: SECONDS }),
+        setting: shell(
+          `tolerationSeconds: ${SECONDS} for lost nodes, which restarts the pods`,
+          [restartNote(group), commandFor(group)],
           SOURCES.kubernetes,
         ),
-        hazard: managementOutage(site, cluster, 3),
+        hazard: managementOutage(site, group.cluster, 3),
       })),
 };
+
+/** The eviction controller uses the first toleration that matches, so a new one precedes any broader one. */
+function commandFor(group: SiteGroup): string {
+  const [target, list] = [workloadTarget(group), `${TEMPLATE_SPEC}/tolerations`];
+  if (group.imported === undefined) return createOrInsert(target, list, TOLERATIONS, "0");
+  const existing = group.imported.tolerations;
+  if (existing.length === 0) return setIfAbsent(target, list, TOLERATIONS);
+  const [edits, insertions]: object[][] = [[], []];
+  for (const wanted of TOLERATIONS) {
+    const index = existing.findIndex(
+      ({ key, effect }) => (!key || key === wanted.key) && (!effect || effect === wanted.effect),
+    );
+    const { key, effect, operator } = existing[index] ?? {};
+    if (key && effect && operator === wanted.operator)
+      edits.push(
+        { op: "test", path: `${list}/${index}/key`, value: key },
+        { op: "add", path: `${list}/${index}/tolerationSeconds`, value: SECONDS },
+      );
+    else insertions.push({ op: "add", path: `${list}/${index < 0 ? "-" : 0}`, value: wanted });
+  }
+  return patch(target, "json", [...edits, ...insertions]);
+}

@@ -9,6 +9,7 @@ import { podConstraintsOf } from "./constraints.ts";
 import { eligibleNodes, tolerationSecondsOf } from "./eligible-nodes.ts";
 import { labelOf, type Manifests, namespaceOf, replicasOf, type WorkloadNotes } from "./manifests.ts";
 import { nodeNamesOf, podsByWorkload } from "./pods.ts";
+import { realWorkloads } from "./real-workloads.ts";
 import { requestOf } from "./requests.ts";
 import type { AdmittedPodSpec, PriorityClassManifest, WorkloadManifest } from "./schemas.ts";
 import { ClusterVolumes, type WorkloadStorage } from "./volumes.ts";
@@ -35,6 +36,7 @@ export function workloadsOf(
   for (const workload of manifests.workloads)
     if (replicasOf(workload) === 0) notes.unused("zero-replica workload", labelOf(workload));
   const budgets = budgetsByWorkload(manifests.budgets, active, notes);
+  const realOf = realWorkloads({ ...manifests, workloads: active });
   const volumes = new ClusterVolumes(manifests, nodes, notes);
   const nodesByName = new Map<string | undefined, KubernetesNode>(nodes.map((node) => [node.name, node]));
   return active.map((workload) => {
@@ -74,6 +76,7 @@ export function workloadsOf(
       ...priorityOf(workload, specs[0], manifests.priorityClasses, notes),
       volume: storage?.volume,
       budget: budgets.get(workload),
+      real: realOf(workload),
       settings: { ...timesOf(template, specs[0]), ...updateSettingsOf(workload, notes) },
     };
   });

@@ -16,7 +16,7 @@ import { allChanges, formatAmount, moneyOf, statusText } from "./phrases.ts";
 import { effectSentences } from "./summary.ts";
 
 export const NAMES_NOTE =
-  "quorate never runs these commands. They use the scenario's names, and number the VMs of a group (web-1), so replace any that differ. Words in capitals are placeholders. Merge YAML fields into the existing objects.";
+  "quorate never runs these commands. Replace the placeholders in capitals, such as NAMESPACE or NAME_OF_web-1; quorate import supplies most real names. If Helm, an operator or GitOps manages an object, make the change there.";
 
 export const OVERLAP_NOTE = "Savings overlap, so never add them up.";
 

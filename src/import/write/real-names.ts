@@ -1,0 +1,65 @@
+/** Collects the real objects behind the names in estate.yaml. */
+import type { RealCluster, RealHost, RealNames } from "../../scenario/real-names.ts";
+import type { KubernetesNode } from "../inventory.ts";
+import type { WrittenCluster } from "./cluster.ts";
+import { type EstateNames, sortByName } from "./names.ts";
+import type { WrittenKubernetes } from "./workloads.ts";
+
+export function realNamesOf(
+  clusters: readonly WrittenCluster[],
+  withPods: readonly WrittenKubernetes[],
+  names: EstateNames,
+): RealNames {
+  const hostOfNode = new Map(
+    clusters.flatMap(({ name, source }) =>
+      source.vms.flatMap(({ node, host }) =>
+        node && host ? [[node.object, `${name}/${names.of(host)}`] as const] : [],
+      ),
+    ),
+  );
+  const ofKubernetes = ({ nodeNames, workloads, groupNames }: WrittenKubernetes): RealCluster => ({
+    hosts: inOrder(
+      [...nodeNames].map(([node, name]) => [name, { name: node.name, on: hostOfNode.get(node) }]),
+    ),
+    workloads: Object.fromEntries(workloads.map(({ real }, i) => [groupNames[i], real])),
+    topologyKeys: topologyKeysOf([...nodeNames.keys()]),
+  });
+  return Object.fromEntries([
+    ...clusters.map((cluster) => [cluster.name, ofHypervisors(cluster, clusters, names)]),
+    ...withPods.map((cluster) => [cluster.name, ofKubernetes(cluster)]),
+  ]);
+}
+
+function ofHypervisors(
+  { source, instances }: WrittenCluster,
+  all: readonly WrittenCluster[],
+  names: EstateNames,
+): RealCluster {
+  const hasNamesake = all.some((other) => other.source !== source && other.source.name === source.name);
+  const hosts = source.hosts.filter(({ isAssumed }) => !isAssumed);
+  return {
+    // The import makes up the names of most other clusters, and no command refers to them.
+    name: source.platform === "vsphere" && !source.isStandalone ? source.name : undefined,
+    datacenter: hasNamesake ? source.scope?.datacenter : undefined,
+    hosts: inOrder(hosts.map((host) => [names.of(host), { name: host.name, zone: host.place.zone }])),
+    vms: Object.fromEntries(
+      instances.map((group) => [
+        group.name,
+        group.vms.map(({ name, namespace, resource }) => ({ name, namespace, resource })),
+      ]),
+    ),
+    topologyKeys: source.nodes && topologyKeysOf(source.nodes),
+  };
+}
+
+function inOrder(hosts: readonly [string, RealHost][]): RealCluster["hosts"] {
+  return Object.fromEntries(sortByName(hosts, ([name]) => name));
+}
+
+function topologyKeysOf(nodes: readonly KubernetesNode[]): string[] {
+  const first = nodes[0]?.labels ?? {};
+  return Object.keys(first)
+    .filter((key) => nodes.every(({ labels }) => Object.hasOwn(labels, key)))
+    .filter((key) => nodes.some(({ labels }) => labels[key] !== first[key]))
+    .sort();
+}

@@ -1,0 +1,100 @@
+/**
+ * Defines and reads estate-names.json, which maps the names in an imported estate to the real objects. Only
+ * advice reads it, so it counts neither toward the size limit of a scenario nor toward its hash.
+ */
+import { createHash } from "node:crypto";
+import { existsSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { z } from "zod";
+import { readInputFile } from "./input-files.ts";
+import type { Resolved } from "./load/load.ts";
+import { ScenarioError } from "./load/problems.ts";
+import { MB } from "./load/read-file.ts";
+
+export const NAMES_FILE = "estate-names.json";
+export const NAMES_MAX_BYTES = 500 * MB;
+
+/**
+ * The line that identifies a file as one that an import may overwrite. Earlier releases wrote the same line,
+ * so the text must not change.
+ */
+export const ESTATE_MARK = "# Written by quorate import";
+
+const text = z.string().optional();
+
+const HOST = z.object({
+  name: z.string(),
+  zone: text,
+  /** For a node that is a VM, the estate's name for the host that ran it, with the cluster's prefix. */
+  on: text,
+});
+
+/** `resource` is the ID of a guest in Proxmox VE, such as vm:100 or ct:101. */
+const VM = z.object({ name: z.string(), namespace: text, resource: text });
+
+const WORKLOAD = z.object({
+  name: z.string(),
+  namespace: text,
+  selector: z.record(z.string(), z.unknown()).optional(),
+  /** The tolerations of the pod template in their order, without their values. */
+  tolerations: z.array(z.object({ key: text, operator: text, effect: text })),
+  /** The topology keys of all spread constraints, including those that the estate omits. */
+  spreadKeys: z.array(z.string()),
+  /** Its budget, or an unused name for one. It is absent if no budget can cover this workload alone. */
+  budget: z.object({ name: z.string(), exists: z.boolean() }).optional(),
+});
+
+/** The keys of `hosts`, `vms` and `workloads` are the estate's names of hosts and groups. */
+const CLUSTER = z.object({
+  name: text,
+  /** The vSphere datacenter, if another cluster has the same name. */
+  datacenter: text,
+  hosts: z.record(z.string(), HOST),
+  vms: z.record(z.string(), z.array(VM)).optional(),
+  workloads: z.record(z.string(), WORKLOAD).optional(),
+  /** The label keys that all nodes have, with more than one value. */
+  topologyKeys: z.array(z.string()).optional(),
+});
+
+const NAMES = z.object({ estate_sha256: z.string(), clusters: z.record(z.string(), CLUSTER) });
+
+export type RealHost = z.infer<typeof HOST>;
+export type RealVm = z.infer<typeof VM>;
+export type RealWorkload = z.infer<typeof WORKLOAD>;
+export type RealCluster = z.infer<typeof CLUSTER>;
+/** The real objects of each cluster, by its name in the estate. */
+export type RealNames = Readonly<Record<string, RealCluster>>;
+
+/** Hashes an estate, whatever line endings a checkout has given it. */
+function hashOf(estate: string): string {
+  return createHash("sha256").update(estate.replaceAll("\r\n", "\n")).digest("hex");
+}
+
+/** Returns the text of the names file for the estate with the text `estate`. */
+export function namesText(clusters: RealNames, estate: string): string {
+  return `${JSON.stringify({ estate_sha256: hashOf(estate), clusters }, undefined, "\t")}\n`;
+}
+
+export function isNamesText(content: string): boolean {
+  return /^\{\s*"estate_sha256"/.test(content);
+}
+
+/**
+ * Returns the real names of the estate that a scenario is or includes, or undefined if it has no estate. They
+ * are empty if the file is missing or belongs to another estate. Throws a ScenarioError if it is damaged.
+ */
+export function readRealNames({ asWritten, files }: Resolved): RealNames | undefined {
+  const texts = [...Object.entries(files), ["", asWritten.text]];
+  const [included, estate] = texts.find(([, content]) => content.includes(ESTATE_MARK)) ?? [];
+  if (estate === undefined) return undefined;
+  const file = join(dirname(asWritten.fileName), dirname(included), NAMES_FILE);
+  if (!existsSync(file)) return {};
+  const content = readInputFile(file, NAMES_MAX_BYTES).toString();
+  try {
+    const { estate_sha256: hash, clusters } = NAMES.parse(JSON.parse(content));
+    return hash === hashOf(estate) ? clusters : {};
+  } catch {
+    const message = "the file is damaged; delete it, and repeat the import to get real names in the advice";
+    throw new ScenarioError([{ file, line: 1, column: 1, path: "", message }]);
+  }
+}
