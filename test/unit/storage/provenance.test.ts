@@ -57,6 +57,7 @@ test("the columns of the tables do not change without a new format number", () =
     5: "abe5f62a",
     6: "d861f9ff",
     7: "f645b614",
+    8: "f645b614",
   };
   expect(hashOf(layout)).toBe(layouts[STORED_FORMAT]);
 });

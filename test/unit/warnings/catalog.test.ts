@@ -65,6 +65,7 @@ const EXAMPLES: { [Code in WarningCode]: Omit<WarningFinding<Code>, "code"> } = 
   "precision-not-reached": { parts: ["api"], figures: { precision: 0.05, maximum: 10 } },
   "default-limit-reached": { parts: ["api"], figures: { precision: 0.05, reached: 0.2, needed: 600 } },
   "imprecise-without-slo": { parts: ["api", "db"], figures: { precision: 0.05, reached: 0.2 } },
+  "lasting-effect": { parts: ["api"], figures: { measure: "downtime", needed: 250 } },
   "no-outages": { parts: ["api"], figures: { replications: 1 } },
   "few-outages": { parts: ["api"], figures: { replications: 9, with_outages: 2 } },
   "long-outages-dominate": { parts: ["api"], figures: { replications: 90, with_half_of_downtime: 2 } },
