@@ -89,6 +89,7 @@ export async function recognize(
 
   const text = unwrapped(decodeText(bytes));
   if (text.trim() === "") return { is: "unsupported", why: "the file is empty" };
+  if (isNamesText(text)) return { is: "own output" };
   if (isClearlyJson(text))
     return recognizeListing(listingOf(file, text, jsonDocuments(file, text)), "JSON", formats);
   const syntax = syntaxOf(text);
@@ -145,11 +146,7 @@ function unsupportedListing(
   return { is: "unsupported", why, asCompanion: format && { format, read } };
 }
 
-/** Returns true for estate.yaml, its names, and a scenario that includes it. */
+/** Returns true for estate.yaml and for a scenario that includes it. */
 function isOwnOutput(text: string): boolean {
-  return (
-    text.startsWith(ESTATE_MARK) ||
-    isNamesText(text) ||
-    (/^include: .*/m.exec(text)?.[0].includes(ESTATE_FILE) ?? false)
-  );
+  return text.startsWith(ESTATE_MARK) || (/^include: .*/m.exec(text)?.[0].includes(ESTATE_FILE) ?? false);
 }

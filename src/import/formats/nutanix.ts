@@ -1,5 +1,6 @@
 /**
- * Reads the pages of `/vmm/v4.0/ahv/config/vms` and `/clustermgmt/v4.0/config/hosts` from the Nutanix v4 API.
+ * Reads the pages of `/api/vmm/v4.0/ahv/config/vms` and `/api/clustermgmt/v4.0/config/hosts` from the Nutanix
+ * v4 API.
  */
 import { z } from "zod";
 import type { RawMap } from "../../scenario/paths.ts";

@@ -45,6 +45,7 @@ export const HYPERVISORS = listOf(
     State: text,
     Status: text,
     vCPUs: size,
+    "vCPUs Used": size,
     "Memory MB": size,
   }),
 );

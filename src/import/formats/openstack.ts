@@ -3,6 +3,7 @@
  * aggregates and compute services. All files together describe one cloud.
  */
 import { basename } from "node:path";
+import { formatCount } from "../../text/format/format.ts";
 import { grouped } from "../../text/format/grouped.ts";
 import { hostFinder } from "../../text/host-names.ts";
 import { UsageError } from "../../usage-error.ts";
@@ -17,6 +18,8 @@ import {
   type InventoryHost,
   type InventoryRule,
   MIB,
+  maxOf,
+  sum,
   type Vm,
 } from "../inventory.ts";
 import type { Format } from "./format.ts";
@@ -59,7 +62,7 @@ export const openstack: Format = {
     },
     {
       reason: "The usage and state that these fields report follow from the servers and their status.",
-      fields: ["vCPUs Used", "Memory MB Used", "Power State", "Task State"],
+      fields: ["Memory MB Used", "Power State", "Task State"],
     },
   ],
   read({ listings }, inventory) {
@@ -68,7 +71,7 @@ export const openstack: Format = {
       platform: "openstack",
       sizesIn: {
         hosts: 'the output of "openstack --os-compute-api-version 2.87 hypervisor list --long -f json"',
-        vms: 'the output of "openstack flavor list --all -f json"',
+        vms: 'the output of "openstack flavor list --all --long -f json"',
       },
     });
     addHosts(listings, cluster, inventory);
@@ -81,11 +84,12 @@ export const openstack: Format = {
       return byName.get(matches[0] ?? name) ?? cluster.hosts.find((host) => host.name === name);
     };
     const cloud = { listings, cluster, inventory, listed };
-    addServers(cloud);
+    const servers = addServers(cloud);
     if (cluster.hosts.length === 0)
       throw new UsageError(
         `${listings[0].file}: the OpenStack files list no hosts; add the output of "openstack hypervisor list --long -f json"`,
       );
+    checkUsedVcpus(cloud, servers);
     addServices(cloud);
     addAggregates(cloud);
     cluster.rules = rulesOf(cloud);
@@ -208,9 +212,10 @@ function addAggregates({ listings, inventory, listed }: Cloud): void {
   );
 }
 
-function addServers({ listings, cluster, inventory, listed }: Cloud): void {
+/** Adds the servers to the inventory, and returns them, whether they run or not. */
+function addServers({ listings, cluster, inventory, listed }: Cloud): Vm[] {
   const flavors = lastOfEach(FLAVORS.in(listings), ({ ID }) => ID, "flavor", inventory);
-  const [unsettled, restricted]: Vm[][] = [[], []];
+  const [all, unsettled, restricted]: Vm[][] = [[], [], []];
   for (const server of lastOfEach(SERVERS.in(listings), ({ ID }) => ID, "server", inventory)) {
     const { ID: id, Name: name = id, "Availability Zone": zone } = server;
     const flavorName = server["Flavor Name"] ?? server.Flavor ?? "";
@@ -231,6 +236,7 @@ function addServers({ listings, cluster, inventory, listed }: Cloud): void {
       memory: flavor?.RAM && flavor.RAM * MIB,
       settings: {},
     };
+    all.push(vm);
     addVm(inventory, cluster, vm, runs ? undefined : "powered off");
     if (!runs && !STOPPED.test(server.Status)) unsettled.push(vm);
     if (runs && flavor?.Properties.some(([key, value]) => PLACEMENT_SPEC.test(key) && value !== "shared"))
@@ -249,6 +255,25 @@ function addServers({ listings, cluster, inventory, listed }: Cloud): void {
     (servers) =>
       `The flavor properties of ${servers} that require certain hosts, devices or pinned resources.`,
   );
+  return all;
+}
+
+/** Warns if the hypervisors report more used vCPUs than `servers` explain, as after a truncated list. */
+function checkUsedVcpus({ listings, inventory }: Cloud, servers: readonly Vm[]): void {
+  const virtual = HYPERVISORS.in(listings).filter((it) => it["Hypervisor Type"] !== "ironic");
+  const used = sum(
+    [...new Map(virtual.map((it) => [it["Hypervisor Hostname"], it])).values()],
+    (it) => it["vCPUs Used"],
+  );
+  // A server whose flavor is not listed may be as large as any other.
+  const largest = maxOf(servers, ({ cpu }) => cpu) || Infinity;
+  const listed = sum(servers, ({ cpu = largest }) => cpu);
+  if (used <= listed) return;
+  inventory.notes.push({
+    kind: "check",
+    text: () =>
+      `The hypervisors report ${formatCount(used)} used vCPUs, but the listed servers have ${formatCount(listed)}. Unless the hosts reserve the rest, servers are missing. Use "server list --all-projects --long", and add "--limit -1" with a client up to version 6.0.`,
+  });
 }
 
 function rulesOf({ listings, cluster, inventory }: Cloud): InventoryRule[] {

@@ -86,6 +86,19 @@ describe("an OpenStack import", () => {
     expect(await textOf(other)).toBe(await textOf(FILES));
   });
 
+  test("warns if the hypervisors use more vCPUs than the listed servers have", async () => {
+    // The stopped server keeps its 8 vCPUs, so all servers have 182.
+    const used = hypervisors.map((each, i) => ({ ...each, "vCPUs Used": i === 0 ? 47 : 45 }));
+    const warningsWith = async (listed: object[]) =>
+      (await imported({ ...FILES, "1.json": used, "2.json": listed })).checks.filter((check) =>
+        check.includes("vCPUs"),
+      );
+    expect(await warningsWith(servers)).toEqual([]);
+    expect(await warningsWith(servers.slice(0, 20))).toEqual([
+      expect.stringMatching(/182 used.* 142\..*--limit -1/),
+    ]);
+  });
+
   test("explains where to get the sizes if the files lack them", async () => {
     const { checks } = await imported({
       "1.json": hypervisors.map(({ vCPUs: _, "Memory MB": __, ...hypervisor }) => hypervisor),

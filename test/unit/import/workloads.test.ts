@@ -402,3 +402,13 @@ describe("the estate loads", () => {
     expect([instances.web.count, instances.batch.count]).toEqual([5, 9]);
   });
 });
+
+test("a preStop hook and a long grace period are named, and the default grace period is not", async () => {
+  const hooked = { ...requesting(1), lifecycle: { preStop: { sleep: { seconds: 500 } } } };
+  const { notes } = await estateOf([
+    deployment("hooked", { containers: [hooked] }),
+    deployment("patient", { terminationGracePeriodSeconds: 600 }),
+    deployment("usual", { terminationGracePeriodSeconds: 30 }),
+  ]);
+  expect(notes).toMatch(/terminationGracePeriodSeconds of 2 workloads \(\S*hooked, \S*patient\)/);
+});

@@ -11,7 +11,7 @@ import { labelOf, type Manifests, namespaceOf, replicasOf, type WorkloadNotes } 
 import { nodeNamesOf, podsByWorkload } from "./pods.ts";
 import { realWorkloads } from "./real-workloads.ts";
 import { requestOf } from "./requests.ts";
-import type { AdmittedPodSpec, PriorityClassManifest, WorkloadManifest } from "./schemas.ts";
+import type { AdmittedPodSpec, PodTemplateSpec, PriorityClassManifest, WorkloadManifest } from "./schemas.ts";
 import { ClusterVolumes, type WorkloadStorage } from "./volumes.ts";
 
 /** The priority classes that every cluster has (pkg/apis/scheduling/types.go). */
@@ -21,6 +21,8 @@ const SYSTEM_PRIORITIES = new Map([
 ]);
 /** The scenario's defaults for a pod's start time and for its toleration of a lost node, in seconds. */
 const [DEFAULT_START, DEFAULT_TOLERATION] = [20, 300];
+/** The default of `terminationGracePeriodSeconds` in Kubernetes. */
+const DEFAULT_GRACE_PERIOD = 30;
 const TOLERATION_MAX = 2 ** 31 - 1;
 /** The maximum number of workloads in one cluster. Each selector is compared with every workload. */
 const WORKLOADS_MAX = 5000;
@@ -57,6 +59,13 @@ export function workloadsOf(
     );
     if ((template.schedulerName ?? "default-scheduler") !== "default-scheduler")
       notes.unused("custom scheduler setting", labelOf(workload));
+    addNote(
+      notes,
+      "check",
+      [stopsSlowly(template) ? [{ name: labelOf(workload) }] : [], "workload"],
+      (subject) =>
+        `The preStop hook or long terminationGracePeriodSeconds of ${subject} is not used. Set "stop" to the time that a pod takes to terminate.`,
+    );
     return {
       name: workload.metadata.name,
       namespace: namespaceOf(workload.metadata),
@@ -80,6 +89,15 @@ export function workloadsOf(
       settings: { ...timesOf(template, specs[0]), ...updateSettingsOf(workload, notes) },
     };
   });
+}
+
+function stopsSlowly({
+  terminationGracePeriodSeconds = 0,
+  containers,
+  initContainers,
+}: PodTemplateSpec): boolean {
+  const hasHook = [...containers, ...initContainers].some(({ lifecycle }) => lifecycle?.preStop);
+  return hasHook || terminationGracePeriodSeconds > DEFAULT_GRACE_PERIOD;
 }
 
 function checkSize(workloads: readonly WorkloadManifest[]): void {

@@ -36,7 +36,7 @@ const IRRELEVANT: readonly IrrelevantParts[] = [
       /\.volumes\.(?!ephemeral$)/,
       /\.spec\.(dns\w+|hostname|subdomain|setHostnameAsFQDN|host(Aliases|PID|IPC|Users)|enableServiceLinks|os)$/,
       /\.spec\.(serviceAccount(Name)?|automountServiceAccountToken|imagePullSecrets|securityContext)$/,
-      /\.spec\.(restartPolicy|terminationGracePeriodSeconds|shareProcessNamespace)$/,
+      /\.spec\.(restartPolicy|shareProcessNamespace)$/,
     ],
   },
   { reason: "All preferred anti-affinity terms have the same weight.", fields: [/Execution\.weight$/] },

@@ -36,6 +36,7 @@ const CONTAINER = z.object({
   restartPolicy: text,
   readinessProbe: PROBE,
   startupProbe: PROBE,
+  lifecycle: maybe(z.object({ preStop: maybe(z.object({})) })).catch(undefined),
   ports: optionalList(z.object({ hostPort: whole })),
 });
 
@@ -80,6 +81,7 @@ const POD_SPEC = z.object({
   priorityClassName: text,
   schedulerName: text,
   hostNetwork: flag,
+  terminationGracePeriodSeconds: maybe(z.coerce.number()).catch(undefined),
   nodeSelector: LENIENT_LABELS,
   affinity: maybe(
     z.object({
