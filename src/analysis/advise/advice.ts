@@ -12,7 +12,7 @@ const SETTING = z.object({
   language: z.enum(["powershell", "sh", "yaml", "text"]),
   /** The setting in one line, without any names from the scenario. */
   summary: z.string(),
-  /** The commands, or the fields of the manifests. Words in capitals are placeholders. */
+  /** The commands. Advice that 0.3.0 stored can have YAML instead. Words in capitals are placeholders. */
   text: z.string(),
   /** The product's documentation of the setting. It is null for a purchase or a procedure. */
   source: z.string().nullable(),
@@ -58,6 +58,8 @@ const CHANGE = SAVING.extend({
   patch: PATCH,
   setting: SETTING,
   side_effects: z.string(),
+  /** The work that the change stops, as a clause. If present, the change is harmful whatever it saves. */
+  stops_work: z.string().optional(),
 });
 
 const VERDICT = z.enum(["met", "missed", "undecided"]);

@@ -4,8 +4,9 @@ import { grouped } from "../../text/format/grouped.ts";
 import { nameList } from "../../text/format/name-list.ts";
 import type { ChangeKind } from "./advice.ts";
 import type { CatalogEntry, Proposal } from "./catalog/entry.ts";
-import { SiteView } from "./catalog/site.ts";
+import { siteOf } from "./catalog/site.ts";
 import type { SiteDesign } from "./design.ts";
+import { stoppedWork } from "./stopped-work.ts";
 
 /** Above this many subjects, an entry is tried on all of them at once, so that estates stay affordable. */
 const SEPARATE_MAX = 3;
@@ -22,14 +23,6 @@ export interface AppliedChange {
   readonly candidate: ChangeCandidate;
   readonly before: SiteDesign;
   readonly after: SiteDesign;
-}
-
-const sites = new WeakMap<SiteDesign, SiteView>();
-
-export function siteOf(design: SiteDesign): SiteView {
-  const site = sites.get(design) ?? new SiteView(design);
-  sites.set(design, site);
-  return site;
 }
 
 /** Returns the valid changes of `catalog` to `design`, except those that `known` already covers. */
@@ -84,8 +77,13 @@ function applied(
 ): AppliedChange | undefined {
   const candidate = merged(entry, proposals);
   const after = before.with(candidate.patch);
-  if (after !== undefined && after !== before && after.needsAsMuchAs(before))
-    return { candidate, before, after };
+  if (after !== undefined && after !== before && after.needsAsMuchAs(before)) {
+    // One subject whose work would stop must not cost the others their change.
+    const culprits = candidate.subjects.length > 1 ? stoppedWork(after).map(({ subject }) => subject) : [];
+    const harmless = proposals.filter(({ subject }) => !culprits.includes(subject));
+    const isMixed = harmless.length > 0 && harmless.length < proposals.length;
+    return isMixed ? applied(before, entry, harmless) : { candidate, before, after };
+  }
   if (proposals.length === 1) return undefined;
   const valid = proposals.filter((proposal) => applied(before, entry, [proposal]));
   return valid.length === 0 || valid.length === proposals.length ? undefined : applied(before, entry, valid);
@@ -112,7 +110,7 @@ function merged(entry: CatalogEntry, proposals: readonly Proposal[]): ChangeCand
     setting: {
       ...setting,
       language: isOneLanguage ? setting.language : "text",
-      text: [...texts].join(isOneLanguage && setting.language === "yaml" ? "\n---\n" : "\n\n"),
+      text: [...texts].join("\n\n"),
     },
     hazard: hazards[0] && { ...hazards[0], lines: hazards.flatMap(({ lines }) => lines) },
   };

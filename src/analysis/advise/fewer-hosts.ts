@@ -3,15 +3,15 @@ import type { Model } from "../../model/model.ts";
 import { hasObjective } from "../../model/services.ts";
 import { momentsOf } from "../../statistics/moments.ts";
 import { overloadOf } from "../../warnings/overload/overload.ts";
-import { siteOf } from "./candidates.ts";
 import { largestHostGroup, type ResizableHosts } from "./catalog/resizing.ts";
-import type { SiteCluster } from "./catalog/site.ts";
+import { type SiteCluster, siteOf } from "./catalog/site.ts";
 import type { SiteDesign } from "./design.ts";
 import type { HostReduction } from "./findings.ts";
 import { yearlyCostOf } from "./savings.ts";
 import type { Screening } from "./screening.ts";
 import type { Trial } from "./simulation/trial.ts";
 import { isOverBudget, worstVerdict } from "./standing.ts";
+import { stoppedWork } from "./stopped-work.ts";
 
 /** The share of a cluster's CPU and memory that may be in use at peak load after its largest loss. */
 const FILL_MAX = 0.8;
@@ -53,6 +53,7 @@ export async function searchFewerHosts(
     if (after === undefined || tried.has(after) || !after.needsAsMuchAs(before)) continue;
     tried.add(after);
     if (overloadOf(after.model, [...after.model.services.keys()]) !== undefined) continue;
+    if (stoppedWork(after).length > 0) continue;
     const standing = await screening.standingOf(after, true);
     if (worstVerdict(standing) !== "met") continue;
     const { platform } = screening;

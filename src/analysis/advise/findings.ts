@@ -6,6 +6,7 @@ import { isInconclusive, isWorthwhile, type Saving } from "./savings.ts";
 import type { MeasuredChange } from "./screening.ts";
 import type { Trial } from "./simulation/trial.ts";
 import type { SloStandings } from "./standing.ts";
+import { stoppedWork } from "./stopped-work.ts";
 
 /** A change that is not in the plan. */
 export interface OtherChange extends MeasuredChange {
@@ -54,11 +55,21 @@ export class Findings {
   /** The downtime that each event of a candidate's hazard adds, by the candidate's id. */
   readonly hazards = new Map<string, Pick<Saving, "seconds" | "weighted">>();
 
+  /** Records a change that is not in the plan. One that stops work is harmful, whatever it seems to save. */
+  record(change: MeasuredChange, status: ChangeStatus): void {
+    const judged = stopsWork(change) ? "harmful" : status;
+    this.others.set(change.candidate.id, { ...change, status: judged, afterSteps: this.plan.length });
+  }
+
   /** Changes the status of a change that is not in the plan. */
   mark({ id }: ChangeCandidate, status: ChangeStatus, overlaps?: readonly ChangeCandidate[]): void {
     const other = this.others.get(id);
     if (other !== undefined) this.others.set(id, { ...other, status, overlaps });
   }
+}
+
+export function stopsWork({ after }: AppliedChange): boolean {
+  return stoppedWork(after).length > 0;
 }
 
 /** The statuses of changes that help, although they are not in the plan. */

@@ -1,7 +1,7 @@
 /** Searches for the cheapest set of changes that meets every SLO, and for the set with the fewest changes. */
 import { type AppliedChange, type ChangeCandidate, chainOf, rankOf } from "./candidates.ts";
 import type { SiteDesign } from "./design.ts";
-import { type ChangeSet, type Findings, HELPFUL, type SloSets } from "./findings.ts";
+import { type ChangeSet, type Findings, HELPFUL, type SloSets, stopsWork } from "./findings.ts";
 import { addedCostOf } from "./savings.ts";
 import type { Screening } from "./screening.ts";
 import { isOverBudget, type SloStanding, type SloStandings, worstVerdict } from "./standing.ts";
@@ -204,7 +204,7 @@ class SetSearch {
   }
 
   async #judge(chain: Chain): Promise<"met" | "probable" | "missed"> {
-    if (chain.length === 0) return "missed";
+    if (chain.length === 0 || stopsWork(chain[chain.length - 1])) return "missed";
     const standing = await this.#screening.standingOf(this.#designOf(chain), true);
     return worstVerdict(standing) === "met" ? "met" : standing.some(isOverBudget) ? "missed" : "probable";
   }

@@ -9,6 +9,7 @@ import { patchBetween } from "./patch.ts";
 import { addedCostOf, type Saving, yearlyCostOf } from "./savings.ts";
 import type { Trial } from "./simulation/trial.ts";
 import { isOverBudget, standingOf, worstVerdict } from "./standing.ts";
+import { stoppedWork } from "./stopped-work.ts";
 import { type Targets, targetsOf } from "./targets.ts";
 
 /** The most causes that are listed for a service whose SLO no change can meet. */
@@ -94,6 +95,7 @@ export function summarize(findings: Findings, baseline: SiteDesign, confidence: 
 function describeChange(change: OtherChange, { plan, hazards }: Findings, targets: Targets): AdvisedChange {
   const { candidate, saving, status, afterSteps, overlaps = [] } = change;
   const { id, entry, title, kind, patch, setting, hazard } = candidate;
+  const [stopped] = stoppedWork(change.after);
   const added = hazards.get(id);
   const isHarmful = added !== undefined && added.weighted.estimate > 0;
   return {
@@ -121,6 +123,7 @@ function describeChange(change: OtherChange, { plan, hazards }: Findings, target
     patch,
     setting,
     side_effects: entry.sideEffects,
+    ...(stopped && { stops_work: stopped.reason }),
   };
 }
 

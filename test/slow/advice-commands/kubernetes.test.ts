@@ -1,8 +1,8 @@
 /** Runs the catalog's commands for built-in kinds on a real API server, and checks all that they change. */
 import { rmSync, writeFileSync } from "node:fs";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { siteOf } from "../../../src/analysis/advise/candidates.ts";
 import { CATALOG } from "../../../src/analysis/advise/catalog/index.ts";
+import { siteOf } from "../../../src/analysis/advise/catalog/site.ts";
 import { SiteDesign } from "../../../src/analysis/advise/design.ts";
 import { loadScenario } from "../../../src/scenario/index.ts";
 import { quorate } from "../../end-to-end/quorate.ts";

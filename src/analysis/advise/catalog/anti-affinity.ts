@@ -1,21 +1,15 @@
 /** Keeps the VMs of a redundant group on separate hosts. */
 import { patchAt } from "../patch.ts";
 import type { CatalogEntry, Proposal } from "./entry.ts";
-import {
-  manifests,
-  powerCli,
-  powerCliObjects,
-  powerShellWord,
-  SOURCES,
-  sh,
-  shell,
-  spreadConstraint,
-  templates,
-} from "./settings.ts";
+import { vmAntiAffinity, vmSpread } from "./kubevirt.ts";
+import { lookUp, powerCli, powerShellWord } from "./powercli.ts";
+import { proxmoxResource } from "./real-objects.ts";
+import { SOURCES, serverCreate, sh, shell, wordList } from "./settings.ts";
 import { isRedundant, type SiteGroup } from "./site.ts";
 
 const NOVA_GROUPS = "https://github.com/openstack/nova/blob/master/doc/source/user/server-groups.rst";
-const HOSTNAME = "kubernetes.io/hostname";
+/** The default quota of servers in one group (nova/conf/quota.py). */
+const GROUP_MEMBERS_QUOTA = 10;
 
 export const antiAffinity: CatalogEntry = {
   id: "anti-affinity",
@@ -23,7 +17,7 @@ export const antiAffinity: CatalogEntry = {
   kind: "setting",
   dependsOnPlacement: true,
   sideEffects:
-    "A hard rule blocks a drain if no other host is free. On OpenStack, a server joins a group only when it is created.",
+    "A hard rule blocks a drain if no other host is free. On OpenStack, a server joins a group only when it is created. On KubeVirt, each VM must restart.",
   propose: (site) =>
     site.vmGroups
       .filter(
@@ -37,31 +31,38 @@ export const antiAffinity: CatalogEntry = {
       }),
 };
 
-function ruleFor({
-  cluster,
-  localName,
-  instanceNames,
-  path,
-}: SiteGroup): Pick<Proposal, "patch" | "setting" | "kind"> | undefined {
-  const freeHosts = cluster.hosts.length - instanceNames.length;
+function ruleFor(group: SiteGroup): Pick<Proposal, "patch" | "setting" | "kind"> | undefined {
+  const { cluster, localName, vms, path } = group;
+  const freeHosts = cluster.hosts.length - vms.length;
   const [hard, soft] = [patchAt(path, { apart: "host" }), patchAt(path, { spread: "host" })];
   const patch = freeHosts > 0 ? hard : soft;
   const name = `${localName}-apart`;
   switch (cluster.product) {
     case "vsphere": {
-      const vms = `$vms = $cluster | ${powerCliObjects("VM", instanceNames)}`;
-      const rule = `New-DrsRule -Cluster $cluster -Name ${powerShellWord(name)} -KeepTogether $false -Enabled $true -VM $vms`;
+      const lines = [
+        lookUp(
+          "$vms",
+          "VM",
+          vms.map((vm) => vm.name),
+        ),
+        `$name = ${powerShellWord(name)}`,
+        "New-DrsRule -Cluster $cluster -Name $name -KeepTogether $false -Enabled $true -VM $vms",
+      ];
       return freeHosts < 0
         ? undefined
-        : { patch: hard, setting: powerCli("New-DrsRule -KeepTogether $false", cluster.name, [vms, rule]) };
+        : { patch: hard, setting: powerCli("New-DrsRule -KeepTogether $false", cluster, lines) };
     }
     case "openstack": {
       const policy = freeHosts > 0 ? "anti-affinity" : "soft-anti-affinity";
+      const quota = [
+        `# The default quota is ${GROUP_MEMBERS_QUOTA}. Skip this command if yours is ${vms.length} or more.`,
+        `openstack quota set --server-group-members ${vms.length} PROJECT`,
+      ];
       const lines = [
-        sh`openstack --os-compute-api-version 2.64 server group create --policy ${policy} -- ${name}`,
-        ...instanceNames.map(
-          (vm) => sh`openstack server create --hint group=GROUP_ID --flavor FLAVOR --image IMAGE -- ${vm}`,
-        ),
+        ...(vms.length > GROUP_MEMBERS_QUOTA ? quota : []),
+        sh`group=$(openstack --os-compute-api-version 2.64 server group create \\\n  -f value -c id --policy ${policy} -- ${name})`,
+        "# Each new server replaces the old one of the same name.",
+        ...vms.map((vm) => serverCreate('--hint "group=$group"', vm.name)),
       ];
       return {
         kind: "project",
@@ -70,27 +71,15 @@ function ruleFor({
       };
     }
     case "kubevirt": {
-      const term = { labelSelector: { matchLabels: { app: localName } }, topologyKey: HOSTNAME };
-      const affinity = {
-        affinity: { podAntiAffinity: { requiredDuringSchedulingIgnoredDuringExecution: [term] } },
-      };
-      const spec = freeHosts > 0 ? affinity : spreadConstraint(localName, HOSTNAME);
-      const summary = `${freeHosts > 0 ? "podAntiAffinity" : "topologySpreadConstraints"} in each VirtualMachine`;
-      return {
-        patch,
-        setting: manifests(
-          summary,
-          templates("VirtualMachine", instanceNames, spec, localName),
-          SOURCES.kubevirt,
-        ),
-      };
+      const setting = freeHosts > 0 ? vmAntiAffinity(group) : vmSpread(group, "host");
+      return setting && { patch, setting };
     }
     case "proxmox": {
-      const resources = instanceNames.map((_, i) => `vm:ID${i + 1}`).join(",");
-      const line = sh`ha-manager rules add resource-affinity --affinity negative --resources ${resources} -- ${name}`;
-      return freeHosts > 0
-        ? { patch, setting: shell("a negative resource affinity rule", [line], SOURCES.proxmox) }
-        : undefined;
+      // A rule accepts only the guests that the HA manager controls.
+      if (freeHosts <= 0 || (group.recovery ?? cluster.recovery).by !== "automatic") return undefined;
+      const words = ["--resources", vms.map(proxmoxResource).join(","), "--", name];
+      const line = wordList("ha-manager rules add resource-affinity --affinity negative", words);
+      return { patch, setting: shell("a negative resource affinity rule", [line], SOURCES.proxmox) };
     }
     default:
       return undefined;

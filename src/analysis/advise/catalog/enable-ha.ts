@@ -2,7 +2,9 @@
 import { patchAt } from "../patch.ts";
 import type { CatalogEntry, Proposal } from "./entry.ts";
 import { managementOutage } from "./hazards.ts";
-import { powerCli, SOURCES, shell } from "./settings.ts";
+import { powerCli } from "./powercli.ts";
+import { proxmoxResource } from "./real-objects.ts";
+import { SOURCES, sh, shell } from "./settings.ts";
 
 export const enableHa: CatalogEntry = {
   id: "enable-ha",
@@ -21,13 +23,16 @@ export const enableHa: CatalogEntry = {
       };
       if (product === "vsphere") {
         const summary = "Set-Cluster -HAEnabled $true";
-        const setting = powerCli(summary, name, [`$cluster | ${summary}`]);
+        const setting = powerCli(summary, cluster, [`$cluster | ${summary}`]);
         return [{ ...common, patch: patchAt(path, { recovery: "ha" }), setting }];
       }
       if (product !== "proxmox") return [];
       const setting = shell(
         "ha-manager add, for each VM",
-        ["ha-manager add vm:ID --state started"],
+        site.vmGroups
+          .filter((group) => group.cluster === cluster)
+          .flatMap(({ vms }) => vms)
+          .map((vm) => sh`ha-manager add ${proxmoxResource(vm)} --state started`),
         SOURCES.proxmox,
       );
       return [{ ...common, patch: patchAt(path, { recovery: "ha-manager" }), setting }];

@@ -1,7 +1,9 @@
 /** Enlarges a pool of VMs so that it survives the loss of a location, a host or one VM. */
+
+import { clusterApiScale } from "./cluster-api.ts";
 import type { CatalogEntry, Proposal } from "./entry.ts";
 import { resized } from "./resizing.ts";
-import { clusterApiScale, procedure } from "./settings.ts";
+import { procedure } from "./settings.ts";
 import { isRedundant } from "./site.ts";
 
 /** The factor by which a pool may grow. */
@@ -30,7 +32,7 @@ export const headroom: CatalogEntry = {
             patch: resized(site, group, count),
             setting:
               areNodes || /worker|node/.test(localName)
-                ? clusterApiScale("MachineDeployment", localName, count)
+                ? clusterApiScale("MachineDeployment", group, count)
                 : procedure("Create the VMs like the others, and add them to the service."),
           },
         ];

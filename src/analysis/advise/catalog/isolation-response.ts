@@ -2,7 +2,7 @@
 import { patchAt } from "../patch.ts";
 import type { CatalogEntry } from "./entry.ts";
 import { managementOutage } from "./hazards.ts";
-import { powerCli } from "./settings.ts";
+import { powerCli } from "./powercli.ts";
 
 const COMMAND = "Set-Cluster -HAIsolationResponse PowerOff";
 
@@ -22,7 +22,7 @@ export const isolationResponse: CatalogEntry = {
         subject: cluster.name,
         title: `Power off the VMs of isolated hosts in ${cluster.name}`,
         patch: patchAt(cluster.path, { "recovery.ha.isolation": "power-off" }),
-        setting: powerCli(COMMAND, cluster.name, [`$cluster | ${COMMAND}`]),
+        setting: powerCli(COMMAND, cluster, [`$cluster | ${COMMAND}`]),
         hazard: managementOutage(site, cluster),
       })),
 };

@@ -1,8 +1,10 @@
 /** Adds a Cluster API MachineHealthCheck, which replaces the machine of a lost Kubernetes node. */
 import { patchAt } from "../patch.ts";
+import { clusterApi, MANAGEMENT_KUBECTL } from "./cluster-api.ts";
 import type { CatalogEntry } from "./entry.ts";
 import { managementOutage } from "./hazards.ts";
-import { manifests, SOURCES } from "./settings.ts";
+import { create } from "./kubectl.ts";
+import { placeholderFor } from "./real-objects.ts";
 
 function healthCheck(clusterName: string): object {
   const unhealthyNodeConditions = ["Unknown", "False"].map((status) => ({
@@ -36,10 +38,9 @@ export const machineHealthCheck: CatalogEntry = {
         subject: cluster.name,
         title: `Replace lost nodes of ${cluster.name} automatically`,
         patch: patchAt(cluster.path, { recovery: "health-check" }),
-        setting: manifests(
-          "a Cluster API MachineHealthCheck",
-          [healthCheck(cluster.name)],
-          SOURCES.clusterApi,
+        setting: clusterApi(
+          "a MachineHealthCheck",
+          create(MANAGEMENT_KUBECTL, healthCheck(placeholderFor(cluster.name))),
         ),
         hazard: managementOutage(site, cluster),
       })),

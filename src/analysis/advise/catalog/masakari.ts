@@ -23,9 +23,9 @@ export const masakari: CatalogEntry = {
           "openstack segment create, with every compute host",
           [
             sh`openstack segment create -- ${cluster.name} auto COMPUTE`,
-            ...cluster.hostNames.map(
-              (host) => sh`openstack segment host create -- ${host} COMPUTE SSH ${cluster.name}`,
-            ),
+            ...cluster.real
+              .hostNames(cluster.hostNames)
+              .map((host) => sh`openstack segment host create -- ${host} COMPUTE SSH ${cluster.name}`),
           ],
           SOURCE,
         ),

@@ -2,9 +2,12 @@
 import { patchAt } from "../patch.ts";
 import type { CatalogEntry } from "./entry.ts";
 import { managementOutage } from "./hazards.ts";
-import { manifests } from "./settings.ts";
+import { create, kubectlFor, kubectlIn } from "./kubectl.ts";
+import { shell } from "./settings.ts";
 
 const SOURCE = "https://github.com/medik8s/node-healthcheck-operator/blob/main/docs/configuration.md";
+
+const NAMESPACE = "OPERATOR_NAMESPACE";
 
 const REMEDIATIONS = [
   {
@@ -48,9 +51,13 @@ export const nodeFencing: CatalogEntry = {
           option,
           title: `Fence failed nodes of ${cluster.name} with ${words}`,
           patch: patchAt(cluster.path, { recovery: option }),
-          setting: manifests(
+          setting: shell(
             `a NodeHealthCheck with a ${template.kind}`,
-            [healthCheck({ ...template, namespace: "OPERATOR_NAMESPACE" })],
+            [
+              "# This applies only if the medik8s operators are installed.",
+              `${kubectlIn(cluster, NAMESPACE)} get ${template.kind.toLowerCase()} \\\n  ${template.name}`,
+              create(kubectlFor(cluster), healthCheck({ ...template, namespace: NAMESPACE })),
+            ],
             SOURCE,
           ),
           hazard: managementOutage(site, cluster),

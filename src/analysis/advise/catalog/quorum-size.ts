@@ -1,7 +1,8 @@
 /** Grows a quorum to the next odd number of members, up to five. */
 import { patchAt } from "../patch.ts";
+import { clusterApiScale } from "./cluster-api.ts";
 import type { CatalogEntry } from "./entry.ts";
-import { clusterApiScale, procedure } from "./settings.ts";
+import { procedure } from "./settings.ts";
 
 export const quorumSize: CatalogEntry = {
   id: "quorum-size",
@@ -11,7 +12,8 @@ export const quorumSize: CatalogEntry = {
   sideEffects:
     "Each write waits for more members, and the added members use capacity. The saving assumes that they join the placement rules of the others.",
   propose: ({ groups, model }) =>
-    groups.flatMap(({ label, localName, instances, path, workload }) => {
+    groups.flatMap((group) => {
+      const { label, localName, instances, path, workload } = group;
       const quorum = model.quorums.find(
         ({ members }) =>
           members.length === instances.length &&
@@ -26,7 +28,7 @@ export const quorumSize: CatalogEntry = {
         // Other quorums, including etcd outside a control plane, must be told of each new member.
         setting:
           !workload && quorum.name.includes("etcd") && /control|master|\bcp\b/.test(localName)
-            ? clusterApiScale("KubeadmControlPlane", localName, count)
+            ? clusterApiScale("KubeadmControlPlane", group, count)
             : procedure("Add the members one at a time, with the product's own procedure."),
       };
     }),

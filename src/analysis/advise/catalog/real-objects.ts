@@ -61,3 +61,8 @@ export class RealObjects {
     return this.#isWrittenByHand ? name : placeholderFor(name);
   }
 }
+
+/** Returns the ID of a guest in Proxmox VE, such as vm:100. */
+export function proxmoxResource({ name, resource }: RealVm): string {
+  return resource ?? `vm:${name.replace(/^NAME_OF_/, "ID_OF_")}`;
+}

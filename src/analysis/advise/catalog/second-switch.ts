@@ -2,13 +2,19 @@
 import { isMap, pathText, valueAt } from "../../../scenario/paths.ts";
 import { type Patch, patchAt } from "../patch.ts";
 import type { CatalogEntry } from "./entry.ts";
-import { powerShellWord, procedure, SOURCES } from "./settings.ts";
+import { powerCliScript } from "./powercli.ts";
+import { procedure } from "./settings.ts";
 import type { SiteView } from "./site.ts";
 
 /** The share of failures that take down both devices of a pair. It is an assumption. */
 const BETA = "10%";
 
-const TEAMING = `Get-VDPortgroup -Name PORTGROUP | Get-VDUplinkTeamingPolicy | Set-VDUplinkTeamingPolicy -ActiveUplinkPort ${["Uplink 1", "Uplink 2"].map(powerShellWord)}`;
+const TEAMING = [
+  "$policy = Get-VDPortgroup | Select-Named 'PORTGROUP' |",
+  "  Get-VDUplinkTeamingPolicy",
+  "$active = @($policy.ActiveUplinkPort) + 'NEW_UPLINK'",
+  "$policy | Set-VDUplinkTeamingPolicy -ActiveUplinkPort $active",
+];
 
 export const secondSwitch: CatalogEntry = {
   id: "second-switch",
@@ -30,7 +36,7 @@ export const secondSwitch: CatalogEntry = {
         patch: { ...pairs, ...needs },
         setting:
           isVsphere && kind === "switch"
-            ? { language: "powershell", summary, text: TEAMING, source: SOURCES.powerCli }
+            ? powerCliScript(summary, TEAMING)
             : procedure(`Install ${summary}.`),
       };
     }),

@@ -125,6 +125,14 @@ export class SiteView {
   }
 }
 
+const sites = new WeakMap<SiteDesign, SiteView>();
+
+export function siteOf(design: SiteDesign): SiteView {
+  const site = sites.get(design) ?? new SiteView(design);
+  sites.set(design, site);
+  return site;
+}
+
 /** Returns whether the services can do without some instances of `group`. */
 export function isRedundant({ areMembers, areNodes, need, instances }: SiteGroup): boolean {
   return instances.length > 1 && (areMembers || areNodes || (need > 0 && need < instances.length));

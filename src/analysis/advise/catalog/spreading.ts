@@ -2,23 +2,17 @@
 import { ruleName } from "../../../scenario/compile/rules.ts";
 import { patchAt } from "../patch.ts";
 import type { Proposal } from "./entry.ts";
-import {
-  manifests,
-  powerCli,
-  powerCliObjects,
-  powerShellWord,
-  SOURCES,
-  sh,
-  shell,
-  spreadConstraint,
-  templates,
-  topologyKeyOf,
-} from "./settings.ts";
+import { vmSpread } from "./kubevirt.ts";
+import { lookUp, powerCli, powerShellWord } from "./powercli.ts";
+import { serverCreate, sh, shell } from "./settings.ts";
 import type { Locations, SiteGroup, SiteView } from "./site.ts";
 
 const NOVA_ZONES = "https://github.com/openstack/nova/blob/master/doc/source/admin/availability-zones.rst";
 
-const ZONES_NOTE = "# Skip the aggregates that exist, and keep any --hint of a server group.";
+const EMPTY_HOSTS_NOTE = [
+  "# Empty each host first: since 2024.2, Nova refuses to change the zone of a",
+  "# host that has servers. Skip the aggregates that exist.",
+];
 
 /** Returns a proposal for each kind of location, unless a rule already places the group by location. */
 export function spreadProposals(site: SiteView, group: SiteGroup): Proposal[] {
@@ -42,56 +36,56 @@ function spreadOver(
   group: SiteGroup,
   { level, places }: Locations,
 ): Pick<Proposal, "patch" | "setting" | "kind"> | undefined {
-  const { cluster, localName, instanceNames, path } = group;
+  const { cluster, localName, vms, path } = group;
   // The VMs are moved to fit the rule, so their initial placement no longer applies.
   const patch = patchAt(path, { spread: level, ...(group.initialPlacements.length > 0 && { in: null }) });
   if (cluster.product === "vsphere") {
-    const lines = places.slice(0, instanceNames.length).flatMap(({ name, hosts }, place) => {
-      const [hostGroup, vmGroup, rule] = ["hosts", "vms", "rule"].map((suffix) =>
-        powerShellWord(`${localName}-${name}-${suffix}`),
-      );
-      const vms = instanceNames.filter((_, i) => i % places.length === place);
-      return [
-        `$hosts = New-DrsClusterGroup -Cluster $cluster -Name ${hostGroup} -VMHost ($cluster | ${powerCliObjects("VMHost", hosts)})`,
-        `$vms = New-DrsClusterGroup -Cluster $cluster -Name ${vmGroup} -VM ($cluster | ${powerCliObjects("VM", vms)})`,
-        `New-DrsVMHostRule -Cluster $cluster -Name ${rule} -VMGroup $vms -VMHostGroup $hosts -Type ShouldRunOn`,
-      ];
-    });
-    return {
-      patch,
-      setting: powerCli(`New-DrsVMHostRule -Type ShouldRunOn for each ${level}`, cluster.name, lines),
-    };
+    const used = places.slice(0, vms.length);
+    // All lookups come first, so that a missing object leaves no rule half made.
+    const lookups = used.flatMap(({ hosts }, place) => [
+      lookUp(`$hosts${place}`, "VMHost", cluster.real.hostNames(hosts)),
+      lookUp(
+        `$vms${place}`,
+        "VM",
+        vms.flatMap(({ name }, i) => (i % places.length === place ? name : [])),
+      ),
+    ]);
+    const rules = used.flatMap(({ name }, place) => [
+      `$name = ${powerShellWord(`${localName}-${name}`)}`,
+      `$hosts = New-DrsClusterGroup -Cluster $cluster -Name "$name-hosts" -VMHost $hosts${place}`,
+      `$vms = New-DrsClusterGroup -Cluster $cluster -Name "$name-vms" -VM $vms${place}`,
+      'New-DrsVMHostRule -Cluster $cluster -Name "$name-rule" -VMGroup $vms -VMHostGroup $hosts -Type ShouldRunOn',
+    ]);
+    const summary = `New-DrsVMHostRule -Type ShouldRunOn for each ${level}`;
+    return { patch, setting: powerCli(summary, cluster, [...lookups, ...rules]) };
   }
   if (cluster.product === "kubevirt") {
-    const documents = templates(
-      "VirtualMachine",
-      instanceNames,
-      spreadConstraint(localName, topologyKeyOf(level)),
-      localName,
-    );
-    return {
-      patch,
-      setting: manifests("topologySpreadConstraints in each VirtualMachine", documents, SOURCES.kubevirt),
-    };
+    const setting = vmSpread(group, level);
+    return setting && { patch, setting };
   }
   // A server stays in its availability zone, even when it is evacuated. With one VM in each of as many
   // locations, a hard rule has the same effect. A larger group cannot be pinned in this way.
-  if (cluster.product !== "openstack" || instanceNames.length > places.length || group.affinity.length > 0)
+  if (cluster.product !== "openstack" || vms.length > places.length || group.affinity.length > 0)
     return undefined;
-  const zones = places.slice(0, instanceNames.length);
-  const lines = zones.flatMap(({ name, hosts }, i) => [
-    sh`openstack aggregate create --zone=${name} -- ${name}`,
-    ...hosts.map((host) => sh`openstack aggregate add host -- ${name} ${host}`),
-    sh`openstack server create --availability-zone=${name} --flavor FLAVOR --image IMAGE -- ${instanceNames[i]}`,
-  ]);
+  const zones = places.slice(0, vms.length);
+  const existing = zones.map(({ hosts }) =>
+    level === "zone" ? cluster.real.host(hosts[0]).zone : undefined,
+  );
+  const aggregates = zones
+    .filter((_, i) => existing[i] === undefined)
+    .flatMap(({ name, hosts }) => [
+      sh`openstack aggregate create --zone=${name} -- ${name}`,
+      ...cluster.real.hostNames(hosts).map((host) => sh`openstack aggregate add host -- ${name} ${host}`),
+    ]);
+  const lines = [
+    ...(aggregates.length > 0 ? [...EMPTY_HOSTS_NOTE, ...aggregates] : []),
+    "# Each new server replaces the old one. Keep any --hint of a server group.",
+    ...zones.map(({ name }, i) => serverCreate(sh`--availability-zone=${existing[i] ?? name}`, vms[i].name)),
+  ];
   return {
     kind: "project",
     patch: patchAt(path, { apart: level, in: zones.map(({ name }) => name) }),
-    setting: shell(
-      `an availability zone for each ${level}, and recreated servers`,
-      [ZONES_NOTE, ...lines],
-      NOVA_ZONES,
-    ),
+    setting: shell(`an availability zone for each ${level}, and recreated servers`, lines, NOVA_ZONES),
   };
 }
 

@@ -2,8 +2,11 @@
 import type { RealSetting } from "../advice.ts";
 import { patchAt } from "../patch.ts";
 import type { CatalogEntry } from "./entry.ts";
-import { powerCli, powerCliObjects, powerShellWord, sh, shell } from "./settings.ts";
-import { type Locations, withoutCluster } from "./site.ts";
+import { kubectlIn, patch } from "./kubectl.ts";
+import { labelCommands, ZONE_KEY } from "./node-labels.ts";
+import { lookUp, powerCli, powerShellWord } from "./powercli.ts";
+import { shell } from "./settings.ts";
+import { type Locations, type SiteCluster, withoutCluster } from "./site.ts";
 
 const CRUSH = "https://github.com/ceph/ceph/blob/main/doc/rados/operations/crush-map.rst";
 const LONGHORN = "https://github.com/longhorn/website/tree/master/content/docs";
@@ -24,7 +27,7 @@ export const storageFaultDomains: CatalogEntry = {
         ({ places }) => places.length >= votes && places.length < store.places,
       );
       const product = withoutCluster(store.name);
-      const setting = locations && settingFor(product, cluster.name, locations);
+      const setting = locations && settingFor(product, cluster, locations);
       if (locations === undefined || setting === undefined || !site.usesStorage(cluster, product)) return [];
       const title = `Keep the ${product} replicas of ${cluster.name} in separate ${locations.level}s`;
       return {
@@ -36,35 +39,43 @@ export const storageFaultDomains: CatalogEntry = {
     }),
 };
 
-function settingFor(product: string, cluster: string, { level, places }: Locations): RealSetting | undefined {
+function settingFor(
+  product: string,
+  cluster: SiteCluster,
+  { level, places }: Locations,
+): RealSetting | undefined {
   switch (product) {
     case "vsan":
-      return powerCli(
-        `New-VsanFaultDomain for each ${level}`,
-        cluster,
-        places.map(
-          ({ name, hosts }) =>
-            `New-VsanFaultDomain -Name ${powerShellWord(name)} -VMHost ($cluster | ${powerCliObjects("VMHost", hosts)})`,
+      return powerCli(`New-VsanFaultDomain for each ${level}`, cluster, [
+        ...places.map(({ hosts }, i) => lookUp(`$hosts${i}`, "VMHost", cluster.real.hostNames(hosts))),
+        ...places.map(
+          ({ name }, i) => `New-VsanFaultDomain -Name ${powerShellWord(name)} -VMHost $hosts${i}`,
         ),
-      );
+      ]);
     case "ceph": {
       const bucket = level === "site" ? "datacenter" : level;
       const lines = [
         `# The hosts must be in ${bucket} buckets of the CRUSH map.`,
-        `ceph osd crush rule create-replicated by-${bucket} default ${bucket}`,
+        "# Keep the root and the device class of the current rule of the pool",
+        "# (ceph osd crush rule dump). Omit the class only if that rule has none.",
+        `ceph osd crush rule create-replicated by-${bucket} ROOT ${bucket} DEVICE_CLASS`,
         `ceph osd pool set POOL crush_rule by-${bucket}`,
       ];
       return shell(`a CRUSH rule with the failure domain ${bucket}`, lines, CRUSH);
     }
     case "longhorn": {
-      const labels = places.flatMap(({ name, hosts }) =>
-        hosts.map((host) => sh`kubectl label ${`node/${host}`} ${`topology.kubernetes.io/zone=${name}`}`),
-      );
-      const edit = [
-        '# Set the value to "false".',
-        "kubectl -n longhorn-system edit settings.longhorn.io replica-zone-soft-anti-affinity",
+      // Longhorn knows only the zone label, whose existing values other rules may depend on.
+      if (level !== "zone" && cluster.real.labelFor("zone") === ZONE_KEY) return undefined;
+      const kubectl = kubectlIn(cluster, "longhorn-system");
+      const set = (name: string, value: string): string =>
+        patch({ kubectl, object: `settings.longhorn.io \\\n  ${name}` }, "merge", { value });
+      const lines = [
+        ...labelCommands(cluster, level, ZONE_KEY),
+        set("replica-zone-soft-anti-affinity", "false"),
+        "# This moves the existing replicas of attached, healthy volumes.",
+        set("replica-auto-balance", "best-effort"),
       ];
-      return shell("replica-zone-soft-anti-affinity: false", [...labels, ...edit], LONGHORN);
+      return shell("replica-zone-soft-anti-affinity: false, with auto-balancing", lines, LONGHORN);
     }
     default:
       return undefined;

@@ -2,15 +2,14 @@
 import { patchAt } from "../patch.ts";
 import type { CatalogEntry } from "./entry.ts";
 import { hostEvent } from "./hazards.ts";
-import { haReconfiguration, powerCli, SOURCES } from "./settings.ts";
+import { haReconfiguration, powerCli } from "./powercli.ts";
+import { SOURCES } from "./settings.ts";
 
 const LINES = haReconfiguration([
   "$ha.VmComponentProtecting = 'enabled'",
-  "$protection = New-Object VMware.Vim.ClusterVmComponentProtectionSettings",
   "$protection.EnableAPDTimeoutForHosts = $true",
   "$protection.VmStorageProtectionForAPD = 'restartConservative'",
   "$protection.VmStorageProtectionForPDL = 'restartAggressive'",
-  "$vms.VmComponentProtectionSettings = $protection",
 ]);
 
 export const storageLossRestart: CatalogEntry = {
@@ -34,12 +33,7 @@ export const storageLossRestart: CatalogEntry = {
         subject: cluster.name,
         title: `Restart VMs whose host loses its storage in ${cluster.name}`,
         patch: patchAt(cluster.path, { "recovery.ha.storageLoss": "restart" }),
-        setting: powerCli(
-          "VM Component Protection: restartConservative",
-          cluster.name,
-          LINES,
-          SOURCES.vsphereApi,
-        ),
+        setting: powerCli("VM Component Protection: restartConservative", cluster, LINES, SOURCES.vsphereApi),
         // The stall ends just after HA has stopped the VMs, which is the worst case.
         hazard: hostEvent(cluster, "loses its storage", "hanging", 6),
       })),

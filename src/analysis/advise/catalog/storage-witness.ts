@@ -3,7 +3,7 @@ import type { RealSetting } from "../advice.ts";
 import { patchAt } from "../patch.ts";
 import type { CatalogEntry } from "./entry.ts";
 import { procedure, SOURCES, sh, shell } from "./settings.ts";
-import { type Locations, withoutCluster } from "./site.ts";
+import { type Locations, type SiteCluster, withoutCluster } from "./site.ts";
 import { linksTo, locationLike, unusedName } from "./third-location.ts";
 
 const STRETCH_MODE = "https://github.com/ceph/ceph/blob/main/doc/rados/operations/stretch-mode.rst";
@@ -48,23 +48,40 @@ export const storageWitness: CatalogEntry = {
           }),
           ...patchAt([...cluster.path, "storage", product], { ...stretched, witness: place }),
         },
-        setting: settingFor(product, cluster.name, locations),
+        setting: settingFor(product, cluster, locations),
       };
     }),
 };
 
-function settingFor(product: string, cluster: string, { places: [first, second] }: Locations): RealSetting {
+function settingFor(
+  product: string,
+  { real }: SiteCluster,
+  { places: [first, second] }: Locations,
+): RealSetting {
   if (product === "vsan") {
     const lines = [
       sh`govc cluster.stretch -witness WITNESS_HOST -preferred-fault-domain=${first.name}`,
-      sh`  -first-fault-domain-name=${first.name} -first-fault-domain-hosts=${first.hosts.join(",")}`,
-      sh`  -second-fault-domain-name=${second.name} -second-fault-domain-hosts=${second.hosts.join(",")}`,
-      sh`  -- ${cluster}`,
+      sh`  -first-fault-domain-name=${first.name} -first-fault-domain-hosts=${real.hostNames(first.hosts).join(",")}`,
+      sh`  -second-fault-domain-name=${second.name} -second-fault-domain-hosts=${real.hostNames(second.hosts).join(",")}`,
+      ...(real.datacenter === undefined ? [] : [sh`  -dc=${real.datacenter}`]),
+      sh`  -- ${real.name}`,
     ];
-    return shell("govc cluster.stretch -witness", [lines.join(" \\\n")], SOURCES.govc);
+    return shell(
+      "govc cluster.stretch -witness",
+      ["# Unverified on vSAN OSA, because govc claims no disks on the witness.", lines.join(" \\\n")],
+      SOURCES.govc,
+    );
   }
   if (product !== "ceph") return procedure("Deploy the vendor's witness (mediator) at a third site.");
   const lines = [
+    "# STRETCH_RULE must keep two copies in each datacenter bucket of the CRUSH",
+    "# map. Every pool gets that rule, so stop if pools use device classes or",
+    "# erasure coding. Every monitor needs a location.",
+    "ceph osd crush rule dump STRETCH_RULE",
+    ...["A", "B"].flatMap((side) =>
+      [1, 2].map((number) => `ceph mon set_location MONITOR_${side}${number} datacenter=BUCKET_${side}`),
+    ),
+    "ceph mon set election_strategy connectivity",
     "ceph mon set_location TIEBREAKER datacenter=witness",
     "ceph mon enable_stretch_mode TIEBREAKER STRETCH_RULE datacenter",
   ];

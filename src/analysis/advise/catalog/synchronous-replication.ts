@@ -1,6 +1,7 @@
 /** Makes a primary wait for a standby before it acknowledges a write. */
 import { patchAt } from "../patch.ts";
 import type { CatalogEntry } from "./entry.ts";
+import { placeholderFor } from "./real-objects.ts";
 import { SOURCES, sh, shell } from "./settings.ts";
 
 export const synchronousReplication: CatalogEntry = {
@@ -19,8 +20,11 @@ export const synchronousReplication: CatalogEntry = {
           title: `Replicate ${name} synchronously`,
           patch: patchAt(["services", oneOf], { replication: "synchronous" }),
           setting: shell(
-            "Patroni: synchronous_mode",
-            [sh`patronictl edit-config -s synchronous_mode=true -- ${name}`],
+            "synchronous_mode (only with Patroni)",
+            [
+              "# This applies only if Patroni manages the database.",
+              sh`patronictl edit-config -s synchronous_mode=true -- ${placeholderFor(name)}`,
+            ],
             SOURCES.patroni,
           ),
         };

@@ -18,8 +18,8 @@ import {
 } from "./phrases.ts";
 import { adviceTitle, fewerHostsSentence, intervalNote, overview, sloLines } from "./summary.ts";
 
-/** The longest plan whose `settings` fit the screen, and the most alternatives and useless entries listed. */
-const SHOWN = { settings: 2, alternatives: 3, entries: 8 };
+/** The longest plan whose `settings` fit the screen, and the most of each kind of other change listed. */
+const SHOWN = { settings: 2, alternatives: 3, entries: 8, stopping: 2 };
 
 /** `folder` is undefined if nothing was written. */
 export function adviceOutput(
@@ -97,7 +97,8 @@ function alternativesBlock({ alternatives, plan }: Advice): Blocks {
 
 /** Names the harmful changes, and the catalog entries of the others. */
 function rejectedSentences({ plan, alternatives, rejected }: Advice): string[] {
-  const harmful = rejected.filter(({ status }) => status === "harmful");
+  const harmful = rejected.filter(({ status, stops_work }) => status === "harmful" && !stops_work);
+  const stopping = rejected.filter(({ stops_work }) => stops_work);
   const useless = rejected.filter(({ status }) => status !== "harmful" && status !== "inconclusive");
   const unclear = rejected.filter(({ status }) => status === "inconclusive");
   const nameOf = ({ id, entry }: AdvisedChange): string => {
@@ -120,6 +121,9 @@ function rejectedSentences({ plan, alternatives, rejected }: Advice): string[] {
       : [
           `Little or no gain${most > 0 ? ` (at most ${rough(most, TIME)} each)` : ""}: ${entries.slice(0, SHOWN.entries).join(", ")}${more}.`,
         ]),
+    ...stopping
+      .slice(0, SHOWN.stopping)
+      .map(({ title, stops_work }) => `Do not ${inSentence(title)}: ${stops_work}.`),
     ...(worst === undefined
       ? []
       : [

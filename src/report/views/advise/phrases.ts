@@ -56,7 +56,7 @@ export function hazardSentence({ hazard }: AdvisedChange): string | undefined {
 }
 
 /** Returns the outcome of a change in a few words. */
-export function statusText({ status, overlaps, after_steps }: AdvisedChange): string {
+export function statusText({ status, overlaps, after_steps, stops_work }: AdvisedChange): string {
   return {
     planned: `step ${after_steps + 1}`,
     overlapping: overlaps.length > 0 ? `overlaps ${joined(overlaps.map(String))}` : "not in the plan",
@@ -67,7 +67,7 @@ export function statusText({ status, overlaps, after_steps }: AdvisedChange): st
     inconclusive: "inconclusive",
     "too-small": "too small",
     "no-gain": "no gain shown",
-    harmful: "adds downtime",
+    harmful: stops_work ?? "adds downtime",
   }[status];
 }
 

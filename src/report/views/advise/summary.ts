@@ -50,6 +50,11 @@ export function overview(advice: Advice): Blocks {
 function noPlanSentence({ alternatives, rejected }: Advice): string {
   if (alternatives.length + rejected.length === 0)
     return "No change in the catalog applies to this scenario.";
+  if (
+    alternatives.length === 0 &&
+    rejected.some((change) => change.stops_work && Number(change.saving_s_per_year.lower) > 0)
+  )
+    return "No change is recommended: those that seem to help stop planned work, or do not fit.";
   return alternatives.some(({ status }) => status === "too-costly" || status === "breaks-slo")
     ? "No change is recommended: those that help cost more than they save, or break an SLO."
     : "No change is recommended: none is shown to save 1 % of the downtime and 10 s a year.";

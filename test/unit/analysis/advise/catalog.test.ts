@@ -2,10 +2,10 @@
 
 import { readdirSync, readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
-import { parse, parseAllDocuments, stringify } from "yaml";
+import { parse, stringify } from "yaml";
 import { changesTo } from "../../../../src/analysis/advise/candidates.ts";
 import { CATALOG } from "../../../../src/analysis/advise/catalog/index.ts";
-import { powerShellWord } from "../../../../src/analysis/advise/catalog/settings.ts";
+import { powerShellWord } from "../../../../src/analysis/advise/catalog/powercli.ts";
 import { SiteDesign } from "../../../../src/analysis/advise/design.ts";
 import { mean } from "../../../../src/kernel/distributions.ts";
 import type { Model } from "../../../../src/model/model.ts";
@@ -240,6 +240,36 @@ test("an entry that applies to many clusters is one change", () => {
   expect(changes.map(({ candidate }) => Object.keys(candidate.patch).length)).toEqual([4]);
 });
 
+test.each([
+  ["guest-reset", onPlatform("openstack"), /flavor set.*server resize/s],
+  ["guest-reset", onPlatform("proxmox"), /power the VM off and on/],
+  ["guest-reset", onPlatform("kubevirt"), /"op":"test".*when a VM restarts/s],
+  ["migrate-on-drain", onPlatform("kubevirt"), /when a VM restarts/],
+  ["spread-members", onPlatform("kubevirt"), /label .*rack=rack-1.*Constraints\/-.*when a VM restarts/s],
+  ["spread-members", onPlatform("openstack"), /Empty each host first/],
+  [
+    "anti-affinity",
+    onPlatform("openstack", { "clusters.prod.instances.cp.count": 11 }),
+    /--server-group-members 11.*group create/s,
+  ],
+  ["storage-fault-domains", VARIANTS[2], /by-rack ROOT rack DEVICE_CLASS/],
+  ["storage-fault-domains", VARIANTS[3], /replica-auto-balance/],
+  [
+    "storage-witness",
+    { ...VARIANTS[5], ...VARIANTS[2] },
+    /set_location MONITOR.*connectivity.*enable_stretch/s,
+  ],
+  ["synchronous-replication", {}, /only if Patroni/],
+  ["machine-health-check", {}, /only if Cluster API/],
+])("the commands of %s have the steps that the product needs (%#)", (id, variant, steps) => {
+  expect(changesOf(designOf(LAX, variant), id)[0].candidate.setting.text).toMatch(steps);
+});
+
+test("Proxmox VE gets an affinity rule only with HA", () => {
+  expect(changesOf(designOf(LAX, onPlatform("proxmox")), "anti-affinity")).not.toEqual([]);
+  expect(changesOf(designOf(LAX, VARIANTS[4]), "anti-affinity")).toEqual([]);
+});
+
 describe("names with special characters", () => {
   const NAME = `-x'; touch "hit" $(y) \`z\` * ’w #: on`;
   const rename = (text: string) => {
@@ -265,16 +295,18 @@ describe("names with special characters", () => {
     settings.filter((setting) => setting.language === language && setting.text.includes("touch"));
 
   test("reach shell commands as whole arguments that are no options", () => {
-    const stubs = ["openstack", "kubectl", "ceph", "govc"].map(
+    const stubs = ["openstack", "kubectl", "ceph", "govc", "qm"].map(
       (name) => `${name}() { printf '%s\\n' "$@"; }`,
     );
     expect(withName("sh").length).toBeGreaterThan(3);
     for (const { text } of withName("sh")) {
-      const script = [...stubs, text.replace("ha-manager", "govc")].join("\n");
+      const script = [...stubs, text.replaceAll("ha-manager", "govc")].join("\n");
       const words = execFileSync("/bin/sh", ["-c", script], { encoding: "utf8", env: { PATH: "" } }).split(
         "\n",
       );
-      expect(words.filter((word) => word.includes("touch") && !word.includes(NAME))).toEqual([]);
+      // The label of a group has only the letters of its name.
+      const named = words.filter((word) => word.includes("touch") && !word.includes('"quorate-'));
+      expect(named.filter((word) => !word.includes(NAME))).toEqual([]);
       expect(words.filter((word, i) => word.startsWith(NAME) && !words.slice(0, i).includes("--"))).toEqual(
         [],
       );
@@ -286,11 +318,5 @@ describe("names with special characters", () => {
     expect(withName("powershell").length).toBeGreaterThan(3);
     const outsideStrings = (text: string) => text.replace(/['‘’‚‛](?:[^'‘’‚‛]|['‘’‚‛]{2})*['‘’‚‛]/g, "");
     for (const { text } of withName("powershell")) expect(outsideStrings(text)).not.toMatch(/touch|['’`]/);
-  });
-
-  test("are values in Kubernetes YAML", () => {
-    expect(withName("yaml").length).toBeGreaterThan(1);
-    for (const { text } of withName("yaml"))
-      expect(parseAllDocuments(text).map((document) => document.toJS().metadata.name)).toContain(`${NAME}-1`);
   });
 });

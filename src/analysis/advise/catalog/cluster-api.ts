@@ -1,0 +1,25 @@
+/** Builds commands for Cluster API. No export shows its objects, so their names are placeholders. */
+import type { RealSetting } from "../advice.ts";
+import { scale } from "./kubectl.ts";
+import { placeholderFor } from "./real-objects.ts";
+import { SOURCES, sh, shell } from "./settings.ts";
+import type { SiteGroup } from "./site.ts";
+
+export const MANAGEMENT_KUBECTL = "kubectl --context MANAGEMENT_CLUSTER -n NAMESPACE";
+
+export function clusterApi(summary: string, command: string): RealSetting {
+  const steps = ["# This applies only if Cluster API manages these nodes.", command];
+  return shell(`${summary} (only with Cluster API)`, steps, SOURCES.clusterApi);
+}
+
+export function clusterApiScale(
+  kind: "KubeadmControlPlane" | "MachineDeployment",
+  { localName, instances }: SiteGroup,
+  replicas: number,
+): RealSetting {
+  const object = `\\\n  ${sh`${`${kind.toLowerCase()}/${placeholderFor(localName)}`}`}`;
+  return clusterApi(
+    `${kind} replicas`,
+    scale({ kubectl: MANAGEMENT_KUBECTL, object }, instances.length, replicas),
+  );
+}

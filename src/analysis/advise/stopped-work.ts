@@ -1,0 +1,150 @@
+/**
+ * Finds the work that a design stops. Such a design seems to save downtime only because releases or patches
+ * are no longer delivered. It is compared with the baseline in one replication without random failures.
+ */
+import type { EventHandlers } from "../../engine/mechanisms/dispatcher.ts";
+import { Simulation } from "../../engine/simulation.ts";
+import type { Model } from "../../model/model.ts";
+import { withoutRandomFaults } from "../../model/without-random-faults.ts";
+import { pathText } from "../../scenario/paths.ts";
+import { DAY } from "../../text/units.ts";
+import { sampledPlacements } from "../../warnings/sampled-placements.ts";
+import { type SiteGroup, siteOf } from "./catalog/site.ts";
+import type { SiteDesign } from "./design.ts";
+
+export interface StoppedWork {
+  /** What no longer works, as a clause. */
+  readonly reason: string;
+  /** The label of the group that is to blame, if that is known. */
+  readonly subject?: string;
+}
+
+/** A change must keep this share of its rollouts. The horizon can cut off the last of a slower series. */
+const KEPT_SHARE = 0.75;
+/** The number of initial placements in which unplaced instances are counted. */
+const PLACEMENTS = 8;
+/** The time that the trial rollout of a workload gets, and the time that the drain of each node gets. */
+const TRIAL = { rollout: 2 * DAY, drain: DAY };
+
+const known = new WeakMap<SiteDesign, readonly StoppedWork[]>();
+
+export function stoppedWork(design: SiteDesign): readonly StoppedWork[] {
+  const { baseline, model } = design;
+  const stopped = known.get(design) ?? [
+    ...unplacedReplicas(design),
+    ...stoppedRollouts(baseline.model, model, (change) => ({
+      reason: `the rollouts of ${model.changes[change].name} no longer complete`,
+    })),
+    ...stoppedTrials(design),
+  ];
+  known.set(design, stopped);
+  return stopped;
+}
+
+function unplacedReplicas(design: SiteDesign): StoppedWork[] {
+  const [before, after] = [design.baseline, design].map((each) => {
+    const placements = sampledPlacements(each.model, PLACEMENTS);
+    const meanOf = (instances: readonly number[]): number =>
+      placements.flatMap((hostOf) => instances.filter((instance) => hostOf[instance] < 0)).length /
+      placements.length;
+    return new Map(siteOf(each).groups.map(({ name, instances }) => [name, meanOf(instances)]));
+  });
+  const added = ({ name }: SiteGroup): number => (after.get(name) ?? 0) - (before.get(name) ?? 0);
+  const { groups } = siteOf(design);
+  // In a cluster that is already too full, the placement decides which group goes short.
+  if (groups.reduce((sum, group) => sum + added(group), 0) < 0.5) return [];
+  return groups
+    .filter((group) => added(group) > 0)
+    .map(({ label, workload }) => ({
+      reason: `a ${workload ? "replica" : "VM"} of ${label} cannot be placed`,
+      subject: label,
+    }));
+}
+
+/**
+ * Updates each changed workload and drains its nodes, because real ones get both, whatever the scenario says.
+ */
+function stoppedTrials(design: SiteDesign): StoppedWork[] {
+  const paths = Object.keys(design.patch);
+  const changed = siteOf(design).workloads.filter(({ path }) => {
+    const prefix = pathText(path);
+    return paths.some((each) => each === prefix || each.startsWith(`${prefix}.`));
+  });
+  if (changed.length === 0) return [];
+  const clusters = [...new Set(changed.map(({ cluster }) => cluster))];
+  const horizon = TRIAL.rollout + TRIAL.drain * Math.max(...clusters.map(({ hosts }) => hosts.length));
+  const trials = [
+    ...changed.map(({ name, label }) => ({
+      to: name,
+      first: 1,
+      reason: `a rolling update of ${label} no longer completes`,
+      subject: label,
+    })),
+    ...clusters.map(({ name }) => ({
+      to: name,
+      first: TRIAL.rollout,
+      reason: `the nodes of ${name} can no longer be drained`,
+    })),
+  ];
+  const names = trials.map((_, i) => `trial_${i}_of_advice`);
+  const patch = trials.map(({ to, first }, i) => [
+    `changes.${names[i]}`,
+    { to, first: `${first}s`, every: `${2 * horizon}s` },
+  ]);
+  const [before, after] = [design.baseline, design].map((each) => {
+    const model = each.with(Object.fromEntries(patch))?.model;
+    const changes = model?.changes.map((change) =>
+      names.includes(change.name) ? change : { ...change, first: Infinity, every: Infinity },
+    );
+    return model && changes && { ...model, changes, horizon, warmUp: 0 };
+  });
+  return before && after
+    ? stoppedRollouts(before, after, (change) => trials[names.indexOf(after.changes[change].name)])
+    : [];
+}
+
+function stoppedRollouts(
+  before: Model,
+  after: Model,
+  describe: (change: number) => StoppedWork,
+): StoppedWork[] {
+  if (after.changes.length === 0) return [];
+  const [old, now] = [deliveryOf(before), deliveryOf(after)];
+  return [
+    ...old.rollouts.flatMap((count, change) =>
+      now.rollouts[change] < KEPT_SHARE * count ? describe(change) : [],
+    ),
+    // A drain that is given up skips its host or stops its instances by force, and the rollout goes on.
+    ...(KEPT_SHARE * now.drainsGivenUp > old.drainsGivenUp ? [{ reason: "drains no longer complete" }] : []),
+  ];
+}
+
+interface Delivery {
+  /**
+   * For each change, the rollouts that have ended, but no more than the components that received it allow.
+   */
+  readonly rollouts: readonly number[];
+  readonly drainsGivenUp: number;
+}
+
+const deliveries = new WeakMap<Model, Delivery>();
+
+function deliveryOf(model: Model): Delivery {
+  const cached = deliveries.get(model);
+  if (cached !== undefined) return cached;
+  const [ended, applied] = [model.changes.map(() => 0), model.changes.map(() => 0)];
+  let drainsGivenUp = 0;
+  const counter: EventHandlers = {
+    rolloutEnded: (change) => void ended[change]++,
+    changeApplied: (change) => void applied[change]++,
+    drainGivenUp: () => void drainsGivenUp++,
+  };
+  const quiet = { ...withoutRandomFaults(model), script: [], traces: [] };
+  new Simulation(quiet, { extension: () => ({ listeners: [counter] }) }).run("stopped work", 0);
+  const rollouts = model.changes.map(({ stages }, change) =>
+    Math.min(ended[change], applied[change] / stages.flatMap(({ subjects }) => subjects).length),
+  );
+  const delivery = { rollouts, drainsGivenUp };
+  deliveries.set(model, delivery);
+  return delivery;
+}
