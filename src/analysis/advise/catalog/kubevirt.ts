@@ -43,12 +43,12 @@ export function forEachVm(
 
 /** Returns a new label for the VMs of a group. Their existing labels may also match other VMs. */
 function labelOf({ localName }: SiteGroup): Record<string, string> {
-  return {
-    [`quorate-${localName}`
-      .replace(/[^\w.-]+/g, "-")
-      .slice(0, LABEL_MAX)
-      .replace(/[_.-]+$/, "")]: "member",
-  };
+  const label = `quorate-${localName}`
+    .replace(/[^\w.-]+/g, "-")
+    .slice(0, LABEL_MAX)
+    .replace(/[_.-]+$/, "");
+  // A later import names the group after the value.
+  return { [label]: label.replace(/^quorate[_.-]+/, "") };
 }
 
 function namespacesOf({ vms }: SiteGroup): string[] {

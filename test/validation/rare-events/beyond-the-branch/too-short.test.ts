@@ -57,7 +57,7 @@ test("crowding that only two overlapping failures cause widens the degraded time
 
 test("a second failure that occurs by chance in a branch is not counted twice", async () => {
   // The pilot of this seed has such a failure. Ten double failures take 10 / (0.3 * 0.2 * 5 / 365) years.
-  const { run } = await runModel(modelText("crowded-after-two"), { seed: "4", replications: 2 });
+  const { run } = await runModel(modelText("crowded-after-two"), { seed: "4", replications: 40 });
   expect(Math.abs(warningOf(run).figures.needed / 12_167 - 1)).toBeLessThan(0.25);
 });
 
