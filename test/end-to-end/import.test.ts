@@ -30,11 +30,11 @@ clusters: {metal: {hosts: {control-plane-8x31: {start: 0s, failures: {from: none
 services: {kubernetes-workers: none}
 `;
 
-test("the first import writes two files and ends with the next command to run", async () => {
+test("the first import writes three files and ends with the next command to run", async () => {
   site("a1", "a1", "b1");
   const { code, stdout } = await runImport("-o", "site/mine.yaml");
   expect(code).toBe(0);
-  expect(readdirSync(inFolder("site"))).toEqual(["estate.yaml", "mine.yaml"]);
+  expect(readdirSync(inFolder("site"))).toEqual(["estate-names.json", "estate.yaml", "mine.yaml"]);
   expect(stdout).toContain("a1 is a single point of failure: it holds 2 of 3 quorum members of etcd");
   expect(stdout).toMatch(/\nNext step\n +quorate run site\/mine.yaml\n$/);
   expect((await run("validate", "site/mine.yaml")).code).toBe(0);
