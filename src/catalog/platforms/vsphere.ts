@@ -39,6 +39,10 @@ const RECOVERY: Choices = {
     recovery: {
       detection: DETECTION,
       by: sourced("automatic", CONCEPTS),
+      locksExpire: sourced(
+        true,
+        "vSphere 7.0 GUID-0502B198: a host without datastore heartbeats counts as failed",
+      ),
       restartOnReturn: sourced(
         true,
         "yellow-bricks.com: after a power outage, HA restarts VMs that were not shut down gracefully",

@@ -168,8 +168,9 @@ export class PhaseResolver {
       case "fault":
         return this.reasons.phaseOfFaults(this.reasons.processesOfInstance, instance, REPAIR);
       case "host":
-        if (this.reasons.detectsGhosts[this.state.clusterOf(instance)] === 1) return DETECTION;
-        return this.phaseOfHost(this.reasons.instanceHost[instance]);
+        return this.isBeingDetected(instance)
+          ? DETECTION
+          : this.phaseOfHost(this.reasons.instanceHost[instance]);
       case "stall":
         return REPAIR;
       case "overload":
@@ -181,6 +182,14 @@ export class PhaseResolver {
       default:
         return reason satisfies never;
     }
+  }
+
+  /** Returns whether the platform is about to restart the running but unreachable `instance` elsewhere. */
+  private isBeingDetected(instance: number): boolean {
+    const { reasons } = this;
+    const cluster = this.state.clusterOf(instance);
+    if (reasons.detectsGhosts[cluster] === 1) return true;
+    return reasons.isSuspected[reasons.instanceHost[instance]] === 1 && reasons.isAnyHostServing(cluster);
   }
 
   private phaseOfLostInstance(instance: number): Phase {

@@ -297,6 +297,12 @@ export class ReasonRecorder extends Listener {
     this.reasons.severedBy[this.memberOf(quorum, member)] = isSevered ? this.engine.queue.incident : NONE;
   }
 
+  override heartbeatsAwaited(host: number, isAwaited: boolean): void {
+    if (isAwaited === (this.reasons.isSuspected[host] === 1)) return;
+    this.reasons.isSuspected[host] = isAwaited ? 1 : 0;
+    this.reasons.changes.addAll();
+  }
+
   override ghostsSuspected(cluster: number, isSuspected: boolean): void {
     this.reasons.detectsGhosts[cluster] = isSuspected ? 1 : 0;
     this.reasons.changes.addAll();

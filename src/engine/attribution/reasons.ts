@@ -111,6 +111,8 @@ export class Reasons {
   readonly severedBy: Int32Array;
   /** Holds 1 for each cluster that is detecting the instances on the losing side of a partition. */
   readonly detectsGhosts: Uint8Array;
+  /** Holds 1 for each running host whose missing heartbeats have not timed out yet. */
+  readonly isSuspected: Uint8Array;
   readonly roles: RoleRecords;
   readonly shortfalls: ShortfallCache;
   /** The component index of the VM that backs each nested host, or -1 for a physical host. */
@@ -191,6 +193,7 @@ export class Reasons {
     this.waitsForDisk = arrays.uint8(model.quorums.length);
     this.severedBy = arrays.int32(this.memberPart.length).fill(NONE);
     this.detectsGhosts = arrays.uint8(model.clusters.length);
+    this.isSuspected = arrays.uint8(model.hosts.length);
     this.roles = new RoleRecords(context);
     this.votersOf = model.stores.map((store) => votersAndLinks(model, store).map((part) => parts.of(part)));
     this.shortfalls = new ShortfallCache(context, this.up);

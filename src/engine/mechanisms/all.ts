@@ -43,6 +43,7 @@ import { DisabledHosts } from "./recovery/disabled-hosts.ts";
 import { HostEviction } from "./recovery/host-eviction.ts";
 import { HostHealth } from "./recovery/host-health.ts";
 import { Isolation } from "./recovery/isolation.ts";
+import { LockTakeover } from "./recovery/lock-takeover.ts";
 import { PeerCheck } from "./recovery/peer-check.ts";
 import { Remediation } from "./recovery/remediation.ts";
 import { Restart } from "./recovery/restart.ts";
@@ -94,6 +95,7 @@ export function createMechanisms(context: Context) {
   const selfFencing = new SelfFencing(context);
   const restart = new Restart(context, responders, instances, placement, admission, detection);
   const storageLoss = new StorageLoss(context, placement, restart);
+  const lockTakeover = new LockTakeover(context, { detection, placement, restart });
   const hostEviction = new HostEviction(context, restart);
   const links = new Links(context);
   const volumes = new Volumes(context, links, responders);
@@ -165,6 +167,7 @@ export function createMechanisms(context: Context) {
     selfFencing,
     restart,
     storageLoss,
+    lockTakeover,
     hostEviction,
     links,
     hangingGuests,

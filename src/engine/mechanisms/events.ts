@@ -110,6 +110,8 @@ export class Events extends SiteEvents {
    * length of that stall in seconds, or 0.
    */
   hostSlowed(_host: number, _pause: number): void {}
+  /** The platform begins or ceases to wait for the network and datastore heartbeats of a running host. */
+  heartbeatsAwaited(_host: number, _isAwaited: boolean): void {}
 
   /** All requirements of a domain are about to be met again, as when its power returns. */
   domainSupplied(_domain: number): void {}

@@ -45,6 +45,8 @@ export interface RecoveryPolicy {
    * running.
    */
   readonly agentIsHeartbeat: boolean;
+  /** Whether a host that is cut off from a datastore loses its disk locks, so that it needs no fencing. */
+  readonly locksExpire?: boolean;
   /** The fencing time: from declaring a host dead until that host is known to be powered off, in seconds. */
   readonly fencing: Distribution;
   /**

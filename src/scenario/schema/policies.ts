@@ -70,6 +70,7 @@ export const POLICY_SETTINGS: PolicySettings = {
     ),
     tolerates: lasts("additional delay before an unreachable host is evicted, compared with a dead host"),
     agentIsHeartbeat: does("a host whose agent has failed is treated as unreachable"),
+    locksExpire: does("the instances of a host without network and datastore can restart elsewhere unfenced"),
     fencing: takes("fencing time: from declaring a host dead until it is confirmed to be off"),
     selfFenceAfter: limit(
       "self-fencing timeout of a host that is unreachable or has lost the management plane",

@@ -203,12 +203,16 @@ clusters:
 services: {web: {needs: web}}
 script: [{at: 10d, fail: SWITCH, for: ${minutes}m}]`;
 
-  it.each(["switch-1", "core"])(
-    "guests resume by themselves if %s cuts them off from an NFS or iSCSI array for two minutes",
-    (failed) => {
-      expect(outage(site("needs: core", 2).replace("SWITCH", failed), 5).most).toBe(2 * MINUTE);
-    },
-  );
+  it("guests resume by themselves if the core switch cuts them off from an NFS array for two minutes", () => {
+    expect(outage(site("needs: core", 2).replace("SWITCH", "core"), 5).most).toBe(2 * MINUTE);
+  });
+
+  it("HA restarts guests in the other rack if their switch cuts them off from an NFS array", () => {
+    const { least, most } = outage(site("needs: core", 2).replace("SWITCH", "switch-1"), 5);
+    // HA needs at least 28 s, and the guests boot in 60 s.
+    expect(least).toBeGreaterThan(28 + 60);
+    expect(most).toBeLessThan(2 * MINUTE);
+  });
 
   it("every guest needs a reset if the core switch cuts it off from an NFS or iSCSI array for ten minutes", () => {
     expect(outage(site("needs: core", 10).replace("SWITCH", "core"), 5).least).toBeGreaterThan(11 * MINUTE);
