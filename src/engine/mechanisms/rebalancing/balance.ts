@@ -5,6 +5,7 @@
  */
 import { NONE } from "../../../kernel/none.ts";
 import { type RebalancingPolicy, repairsSoftRules } from "../../../model/policies/rebalancing.ts";
+import { usableHosts } from "../../../model/usable-hosts.ts";
 import { hostsIn, type RuleFilter } from "../../state/free-capacity.ts";
 import { type ClusterState, RUNNING } from "../../state/state.ts";
 import type { Context } from "../context.ts";
@@ -74,6 +75,7 @@ export class Balance {
    */
   readonly minGap: Float64Array;
   private readonly isByClaims: boolean;
+  private readonly usable: ReadonlySet<number>;
   /** The used fraction of memory of the host at each position, if the strategy counts it. */
   private readonly memoryShare: Float64Array | undefined;
   /** The result of the last call of `claimsOn`. */
@@ -89,6 +91,7 @@ export class Balance {
     this.cluster = cluster;
     this.policy = rebalancing;
     this.hosts = Int32Array.from(hosts);
+    this.usable = usableHosts(model, cluster);
     this.loads = new Loads(
       engine.arrays,
       hosts.map((host) => model.hosts[host].cores),
@@ -221,11 +224,13 @@ export class Balance {
   }
 
   /**
-   * Returns whether `host` takes part in rebalancing, which requires that it is accepting instances and is
-   * not a dedicated failover host.
+   * Returns whether `host` takes part in rebalancing, which requires that it can run instances, is accepting
+   * them, and is not a dedicated failover host.
    */
   private takesPart(host: number): boolean {
-    return this.state.isOpen(host) && !this.uses.placement.isReservedForFailover(host);
+    return (
+      this.usable.has(host) && this.state.isOpen(host) && !this.uses.placement.isReservedForFailover(host)
+    );
   }
 
   isMovable(instance: number): boolean {
