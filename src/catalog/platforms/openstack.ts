@@ -136,6 +136,10 @@ export const openstack: Platform = {
     migration: {
       enabled: sourced(true, "nova/doc/source/admin/live-migration-usage.rst"),
       streamBandwidth: sourced("unlimited", `${LIBVIRT} live_migration_bandwidth 0`),
+      diskBandwidth: assumed(
+        "850MB/s",
+        "Nova selects block migration by itself; the rate is fitted to osic/benchmarking_live-migration (2017)",
+      ),
       networkGap: assumed(
         "0s..200ms",
         "as in Kube-OVN, because OVN binds the port to both hosts and a RARP activates it",

@@ -68,6 +68,10 @@ export const proxmox: Platform = {
     migration: {
       enabled: sourced(true, "pve-docs/qm.adoc: online migration"),
       streamBandwidth: sourced("unlimited", `${QEMU_SERVER} migrate_speed 0`),
+      diskBandwidth: assumed(
+        "850MB/s",
+        "pve-ha-manager migrates with with-local-disks; the rate is that of OpenStack, which also uses QEMU",
+      ),
       downtimeTarget: sourced(
         "100ms",
         `${QEMU_SERVER} migrate_downtime 0.1 s, raised until the migration converges`,

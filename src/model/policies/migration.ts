@@ -13,6 +13,11 @@ export interface MigrationPolicy {
   readonly perCluster: number;
   /** The maximum bandwidth of a single migration, in bytes per second. */
   readonly streamBandwidth: number;
+  /**
+   * The maximum rate at which a block migration copies local disks, in bytes per second. It is 0 or unset if
+   * instances with local disks cannot migrate.
+   */
+  readonly diskBandwidth?: number;
   /** The target length of the guest's pause at switchover, in seconds. */
   readonly downtimeTarget: number;
   /**
@@ -29,7 +34,7 @@ export interface MigrationPolicy {
    * converges (vSphere), throttle it in steps (QEMU), continue until the timeout, or abort.
    */
   readonly whenNotConverging: "slow-guest" | "throttle" | "go-on" | "abort";
-  /** The migration timeout per byte of guest memory, in seconds, or Infinity for no timeout. */
+  /** The migration timeout per byte of memory and copied disk, in seconds, or Infinity for no timeout. */
   readonly timeoutPerByte: number;
   /** The minimum memory size used to compute the timeout, in bytes. */
   readonly timeoutLeastMemory: number;

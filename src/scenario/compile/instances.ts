@@ -151,7 +151,8 @@ function makeGroup(
     ...place,
     ...timeoutOf(scope, spec),
     disk,
-    migratable: !isInHost && spec.migration !== "none",
+    migratable:
+      (!isInHost || (cluster.policies.migration.diskBandwidth ?? 0) > 0) && spec.migration !== "none",
     restartsElsewhere: place.storage !== "local",
     eviction: spec.eviction ?? cluster.eviction,
     numaBound: pinned || hugePages,

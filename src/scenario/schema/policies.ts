@@ -198,6 +198,11 @@ export const POLICY_SETTINGS: PolicySettings = {
     perNetwork: policy(count(), 1000, "maximum concurrent migrations on one host's network"),
     perCluster: policy(count(), 1000, "maximum concurrent migrations in the cluster"),
     streamBandwidth: policy(unlimited, "unlimited", "maximum bandwidth per migration"),
+    diskBandwidth: policy(
+      quantity("bandwidth"),
+      "0B/s",
+      "rate at which a block migration copies local disks",
+    ),
     downtimeTarget: lasts("target pause at switchover"),
     switchoverLimit: limit(
       "switchover pause at which a migration fails and the instance stays on the source host",

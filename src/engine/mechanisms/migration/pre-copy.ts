@@ -3,7 +3,7 @@
  * virtual machines", NSDI 2005). Round 0 sends all memory. Each later round sends what was dirtied during the
  * previous one, at most the writable working set. Once the remainder can be sent within the downtime target,
  * the guest is paused and the remainder is sent. Times count from the first byte, and migration.ts handles
- * the setup before it.
+ * the setup before it. A block migration first copies the local disks, while the guest runs.
  *
  * If the rounds do not converge, the platform's policy slows the guest, aborts, or continues until a timeout.
  * At the timeout it aborts, pauses the guest to send the remainder, or switches to post-copy, in which the
@@ -34,6 +34,8 @@ const PAUSED = 2;
 const HANDING_OVER = 3;
 /** The post-copy stage, in which the guest runs on the target and fetches its remaining memory. */
 const FETCHING = 4;
+/** The first stage of a block migration, in which the local disks are copied. */
+const MIRRORING = 5;
 
 /**
  * A pre-copy round counts as making no progress if its size exceeds this fraction of the previous round's
@@ -165,15 +167,28 @@ export class PreCopy {
     this.instance[copy] = instance;
     const { now } = this.context.engine.queue;
     const { memory } = this.groupOf(copy);
-    const { streamBandwidth, timeoutPerByte, timeoutLeastMemory } = this.policyOf(copy);
-    const counted = Math.max(memory, timeoutLeastMemory);
-    this.stage[copy] = COPYING;
+    const disk = localBytes(this.groupOf(copy));
+    const policy = this.policyOf(copy);
+    const { streamBandwidth, timeoutPerByte, timeoutLeastMemory, timeoutAction } = policy;
+    const counted = Math.max(memory, timeoutLeastMemory) + disk;
+    this.stage[copy] = disk > 0 ? MIRRORING : COPYING;
     this.rounds[copy] = 1;
     this.timeout[copy] = counted > 0 ? now + timeoutPerByte * counted : Infinity;
     this.slowed[copy] = 0;
     this.throttle[copy] = 0;
     this.dirtyRounds[copy] = 0;
-    this.transfers.begin(copy, source, target, streamBandwidth, memory, this.timeout[copy]);
+    // The guest cannot switch over without its disks, so only an abort interrupts their copy.
+    const diskDeadline = timeoutAction === "abort" ? this.timeout[copy] : Infinity;
+    if (disk > 0) this.transfers.begin(copy, source, target, diskRate(policy), disk, diskDeadline);
+    else this.transfers.begin(copy, source, target, streamBandwidth, memory, this.timeout[copy]);
+  }
+
+  private disksSent(copy: number): void {
+    this.journal.changing(copy);
+    this.stage[copy] = COPYING;
+    this.timeout[copy] = Math.max(this.timeout[copy], this.context.engine.queue.now);
+    this.transfers.limitTo(copy, unlimitedIfZero(this.policyOf(copy).streamBandwidth));
+    this.transfers.send(copy, this.groupOf(copy).memory, this.timeout[copy]);
   }
 
   /** Stops the memory copy of an instance whose migration has failed, without notifying the listener. */
@@ -189,7 +204,7 @@ export class PreCopy {
     return this.rounds[copy] + this.transfers.repeated[copy];
   }
 
-  /** Returns the number of bytes of memory sent in the current or just-ended live migration of `instance`. */
+  /** Returns the number of bytes sent in the current or just-ended live migration of `instance`. */
   transferredBy(instance: number): number {
     return this.transfers.sent[this.copyOf[instance]];
   }
@@ -207,13 +222,14 @@ export class PreCopy {
   }
 
   /**
-   * Returns the time in seconds to copy the memory of `instance` over otherwise idle links, including the
-   * final pause.
+   * Returns the time in seconds to copy the disks and memory of `instance` over otherwise idle links,
+   * including the final pause.
    */
   expectedSeconds(instance: number, source: number, target: number): number {
     const group = this.context.state.groupOf(instance);
-    const { streamBandwidth } = this.context.model.clusters[group.cluster].migration;
-    return secondsAt(this.transfers.rateAlone(source, target, streamBandwidth), group);
+    const { migration } = this.context.model.clusters[group.cluster];
+    const rate = this.transfers.rateAlone(source, target, migration.streamBandwidth);
+    return localBytes(group) / Math.min(rate, diskRate(migration)) + secondsAt(rate, group);
   }
 
   /** Returns a lower bound on `expectedSeconds` for any instance and pair of hosts in `cluster`. */
@@ -243,6 +259,7 @@ export class PreCopy {
     if (stage === HANDING_OVER) this.runAtTarget(copy);
     else if (stage === FETCHING) this.end(copy, COMPLETED);
     else if (stage === PAUSED) this.end(copy, isSent ? COMPLETED : SWITCHOVER_TOO_LONG);
+    else if (isSent && stage === MIRRORING) this.disksSent(copy);
     else if (isSent) this.roundSent(copy);
     else this.handleTimeout(copy);
   }
@@ -399,6 +416,15 @@ export class PreCopy {
  */
 function secondsAt(rate: number, { memory, dirtyRate }: InstanceGroup): number {
   return memory / (rate - Math.min(dirtyRate, SLOWED * rate));
+}
+
+/** Returns the size of the disks that a migration must copy. */
+function localBytes({ storage, disk }: InstanceGroup): number {
+  return storage === "local" || storage === "ephemeral" ? disk : 0;
+}
+
+function diskRate({ diskBandwidth = 0, streamBandwidth }: MigrationPolicy): number {
+  return Math.min(unlimitedIfZero(diskBandwidth), unlimitedIfZero(streamBandwidth));
 }
 
 /** Returns an upper bound on the concurrent migrations in a cluster, given that each occupies two hosts. */

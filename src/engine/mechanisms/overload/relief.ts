@@ -155,7 +155,7 @@ export class Relief {
     for (let instance = state.firstOn[source]; instance !== NONE; instance = state.nextOn[instance]) {
       const { migratable, restartsElsewhere } = state.groupOf(instance);
       if (state.phase[instance] !== RUNNING || this.deps.migrations.isMigrating(instance)) continue;
-      if (isLive !== (migratable && canMigrate) || !restartsElsewhere) continue;
+      if (isLive !== (migratable && canMigrate) || !(isLive || restartsElsewhere)) continue;
       for (const target of byLoad) {
         if (this.loadOf(target) >= lowest) break;
         if (!this.accepts(target, instance, source, isLive)) continue;
