@@ -32,6 +32,7 @@ function partitionConsequences({ parts }: Context, partitions: Partitions): Even
       if (isDomain || part < parts.firstInstance) wake();
       else if (part < parts.firstDomain) wakeIfPartitioned();
     },
+    impairmentsChanged: wake,
     effectBegan: wake,
     effectEnded: wake,
     hostLost: wake,

@@ -56,6 +56,8 @@ export interface Domain {
   readonly effect: Effect;
   /** For a link, the two locations that it joins. They are cut off while all their links are down. */
   readonly between?: readonly [number, number];
+  /** For a link whose failures only slow it, the fraction of its bandwidth that remains. */
+  readonly slowsTo?: number;
   /**
    * The time that the domain takes to start once its requirements are met again, in seconds. By default, it
    * starts instantly.

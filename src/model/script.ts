@@ -33,6 +33,8 @@ export interface Impairment {
   readonly domains: readonly number[];
   /** The duration of the impairment, in seconds. */
   readonly duration: number;
+  /** For a slowdown, the fraction of the bandwidth that remains. */
+  readonly slowsTo?: number;
   /**
    * The dependencies along which this scripted fault, such as a partition or slowdown, can spread to hosts
    * and other failure domains.

@@ -126,6 +126,10 @@ const VSAN_STORE: PlatformDatastore = {
   need: majority,
   stretch: VSAN_STRETCH,
   recovery: {
+    locksExpire: sourced(
+      true,
+      "VSAN.AutoTerminateGhostVm stops the VMs of a site that has lost the datastore",
+    ),
     deadAfter: sourced(
       "15s",
       `${RESTARTING}: 15 s without heartbeat datastores, which vSAN does not provide (${VSAN})`,

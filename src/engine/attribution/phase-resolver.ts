@@ -7,6 +7,7 @@
 import { NONE } from "../../kernel/none.ts";
 import type { Model } from "../../model/model.ts";
 import type { Parts } from "../../model/parts.ts";
+import { stopsGhosts } from "../../model/policies/recovery.ts";
 import type { ClusterState } from "../state/state.ts";
 import type { Members } from "./members.ts";
 import {
@@ -168,9 +169,7 @@ export class PhaseResolver {
       case "fault":
         return this.reasons.phaseOfFaults(this.reasons.processesOfInstance, instance, REPAIR);
       case "host":
-        return this.isBeingDetected(instance)
-          ? DETECTION
-          : this.phaseOfHost(this.reasons.instanceHost[instance]);
+        return this.phaseOfUnreachable(instance);
       case "stall":
         return REPAIR;
       case "overload":
@@ -184,12 +183,16 @@ export class PhaseResolver {
     }
   }
 
-  /** Returns whether the platform is about to restart the running but unreachable `instance` elsewhere. */
-  private isBeingDetected(instance: number): boolean {
+  /** Returns the phase of a running instance whose host cannot be reached. */
+  private phaseOfUnreachable(instance: number): Phase {
     const { reasons } = this;
     const cluster = this.state.clusterOf(instance);
-    if (reasons.detectsGhosts[cluster] === 1) return true;
-    return reasons.isSuspected[reasons.instanceHost[instance]] === 1 && reasons.isAnyHostServing(cluster);
+    const host = reasons.instanceHost[instance];
+    if (reasons.detectsGhosts[cluster] === 1)
+      return stopsGhosts(this.model.clusters[cluster].recovery) ? DETECTION : OPERATOR;
+    return reasons.isSuspected[host] === 1 && reasons.isAnyHostServing(cluster)
+      ? DETECTION
+      : this.phaseOfHost(host);
   }
 
   private phaseOfLostInstance(instance: number): Phase {

@@ -140,7 +140,16 @@ export function createMechanisms(context: Context) {
     restart,
   });
   const partitions = hasSites(context.model)
-    ? new Partitions(context, { dependencies, quorums, volumes, responders, instances, detection, restart })
+    ? new Partitions(context, {
+        dependencies,
+        impairments,
+        quorums,
+        volumes,
+        responders,
+        instances,
+        detection,
+        restart,
+      })
     : undefined;
   const data =
     context.model.data && new DataServices(context, { isUp, services, partitions, responders }, volumes);

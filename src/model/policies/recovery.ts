@@ -169,3 +169,8 @@ export interface RecoveryPolicy {
   /** Whether instances that were restarted elsewhere migrate back when their host returns. */
   readonly returnsHome: boolean;
 }
+
+/** Returns whether the platform itself stops the instances on the losing side of a partition, unfenced. */
+export function stopsGhosts({ whenSilent, locksExpire, by }: RecoveryPolicy): boolean {
+  return whenSilent === "leave" && (locksExpire === true || by === "automatic");
+}

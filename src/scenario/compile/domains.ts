@@ -105,7 +105,11 @@ function declare(compilation: Compilation, name: string, spec: DomainSpec): Decl
     domainSpecs.push(spec);
     const starts = mean(start) > 0 && { start };
     const place = KINDS[level].isPlace && { isPlace: true as const };
-    const link = pairs && { between: pairs[Math.floor(member.index / (count ?? 1))] };
+    const { slow } = effectOf(spec);
+    const link = pairs && {
+      between: pairs[Math.floor(member.index / (count ?? 1))],
+      ...(slow && { slowsTo: slow.network }),
+    };
     const index =
       domains.push({ name: member.name, level, ...place, effect, ...link, ...starts, requirements: [] }) - 1;
     names.add("domain", member.name, [index]);

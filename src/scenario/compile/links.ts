@@ -71,6 +71,7 @@ export function linkRequirements(
     const links = [...domains.keys()].filter((link) =>
       [home, there].every((end) => domains[link].between?.includes(end)),
     );
-    return links.length === 0 ? [] : [{ effect, need: 1, domains: links }];
+    const canBeCut = links.length > 0 && links.every((link) => domains[link].slowsTo === undefined);
+    return !canBeCut ? [] : [{ effect, need: 1, domains: links }];
   });
 }

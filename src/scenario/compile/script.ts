@@ -93,6 +93,7 @@ export function compileScript(compilation: Compilation): ScriptedEvent[] {
     const impairment = effects.impaired.length > 0 && {
       domains: effects.impaired,
       duration,
+      ...(effect?.slow && { slowsTo: effect.slow.network }),
       paths: pathsOf(effects, effect, indices("host"), addProcess),
     };
     return [

@@ -96,12 +96,22 @@ export class Impairments implements Mechanism {
     this.update();
   }
 
+  /** Returns the fraction of its bandwidth that scripted slowdowns leave to `domain`. */
+  speedOf(domain: number): number {
+    let speed = 1;
+    for (const tracked of this.tracked.values())
+      if (tracked.end[0] > 0 && impairedDomains(tracked).has(domain))
+        speed = Math.min(speed, tracked.slowsTo ?? 1);
+    return speed;
+  }
+
   /**
    * Recomputes which hosts and dependencies are affected by the scripted partitions, slowdowns and similar
    * faults that are in progress. The result depends on which failure domains are up.
    */
   update(): void {
     if (this.underWay[0] === 0) return;
+    this.context.events.impairmentsChanged();
     this.isStale = true;
     if (this.isUpdating) return;
     this.isUpdating = true;
@@ -125,6 +135,7 @@ export class Impairments implements Mechanism {
     states.fill(MET);
     end[0] = 0;
     this.underWay[0]--;
+    this.context.events.impairmentsChanged();
     this.update();
   }
 

@@ -9,6 +9,8 @@ export class SiteEvents extends KubernetesEvents {
   memberSevered(_quorum: number, _member: number, _isSevered: boolean): void {}
   /** The platform has begun or ceased to detect the instances of `cluster` that a partition left behind. */
   ghostsSuspected(_cluster: number, _isSuspected: boolean): void {}
+  /** A scripted impairment may have reached or left a domain, such as a link. */
+  impairmentsChanged(): void {}
   /** A stretched datastore continues in the domain `site` alone, or in all its sites if that is -1. */
   storageContinues(_store: number, _site: number): void {}
   /** No side of a datastore has both a majority of the votes and current data, so it stops. */

@@ -2,14 +2,17 @@
  * Stops the instances that still run on the losing side of a partition, where they have no storage, so that
  * the platform restarts them on the winning side. vSAN does this itself (VSAN.AutoTerminateGhostVm), and
  * vSphere HA takes over the locks of such VMs on an array. A platform that fences an unreachable host needs
- * none of this. If the platform gives up on the host without fencing it, responders move the instances.
+ * none of this. Where nothing fences, as on OpenStack without Masakari, or where the platform gives up on the
+ * host, the instances keep running until responders arrive to move them.
  */
 import { sample } from "../../../kernel/distributions.ts";
+import { stopsGhosts } from "../../../model/policies/recovery.ts";
 import { HOST_UP, STARTING } from "../../state/state.ts";
 import type { Context } from "../context.ts";
 import type { Instances } from "../instances.ts";
 import type { Detection } from "../recovery/detection.ts";
 import type { Restart } from "../recovery/restart.ts";
+import type { Responders } from "../responders.ts";
 import type { Arbiter } from "./arbiter.ts";
 import type { SiteMap } from "./site-map.ts";
 
@@ -17,6 +20,7 @@ export interface GhostDependencies {
   readonly instances: Instances;
   readonly detection: Detection;
   readonly restart: Restart;
+  readonly responders: Responders;
 }
 
 export class Ghosts {
@@ -45,8 +49,11 @@ export class Ghosts {
     this.isAbandoned = engine.arrays.uint8(model.hosts.length);
     this.timer = engine.timers.block(model.clusters.length, (cluster) => {
       context.events.ghostsSuspected(cluster, false);
-      for (const host of model.clusters[cluster].hosts)
-        if (this.stopGhostsOn(host)) deps.detection.awaitPreparation(host);
+      for (const host of model.clusters[cluster].hosts) {
+        if (!this.stopGhostsOn(host)) continue;
+        if (this.isAbandoned[host] === 1) deps.restart.verdictWithheld(host);
+        else deps.detection.awaitPreparation(host);
+      }
     });
   }
 
@@ -59,21 +66,23 @@ export class Ghosts {
     this.isAbandoned[host] = 0;
   }
 
-  /** Runs the detection timer of `cluster` while it has instances to stop. */
+  /** Runs the timer of `cluster` while it has instances to stop. */
   update(cluster: number): void {
     const { model, engine, events } = this.context;
     const { queue, streams } = engine;
     const { hosts, recovery, kubernetes } = model.clusters[cluster];
     if (kubernetes !== undefined) return;
-    for (const host of hosts)
-      if (this.isAbandoned[host] === 1 && this.stopGhostsOn(host)) this.deps.restart.verdictWithheld(host);
-    if (recovery.whenSilent !== "leave") return;
     const timer = this.timer + cluster;
     const hasGhosts = hosts.some((host) => this.ghostsOn(host).length > 0);
     if (hasGhosts === queue.isPending(timer)) return;
-    if (hasGhosts)
-      queue.schedule(timer, queue.now + sample(recovery.deadAfter, streams, this.streams[cluster]));
-    else queue.cancel(timer);
+    if (hasGhosts) {
+      const isNoticed = recovery.whenSilent !== "leave";
+      const at = queue.now + (isNoticed ? 0 : sample(recovery.deadAfter, streams, this.streams[cluster]));
+      queue.schedule(
+        timer,
+        stopsGhosts(recovery) ? at : this.deps.responders.taskFrom(cluster, queue.incident, at),
+      );
+    } else queue.cancel(timer);
     events.ghostsSuspected(cluster, queue.isPending(timer));
   }
 
@@ -89,6 +98,9 @@ export class Ghosts {
   private ghostsOn(host: number): readonly number[] {
     const { state } = this.context;
     if (state.hostPhase[host] !== HOST_UP || !state.isCutOff(host)) return [];
+    const { recovery } = state.model.clusters[state.model.hosts[host].cluster];
+    const isForResponders = recovery.whenSilent === "leave" && recovery.by === "operator";
+    if (this.isAbandoned[host] === 0 && !stopsGhosts(recovery) && !isForResponders) return [];
     const isSevered = this.map.isSevered[host] === 1;
     return state.instancesOn(host).filter((instance) => {
       const { storage, store, restartsElsewhere } = state.groupOf(instance);

@@ -3,6 +3,8 @@
  * which makes the lost array stale until it has caught up. Responders can force a current array without a
  * majority into service. If every current array is destroyed, the volumes are restored from backup.
  */
+
+import { BitSet } from "../../../kernel/bit-set.ts";
 import { type Distribution, sample } from "../../../kernel/distributions.ts";
 import { NONE } from "../../../kernel/none.ts";
 import type { MirroredDatastore } from "../../../model/datastores.ts";
@@ -39,6 +41,8 @@ export class Mirrors {
   private readonly present: Int32Array;
   /** For each datastore, 1 while it has the votes and the data to serve, even if its I/O is paused. */
   private readonly isUp: Uint8Array;
+  /** The instances whose writes wait for a slow link. */
+  private readonly held: BitSet;
 
   constructor(context: Context, responders: Responders, listener: MirrorListener) {
     this.context = context;
@@ -58,6 +62,7 @@ export class Mirrors {
     this.streams = Int32Array.from(model.stores, ({ name }) => engine.stream(`${name}|mirror`));
     this.current = engine.arrays.int32(length);
     this.present = engine.arrays.int32(length);
+    this.held = new BitSet(model.instances.length, (words) => engine.arrays.int32(words));
     this.isUp = engine.arrays.uint8(length).fill(1);
     for (const store of this.stores) this.current[store] = this.present[store] = this.allSidesOf(store);
   }
@@ -77,6 +82,18 @@ export class Mirrors {
       isResyncing: () => this.current[store] !== this.allSidesOf(store),
       apply: (verdict) => this.apply(store, verdict),
     };
+  }
+
+  /** Stalls exactly those volumes of `store` for whose guest and present arrays `isCrossing` is true. */
+  hold(store: number, isCrossing: (parts: readonly number[]) => boolean): void {
+    const { firstDomain, firstInstance } = this.context.parts;
+    const arrays = this.mirror(store)
+      .arrays.filter((_, side) => (this.present[store] & (1 << side)) !== 0)
+      .map((array) => firstDomain + array);
+    for (const instance of this.instancesOf[store]) {
+      this.held.set(instance, isCrossing([firstInstance + instance, ...arrays]));
+      this.reportVolume(store, instance);
+    }
   }
 
   arrayDestroyed(domain: number): void {
@@ -148,17 +165,27 @@ export class Mirrors {
   }
 
   private report(store: number, hasStopped: boolean): void {
-    const { state, engine, events } = this.context;
-    const isDown = this.isUp[store] === 0 || engine.queue.isPending(this.timerOf(store, RESUME)) ? 1 : 0;
+    const { state, events } = this.context;
     const instances = this.instancesOf[store];
-    if (!hasStopped && state.volumeDown[instances[0]] === isDown) return;
+    const isReported = (state.volumeDown[instances[0]] === 1) === this.isStopped(store);
+    if (!hasStopped && isReported && !this.held.has(instances[0])) return;
     for (const instance of instances) {
       if (hasStopped) events.volumeDown(instance);
-      if (state.volumeDown[instance] === isDown) continue;
-      state.conditionJournal.changing(instance);
-      state.volumeDown[instance] = isDown;
-      events.volumeChanged(instance);
+      this.reportVolume(store, instance);
     }
+  }
+
+  private reportVolume(store: number, instance: number): void {
+    const { state, events } = this.context;
+    const isDown = this.isStopped(store) || this.held.has(instance) ? 1 : 0;
+    if (state.volumeDown[instance] === isDown) return;
+    state.conditionJournal.changing(instance);
+    state.volumeDown[instance] = isDown;
+    events.volumeChanged(instance);
+  }
+
+  private isStopped(store: number): boolean {
+    return this.isUp[store] === 0 || this.context.engine.queue.isPending(this.timerOf(store, RESUME));
   }
 
   private timerOf(store: number, kind: number): number {

@@ -7,8 +7,8 @@
 import { outermostFirst } from "../../../model/nesting.ts";
 import type { Context, Mechanism } from "../context.ts";
 import type { Dependencies } from "../failures/dependencies.ts";
+import type { Impairments } from "../failures/impairments.ts";
 import type { QuorumGroups } from "../quorum.ts";
-import type { Responders } from "../responders.ts";
 import type { Volumes } from "../storage/volumes.ts";
 import { Arbiter, arbiterState } from "./arbiter.ts";
 import { type GhostDependencies, Ghosts } from "./ghosts.ts";
@@ -16,12 +16,13 @@ import { HostCopies } from "./host-copies.ts";
 import { Mirrors } from "./mirrors.ts";
 import { SideRanking } from "./side-ranking.ts";
 import { EVERYWHERE, SiteMap } from "./site-map.ts";
+import { SlowLinks } from "./slow-links.ts";
 
 export interface PartitionDependencies extends GhostDependencies {
   readonly dependencies: Dependencies;
+  readonly impairments: Impairments;
   readonly quorums: QuorumGroups;
   readonly volumes: Volumes;
-  readonly responders: Responders;
 }
 
 export class Partitions implements Mechanism {
@@ -32,6 +33,7 @@ export class Partitions implements Mechanism {
   readonly sideOfQuorum: Int32Array;
   private readonly context: Context;
   private readonly deps: PartitionDependencies;
+  private readonly slowLinks: SlowLinks;
   private readonly ranking: SideRanking;
   private readonly arbiters = new Map<number, Arbiter>();
   private readonly arbitersOf: readonly (readonly Arbiter[])[];
@@ -44,7 +46,7 @@ export class Partitions implements Mechanism {
     this.deps = deps;
     const { model, engine } = context;
     const { arbiters } = this;
-    const map = new SiteMap(context, deps.dependencies);
+    const map = new SiteMap(context, deps.dependencies, deps.impairments);
     this.map = map;
     this.timer = engine.timers.block(1, () => this.resolve());
     this.mirrors = new Mirrors(context, deps.responders, {
@@ -67,6 +69,7 @@ export class Partitions implements Mechanism {
     this.arbitersOf = model.clusters.map((_, cluster) =>
       [...arbiters.values()].filter(({ store }) => model.stores[store].cluster === cluster),
     );
+    this.slowLinks = new SlowLinks(context, map, deps, this.mirrors);
     this.ranking = new SideRanking(context, map, deps.quorums);
     this.ghosts = new Ghosts(context, map, arbiters, deps);
     this.clusters = outermostFirst(model);
@@ -101,6 +104,7 @@ export class Partitions implements Mechanism {
       this.sideOfQuorum[group] = side;
       this.deps.quorums.confine(group, (part) => this.map.isOn(side, part));
     }
+    this.slowLinks.update();
     this.context.events.sidesChosen();
   }
 

@@ -8,17 +8,25 @@ import { linkedSites, siteAround, siteOfDomain } from "../../../model/sites.ts";
 import { HOST_UP, RUNNING } from "../../state/state.ts";
 import type { Context } from "../context.ts";
 import type { Dependencies } from "../failures/dependencies.ts";
+import type { Impairments } from "../failures/impairments.ts";
 
 /** The only side while no two sites are cut off from each other. */
 export const EVERYWHERE = -1;
 
 const WHOLE: readonly number[] = [EVERYWHERE];
 
+/** Two sites, as a mask, and the fraction of the normal bandwidth that remains between them. */
+interface SlowPair {
+  readonly sites: number;
+  readonly speed: number;
+}
+
 export class SiteMap {
   /** For each host, 1 while it is on another side than the one on which its cluster continues. */
   readonly isSevered: Uint8Array;
   private readonly context: Context;
   private readonly dependencies: Dependencies;
+  private readonly impairments: Impairments;
   private readonly ofHost: Int32Array;
   private readonly ofDomain: Int32Array;
   /** For each link, the positions of its two sites and all links between them. */
@@ -26,7 +34,8 @@ export class SiteMap {
   /** For each site, the sites from which it is cut off. */
   private readonly cutFrom: Int32Array;
 
-  constructor(context: Context, dependencies: Dependencies) {
+  constructor(context: Context, dependencies: Dependencies, impairments: Impairments) {
+    this.impairments = impairments;
     this.context = context;
     this.dependencies = dependencies;
     const { domains, hosts } = context.model;
@@ -58,9 +67,28 @@ export class SiteMap {
     const pair = this.pairs.get(domain);
     if (pair === undefined) return;
     const [a, b] = pair.ends;
-    const isCut = !pair.links.some((link) => this.dependencies.isUp(link));
+    const isCut = this.speedOf(pair.links) === 0;
     this.cutFrom[a] = isCut ? this.cutFrom[a] | (1 << b) : this.cutFrom[a] & ~(1 << b);
     this.cutFrom[b] = isCut ? this.cutFrom[b] | (1 << a) : this.cutFrom[b] & ~(1 << a);
+  }
+
+  slowPairs(): SlowPair[] {
+    const found: SlowPair[] = [];
+    for (const { ends, links } of this.pairs.values()) {
+      const speed = this.speedOf(links);
+      if (speed > 0 && speed < 1) found.push({ sites: (1 << ends[0]) | (1 << ends[1]), speed });
+    }
+    return found;
+  }
+
+  /** Returns the remaining fraction of the bandwidth of the fastest of the parallel `links`. */
+  private speedOf(links: readonly number[]): number {
+    let fastest = 0;
+    for (const link of links) {
+      const own = this.dependencies.isUp(link) ? 1 : (this.context.model.domains[link].slowsTo ?? 0);
+      fastest = Math.max(fastest, Math.min(own, this.impairments.speedOf(link)));
+    }
+    return fastest;
   }
 
   /** Returns the sides of the partition: each largest set of sites that can all reach each other. */

@@ -10,6 +10,7 @@
 import { mean, sample } from "../../../kernel/distributions.ts";
 import { NONE } from "../../../kernel/none.ts";
 import type { ReplicatedDatastore } from "../../../model/datastores.ts";
+import { hasSites } from "../../../model/sites.ts";
 import { HOST_IN_MAINTENANCE } from "../../state/state.ts";
 import type { Context } from "../context.ts";
 import type { Responders } from "../responders.ts";
@@ -31,7 +32,7 @@ export interface GrayHostEffects {
 }
 
 export class GrayHosts {
-  /** For each data set, 1 while a flapping or slow host holds up its I/O. */
+  /** For each data set, 1 while a flapping or slow host, or a slow link, holds up its I/O. */
   readonly isHeld: Uint8Array;
   /** For each host, 1 while it is removed from its datastore. */
   readonly isRemoved: Uint8Array;
@@ -48,6 +49,7 @@ export class GrayHosts {
   private readonly isConnected: Uint8Array;
   /** For each host, 1 while it is connected but too slow for its writes. */
   private readonly isSlow: Uint8Array;
+  private readonly isHeldByLink: Uint8Array;
   private readonly isHolding: Uint8Array;
   /** For each host, the length of its latest series of closely spaced connection losses. */
   private readonly losses: Int32Array;
@@ -74,6 +76,7 @@ export class GrayHosts {
       hosts === 0 ? NONE : engine.stream(`${name}|storage host removal`),
     );
     this.isHeld = arrays.uint8(replicas.sets.count);
+    this.isHeldByLink = arrays.uint8(hasSites(model) ? replicas.sets.count : 0);
     this.isRemoved = arrays.uint8(model.hosts.length);
     this.isConnected = arrays.uint8(hosts);
     this.isConnected.set(replicas.isReachable.subarray(0, hosts));
@@ -117,17 +120,23 @@ export class GrayHosts {
     else if (wasSlow && !isSlow) this.release(host);
     else if (isSlow && !wasSlow) {
       // All hosts stall on the same schedule, so that the slowest replica alone determines a volume's stalls.
-      const period = periodOf(store);
+      const period = stallPeriod(store);
       queue.schedule(this.holdTimer + host, Math.max(queue.now, Math.ceil(queue.now / period) * period));
       this.context.events.storageHostChanged(host, "slow");
       this.alert(host, store);
     }
   }
 
+  /** Begins or ends a stall of the data set `set` that a slow link between sites causes. */
+  holdByLink(set: number, isHeld: boolean): void {
+    this.isHeldByLink[set] = isHeld ? 1 : 0;
+    if (this.updateHold(set)) this.effects.holdChanged(set);
+  }
+
   /** Recomputes whether a host holds up the data set `set`, and returns whether that has changed. */
   updateHold(set: number): boolean {
     const { sets, state, hostOf } = this.replicas;
-    let isHeld = 0;
+    let isHeld = this.isHeldByLink[set] ?? 0;
     for (let replica = sets.firstReplica[set]; replica < sets.firstWitness[set]; replica++) {
       if (state[replica] === CURRENT || state[replica] === STALE) isHeld |= this.isHolding[hostOf[replica]];
     }
@@ -162,7 +171,7 @@ export class GrayHosts {
     const store = this.storeOf[host] as ReplicatedDatastore;
     const begins = this.isHolding[host] === 0;
     if (begins) {
-      const period = periodOf(store);
+      const period = stallPeriod(store);
       this.nextStallAt[host] = queue.now + period;
       queue.schedule(this.holdTimer + host, queue.now + period * (1 - this.speedOf(host) / store.writeLoad));
     } else if (this.isSlow[host] === 1) queue.schedule(this.holdTimer + host, this.nextStallAt[host]);
@@ -260,6 +269,6 @@ export class GrayHosts {
  * Returns the period of the stalls that a slow host causes, in seconds. The host answers just before the
  * datastore would give up on it, so the period is the datastore's mean timeout for a replica.
  */
-function periodOf({ pause }: ReplicatedDatastore): number {
+export function stallPeriod({ pause }: Pick<ReplicatedDatastore, "pause">): number {
   return Math.max(MIN_PERIOD, mean(pause));
 }

@@ -1,0 +1,118 @@
+/**
+ * Stalls the synchronous writes that cross a slow link between sites. As with a slow host (gray-hosts.ts),
+ * the volumes stall for the share of each period by which the link falls short of their write load.
+ */
+
+import { fixed } from "../../../kernel/distributions.ts";
+import { NONE } from "../../../kernel/none.ts";
+import type { Context } from "../context.ts";
+import type { Dependencies } from "../failures/dependencies.ts";
+import { stallPeriod } from "../storage/gray-hosts.ts";
+import { CURRENT, STALE } from "../storage/replicas.ts";
+import type { Volumes } from "../storage/volumes.ts";
+import type { Mirrors } from "./mirrors.ts";
+import type { SiteMap } from "./site-map.ts";
+
+/**
+ * The share of a link that writes need, if the datastore has none of its own (assumed as for vSAN and Ceph).
+ */
+const WRITE_LOAD = 0.05;
+
+export class SlowLinks {
+  private readonly context: Context;
+  private readonly map: SiteMap;
+  private readonly volumes: Volumes;
+  private readonly dependencies: Dependencies;
+  private readonly mirrors: Mirrors;
+  /**
+   * For each datastore, and last for the arrays that hosts need, the timer of the next beginning or end of a
+   * stall.
+   */
+  private readonly timer: number;
+  /** For each datastore, the time at which its current period began, in seconds, or -1 if no link is slow. */
+  private readonly periodFrom: Float64Array;
+  /** For each host, 1 while it waits for an array in another site. */
+  private readonly isStalled: Uint8Array;
+
+  constructor(
+    context: Context,
+    map: SiteMap,
+    { volumes, dependencies }: { volumes: Volumes; dependencies: Dependencies },
+    mirrors: Mirrors,
+  ) {
+    this.context = context;
+    this.map = map;
+    this.volumes = volumes;
+    this.dependencies = dependencies;
+    this.mirrors = mirrors;
+    const { model, engine } = context;
+    this.timer = engine.timers.block(model.stores.length + 1, (store) => this.stall(store));
+    this.periodFrom = engine.arrays.float64(model.stores.length + 1).fill(NONE);
+    this.isStalled = engine.arrays.uint8(model.hosts.length);
+  }
+
+  /** Starts or stops the stalls of all datastores, because the speed of a link may have changed. */
+  update(): void {
+    const { queue } = this.context.engine;
+    const isAnySlow = this.map.slowPairs().length > 0;
+    for (let store = 0; store < this.periodFrom.length; store++)
+      if (isAnySlow !== queue.isPending(this.timer + store)) this.stall(store);
+  }
+
+  private stall(store: number): void {
+    const { model, engine } = this.context;
+    const { queue } = engine;
+    const datastore = model.stores.at(store);
+    if (datastore?.kind === "external" || (datastore?.kind === "replicated" && datastore.replication)) return;
+    const writeLoad = (datastore?.kind === "replicated" && datastore.writeLoad) || WRITE_LOAD;
+    const slow = this.map.slowPairs().filter(({ speed }) => speed < writeLoad);
+    const period = stallPeriod(datastore ?? { pause: fixed(0) });
+    const isNewPeriod = this.periodFrom[store] === NONE || queue.now >= this.periodFrom[store] + period;
+    const from = isNewPeriod ? queue.now : this.periodFrom[store];
+    this.periodFrom[store] = slow.length === 0 ? NONE : from;
+    const stalled = slow
+      .map(({ sites, speed }) => ({ sites, until: from + period * (1 - speed / writeLoad) }))
+      .filter(({ until }) => until > queue.now);
+    if (slow.length === 0) queue.cancel(this.timer + store);
+    else queue.schedule(this.timer + store, Math.min(from + period, ...stalled.map(({ until }) => until)));
+    const isCrossing = (parts: readonly number[]): boolean => {
+      const spanned = parts.reduce((sites, part) => sites | this.map.siteOf(part), 0);
+      return stalled.some(({ sites }) => (sites & spanned) === sites);
+    };
+    if (datastore === undefined) this.stallHosts(isCrossing);
+    else if (datastore.kind === "mirrored") this.mirrors.hold(store, isCrossing);
+    else
+      this.volumes.replicas.sets.storeIndex.forEach((each, set) => {
+        if (each === store) this.volumes.grayHosts.holdByLink(set, isCrossing(this.writersOf(set)));
+      });
+  }
+
+  private stallHosts(isCrossing: (parts: readonly number[]) => boolean): void {
+    const { model, parts } = this.context;
+    model.hosts.forEach(({ requirements }, host) => {
+      const isRemote = (array: number): boolean => isCrossing([host, parts.firstDomain + array]);
+      const stalls = requirements.some(
+        ({ effect, domains }) => effect === "stall" && domains.every(isRemote),
+      );
+      if (stalls === (this.isStalled[host] === 1)) return;
+      this.isStalled[host] = stalls ? 1 : 0;
+      if (stalls) this.dependencies.hostAffected(host, "stall");
+      else this.dependencies.hostReleased(host, "stall");
+    });
+  }
+
+  /** Returns the components that take part in a write to the data set `set`: its guests and replica hosts. */
+  private writersOf(set: number): number[] {
+    const { sets, state, hostOf, isReachable } = this.volumes.replicas;
+    const { start, items } = sets.instances;
+    const parts = Array.from(
+      items.subarray(start[set], start[set + 1]),
+      (each) => this.context.parts.firstInstance + each,
+    );
+    for (let replica = sets.firstReplica[set]; replica < sets.firstWitness[set]; replica++) {
+      const isWritten = state[replica] === CURRENT || state[replica] === STALE;
+      if (isWritten && isReachable[hostOf[replica]] === 1) parts.push(hostOf[replica]);
+    }
+    return parts.filter((part) => this.map.isPresent(part));
+  }
+}
