@@ -4,8 +4,8 @@ import type { Part } from "./services.ts";
 
 /** One side of a stretched datastore, which has a full copy of the data and one vote. */
 export interface StorageSide {
-  /** The domain that is the side's location, or its array if that has no location of its own. */
-  readonly place: number;
+  /** The side's location, or else its array, or its only host in a two-node cluster. */
+  readonly place: Part;
   /** The hosts of the datastore's cluster in that location. */
   readonly hosts: readonly number[];
 }

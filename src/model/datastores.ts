@@ -86,6 +86,11 @@ export interface ReplicatedDatastore {
   readonly rebuildBandwidth: number;
   /** The maximum number of concurrent rebuilds at one host. */
   readonly rebuildsPerHost: number;
+  /**
+   * The time after which a returning replica accepts writes although it is still stale, in seconds. If it is
+   * unset or never, the replica must first resynchronize.
+   */
+  readonly peering?: Distribution;
   /** The time that a returning replica takes to resynchronize, in seconds. */
   readonly resync: Distribution;
   /** The time to restore a volume from backup after all its replicas are lost, in seconds. */

@@ -34,7 +34,9 @@ export function disastersOf(model: Model): Disaster[] {
   const links = ofLevel(SITE_LINK);
   const isRelevant =
     ofLevel("site").length > 1 ||
-    model.stores.some((store) => store.kind !== "external" && store.arbitration?.sides.length === 2) ||
+    model.stores.some(
+      (store) => store.kind !== "external" && store.arbitration?.sides[1]?.place.kind === "domain",
+    ) ||
     links.length > 0 ||
     services.some(({ hasData, recovery = [] }) => hasData || recovery.length > 0);
   if (!isRelevant || services.length === 0) return [];

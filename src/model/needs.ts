@@ -57,10 +57,17 @@ export function needsByPart(model: Model, parts: Parts): Need[][] {
     if (store.kind === "external") add(NONE, 1, asParts([store.domain]));
     else if (store.arbitration !== undefined) {
       const { sides } = store.arbitration;
-      const places = store.kind === "mirrored" ? store.arrays : sides.map(({ place }) => place);
-      const voters = places.map((index): Part => ({ kind: "domain", index }));
+      const voters =
+        store.kind === "mirrored"
+          ? store.arrays.map((index): Part => ({ kind: "domain", index }))
+          : sides.map(({ place }) => place);
       const tiebreakers = tiebreakersOf(store.arbitration);
-      if (tiebreakers.length === 0) add(NONE, 1, asParts(places));
+      if (tiebreakers.length === 0)
+        add(
+          NONE,
+          1,
+          voters.map((voter) => parts.of(voter)),
+        );
       else addMajority(NONE, [...voters, ...tiebreakers]);
     }
   }

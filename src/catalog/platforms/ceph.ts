@@ -36,6 +36,10 @@ export const cephDatastore = (
     rebuildAfterDiskLoss: sourced("600s", OUT),
     rebuildBandwidth: assumed("200MB/s", "bandwidth that a host devotes to recovery"),
     rebuildsPerHost: assumed(10, "one backfill per OSD (osd_max_backfills 1), with about ten OSDs per host"),
+    peering: assumed(
+      "2s..10s",
+      "I/O resumes after peering, during recovery (doc/dev/osd_internals/async_recovery.rst); the time is assumed",
+    ),
     resync: assumed("1m..10m", "only changed data is copied"),
     restore: FROM_BACKUP,
     maintenance,

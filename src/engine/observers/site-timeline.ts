@@ -14,11 +14,11 @@ export function siteTimeline({ parts }: Context, timeline: Timeline): EventHandl
 
     storageContinues(store, site) {
       if (site === NONE) timeline.note("storage in all sites", firstStore + store, NONE);
-      else timeline.note("storage in one site", firstStore + store, firstDomain + site);
+      else timeline.note("storage in one site", firstStore + store, site);
     },
 
     storageStopped: (store) => timeline.note("storage stopped", firstStore + store, NONE),
-    votesMoved: (store, site) => timeline.note("votes moved", firstStore + store, firstDomain + site),
+    votesMoved: (store, site) => timeline.note("votes moved", firstStore + store, site),
     takeoverAwaited: (store) => timeline.note("takeover awaited", firstStore + store, NONE),
     arrayDestroyed: (array) => timeline.note("array destroyed", firstDomain + array, NONE),
     roleWaiting: (service, wait, primary) =>

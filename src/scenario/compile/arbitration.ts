@@ -43,7 +43,7 @@ export function compileMirror(
   const sides = found.map((array, i) => {
     const place = locations[i].findLast((around) => !locations[1 - i]?.includes(around)) ?? array;
     const isThere = (host: number): boolean => locationsOf(domains, hosts[host].requirements).includes(place);
-    return { array, place, hosts: scope.hosts.filter(isThere) };
+    return { array, place: { kind: "domain" as const, index: place }, hosts: scope.hosts.filter(isThere) };
   });
   const ordered = preferredFirst(compilation, sides, preferred, ({ array }, i) => [array, ...locations[i]]);
   return {
@@ -90,7 +90,10 @@ export function remoteArray(
     hosts[host].nestedIn !== undefined ||
     ![site, -1].includes(siteAround(domains, hosts[host].requirements, sites));
   if (site < 0 || !scope.hosts.some(isRemote)) return undefined;
-  const arbitration = { ...PAIR_RULES, sides: [{ place: array, hosts: [] }] };
+  const arbitration = {
+    ...PAIR_RULES,
+    sides: [{ place: { kind: "domain" as const, index: array }, hosts: [] }],
+  };
   const none = fixed(0);
   return {
     kind: "mirrored",
@@ -104,7 +107,7 @@ export function remoteArray(
 }
 
 /**
- * Returns the voters of a replicated datastore that is stretched or has monitors, and otherwise undefined.
+ * Returns the voters of a replicated datastore that has two sides or monitors, and otherwise undefined.
  * `holders` are the hosts that store its replicas, which are kept in different domains of the kind `apart`.
  */
 export function arbitrationOf(
@@ -125,18 +128,18 @@ export function arbitrationOf(
     apart === "host" ? host : [...compilation.domainsOfHost[host]].find(matches);
   const sides = (): StorageSide[] =>
     [...positionsBy(holders, placeOf)].map(([place = -1, positions]) => ({
-      place,
+      place: { kind: apart === "host" ? "host" : "domain", index: place },
       hosts: positions.map((position) => holders[position]),
     }));
   if (monitors !== undefined)
     return { ...rules, sides: [], monitors: monitorsOf(compilation, monitors, holders, path) };
   if (witness === undefined) return undefined;
-  const found = apart === "host" ? [] : sides();
-  if (found.some(({ place }) => place < 0)) return undefined;
+  const found = apart === "host" && !ownerHasMajority ? [] : sides();
+  if (found.some(({ place }) => place.index < 0)) return undefined;
   if (found.length === 2 && replicas >= 2)
     return {
       ...rules,
-      sides: preferredFirst(compilation, found, preferred, ({ place }) => [place]),
+      sides: preferredFirst(compilation, found, preferred, ({ place }) => [place.index]),
       witness,
       monitors: [],
     };
@@ -200,7 +203,7 @@ function preferredFirst<Side extends StorageSide>(
   if (preferred === undefined || named === undefined || sides.length !== 2) return sides;
   const matching = sides.filter((side, i) => namesOf(side, i).some((domain) => named.includes(domain)));
   if (matching.length === 1) return [matching[0], ...sides.filter((side) => side !== matching[0])];
-  const choices = sides.map(({ place }) => compilation.domains[place].name).join(" or ");
+  const choices = sides.map(({ place }) => compilation.domains[place.index].name).join(" or ");
   compilation.report(
     preferred.path,
     `${JSON.stringify(preferred.name)} is not one of the two sides; write ${choices}`,

@@ -307,6 +307,7 @@ export const POLICY_SETTINGS: PolicySettings = {
     rebuildAfterWork: policy(durationOrNever, "0s", "minimum repair delay if the host is in maintenance"),
     rebuildBandwidth: policy(unlimited, "unlimited", "maximum total rebuild bandwidth per host"),
     rebuildsPerHost: policy(count(), 1, "maximum concurrent rebuilds per host"),
+    peering: policy(time, "never", "time until a returning replica accepts writes while it resynchronizes"),
     resync: takes("time to resynchronize a replica that has returned"),
     restore: takes("time to restore a volume from backup after all replicas are lost"),
     maintenance: which(

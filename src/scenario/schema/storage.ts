@@ -242,8 +242,10 @@ function votingOf(node: ConfigNode, store: PlatformDatastore, values: StoreValue
   const { preferred, monitors, adaptiveQuorum, apart, minSize } = values;
   const witness = typeof values.witness === "object" ? values.witness : undefined;
   const isStretched = witness !== undefined && apart !== "host";
+  // A two-node vSAN cluster is a stretched cluster with one host on each side.
+  const movesVotes = isStretched || (witness !== undefined && store.stretch?.ownerHasMajority === true);
   for (const key of ["preferred", "adaptiveQuorum"] as const)
-    if (values[key] !== undefined && !isStretched)
+    if (values[key] !== undefined && !(key === "preferred" ? isStretched : movesVotes))
       node.report(
         `"${key}" applies only to a stretched datastore; add, for example, apart: site and witness: witness-site`,
         [key],
@@ -258,7 +260,7 @@ function votingOf(node: ConfigNode, store: PlatformDatastore, values: StoreValue
   const copies = values.copies ?? Number(defaultCopies(store, values).value);
   if (minSize !== undefined && minSize > copies)
     node.report(`"minSize" cannot exceed the number of copies; specify ${copies} or less`, ["minSize"]);
-  const rules = isStretched && adaptiveQuorum !== false ? store.stretch : undefined;
+  const rules = movesVotes && adaptiveQuorum !== false ? store.stretch : undefined;
   return {
     witness,
     preferred,

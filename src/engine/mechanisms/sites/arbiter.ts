@@ -127,7 +127,8 @@ export class Arbiter {
   moveVotes(): void {
     const side = this.state.announced[this.store];
     this.setOwner(side);
-    if (this.rules.ownerHasMajority) this.context.events.votesMoved(this.store, this.rules.sides[side].place);
+    if (this.rules.ownerHasMajority)
+      this.context.events.votesMoved(this.store, this.context.parts.of(this.rules.sides[side].place));
   }
 
   /** Makes `side` the owner of the data, as responders do when they force it into service. */
@@ -189,6 +190,10 @@ export class Arbiter {
     state.announced[store] = status;
     context.engine.queue.cancel(state.ownerTimer + store);
     if (status === STOPPED) context.events.storageStopped(store);
-    else context.events.storageContinues(store, this.rules.sides[status]?.place ?? NONE);
+    else
+      context.events.storageContinues(
+        store,
+        status === ALL_SIDES ? NONE : context.parts.of(this.rules.sides[status].place),
+      );
   }
 }

@@ -11,11 +11,11 @@ export class SiteEvents extends KubernetesEvents {
   ghostsSuspected(_cluster: number, _isSuspected: boolean): void {}
   /** A scripted impairment may have reached or left a domain, such as a link. */
   impairmentsChanged(): void {}
-  /** A stretched datastore continues in the domain `site` alone, or in all its sites if that is -1. */
+  /** A stretched datastore continues on the component `site` alone, or in all its sites if that is -1. */
   storageContinues(_store: number, _site: number): void {}
   /** No side of a datastore has both a majority of the votes and current data, so it stops. */
   storageStopped(_store: number): void {}
-  /** The domain `site` now holds a majority of the votes of a datastore by itself. */
+  /** The component `site` now holds a majority of the votes of a datastore by itself. */
   votesMoved(_store: number, _site: number): void {}
   /** Responders have been called to force the surviving array of a mirrored pair into service. */
   takeoverAwaited(_store: number): void {}

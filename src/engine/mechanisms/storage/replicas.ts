@@ -41,6 +41,8 @@ export class Replicas {
   /** The state of each replica or witness: `CURRENT`, `STALE`, `EMPTY` or `ABSENT`. */
   readonly state: Uint8Array;
   readonly hostOf: Int32Array;
+  /** The stale replicas that have peered since their return, so that they count toward a write. */
+  readonly peered: BitSet;
   /** For each datastore, the rule by which its volumes are available, such as `BY_REPLICAS`. */
   readonly rule: Uint8Array;
   /**
@@ -65,6 +67,8 @@ export class Replicas {
   private readonly cluster: ClusterState;
   private readonly emptiest: EmptiestHostIndex;
   private readonly isMissing: ReplicaFilter = (replica) => !this.serves(replica);
+  private readonly takesNoWrites: ReplicaFilter = (replica) =>
+    !this.serves(replica) && !this.peered.has(replica);
   private readonly isBehind: ReplicaFilter = (replica) => this.state[replica] !== CURRENT;
 
   constructor({ model, state, engine: { arrays } }: Context, sets: DataSets) {
@@ -78,6 +82,7 @@ export class Replicas {
     this.hostOf = arrays.int32(count);
     this.rule = arrays.uint8(model.stores.length);
     this.degraded = new BitSet(count, (length) => arrays.int32(length));
+    this.peered = new BitSet(count, (length) => arrays.int32(length));
     this.emptiest = new EmptiestHostIndex(model, arrays, state.ranks);
     this.isReachable = arrays.uint8(hosts);
     for (let host = 0; host < hosts; host++) this.isReachable[host] = this.hasJoined(host) ? 1 : 0;
@@ -172,9 +177,12 @@ export class Replicas {
     return false;
   }
 
-  /** Returns whether enough replicas of data set `set` are current and reachable for it to be available. */
+  /**
+   * Returns whether enough replicas of data set `set` accept writes, and one is current, for it to be
+   * available.
+   */
   isUp(set: number): boolean {
-    return this.isUpDespite(set, this.isMissing);
+    return this.isUpDespite(set, this.isMissing, this.takesNoWrites);
   }
 
   /**
@@ -315,15 +323,17 @@ export class Replicas {
   private replicaChanged(replica: number): void {
     const { draining } = this.cluster;
     const host = this.hostOf[replica];
+    if (this.state[replica] !== STALE || this.isReachable[host] === 0) this.peered.set(replica, false);
     this.degraded.set(replica, !this.serves(replica) || (host < draining.length && draining[host] > 0));
   }
 
-  private isUpDespite(set: number, isGone: ReplicaFilter): boolean {
+  /** `isGone` selects the replicas that cannot supply data, and `isOut` those that cannot accept writes. */
+  private isUpDespite(set: number, isGone: ReplicaFilter, isOut = isGone): boolean {
     const { firstReplica, firstWitness, tolerance, copies, storeIndex } = this.sets;
     const rule = this.rule[storeIndex[set]];
     const copiesGone = this.slotsWith(set, firstWitness[set], isGone);
     if (rule === NO_MAJORITY || copiesGone >= copies[set]) return false;
-    if (rule === BY_REPLICAS) return this.slotsWith(set, firstReplica[set + 1], isGone) <= tolerance[set];
+    if (rule === BY_REPLICAS) return this.slotsWith(set, firstReplica[set + 1], isOut) <= tolerance[set];
     return rule === ANY_COPY || copiesGone < tolerance[set];
   }
 

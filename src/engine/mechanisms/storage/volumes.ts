@@ -8,7 +8,7 @@
  */
 
 import { BitSet } from "../../../kernel/bit-set.ts";
-import { sample } from "../../../kernel/distributions.ts";
+import { type Distribution, isNever, sample } from "../../../kernel/distributions.ts";
 import { NONE } from "../../../kernel/none.ts";
 import { HOST_IN_MAINTENANCE, HOST_UP, RUNNING } from "../../state/state.ts";
 import type { Context, Mechanism, PartFilter } from "../context.ts";
@@ -60,6 +60,8 @@ export class Volumes implements Mechanism {
    * restore from backup ends.
    */
   private readonly restoreTimer: number;
+  /** For each replica, the timer that ends its peering, if any datastore peers. */
+  private readonly peeringTimer: number;
   private readonly pauseStream: Int32Array;
   private readonly resyncStream: Int32Array;
   private readonly restoreStream: Int32Array;
@@ -115,6 +117,9 @@ export class Volumes implements Mechanism {
     this.salvages = new Salvages(context, responders, sets, (set) => this.replicasChanged(set));
     this.rebuildTimer = timers.block(replicaCount, (replica) => this.rebuildDelayExpired(replica));
     this.resyncTimer = timers.block(replicaCount, (replica) => this.resynced(replica));
+    this.peeringTimer = timers.block(sets.store.some(peers) ? replicaCount : 0, (replica) =>
+      this.peered(replica),
+    );
     this.resumeTimer = timers.block(sets.count, (set) => this.resume(set));
     this.restoreTimer = timers.block(sets.count, (set) => {
       if (tryRestore(context, this.restoreTimer + set)) this.restore(set);
@@ -334,6 +339,13 @@ export class Volumes implements Mechanism {
     this.replicasChanged(set);
   }
 
+  private peered(replica: number): void {
+    const { state, isReachable, hostOf, peered } = this.replicas;
+    if (state[replica] !== STALE || isReachable[hostOf[replica]] === 0) return;
+    peered.set(replica, true);
+    this.reevaluate(this.sets.setOf[replica]);
+  }
+
   /**
    * Returns the index of the data set (the unit of data that is replicated together) that holds the volume of
    * `instance`, or -1 if the volume is not on a replicated datastore.
@@ -469,6 +481,12 @@ export class Volumes implements Mechanism {
       queue.incident = this.incident[replica];
       const duration = sample(store[set].resync, streams, this.resyncStream[set]);
       queue.schedule(this.resyncTimer + replica, queue.now + duration);
+      const datastore = store[set];
+      if (peers(datastore))
+        queue.schedule(
+          this.peeringTimer + replica,
+          queue.now + sample(datastore.peering, streams, this.resyncStream[set]),
+        );
       queue.incident = current;
     }
   }
@@ -585,4 +603,8 @@ export class Volumes implements Mechanism {
   private isReported(set: number, instance: number): boolean {
     return this.serves(set, instance) === (this.context.state.volumeDown[instance] === 0);
   }
+}
+
+function peers(store: { readonly peering?: Distribution }): store is { readonly peering: Distribution } {
+  return store.peering !== undefined && !isNever(store.peering);
 }
