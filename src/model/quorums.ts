@@ -37,6 +37,10 @@ export interface Quorum {
    * are destroyed. It is also needed when operators give up waiting for a majority to return.
    */
   readonly restore: Distribution;
+  /**
+   * True if a write needs every member, until the others exclude it after `electionTimeout`, as in Galera.
+   */
+  readonly isLeaderless?: boolean;
   /** True if each client uses only one member, so that even a stalled follower blocks a share of them. */
   readonly isStacked?: true;
   /** True if a member that is a host stalls when that host's own storage fails. */

@@ -10,6 +10,9 @@
  *
  * A leader that is only paused, stalled or unreachable keeps its office if it returns before a follower times
  * out. A leader without a majority steps down after T to 2T (CheckQuorum in etcd-io/raft).
+ *
+ * Galera has no leader, and waits for every member. Any member that goes silent is therefore handled like a
+ * lost leader, and its exclusion after T like an election.
  */
 
 import { sample } from "../../kernel/distributions.ts";
@@ -27,6 +30,9 @@ import type { Responders } from "./responders.ts";
  * practice, the limit matters only if `voteWindow` is not much shorter than the election timeout.
  */
 const ROUNDS_MAX = 100;
+
+/** The interval at which Galera checks for silent members, in seconds (evs.inactive_check_period). */
+const INACTIVE_CHECK = 0.5;
 
 export class QuorumGroups implements Mechanism {
   readonly members: QuorumMembers;
@@ -57,6 +63,8 @@ export class QuorumGroups implements Mechanism {
    * been down at once since it was last available.
    */
   private readonly isCold: Uint8Array;
+  /** For each member, the time in seconds at which it last announced a graceful shutdown. */
+  private readonly leftAt: Float64Array;
 
   constructor(context: Context, responders: Responders) {
     this.context = context;
@@ -86,6 +94,7 @@ export class QuorumGroups implements Mechanism {
     this.incumbent = engine.arrays.int32(quorums.length).fill(NONE);
     this.deposedAt = engine.arrays.float64(quorums.length);
     this.winner = engine.arrays.int32(quorums.length).fill(NONE);
+    this.leftAt = engine.arrays.float64(count).fill(NONE);
     this.isCold = engine.arrays.uint8(quorums.length);
   }
 
@@ -193,6 +202,7 @@ export class QuorumGroups implements Mechanism {
     for (let i = start[part]; i < start[part + 1]; i++) {
       const member = items[i];
       const group = this.members.groupOf[member];
+      this.leftAt[member] = this.context.engine.queue.now;
       if (this.leader[group] !== member) continue;
       const successor = this.chooseLeader(group, member);
       if (successor !== NONE) this.leader[group] = successor;
@@ -250,7 +260,21 @@ export class QuorumGroups implements Mechanism {
       this.suspendLeader(group, tenure);
       this.stepDown(group);
       this.loseMajority(group);
-    } else if (this.leader[group] === member) this.loseLeader(group, member);
+    } else if (this.leader[group] === member || this.isAwaited(member)) {
+      this.leader[group] = member;
+      this.loseLeader(group, member);
+    }
+  }
+
+  /** Returns whether a group without a leader waits for `member`, which it has just lost. */
+  private isAwaited(member: number): boolean {
+    const { model, engine } = this.context;
+    const { isLeaderless = false } = model.quorums[this.members.groupOf[member]];
+    return (
+      isLeaderless &&
+      this.leftAt[member] !== engine.queue.now &&
+      (this.members.up[member] === 1 || !this.stalls.isStalled(member))
+    );
   }
 
   private stallChanged(member: number, isStalled: boolean): void {
@@ -331,7 +355,7 @@ export class QuorumGroups implements Mechanism {
     if (!this.hasMajority(group)) {
       engine.queue.cancel(this.electedTimer + group);
       this.loseMajority(group);
-    } else if (this.winner[group] === lost) {
+    } else if (this.winner[group] === lost || this.isAwaited(lost)) {
       const { electionTimeout } = model.quorums[group];
       this.elect(group, this.drawElection(group, electionTimeout, electionTimeout, lost));
     }
@@ -351,7 +375,13 @@ export class QuorumGroups implements Mechanism {
    * until a member wins, in seconds, or Infinity if none can vote.
    */
   private drawElection(group: number, least: number, range: number, excluded: number): number {
-    const { electionTimeout, voteWindow } = this.context.model.quorums[group];
+    const { electionTimeout, voteWindow, isLeaderless } = this.context.model.quorums[group];
+    if (isLeaderless && excluded !== NONE) {
+      this.winner[group] = this.chooseLeader(group, excluded);
+      this.firstTimeout =
+        this.winner[group] === NONE ? Infinity : electionTimeout + INACTIVE_CHECK * this.uniform(group);
+      return this.firstTimeout;
+    }
     let elapsed = 0;
     for (let round = 0; round < ROUNDS_MAX; round++) {
       const [from, span] = round === 0 ? [least, range] : [electionTimeout, electionTimeout];

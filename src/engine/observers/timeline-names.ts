@@ -145,7 +145,13 @@ export const REASONS_LOST = ["with its host", "stopped", "no room", "hung", "stu
 export type LostBy = (typeof REASONS_LOST)[number];
 
 /** The details of a quorum group that stops or resumes serving without a change of its leader. */
-export const QUORUM_DETAILS = ["leader silent", "follower stalled", "resumed"] as const;
+export const QUORUM_DETAILS = [
+  "leader silent",
+  "follower stalled",
+  "resumed",
+  "member silent",
+  "writes resumed",
+] as const;
 
 /** Returns the dictionaries that decode the integer codes in timeline rows into names. */
 export function timelineDictionaries(model: Model): Record<string, readonly string[]> {

@@ -247,6 +247,8 @@ export class Timeline extends Listener {
     if (up && !this.down.isOpen(part)) return;
     if (!up) this.down.begin(part);
     const row = up ? this.addEnd(wentUp, part, this.down, part) : this.add(wentDown, part);
+    if (this.model.quorums[part - this.parts.firstQuorum]?.isLeaderless)
+      this.quorumDetail = this.quorumDetails[QUORUM_DETAILS.indexOf(up ? "writes resumed" : "member silent")];
     if (this.quorumDetail !== NONE) this.rows.columns.detail[row] = this.quorumDetail;
     this.quorumDetail = NONE;
   }

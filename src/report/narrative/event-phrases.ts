@@ -84,6 +84,8 @@ export type PhraseKey =
   | "instance running first"
   | "migration completed"
   | "migration failed"
+  | "member silent"
+  | "writes resumed"
   | "leader silent"
   | "follower stalled"
   | "quorum resumed"
@@ -217,6 +219,8 @@ export const PHRASES: Readonly<Record<PhraseKey, EventPhrase>> = {
   "quorum down": quorums("loses its leader", "lose their leaders"),
   "quorum without majority": quorums("loses quorum", "lose quorum"),
   "quorum up": quorums("has a leader again", "have leaders again", GOOD),
+  "member silent": quorums("waits for a silent member", "wait for silent members"),
+  "writes resumed": quorums("accepts writes again", "accept writes again", GOOD),
   "leader silent": quorums("waits for its unresponsive leader", "wait for their unresponsive leaders"),
   "follower stalled": quorums("waits for a stalled follower", "wait for stalled followers"),
   "quorum resumed": quorums("resumes under the same leader", "resume under the same leaders", GOOD),

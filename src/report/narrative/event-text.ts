@@ -210,7 +210,7 @@ function kindOf({ event, part, cause, detail }: ReplayedEvent, now: Instant): Ph
         ? "quorum without majority"
         : ((detail as PhraseKey | undefined) ?? event);
     case "quorum up":
-      return detail === "resumed" ? "quorum resumed" : event;
+      return detail === "resumed" ? "quorum resumed" : ((detail as PhraseKey | undefined) ?? event);
     case "incident opened":
       throw new Error("the opening of an incident has a heading instead of a line");
     default:

@@ -38,6 +38,7 @@ export const QUORUM_SETTINGS = {
     "condition for restarting after all members were down: a majority is back, all are back, or a manual bootstrap",
   ),
   restore: setting(time, "time to restore the quorum after most disks are lost or responders stop waiting"),
+  isLeaderless: optional(flag, "writes wait for any silent member until the others exclude it"),
 } satisfies { [K in keyof QuorumTimings]: Setting<QuorumTimings[K]> };
 
 const times = map(QUORUM_SETTINGS);
@@ -71,6 +72,7 @@ const ETCD: DefaultTree = {
 
 const GALERA: DefaultTree = {
   ...ETCD,
+  isLeaderless: sourced(true, "Galera Cluster documentation, Node Failure & Recovery"),
   electionTimeout: sourced("5s", "gcomm evs.suspect_timeout: peers are suspected after 5 s"),
   heartbeat: sourced("1s", "gcomm evs.keepalive_period"),
   coldStart: sourced("all", "MariaDB, pc.recovery: all members of the last view must reconnect"),

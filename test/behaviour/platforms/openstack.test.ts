@@ -326,13 +326,19 @@ describe("a control-plane outage stops", () => {
     });
   }
 
-  it("nothing if only one machine of each tier is down", () => {
+  it("the API only until Galera excludes its member, if one machine of each tier is down", () => {
     const timeline = run({
       hosts: { a: crashing(1, `${T + 600}s`, "5h"), b: { count: 3 } },
       control: { one: outage },
       recovery: MASAKARI,
     });
-    expect(timeline.since(T, /majority|^nova|^keystone/, T + HOUR)).toEqual([]);
+    const events = timeline.since(T, /majority|^nova|^keystone/, T + HOUR);
+    expect(events.map((event) => event.replace(/\.\d+/, ""))).toEqual([
+      "0 keystone down",
+      "0 nova down",
+      "5 keystone up",
+      "5 nova up",
+    ]);
     expect(timeline.times(/vm-1 starts on/)[0] - T).toBeLessThanOrEqual(600 + EVACUATED[1]);
   });
 });
