@@ -4,8 +4,8 @@ import type { Part } from "./services.ts";
 
 /** One side of a stretched datastore, which has a full copy of the data and one vote. */
 export interface StorageSide {
-  /** The side's location, or else its array, or its only host in a two-node cluster. */
-  readonly place: Part;
+  /** The domain that is the side's location, or else its array. It is -1 in a two-node cluster. */
+  readonly place: number;
   /** The hosts of the datastore's cluster in that location. */
   readonly hosts: readonly number[];
 }
@@ -26,4 +26,9 @@ export interface Arbitration {
   readonly ownerHasMajority: boolean;
   /** Whether the preferred side becomes the owner while neither side has a witness. */
   readonly prefersWithoutWitness: boolean;
+}
+
+/** Returns the component that stands for a side: its domain, or else its only host. */
+export function partOfSide({ place, hosts }: StorageSide): Part {
+  return place < 0 ? { kind: "host", index: hosts[0] } : { kind: "domain", index: place };
 }

@@ -35,7 +35,7 @@ export function disastersOf(model: Model): Disaster[] {
   const isRelevant =
     ofLevel("site").length > 1 ||
     model.stores.some(
-      (store) => store.kind !== "external" && store.arbitration?.sides[1]?.place.kind === "domain",
+      (store) => store.kind !== "external" && (store.arbitration?.sides[1]?.place ?? -1) >= 0,
     ) ||
     links.length > 0 ||
     services.some(({ hasData, recovery = [] }) => hasData || recovery.length > 0);

@@ -3,6 +3,7 @@
  * services) that the component helps to satisfy.
  */
 import { NONE } from "../kernel/none.ts";
+import { partOfSide } from "./arbitration.ts";
 import type { Requirement } from "./domains.ts";
 import type { Model } from "./model.ts";
 import type { Parts } from "./parts.ts";
@@ -60,7 +61,7 @@ export function needsByPart(model: Model, parts: Parts): Need[][] {
       const voters =
         store.kind === "mirrored"
           ? store.arrays.map((index): Part => ({ kind: "domain", index }))
-          : sides.map(({ place }) => place);
+          : sides.map(partOfSide);
       const tiebreakers = tiebreakersOf(store.arbitration);
       if (tiebreakers.length === 0)
         add(

@@ -434,7 +434,8 @@ export class Timeline extends Listener {
   }
 
   override leaderElected(quorum: number): void {
-    this.add(EVENT["leader elected"], this.parts.firstQuorum + quorum);
+    if (!this.model.quorums[quorum].isLeaderless)
+      this.add(EVENT["leader elected"], this.parts.firstQuorum + quorum);
   }
 
   override instanceStunned(instance: number, pause: number): void {

@@ -144,7 +144,10 @@ function groupOf(
   );
   const size = sizeOf(context, vms, within.length > 0 ? within : resources.open);
   const settings = settingsOf(context, members);
-  const disk = isDistributed(settings.storage ?? resources.storage.usual) ? mean(vms, (vm) => vm.disk) : 0;
+  const storage = settings.storage ?? resources.storage.usual;
+  // The size matters only where disks are copied, in a rebuild or a block migration.
+  const isCopied = isDistributed(storage) || (storage === "local" && context.cluster.platform === "proxmox");
+  const disk = isCopied ? mean(vms, (vm) => vm.disk) : 0;
   const written = {
     count: vms.length,
     cpu: size.cpu,

@@ -18,7 +18,9 @@ export function storageRolesOf({ stores, domains }: Model, parts: Parts): Readon
           .filter((other) => other !== index)
           .map((other) => role({ kind: "domain", index }, "mirrored with", domains[other].name)),
       ),
-      ...(sides[1]?.place.kind === "domain" ? [role(sides[0].place, "preferred by")] : []),
+      ...(sides.length > 1 && sides[0].place >= 0
+        ? [role({ kind: "domain", index: sides[0].place }, "preferred by")]
+        : []),
       ...(witness === undefined ? [] : [role(witness, "witness of")]),
       ...monitors.map((monitor) => role(monitor, "monitor of")),
     ];

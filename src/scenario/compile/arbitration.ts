@@ -43,7 +43,7 @@ export function compileMirror(
   const sides = found.map((array, i) => {
     const place = locations[i].findLast((around) => !locations[1 - i]?.includes(around)) ?? array;
     const isThere = (host: number): boolean => locationsOf(domains, hosts[host].requirements).includes(place);
-    return { array, place: { kind: "domain" as const, index: place }, hosts: scope.hosts.filter(isThere) };
+    return { array, place, hosts: scope.hosts.filter(isThere) };
   });
   const ordered = preferredFirst(compilation, sides, preferred, ({ array }, i) => [array, ...locations[i]]);
   return {
@@ -92,7 +92,7 @@ export function remoteArray(
   if (site < 0 || !scope.hosts.some(isRemote)) return undefined;
   const arbitration = {
     ...PAIR_RULES,
-    sides: [{ place: { kind: "domain" as const, index: array }, hosts: [] }],
+    sides: [{ place: array, hosts: [] }],
   };
   const none = fixed(0);
   return {
@@ -128,18 +128,18 @@ export function arbitrationOf(
     apart === "host" ? host : [...compilation.domainsOfHost[host]].find(matches);
   const sides = (): StorageSide[] =>
     [...positionsBy(holders, placeOf)].map(([place = -1, positions]) => ({
-      place: { kind: apart === "host" ? "host" : "domain", index: place },
+      place: apart === "host" ? -1 : place,
       hosts: positions.map((position) => holders[position]),
     }));
   if (monitors !== undefined)
     return { ...rules, sides: [], monitors: monitorsOf(compilation, monitors, holders, path) };
   if (witness === undefined) return undefined;
   const found = apart === "host" && !ownerHasMajority ? [] : sides();
-  if (found.some(({ place }) => place.index < 0)) return undefined;
+  if (apart !== "host" && found.some(({ place }) => place < 0)) return undefined;
   if (found.length === 2 && replicas >= 2)
     return {
       ...rules,
-      sides: preferredFirst(compilation, found, preferred, ({ place }) => [place.index]),
+      sides: preferredFirst(compilation, found, preferred, ({ place }) => [place]),
       witness,
       monitors: [],
     };
@@ -203,7 +203,7 @@ function preferredFirst<Side extends StorageSide>(
   if (preferred === undefined || named === undefined || sides.length !== 2) return sides;
   const matching = sides.filter((side, i) => namesOf(side, i).some((domain) => named.includes(domain)));
   if (matching.length === 1) return [matching[0], ...sides.filter((side) => side !== matching[0])];
-  const choices = sides.map(({ place }) => compilation.domains[place.index].name).join(" or ");
+  const choices = sides.map(({ place }) => compilation.domains[place].name).join(" or ");
   compilation.report(
     preferred.path,
     `${JSON.stringify(preferred.name)} is not one of the two sides; write ${choices}`,

@@ -5,7 +5,7 @@
  */
 import { sample } from "../../../kernel/distributions.ts";
 import { NONE } from "../../../kernel/none.ts";
-import type { Arbitration } from "../../../model/arbitration.ts";
+import { type Arbitration, partOfSide } from "../../../model/arbitration.ts";
 import type { Context } from "../context.ts";
 import { EVERYWHERE, type SiteMap } from "./site-map.ts";
 
@@ -128,7 +128,7 @@ export class Arbiter {
     const side = this.state.announced[this.store];
     this.setOwner(side);
     if (this.rules.ownerHasMajority)
-      this.context.events.votesMoved(this.store, this.context.parts.of(this.rules.sides[side].place));
+      this.context.events.votesMoved(this.store, this.context.parts.of(partOfSide(this.rules.sides[side])));
   }
 
   /** Makes `side` the owner of the data, as responders do when they force it into service. */
@@ -193,7 +193,7 @@ export class Arbiter {
     else
       context.events.storageContinues(
         store,
-        status === ALL_SIDES ? NONE : context.parts.of(this.rules.sides[status].place),
+        status === ALL_SIDES ? NONE : context.parts.of(partOfSide(this.rules.sides[status])),
       );
   }
 }
