@@ -1,4 +1,6 @@
 /** The defaults of a primary with standbys, and of backups. */
+
+import type { FailoverManager } from "../model/service-data.ts";
 import { FROM_BACKUP } from "./platforms/server.ts";
 import { TIME_GUESSED } from "./plausible-ranges.ts";
 import { assumed, type DefaultTree, sourced } from "./sourced-default.ts";
@@ -14,6 +16,7 @@ const ANY_FAILOVER: DefaultTree = {
   fencing: assumed(true, "a standby is promoted only when the primary has stopped accepting writes"),
 };
 
+/** The generic manager, which combines the slower failover of CloudNativePG with the lock of Patroni. */
 export const AUTOMATIC_FAILOVER: DefaultTree = {
   ...ANY_FAILOVER,
   takes: sourced(
@@ -21,6 +24,28 @@ export const AUTOMATIC_FAILOVER: DefaultTree = {
     "cloudnative-pg/cloudnative-pg#6154 and #6168: measured after the loss of a node",
   ),
   lease: sourced("10s..20s", `${PATRONI}: retry_timeout 10 s, plus up to loop_wait 10 s`),
+};
+
+/** The defaults by which each named failover manager differs from the generic one. */
+export const MANAGERS: Readonly<Record<FailoverManager, DefaultTree>> = {
+  generic: {},
+  patroni: {
+    takes: sourced("20s..30s", `${PATRONI}: the lock is renewed every 10 s (loop_wait) and lasts 30 s (ttl)`),
+    databaseTakes: sourced("300s..320s", `${PATRONI}: primary_start_timeout 300 s, plus up to two loops`),
+    maxLag: assumed(
+      "30s",
+      "maximum_lag_on_failover is 1 MiB, which a light load of 35 kB/s writes in this time",
+    ),
+    synchronousStandbys: sourced(1, "patroni docs/replication_modes.rst: synchronous_node_count"),
+    switchover: assumed("5s..20s", "a shutdown of the primary, and up to one loop_wait of 10 s"),
+  },
+  "cloudnative-pg": {
+    databaseTakes: assumed("20s..40s", "three readiness probes fail 10 s apart, and a standby is promoted"),
+    lease: sourced(
+      "20s..30s",
+      "cloudnative-pg 1.27: an isolated primary stops within livenessProbeTimeout, 30 s",
+    ),
+  },
 };
 
 export const MANUAL_FAILOVER: DefaultTree = {

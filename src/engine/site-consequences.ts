@@ -3,6 +3,8 @@
  * consequences.ts does for the other mechanisms. These reactions run last, and only in a model that needs
  * them.
  */
+
+import { isSoftwareFault } from "../model/failures.ts";
 import type { Mechanisms } from "./mechanisms/all.ts";
 import type { Context } from "./mechanisms/context.ts";
 import type { DataServices } from "./mechanisms/data/data-services.ts";
@@ -80,7 +82,10 @@ function dataConsequences(
     },
 
     processFailed(process) {
-      if (plannedWork.has(process)) data.partStopping(parts.ownerOf(model.processes[process]));
+      const part = parts.ownerOf(model.processes[process]);
+      if (plannedWork.has(process)) data.partStopping(part);
+      else if (isSoftwareFault(model.processes[process]))
+        for (const role of data.roles) role.softwareFailed(part);
     },
 
     disksLost(host) {

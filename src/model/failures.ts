@@ -138,3 +138,9 @@ export interface Crew {
    */
   readonly alarms?: { readonly service: number; readonly otherwise: Distribution; readonly hours?: Hours };
 }
+
+/** Returns whether a failure stops the software of an instance or service, but not the guest around it. */
+export function isSoftwareFault({ owner, name, effect = "down", resetBy }: FailureProcess): boolean {
+  const isGuestCrash = resetBy !== undefined || name.endsWith(" crash");
+  return owner === "service" || (owner === "instance" && effect === "down" && !isGuestCrash);
+}

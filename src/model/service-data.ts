@@ -8,11 +8,21 @@ export type Replication =
   | { readonly mode: "lagging"; readonly lag: Distribution }
   | { readonly mode: "periodic"; readonly every: number };
 
+export const FAILOVER_MANAGERS = ["generic", "patroni", "cloudnative-pg"] as const;
+export type FailoverManager = (typeof FAILOVER_MANAGERS)[number];
+
 /** How the primary role moves to a standby. Times are in seconds. */
 export interface Failover {
   /** The time until a standby serves, from the loss of the primary or from the arrival of responders. */
   readonly takes: Distribution;
   readonly isAutomatic: boolean;
+  readonly manager?: FailoverManager;
+  /** Replaces `takes` if only the database fails, so that the manager on its node keeps running. */
+  readonly databaseTakes?: Distribution;
+  /** The longest period of writes that a standby may lack and still be promoted automatically. */
+  readonly maxLag?: number;
+  /** The number of standbys for which a synchronous primary waits. By default, it waits for all. */
+  readonly synchronousStandbys?: number;
   /** The crew that decides on a failover or completes a failed one, or -1 for the default responders. */
   readonly crew: number;
   /** The services and quorums that a failover needs, such as the store of the leader lock. */

@@ -25,12 +25,12 @@ beforeEach(async () => {
   await importAll();
 });
 
-test("commands have the names of the exports, and placeholders for what no export shows", async () => {
+test("commands have the names of the exports, and do not assume Cluster API", async () => {
   const text = commands();
   for (const name of ["'Prod'", "'Test'", "'esx01.corp.example.com'", "'k8s-cp1'"])
     expect(text).toContain(name);
   expect(text).not.toMatch(/'(prod|esx01|control-plane-1|NAME_OF_.*)'/);
-  expect(text).toMatch(/only if Cluster API.*\n.*\n *kubeadmcontrolplane\/NAME_OF_control-plane/);
+  expect(text).not.toContain("kubeadmcontrolplane");
   expect((await importAll()).stdout).not.toContain(NAMES);
 });
 

@@ -86,12 +86,24 @@ export function compileData(
 
 function failoverOf(compilation: Compilation, { failover }: ServiceSpec, partsNamed: PartsNamed): Failover {
   if (failover === undefined) return NO_FAILOVER;
-  const { takes, by, needs = [], lease, fails, repair, switchover, failback, fencing } = failover;
+  const {
+    takes,
+    by,
+    needs = [],
+    lease,
+    fails,
+    repair,
+    switchover,
+    failback,
+    fencing,
+    ...ofManager
+  } = failover;
   const teams = Object.keys(compilation.scenario.people ?? {});
   const words = ["automatic", "people"];
   if (![...words, ...teams].includes(by.name))
     compilation.reportUnknown(by.path, "team", by.name, [...words, ...teams]);
   return {
+    ...ofManager,
     takes,
     isAutomatic: by.name === "automatic",
     crew: teams.indexOf(by.name),

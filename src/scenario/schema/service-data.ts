@@ -1,5 +1,12 @@
 /** The schema of a service's data: its primary and standbys, their replication and failover, and backups. */
-import { AUTOMATIC_FAILOVER, BACKUP, MANUAL_FAILOVER, REPLICATION } from "../../catalog/failover.ts";
+import {
+  AUTOMATIC_FAILOVER,
+  BACKUP,
+  MANAGERS,
+  MANUAL_FAILOVER,
+  REPLICATION,
+} from "../../catalog/failover.ts";
+import { FAILOVER_MANAGERS } from "../../model/service-data.ts";
 import { isMap, type RawMap, valueAt } from "../paths.ts";
 import { type ConfigNode, InvalidValueError } from "./config-node.ts";
 import { map } from "./maps.ts";
@@ -7,10 +14,20 @@ import { durationOrNever, percentage, positiveDuration } from "./quantities.ts";
 import { name, names } from "./reference.ts";
 import { replication } from "./replication.ts";
 import { time } from "./time.ts";
-import { flag, optional, setting, type Type, type ValueOf } from "./type.ts";
+import { count, flag, optional, setting, type Type, type ValueOf, word } from "./type.ts";
 
 const failoverKeys = map({
+  manager: optional(
+    word(...FAILOVER_MANAGERS),
+    "product that promotes a standby, which supplies the defaults",
+  ),
   takes: setting(time, "time until a standby serves, after the loss of the primary or the team's response"),
+  databaseTakes: optional(time, "time until a standby serves if only the database fails, and not its node"),
+  maxLag: optional(
+    durationOrNever,
+    "longest period of writes that an automatically promoted standby may lack",
+  ),
+  synchronousStandbys: optional(count(1), "number of standbys for which a synchronous primary waits"),
   by: setting(name, "who decides: `automatic`, `people` or the name of a team"),
   needs: optional(names, "services or quorums without which no standby is promoted, such as Patroni's etcd"),
   lease: setting(
@@ -32,6 +49,8 @@ const failover: Type<ValueOf<typeof failoverKeys>> = {
   read: (node) => {
     const by = ({ automatic: "automatic", people: "people", manual: "people" } as RawMap)[String(node.value)];
     if (typeof by === "string") throw new InvalidValueError(`expected a map; write {by: ${by}}`);
+    if (FAILOVER_MANAGERS.some((each) => each === node.value))
+      throw new InvalidValueError(`expected a map; write {manager: ${node.value}}`);
     return failoverKeys.read(node);
   },
 };
@@ -77,10 +96,16 @@ export function withDataDefaults(node: ConfigNode): ConfigNode {
       true,
     );
   const by = valueAt(written, ["failover", "by"]) ?? "automatic";
+  const manager = FAILOVER_MANAGERS.find((each) => each === valueAt(written, ["failover", "manager"]));
+  const own = MANAGERS[manager ?? "generic"];
+  const { synchronousStandbys } = own;
   return node.withDefaults({
     ...defaults,
     replication: REPLICATION,
-    failover: by === "automatic" ? AUTOMATIC_FAILOVER : MANUAL_FAILOVER,
+    failover:
+      by === "automatic"
+        ? { ...AUTOMATIC_FAILOVER, ...own }
+        : { ...MANUAL_FAILOVER, ...(synchronousStandbys && { synchronousStandbys }) },
     backup: BACKUP,
   });
 }

@@ -1,4 +1,6 @@
 /** Builds commands for Cluster API. No export shows its objects, so their names are placeholders. */
+
+import type { Model } from "../../../model/model.ts";
 import type { RealSetting } from "../advice.ts";
 import { scale } from "./kubectl.ts";
 import { placeholderFor } from "./real-objects.ts";
@@ -10,6 +12,14 @@ export const MANAGEMENT_KUBECTL = "kubectl --context MANAGEMENT_CLUSTER -n NAMES
 export function clusterApi(summary: string, command: string): RealSetting {
   const steps = ["# This applies only if Cluster API manages these nodes.", command];
   return shell(`${summary} (only with Cluster API)`, steps, SOURCES.clusterApi);
+}
+
+/** Returns whether a MachineHealthCheck watches nodes that are VMs of the cluster of `group`. */
+export function usesClusterApi({ hosts, clusters }: Model, { cluster }: SiteGroup): boolean {
+  return hosts.some(
+    ({ nestedIn = -1, cluster: inner }) =>
+      clusters[inner].kubernetes?.healthCheck !== undefined && cluster.instances.includes(nestedIn),
+  );
 }
 
 export function clusterApiScale(

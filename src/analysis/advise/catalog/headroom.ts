@@ -1,6 +1,6 @@
 /** Enlarges a pool of VMs so that it survives the loss of a location, a host or one VM. */
 
-import { clusterApiScale } from "./cluster-api.ts";
+import { clusterApiScale, usesClusterApi } from "./cluster-api.ts";
 import type { CatalogEntry, Proposal } from "./entry.ts";
 import { resized } from "./resizing.ts";
 import { procedure } from "./settings.ts";
@@ -20,7 +20,7 @@ export const headroom: CatalogEntry = {
     site.vmGroups
       .filter((group) => !group.areMembers && isRedundant(group))
       .flatMap((group): Proposal[] => {
-        const { label, localName, need, instances, cluster, areNodes } = group;
+        const { label, need, instances, cluster, areNodes } = group;
         const size = instances.length;
         const counts = [...cluster.locations.map(({ places }) => places.length), cluster.hosts.length];
         const enough = counts.map((places) => need + Math.ceil(need / (places - 1)));
@@ -31,7 +31,7 @@ export const headroom: CatalogEntry = {
             title: `Run ${count} VMs in ${label} instead of ${size}`,
             patch: resized(site, group, count),
             setting:
-              areNodes || /worker|node/.test(localName)
+              areNodes && usesClusterApi(site.model, group)
                 ? clusterApiScale("MachineDeployment", group, count)
                 : procedure("Create the VMs like the others, and add them to the service."),
           },

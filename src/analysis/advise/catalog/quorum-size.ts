@@ -1,6 +1,6 @@
 /** Grows a quorum to the next odd number of members, up to five. */
 import { patchAt } from "../patch.ts";
-import { clusterApiScale } from "./cluster-api.ts";
+import { clusterApiScale, usesClusterApi } from "./cluster-api.ts";
 import type { CatalogEntry } from "./entry.ts";
 import { procedure } from "./settings.ts";
 
@@ -27,7 +27,10 @@ export const quorumSize: CatalogEntry = {
         patch: patchAt(path, { count }),
         // Other quorums, including etcd outside a control plane, must be told of each new member.
         setting:
-          !workload && quorum.name.includes("etcd") && /control|master|\bcp\b/.test(localName)
+          !workload &&
+          usesClusterApi(model, group) &&
+          quorum.name.includes("etcd") &&
+          /control|master|\bcp\b/.test(localName)
             ? clusterApiScale("KubeadmControlPlane", group, count)
             : procedure("Add the members one at a time, with the product's own procedure."),
       };

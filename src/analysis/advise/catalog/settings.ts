@@ -11,6 +11,7 @@ export const SOURCES = {
   kubevirt: "https://github.com/kubevirt/api/blob/main/core/v1/types.go",
   clusterApi: "https://github.com/kubernetes-sigs/cluster-api/tree/main/docs/book/src/tasks",
   proxmox: "https://github.com/proxmox/pve-docs/blob/master/ha-manager.adoc",
+  cloudNativePg: "https://github.com/cloudnative-pg/cloudnative-pg/blob/main/docs/src/replication.md",
   patroni: "https://github.com/patroni/patroni/blob/master/docs/replication_modes.rst",
 };
 

@@ -1,32 +1,53 @@
 /** Makes a primary wait for a standby before it acknowledges a write. */
+
+import type { FailoverManager } from "../../../model/service-data.ts";
+import type { RealSetting } from "../advice.ts";
 import { patchAt } from "../patch.ts";
 import type { CatalogEntry } from "./entry.ts";
 import { placeholderFor } from "./real-objects.ts";
-import { SOURCES, sh, shell } from "./settings.ts";
+import { procedure, SOURCES, sh, shell } from "./settings.ts";
+
+function settingOf(manager: FailoverManager | undefined, cluster: string): RealSetting {
+  if (manager === "patroni")
+    return shell(
+      "synchronous_mode (only with Patroni)",
+      [sh`patronictl edit-config -s synchronous_mode=true -- ${cluster}`],
+      SOURCES.patroni,
+    );
+  if (manager !== "cloudnative-pg")
+    return procedure(
+      "Turn on synchronous replication. To get the command, set failover.manager in the scenario.",
+    );
+  // With "preferred", the primary continues without its standbys, as it does in the simulation.
+  const synchronous = { method: "any", number: 1, dataDurability: "preferred" };
+  const patch = JSON.stringify({ spec: { postgresql: { synchronous } } });
+  const command = [
+    sh`kubectl -n NAMESPACE patch ${`clusters.postgresql.cnpg.io/${cluster}`}`,
+    sh`--type merge -p ${patch}`,
+  ];
+  return shell(
+    "postgresql.synchronous (only with CloudNativePG)",
+    [command.join(" \\\n  ")],
+    SOURCES.cloudNativePg,
+  );
+}
 
 export const synchronousReplication: CatalogEntry = {
   id: "synchronous-replication",
   title: "Replicate synchronously",
   kind: "project",
   sideEffects:
-    "Every commit waits for a round trip to a standby, and writes stall briefly when that standby fails. The command is for Patroni.",
+    "Every commit waits for a round trip to a standby, and writes stall briefly when that standby fails.",
   propose: ({ model: { data = [], services } }) =>
     data
       .filter(({ members, replication }) => members.length > 1 && replication.mode !== "synchronous")
-      .map(({ service }) => {
+      .map(({ service, failover }) => {
         const { name, oneOf = name } = services[service];
         return {
           subject: name,
           title: `Replicate ${name} synchronously`,
           patch: patchAt(["services", oneOf], { replication: "synchronous" }),
-          setting: shell(
-            "synchronous_mode (only with Patroni)",
-            [
-              "# This applies only if Patroni manages the database.",
-              sh`patronictl edit-config -s synchronous_mode=true -- ${placeholderFor(name)}`,
-            ],
-            SOURCES.patroni,
-          ),
+          setting: settingOf(failover.manager, placeholderFor(name)),
         };
       }),
 };

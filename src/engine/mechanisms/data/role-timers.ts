@@ -54,6 +54,11 @@ export class RoleTimers {
     else if (!this.isRunning(kind)) this.start(kind, duration);
   }
 
+  /** Returns one of `choices` at random. */
+  pick(choices: readonly number[]): number {
+    return choices[Math.floor(this.engine.streams.uniform(this.stream) * choices.length)];
+  }
+
   /** Returns true with the given probability. */
   happens(chance: number): boolean {
     return this.engine.streams.uniform(this.stream) < chance;

@@ -54,6 +54,11 @@ const STOPPING = 2;
 const CALLED = 3;
 /** The writes that the lost primary has discarded in its own recovery, in seconds. */
 const OWN_LOSS = 4;
+/** The time at which the database of the primary last failed on a working node. */
+const DATABASE_FAILED = 5;
+
+/** The lag of a standby for which a synchronous primary does not wait, in seconds (an assumption). */
+const ASYNCHRONOUS_LAG = 1;
 
 export class Role {
   readonly data: ServiceData;
@@ -78,8 +83,8 @@ export class Role {
     this.split = new SplitBrain(context, data, this.copies, this.timers, deps.losses);
     this.integers = engine.arrays.int32(7);
     this.integers.set([0, HELD, NONE, NONE, NONE, 0, 0]);
-    this.times = engine.arrays.float64(5);
-    this.times.set([0, Infinity, -Infinity, 0, 0]);
+    this.times = engine.arrays.float64(6);
+    this.times.set([0, Infinity, -Infinity, 0, 0, -Infinity]);
   }
 
   /** The member that holds the role, or held it last. */
@@ -108,6 +113,11 @@ export class Role {
   /** Records that the primary is about to be shut down gracefully. */
   primaryStopping(): void {
     this.times[STOPPING] = this.now;
+  }
+
+  /** Records that the software in the component `part` has failed, while its node keeps running. */
+  softwareFailed(part: number): void {
+    if (this.copies.partsOf[this.holder].includes(part)) this.times[DATABASE_FAILED] = this.now;
   }
 
   /**
@@ -160,7 +170,9 @@ export class Role {
 
   /** Returns whether the holder can renew its lock, or needs none. */
   private hasLock(): boolean {
-    return isNever(this.data.failover.lease) || this.copies.hasNeeds(this.holder);
+    const { lease, manager } = this.data.failover;
+    if (isNever(lease) || this.copies.hasNeeds(this.holder)) return true;
+    return manager === "cloudnative-pg" && this.standbys.isAnyReached(this.holder);
   }
 
   private announceOwnLoss(): void {
@@ -190,9 +202,10 @@ export class Role {
     integers[STAGE] = BLOCKED;
     integers[INCIDENT] = this.context.engine.queue.incident;
     if (this.data.members.length === 0) return;
+    const takes = (times[DATABASE_FAILED] === now && failover.databaseTakes) || failover.takes;
     if (integers[TARGET] !== NONE) this.begin(SWITCHING, "switchover", failover.switchover);
     else if (failover.isAutomatic)
-      this.begin(FAILING_OVER, standbys.obstacle(holder) ?? "failover", failover.takes, times[CALLED]);
+      this.begin(FAILING_OVER, standbys.obstacle(holder) ?? "failover", takes, times[CALLED]);
     else this.wait(standbys.obstacle(holder) ?? "responders");
     this.deps.services.faultChanged(service, true, false);
   }
@@ -216,19 +229,37 @@ export class Role {
     const obstacle = standbys.obstacle(holder);
     if (this.integers[STAGE] !== BLOCKED) {
       if (!this.timers.isRunning(ARRIVAL)) this.wait(obstacle ?? "failover");
+      else if (obstacle === undefined && this.resumesUnaided()) {
+        this.cancelStep();
+        this.begin(FAILING_OVER, "failover", failover.takes);
+      }
     } else if (obstacle !== undefined) this.wait(obstacle);
     else if (failover.isAutomatic && this.isSafe(standbys.candidate(holder)))
       this.begin(FAILING_OVER, "failover", failover.takes);
     else this.call(FAILING_OVER);
   }
 
-  /** Returns whether `member` may be promoted without people. A synchronous standby must have every write. */
+  /** Returns whether `member` may be promoted without people. CloudNativePG accepts any loss by default. */
   private isSafe(member: number): boolean {
-    return this.data.replication.mode !== "synchronous" || this.lossAt(member) <= 0;
+    const { manager, maxLag = Infinity } = this.data.failover;
+    const needsAll = this.data.replication.mode === "synchronous" && manager !== "cloudnative-pg";
+    return this.lossAt(member) <= (needsAll ? 0 : maxLag);
+  }
+
+  /** Returns whether Patroni, which had refused every standby, now finds one that it may promote. */
+  private resumesUnaided(): boolean {
+    const { manager, isAutomatic } = this.data.failover;
+    return (
+      manager === "patroni" &&
+      isAutomatic &&
+      this.integers[STAGE] === FAILING_OVER &&
+      this.isSafe(this.standbys.candidate(this.holder))
+    );
   }
 
   private lossAt(copy: number): number {
-    return this.times[LAST_WRITE] - this.copies.points.pointOf(copy);
+    const missed = this.times[LAST_WRITE] - this.copies.points.pointOf(copy);
+    return this.standbys.isAsynchronous[copy] === 1 ? Math.max(missed, ASYNCHRONOUS_LAG) : missed;
   }
 
   /** Announces the loss of every copy, and calls responders once there is a member to restore onto. */

@@ -13,12 +13,22 @@ export class Standbys {
   private readonly data: ServiceData;
   private readonly copies: Copies;
   private readonly timers: RoleTimers;
+  /**
+   * For each member, 1 if a synchronous primary does not wait for it, because it has enough other standbys.
+   */
+  readonly isAsynchronous: Uint8Array;
+  private readonly synchronousMax: number;
 
   constructor(context: Context, data: ServiceData, copies: Copies, timers: RoleTimers) {
     this.context = context;
     this.data = data;
     this.copies = copies;
     this.timers = timers;
+    this.synchronousMax =
+      (data.replication.mode === "synchronous" && data.failover.synchronousStandbys) || Infinity;
+    this.isAsynchronous = context.engine.arrays
+      .uint8(copies.members.length)
+      .fill(this.synchronousMax < Infinity ? 1 : 0);
   }
 
   /** Runs the streams to the copies that `holder`, which is working, can reach. */
@@ -28,6 +38,29 @@ export class Standbys {
       copies.points.setRunning(member, this.isReached(holder, member) && copies.hasData(member));
     copies.points.setRunning(copies.backup, this.context.state.backups[0] > 0);
     this.timers.runWhile(SEED, this.firstEmpty(holder) !== NONE, this.data.restore);
+    if (this.synchronousMax < Infinity) this.chooseSynchronous();
+  }
+
+  /** Replaces the synchronous standbys that are gone. Like Patroni, it chooses without regard to sites. */
+  private chooseSynchronous(): void {
+    const { isAsynchronous, copies } = this;
+    const members = [...copies.members.keys()];
+    for (const member of members) if (!copies.points.isRunning(member)) isAsynchronous[member] = 1;
+    for (
+      let count = members.filter((member) => isAsynchronous[member] === 0).length;
+      count < this.synchronousMax;
+      count++
+    ) {
+      const choices = members.filter(
+        (member) => isAsynchronous[member] === 1 && copies.points.isRunning(member),
+      );
+      if (choices.length === 0) return;
+      isAsynchronous[this.timers.pick(choices)] = 0;
+    }
+  }
+
+  isAnyReached(holder: number): boolean {
+    return this.copies.members.some((_, member) => this.isReached(holder, member));
   }
 
   /** Stops all streams. A primary that stops gracefully first sends its last writes to its standbys. */
@@ -72,7 +105,10 @@ export class Standbys {
 
   /** Returns the standby that a failover would promote, or -1. */
   candidate(holder: number): number {
-    return this.copies.freshest((member) => this.isCandidate(holder, member));
+    const first = this.copies.freshest(
+      (member) => this.isAsynchronous[member] === 0 && this.isCandidate(holder, member),
+    );
+    return first !== NONE ? first : this.copies.freshest((member) => this.isCandidate(holder, member));
   }
 
   /** Returns the first standby that receives the writes of `holder` and could take over from it, or -1. */

@@ -259,7 +259,7 @@ test.each([
     { ...VARIANTS[5], ...VARIANTS[2] },
     /set_location MONITOR.*connectivity.*enable_stretch/s,
   ],
-  ["synchronous-replication", {}, /only if Patroni/],
+  ["synchronous-replication", {}, /set failover.manager/],
   ["machine-health-check", {}, /only if Cluster API/],
 ])("the commands of %s have the steps that the product needs (%#)", (id, variant, steps) => {
   expect(changesOf(designOf(LAX, variant), id)[0].candidate.setting.text).toMatch(steps);
@@ -319,4 +319,25 @@ describe("names with special characters", () => {
     const outsideStrings = (text: string) => text.replace(/['‘’‚‛](?:[^'‘’‚‛]|['‘’‚‛]{2})*['‘’‚‛]/g, "");
     for (const { text } of withName("powershell")) expect(outsideStrings(text)).not.toMatch(/touch|['’`]/);
   });
+});
+
+test.each([
+  ["patroni", /^patronictl edit-config -s synchronous_mode=true/],
+  ["cloudnative-pg", /clusters.postgresql.cnpg.io\/NAME_OF_pg .*"dataDurability":"preferred"/s],
+  ["generic", /^Turn on synchronous replication/],
+])("synchronous replication is advised in the terms of the %s manager", (manager, text) => {
+  const design = designOf(LAX, { "services.pg": { primary: "prod/db", failover: { manager } } });
+  expect(changesOf(design, "synchronous-replication").at(-1).candidate.setting.text).toMatch(text);
+});
+
+test.each([
+  ["headroom", "machinedeployment/NAME_OF_worker"],
+  ["quorum-size", "kubeadmcontrolplane/NAME_OF_cp"],
+])("%s scales through Cluster API only in a scenario that uses it", (id, object) => {
+  const text = (recovery) =>
+    changesOf(designOf(LAX, { "clusters.shop.recovery": recovery }), id)
+      .map(({ candidate }) => candidate.setting.text)
+      .join();
+  expect(text("health-check")).toContain(object);
+  expect(text("none")).not.toContain("kubectl");
 });
