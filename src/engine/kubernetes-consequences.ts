@@ -97,6 +97,13 @@ function podConsequences(
     kubelets.nodeDown(node);
   }
 
+  function setUnready(node: number, isUnready: 0 | 1): void {
+    state.isUnready[node] = isUnready;
+    // A terminating pod does not rejoin its Service.
+    for (const replica of state.instancesOn(node))
+      if (isUnready === 1 || pods.isTerminating[replicas.podOf(replica)] !== 1) instances.refresh(replica);
+  }
+
   function cordonChanged(node: number): void {
     drains.cordonChanged(node);
     machineHealth.cordonChanged(node);
@@ -114,7 +121,11 @@ function podConsequences(
   return {
     hostLost: forNodes(nodeDown),
     hostTakenOut: forNodes(nodeDown),
-    effectEnded: forNodes(nodeReconnected),
+
+    effectEnded(host) {
+      machineHealth.wake();
+      if (isNode[host] === 1) nodeReconnected(host);
+    },
 
     hostReturned(host) {
       machineHealth.wake();
@@ -129,8 +140,10 @@ function podConsequences(
     },
 
     capacityFreed: () => machineHealth.wake(),
+    hostEnabled: () => machineHealth.wake(),
 
     nodeNotReady: forNodes((node) => {
+      setUnready(node, 1);
       evictions.nodeNotReady(node);
       nodeResponders.nodeNotReady(node);
       machineHealth.nodeNotReady(node);
@@ -138,6 +151,7 @@ function podConsequences(
     }),
 
     nodeReady: forNodes((node) => {
+      setUnready(node, 0);
       evictions.taintChanged(node);
       nodeResponders.nodeReady(node);
       machineHealth.nodeReady(node);
@@ -158,8 +172,12 @@ function podConsequences(
     },
 
     maintenanceBegan: forNodes((node) => plannedDrains.begin(node)),
-    maintenanceEnded: forNodes(cordonChanged),
     cordonChanged,
+
+    maintenanceEnded(host) {
+      if (isNode[host] === 1) cordonChanged(host);
+      else machineHealth.wake();
+    },
 
     drainProgressed(node) {
       const vm = model.hosts[node].nestedIn;
@@ -198,6 +216,7 @@ function podConsequences(
     },
 
     podDeleted(pod) {
+      evictions.podDeleted(pod);
       updates.wake(pods.groupOf(pod));
       machineHealth.wake();
     },
@@ -229,7 +248,8 @@ function podConsequences(
     }),
 
     volumeAttached: (replica) => kubelets.syncReplica(replica),
-    volumeChanged: forReplicas((replica) => kubelets.syncReplica(replica)),
+    volumeChanged: (instance) =>
+      isReplica[instance] === 1 ? kubelets.syncReplica(instance) : machineHealth.wake(),
     guestLost: forReplicas((replica) => kubelets.restart(replica)),
     guestHung: forReplicas((replica) => kubelets.restart(replica)),
 

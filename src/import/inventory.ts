@@ -240,6 +240,8 @@ export interface InventoryWorkload {
   readonly priority: number;
   readonly preempts: boolean;
   readonly eligible: readonly KubernetesNode[];
+  /** The nodes that only a taint excludes, which still count for a strict spread. */
+  readonly tainted?: readonly KubernetesNode[];
   /** The initial node of each replica, as far as it is known. */
   readonly placement: readonly (KubernetesNode | undefined)[];
   /** The number of replicas that have a pod on a node. */

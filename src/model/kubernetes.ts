@@ -38,6 +38,8 @@ export interface MachineHealthCheck {
   readonly drainTimeout: number;
   /** The time from deleting the old VM until the new one is powered on, in seconds. */
   readonly provisioning: Distribution;
+  /** False if planned work does not set the annotation cluster.x-k8s.io/skip-remediation. */
+  readonly skipsPlannedWork?: boolean;
 }
 
 export interface KubernetesSettings {
@@ -74,6 +76,8 @@ export interface PodConstraint {
   readonly maxSkew: number;
   /** For a spread, whether tainted nodes are left out of the count (`nodeTaintsPolicy: Honor`). */
   readonly honorsTaints: boolean;
+  /** For a spread, the nodes that count although a taint keeps the pods off them. */
+  readonly tainted?: ReadonlySet<number>;
 }
 
 export interface DisruptionBudget {
@@ -93,6 +97,8 @@ export interface Workload {
    * without the API, and which are restarted in place instead of being evicted.
    */
   readonly isStatic: boolean;
+  /** Set if the pods work without a Service, so that they also serve on a NotReady node. */
+  readonly isDirect?: true;
   /** The scheduling priority. A pod can preempt pods with a lower number. */
   readonly priority: number;
   readonly preempts: boolean;
@@ -106,6 +112,8 @@ export interface Workload {
   readonly allowed?: Uint8Array;
   /** Whether each replica has a volume that only one node at a time can attach (ReadWriteOnce). */
   readonly attachesVolume: boolean;
+  /** Set if Longhorn deletes a terminating pod on a NotReady node by force, and detaches its volume. */
+  readonly isReleased?: true;
   /** The place to which each replica's volume ties it once the replica has first been scheduled. */
   readonly boundTo?: "node" | "zone";
   readonly budget?: DisruptionBudget;

@@ -54,7 +54,7 @@ export const POD_SETTINGS = {
     message: (workloads: Names) =>
       `The pods of ${names(workloads)} stay down until their failed node returns, because Kubernetes ` +
       "does not release a StatefulSet pod or a ReadWriteOnce volume by itself. To release them, write " +
-      "recovery: people or recovery: health-check.",
+      "recovery: people or recovery: health-check, or set Longhorn's node-down-pod-deletion-policy.",
   },
   "reschedule-ignores-volumes": {
     description: "`recovery: reschedule` treats pods with volumes as stateless.",

@@ -153,8 +153,9 @@ export function unreleasedPods(model: Model, { cluster, workloads }: PodCluster)
   };
   // A pod with a local volume can run on no other node, so releasing it would not help.
   const waiting = workloads.filter(
-    ({ group, nodes, workload: { kind, attachesVolume, boundTo } }) =>
+    ({ group, nodes, workload: { kind, isReleased, attachesVolume, boundTo } }) =>
       needed.has(group) &&
+      !isReleased &&
       (kind === "StatefulSet" || attachesVolume) &&
       boundTo !== "node" &&
       nodes.length > 1 &&

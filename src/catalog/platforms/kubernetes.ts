@@ -71,6 +71,10 @@ export const kubernetes: Platform = {
           sourced("0s", "Cluster API, api/v1beta1/machine_types.go: the default of 0 means no limit"),
           "time after which the drain of the old machine is given up; `0s` means never",
         ),
+        "skip-remediation": plainOption(
+          assumed(true, "planned maintenance annotates the machine, because Cluster API ignores cordons"),
+          "whether planned maintenance exempts a node from replacement",
+        ),
         provisioning: {
           ...plainOption(
             assumed(
@@ -92,6 +96,17 @@ export const kubernetes: Platform = {
     drainTimeout: plainOption(
       sourced("0s", "kubectl drain --timeout: the default of 0 means no limit"),
       "time after which a drain for planned work is given up; `0s` means never",
+    ),
+    "node-down-pod-deletion-policy": option(
+      sourced("do-nothing", "Longhorn settings reference, Pod Deletion Policy When Node is Down"),
+      "which terminating pods with a Longhorn volume are deleted by force from a NotReady node",
+      () => ({}),
+      [
+        "do-nothing",
+        "delete-statefulset-pod",
+        "delete-deployment-pod",
+        "delete-both-statefulset-and-deployment-pod",
+      ],
     ),
     attach: plainOption(assumed("5s", VOLUME_STEP), "time to attach a ReadWriteOnce volume to a node"),
     detach: plainOption(assumed("5s", VOLUME_STEP), "time to detach a ReadWriteOnce volume from a node"),

@@ -200,7 +200,8 @@ export class Conditions {
       return this.degradation.isDegraded(parts.firstInstance + instance) ? "slow" : "up";
     }
     if (state.faults[instance] > 0) return "down";
-    if (state.isCutOff(state.hostOf[instance])) return "cut-off";
+    if (state.isCutOff(state.hostOf[instance]) || state.isUnready[state.hostOf[instance]] === 1)
+      return "cut-off";
     return state.starved[instance] === 0 ? "stalled" : "starved";
   }
 

@@ -287,6 +287,7 @@ export class Counterfactual {
         return this.areReasonsGone(host, this.reasons.stalledBy, STALLED);
       case "overload":
         return this.isExcluded(this.reasons.starvedBy[instance]) || this.hasMoreCapacity(instance);
+      case "unready":
       case "pause":
         return this.isExcluded(incident);
       case "volume":

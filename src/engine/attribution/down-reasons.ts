@@ -28,6 +28,8 @@ export type RunningInstanceReason =
   | "overload"
   /** The instance is paused for a live migration. */
   | "pause"
+  /** The instance is a pod that has left its Service, because its node is NotReady. */
+  | "unready"
   /** The instance's volume is down. */
   | "volume";
 

@@ -225,6 +225,7 @@ export class FaultTree {
         this.enterMissingHosts(instance, depth);
         this.report(this.reasons.starvedBy[instance], depth);
         break;
+      case "unready":
       case "pause":
         this.report(incident, depth);
         break;

@@ -174,6 +174,8 @@ export class PhaseResolver {
         return REPAIR;
       case "overload":
         return CAPACITY;
+      case "unready":
+        return DETECTION;
       case "pause":
         return MIGRATION;
       case "volume":

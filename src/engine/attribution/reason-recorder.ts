@@ -297,6 +297,21 @@ export class ReasonRecorder extends Listener {
     this.reasons.severedBy[this.memberOf(quorum, member)] = isSevered ? this.engine.queue.incident : NONE;
   }
 
+  override nodeNotReady(node: number): void {
+    this.setUnready(node, 1);
+  }
+
+  override nodeReady(node: number): void {
+    this.setUnready(node, 0);
+  }
+
+  private setUnready(node: number, isUnready: 0 | 1): void {
+    const { clusters, hosts } = this.state.model;
+    if (clusters[hosts[node].cluster].kubernetes === undefined) return;
+    this.reasons.isUnready[node] = isUnready;
+    for (const pod of this.state.instancesOn(node)) this.reasons.changes.add(this.parts.firstInstance + pod);
+  }
+
   override heartbeatsAwaited(host: number, isAwaited: boolean): void {
     if (isAwaited === (this.reasons.isSuspected[host] === 1)) return;
     this.reasons.isSuspected[host] = isAwaited ? 1 : 0;

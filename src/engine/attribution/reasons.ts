@@ -113,6 +113,8 @@ export class Reasons {
   readonly detectsGhosts: Uint8Array;
   /** Holds 1 for each running host whose missing heartbeats have not timed out yet. */
   readonly isSuspected: Uint8Array;
+  /** Holds 1 for each Kubernetes node that is NotReady. */
+  readonly isUnready: Uint8Array;
   readonly roles: RoleRecords;
   readonly shortfalls: ShortfallCache;
   /** The component index of the VM that backs each nested host, or -1 for a physical host. */
@@ -194,6 +196,7 @@ export class Reasons {
     this.severedBy = arrays.int32(this.memberPart.length).fill(NONE);
     this.detectsGhosts = arrays.uint8(model.clusters.length);
     this.isSuspected = arrays.uint8(model.hosts.length);
+    this.isUnready = arrays.uint8(model.hosts.length);
     this.roles = new RoleRecords(context);
     this.votersOf = model.stores.map((store) => votersAndLinks(model, store).map((part) => parts.of(part)));
     this.shortfalls = new ShortfallCache(context, this.up);
@@ -287,6 +290,7 @@ export class Reasons {
     if (host !== NONE && this.stalled[host] === 1 && this.state.groupOf(instance).hangsWithHost)
       return "stall";
     if (this.starvedBy[instance] !== NONE) return "overload";
+    if (this.isUnready[host] === 1) return "unready";
     return this.isPaused[instance] === 1 ? "pause" : "volume";
   }
 

@@ -91,6 +91,7 @@ export class SoleCauses {
       case "host":
       case "stall":
       case "overload":
+      case "unready":
       case "pause":
         return NONE;
       default:
@@ -138,6 +139,7 @@ export class SoleCauses {
       case "host":
       case "stall":
         return this.cachedCause(host);
+      case "unready":
       case "pause":
         return orMultiCause(incident);
       case "volume":

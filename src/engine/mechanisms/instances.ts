@@ -16,6 +16,7 @@ export class Instances implements Mechanism {
   private readonly startStream: Int32Array;
   /** For each instance, 1 if its current start is going to get stuck. */
   private readonly getsStuck: Uint8Array;
+  private readonly voters: ReadonlySet<number>;
   private readonly journal: Journal;
 
   constructor(context: Context) {
@@ -23,6 +24,11 @@ export class Instances implements Mechanism {
     const { model, engine } = context;
     this.startTimer = engine.timers.block(model.instances.length, (instance) => this.started(instance));
     this.startStream = Int32Array.from(model.instances, ({ name }) => engine.stream(`${name}|start`));
+    this.voters = new Set(
+      model.quorums.flatMap(({ members }) =>
+        members.flatMap(({ kind, index }) => (kind === "instance" ? index : [])),
+      ),
+    );
     this.journal = engine.arrays.journal(model.instances.length);
     this.getsStuck = this.journal.uint8();
   }
@@ -118,6 +124,7 @@ export class Instances implements Mechanism {
       isRunning &&
       !state.isCutOff(host) &&
       !hangs &&
+      (state.isUnready[host] === 0 || this.needsNoService(instance)) &&
       state.faults[instance] === 0 &&
       state.isResuming[instance] === 0 &&
       state.starved[instance] === 0 &&
@@ -126,6 +133,11 @@ export class Instances implements Mechanism {
     state.conditionJournal.changing(instance);
     state.available[instance] = isAvailable ? 1 : 0;
     events.partChanged(parts.firstInstance + instance, isAvailable);
+  }
+
+  /** Returns whether a pod is reached directly, as static pods and the members of a quorum are. */
+  private needsNoService(instance: number): boolean {
+    return this.voters.has(instance) || this.context.state.groupOf(instance).workload?.isDirect === true;
   }
 
   private started(instance: number): void {

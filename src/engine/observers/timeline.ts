@@ -275,7 +275,8 @@ export class Timeline extends Listener {
     const { hostOf, cutOff, partitioned, stalled, volumeDown, faults } = this.state;
     if (faults[instance] > 0) return REASONS_UNAVAILABLE.indexOf("fault");
     const host = hostOf[instance];
-    if (cutOff[host] === 1 || partitioned[host] === 1) return REASONS_UNAVAILABLE.indexOf("network");
+    if (cutOff[host] === 1 || partitioned[host] === 1 || this.state.isUnready[host] === 1)
+      return REASONS_UNAVAILABLE.indexOf("network");
     if (stalled[host] === 1 && this.state.groupOf(instance).hangsWithHost)
       return REASONS_UNAVAILABLE.indexOf("storage");
     return REASONS_UNAVAILABLE.indexOf(volumeDown[instance] === 1 ? "volume" : "pause");

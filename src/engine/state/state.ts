@@ -86,6 +86,8 @@ export class ClusterState {
 
   /** 1 for each host whose platform agent (such as the kubelet) is dead. */
   readonly isAgentDead: Uint8Array;
+  /** For each Kubernetes node, 1 while its pods are out of their Services because it is NotReady. */
+  readonly isUnready: Uint8Array;
 
   /** The fraction of each host's network bandwidth that remains during a slowdown, normally 1. */
   readonly networkShare: Float64Array;
@@ -207,6 +209,7 @@ export class ClusterState {
     this.isolated = arrays.uint8(hosts);
     this.partitioned = arrays.uint8(hosts);
     this.stalled = arrays.uint8(hosts);
+    this.isUnready = arrays.uint8(hosts);
     this.isAgentDead = arrays.uint8(hosts);
     this.networkShare = arrays.float64(hosts).fill(1);
     this.cpuShare = arrays.float64(hosts).fill(1);

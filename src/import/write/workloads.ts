@@ -56,13 +56,13 @@ export function writeKubernetes(
       ? stretchedStorage(context, metal.source)
       : undefined;
   const instances = workloads.flatMap((workload, i) => {
-    const places = [...affinityOf(workload, groups), ...initialNodesOf(workload, nodeNames, name)];
+    const places = [...affinityOf(workload.eligible, groups), ...initialNodesOf(workload, nodeNames, name)];
     const remark =
       names.isAnonymous || groupNames[i] === workload.name ? undefined : forDisplay(workload.label);
     return entry(
       3,
       groupNames[i],
-      { ...settingsOf(workload, labels, ceph), in: scalarOrList(places) },
+      { ...settingsOf(workload, labels, ceph, groups), in: scalarOrList(places) },
       remark,
     );
   });
@@ -177,7 +177,12 @@ function workloadNames(
 }
 
 /** `ceph` is the value of the key `storage` for volumes on Ceph, if Ceph is in stretch mode. */
-function settingsOf(workload: InventoryWorkload, labels: TopologyLabels, ceph: RawMap | undefined): RawMap {
+function settingsOf(
+  workload: InventoryWorkload,
+  labels: TopologyLabels,
+  ceph: RawMap | undefined,
+  groups: readonly NodeGroup[],
+): RawMap {
   const { kind, count, priority, preempts, volume, budget } = workload;
   const keysOf = (keys: readonly string[]): unknown =>
     scalarOrList([...new Set(keys.flatMap((key) => labels.nameOf(key) ?? []))]);
@@ -190,6 +195,7 @@ function settingsOf(workload: InventoryWorkload, labels: TopologyLabels, ceph: R
       skew: skew === 1 ? undefined : skew,
       strict: strict || undefined,
       nodeTaintsPolicy: honorsTaints ? "Honor" : undefined,
+      tainted: strict && !honorsTaints ? scalarOrList(affinityOf(workload.tainted ?? [], groups)) : undefined,
     };
   });
   return {
@@ -216,7 +222,7 @@ function settingsOf(workload: InventoryWorkload, labels: TopologyLabels, ceph: R
 }
 
 /** Returns the groups and nodes on which a workload may run, or an empty list if it may run on all. */
-function affinityOf({ eligible }: InventoryWorkload, groups: readonly NodeGroup[]): string[] {
+function affinityOf(eligible: readonly KubernetesNode[], groups: readonly NodeGroup[]): string[] {
   if (eligible.length === sum(groups, ({ nodes }) => nodes.size)) return [];
   const allowed = new Set(eligible);
   return groups.flatMap(({ name, nodes }) => {

@@ -28,6 +28,7 @@ const DEFAULT_SKEW = { host: 3, zone: 5 };
 /** A static pod is updated one at a time, and no taint or preemption removes it from its node. */
 const STATIC_POD: Partial<Workload> = {
   isStatic: true,
+  isDirect: true,
   kind: "StatefulSet",
   toleration: Infinity,
   priority: 2 ** 31,
@@ -49,6 +50,12 @@ export function addWorkloads(compilation: Compilation, cluster: number): void {
   clusters[cluster] = { ...clusters[cluster], nodes, ...(hasPods && { kubernetes: settingsOf(spec) }) };
   if (!hasPods) return;
   const pins = new Map(rules.map((rule) => [rule.name, rule.allowed]));
+  const nodesNamed = (node: Name): readonly number[] =>
+    compilation.names.find(
+      { ...node, name: node.name.includes("/") ? node.name : `${name}/${node.name}` },
+      ["host"],
+      "node or node group",
+    )?.indices ?? [];
   const first = instances[clusters[cluster].instances[0]]?.group ?? 0;
   groupsOf(scenario, name).forEach(({ key, spec: groupSpec }, i) => {
     const written = (groupSpec as GroupSpec).workload as WorkloadSpec;
@@ -57,10 +64,14 @@ export function addWorkloads(compilation: Compilation, cluster: number): void {
     // The scheduler counts the pods of each workload on each node.
     compilation.limits.take("ties", hosts.length / 10, path);
     const allowed = pins.get(ruleName(group.name, "in"));
+    const policy = String(spec.platform.values["node-down-pod-deletion-policy"]);
+    const isReleased =
+      (groupSpec.storage ?? spec.storage).name === "longhorn" && policy.includes(written.kind.toLowerCase());
     const workload: Workload = {
       ...workloadOf(compilation, group, written, path),
-      constraints: constraintsOf(topologies, zone, written),
+      constraints: constraintsOf(topologies, zone, written, nodesNamed),
       ...(allowed && { allowed }),
+      ...(isReleased && { isReleased }),
     };
     if (workload.boundTo === "zone" && zone === NONE)
       compilation.report(
@@ -68,7 +79,9 @@ export function addWorkloads(compilation: Compilation, cluster: number): void {
         'the nodes have no zones; set the cluster\'s "zone", or remove "zonal"',
       );
     const waitsForNode =
-      spec.recovery.name === "none" && (workload.kind === "StatefulSet" || workload.attachesVolume);
+      spec.recovery.name === "none" &&
+      !isReleased &&
+      (workload.kind === "StatefulSet" || workload.attachesVolume);
     const restartsElsewhere = group.restartsElsewhere && !waitsForNode && workload.toleration < Infinity;
     groups[first + i] = { ...group, restartsElsewhere, workload };
   });
@@ -101,6 +114,7 @@ function settingsOf({ platform, recovery }: ClusterSpec): KubernetesSettings {
     maxUnhealthy: maxUnhealthy as PodAmount,
     drainTimeout: limitOf(nodeDrainTimeout),
     provisioning: provisioning as Distribution,
+    skipsPlannedWork: recovery.values["skip-remediation"] as boolean,
   };
   return {
     attach,
@@ -136,6 +150,7 @@ function workloadOf(
     kind,
     isOrdered: kind === "StatefulSet" && spec.podManagementPolicy !== "Parallel",
     isStatic: false,
+    ...(spec.direct && { isDirect: true }),
     priority: spec.priority,
     preempts: spec.preemptionPolicy !== "Never",
     toleration: spec.tolerationSeconds,
@@ -163,7 +178,12 @@ function budgetOf({ disruptionBudget, count }: WorkloadSpec): DisruptionBudget |
   };
 }
 
-function constraintsOf(topologies: Topologies, zone: number, spec: WorkloadSpec): PodConstraint[] {
+function constraintsOf(
+  topologies: Topologies,
+  zone: number,
+  spec: WorkloadSpec,
+  nodesNamed: (name: Name) => readonly number[],
+): PodConstraint[] {
   const { apart = [], preferApart = [], spread } = spec;
   const base = { isRequired: false, maxSkew: 1, honorsTaints: false };
   const antiAffinity = (key: Name, isRequired: boolean): PodConstraint => ({
@@ -173,12 +193,13 @@ function constraintsOf(topologies: Topologies, zone: number, spec: WorkloadSpec)
     isRequired,
   });
   const spreads = spread?.map(
-    ({ over, skew, strict, nodeTaintsPolicy }): PodConstraint => ({
+    ({ over, skew, strict, nodeTaintsPolicy, tainted }): PodConstraint => ({
       kind: "spread",
       topology: topologies.require(over),
       isRequired: strict,
       maxSkew: skew,
       honorsTaints: nodeTaintsPolicy === "Honor",
+      ...(tainted && { tainted: new Set(tainted.flatMap(nodesNamed)) }),
     }),
   );
   const byDefault: PodConstraint[] = [

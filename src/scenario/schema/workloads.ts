@@ -9,7 +9,7 @@ import { map } from "./maps.ts";
 import { instancePlaces } from "./places.ts";
 import { podAmount } from "./pod-amounts.ts";
 import { durationOrNever, size } from "./quantities.ts";
-import { name } from "./reference.ts";
+import { name, names } from "./reference.ts";
 import { storageOn } from "./storage.ts";
 import { time } from "./time.ts";
 import {
@@ -70,6 +70,10 @@ const spreadMap = map({
     "whether failed and cordoned nodes count as a domain (`Ignore`) or not (`Honor`)",
     sourced("Ignore", API),
   ),
+  tainted: optional(
+    names,
+    "nodes that `in` omits only because of a taint, and that therefore count as domains",
+  ),
 });
 
 const spread = either(
@@ -78,7 +82,7 @@ const spread = either(
   (written) => !isMap(written),
 );
 
-const DEFAULT_SPREAD = { skew: 1, strict: false, nodeTaintsPolicy: "Ignore" } as const;
+const DEFAULT_SPREAD = { skew: 1, strict: false, nodeTaintsPolicy: "Ignore", tainted: undefined } as const;
 
 const budgetMap = map({
   minAvailable: optional(podAmount, "ready pods that an eviction must leave"),
@@ -133,6 +137,10 @@ const settingsOn = ({ storage }: Platform) =>
       word("PreemptLowerPriority", "Never"),
       "whether a pending pod evicts pods of lower priority",
       sourced("PreemptLowerPriority", API),
+    ),
+    direct: optional(
+      flag,
+      "whether pods work without a Service, and so also on a NotReady node: `direct: true`",
     ),
     tolerationSeconds: setting(
       toleration,

@@ -117,11 +117,11 @@ it("a health check continues once the taint has evicted a pod that its budget pr
   expect(outage).toBeLessThan(355 + 80 + 391);
 });
 
-it("a health check starts when a dead node is uncordoned", () => {
+it("a health check ignores the cordon of a dead node", () => {
   const cluster = "recovery: health-check, instances: {app: {kind: StatefulSet, in: {node-01: 1}}}";
   const [outage] = outagesOf(cluster, "{at: 10s, fail: node-01}, {at: 20s, drain: node-01, for: 2m}");
-  expect(outage).toBeGreaterThan(130 + 300 + 40 + 20);
-  expect(outage).toBeLessThan(130 + 300 + 80 + 20);
+  expect(outage).toBeGreaterThan(40 + 300 + 40 + 20);
+  expect(outage).toBeLessThan(55 + 300 + 80 + 20);
 });
 
 it("the pods that the API itself needs are neither drained nor recreated through the API", () => {

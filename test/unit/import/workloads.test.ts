@@ -195,6 +195,23 @@ describe("the nodes", () => {
   const taints = [{ key: "node-role.kubernetes.io/control-plane", effect: "NoSchedule" }];
   const WITH_CONTROL = [{ ...node("cp", CONTROL), spec: { taints } }, ...NODES];
 
+  test("a tainted node counts for a strict spread, unless a selector excludes it too", async () => {
+    const constraint = {
+      topologyKey: HOST,
+      whenUnsatisfiable: "DoNotSchedule",
+      labelSelector: selecting("web"),
+    };
+    const taintedOf = async (spec) =>
+      (
+        await estateOf(
+          [deployment("web", { topologySpreadConstraints: [constraint], ...spec })],
+          WITH_CONTROL,
+        )
+      ).instances.web.spread.tainted;
+    expect(await taintedOf({})).toBe("control-plane-8x31");
+    expect(await taintedOf({ nodeSelector: { [ZONE]: "west" } })).toBeUndefined();
+  });
+
   test("of the control plane serve the API, and run only the pods that tolerate their taint", async () => {
     const tolerations = [{ ...taints[0], operator: "Exists" }];
     const { management, instances } = await estateOf(

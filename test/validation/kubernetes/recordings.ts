@@ -53,7 +53,10 @@ export function modelOf({
         platform: "kubernetes",
         management: "api",
         hosts: { node, ...Object.fromEntries(late) },
-        instances: workloads,
+        // The recordings count the pods that run, whether or not a Service would use them.
+        instances: Object.fromEntries(
+          Object.entries(workloads).map(([name, keys]) => [name, { ...keys, direct: true }]),
+        ),
       },
     },
     services: { api: { needs: "control" } },

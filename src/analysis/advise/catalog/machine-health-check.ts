@@ -28,7 +28,7 @@ export const machineHealthCheck: CatalogEntry = {
   title: "Replace lost Kubernetes nodes automatically",
   kind: "project",
   sideEffects:
-    "Cluster API must manage the nodes. A healthy node that cannot reach the API is deleted, with its local data.",
+    "Cluster API must manage the nodes. A healthy node that cannot reach the API is deleted, with its local data. Planned work must set cluster.x-k8s.io/skip-remediation.",
   propose: (site) =>
     site.clusters
       .filter(

@@ -56,6 +56,7 @@ export class Kubectl {
       else if (kind === "delete-node") nodes.deregister(subject);
       else if (kind === "out-of-service") evictions.setOutOfService(subject, true);
       else if (kind === "drain") {
+        nodes.manualCordons[subject]++;
         state.beginDraining(subject);
         events.cordonChanged(subject);
       }
@@ -68,6 +69,7 @@ export class Kubectl {
     for (const node of subjects) {
       if (kind === "out-of-service") this.deps.evictions.setOutOfService(node, false);
       else {
+        this.deps.nodes.manualCordons[node]--;
         state.endDraining(node);
         events.cordonChanged(node);
       }

@@ -1,9 +1,9 @@
 /**
  * Node replacement by Cluster API's MachineHealthCheck. A machine whose node stays NotReady is deleted,
  * unless too many machines are unhealthy. Its node is drained first, which respects disruption budgets but
- * does not wait for the pods of an unreachable node to terminate. The VM is then deleted and created again,
- * which needs the management plane and the capacity of the cluster below. A physical node is deleted and
- * power-cycled instead, and registers again when it is back.
+ * does not wait for the pods of an unreachable node to terminate. The VM and its Node are then deleted,
+ * which needs the management plane of the cluster below. Only the new VM needs capacity. A physical node is
+ * deleted and power-cycled instead, and registers again when it is back.
  */
 import { BitSet } from "../../../kernel/bit-set.ts";
 import { sample } from "../../../kernel/distributions.ts";
@@ -20,9 +20,11 @@ import type { NodeController } from "./node-controller.ts";
 const HEALTHY = 0;
 const UNHEALTHY = 1;
 const DRAINING = 2;
-/** The stage of a machine that waits for the cluster below to delete and create its VM. */
+/** The stage of a machine that waits for the cluster below to delete its VM. */
 const AWAITING_VM = 3;
-const PROVISIONING = 4;
+/** The stage of a deleted machine whose successor fits on no host. */
+const AWAITING_ROOM = 4;
+const PROVISIONING = 5;
 
 interface MachineHealthDeps {
   readonly planes: ControlPlanes;
@@ -58,11 +60,13 @@ export class MachineHealth {
     );
   }
 
-  /** Starts the health check's timeout, unless planned work has cordoned the node. */
+  /** Starts the health check's timeout, unless planned work has given the machine skip-remediation. */
   nodeNotReady(node: number): void {
     const { state, engine } = this.context;
     const check = this.checkOf(node);
-    if (check === undefined || this.stage[node] !== HEALTHY || state.draining[node] > 0) return;
+    if (check === undefined || this.stage[node] !== HEALTHY) return;
+    if (check.skipsPlannedWork !== false && state.draining[node] > this.deps.nodes.manualCordons[node])
+      return;
     this.timeoutTimers.schedule(node, engine.queue.now + check.timeout);
   }
 
@@ -110,7 +114,7 @@ export class MachineHealth {
       this.timeoutTimers.cancel(node);
       this.stage[node] = AWAITING_VM;
     }
-    if (this.stage[node] === AWAITING_VM) this.replaceMachine(node);
+    if (this.stage[node] === AWAITING_VM || this.stage[node] === AWAITING_ROOM) this.replaceMachine(node);
   }
 
   private beginDrain(node: number): void {
@@ -134,15 +138,20 @@ export class MachineHealth {
   private replaceMachine(node: number): void {
     const { model, state, engine, events } = this.context;
     const vm = model.hosts[node].nestedIn;
-    const host = vm === undefined ? NONE : this.hostFor(vm);
+    const isManaged =
+      vm === undefined || (state.isManaged(state.clusterOf(vm)) && state.volumeDown[vm] === 0);
+    if (isManaged && this.stage[node] === AWAITING_VM) {
+      this.stage[node] = AWAITING_ROOM;
+      this.deps.nodes.deregister(node);
+      this.uncordon(node);
+    }
+    const host = vm === undefined || !isManaged ? NONE : this.hostFor(vm);
     if (vm !== undefined && host === NONE) {
       if (this.isAnnounced[node] === 0) events.replacementWithheld(node, "platform");
       this.isAnnounced[node] = 1;
       return;
     }
     this.stage[node] = PROVISIONING;
-    this.deps.nodes.deregister(node);
-    this.uncordon(node);
     const { provisioning } = this.checkOf(node) as MachineHealthCheck;
     if (vm !== undefined)
       events.vmRecreated(vm, host, sample(provisioning, engine.streams, this.stream[node]));
@@ -152,7 +161,6 @@ export class MachineHealth {
   /** Returns the host on which the cluster below can create `vm` again now, or -1. */
   private hostFor(vm: number): number {
     const { state } = this.context;
-    if (!state.isManaged(state.clusterOf(vm)) || state.volumeDown[vm] === 1) return NONE;
     const chosen = this.deps.placement.choose(vm, DEFAULT_PLACEMENT, ANY_HOST);
     // Deleting the old VM frees its own place, which the search above counts as taken.
     const own = state.hostOf[vm];

@@ -39,6 +39,8 @@ export class NodeController {
   readonly isRegistered: Uint8Array;
   /** For each node, 1 while the controller considers it NotReady. */
   readonly isNotReady: Uint8Array;
+  /** For each node, the number of cordons from `kubectl drain`, which sets no annotation on its machine. */
+  readonly manualCordons: Int32Array;
   /** For each node, when it got the NoExecute taint, in seconds, or Infinity if it has none. */
   readonly taintedAt: Float64Array;
   /** For each node, the incident in which it last stopped renewing its lease. */
@@ -95,6 +97,7 @@ export class NodeController {
       (zone) => this.taintNext(zone),
     );
     this.isRegistered = arrays.uint8(hosts.length);
+    this.manualCordons = arrays.int32(hosts.length);
     this.isNotReady = arrays.uint8(hosts.length);
     this.taintedAt = arrays.float64(hosts.length).fill(Infinity);
     this.incident = arrays.int32(hosts.length).fill(NONE);

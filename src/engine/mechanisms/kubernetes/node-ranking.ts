@@ -191,7 +191,7 @@ export class NodeRanking {
   /**
    * Fills `siblings` for the workload of `pod`, and returns the topology domain of each node. Anti-affinity
    * counts every pod. A spread skips terminating pods and the nodes that the workload may not use, but by
-   * default it counts dead nodes.
+   * default it counts dead and tainted nodes.
    */
   private countSiblings(pod: number, constraint: PodConstraint, first: number): Int32Array {
     const { pods, siblings } = this;
@@ -201,13 +201,13 @@ export class NodeRanking {
     const counts = isSpread ? pods.active : pods.present;
     const allowed = isSpread ? pods.workloadOf(replicaOf(pod)).allowed : undefined;
     const row = pods.firstCount[pods.groupOf(pod)];
-    const { honorsTaints } = constraint;
+    const { honorsTaints, tainted } = constraint;
     siblings.fill(NONE, 0, this.topologyOf(first, constraint).places);
     for (let i = 0; i < places.length; i++) {
       const place = places[i];
       if (place === NONE || isRegistered[first + i] === 0) continue;
-      if ((allowed !== undefined && allowed[first + i] === 0) || (honorsTaints && this.isTainted(first + i)))
-        continue;
+      if (allowed?.[first + i] === 0 && (honorsTaints || !tainted?.has(first + i))) continue;
+      if (honorsTaints && this.isTainted(first + i)) continue;
       siblings[place] = (siblings[place] === NONE ? 0 : siblings[place]) + counts[row + i];
     }
     return places;

@@ -2,18 +2,21 @@
  * Removes pods from failed nodes (pkg/controller/tainteviction and pkg/controller/podgc). A pod is marked for
  * deletion when its toleration of the node's taint ends, but it stays until its kubelet confirms. Only the
  * garbage collector removes it without that, if the Node is deleted or is tainted as out of service.
+ * Longhorn does so too, if its pod deletion policy covers the pod.
  */
 import { NONE } from "../../../kernel/none.ts";
 import type { Context } from "../context.ts";
 import type { ControllerTimers, ControlPlanes } from "./controller-timers.ts";
 import type { NodeController } from "./node-controller.ts";
-import { type PodTable, replicaOf } from "./pod-table.ts";
+import { PODS_PER_REPLICA, type PodTable, replicaOf } from "./pod-table.ts";
 import type { Workloads } from "./workloads.ts";
 
 /** The interval at which the garbage collector runs (gcCheckPeriod), in seconds. */
 const COLLECTION_PERIOD = 20;
 /** The time for which the pods of a deleted Node are left alone (quarantineTime), in seconds. */
 const QUARANTINE = 40;
+/** The default terminationGracePeriodSeconds, which Longhorn waits for before it deletes a pod by force. */
+const GRACE_PERIOD = 30;
 
 interface EvictionDeps {
   readonly planes: ControlPlanes;
@@ -28,6 +31,7 @@ export class PodEvictions {
   private readonly deps: EvictionDeps;
   private readonly tolerationTimers: ControllerTimers;
   private readonly collectionTimers: ControllerTimers;
+  private readonly releaseTimers: ControllerTimers;
   private readonly stream: Int32Array;
 
   constructor(context: Context, deps: EvictionDeps) {
@@ -36,6 +40,7 @@ export class PodEvictions {
     const { model, engine } = context;
     this.tolerationTimers = deps.planes.hostTimers((node) => this.evictDue(node));
     this.collectionTimers = deps.planes.hostTimers((node) => this.collect(node));
+    this.releaseTimers = deps.planes.instanceTimers((replica) => this.release(replica));
     this.stream = Int32Array.from(model.hosts, ({ name, cluster }) =>
       model.clusters[cluster].kubernetes === undefined ? NONE : engine.stream(`${name}|pod collection`),
     );
@@ -53,7 +58,10 @@ export class PodEvictions {
   /** Marks the pods of a node that has just become NotReady as unready. */
   nodeNotReady(node: number): void {
     const { pods, isOutOfService } = this.deps;
-    for (const pod of pods.podsOn(node)) pods.setReady(pod, false);
+    for (const pod of pods.podsOn(node)) {
+      pods.setReady(pod, false);
+      if (pods.isTerminating[pod] === 1) this.podDeleted(pod);
+    }
     if (isOutOfService[node] === 1) this.collectAfter(node, 0, 1);
   }
 
@@ -83,6 +91,19 @@ export class PodEvictions {
     if (!isTainted) return;
     for (const pod of pods.shuffledOn(node)) if (pods.node[pod] === node) workloads.delete(pod);
     this.collectAfter(node, 0, 1);
+  }
+
+  /** Starts the grace period of a pod that is marked for deletion, if Longhorn is to enforce it. */
+  podDeleted(pod: number): void {
+    const replica = replicaOf(pod);
+    if (this.deps.pods.workloadOf(replica).isReleased)
+      this.releaseTimers.schedule(replica, this.context.engine.queue.now + GRACE_PERIOD);
+  }
+
+  private release(replica: number): void {
+    const { pods, nodes, workloads } = this.deps;
+    for (let pod = PODS_PER_REPLICA * replica; pod < PODS_PER_REPLICA * (replica + 1); pod++)
+      if (pods.isTerminating[pod] === 1 && nodes.isNotReady[pods.node[pod]] === 1) workloads.remove(pod);
   }
 
   private evictionTime(pod: number, node: number): number {

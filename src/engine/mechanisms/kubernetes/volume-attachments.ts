@@ -116,7 +116,10 @@ export class VolumeAttachments {
       events.volumeAttached(replica);
       return;
     }
-    if (nodes.isReporting(node) || isOutOfService[node] === 1) this.detach(replica);
+    const isReleased =
+      this.deps.pods.workloadOf(replica).isReleased &&
+      (nodes.isNotReady[node] === 1 || nodes.isRegistered[node] === 0);
+    if (nodes.isReporting(node) || isOutOfService[node] === 1 || isReleased) this.detach(replica);
     else if (status === ATTACHED) this.beginStep(replica, ABANDONED, FORCED_DETACH_AFTER);
     this.announceWait(replica);
   }

@@ -46,7 +46,8 @@ export function workloadsOf(
     const pods = podsOf.get(workload) ?? [];
     const specs = pods.flatMap(({ spec }) => spec ?? []);
     const storage = volumes.of(workload);
-    const eligible = withinReach(eligibleNodes(workload, specs[0], nodes, notes), storage);
+    const { eligible: schedulable, tainted } = eligibleNodes(workload, specs[0], nodes, notes);
+    const eligible = withinReach(schedulable, storage);
     const nodeNames = nodeNamesOf(workload, pods);
     addNote(
       notes,
@@ -75,6 +76,7 @@ export function workloadsOf(
       cpu: requestOf(template, specs, "cpu"),
       memory: requestOf(template, specs, "memory"),
       eligible,
+      tainted,
       placement: placementOf(
         nodeNames.map((name) => nodesByName.get(name)),
         eligible,

@@ -30,13 +30,14 @@ export function labelsOfNode(node: KubernetesNode): KubernetesNode["labels"] {
 /**
  * Returns the `nodes` that satisfy the workload's node selector and required node affinity, and whose taints
  * it tolerates. If there are none, the conditions are relaxed, with a note, until some node qualifies.
+ * `tainted` lists the nodes that only a taint excludes.
  */
 export function eligibleNodes(
   workload: WorkloadManifest,
   pod: AdmittedPodSpec | undefined,
   nodes: readonly KubernetesNode[],
   notes: WorkloadNotes,
-): readonly KubernetesNode[] {
+): Record<"eligible" | "tainted", readonly KubernetesNode[]> {
   const { nodeName, nodeSelector, affinity, tolerations: own } = workload.spec.template.spec;
   const tolerations = [...own, ...(pod?.tolerations ?? [])];
   const terms =
@@ -96,7 +97,16 @@ export function eligibleNodes(
     [UNREACHABLE, CORDONED].some((key) => own.some((each) => tolerates(each, { key, effect: "NoSchedule" })))
   )
     notes.unused("cordon or lost-node scheduling toleration", name);
-  return eligible;
+  const usable = new Set([...tolerated, ...eligible]);
+  return {
+    eligible,
+    tainted: nodeName
+      ? []
+      : selected(
+          nodes.filter((node) => !usable.has(node)),
+          () => true,
+        ),
+  };
 }
 
 /** Returns true if `toleration` matches `taint` (ToleratesTaint in k8s.io/api/core/v1). */
