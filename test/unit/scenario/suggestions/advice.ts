@@ -31,6 +31,7 @@ export const ERRORS: readonly Advice[] = [
   [`${PRIMARY}, services.api.replication: async`, "services.api.replication: «{lag: 2s}»"],
   [`${PRIMARY}, services.api.replication: {lag: 1s, every: 1m}`, "services.api.replication: «{every: 5m}»"],
   [`${PRIMARY}, services.api.failover: manual`, "services.api.failover: «{by: people}»"],
+  [`${PRIMARY}, services.api.failover: patroni`, "services.api.failover: «{manager: patroni}»"],
   [`${PRIMARY}, services.api.standby: node`, "services.api.standby: null, services.api.«standbys»: node"],
   ["services.api: {primary: db-1}", "services.api.«standbys»: db"],
   ["services.api.objective: {rpo: 1h}", "services.api.«backup: {every: 1d, restore: 4h}»"],
