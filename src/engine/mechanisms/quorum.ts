@@ -266,7 +266,10 @@ export class QuorumGroups implements Mechanism {
     }
   }
 
-  /** Returns whether a group without a leader waits for `member`, which it has just lost. */
+  /**
+   * Returns whether Galera waits for `member`, which it has just lost. It does not wait after a graceful
+   * shutdown, or for a member that it has already excluded because of a stalled disk.
+   */
   private isAwaited(member: number): boolean {
     const { model, engine } = this.context;
     const { isLeaderless = false } = model.quorums[this.members.groupOf[member]];

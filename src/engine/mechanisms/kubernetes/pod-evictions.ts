@@ -1,6 +1,6 @@
 /**
  * Removes pods from failed nodes (pkg/controller/tainteviction and pkg/controller/podgc). A pod is marked for
- * deletion when its toleration of the node's taint ends, but it stays until its kubelet confirms. Only the
+ * deletion when its toleration of the node's taint ends, but it stays until its kubelet confirms. The
  * garbage collector removes it without that, if the Node is deleted or is tainted as out of service.
  * Longhorn does so too, if its pod deletion policy covers the pod.
  */
