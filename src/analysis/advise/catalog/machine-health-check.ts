@@ -12,13 +12,12 @@ function healthCheck(clusterName: string): object {
     status,
     timeoutSeconds: 300,
   }));
-  const selector = {
-    matchExpressions: [{ key: "cluster.x-k8s.io/control-plane", operator: "DoesNotExist" }],
-  };
+  // The simulated change replaces every node, so the selector includes the control plane.
+  const selector = { matchLabels: { "cluster.x-k8s.io/cluster-name": clusterName } };
   return {
     apiVersion: "cluster.x-k8s.io/v1beta2",
     kind: "MachineHealthCheck",
-    metadata: { name: `${clusterName}-workers` },
+    metadata: { name: `${clusterName}-nodes` },
     spec: { clusterName, selector, checks: { unhealthyNodeConditions } },
   };
 }
