@@ -4,6 +4,7 @@
  */
 
 import { fixed } from "../kernel/distributions.ts";
+import { isFailedColdStart } from "./cold-starts.ts";
 import type { CommonCause } from "./common-causes.ts";
 import type { Model } from "./model.ts";
 import type { ScriptedEvent } from "./script.ts";
@@ -125,6 +126,15 @@ export function withoutOtherFailures(model: Model, failoversFail = false): Model
   const quiet = withoutRandomFaults(model);
   return {
     ...quiet,
+    processes: quiet.processes.map((process) =>
+      isFailedColdStart(model, process) ? { ...process, atStart: undefined } : process,
+    ),
+    groups: model.groups.map((group) => ({
+      ...group,
+      startFailures: group.startFailures.filter(
+        ({ isAfterDiskTimeout, chance }) => !isAfterDiskTimeout || chance === 1,
+      ),
+    })),
     changes: model.changes.map((change) => ({ ...change, every: NEVER })),
     commonCauses: quiet.commonCauses.filter((commonCause) => !isRandomStandbyFailure(model, commonCause)),
     script: [],

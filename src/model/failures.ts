@@ -44,8 +44,8 @@ export interface FailureProcess {
    */
   readonly renewed?: "restart" | "migration" | number;
   /**
-   * Makes a host or domain liable to fail each time its power returns. `chance` is the probability of that
-   * failure. `after` is the delay until the failure, in seconds, and defaults to 0.
+   * Makes a host, domain or service liable to fail each time its power returns. `chance` is the probability
+   * of that failure. `after` is the delay until the failure, in seconds, and defaults to 0.
    */
   readonly atStart?: { readonly chance: number; readonly after?: Distribution };
   /**

@@ -50,8 +50,9 @@ export function infrastructureOf(model: Model): Model {
   const { processes, commonCauses, changes } = model;
   return {
     ...model,
+    // A failed cold start of a service belongs to the outage of the infrastructure that caused it.
     processes: processes.map((process) =>
-      isSoftware(model, process)
+      isSoftware(model, process) && !(process.owner === "service" && process.atStart)
         ? { ...process, lifetime: NEVER, age: undefined, atStart: undefined }
         : process,
     ),

@@ -68,7 +68,12 @@ export interface InstanceGroup {
    * The ways in which a start after a crash can get stuck, each with its probability and the time that a
    * responder needs to fix it, in seconds.
    */
-  readonly startFailures: readonly { readonly chance: number; readonly repair: Distribution }[];
+  readonly startFailures: readonly {
+    readonly chance: number;
+    readonly repair: Distribution;
+    /** True if only a guest whose disk I/O has timed out is at risk. */
+    readonly isAfterDiskTimeout?: boolean;
+  }[];
   /**
    * The location of the instance's disks:
    * - "shared": on shared storage that the hosts can reach.
@@ -122,7 +127,13 @@ export interface Instance {
   readonly beginsOn?: readonly number[];
 }
 
-/** Returns the probability that a start after a crash gets stuck in any of the given ways. */
-export function stuckChance(startFailures: InstanceGroup["startFailures"]): number {
-  return startFailures.reduce((stuck, { chance }) => stuck + (1 - stuck) * chance, 0);
+/**
+ * Returns the chance that a start gets stuck in a mode of any crash or, if `ofTimeout`, of a disk timeout.
+ */
+export function stuckChance(startFailures: InstanceGroup["startFailures"], ofTimeout = false): number {
+  return startFailures.reduce(
+    (stuck, { chance, isAfterDiskTimeout = false }) =>
+      isAfterDiskTimeout === ofTimeout ? stuck + (1 - stuck) * chance : stuck,
+    0,
+  );
 }

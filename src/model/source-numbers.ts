@@ -2,7 +2,7 @@
  * Assigns a unique number to everything that can fail at random. Failure modes of single components and
  * common causes (events that hit several components) occur at random times. The rest occur with some
  * probability on a specific occasion: a failure destroys disks, a rollout is defective, an operator makes an
- * error, a component fails when it is needed, or the restart of an instance gets stuck.
+ * error, a component fails when it is needed, the restart of an instance gets stuck, or a cold start fails.
  */
 import type { Model } from "./model.ts";
 
@@ -13,6 +13,9 @@ export class SourceNumbers {
   readonly firstOperatorError: number;
   readonly firstOnDemand: number;
   readonly firstStuckStart: number;
+  /** The first of the starts that get stuck because of a disk timeout. */
+  readonly firstDamagedStart: number;
+  readonly firstColdStart: number;
   readonly count: number;
 
   constructor({ processes, commonCauses, badChanges, operatorErrors, instances }: Model) {
@@ -22,7 +25,9 @@ export class SourceNumbers {
     this.firstOperatorError = this.firstBadChange + badChanges.length;
     this.firstOnDemand = this.firstOperatorError + operatorErrors.length;
     this.firstStuckStart = this.firstOnDemand + commonCauses.length;
-    this.count = this.firstStuckStart + instances.length;
+    this.firstDamagedStart = this.firstStuckStart + instances.length;
+    this.firstColdStart = this.firstDamagedStart + instances.length;
+    this.count = this.firstColdStart + processes.length;
   }
 }
 
@@ -41,5 +46,7 @@ export function sourceNames(model: Model): string[] {
     ...operatorErrors.map(({ name }) => `mistake ${name}`),
     ...commonCauses.map(({ name }) => `on demand ${name}`),
     ...instances.map(({ name }) => `stuck start of ${name}`),
+    ...instances.map(({ name }) => `damaged start of ${name}`),
+    ...processes.map(({ name }) => `cold start ${name}`),
   ];
 }

@@ -5,6 +5,7 @@
 
 import { hypervisorHostDefault } from "../field-data/hypervisor-host-default.ts";
 import { RATE_GUESSED, TIME_GUESSED } from "../plausible-ranges.ts";
+import { DAMAGED_FILES } from "../recovery-tails.ts";
 import { assumed, type DefaultTree, sourced } from "../sourced-default.ts";
 import { type Choice, type Choices, option, type Policies } from "./platform.ts";
 
@@ -54,6 +55,7 @@ export const GUEST: DefaultTree = {
         TIME_GUESSED,
       ),
     },
+    "damaged-files": DAMAGED_FILES,
   },
 };
 

@@ -10,6 +10,7 @@ import { Rollouts } from "./changes/rollouts.ts";
 import type { Context, Mechanism, PartFilter } from "./context.ts";
 import { DataServices } from "./data/data-services.ts";
 import { Demand } from "./demand/demand.ts";
+import { ColdStarts } from "./failures/cold-starts.ts";
 import { CommonCauses } from "./failures/common-causes.ts";
 import { Dependencies } from "./failures/dependencies.ts";
 import { Destruction } from "./failures/destruction.ts";
@@ -164,6 +165,7 @@ export function createMechanisms(context: Context) {
     destruction,
     impairments,
     commonCauses,
+    coldStarts: new ColdStarts(context, failures),
     hosts,
     instances,
     placement,

@@ -13,8 +13,9 @@ const EXPECTED_MAX = 0.3;
 /**
  * Returns the chance that a start gets stuck for each instance that is forced, and 0 for the others. The
  * instances of the smallest quorum groups, service requirements and nested clusters are chosen first.
+ * `ofTimeout` selects the failure modes that follow a disk timeout.
  */
-export function forcedStuckChances(model: Model): number[] {
+export function forcedStuckChances(model: Model, ofTimeout = false): number[] {
   const { hosts, instances, groups, clusters, quorums, services } = model;
   const chances = instances.map(() => 0);
   if (groups.every(({ startFailures }) => startFailures.length === 0)) return chances;
@@ -29,7 +30,8 @@ export function forcedStuckChances(model: Model): number[] {
   const nested = clusters.map((cluster) => cluster.hosts.flatMap((host) => hosts[host].nestedIn ?? []));
   const { count, ofPart } = sectorsOf(model);
   const expected = new Float64Array(count);
-  const chanceOf = (instance: number): number => stuckChance(groups[instances[instance].group].startFailures);
+  const chanceOf = (instance: number): number =>
+    stuckChance(groups[instances[instance].group].startFailures, ofTimeout);
   for (const set of [...needed, ...nested].sort((a, b) => a.length - b.length)) {
     const added = set.filter((instance) => chances[instance] === 0);
     if (added.length === 0) continue;

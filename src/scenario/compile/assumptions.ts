@@ -241,8 +241,9 @@ class AssumptionCompiler {
   #cascades(): CascadeScalings[] {
     const { processes } = this.#model;
     return [...this.#compilation.processGroups.values()].flatMap(({ path, spec, processes: members }) => {
-      const isCascade =
-        spec.trigger && !this.#model.changes.some(({ name }) => name === spec.trigger?.when.name);
+      const isCascade = spec.trigger
+        ? !this.#model.changes.some(({ name }) => name === spec.trigger?.when.name)
+        : spec.atStart && processes[members[0]].owner === "service";
       // An instance is left out, because its chain of causes looks the same when it is lost with its host.
       if (!isCascade || processes[members[0]].owner === "instance") return [];
       const failure = this.#scalingsOf(processes[members[0]], path);
@@ -270,7 +271,9 @@ class AssumptionCompiler {
       for (const { name, key, spec } of groupsOf(scenario, cluster)) {
         const failures = Object.entries(spec.failures).flatMap(([failure, { atStart, repair }]) => {
           const path = ["clusters", cluster, "instances", key, "failures", failure];
-          return atStart ? [{ path, chance: atStart.chance, repair: meanOf(repair) }] : [];
+          return atStart && !atStart.isAfterDiskTimeout
+            ? [{ path, chance: atStart.chance, repair: meanOf(repair) }]
+            : [];
         });
         startFailures.set(`${cluster}/${name}`, failures);
       }

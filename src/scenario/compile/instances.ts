@@ -146,7 +146,9 @@ function makeGroup(
     ...(spec.recovery && { recovery: recoveryOf(cluster, spec.recovery) }),
     start,
     startFailures: Object.values(spec.failures).flatMap(({ atStart, repair }) =>
-      atStart && repair ? { chance: atStart.chance, repair } : [],
+      atStart && repair
+        ? { chance: atStart.chance, repair, ...(atStart.isAfterDiskTimeout && { isAfterDiskTimeout: true }) }
+        : [],
     ),
     ...place,
     ...timeoutOf(scope, spec),

@@ -8,6 +8,7 @@ import { type Legacy, openLegacy } from "../../compat/scenario/open.ts";
 import type { WrittenScenario } from "../../model/uncertain-parameters.ts";
 import { positionsBy } from "../compile/positions-by.ts";
 import { isMap, type KeyPath, parsePath, pathText, type RawMap, valueAt } from "../paths.ts";
+import { withColdStarts } from "../schema/cold-starts.ts";
 import { ConfigNode, type Diagnostic, type ExplainedValue, ReadContext } from "../schema/config-node.ts";
 import { managementDefaults } from "../schema/management.ts";
 import { withPlatformSoftware } from "../schema/platform-software.ts";
@@ -139,7 +140,9 @@ export function readScenario(
   if (rangeErrors.length > 0) throw scenarioError(source, rangeErrors);
 
   const context = new ReadContext();
-  const defaults = withPlatformSoftware(managementDefaults(current), current);
+  const builtIn = withPlatformSoftware(managementDefaults(current), current);
+  // The 0.1.0 language cannot turn a failed start off, so its files get none.
+  const defaults = legacy ? builtIn : withColdStarts(builtIn, current);
   const root = new ConfigNode(context, [], numbers, defaults, "platform default");
   const scenario = root.read(scenarioType);
   const diagnostics = [...variantErrors, ...context.diagnostics];

@@ -2,7 +2,7 @@
  * The schema of failure domains, such as locations, power feeds, switches and arrays, whose loss affects
  * their dependents.
  */
-import { sourced } from "../../catalog/sourced-default.ts";
+import { type DefaultTree, sourced } from "../../catalog/sourced-default.ts";
 import { SITE_LINK } from "../../model/sites.ts";
 import { isMap, mapValues } from "../paths.ts";
 import { type ConfigNode, InvalidValueError } from "./config-node.ts";
@@ -123,7 +123,7 @@ export const domain: Type<DomainSpec> = {
     checkLink(node, kind);
     const defaults = {
       kind: sourced(kind, kind === SITE_LINK ? "inferred from `between`" : "inferred from the name"),
-      failures,
+      failures: { ...failures, ...(node.at("failures").defaults as DefaultTree | undefined) },
       ...(lasts && { lasts }),
       ...(hasRideThrough && { recharge: rechargeOf(KINDS[kind]) }),
       ...(start && { start }),

@@ -2,6 +2,8 @@
  * The schema of failure modes, which is the same for every kind of component. A scenario overrides the
  * default modes key by key, `none` removes a mode, and `from` replaces the defaults with field data.
  */
+
+import { AFTER_DISK_TIMEOUT, NO_START } from "../../catalog/recovery-tails.ts";
 import { type DefaultTree, sourced } from "../../catalog/sourced-default.ts";
 import {
   type Distribution,
@@ -61,7 +63,7 @@ export interface FailureSpec extends EffectSpec {
   /**
    * The probability that the component fails each time its power returns, and the delay until that failure.
    */
-  readonly atStart?: Chance;
+  readonly atStart?: Chance & { readonly isAfterDiskTimeout?: true };
   readonly trigger?: Chance & {
     readonly when: Name;
     /**
@@ -117,7 +119,7 @@ const settings = {
     percentage,
     "probability of failure on demand: at each `when` event, or otherwise at each start after an outage",
   ),
-  when: optional(name, "trigger for `chance`: a component that fails, or a change"),
+  when: optional(name, "trigger for `chance`: a component that fails, a change, or a guest's `diskTimeout`"),
   after: optional(
     time,
     "delay from the trigger (canceled if that recovers first), or from the end of `lifetime`, to the failure",
@@ -189,10 +191,11 @@ function failureOf(kind: string): Type<FailureSpec> {
       const userKeys = isMap(node.written) ? node.written : {};
       const replaced = ALTERNATIVES.filter((keys) => keys.some((key) => Object.hasOwn(userKeys, key))).flat();
       if (replaced.includes("lifetime") && userKeys.lifetime === undefined) replaced.push("renewed");
-      if (replaced.includes("chance") && userKeys.chance === undefined) replaced.push("after");
+      if (replaced.includes("chance") && userKeys.chance === undefined) replaced.push("after", "when");
       const defaults = Object.entries(node.defaults ?? {}).filter(([key]) => !replaced.includes(key));
       const values = type.read(node.withDefaults(Object.fromEntries(defaults)));
-      const isAtStart = values.chance !== undefined && userKeys.when === undefined;
+      const isAfterDiskTimeout = kind === "instance" && values.when?.name === AFTER_DISK_TIMEOUT;
+      const isAtStart = values.chance !== undefined && (userKeys.when === undefined || isAfterDiskTimeout);
       if (kind === "instance" && values.effect !== undefined) return pauseFrom(node, values, values.effect);
       const isCrash =
         kind === "instance" &&
@@ -211,13 +214,15 @@ function failureOf(kind: string): Type<FailureSpec> {
           ["after", "hits", "noticed", "tested", "by"],
           "does not apply to a failure at instance startup; remove it",
         );
-      if (isAtStart && kind === "service")
+      if (isAtStart && kind === "service" && node.path.at(-1) !== NO_START)
         refuse(node, ["chance"], 'requires "when" on a service: {chance: 5%, when: primary, repair: 1h}');
       if ((values.lifetime ?? userKeys.lifetime) === undefined)
         refuse(node, ["renewed"], 'requires "lifetime", because a constant failure rate has no age to reset');
       if (values.chance !== undefined)
         refuse(node, ["count"], 'requires a constant failure rate; specify "mtbf", "afr" or "fit"');
-      return failureFrom(node, values);
+      if (!isAfterDiskTimeout || values.chance === undefined) return failureFrom(node, values);
+      const atStart = { chance: values.chance, isAfterDiskTimeout };
+      return { ...failureFrom(node, { ...values, when: undefined }), atStart };
     },
   };
   return failure;

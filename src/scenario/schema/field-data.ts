@@ -4,6 +4,7 @@
  */
 
 import { FIELD_DATA } from "../../catalog/field-data/index.ts";
+import { NO_START } from "../../catalog/recovery-tails.ts";
 import { type DefaultTree, isSourcedDefault } from "../../catalog/sourced-default.ts";
 import { listed, suggestion } from "../../text/nearest.ts";
 import { isMap, mapValues } from "../paths.ts";
@@ -80,13 +81,13 @@ function failuresFrom(node: ConfigNode, source: unknown, kind: string): ConfigNo
   const [, multiplier, name = source] = /^([\d.]+\s*x)(?:\s+(.+))?$/.exec(String(source)) ?? [];
   const times = parseMultiplier(multiplier);
   const isDefault = times !== undefined && name === source;
-  // Instances keep their only default failure mode, a start that hangs, because no field data set covers that
-  // mode.
-  const kept = kind === "instance" ? (node.defaults as DefaultTree) : {};
+  // No field data set covers failed starts, so only the data sets for hosts replace them.
+  const { [NO_START]: noStart, ...others } = (node.defaults ?? {}) as DefaultTree;
+  const kept = kind === "instance" ? others : { ...(kind !== "host" && noStart && { [NO_START]: noStart }) };
   const from = isDefault
     ? node
     : node.withDefaults(name === "none" ? {} : { ...kept, ...fieldData(name, kind) }, "field data");
-  if (from.defaults === undefined)
+  if (from.defaults === undefined || (isDefault && kind === "service" && Object.keys(others).length === 0))
     throw new InvalidValueError(
       `there are no default failure modes to multiply; write ${source} ${namesFor(kind)[0]}`,
     );

@@ -6,6 +6,7 @@ import {
   RATE_MEASURED_ELSEWHERE,
   TIME_GUESSED,
 } from "../../catalog/plausible-ranges.ts";
+import { ARRAY_NO_START, DEVICE_NO_START } from "../../catalog/recovery-tails.ts";
 import { assumed, type DefaultTree, type SourcedDefault, sourced } from "../../catalog/sourced-default.ts";
 import type { Effect } from "../../model/effects.ts";
 import { SITE_LINK } from "../../model/sites.ts";
@@ -32,6 +33,8 @@ export interface Kind {
    * The default startup delay of a failure domain: the time from the return of power until it works again.
    */
   readonly start?: SourcedDefault;
+  /** The default failure to start when power returns, in a scenario with a real platform. */
+  readonly noStart?: DefaultTree;
 }
 
 /**
@@ -175,7 +178,7 @@ export const KINDS: Readonly<Record<string, Kind>> = {
     },
     recharge: assumed(1, "a room takes about as long to cool down as to heat up"),
   },
-  switch: { effect: "cut-off", failures: device("5%"), start: SWITCH_START },
+  switch: { effect: "cut-off", failures: device("5%"), start: SWITCH_START, noStart: DEVICE_NO_START },
   network: { effect: "cut-off", failures: device("10%") },
   [SITE_LINK]: {
     effect: "cut-off",
@@ -190,8 +193,13 @@ export const KINDS: Readonly<Record<string, Kind>> = {
       },
     },
   },
-  router: { effect: "cut-off", failures: device("10%"), start: SWITCH_START },
-  "load-balancer": { effect: "cut-off", failures: device("20%"), start: SWITCH_START },
+  router: { effect: "cut-off", failures: device("10%"), start: SWITCH_START, noStart: DEVICE_NO_START },
+  "load-balancer": {
+    effect: "cut-off",
+    failures: device("20%"),
+    start: SWITCH_START,
+    noStart: DEVICE_NO_START,
+  },
   software: {
     effect: "cut-off",
     failures: {
@@ -205,10 +213,11 @@ export const KINDS: Readonly<Record<string, Kind>> = {
       },
     },
   },
-  management: { effect: "isolate", failures: device("5%"), start: SWITCH_START },
+  management: { effect: "isolate", failures: device("5%"), start: SWITCH_START, noStart: DEVICE_NO_START },
   array: {
     effect: "stall",
     failures: { outage: ARRAY_OUTAGE },
+    noStart: ARRAY_NO_START,
     start: assumed(
       "10m..30m",
       "power-on self-tests; up to 2 h if batteries must charge first (IBM SVC 7.8, powering on)",

@@ -73,3 +73,15 @@ function isOwnPlane(service: unknown, quorums: readonly string[]): boolean {
 function hasEtcd(quorums: unknown): boolean {
   return isMap(quorums) && Object.keys(quorums).some((name) => /etcd/i.test(name));
 }
+
+/** Returns the service that manages `cluster`, if the unvalidated `scenario` or its `defaults` define one. */
+export function managementPlaneOf(
+  cluster: string,
+  scenario: RawMap,
+  defaults: DefaultTree,
+): string | undefined {
+  const builtIn = valueAt(defaults, ["clusters", cluster, "management", "value"]);
+  if (typeof builtIn === "string") return builtIn;
+  const named = valueAt(scenario, ["clusters", cluster, "management"]);
+  return typeof named === "string" && isMap(valueAt(scenario, ["services", named])) ? named : undefined;
+}

@@ -6,9 +6,11 @@
 
 import { softwareDefault } from "../../catalog/field-data/software-default.ts";
 import { ALL_PLATFORMS } from "../../catalog/platforms/index.ts";
+import { NO_START } from "../../catalog/recovery-tails.ts";
 import { type DefaultTree, isSourcedDefault, mergeDefaults } from "../../catalog/sourced-default.ts";
 import { isMap, type RawMap, valueAt } from "../paths.ts";
 import { DATASTORE_SOFTWARE, KINDS, kindOfName } from "./kinds.ts";
+import { managementPlaneOf } from "./management.ts";
 import { parseMultiplier } from "./rate-multiplier.ts";
 
 /** Returns the name of the failure domain that stands for the storage software of `cluster`. */
@@ -28,10 +30,8 @@ export function withPlatformSoftware(defaults: DefaultTree, scenario: RawMap): D
   const arrays = arraysOf(scenario);
   for (const [name, cluster] of entriesOf(scenario.clusters)) {
     if (!isMap(cluster)) continue;
-    const builtIn = valueAt(defaults, ["clusters", name, "management", "value"]);
-    const plane = builtIn ?? cluster.management;
-    const exists = typeof plane === "string" && (builtIn !== undefined || isMap(declared[plane]));
-    if (exists && !hasFailures(declared, plane))
+    const plane = managementPlaneOf(name, scenario, defaults);
+    if (plane !== undefined && !hasFailures(declared, plane))
       services[plane] = { failures: softwareDefault.kinds.service };
     if (hasStorageLayer(cluster) && !dependsOnArray(scenario, cluster, arrays))
       domains[datastoreSoftwareOf(name)] = {};
@@ -69,7 +69,9 @@ function hasFailures(services: RawMap, name: string): boolean {
   if (adjustsDefaults(valueAt(services, [name, "failures"]))) return false;
   const reached = new Set([name]);
   for (const service of reached) {
-    if (valueAt(services, [service, "failures"]) !== undefined) return true;
+    const failures = valueAt(services, [service, "failures"]);
+    const isOnlyAtStart = isMap(failures) && Object.keys(failures).join() === NO_START;
+    if (failures !== undefined && !isOnlyAtStart) return true;
     for (const key of ["needs", "primary", "standbys"])
       for (const word of wordsIn(valueAt(services, [service, key]))) reached.add(word);
   }

@@ -123,7 +123,7 @@ export class Failures implements Mechanism {
   }
 
   /**
-   * Decides at random which power-up failures occur when power returns to the host or domain `part`. Each
+   * Decides at random which power-up failures occur when power returns to the component `part`. Each
    * failure mode draws the same random numbers whether or not it occurs, to keep the random streams aligned
    * across scenario variants.
    */
@@ -134,11 +134,19 @@ export class Failures implements Mechanism {
     for (let i = start[part]; i < start[part + 1]; i++) {
       const process = items[i];
       const { chance = 0, after } = model.processes[process].atStart ?? {};
-      const fails = streams.uniform(this.startStream[process]) < chance;
+      const source = this.context.sources.firstColdStart + process;
+      const fails = isHit(this.context, source, chance, streams.uniform(this.startStream[process]));
+      if (this.failed[process] === 0) this.repairs.incident[process] = queue.incident;
       const delay = after === undefined ? 0 : sample(after, streams, this.startStream[process]);
       if (fails && delay === 0) this.inject(process);
       else if (fails) queue.schedule(this.powerUpFailureTimer + i, queue.now + delay);
     }
+  }
+
+  /** Makes the start that has just passed the draw of `process` fail instead, for importance sampling. */
+  forceFailedStart(process: number): void {
+    this.context.engine.queue.incident = this.repairs.incident[process];
+    this.inject(process);
   }
 
   /**

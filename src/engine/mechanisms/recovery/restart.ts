@@ -164,6 +164,7 @@ export class Restart implements Mechanism {
     if (this.isPod(instance)) return;
     const { model, state, engine } = this.context;
     this.markHung(instance);
+    this.starts.setTimedOut(instance, true);
     const { cluster, store } = state.groupOf(instance);
     const datastore = store === NONE ? undefined : model.stores[store];
     const isRestarted = datastore?.kind === "replicated" && datastore.restartsGuests;
@@ -191,8 +192,8 @@ export class Restart implements Mechanism {
   }
 
   /** Makes the start that `instance` has just begun get stuck, for importance sampling. */
-  forceStuckStart(instance: number): void {
-    this.starts.forceStuck(instance);
+  forceStuckStart(instance: number, ofTimeout: boolean): void {
+    this.starts.forceStuck(instance, ofTimeout);
   }
 
   /**
@@ -209,6 +210,7 @@ export class Restart implements Mechanism {
   recreate(instance: number, host: number, delay: number): void {
     if (this.context.state.phase[instance] >= STARTING) this.instances.lose(instance);
     this.starts.markOff(instance);
+    this.starts.setTimedOut(instance, false);
     this.starts.startOn(instance, host, delay);
   }
 

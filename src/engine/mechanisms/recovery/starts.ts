@@ -11,7 +11,6 @@ import { sample } from "../../../kernel/distributions.ts";
 import type { Journal } from "../../../kernel/journal.ts";
 import { NONE } from "../../../kernel/none.ts";
 import type { Times } from "../../../kernel/times.ts";
-import { stuckChance } from "../../../model/instances.ts";
 import { HOST_UP, LOST, RUNNING } from "../../state/state.ts";
 import type { Context } from "../context.ts";
 import type { Instances } from "../instances.ts";
@@ -23,6 +22,7 @@ import { neededByClusterManagement } from "./management-needs.ts";
 import type { People } from "./people.ts";
 import { PowerOns } from "./power-ons.ts";
 import { CAPACITY, HOST, OTHER, Shortages } from "./shortages.ts";
+import { StartFailures } from "./start-failures.ts";
 import { WaitingList } from "./waiting-list.ts";
 
 /** The other parts of the simulation that are called when restarting lost instances. */
@@ -46,7 +46,7 @@ export class Starts {
   private readonly retryTimer: number;
   private readonly dispatchTimer: number;
   private readonly retryStream: Int32Array;
-  private readonly stuckStream: Int32Array;
+  private readonly startFailures: StartFailures;
   /**
    * For each instance, 1 if its cluster's management plane depends on it and restarts in that cluster need
    * the management plane, which is a circular dependency.
@@ -84,6 +84,8 @@ export class Starts {
   private readonly isNew: Uint8Array;
   /** For each instance, 1 while its guest needs a reset on its current host. */
   private readonly hung: Uint8Array;
+  /** For each instance, 1 from a disk timeout until its next start. */
+  private readonly hasTimedOut: Uint8Array;
   /**
    * For each instance, why its last start got stuck, as an index into the configured ways in which a start
    * can fail. It is `NONE` if the start did not get stuck.
@@ -126,7 +128,7 @@ export class Starts {
     this.retryTimer = timers.block(count, (instance) => this.enqueue(instance));
     this.dispatchTimer = timers.block(model.clusters.length, (cluster) => this.dispatch(cluster));
     this.retryStream = Int32Array.from(model.instances, ({ name }) => engine.stream(`${name}|retry`));
-    this.stuckStream = Int32Array.from(model.instances, ({ name }) => engine.stream(`${name}|stuck`));
+    this.startFailures = new StartFailures(context);
     this.backsManagement = neededByClusterManagement(model).map((isNeeded, instance) => {
       const { detection, needsManagement } = model.clusters[state.clusterOf(instance)].recovery;
       return isNeeded === 1 && (needsManagement || detection === "management") ? 1 : 0;
@@ -137,6 +139,7 @@ export class Starts {
     this.incident = this.journal.int32();
     this.isNew = this.journal.uint8();
     this.hung = this.journal.uint8();
+    this.hasTimedOut = this.journal.uint8();
     this.stuckBy = this.journal.int32().fill(NONE);
     this.wasShutDown = this.journal.uint8();
     this.isRequested = this.journal.uint8();
@@ -199,6 +202,12 @@ export class Starts {
   /** Returns whether the guest of `instance` is hung and waiting for a reset. */
   isHung(instance: number): boolean {
     return this.hung[instance] === 1;
+  }
+
+  /** Records whether the disks of `instance` may have been damaged by a timeout. */
+  setTimedOut(instance: number, hasTimedOut: boolean): void {
+    this.journal.changing(instance);
+    this.hasTimedOut[instance] = Number(hasTimedOut);
   }
 
   /** Records that the guest of `instance` needs a reset on its current host. */
@@ -517,6 +526,7 @@ export class Starts {
     this.journal.changing(instance);
     this.stuckBy[instance] = this.drawStartFailure(instance);
     this.isNew[instance] = 0;
+    this.hasTimedOut[instance] = 0;
     this.isRequested[instance] = 0;
     this.needsCheck[instance] = 0;
     this.hung[instance] = 0;
@@ -532,35 +542,18 @@ export class Starts {
    * fixed the guest.
    */
   private drawStartFailure(instance: number): number {
-    const { state, sources, events } = this.context;
+    const { state } = this.context;
     if (state.phase[instance] !== LOST || this.stuckBy[instance] !== NONE) return NONE;
     if (this.isNew[instance] === 1 || this.wasShutDown[instance] === 1) return NONE;
-    if (state.groupOf(instance).startFailures.length === 0) return NONE;
-    const mode = this.drawFailureMode(instance);
-    if (mode === NONE) events.sourceSpared(sources.firstStuckStart + instance);
-    else events.sourceFailing(sources.firstStuckStart + instance);
-    return mode;
+    return this.startFailures.draw(instance, this.hasTimedOut[instance] === 1);
   }
 
-  /** Makes the start that `instance` has just begun get stuck, in a mode drawn given that it does. */
-  forceStuck(instance: number): void {
-    const { state, engine } = this.context;
-    const { startFailures } = state.groupOf(instance);
-    const drawn = engine.streams.uniform(this.stuckStream[instance]) * stuckChance(startFailures);
-    const mode = startFailures.findIndex((_, i) => drawn <= stuckChance(startFailures.slice(0, i + 1)));
+  /** Makes the start that `instance` has just begun get stuck, in a mode of a crash or of a disk timeout. */
+  forceStuck(instance: number, ofTimeout: boolean): void {
+    if (!ofTimeout && this.stuckBy[instance] !== NONE) return;
     this.journal.changing(instance);
-    this.stuckBy[instance] = mode;
+    this.stuckBy[instance] = this.startFailures.drawGivenStuck(instance, ofTimeout);
     this.deps.instances.makeStartStuck(instance);
-  }
-
-  /** Returns the first of the start-failure modes of `instance` that strikes this time, or `NONE`. */
-  private drawFailureMode(instance: number): number {
-    const { state, engine } = this.context;
-    const { startFailures } = state.groupOf(instance);
-    for (let i = 0; i < startFailures.length; i++) {
-      if (engine.streams.uniform(this.stuckStream[instance]) < startFailures[i].chance) return i;
-    }
-    return NONE;
   }
 
   /** Returns whether `cluster` has hosts that are up, but all of them have lost their storage. */

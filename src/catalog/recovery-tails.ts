@@ -1,0 +1,47 @@
+/**
+ * The failures that give a mass recovery its tail. Incident reports describe the bad cases only, so they
+ * support the repair times, whereas the chances are guesses.
+ */
+import { RATE_GUESSED, TIME_GUESSED } from "./plausible-ranges.ts";
+import { assumed, type DefaultTree, sourced } from "./sourced-default.ts";
+
+/** The name of the default failure mode of a component that does not start when power returns. */
+export const NO_START = "no-start";
+
+/** The value of `when` for a start of a guest whose disk I/O has timed out. */
+export const AFTER_DISK_TIMEOUT = "diskTimeout";
+
+export const DAMAGED_FILES: DefaultTree = {
+  when: sourced(AFTER_DISK_TIMEOUT, "failed writes can damage a file system or a database"),
+  chance: assumed("5%", "after a long storage outage, a few guests need more than a reset", RATE_GUESSED),
+  repair: assumed(
+    { median: "45m", p95: "3h" },
+    "after one storage outage, the last VMs returned 3.5 h after most (status.grncld.net, 2016)",
+    TIME_GUESSED,
+  ),
+};
+
+export const CONTROL_PLANE_NO_START: DefaultTree = {
+  chance: assumed("5%", "a cold start of a whole control plane is seldom rehearsed", RATE_GUESSED),
+  repair: assumed(
+    { median: "3h", p95: "8h" },
+    "two cold starts of Kubernetes took 3 h 25 min and 5 h 20 min (pgmac-net/incidents, 2026)",
+    TIME_GUESSED,
+  ),
+};
+
+const ON_SITE = assumed(
+  { median: "3h", p95: "12h" },
+  "after one outage of a facility, services needed 4 to 6 h (CentOS, February 2016)",
+  TIME_GUESSED,
+);
+
+export const DEVICE_NO_START: DefaultTree = {
+  chance: assumed("1%", "a network device fails to boot as often as a server", RATE_GUESSED),
+  repair: ON_SITE,
+};
+
+export const ARRAY_NO_START: DefaultTree = {
+  chance: assumed("2%", "an array must also recover its write cache after a power loss", RATE_GUESSED),
+  repair: ON_SITE,
+};

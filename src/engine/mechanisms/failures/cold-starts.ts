@@ -1,0 +1,64 @@
+/**
+ * Detects the cold start of a service, which begins when the first of its machines returns after all were
+ * off.
+ */
+import { coldStartMachines } from "../../../model/cold-starts.ts";
+import { flatten, type Lists, listsBy, ownersOf } from "../../../model/lists.ts";
+import { HOST_UP, RUNNING } from "../../state/state.ts";
+import type { Context, Mechanism } from "../context.ts";
+import type { Failures } from "./failures.ts";
+
+export class ColdStarts implements Mechanism {
+  readonly hasUnfinishedWork = false;
+  private readonly context: Context;
+  private readonly failures: Failures;
+  /** For each service that can fail to start, its machines. */
+  private readonly machines: Lists;
+  /** For each component, its positions in `machines.items`. */
+  private readonly positions: Lists;
+  private readonly serviceAt: Int32Array;
+  private readonly isCold: Uint8Array;
+
+  constructor(context: Context, failures: Failures) {
+    this.context = context;
+    this.failures = failures;
+    const { model, parts, engine } = context;
+    const machines = model.services.map((): number[] => []);
+    for (const { owner, subject, atStart } of model.processes)
+      if (owner === "service" && atStart)
+        machines[subject] = coldStartMachines(model, subject).map((part) => parts.of(part));
+    this.machines = flatten(machines);
+    this.positions = listsBy(parts.firstDomain, this.machines.items);
+    this.serviceAt = ownersOf(this.machines);
+    this.isCold = engine.arrays.uint8(model.services.length);
+  }
+
+  machineLost(part: number): void {
+    const { start, items } = this.positions;
+    for (let i = start[part]; i < start[part + 1]; i++) {
+      const service = this.serviceAt[items[i]];
+      if (this.areAllOff(service)) this.isCold[service] = 1;
+    }
+  }
+
+  machineReturning(part: number): void {
+    const { start, items } = this.positions;
+    for (let i = start[part]; i < start[part + 1]; i++) {
+      const service = this.serviceAt[items[i]];
+      if (this.isCold[service] === 0) continue;
+      this.isCold[service] = 0;
+      this.failures.powerReturned(this.context.parts.firstService + service);
+    }
+  }
+
+  private areAllOff(service: number): boolean {
+    const { state, parts } = this.context;
+    const { start, items } = this.machines;
+    for (let i = start[service]; i < start[service + 1]; i++) {
+      const instance = items[i] - parts.firstInstance;
+      if (instance < 0 ? state.hostPhase[items[i]] === HOST_UP : state.phase[instance] === RUNNING)
+        return false;
+    }
+    return true;
+  }
+}

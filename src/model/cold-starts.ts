@@ -1,0 +1,35 @@
+/** Cold starts, in which a domain or a whole service starts after a loss of power. */
+import { mean } from "../kernel/distributions.ts";
+import type { FailureProcess } from "./failures.ts";
+import type { Model } from "./model.ts";
+import type { Part } from "./services.ts";
+
+/**
+ * Returns whether `process` keeps a service or domain from finishing a start that takes time. Importance
+ * sampling can force such a failure while the start is under way.
+ */
+export function isFailedColdStart({ domains }: Model, { owner, subject, atStart }: FailureProcess): boolean {
+  if (atStart === undefined || atStart.after !== undefined || atStart.chance === 1) return false;
+  const start = owner === "domain" ? domains[subject].start : undefined;
+  return owner === "service" || (start !== undefined && mean(start) > 0);
+}
+
+/**
+ * Returns the machines that must all be off for `service` to need a cold start: the hosts and instances that
+ * it needs or, if that is only one, all hosts of its cluster. The result is empty rather than a single
+ * machine, whose own failure modes cover its start.
+ */
+export function coldStartMachines(model: Model, service: number): Part[] {
+  const { services, quorums, clusters, hosts, groups, instances } = model;
+  const reached = new Map<string, Part>([["", { kind: "service", index: service }]]);
+  for (const { kind, index } of reached.values()) {
+    const terms = kind === "service" ? services[index].terms : [];
+    const needed = kind === "quorum" ? quorums[index].members : terms.flatMap(({ parts }) => parts);
+    for (const part of needed) reached.set(`${part.kind} ${part.index}`, part);
+  }
+  const machines = [...reached.values()].filter(({ kind }) => kind === "host" || kind === "instance");
+  if (machines.length !== 1) return machines;
+  const [{ kind, index }] = machines;
+  const around = clusters[(kind === "host" ? hosts[index] : groups[instances[index].group]).cluster].hosts;
+  return around.length > 1 ? around.map((host) => ({ kind: "host", index: host })) : [];
+}

@@ -1,0 +1,32 @@
+/**
+ * Adds the default chance that a management plane, network device or array does not start after a power loss.
+ */
+import { CONTROL_PLANE_NO_START, NO_START } from "../../catalog/recovery-tails.ts";
+import { type DefaultTree, mergeDefaults } from "../../catalog/sourced-default.ts";
+import { isMap, type RawMap, valueAt } from "../paths.ts";
+import { KINDS, kindOfName } from "./kinds.ts";
+import { managementPlaneOf } from "./management.ts";
+
+/** Returns `defaults` with the failed starts of `scenario`, which is parsed but not validated. */
+export function withColdStarts(defaults: DefaultTree, scenario: RawMap): DefaultTree {
+  const clusters = Object.entries(isMap(scenario.clusters) ? scenario.clusters : {}).filter(
+    ([, cluster]) => valueAt(cluster, ["platform"]) !== "plain" && !valueAt(cluster, ["platform", "plain"]),
+  );
+  if (clusters.length === 0) return defaults;
+  const services = clusters.flatMap(([name]) => {
+    const plane = managementPlaneOf(name, scenario, defaults);
+    return plane === undefined ? [] : [[plane, { failures: { [NO_START]: CONTROL_PLANE_NO_START } }]];
+  });
+  const domains = Object.entries(isMap(scenario.domains) ? scenario.domains : {}).flatMap(
+    ([name, domain]) => {
+      if (!isMap(domain) || domain.between !== undefined) return [];
+      const canLosePower = (domain.in ?? domain.per ?? domain.needs) !== undefined;
+      const failure = KINDS[String(domain.kind ?? kindOfName(name))]?.noStart;
+      return canLosePower && failure ? [[name, { failures: { [NO_START]: failure } }]] : [];
+    },
+  );
+  return mergeDefaults(defaults, {
+    ...(services.length > 0 && { services: Object.fromEntries(services) }),
+    ...(domains.length > 0 && { domains: Object.fromEntries(domains) }),
+  });
+}
