@@ -208,10 +208,12 @@ function failureOf(kind: string): Type<FailureSpec> {
           ["by"],
           'requires "repair"; without a repair time, the platform or the first team resets the guest',
         );
+      // `after: 0s` is the default of every `when`, so it may be written out.
+      const isUndelayed = isAfterDiskTimeout && values.after !== undefined && mean(values.after) === 0;
       if (isAtStart && kind === "instance")
         refuse(
           node,
-          ["after", "hits", "noticed", "tested", "by"],
+          [...(isUndelayed ? [] : ["after"]), "hits", "noticed", "tested", "by"],
           "does not apply to a failure at instance startup; remove it",
         );
       if (isAtStart && kind === "service" && node.path.at(-1) !== NO_START)

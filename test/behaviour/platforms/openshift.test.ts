@@ -49,8 +49,8 @@ describe("when a host dies while the foundation cluster that hosts its control p
         },
       },
       services: {
-        foundation: { quorum: { etcd: "foundation" } },
-        hosted: { quorum: { "hosted-etcd": "api" } },
+        foundation: { quorum: { etcd: "foundation" }, failures: "none" },
+        hosted: { quorum: { "hosted-etcd": "api" }, failures: "none" },
       },
     }).run();
     // The hosted pods wait for the foundation's control plane: an election, a takeover of 2 to 17 s, and then

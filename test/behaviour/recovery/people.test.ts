@@ -28,7 +28,8 @@ describe("responders", () => {
   it("arrive once per incident, so they are already present when a long outage ends", () => {
     // The power is out for twelve hours, far longer than the response time. Checking the hosts takes up to
     // 8 min.
-    const blackouts = outages("admins: {response: 2h}", "{at: 10d, fail: room, for: 12h}");
+    const services = "{web: {needs: web}, management-plane: {failures: {no-start: none}}}";
+    const blackouts = outages("admins: {response: 2h}", "{at: 10d, fail: room, for: 12h}", { services });
     expect(Math.max(...blackouts)).toBeLessThan(12 * HOUR + (20 + 8) * MINUTE);
   });
 

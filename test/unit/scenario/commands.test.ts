@@ -42,8 +42,8 @@ prod (vsphere)     20         640    11,000 GB (10,240 GiB)  532        2,085 GB
 
 N-1: if prod loses its largest host (host-01), all instances still fit.
 Default failure rates: feed outage every 5y, rack outage every 25y, tor outage
-  5% a year, array outage every 10y, host crash every 10y, host hardware 8% a
-  year.
+  5% a year, tor no-start 1% of starts, array outage every 10y, host crash every
+  10y, host hardware 8% a year.
 Assumed software failure rates, which often cause most of the downtime, apply
   to: control-plane, worker, vcenter, api-change, node-change, kubernetes-api,
   worker-capacity, management-plane.

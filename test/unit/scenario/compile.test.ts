@@ -68,14 +68,15 @@ describe("the reference scenario", () => {
   });
 
   test("has the expected failure processes, and causes with readable names", () => {
-    expect(reference.processes).toHaveLength(2 + 4 + 4 + 1 + 3 * 20 + 64 + 2 * 4 + 3);
+    expect(reference.processes).toHaveLength(2 + 4 + 2 * 4 + 1 + 3 * 20 + 64 + 2 * 4 + 3 + 1);
     expect(reference.causes).toEqual([
-      ...["feed outage", "rack outage", "tor outage", "array outage"],
+      ...["feed outage", "rack outage", "tor outage", "tor no-start", "array outage"],
       ...["host crash", "host hardware", "host no-start"],
       ...["control-plane crash", "worker crash", "vcenter crash"],
       ...["kubernetes-api", "worker-capacity", "management-plane"].flatMap((name) =>
         ["fault", "certificate", "mistake"].map((failure) => `${name} ${failure}`),
       ),
+      "management-plane no-start",
       ...["api-change gone-bad", "node-change gone-bad"],
     ]);
     const hardware = named(reference.processes, "prod/host-03 hardware");
