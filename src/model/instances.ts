@@ -128,7 +128,8 @@ export interface Instance {
 }
 
 /**
- * Returns the chance that a start gets stuck in a mode of any crash or, if `ofTimeout`, of a disk timeout.
+ * Returns the chance that a start gets stuck. `ofTimeout` selects the failure modes that follow a disk
+ * timeout, instead of those that follow any crash.
  */
 export function stuckChance(startFailures: InstanceGroup["startFailures"], ofTimeout = false): number {
   return startFailures.reduce(

@@ -47,7 +47,8 @@ function rateOf({ path, value }: ExplainedValue): DefaultRate | undefined {
   const short = value.replace(/[\d.]+/, (number) => String(Number(Number(number).toPrecision(3))));
   if (key === "mtbf") return { cause, rate: `every ${short}`, paths: [path] };
   if (key === "afr") return { cause, rate: `${short} a year`, paths: [path] };
-  // The chance that a host or instance fails to start is left out, because it only prolongs an outage.
-  if (key !== "chance" || keys[0] === "clusters") return undefined;
+  // The chance that a host, instance or service fails to start is left out, because it only prolongs an
+  // outage.
+  if (key !== "chance" || keys[0] === "clusters" || keys[0] === "services") return undefined;
   return { cause, rate: `${short} of ${keys[0] === "changes" ? "rollouts" : "starts"}`, paths: [path] };
 }

@@ -1,4 +1,6 @@
 import { describe, expect, test } from "vitest";
+import { parseScenario } from "../../../src/scenario/index.ts";
+import { defaultRates } from "../../../src/scenario/load/default-rates.ts";
 import { modelFor, simulate, totals } from "../../support/simulate.ts";
 import { simulateBranches } from "../../support/simulate-branches.ts";
 
@@ -59,6 +61,13 @@ services: {pods: {needs: all of k8s/web}, api: {quorum: {etcd: node}, failures: 
     const certain = "{no-start: {chance: 100%, repair: 2h}}";
     expect(downtimes(cluster("k8s", certain), 1, 1)).toEqual([2 * HOUR + 300]);
     expect(downtimes(cluster("[node-1, node-2]", certain), 1, 1)[0]).toBeLessThan(400);
+  });
+
+  test("is not reported as having software failure rates because it can fail to start", () => {
+    const rates = defaultRates(
+      parseScenario("clusters: {c: {platform: vsphere, hosts: {h: 3}}}\nservices: {s: {needs: c}}", "a.yaml"),
+    );
+    expect(rates.map(({ cause }) => cause)).toEqual(["host crash", "host hardware"]);
   });
 
   test("keeps its software faults if only its failed start is turned off", () => {

@@ -548,7 +548,7 @@ export class Starts {
     return this.startFailures.draw(instance, this.hasTimedOut[instance] === 1);
   }
 
-  /** Makes the start that `instance` has just begun get stuck, in a mode of a crash or of a disk timeout. */
+  /** Makes the start that `instance` has just begun get stuck. See `stuckChance` for `ofTimeout`. */
   forceStuck(instance: number, ofTimeout: boolean): void {
     if (!ofTimeout && this.stuckBy[instance] !== NONE) return;
     this.journal.changing(instance);
