@@ -9,7 +9,8 @@
 # Question: How much downtime does each layer add?
 #
 # Result: Each of the two etcd clusters loses its quorum when two of its three nodes are down, whichever layer
-# below caused that. Both are about as available as the storage array that they share.
+# below caused that. Nearly all of their downtime follows outages of the storage array that they share. Each
+# layer adds a chance that its guests have damaged files, or that its management plane fails to start.
 #
 # After a server failure, vSphere HA has a VM running again in 1 to 3 min. The two Kubernetes layers would act
 # only after 5.5 min, so usually neither does, and VMs and pods restart on their original nodes when those

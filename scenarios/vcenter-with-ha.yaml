@@ -9,7 +9,7 @@
 # same-workload.yaml, vSphere HA restarts a single vCenter VM.
 #
 # Result: A failover causes about 3 min of downtime roughly every other year. That reduces downtime by a
-# factor of about 400, compared with no high availability.
+# factor of about 300, compared with no high availability.
 #
 # Answer (95 % intervals of quorate run):
 #   kubernetes-api: available 99.999999025 % (99.999998987 to 99.999999065 %)

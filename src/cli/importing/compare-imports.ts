@@ -34,14 +34,14 @@ const CONFIDENCE = 0.95;
 
 /**
  * Compares the previous import with the new one. If interrupted, it sets the exit code and returns undefined.
- * If the workloads `areReadAnew`, a change in what depends on pods is listed, but is not a failure.
+ * If the workloads `areReinterpreted`, a change in what depends on pods is listed, but is not a failure.
  */
 export async function compareImports(
   before: ImportSnapshot,
   now: ImportSnapshot,
   estate: ImportSnapshot,
   options: CompareArguments,
-  areReadAnew = false,
+  areReinterpreted = false,
 ): Promise<ImportComparison | undefined> {
   const { seed, method, replications, workers = defaultWorkers(), tolerate } = options;
   const lost = lostMembers(before, now, estate);
@@ -72,7 +72,7 @@ export async function compareImports(
   process.exitCode = interrupt.exitCode;
   if (outcome.interrupted) return undefined;
   const differences = outcome.differences.filter(({ metric }) => metric === "downtime_per_year");
-  const exempt = areReadAnew ? dependentsOfPods(now.model) : new Set<string>();
+  const exempt = areReinterpreted ? dependentsOfPods(now.model) : new Set<string>();
   const worse = differences.filter(({ service, lower }) => lower > tolerate && !exempt.has(service));
   const losses = worse.map(
     ({ service }) =>

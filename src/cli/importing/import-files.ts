@@ -37,12 +37,12 @@ export async function importFiles(files: readonly string[], options: ImportArgum
   const now =
     folder.scenario === undefined ? estateOnly : folder.tryCompile(folder.scenario, estate.text, "now");
   const pair = pairToCompare(folder, now, estateOnly);
-  const areReadAnew = folder.estate?.includes(RULE_OF_0_3) ?? false;
+  const areReinterpreted = folder.estate?.includes(RULE_OF_0_3) ?? false;
   const comparison =
     pair &&
     (await (
       await import("./compare-imports.ts")
-    ).compareImports(...pair.states, estateOnly, options, areReadAnew));
+    ).compareImports(...pair.states, estateOnly, options, areReinterpreted));
   if (pair !== undefined && comparison === undefined) {
     process.stderr.write("Interrupted. No files were written.\n");
     return;
@@ -56,7 +56,7 @@ export async function importFiles(files: readonly string[], options: ImportArgum
     ...(folder.estate !== undefined && pair === undefined
       ? [`The previous ${ESTATE_FILE} is not a valid scenario, so the comparison was skipped.`]
       : []),
-    ...(areReadAnew
+    ...(areReinterpreted
       ? ["The last import read no calls, so the downtime of workloads does not fail this check."]
       : []),
     ...(pair?.isAlone

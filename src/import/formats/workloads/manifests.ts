@@ -38,7 +38,7 @@ export interface Manifests {
   readonly priorityClasses: readonly PriorityClassManifest[];
   readonly services: readonly ServiceManifest[];
   readonly ingresses: readonly IngressManifest[];
-  /** Reads further kinds. Each call parses the objects anew. */
+  /** Reads further kinds. Each call parses the objects again. */
   readonly read: ObjectReader;
 }
 
