@@ -100,7 +100,7 @@ function faultsByPart(model: Model, parts: Parts): Map<number, SoftwareFault[]> 
  * Returns the numbers of `root` and of all components that it depends on. Each maps to whether `root` is down
  * whenever that component is.
  */
-function dependenciesOf(model: Model, parts: Parts, root: Part): Map<number, boolean> {
+export function dependenciesOf(model: Model, parts: Parts, root: Part): Map<number, boolean> {
   const found = new Map<number, boolean>();
   const clusters = new Set<number>();
   const visitAll = (members: readonly Part[], isCritical: boolean) => {

@@ -10,6 +10,7 @@ import { verdictReason } from "../metrics/estimates/verdict-reason.ts";
 import { defaultWarnings } from "../metrics/estimates/warnings.ts";
 import type { Cost } from "../model/cost.ts";
 import type { Model } from "../model/model.ts";
+import { omittedCauses } from "../model/omitted-causes.ts";
 import { isScriptOnly } from "../model/without-random-faults.ts";
 import { singlePointWarnings } from "../warnings/single-point-warnings.ts";
 import { toWarning, type Warning } from "../warnings/warning.ts";
@@ -73,7 +74,7 @@ export function runManifest(
     ...(unknowns !== undefined && { unknowns: [...unknowns.inputs] }),
     shared_fates: singlePoints.map(({ message }) => message),
     ...(model.services.some(({ role, calls }) => role ?? calls) && { dependencies: dependenciesOf(model) }),
-    ...(isScripted && { happened: firstOutages(accumulator) }),
+    ...(isScripted ? { happened: firstOutages(accumulator) } : { omitted_causes: omittedCauses(model) }),
     warnings: statisticalWarnings.map(({ message }) => message),
     diagnostics: [
       ...(interrupted ? [toWarning({ code: "interrupted", parts: [], figures: replications })] : []),

@@ -30,3 +30,6 @@ export function complementInterval(interval: Interval): Interval {
     upper: 1 - interval.lower,
   };
 }
+
+/** The least downtime that matters unless an SLO allows less, in seconds per year. */
+export const DOWNTIME_FLOOR = 1;

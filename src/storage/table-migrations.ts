@@ -1,6 +1,7 @@
 /** Opens a stored table of any format as a table of the current format. The file itself is never changed. */
 import { tableFromFormat1 } from "../compat/storage/format-1-tables.ts";
 import { MAINTENANCE_DELAYS, STUN_TIME } from "../tables/schemas/activity.ts";
+import { DIFFERENCES, ORDER_CHANCE } from "../tables/schemas/differences.ts";
 import { DISPLACED_BY, PLANNED_TIMES } from "../tables/schemas/outages.ts";
 import { DEGRADED_TIME } from "../tables/schemas/replications.ts";
 import { ACTIVITY, OUTAGES, REPLICATIONS } from "../tables/tables.ts";
@@ -50,6 +51,7 @@ const MIGRATIONS: Readonly<Record<number, Migration>> = {
   7: (source) => source,
   // Format 9 only adds sizes.arrow.
   8: (source) => source,
+  9: (source, table) => (table === DIFFERENCES.name ? withConstantColumn(source, ORDER_CHANCE) : source),
 };
 
 /**

@@ -28,6 +28,8 @@ const SAVING = z.object({
   /** Whether the figures come from fresh seeds. Screening figures can be inflated by the selection. */
   confirmed: z.boolean(),
   replications: z.int().positive(),
+  /** Whether a confirmed saving stays positive across the plausible range. Absent if nothing is assumed. */
+  order_holds: z.boolean().optional(),
 });
 
 const CHANGE = SAVING.extend({
@@ -111,7 +113,14 @@ export const ADVICE_MANIFEST = z.object({
   /** The titles of the changes that an interruption left untried. */
   untried: z.array(z.string()),
   objectives: z.array(
-    z.object({ service: z.string(), objective: z.string(), verdict: VERDICT, with_plan: VERDICT.nullable() }),
+    z.object({
+      service: z.string(),
+      objective: z.string(),
+      verdict: VERDICT,
+      with_plan: VERDICT.nullable(),
+      /** Present if assumed values could reverse `verdict`. */
+      reversible: z.literal(true).optional(),
+    }),
   ),
   /** Advice that 0.3.0 stored has no gaps. */
   gaps: z.array(GAP).optional(),

@@ -3,8 +3,9 @@ import { costTotals } from "../../metrics/definitions/cost.ts";
 import { simulatesDataLoss } from "../../model/services.ts";
 import type { Interval } from "../../statistics/interval.ts";
 import { byHalf } from "../../statistics/uncertainty/parameter-samples.ts";
+import type { DowntimeResponse } from "../../statistics/uncertainty/plausible-range.ts";
 import { YEAR } from "../../text/units.ts";
-import { meanDifference } from "../designs/figures.ts";
+import { isAlwaysBetter, meanDifference } from "../designs/figures.ts";
 import type { Targets } from "../designs/targets.ts";
 import type { Trial } from "../designs/trial.ts";
 import type { AppliedChange } from "./candidates.ts";
@@ -29,6 +30,8 @@ export interface Saving {
   readonly data: Interval | undefined;
   /** The root causes whose downtime falls most. */
   readonly risks: readonly string[];
+  /** Whether a confirmed saving stays positive across the plausible range, if it rests on assumed values. */
+  readonly orderHolds?: boolean;
   readonly replications: number;
   readonly isConfirmed: boolean;
 }
@@ -58,6 +61,8 @@ export function savingBetween(
   };
   const weighted = saved((trial) => trial.downtimes(targets, replications));
   const unweighted = { ...targets, weights: targets.weights.map(() => 1) };
+  const responseOf = ({ accumulator }: Trial): DowntimeResponse =>
+    accumulator.responseOf(targets.services, targets.weights);
   const remaining = after.causes(targets, replications);
   const falls = [...before.causes(targets, replications)]
     .map(([cause, seconds]) => ({ cause, fall: seconds - (remaining.get(cause) ?? 0) }))
@@ -77,6 +82,10 @@ export function savingBetween(
       .flatMap(({ cause, fall }) =>
         weighted.whole.estimate > 0 && fall > 0 && fall >= SECOND_RISK_SHARE * falls[0].fall ? cause : [],
       ),
+    orderHolds:
+      isConfirmed && weighted.sampling.lower > 0
+        ? isAlwaysBetter(responseOf(after), responseOf(before), confidence)
+        : undefined,
     replications,
     isConfirmed,
   };

@@ -55,6 +55,9 @@ export function summarize(findings: Findings, baseline: SiteDesign, confidence: 
         objective,
         verdict,
         with_plan: withPlan?.[i].verdict ?? null,
+        ...(verdict !== "undecided" &&
+          now &&
+          standingOf(now, confidence)[i].isInDoubt && { reversible: true as const }),
       }),
     ),
     gaps: gapsOf(findings, baseline, targets),
@@ -123,5 +126,6 @@ function savingFields(saving: Saving, cost: number | undefined, { price }: Targe
     data_loss_saving_s_per_year: saving.data ? amountOf(saving.data) : null,
     confirmed: saving.isConfirmed,
     replications: saving.replications,
+    ...(saving.orderHolds !== undefined && { order_holds: saving.orderHolds }),
   };
 }

@@ -15,10 +15,13 @@ import {
 } from "../../metrics/definitions/service/lasting-margins.ts";
 import { setsOf } from "../../metrics/estimates/sets.ts";
 import type { Model } from "../../model/model.ts";
+import { sampledSiteErrors } from "../../scenario/uncertainty/assumed-errors.ts";
 import { momentsOf } from "../../statistics/moments.ts";
+import { DOWNTIME_FLOOR } from "../../statistics/nines.ts";
 import { pairedDifference } from "../../statistics/paired-difference.ts";
 import { byHalf } from "../../statistics/uncertainty/parameter-samples.ts";
 import { NO_UNCERTAINTY } from "../../statistics/uncertainty/parameter-uncertainty.ts";
+import { PlausibleOrder } from "../../statistics/uncertainty/plausible-order.ts";
 import { rowOf } from "../../tables/row.ts";
 import type { RowOf } from "../../tables/table.ts";
 import { DIFFERENCES } from "../../tables/tables.ts";
@@ -75,6 +78,9 @@ export function compareVariants(
   const services = comparedServices(variants).map((service) =>
     serviceDifferences(variants, service, changes, intervalOptions),
   );
+  const order = new PlausibleOrder(sampledSiteErrors);
+  for (const pair of services.flatMap(({ downtime, infrastructure }) => [...downtime, ...infrastructure]))
+    Object.assign(pair, { order_chance: orderChance(pair, variants, order) });
   // Scripts may find the rows of earlier releases by position, so those come first.
   return [
     ...services.flatMap(({ downtime, outages }) => [...downtime, ...outages]),
@@ -87,6 +93,19 @@ export function compareVariants(
     ...rebalancingDifferences(variants, changes, intervalOptions),
     ...comparedServices(variants).flatMap((service) => lossDifferences(variants, service, intervalOptions)),
   ];
+}
+
+function orderChance(
+  { service, variant, than, verdict, estimate }: Difference,
+  variants: readonly RunAccumulator[],
+  order: PlausibleOrder,
+): number {
+  if (verdict === "undecided" || Math.abs(estimate) < DOWNTIME_FLOOR) return Number.NaN;
+  const [better, worse] = (verdict === "better" ? [variant, than] : [than, variant]).map((name) => {
+    const run = variants.find(({ model }) => model.name === name)!;
+    return run.responseOf([run.model.services.findIndex((each) => each.name === service)]);
+  });
+  return order.chance(better, worse);
 }
 
 /** Compares the data loss of a service in the variants that simulate it, if any of them lost data. */
@@ -269,6 +288,7 @@ function pairsOf(
         replications,
         replications_needed: (hasOnlySamplingError ? paired.replicationsNeeded : undefined) ?? Number.NaN,
         method: difference.method,
+        order_chance: Number.NaN,
       });
       DIFFERING.set(row, paired.differing);
       return row;

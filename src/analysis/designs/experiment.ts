@@ -20,7 +20,9 @@ export interface ExperimentSetup {
   readonly seed: string;
   /** The services whose own faults and bad releases are left out, because they only add noise. */
   readonly faultless: readonly string[];
-  /** Whether uncertain parameters are sampled. Otherwise they have their medians. */
+  /**
+   * Whether uncertain parameters are sampled, instead of having their medians, and assumed values are traced.
+   */
   readonly samplesParameters: boolean;
 }
 
@@ -96,7 +98,10 @@ export class Experiment {
 
   #modelOf({ model }: ModeledDesign): Model {
     const { faultless, samplesParameters } = this.#setup;
-    return withoutOwnFaults(samplesParameters ? model : { ...model, unknowns: undefined }, faultless);
+    return withoutOwnFaults(
+      samplesParameters ? model : { ...model, unknowns: undefined, assumptions: undefined },
+      faultless,
+    );
   }
 }
 

@@ -3,8 +3,11 @@
 import { z } from "zod";
 import { shareOfTime } from "../../metrics/definitions/estimators.ts";
 import { SCENARIO } from "../../metrics/estimates/manifest.ts";
+import { sampledSiteErrors } from "../../scenario/uncertainty/assumed-errors.ts";
 import { type Interval, scaleInterval } from "../../statistics/interval.ts";
 import { pairedDifference } from "../../statistics/paired-difference.ts";
+import { orderHolds, PlausibleOrder } from "../../statistics/uncertainty/plausible-order.ts";
+import type { DowntimeResponse } from "../../statistics/uncertainty/plausible-range.ts";
 import { YEAR } from "../../text/units.ts";
 import { isOverBudget, standingOf } from "./standing.ts";
 import type { Targets } from "./targets.ts";
@@ -102,4 +105,16 @@ export function meanDifference(differences: Float64Array, confidence: number): I
       cap > 0 ? intervalOf(differences.map((value) => Math.min(value, cap))).lower : -Infinity,
     ),
   };
+}
+
+/**
+ * Returns whether `better` has less downtime across the plausible range, or undefined if nothing is assumed.
+ */
+export function isAlwaysBetter(
+  better: DowntimeResponse,
+  worse: DowntimeResponse,
+  confidence: number,
+): boolean | undefined {
+  const chance = new PlausibleOrder(sampledSiteErrors).chance(better, worse);
+  return Number.isNaN(chance) ? undefined : orderHolds(chance, confidence);
 }

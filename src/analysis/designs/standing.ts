@@ -1,8 +1,11 @@
 /** Judges a design against the scenario's SLOs. */
+
+import { estimateAssumptions } from "../../metrics/definitions/service/assumptions.ts";
 import type { SloVerdict } from "../../metrics/definitions/service/objective.ts";
 import { overallVerdict } from "../../metrics/definitions/service/thresholds.ts";
 import { unavailabilitiesOf } from "../../metrics/definitions/service/unavailability.ts";
 import { estimateService } from "../../metrics/estimates/estimate.ts";
+import { isWithinRange } from "../../metrics/estimates/verdict-doubts.ts";
 import { hasObjective } from "../../model/services.ts";
 import type { Trial } from "./trial.ts";
 
@@ -12,6 +15,8 @@ export interface SloStanding {
   readonly verdict: SloVerdict;
   /** The estimated share of the SLO's error budget that the design uses. Above 1, it misses the SLO. */
   readonly use: number;
+  /** Whether the limit lies within the plausible range. */
+  readonly isInDoubt?: boolean;
 }
 
 /** The standing of every SLO, in the same order for all designs. */
@@ -27,16 +32,20 @@ export function standingOf(trial: Trial, confidence: number): SloStandings {
   const extras = { uncertainty: accumulator.uncertainty, causes: accumulator.model.causes };
   const standing = model.services.flatMap((definition, service) => {
     if (!hasObjective(definition)) return [];
-    const { thresholds } = estimateService(
+    const estimates = estimateService(
       definition,
       accumulator.services[service],
       unavailabilities[service],
       confidence,
-      extras,
+      {
+        ...extras,
+        assumptions: estimateAssumptions(accumulator, service, unavailabilities[service], confidence),
+      },
     );
-    return thresholds.map(({ words, verdict, reached, limit }): SloStanding => {
+    return estimates.thresholds.map((slo): SloStanding => {
+      const { words, verdict, reached, limit } = slo;
       const use = reached === undefined ? 0 : (1 - reached.estimate) / Math.max(limit, Number.EPSILON);
-      return { service, objective: words, verdict, use };
+      return { service, objective: words, verdict, use, isInDoubt: isWithinRange(estimates, slo) };
     });
   });
   known.set(trial, { replications, standing });

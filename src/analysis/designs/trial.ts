@@ -26,10 +26,7 @@ export class Trial {
     this.model = model;
     this.#runner = runner;
     this.#seed = seed;
-    this.accumulator = new RunAccumulator(
-      { ...summarizeModel(model, runner.plan), assumptions: undefined },
-      uncertaintyOf(seed, model),
-    );
+    this.accumulator = new RunAccumulator(summarizeModel(model, runner.plan), uncertaintyOf(seed, model));
   }
 
   get replications(): number {

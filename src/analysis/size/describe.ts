@@ -2,6 +2,7 @@
 
 import type { Cluster } from "../../model/clusters.ts";
 import { hostsForInstances } from "../../model/host-roles.ts";
+import { DOWNTIME_FLOOR } from "../../statistics/nines.ts";
 import type { CellValue } from "../../storage/write-rows.ts";
 import type { SIZES } from "../../tables/schemas/sizes.ts";
 import { pluralize } from "../../text/format/format.ts";
@@ -10,6 +11,7 @@ import {
   amountOf,
   dominantCauses,
   downtimeOf,
+  isAlwaysBetter,
   largestCauses,
   type StoredAmount,
 } from "../designs/figures.ts";
@@ -25,6 +27,8 @@ import { limitsOf, type SizedDesign, type Sizing } from "./sizing.ts";
 export interface DescriptionBasis extends MeasurementOptions {
   readonly clusters: readonly SizedCluster[];
   readonly today: Trial;
+  /** The trials of the designs that have been described, by platform. */
+  readonly earlier: ReadonlyMap<string, Trial>;
   readonly prices: PriceSheet | undefined;
 }
 
@@ -60,6 +64,10 @@ export function describeSized(
     downtime_s_per_year: downtime,
     change_s_per_year: trial === today ? null : differenceOf(downtime, now),
     verdict: standing.length === 0 ? null : worstVerdict(standing),
+    ...(standing.some(({ verdict, isInDoubt }) => isInDoubt && verdict !== "undecided") && {
+      verdict_reversible: true as const,
+    }),
+    order: orderOf(trial, downtime, basis),
     dominant: standing.some(isOverBudget)
       ? dominantCauses(trial, confidence)
       : largestCauses(trial, services.slice(0, 1)),
@@ -78,6 +86,25 @@ export function describeSized(
     ],
     patch: { ...resolved.overrides },
   };
+}
+
+function orderOf(
+  trial: Trial,
+  downtime: StoredAmount,
+  { earlier, services, confidence }: DescriptionBasis,
+): SizedDesign["order"] {
+  return [...earlier].flatMap(([than, other]) => {
+    const { estimate, lower, upper } = differenceOf(
+      downtime,
+      downtimeOf(other, { services: servicesIn(other, services) }, confidence)!,
+    );
+    if (!(Number(lower) > 0 || Number(upper) < 0) || Math.abs(estimate) < DOWNTIME_FLOOR) return [];
+    const [better, worse] = (estimate < 0 ? [trial, other] : [other, trial]).map((each) =>
+      each.accumulator.responseOf(servicesIn(each, services)),
+    );
+    const holds = isAlwaysBetter(better, worse, confidence);
+    return holds === undefined ? [] : { than, holds };
+  });
 }
 
 /** Treats the estimates as independent, because each platform has its own sampling plan and run length. */

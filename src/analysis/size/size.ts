@@ -5,6 +5,7 @@ import { SIZED_FILES } from "../../storage/run-folder.ts";
 import { SIZES } from "../../tables/schemas/sizes.ts";
 import { scenarioFiles } from "../designs/scenario-files.ts";
 import { runSearch, type SearchHead, type SearchRequest } from "../designs/store.ts";
+import type { Trial } from "../designs/trial.ts";
 import { SearchInterrupted, TrialRunner } from "../designs/trial-runner.ts";
 import { describeSized, sizeRows } from "./describe.ts";
 import { sizedClusters } from "./family.ts";
@@ -54,8 +55,10 @@ async function fill(
 ): Promise<void> {
   runner.begin("Today");
   const trial = await (await Measurement.open(runner, today, options)).precise(today);
-  const basis = { ...options, clusters: sizedClusters(today), today: trial, prices };
+  const earlier = new Map<string, Trial>();
+  const basis = { ...options, clusters: sizedClusters(today), today: trial, earlier, prices };
   body.today = describeSized("today", { design: today, limits: new Map() }, trial, basis);
+  earlier.set("today", trial);
   for (const [i, [platform, family]] of [...families].entries()) {
     const stage = `${platform} (${i + 1} of ${families.size})`;
     runner.begin(stage);
@@ -82,12 +85,9 @@ async function fill(
         measurement,
         body.today.downtime_s_per_year.estimate,
       );
-      body.designs.push(
-        describeSized(platform, found, await measurement.precise(found.design), {
-          ...basis,
-          clusters: family.clusters,
-        }),
-      );
+      const sized = await measurement.precise(found.design);
+      body.designs.push(describeSized(platform, found, sized, { ...basis, clusters: family.clusters }));
+      earlier.set(platform, sized);
     }
     body.unfinished.shift();
   }

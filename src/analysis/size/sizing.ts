@@ -43,6 +43,10 @@ const DESIGN = z.object({
   change_s_per_year: AMOUNT.nullable(),
   /** The worst verdict on any SLO, or null without SLOs. */
   verdict: z.enum(["met", "missed", "undecided"]).nullable(),
+  /** Present if assumed values could reverse a verdict. */
+  verdict_reversible: z.literal(true).optional(),
+  /** The earlier designs whose downtime differs, and whether that order holds across the plausible range. */
+  order: z.array(z.object({ than: z.string(), holds: z.boolean() })).optional(),
   /** The largest causes of the services that miss an SLO, or else of the one with most downtime. */
   dominant: z.array(DOMINANT_CAUSE),
   cost_per_year: z.object({ total: z.number(), hosts: z.number(), licenses: z.number() }).nullable(),

@@ -4,8 +4,10 @@
  */
 
 import { CLEAR_LINE, canRepaint, colorsOf, widthOf } from "../../report/terminal/appearance.ts";
+import { flooredAvailability } from "../../report/views/floor.ts";
 import type { Progress } from "../../runner/pool/progress.ts";
-import { formatAvailability, formatCount, formatWait } from "../../text/format/format.ts";
+import { formatCount, formatWait } from "../../text/format/format.ts";
+import { inBrackets } from "../../text/format/rough.ts";
 
 /** The minimum time between two redraws of the progress line, in milliseconds. */
 const REPAINT_MS = 100;
@@ -111,8 +113,10 @@ export class ProgressPrinter {
     this.#lastPoll = now;
     const found = current?.();
     if (found === undefined) return;
-    const { estimate, interval } = formatAvailability(found.availability);
-    this.#current = { service: found.service, availability: `${estimate} (${interval})` };
+    this.#current = {
+      service: found.service,
+      availability: inBrackets(flooredAvailability(found.availability)),
+    };
   }
 
   #paint(progress: Progress): void {

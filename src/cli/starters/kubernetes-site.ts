@@ -1,7 +1,8 @@
 /** The body of the starter scenario for Kubernetes workloads: pods on nodes that are vSphere VMs. */
 
 export const KUBERNETES_SITE = `# Failure domains and shared components.
-domains: {rack: {count: 3, needs: switch}, switch: {count: 3, in: rack}, array: {}}
+domains: {site: {failures: uptime-survey-2024}, uplink: {failures: network-2011},
+  rack: {count: 3, in: site, needs: switch}, switch: {count: 3, in: rack}, array: {in: site}}
 clusters:
   # The hypervisors and their VMs. Omit this cluster if the nodes are physical.
   prod:
@@ -24,6 +25,6 @@ changes: {patches: {to: prod, every: 30d}, upgrades: {to: shop, every: 90d}, rel
 # Services whose availability is estimated. The key "objective" sets an SLO.
 services:
   kubernetes-api: {quorum: {etcd: control-plane}}
-  orders: {needs: [3 of checkout, 2 of postgres], objective: 99.9%}
+  orders: {needs: [3 of checkout, 2 of postgres, uplink], objective: 99.9%}
 # An alternative design for quorate compare.
 variants: {health-check: {clusters.shop.recovery: health-check}}`;

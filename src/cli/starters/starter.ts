@@ -18,8 +18,8 @@ interface StarterSite {
 }
 
 const KUBERNETES = [
-  "kubernetes-api: {quorum: {etcd: control-plane}, objective: 99.9%, failures: software-default}",
-  "capacity: {needs: 80% of worker}",
+  "kubernetes-api: {quorum: {etcd: control-plane}, needs: uplink, objective: 99.9%, failures: software-default}",
+  "capacity: {needs: [80% of worker, uplink]}",
 ];
 
 const VIRTUAL: StarterSite = {
@@ -60,8 +60,9 @@ const OTHERS: Readonly<Record<string, StarterSite>> = {
   plain: {
     hosts: "machine: {count: 3, in: rack, failures: hypervisor-host-default}",
     instances: [],
-    services: ["two-of-three: {needs: 2 of machine, objective: 99.9%}"],
-    variant: "five: {clusters.prod.hosts.machine.count: 5, services.two-of-three.needs: 3 of machine}",
+    services: ["two-of-three: {needs: [2 of machine, uplink], objective: 99.9%}"],
+    variant:
+      "five: {clusters.prod.hosts.machine.count: 5, services.two-of-three.needs: [3 of machine, uplink]}",
   },
 };
 
@@ -73,7 +74,9 @@ const CONTROLLERS = "controllers: {count: 3, in: rack}, ";
 
 const RACKS = `# Failure domains and shared components.
 domains:
-  rack: {count: 3, needs: switch}
+  site: {failures: uptime-survey-2024}
+  uplink: {failures: network-2011}
+  rack: {count: 3, in: site, needs: switch}
   switch: {count: 3, in: rack}`;
 
 const PATCHES = `# Planned maintenance.
@@ -120,7 +123,7 @@ function siteText({ name, management }: Platform): string {
   const { hasRacks = true, storage, hosts, instances, services, variant } = OTHERS[name] ?? VIRTUAL;
   const lines = [
     hasRacks && RACKS,
-    storage !== undefined && `  ${storage}: {}`,
+    storage !== undefined && `  ${storage}: {in: site}`,
     instances.length === 0 ? "# Hosts." : "# Hosts and the instances (VMs or nodes) that run on them.",
     "clusters:",
     "  prod:",

@@ -32,6 +32,7 @@ const STANDBY_FAILED_AFTER = 300;
 /** The downtime of one product of scalings, in a tree whose edges are the factors of the product. */
 class Product {
   seconds = 0;
+  squares = 0;
   readonly #extensions = new Map<Scaling, Product>();
 
   times(scaling: Scaling): Product {
@@ -56,7 +57,9 @@ class Product {
     const longer = [...this.#extensions].flatMap(([scaling, product]) =>
       product.terms([...factors, scaling]),
     );
-    return this.seconds > 0 ? [{ downtime: this.seconds, factors }, ...longer] : longer;
+    return this.seconds > 0
+      ? [{ downtime: this.seconds, variance: this.squares, factors }, ...longer]
+      : longer;
   }
 }
 
@@ -189,7 +192,9 @@ export class AssumedDowntime {
   ): void {
     let remaining = outages.duration_s[row];
     const add = (product: Product, seconds: number): void => {
-      product.seconds += outages.weight[row] * seconds;
+      const weighted = outages.weight[row] * seconds;
+      product.seconds += weighted;
+      product.squares += weighted * weighted;
       remaining -= seconds;
     };
     const waiting =

@@ -18,10 +18,12 @@ import { type Levels, levelsOf } from "../../model/levels.ts";
 import type { Model } from "../../model/model.ts";
 import { causeNames, partNames } from "../../model/parts.ts";
 import type { Service, ServiceObjectives } from "../../model/services.ts";
+import { momentsOf } from "../../statistics/moments.ts";
 import {
   NO_UNCERTAINTY,
   type ParameterUncertainty,
 } from "../../statistics/uncertainty/parameter-uncertainty.ts";
+import type { DowntimeResponse, DowntimeTerm } from "../../statistics/uncertainty/plausible-range.ts";
 import type { ColumnBatch, ColumnsOf } from "../../tables/table.ts";
 import {
   ACTIVITY,
@@ -183,6 +185,26 @@ export class RunAccumulator {
 
   get events(): number {
     return this.#events;
+  }
+
+  /** Returns the weighted sum of the unavailabilities of `services`, as a function of the assumed values. */
+  responseOf(services: readonly number[], weights: readonly number[] = []): DowntimeResponse {
+    const { assumed, model } = this;
+    const observed = this.#replications * (model.horizon - model.warmUp);
+    const terms = services.flatMap((service, i): DowntimeTerm[] => {
+      const weight = weights[i] ?? 1;
+      if (assumed === undefined)
+        return [
+          { downtime: weight * momentsOf(this.services[service].downtimeShares.values()).mean, factors: [] },
+        ];
+      const scale = weight / observed;
+      return assumed.of(service).terms.map(({ downtime, variance = 0, factors }) => ({
+        downtime: downtime * scale,
+        variance: variance * scale * scale,
+        factors,
+      }));
+    });
+    return { settings: [], dependences: [], ...assumed?.of(services[0]), terms };
   }
 
   /** Adds the rows of complete replications, which must be the next ones in order. */

@@ -149,6 +149,8 @@ export const RUN = z.object({
       }),
     )
     .optional(),
+  /** The services that lack common causes of outages: `software`, `changes`, `site` or `uplink`. */
+  omitted_causes: z.array(z.object({ service: z.string(), causes: z.array(z.string()) })).optional(),
   /** The first outages of replication 0. Present only if all failures are scripted. */
   happened: z
     .array(

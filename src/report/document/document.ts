@@ -82,6 +82,8 @@ export interface Cell extends Formatted {
   readonly bar?: number;
   /** The relative address of a page that the value links to. Only HTML shows the link. */
   readonly href?: string;
+  /** The cell with all its digits, if this one gives only a bound. */
+  readonly exact?: Cell;
 }
 
 /** A drawing. The terminal and Markdown show only its `data`; HTML collapses the data below the drawing. */
@@ -103,6 +105,20 @@ export interface Code {
 export function flatten(blocks: Blocks): Block[] {
   if (blocks === undefined || blocks === false) return [];
   return "kind" in blocks ? [blocks] : blocks.flatMap(flatten);
+}
+
+/** Replaces each cell that gives only a bound by its exact form. */
+export function withExactCells(blocks: Blocks): Block[] {
+  return flatten(blocks).map((block) => {
+    if (block.kind === "section") return { ...block, blocks: withExactCells(block.blocks) };
+    if (block.kind === "figure") return { ...block, data: block.data && withExactCells(block.data) };
+    if (block.kind !== "table") return block;
+    const groups = block.groups.map(({ title, rows }) => ({
+      title,
+      rows: rows.map((row) => row.map((cell) => cell.exact ?? cell)),
+    }));
+    return { ...block, groups };
+  });
 }
 
 /** Creates a section, or returns undefined if it would be empty. */

@@ -6,18 +6,20 @@ import { overallVerdict } from "../../metrics/definitions/service/thresholds.ts"
 import type { RunManifest } from "../../metrics/estimates/manifest.ts";
 import type { Result, ServiceEstimates, ServiceResult } from "../../metrics/estimates/result.ts";
 import { hasParameterUncertainty } from "../../metrics/estimates/verdict-reason.ts";
+import { COMMON_OUTAGE_CAUSES, type CommonOutageCause } from "../../model/omitted-causes.ts";
 import { formatPrecision, precisionReached } from "../../runner/precision.ts";
 import {
   type Estimate,
-  formatAvailability,
   formatAvailabilityWith,
   formatDuration,
   formatExactPercent,
 } from "../../text/format/format.ts";
+import { joined } from "../../text/format/joined.ts";
 import { rough, roughly, TIME } from "../../text/format/rough.ts";
 import { YEAR } from "../../text/units.ts";
 import { drawIntervals } from "../charts/index.ts";
 import { type Cell, type Figure, figure, type Line, quiet } from "../document/document.ts";
+import { briefTime, flooredAvailability, flooredTime, isBelowFloor, needsDigits } from "./floor.ts";
 import { CHART_VERDICTS } from "./verdict.ts";
 
 const URGENCY = ["missed", "undecided", "met", undefined];
@@ -67,15 +69,54 @@ export function withCi(title: string, { confidence }: Pick<RunManifest, "confide
   return `${title} (${formatExactPercent(confidence).replace(" ", "\u00a0")}\u00a0CI)`;
 }
 
-export function availabilityCell({ metrics }: ServiceEstimates): Cell {
-  return formatAvailabilityWith(metrics.availability, "");
+export function availabilityCell(service: ServiceEstimates): Cell {
+  const { availability } = service.metrics;
+  return flooredAvailability(availability, needsDigits(service), formatAvailabilityWith(availability, ""));
 }
 
-/** Formats a downtime in seconds, or its upper bound if no outage was observed. */
-export function downtimeCell(downtime: Estimate): Cell {
+/** Formats a service's downtime per year, or its upper bound if no outage was observed. */
+export function downtimeCell(
+  service: ServiceEstimates,
+  downtime: Estimate = service.metrics.downtime_per_year,
+): Cell {
+  const exact =
+    downtime.estimate === 0
+      ? { estimate: `< ${rough(downtime.upper, TIME)}`, interval: "" }
+      : roughly(downtime, TIME);
+  return flooredTime(downtime, exact, needsDigits(service));
+}
+
+/** Formats the same without an interval. */
+export function briefDowntimeCell(
+  service: ServiceEstimates,
+  downtime: Estimate = service.metrics.downtime_per_year,
+): Cell {
   return downtime.estimate === 0
-    ? { estimate: `< ${rough(downtime.upper, TIME)}`, interval: "" }
-    : roughly(downtime, TIME);
+    ? downtimeCell(service, downtime)
+    : briefTime(downtime, needsDigits(service));
+}
+
+const CAUSE_WORDS: Readonly<Record<CommonOutageCause, string>> = {
+  software: "software faults",
+  changes: "failed changes",
+  site: "site outages",
+  uplink: "uplink outages",
+};
+
+/** Names the common causes of outages that `service` lacks in all of `runs`. */
+export function omittedCausesLine(runs: readonly Result[], service: string | undefined): Line | false {
+  const words = COMMON_OUTAGE_CAUSES.filter((cause) =>
+    runs.every(({ run }) =>
+      run.omitted_causes?.find((each) => each.service === service)?.causes.includes(cause),
+    ),
+  ).map((cause) => CAUSE_WORDS[cause]);
+  const list = joined(words).replace(
+    "site outages and uplink",
+    words.length > 2 ? "and site and uplink" : "site and uplink",
+  );
+  return (
+    service !== undefined && words.length > 0 && { text: `The figures of ${service} leave out ${list}.` }
+  );
 }
 
 /** The least degraded time per year that a summary shows, in seconds. "All metrics" lists any amount. */
@@ -137,7 +178,10 @@ const CHART_ROWS_MAX = 30;
 export function availabilityFigure(id: string, rows: readonly AvailabilityRow[]): Figure | false {
   const title = "Availability against the SLO (log scale)";
   const marks = rows.map(({ label, group, availability, objective }) => {
-    const { estimate: value, interval: detail } = formatAvailability(availability);
+    const { estimate: value, interval: detail } = flooredAvailability(
+      availability,
+      isBelowFloor(objective?.availability),
+    );
     const verdict = objective && CHART_VERDICTS[objective.verdict];
     return { ...availability, label, group, value, detail, reference: objective?.availability, verdict };
   });

@@ -28,7 +28,7 @@ import {
   text,
   warn,
 } from "../document/document.ts";
-import { amountText, moneyOf } from "./advise/phrases.ts";
+import { downtimeText, moneyOf } from "./advise/phrases.ts";
 
 /** `folder` is undefined if nothing was written. */
 export function sizingOutput(sizing: Sizing, folder: string | undefined, isFull: boolean): Document {
@@ -102,7 +102,10 @@ function designTable(sizing: Sizing): Blocks {
       ["platform", ({ platform }) => platform],
       [numeric("hosts"), ({ hosts }) => formatCount(hosts)],
       ["limited by", limitsOf],
-      [numeric("downtime"), (design) => rough(design.downtime_s_per_year.estimate, TIME)],
+      [
+        numeric("downtime"),
+        ({ downtime_s_per_year: downtime }) => downtimeText(downtime, rough(downtime.estimate, TIME)),
+      ],
       [numeric("change"), changeOf],
       [
         "SLO",
@@ -127,12 +130,35 @@ function remarks({ designs, infeasible, unfinished, services, growth, currency }
         warn(`More hosts do not meet the SLO on ${design.platform}. ${causeSentences(design).join(" ")}`),
       ),
     `The downtime is that of ${nameList(services, 3, " and ")}${services.length > 1 ? " together" : ""}, per year, and rests on the scenario's failure rates.${currency ? " The cost is that of hosts and licenses, per year." : ""}`,
+    orderSentence(designs),
     ...grouped(designs, ({ controllers }) => controllers).map(
       ([count, alike]) =>
         count > 0 &&
         `On ${namesOf(alike)}, ${count} of the hosts ${count > 1 ? "are controllers or witnesses" : "is a controller or witness"}.`,
     ),
     `Each design carries ${growth > 0 ? `${formatWholePercent(growth)} more than today's` : "today's"} peak load after a failure and during patching.`,
+  );
+}
+
+/** Says whether the order by downtime and the verdicts hold across the plausible range. */
+function orderSentence(designs: readonly SizedDesign[]): string | false {
+  const pairs = designs.flatMap(({ platform, order = [] }) =>
+    order.map(({ than, holds }) => ({ names: `${platform} and ${than}`, holds })),
+  );
+  const weak = pairs.flatMap(({ names, holds }) => (holds ? [] : names));
+  const verdicts = designs.flatMap(({ platform, verdict_reversible }) =>
+    verdict_reversible ? platform : [],
+  );
+  return (
+    [
+      pairs.length > 0 &&
+        (weak.length === 0
+          ? "The order by downtime holds across the plausible range of assumed values."
+          : `Assumed values could reverse the order by downtime of ${nameList(weak, 2, ", and of ")}.`),
+      verdicts.length > 0 && `Assumed values could reverse the SLO verdict of ${joined(verdicts)}.`,
+    ]
+      .filter(Boolean)
+      .join(" ") || false
   );
 }
 
@@ -157,7 +183,7 @@ function details(sizing: Sizing): Blocks {
           ({ name, hosts, limit, disk_bytes_per_host: disk }) =>
             `${name} has ${pluralize(hosts, "host")}. One fewer fails the ${limit?.check} check. ${limit?.reason}${disk === null ? "" : ` Each host with data needs ${terabytes(disk)} of raw disk.`}`,
         ),
-        `The downtime is ${amountText(design.downtime_s_per_year)} a year, at ${formatExactPercent(sizing.confidence)} confidence.`,
+        `The downtime is ${downtimeText(design.downtime_s_per_year)} a year, at ${formatExactPercent(sizing.confidence)} confidence.`,
         ...causeSentences(design),
         cost !== null &&
           `Hosts cost ${rough(cost.hosts, scale, 3)} a year, and licenses ${rough(cost.licenses, scale, 3)}.`,

@@ -3,6 +3,11 @@
 import type { SloVerdict } from "../../metrics/definitions/service/objective.ts";
 import { overallVerdict, type Threshold } from "../../metrics/definitions/service/thresholds.ts";
 import type { ServiceEstimates } from "../../metrics/estimates/result.ts";
+import {
+  hasReversibleVerdict,
+  isOftenBreached,
+  isReversible,
+} from "../../metrics/estimates/verdict-doubts.ts";
 import { verdictReason } from "../../metrics/estimates/verdict-reason.ts";
 import type { RecoveryObjective } from "../../model/services.ts";
 import { type Interval, scaleInterval } from "../../statistics/interval.ts";
@@ -24,7 +29,6 @@ import {
 } from "../../text/format/objective.ts";
 import { CHANCE_MIN, inBrackets, PERCENT, rough, roughChance, roughly } from "../../text/format/rough.ts";
 import type { Cell, Line } from "../document/document.ts";
-import { isOftenBreached, isReversible } from "./verdict-doubts.ts";
 
 export const VERDICTS = {
   met: { estimate: "met", interval: "", tone: "good" },
@@ -32,7 +36,7 @@ export const VERDICTS = {
   undecided: { estimate: "undecided", interval: "", tone: "warn" },
 } as const satisfies Record<SloVerdict, Cell>;
 
-const IF_ASSUMED = " at the assumed rates";
+export const IF_ASSUMED = " at the assumed rates";
 
 export const CHART_VERDICTS = { met: "good", missed: "bad", undecided: "undecided" } as const;
 
@@ -65,6 +69,13 @@ export function verdictCell(service: ServiceEstimates): Cell | undefined {
   const single = short === undefined ? "" : `${short}: `;
   const target = thresholds.length > 1 ? `${count} of ${thresholds.length} ` : single;
   return { estimate: target + estimate, interval: verdictReason(service, decisive).label, tone };
+}
+
+/** Returns the combined verdict, and says if assumed values could reverse it. */
+export function qualifiedVerdictCell(service: ServiceEstimates): Cell | undefined {
+  const cell = verdictCell(service);
+  if (cell === undefined || !hasReversibleVerdict(service)) return cell;
+  return { ...cell, interval: overallVerdict(service.thresholds) === "met" ? "may miss" : "may meet" };
 }
 
 /**
@@ -277,6 +288,10 @@ function yearlyCondition({ availability, longest }: Threshold): string {
 
 /** Summarizes the verdicts on all SLOs in a few words, for a heading. */
 export function sloHeadline(services: readonly ServiceEstimates[]): string {
+  return countedVerdicts(services) + (services.some(hasReversibleVerdict) ? IF_ASSUMED : "");
+}
+
+function countedVerdicts(services: readonly ServiceEstimates[]): string {
   if (services.length === 0) return "There are no results for any service";
   const verdicts = services.flatMap(({ thresholds }) => thresholds.map(({ verdict }) => verdict));
   if (verdicts.length === 0) return "Availability (no SLO is set)";

@@ -1,23 +1,34 @@
 /** The warnings of one or several runs, as every output lists them. */
 import type { Result } from "../../metrics/estimates/result.ts";
 import { engineNotice, type StoredProvenance } from "../../storage/provenance.ts";
+import { pluralize } from "../../text/format/format.ts";
+import { grouped } from "../../text/format/grouped.ts";
 import { type Line, type Section, section, type Text, text, warn } from "../document/document.ts";
 import { mergedWarning, similarWarnings } from "./merged-warnings.ts";
 import { isImprecision, shortfallLines } from "./shortfall.ts";
 
 /**
  * Lists each warning once, except those about precision, which `shortfallLines` words. If the runs differ in
- * their warnings, each line names the runs that have it.
+ * their warnings, each line names the runs that have it. With `isVaried`, the first of each kind come first.
  */
-export function warningLines(runs: readonly Result[]): Line[] {
+export function warningLines(runs: readonly Result[], isVaried = false): Line[] {
   const scenarios = runs.map(({ run: { scenario, diagnostics } }) => ({
     ...scenario,
     diagnostics: diagnostics.filter((warning) => !isImprecision(warning)),
   }));
-  const lines = similarWarnings(scenarios).map((group) => ({
-    ...mergedWarning(group, scenarios),
-    isCommon: new Set(group.map(({ scenario }) => scenario)).size === runs.length,
-  }));
+  const groups = similarWarnings(scenarios);
+  // A single point of failure that a rule would prevent is a kind of its own.
+  const kinds = grouped(
+    groups,
+    ([{ warning }]) => `${warning.code} ${warning.message.includes("To prevent this")}`,
+  );
+  const ranks = new Map(kinds.flatMap(([, alike]) => alike.map((group, rank) => [group, rank] as const)));
+  const lines = (isVaried ? groups.toSorted((a, b) => ranks.get(a)! - ranks.get(b)!) : groups).map(
+    (group) => ({
+      ...mergedWarning(group, scenarios),
+      isCommon: new Set(group.map(({ scenario }) => scenario)).size === runs.length,
+    }),
+  );
   const areCommon = runs.length <= SIDE_BY_SIDE_MAX && lines.every(({ isCommon }) => isCommon);
   const texts = lines.map(({ scope, text }) => (areCommon ? text : `In ${scope}: ${text}`));
   return [...new Set(texts)].map(warn);
@@ -26,18 +37,16 @@ export function warningLines(runs: readonly Result[]): Line[] {
 /** The most scenarios that are shown side by side. More are summarized as a batch. */
 export const SIDE_BY_SIDE_MAX = 6;
 
-/** Above `WARNINGS_MAX` warnings, a summary shows only the first `WARNINGS_KEPT`. */
+/** A report folds more warnings than this. */
 const WARNINGS_MAX = 8;
-const WARNINGS_KEPT = 5;
+const WARNINGS_ON_SCREEN = 3;
 
-/**
- * Shortens a long list of warnings, and ends it with `where`, which says where the others are. It leaves room
- * for `following` statements.
- */
-export function firstWarnings(lines: readonly Line[], where: string, following = 0): readonly Line[] {
-  if (lines.length <= WARNINGS_MAX) return lines;
-  const kept = Math.max(1, WARNINGS_KEPT - following);
-  return [...lines.slice(0, kept), warn(`There are ${lines.length - kept} more warnings; ${where}.`)];
+/** Keeps the warnings that fit a screen beside `following` others, and counts the rest. */
+export function firstWarnings(lines: readonly Line[], following = 0): readonly Line[] {
+  const kept = Math.max(1, WARNINGS_ON_SCREEN - following);
+  if (lines.length <= kept) return lines;
+  const rest = `(${pluralize(lines.length - kept, "more warning")}: --full)`.replaceAll(" ", "\u00a0");
+  return [...lines.slice(0, kept - 1), warn(`${lines[kept - 1].text} ${rest}`)];
 }
 
 /** Builds the warnings of a report. `resumed` says what kind of results folder, if any, holds all `runs`. */

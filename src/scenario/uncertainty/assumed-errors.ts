@@ -25,6 +25,7 @@ export const sampledErrors: ErrorSampler = ({ assumption, errorFactor, isRate })
 
 /** Samples the errors together with the lognormal factor that the site's rates, or its times, share. */
 export const sampledSiteErrors: ErrorSampler = (value) => {
+  if (value.isCalibrated) return sampledErrors(value);
   const isFrequency = value.isRate || value.chance !== undefined;
   const [assumption, errorFactor] = isFrequency ? [-1, SITE_FACTORS.rates] : [-2, SITE_FACTORS.times];
   const shared = sampledErrors({ name: "site", assumption, errorFactor, isRate: false });

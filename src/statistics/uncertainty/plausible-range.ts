@@ -17,6 +17,8 @@ export interface RangedValue {
   readonly isRate: boolean;
   /** The assumed value, if it is a probability. The error factor then applies to its odds. */
   readonly chance?: number;
+  /** True if the scenario states the factors of its site, so that they are no longer assumed. */
+  readonly isCalibrated?: true;
 }
 
 /** The shares of a frequency or duration that are proportional to assumed settings. The rest is constant. */
@@ -35,7 +37,7 @@ function scaleOf(dependence: Dependence, multiplierOf: (setting: number) => numb
 }
 
 /** Returns the share of a quantity that would vanish with each of its settings. */
-function proportionsOf(dependence: Dependence): Proportions {
+export function proportionsOf(dependence: Dependence): Proportions {
   if (!("rivals" in dependence)) return dependence;
   return dependence.rivals
     .flat()
@@ -50,6 +52,8 @@ function proportionsOf(dependence: Dependence): Proportions {
 export interface DowntimeTerm {
   readonly downtime: number;
   readonly factors: readonly number[];
+  /** The sampling variance of `downtime`, if its outages are a Poisson process. */
+  readonly variance?: number;
 }
 
 /** The downtime of one service as a function of assumed settings. */
@@ -113,10 +117,27 @@ export function assumptionEffects(response: DowntimeResponse): AssumptionEffect[
  * at the assumed values. The range always includes 1.
  */
 export function downtimeRange(
-  { settings, dependences, terms }: DowntimeResponse,
+  response: DowntimeResponse,
   errorsOf: ErrorSampler,
   confidence: number,
 ): { readonly low: number; readonly high: number } {
+  const { terms } = response;
+  const total = totalOf(terms);
+  const shares = terms.map((term) => ({ ...term, downtime: term.downtime / total }));
+  const ratios = termSampler(response, errorsOf)(shares).sort();
+  // Averaging the two samples around a quantile makes it exact to second order for a single assumption.
+  const tail = Math.max(1, Math.round(((1 - confidence) / 2) * SAMPLES));
+  const around = (rank: number): number => (ratios[rank - 1] + ratios[rank]) / 2;
+  return { low: Math.min(1, around(tail)), high: Math.max(1, around(SAMPLES - tail)) };
+}
+
+/** Evaluates a sum of terms for each joint sample of the assumptions. */
+export type TermSampler = (terms: readonly DowntimeTerm[]) => Float64Array;
+
+export function termSampler(
+  { settings, dependences }: Omit<DowntimeResponse, "terms">,
+  errorsOf: ErrorSampler,
+): TermSampler {
   const sampled = new Map<number, Float64Array>();
   const samplesOf = (factor: number): Float64Array => {
     let samples = sampled.get(factor);
@@ -138,19 +159,16 @@ export function downtimeRange(
     sampled.set(factor, samples);
     return samples;
   };
-  const total = totalOf(terms);
-  const ratios = new Float64Array(SAMPLES);
-  const product = new Float64Array(SAMPLES);
-  for (const { downtime, factors } of terms) {
-    product.fill(downtime / total);
-    for (const factor of factors) multiplyBy(product, samplesOf(factor));
-    addTo(ratios, product);
-  }
-  ratios.sort();
-  // Averaging the two samples around a quantile makes it exact to second order for a single assumption.
-  const tail = Math.max(1, Math.round(((1 - confidence) / 2) * SAMPLES));
-  const around = (rank: number): number => (ratios[rank - 1] + ratios[rank]) / 2;
-  return { low: Math.min(1, around(tail)), high: Math.max(1, around(SAMPLES - tail)) };
+  return (terms) => {
+    const sums = new Float64Array(SAMPLES);
+    const product = new Float64Array(SAMPLES);
+    for (const { downtime, factors } of terms) {
+      product.fill(downtime);
+      for (const factor of factors) multiplyBy(product, samplesOf(factor));
+      addTo(sums, product);
+    }
+    return sums;
+  };
 }
 
 function multiplyBy(values: Float64Array, factors: Float64Array): void {
@@ -185,6 +203,6 @@ function ratioAt(
   return sum / totalOf(terms);
 }
 
-function totalOf(terms: readonly DowntimeTerm[]): number {
+export function totalOf(terms: readonly DowntimeTerm[]): number {
   return terms.reduce((sum, { downtime }) => sum + downtime, 0);
 }

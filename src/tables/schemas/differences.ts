@@ -2,6 +2,14 @@
 import { defineTable } from "../table.ts";
 import { boundColumns, METHOD, SERVICE, UNIT, VARIANT } from "./columns.ts";
 
+export const ORDER_CHANCE = {
+  name: "order_chance",
+  type: "float64",
+  nullable: true,
+  description:
+    "Probability that a significant difference in downtime keeps its sign across the plausible range; null for other rows, below 1 s a year, or without assumed values.",
+} as const;
+
 export const DIFFERENCES = defineTable({
   name: "differences",
   file: "differences.arrow",
@@ -89,5 +97,6 @@ export const DIFFERENCES = defineTable({
       description: "Approximate replications needed for a verdict; null if decided or not estimable.",
     },
     METHOD,
+    ORDER_CHANCE,
   ],
 });

@@ -29,11 +29,11 @@ export function AvailabilityEstimate({
 }) {
   const unavailability = longRun.estimate.value?.unavailabilities[service];
   if (unavailability === undefined) return longRun.isWorking.value ? "estimating availability …" : "";
-  const { estimate, interval } = formatAvailability(complementInterval(unavailability));
+  const { estimate, interval } = flooredAvailability(complementInterval(unavailability));
   return (
     <>
       <span class="label">availability</span> <b>{estimate}</b>{" "}
-      <span title="95 % confidence interval">({interval})</span>
+      {interval && <span title="95 % confidence interval">({interval})</span>}
     </>
   );
 }

@@ -6,12 +6,13 @@ import { joined } from "../../../text/format/joined.ts";
 import { nameList } from "../../../text/format/name-list.ts";
 import { rough, TIME } from "../../../text/format/rough.ts";
 import { type Blocks, type Line, text, warn } from "../../document/document.ts";
+import { IF_ASSUMED } from "../verdict.ts";
 import {
   allChanges,
-  amountText,
   costSentence,
   dataSentence,
   dominantSentences,
+  downtimeText,
   hazardSentence,
   inSentence,
   moneyOf,
@@ -37,7 +38,7 @@ export function overview(advice: Advice): Blocks {
           ? "The search was interrupted, so some hazards and alternatives are unchecked."
           : `The search was interrupted${untried.length > 0 ? `, with ${pluralize(untried.length, "change")} untried` : ""}. The savings are not confirmed, and may be too high.`,
       ),
-    now !== null && `Downtime per year of ${names}: ${amountText(now)}.`,
+    now !== null && `Downtime per year of ${names}: ${downtimeText(now)}.`,
     ...objectiveLines(advice),
     total !== null &&
       plan.length > 1 && {
@@ -69,8 +70,8 @@ function noPlanSentence({ alternatives, rejected }: Advice): string {
 const OBJECTIVES_MAX = 3;
 
 function objectiveLines({ objectives }: Advice): Line[] {
-  const outcomeOf = ({ verdict, with_plan: planned }: Advice["objectives"][number]): string =>
-    `${verdict}${planned === null || planned === verdict ? "" : `, and ${planned} with the plan`}`;
+  const outcomeOf = ({ verdict, with_plan: planned, reversible }: Advice["objectives"][number]): string =>
+    `${verdict}${reversible ? IF_ASSUMED : ""}${planned === null || planned === verdict ? "" : `, and ${planned} with the plan`}`;
   const toneOf = ({ verdict }: Advice["objectives"][number]): Line["tone"] =>
     verdict === "missed" ? "bad" : undefined;
   if (objectives.length <= OBJECTIVES_MAX)
@@ -160,7 +161,16 @@ export function fewerHostsSentence(advice: Advice): string | undefined {
   return `${plan.length > 0 ? "With the plan, " : ""}${sum("needed")} hosts instead of ${sum("hosts")} in ${names} carry the peak load${holds}. That ${saved}${added}.`;
 }
 
-export function intervalNote({ confidence, has_unknowns }: Advice): string {
+export function intervalNote({ confidence, has_unknowns, plan }: Advice): string {
   const level = `${Number((100 * confidence).toPrecision(12))} %`;
-  return `Intervals are at ${level}${has_unknowns ? " and include parameter uncertainty" : ""}.`;
+  return `Intervals are at ${level}${has_unknowns ? " and include parameter uncertainty" : ""}.${orderClause(plan)}`;
+}
+
+/** Says whether the design after each step is the better one across the plausible range. */
+function orderClause(plan: Advice["plan"]): string {
+  if (plan.every(({ order_holds }) => order_holds === undefined)) return "";
+  const weak = plan.flatMap(({ order_holds }, i) => (order_holds === false ? String(i + 1) : []));
+  return weak.length === 0
+    ? ` ${plan.length > 1 ? "Each" : "The"} step helps across the plausible range, by varying amounts.`
+    : ` Assumed values could reverse the gain of step${weak.length > 1 ? "s" : ""} ${joined(weak)}.`;
 }

@@ -98,8 +98,9 @@ function downtimeFigure(rows: readonly BatchRow[]): Figure | false {
   return figure(title, () => drawIntervals({ ...chart, scale: "downtime" }));
 }
 
-function chartRow({ service: { metrics, objective } }: BatchRow, label: string, group?: string): IntervalRow {
-  const { estimate: value, interval: detail } = downtimeCell(metrics.downtime_per_year);
+function chartRow({ service }: BatchRow, label: string, group?: string): IntervalRow {
+  const { metrics, objective } = service;
+  const { estimate: value, interval: detail } = downtimeCell(service);
   const verdict = objective && CHART_VERDICTS[objective.verdict];
   const reference = objective && metrics.error_budget?.estimate;
   return { ...metrics.downtime_per_year, label, group, value, detail, verdict, reference };

@@ -182,7 +182,7 @@ function sloCell({ service }: BatchRow): Cell | undefined {
 
 /** Formats the downtime per year. A run with scripted faults has no rates, so it shows its total instead. */
 function batchDowntimeCell({ result, service }: BatchRow): Cell {
-  if (result.run.happened === undefined) return downtimeCell(service.metrics.downtime_per_year);
+  if (result.run.happened === undefined) return downtimeCell(service);
   return { estimate: scriptDowntimeCell(service).estimate, interval: "scripted, in total" };
 }
 

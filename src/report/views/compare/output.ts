@@ -9,6 +9,7 @@ import {
   metricsSection,
   unfinishedLine,
 } from "../batch/summary.ts";
+import { withAskedDigits } from "../floor.ts";
 import { type OutputOptions, type PrintableRun, shownWarnings } from "../run/output.ts";
 import { replicationsText } from "../run/sentences.ts";
 import { differencesSection } from "./differences.ts";
@@ -34,6 +35,18 @@ export function severalOutput(
   hints: readonly string[],
   options: OutputOptions,
 ): Document {
+  const { title, blocks } = flooredOutput(several, hints, options);
+  return {
+    title,
+    blocks: withAskedDigits(
+      blocks,
+      several.finished.map(({ result }) => result),
+      options.full,
+    ),
+  };
+}
+
+function flooredOutput(several: FinishedRuns, hints: readonly string[], options: OutputOptions): Document {
   const { title, finished, differences, notRun, folder } = several;
   const runs = finished.map(({ result }) => result);
   const closing = options.markdown ? [] : hints.map(quiet);

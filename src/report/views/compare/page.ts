@@ -4,6 +4,7 @@ import type { Difference } from "../../../analysis/compare/comparison.ts";
 import { joined } from "../../../text/format/joined.ts";
 import { type Blocks, type Document, type Section, section } from "../../document/document.ts";
 import type { ReportedRun, RunData, ShellCommand } from "../../read/run-data.ts";
+import { withAskedDigits } from "../floor.ts";
 import { runSections } from "../run/page.ts";
 import { commandBlocks, REPRODUCE_HEADING } from "../run/reproduce.ts";
 import { YEARS_HEADING, yearsFigure } from "../run/years.ts";
@@ -54,7 +55,7 @@ export function comparisonDocument(
   ];
   return {
     title: `Comparison of ${names.length > NAMES_MAX ? `${names.length} designs` : joined(names)}`,
-    blocks,
+    blocks: withAskedDigits(blocks, runs),
   };
 }
 

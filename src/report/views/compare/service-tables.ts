@@ -3,19 +3,21 @@
 import type { Difference } from "../../../analysis/compare/comparison.ts";
 import type { ServiceResult } from "../../../metrics/estimates/result.ts";
 import type { Estimate } from "../../../text/format/format.ts";
-import { roughEstimate, TIME } from "../../../text/format/rough.ts";
+import { TIME } from "../../../text/format/rough.ts";
 import { YEAR } from "../../../text/units.ts";
 import {
   type Blocks,
+  type Cell,
   type ColumnOf,
   groupedTable,
   type Line,
   numeric,
   quiet,
 } from "../../document/document.ts";
-import { downtimeCell, scriptDowntimeCell, withCi } from "../services.ts";
+import { flooredTime, needsDigits } from "../floor.ts";
+import { briefDowntimeCell, downtimeCell, scriptDowntimeCell, withCi } from "../services.ts";
 import { verdictCell } from "../verdict.ts";
-import { chanceOfBetter, changeCell, mapped } from "./change.ts";
+import { againstBaseline, chanceOfBetter, changeCell, mapped } from "./change.ts";
 import { degradedCell, isDegraded } from "./degraded.ts";
 import { hasRecoveryIn, recoveryColumns, type VariantRow } from "./recovery.ts";
 import { type Compared, leadingMetric, pairsIn } from "./variant-pairs.ts";
@@ -34,8 +36,16 @@ export function serviceTables(compared: Compared, names: readonly string[], isSc
   const change = (metric: Difference["metric"], span?: string): ColumnOf<VariantRow>[] => [
     [
       numeric(span === undefined ? CHANGE : withCi(CHANGE, run), span),
-      ({ variant, service }) =>
-        changeCell(pairsIn(differences, service.name, metric), variant, TIME, factor(service)),
+      ({ variant, service }) => {
+        const pairs = pairsIn(differences, service.name, metric);
+        const [cell, pair] = [
+          changeCell(pairs, variant, TIME, factor(service)),
+          againstBaseline(pairs, variant),
+        ];
+        return cell && pair && pair.verdict !== "alike"
+          ? flooredTime(pair, cell, isScript || needsDigits(service))
+          : cell;
+      },
     ],
     [
       numeric("chance to beat baseline", span),
@@ -50,12 +60,12 @@ export function serviceTables(compared: Compared, names: readonly string[], isSc
     [
       [
         numeric(`downtime${perYear}`, INFRASTRUCTURE),
-        ({ service }) => shortTime(infrastructureDowntime(service), factor(service)),
+        ({ service }) => shortTime(service, infrastructureDowntime(service), factor(service)),
       ],
       ...change("infrastructure_downtime_per_year", INFRASTRUCTURE),
       [
         numeric(`total downtime${perYear}`),
-        ({ service }) => shortTime(service.metrics.downtime_per_year, factor(service)),
+        ({ service }) => shortTime(service, service.metrics.downtime_per_year, factor(service)),
       ],
       ["SLO", ({ service }) => verdictCell(service)],
     ],
@@ -63,8 +73,7 @@ export function serviceTables(compared: Compared, names: readonly string[], isSc
   const total = serviceTable(compared, "Each service in each variant", names.filter(isTotal), [
     [
       numeric(isScript ? "downtime" : withCi("downtime per year", run)),
-      ({ service }) =>
-        isScript ? scriptDowntimeCell(service) : downtimeCell(service.metrics.downtime_per_year),
+      ({ service }) => (isScript ? scriptDowntimeCell(service) : downtimeCell(service)),
     ],
     ...change("downtime_per_year"),
     ["SLO", ({ service }) => verdictCell(service)],
@@ -117,9 +126,9 @@ function infrastructureDowntime({ metrics }: ServiceResult): Estimate {
 }
 
 /** Formats a time without its interval, or its upper bound if it is 0. `factor` rescales it. */
-function shortTime(seconds: Estimate, factor: number): string {
+function shortTime(service: ServiceResult, seconds: Estimate, factor: number): Cell {
   const scaled = mapped(seconds, (value) => value * factor);
-  return scaled.estimate === 0 ? downtimeCell(scaled).estimate : roughEstimate(scaled, TIME);
+  return briefDowntimeCell(service, scaled);
 }
 
 /** Explains why the summary leads with infrastructure downtime, if it does for any service in `names`. */

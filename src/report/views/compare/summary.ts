@@ -1,16 +1,27 @@
 /** The summary of several runs: each service in each variant, changes against the baseline, and costs. */
 
-import type { Result } from "../../../metrics/estimates/result.ts";
-import { type Blocks, type Line, quiet, text } from "../../document/document.ts";
-import { intervalNote, leadingServices, omittedServices, SCRIPT_NOTE } from "../services.ts";
+import type { Result, ServiceResult } from "../../../metrics/estimates/result.ts";
+import { hasReversibleVerdict } from "../../../metrics/estimates/verdict-doubts.ts";
+import { orderHolds } from "../../../statistics/uncertainty/plausible-order.ts";
+import { pluralize } from "../../../text/format/format.ts";
+import { joined } from "../../../text/format/joined.ts";
+import { type Blocks, type Line, quiet, text, warn } from "../../document/document.ts";
+import {
+  intervalNote,
+  leadingServices,
+  omittedCausesLine,
+  omittedServices,
+  SCRIPT_NOTE,
+} from "../services.ts";
 import { openSloLines } from "../verdict.ts";
+import { chanceText } from "./change.ts";
 import { breakEvenLines, costTable } from "./costs.ts";
 import { isDegraded } from "./degraded.ts";
 import { rebalancingBlocks } from "./rebalancing.ts";
 import { hasRecoveryIn, recoverySlosIn, recoverySloTable } from "./recovery.ts";
 import { infrastructureNote, serviceTables } from "./service-tables.ts";
 import { sloGroups, sloTable } from "./slo-table.ts";
-import type { Compared } from "./variant-pairs.ts";
+import { type Compared, leadingMetric, pairsIn } from "./variant-pairs.ts";
 
 /** The maximum number of table rows, for all services together, in a one-screen summary. */
 export const SCREEN_ROWS = 14;
@@ -36,6 +47,8 @@ export function comparisonSummary(compared: Compared, options: SummaryOptions): 
     rebalancingBlocks(compared, areScripts(runs)),
     costTable(runs, differences),
     text(
+      omittedCausesLine(runs, names[0]),
+      !areScripts(runs) && assumptionsLine(compared, names, shown),
       ...breakEvenLines(runs, differences, names[0]),
       ...missedSloLines(runs, names),
       ...warnings,
@@ -47,6 +60,31 @@ export function comparisonSummary(compared: Compared, options: SummaryOptions): 
       ...closing,
     ),
   ];
+}
+
+/** Says whether the significant differences and the verdicts hold across the plausible range. */
+function assumptionsLine(
+  { differences }: Compared,
+  names: readonly string[],
+  shown: readonly ServiceResult[],
+): Line | false {
+  const pairs = names
+    .flatMap((name) => pairsIn(differences, name, leadingMetric(differences, name)))
+    .filter(({ order_chance }) => order_chance >= 0);
+  const weak = pairs.filter(({ order_chance, confidence }) => !orderHolds(order_chance, confidence));
+  const hasVerdicts = shown.some(hasReversibleVerdict);
+  if (pairs.length === 0) return hasVerdicts && { text: "Assumed values could reverse the SLO verdicts." };
+  if (weak.length === 0)
+    return {
+      text: `The order holds across the plausible range, but the amounts ${hasVerdicts ? "and verdicts " : ""}vary.`,
+    };
+  const [{ variant, than, service, order_chance }] = weak;
+  const others = [
+    `the order of ${variant} and ${than} for ${service} (a chance of ${chanceText(1 - order_chance)})`,
+    ...(weak.length > 1 ? [pluralize(weak.length - 1, "more pair")] : []),
+    ...(hasVerdicts ? ["the SLO verdicts"] : []),
+  ];
+  return warn(`Assumed values could reverse ${joined(others)}.`);
 }
 
 /** Returns a sentence for each missed SLO on years or degraded time, as no table shows such targets. */

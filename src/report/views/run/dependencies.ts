@@ -38,7 +38,7 @@ export function dependenciesSection(result: Result, prefix: string): Section | u
       label: name,
       isEntry: role === "entry",
       downtime: metrics.downtime_per_year.estimate,
-      value: (happened ? scriptDowntimeCell(service) : downtimeCell(metrics.downtime_per_year)).estimate,
+      value: (happened ? scriptDowntimeCell(service) : downtimeCell(service)).estimate,
       calls: shown.flatMap((callee, row) =>
         calleesOf(name).includes(callee.name) ? { row, isOptional: !required?.includes(callee.name) } : [],
       ),

@@ -21,6 +21,7 @@ import {
   table,
   text,
 } from "../../document/document.ts";
+import { briefTime, needsDigits } from "../floor.ts";
 import { leadingServices, withCi } from "../services.ts";
 
 /** The most services and bars per service in the chart, and the smallest share that gets a bar. */
@@ -59,12 +60,15 @@ interface Breakdown {
 
 function sharesFigure({ run }: Result, services: readonly ServiceResult[], breakdown: Breakdown): Figure {
   const { id, by, metric } = breakdown;
-  const groups = services.map(({ name, shares, metrics }) => ({
+  const groups = services.map(({ name, shares, metrics, thresholds }) => ({
     title: name,
     rows: shares[metric].map(({ of, value }: FamilyValue) => ({
       label: of,
       share: value,
-      downtime: roughEstimate(scaleInterval(value, metrics.downtime_per_year.estimate), TIME),
+      downtime: briefTime(
+        scaleInterval(value, metrics.downtime_per_year.estimate),
+        needsDigits({ thresholds }),
+      ),
     })),
   }));
   const bars = groups.slice(0, CHART.services).flatMap(({ title: group, rows }) =>
@@ -76,7 +80,7 @@ function sharesFigure({ run }: Result, services: readonly ServiceResult[], break
         label,
         group,
         value: share.estimate > 0.99 ? formatShareOfTotal(share).estimate : roughEstimate(share, PERCENT),
-        detail: `${downtime} per year`,
+        detail: `${downtime.estimate} per year`,
       })),
   );
   const title = `Largest shares of each service's downtime, by ${by}`;
@@ -116,7 +120,7 @@ export function risksTable({ risks, run, services: all }: Result, most: number):
     [
       { ...numeric("downtime/year"), isOptional: isPriced },
       ({ downtime_s_per_year: estimate, downtime_lower: lower, downtime_upper: upper }) =>
-        roughEstimate({ estimate, lower, upper }, TIME),
+        briefTime({ estimate, lower, upper }, all.some(needsDigits)),
     ],
     [
       numeric("downtime cost/year"),

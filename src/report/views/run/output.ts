@@ -4,7 +4,8 @@ import type { Result } from "../../../metrics/estimates/result.ts";
 import type { RunOutcome } from "../../../runner/run.ts";
 import { formatCount, formatDuration, pluralize } from "../../../text/format/format.ts";
 import { shellWord } from "../../../text/shell-word.ts";
-import { type Document, type Line, quiet, section, text } from "../../document/document.ts";
+import { type Document, type Line, quiet, section, text, withExactCells } from "../../document/document.ts";
+import { withAskedDigits } from "../floor.ts";
 import { nothingFinished } from "../nothing-finished.ts";
 import { leadingServices } from "../services.ts";
 import { type ResumeTarget, shortfallLines, shortfallOf, stoppedAtLimit } from "../shortfall.ts";
@@ -12,7 +13,7 @@ import { firstWarnings, warningLines } from "../warnings.ts";
 import { activitySection, costSection, rulesSection, servicesSection } from "./all-metrics.ts";
 import { downtimeSection } from "./downtime.ts";
 import { importanceSection } from "./importance.ts";
-import { withoutDefaultWarnings } from "./plausible-range.ts";
+import { plausibleRangeLine, withoutDefaultWarnings } from "./plausible-range.ts";
 import { recoverySection } from "./recovery.ts";
 import { methodBlocks } from "./reproduce.ts";
 import { NO_LIMITS, ONE_SCREEN, runSummary } from "./summary.ts";
@@ -45,11 +46,12 @@ export function runOutput(run: PrintableRun, hints: readonly string[], options: 
     options,
   );
   const closing = options.markdown ? [] : hints.map(quiet);
-  if (!options.full) return { title, blocks: runSummary(result, ONE_SCREEN, warnings, closing) };
+  if (!options.full)
+    return { title, blocks: withAskedDigits(runSummary(result, ONE_SCREEN, warnings, closing), [result]) };
   const isHard = result.rules.map(({ must }) => must);
   return {
     title,
-    blocks: [
+    blocks: withExactCells([
       runSummary(result, NO_LIMITS, warnings),
       recoverySection(result),
       happened === undefined && [
@@ -63,7 +65,7 @@ export function runOutput(run: PrintableRun, hints: readonly string[], options: 
       ],
       section({ title: "Run" }, methodBlocks(result.run), text(...performance(run))),
       text(...closing),
-    ],
+    ]),
   };
 }
 
@@ -73,9 +75,12 @@ export function shownWarnings(
   target: ResumeTarget,
   { full, markdown }: OutputOptions,
 ): readonly Line[] {
-  const lines = warningLines(runs);
   const shortfall = shortfallLines(runs, target, true);
-  const shown = full || markdown ? lines : firstWarnings(lines, "--full lists all of them", shortfall.length);
+  const following = [...shortfall, runs.length === 1 ? plausibleRangeLine(runs[0]) : undefined].filter(
+    (line) => line?.tone === "warn",
+  );
+  const shown =
+    full || markdown ? warningLines(runs) : firstWarnings(warningLines(runs, true), following.length);
   return [...shown, ...shortfall];
 }
 

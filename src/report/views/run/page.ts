@@ -2,6 +2,7 @@
 
 import type { Blocks } from "../../document/document.ts";
 import type { ReportedRun, RunData } from "../../read/run-data.ts";
+import { withAskedDigits } from "../floor.ts";
 import { warningsSection } from "../warnings.ts";
 import { activitySection, costSection, rulesSection, servicesSection } from "./all-metrics.ts";
 import { assumptionsSection } from "./assumptions.ts";
@@ -28,7 +29,7 @@ export function runSections({ run, commands }: ReportedRun, prefix: string, base
   const { result, shown, inputs } = run;
   const hasRates = result.run.happened === undefined;
   const isHard = inputs.rules.map(({ must }) => must);
-  return [
+  const sections = [
     answerSection(result, prefix),
     dependenciesSection(result, prefix),
     hasRates && budgetsSection(result, shown.length, prefix),
@@ -53,4 +54,5 @@ export function runSections({ run, commands }: ReportedRun, prefix: string, base
     assumptionsSection(run, prefix, baseline),
     reproduceSection(run, commands, prefix, baseline),
   ];
+  return withAskedDigits(sections, [result]);
 }

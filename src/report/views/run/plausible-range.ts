@@ -1,17 +1,18 @@
 /** How much of a run's downtime rests on assumed values, what range follows, and what to measure first. */
 import type { Threshold } from "../../../metrics/definitions/service/thresholds.ts";
 import type { Result, ServiceResult } from "../../../metrics/estimates/result.ts";
+import { isWithinRange } from "../../../metrics/estimates/verdict-doubts.ts";
 import type { ExplainedValue } from "../../../scenario/index.ts";
 import { type Interval, scaleInterval } from "../../../statistics/interval.ts";
-import { complementInterval } from "../../../statistics/nines.ts";
+import { complementInterval, DOWNTIME_FLOOR } from "../../../statistics/nines.ts";
 import { formatExactPercent, formatWholePercent } from "../../../text/format/format.ts";
 import { joined } from "../../../text/format/joined.ts";
-import { fromTo, TIME } from "../../../text/format/rough.ts";
+import { fromTo, rough, TIME } from "../../../text/format/rough.ts";
 import { YEAR } from "../../../text/units.ts";
 import { groupedTable, type Line, numeric, type Section, section, text } from "../../document/document.ts";
+import { needsDigits } from "../floor.ts";
 import { leadingServices } from "../services.ts";
 import { budgetCell } from "../verdict.ts";
-import { isWithinRange } from "../verdict-doubts.ts";
 import { parameterName } from "./parameter-name.ts";
 
 /** The smallest share of a service's downtime that is worth a mention. */
@@ -24,22 +25,25 @@ const NAMED_MAX = 2;
  * the first service whose range crosses its SLO, or else the first that depends on such values.
  */
 export function plausibleRangeLine(result: Result): Line | undefined {
-  const services = dependentServices(result);
+  const services = dependentServices(result).filter(
+    (each) => needsDigits(each) || countedRangeOf(each).downtime.upper >= DOWNTIME_FLOOR,
+  );
   const crossing = services.filter(crossedSlo);
   const [service = services[0], ...others] = crossing;
   if (service === undefined) return undefined;
   const { name, each } = service;
   const counted = countedRangeOf(service);
+  const isFloored = counted.downtime.lower < DOWNTIME_FLOOR && !needsDigits(service);
   const share = shareText(counted.share);
-  const downtime = `${fromTo(counted.downtime, TIME)} a year`;
+  const downtime = `${isFloored ? `up to ${rough(counted.downtime.upper, TIME)}` : fromTo(counted.downtime, TIME)} a year`;
   const availability = percentRange(complementInterval(scaleInterval(counted.downtime, 1 / YEAR)));
   const used = onlyBudgetUsed(result);
   const sentences = [
     used === undefined
       ? `Assumed values, which the CI omits, account for ${share} of the ${counted.isUnplanned ? "unplanned " : ""}downtime of ${name}.`
       : `${name} uses ${used} of its error budget, but ${share} of that rests on assumed values, which the CI omits.`,
-    `They allow ${downtime}${used === undefined ? ` (${availability})` : ""}${sloClause(service)}.`,
-    `Measure "${parameterName(each.assumed_share[0].of)}" first.`,
+    `They allow ${downtime}${used === undefined && !isFloored ? ` (${availability})` : ""}${sloClause(service)}.`,
+    `Measure "${parameterName(each.assumed_share[0].of)}" first${result.run.unknowns ? "" : ", or calibrate"}.`,
     ...(others.length === 0 ? [] : [`The range also crosses the SLO of ${namesOf(others)}.`]),
   ];
   return { text: sentences.join(" "), ...(crossing.length > 0 && { tone: "warn" }) };

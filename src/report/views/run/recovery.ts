@@ -27,7 +27,7 @@ import {
 } from "../../document/document.ts";
 import type { ShownService } from "../../read/run-data.ts";
 import { metricColumns } from "../metrics.ts";
-import { degradedCell, downtimeCell, leadingServices, withCi } from "../services.ts";
+import { briefDowntimeCell, degradedCell, leadingServices, withCi } from "../services.ts";
 import { CURVES_MAX, LANDMARKS, shareBeyond } from "./durations.ts";
 
 /** The tables of losses by recovery and by cause give the rate, so the overview omits it. */
@@ -53,10 +53,7 @@ export function recoveryTable(
   const [time, loss] = ["recovery time", "data loss"];
   return table(`${RECOVERY_HEADING.title} of each service`, services.filter(hasRecoveryFigures), [
     ["service", ({ name }) => name],
-    [
-      numeric("downtime per year"),
-      ({ metrics }) => hasDowntime && downtimeCell(metrics.downtime_per_year).estimate,
-    ],
+    [numeric("downtime per year"), (service) => hasDowntime && briefDowntimeCell(service)],
     [numeric("degraded per year"), (service) => hasDowntime && degradedCell(service)?.estimate],
     [numeric("median", time), ({ metrics }) => shortDuration(metrics.outage_duration_median)],
     [numeric("p95", time), ({ metrics }) => shortDuration(metrics.outage_duration_p95)],

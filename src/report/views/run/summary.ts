@@ -5,11 +5,12 @@ import { type Interval, scaleInterval } from "../../../statistics/interval.ts";
 import { complementInterval } from "../../../statistics/nines.ts";
 import { formatDayMinute } from "../../../text/format/day-time.ts";
 import { type Estimate, formatAvailability, formatDuration } from "../../../text/format/format.ts";
-import { CHANCE_MIN, PLAIN, rough, roughChance, roughEstimate, TIME } from "../../../text/format/rough.ts";
+import { CHANCE_MIN, PLAIN, rough, roughChance } from "../../../text/format/rough.ts";
 import { formatSpan } from "../../../text/format/span.ts";
 import { YEAR } from "../../../text/units.ts";
 import {
   type Blocks,
+  type Cell,
   type Line,
   numeric,
   quiet,
@@ -19,6 +20,7 @@ import {
   table,
   text,
 } from "../../document/document.ts";
+import { briefTime, flooredAvailability, needsDigits } from "../floor.ts";
 import {
   availabilityCell,
   degradedCell,
@@ -26,6 +28,7 @@ import {
   intervalNote,
   leadingServices,
   nameCell,
+  omittedCausesLine,
   omittedServices,
   SCRIPT_NOTE,
   SERVICES_ON_SCREEN,
@@ -38,6 +41,7 @@ import {
   metSloLine,
   metWindowLines,
   openSloLines,
+  qualifiedVerdictCell,
   sloHeadline,
   verdictCell,
 } from "../verdict.ts";
@@ -86,6 +90,7 @@ export function runSummary(
   const isShort = limits.services < Infinity;
   return [
     availabilityTable(result, services),
+    text(omittedCausesLine([result], services[0]?.name)),
     yearTable(result, isShort ? services.filter((service) => !hasRecoveryFigures(service)) : services),
     recoveryTable(result, services, isShort),
     // The sentence on a single SLO has all its figures, so one screen does not need the table.
@@ -124,14 +129,15 @@ export function answerSection(result: Result, prefix: string): Section | undefin
       services,
       [
         ["service", (service) => nameCell(result, service)],
-        ["SLO", verdictCell],
+        ["SLO", qualifiedVerdictCell],
         [numeric(withCi("availability", run)), availabilityCell],
-        [numeric("downtime per year"), ({ metrics }) => downtimeCell(metrics.downtime_per_year)],
+        [numeric("downtime per year"), (service) => downtimeCell(service)],
         [numeric("degraded per year"), degradedCell],
         [numeric("error budget used"), budgetCell],
       ],
       { isStacked: true },
     ),
+    text(omittedCausesLine([result], services[0]?.name)),
     recoveryTable(result, services),
     text(
       ...metWindowLines(services),
@@ -148,11 +154,8 @@ function availabilityTable(result: Result, services: readonly ServiceResult[]): 
   return table("Availability of each service", services, [
     ["service", (service) => nameCell(result, service)],
     [numeric(withCi("availability", result.run)), availabilityCell],
-    [
-      numeric("infrastructure only"),
-      ({ metrics: { availability_infrastructure: share } }) => share && infrastructureText(share),
-    ],
-    ["SLO", verdictCell],
+    [numeric("infrastructure only"), infrastructureCell],
+    ["SLO", qualifiedVerdictCell],
   ]);
 }
 
@@ -162,17 +165,22 @@ function scriptVerdicts(services: readonly ServiceResult[]): Line[] {
 }
 
 /** Formats an availability without its interval, with at most two significant digits of unavailability. */
-function infrastructureText(availability: Estimate): string {
+function infrastructureCell(service: ServiceResult): Cell | undefined {
+  const availability = service.metrics.availability_infrastructure;
+  if (availability === undefined) return undefined;
   const margin = (1 - availability.estimate) / 10;
   const upper = Math.max(availability.upper, availability.lower + 2 * margin);
-  return formatAvailability({ ...availability, upper }).estimate;
+  return flooredAvailability(availability, needsDigits(service), {
+    ...formatAvailability({ ...availability, upper }),
+    interval: "",
+  });
 }
 
 function yearTable({ run }: Result, services: readonly ServiceResult[]): TableBlock | undefined {
   const [downtime, chance] = ["downtime per year", "chance in a given year"];
   return table("Downtime per year: mean, p90, p99, and the chance of a bad year", services, [
     ["service", ({ name }) => name],
-    [numeric(withCi("mean", run), downtime), ({ metrics }) => downtimeCell(metrics.downtime_per_year)],
+    [numeric(withCi("mean", run), downtime), (service) => downtimeCell(service)],
     [numeric("p90", downtime), ({ metrics }) => quantileText(metrics.availability_worst_year_in_10)],
     [numeric("p99", downtime), ({ metrics }) => quantileText(metrics.availability_worst_year_in_100)],
     [numeric("degraded per year"), degradedCell],
@@ -189,10 +197,10 @@ function yearTable({ run }: Result, services: readonly ServiceResult[]): TableBl
 }
 
 /** Formats an estimated quantile of yearly availability as downtime per year, or "none" if that is zero. */
-function quantileText(availability: Interval | undefined): string | undefined {
+function quantileText(availability: Interval | undefined): Cell | string | undefined {
   if (availability === undefined) return undefined;
   if (availability.estimate === 1) return "none";
-  return roughEstimate(scaleInterval(complementInterval(availability), YEAR), TIME);
+  return briefTime(scaleInterval(complementInterval(availability), YEAR));
 }
 
 /** Formats a probability, or its upper bound if the event was never observed. */

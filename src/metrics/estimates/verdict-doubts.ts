@@ -1,8 +1,8 @@
 /** The reasons not to rely on an SLO's verdict. */
 
-import type { Threshold } from "../../metrics/definitions/service/thresholds.ts";
-import type { ServiceEstimates } from "../../metrics/estimates/result.ts";
 import { YEAR } from "../../text/units.ts";
+import { overallVerdict, type Threshold } from "../definitions/service/thresholds.ts";
+import type { ServiceEstimates } from "./result.ts";
 
 /** Returns whether the target of an SLO on mean downtime lies within the plausible range. */
 export function isWithinRange(
@@ -22,6 +22,15 @@ export function isWithinRange(
 
 export function isReversible(service: ServiceEstimates, slo: Threshold): boolean {
   return slo.verdict !== "undecided" && isWithinRange(service, slo);
+}
+
+/** Returns whether assumed values could reverse the combined verdict on a service's SLOs. */
+export function hasReversibleVerdict(service: ServiceEstimates): boolean {
+  const verdict = overallVerdict(service.thresholds);
+  const reversible = service.thresholds
+    .filter((slo) => slo.verdict === verdict)
+    .map((slo) => isReversible(service, slo));
+  return verdict === "missed" ? reversible.every(Boolean) : reversible.some(Boolean);
 }
 
 /** Returns whether an SLO holds on average, but most years have a breach. */

@@ -1,0 +1,57 @@
+/**
+ * Formats downtime and availability down to a floor of one second a year. Below it, causes that no model has
+ * outweigh the simulated ones, so further digits would claim too much.
+ */
+
+import type { Result, ServiceEstimates } from "../../metrics/estimates/result.ts";
+import { DOWNTIME_FLOOR } from "../../statistics/nines.ts";
+import type { Estimate } from "../../text/format/estimate.ts";
+import { formatAvailability } from "../../text/format/format.ts";
+import { rough, roughEstimate, TIME } from "../../text/format/rough.ts";
+import { YEAR } from "../../text/units.ts";
+import { type Blocks, type Cell, withExactCells } from "../document/document.ts";
+
+const BELOW_FLOOR = `< ${DOWNTIME_FLOOR} s`;
+const ABOVE_FLOOR = `> ${Math.floor(1e8 * (1 - DOWNTIME_FLOOR / YEAR)) / 1e6} %`;
+
+/** Returns `exact`, the text of a downtime per year or of a change in it, unless that is below the floor. */
+export function flooredTime({ estimate, lower, upper }: Estimate, exact: Cell, keepsDigits = false): Cell {
+  const most = Math.max(-lower, upper);
+  if (keepsDigits || !(Math.abs(estimate) < DOWNTIME_FLOOR) || (estimate === 0 && most >= DOWNTIME_FLOOR))
+    return exact;
+  const interval = exact.interval !== "" && most >= DOWNTIME_FLOOR ? `up to ${rough(most, TIME)}` : "";
+  return { estimate: BELOW_FLOOR, interval, exact };
+}
+
+/** Formats a downtime per year without its interval. */
+export function briefTime(downtime: Estimate, keepsDigits = false): Cell {
+  return flooredTime(downtime, { estimate: roughEstimate(downtime, TIME), interval: "" }, keepsDigits);
+}
+
+/** Returns `exact`, the text of an availability, unless its downtime is below the floor. */
+export function flooredAvailability(
+  availability: Estimate,
+  keepsDigits = false,
+  exact: Cell = formatAvailability(availability),
+): Cell {
+  const { estimate, lower } = availability;
+  const isBelow = (1 - (estimate === 1 ? lower : estimate)) * YEAR < DOWNTIME_FLOOR;
+  return keepsDigits || !isBelow ? exact : { estimate: ABOVE_FLOOR, interval: "", exact };
+}
+
+/** Returns whether an SLO of the service allows less downtime than the floor. */
+export function needsDigits({ thresholds }: Pick<ServiceEstimates, "thresholds">): boolean {
+  return thresholds.some(({ availability }) => isBelowFloor(availability));
+}
+
+export function isBelowFloor(availability: number | undefined): boolean {
+  return availability !== undefined && (1 - availability) * YEAR < DOWNTIME_FLOOR;
+}
+
+/** Restores the digits below the floor, if the user asked for everything or for a precision. */
+export function withAskedDigits(blocks: Blocks, runs: readonly Result[], isFull = false): Blocks {
+  const isAsked = runs.some(
+    ({ run: { method } }) => method.kind === "precision" && method.events === undefined,
+  );
+  return isFull || isAsked ? withExactCells(blocks) : blocks;
+}

@@ -1,0 +1,93 @@
+/** Tests whether the order of two designs holds when both get the same errors of the assumed values. */
+
+import { grouped } from "../../text/format/grouped.ts";
+import {
+  type DowntimeResponse,
+  type DowntimeTerm,
+  type ErrorSampler,
+  proportionsOf,
+  type TermSampler,
+  termSampler,
+  totalOf,
+} from "./plausible-range.ts";
+
+/** Downtime that rests on the same values in both designs is equal within this many standard errors. */
+const NOISE = 2;
+
+/**
+ * Returns whether the plausible range of a difference excludes 0, given the `chance` that it keeps its sign.
+ */
+export function orderHolds(chance: number, confidence: number): boolean {
+  return chance >= (1 + confidence) / 2;
+}
+
+interface NumberedDesign {
+  /** The number of each setting's assumption, which is the same in all designs. */
+  readonly numbers: readonly number[];
+  readonly sample: TermSampler;
+}
+
+export class PlausibleOrder {
+  readonly #errorsOf: ErrorSampler;
+  readonly #numberOf = new Map<string, number>();
+  readonly #designs = new Map<DowntimeResponse["dependences"], NumberedDesign>();
+  #assumptions = 0;
+
+  constructor(errorsOf: ErrorSampler) {
+    this.#errorsOf = errorsOf;
+  }
+
+  /** Returns the probability that `better` has less downtime than `worse`, or NaN if nothing is assumed. */
+  chance(better: DowntimeResponse, worse: DowntimeResponse): number {
+    const both = [better, worse];
+    if (both.every(({ terms }) => terms.every(({ factors }) => factors.length === 0))) return Number.NaN;
+    const groups = both.map((response) => this.#byAssumptions(response));
+    // A large cause that the designs share would drown their difference in its sampling error.
+    const distinct = groups.map((own, i) =>
+      [...own].flatMap(([key, terms]) => (isSame(terms, groups[1 - i].get(key)) ? [] : terms)),
+    );
+    const kept = totalOf(distinct[0]) < totalOf(distinct[1]) ? distinct : both.map(({ terms }) => terms);
+    const [less, more] = both.map((response, i) => this.#numbered(response).sample(kept[i]));
+    return less.filter((downtime, i) => downtime < more[i]).length / less.length;
+  }
+
+  #byAssumptions(response: DowntimeResponse): Map<string, DowntimeTerm[]> {
+    const { numbers } = this.#numbered(response);
+    const keys = response.dependences.map((each) =>
+      proportionsOf(each)
+        .map(({ setting }) => numbers[setting])
+        .join("+"),
+    );
+    return new Map(
+      grouped(response.terms, ({ factors }) =>
+        factors
+          .map((factor) => keys[factor])
+          .sort()
+          .join(),
+      ),
+    );
+  }
+
+  /** Two designs share an assumption if it governs a setting with the same path in both. */
+  #numbered({ settings, dependences }: DowntimeResponse): NumberedDesign {
+    const known = this.#designs.get(dependences);
+    if (known !== undefined) return known;
+    const shared = new Map<number, number>();
+    for (const [assumption, alike] of grouped(settings, (setting) => setting.assumption)) {
+      const [number = this.#assumptions++] = alike.flatMap(({ name }) => this.#numberOf.get(name) ?? []);
+      for (const { name } of alike) this.#numberOf.set(name, number);
+      shared.set(assumption, number);
+    }
+    const numbers = settings.map(({ assumption }) => shared.get(assumption)!);
+    const renumbered = settings.map((setting, i) => ({ ...setting, assumption: numbers[i] }));
+    const design = { numbers, sample: termSampler({ settings: renumbered, dependences }, this.#errorsOf) };
+    this.#designs.set(dependences, design);
+    return design;
+  }
+}
+
+function isSame(a: readonly DowntimeTerm[], b: readonly DowntimeTerm[] | undefined): boolean {
+  if (b === undefined) return false;
+  const variance = [...a, ...b].reduce((sum, term) => sum + (term.variance ?? 0), 0);
+  return Math.abs(totalOf(a) - totalOf(b)) <= NOISE * Math.sqrt(variance);
+}
