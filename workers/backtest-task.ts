@@ -15,6 +15,7 @@ import {
   type OutageSpan,
   outageStatistics,
   recordedOutages,
+  withUnknownDurations,
 } from "../src/text/logs/statistics.ts";
 
 /** The data that each backtest worker receives once, at startup. */
@@ -38,6 +39,8 @@ export interface BacktestSetup {
    * outage at the period's edge. The simulated logs need the same outage for a fair comparison.
    */
   readonly given: readonly (readonly OutageSpan<unknown>[])[];
+  /** For each tested group, the share of the real outages whose duration is unknown. */
+  readonly unknownShares?: readonly number[];
 }
 
 /** The statistics of the outage log that one simulated replication would produce. */
@@ -65,7 +68,7 @@ export class BacktestSimulator {
 
   /** Simulates `replications`, which must all use the same draw of the uncertain parameters. */
   run(replications: readonly number[]): SimulatedLog[] {
-    const { seed, view, lead, unnoticed, given } = this.#setup;
+    const { seed, view, lead, unnoticed, given, unknownShares = [] } = this.#setup;
     const { model, simulation, downTimes } = this.#simulationFor(replications[0]);
     const names = causeNames(model);
     return replications.map((replication) => {
@@ -77,7 +80,9 @@ export class BacktestSimulator {
         .map((span) => ({ ...span, start: span.start - lead, end: span.end - lead }));
       const bySubject = recordedOutages(spans, view);
       const withGiven = bySubject.map((outages, i) =>
-        [...outages, ...given[i]].sort((a, b) => a.start - b.start),
+        [...withUnknownDurations(outages, unknownShares[i] ?? 0), ...given[i]].sort(
+          (a, b) => a.start - b.start,
+        ),
       );
       return {
         figures: Float64Array.from(withGiven.flatMap(outageStatistics)),

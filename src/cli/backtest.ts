@@ -1,23 +1,27 @@
 /** `quorate backtest`: compares the outages in a log with what a scenario predicts for the same period. */
 
-import { type Command, InvalidArgumentError, Option } from "commander";
+import type { Command } from "commander";
 import { jsonText } from "../report/json/text.ts";
 import { appearanceOf } from "../report/terminal/appearance.ts";
 import { defaultWorkers } from "../runner/pool/default-workers.ts";
 import { UTC } from "../text/logs/zones.ts";
 import { fromLogFile } from "./input/log.ts";
 import { readScenarios } from "./input/scenarios.ts";
-import { addLogOptions, type LogArguments, logOptionsOf, periodOf } from "./options/log.ts";
+import {
+  addCoverageOptions,
+  addLogOptions,
+  type CoverageArguments,
+  type LogArguments,
+  logOptionsOf,
+  periodOf,
+} from "./options/log.ts";
 import { OBJECTIVE_MISSED } from "./options/run.ts";
-import { parseBacktestReplications, parseDuration, parseSeed, parseWorkers } from "./options/values.ts";
+import { parseBacktestReplications, parseSeed, parseWorkers } from "./options/values.ts";
 import { VARIANT_OPTION } from "./options/variant.ts";
 import { withProgress } from "./running/progress.ts";
 
-interface BacktestArguments extends LogArguments {
+interface BacktestArguments extends LogArguments, CoverageArguments {
   readonly cause?: string;
-  readonly of?: readonly string[];
-  readonly name?: Readonly<Record<string, string>>;
-  readonly shortest: number;
   readonly planned?: boolean;
   readonly variant?: string;
   readonly replications?: number;
@@ -37,19 +41,12 @@ export function register(program: Command): void {
       "<log>",
       "ticket export (CSV or JSON), Prometheus range query result, or status page incidents.json",
     );
-  addLogOptions(command, "start of the observation period (default: first time in the log)")
+  addLogOptions(command, "start of the observation period (default: first time in the log)");
+  addCoverageOptions(
+    command,
+    "what the log covers, such as hosts,kubernetes-api (default: what appears in it)",
+  )
     .option("--cause <column>", "column with the root cause of each outage")
-    .option(
-      "--of <names>",
-      "what the log covers, such as hosts,kubernetes-api (default: what appears in it)",
-      parseNames,
-    )
-    .option("--name <theirs=ours>", "map a name in the log to a name in the scenario (repeatable)", addName)
-    .addOption(
-      new Option("--shortest <duration>", "ignore outages shorter than this")
-        .argParser(parseDuration)
-        .default(60, "1min"),
-    )
     .option("--planned", "the log includes planned maintenance (default for Prometheus)")
     .option("--no-planned", "the log excludes planned maintenance (default for tickets)")
     .option(...VARIANT_OPTION)
@@ -86,7 +83,17 @@ async function run(file: string, logFile: string, options: BacktestArguments): P
   );
   const work = { histories: options.replications, workers: options.workers ?? defaultWorkers(), seed };
   const result = await withProgress(options.quiet, (onProgress) =>
-    backtest(model, log, { ...period, of, names, shortest, planned, zone, ...work, onProgress }),
+    backtest(model, log, {
+      ...period,
+      of,
+      names,
+      shortest,
+      planned,
+      zone,
+      missingEnd: options.missingEnd,
+      ...work,
+      onProgress,
+    }),
   );
   if (result.isAlarm) process.exitCode = OBJECTIVE_MISSED;
   if (options.json) {
@@ -98,15 +105,4 @@ async function run(file: string, logFile: string, options: BacktestArguments): P
   const { renderTerminal } = await import("../report/document/terminal.ts");
   const view = backtestView(model.name, logFile, result, options.full);
   process.stdout.write(renderTerminal(view, appearanceOf(process.stdout)));
-}
-
-function parseNames(text: string): string[] {
-  return text.split(",").map((name) => name.trim());
-}
-
-function addName(text: string, names: Readonly<Record<string, string>> = {}): Record<string, string> {
-  const at = text.lastIndexOf("=");
-  if (at < 1 || at === text.length - 1)
-    throw new InvalidArgumentError("Use LOG_NAME=SCENARIO_NAME, such as esx07=prod/esx-07.");
-  return { ...names, [text.slice(0, at).trim()]: text.slice(at + 1).trim() };
 }

@@ -16,6 +16,9 @@ const EXAMPLES: Readonly<Record<string, string>> = {
   quorate backtest site.yaml tickets.csv --of hosts --replications 500
   quorate backtest site.yaml tickets.csv --from 2025-01-01 --until 2026-01-01 \\
     --of hosts --replications 500 --full`,
+  calibrate: `
+  quorate init --sample backtest
+  quorate calibrate site.yaml tickets.csv --from 2025-01-01 --until 2026-01-01`,
   compare: `
   quorate init two.yaml --example domains-two
   quorate init three.yaml --example domains-three

@@ -147,6 +147,12 @@ async function readObservations(file: string, options: FitArguments): Promise<Fi
       if (!(error instanceof LogError && error.isNoLog) || outageOption !== undefined || isJsonText(text))
         throw error;
     }
-    return readDurations(text, { column: column ?? duration, censored, count }, unit, duration !== undefined);
+    return readDurations(
+      text,
+      { column: column ?? duration, censored, count },
+      unit,
+      duration !== undefined,
+      options.where,
+    );
   });
 }

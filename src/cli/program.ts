@@ -30,6 +30,7 @@ const COMMANDS = [
   import("./field-data.ts"),
   import("./fit.ts"),
   import("./backtest.ts"),
+  import("./calibrate.ts"),
   import("./convert.ts"),
   import("./schema.ts"),
   import("./completion.ts"),

@@ -399,3 +399,37 @@ function aboveZero(name: string, value: number): number {
 export function isNever(d: Distribution): boolean {
   return d.kind === FIXED && d.a === Infinity;
 }
+
+/** Returns the distribution of `factor` times a value of `d`. */
+export function stretched(d: Distribution, factor: number): Distribution {
+  switch (d.kind) {
+    case GAMMA:
+      return make(GAMMA, d.a, d.b * factor);
+    case UNIFORM:
+      return make(UNIFORM, d.a * factor, d.b * factor);
+    case EMPIRICAL:
+      return make(
+        EMPIRICAL,
+        0,
+        0,
+        d.table.map((value) => value * factor),
+      );
+    case PIECEWISE_HAZARD:
+      return make(
+        PIECEWISE_HAZARD,
+        0,
+        0,
+        d.table.map((value, i) => (i % 2 === 0 ? value * factor : value / factor)),
+      );
+    case MIXTURE:
+      return make(
+        MIXTURE,
+        0,
+        0,
+        d.table,
+        d.parts.map((part) => stretched(part, factor)),
+      );
+    default:
+      return make(d.kind, d.a * factor, d.b);
+  }
+}

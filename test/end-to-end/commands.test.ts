@@ -37,6 +37,10 @@ const CALLS: [line: string, output: RegExp, code?: number][] = [
   ["field-data", /^google-cluster-year /m],
   ["fit scenarios/outages-synthetic.csv", /45 outages on 10 components/],
   ["backtest examples/backtest/site.yaml examples/backtest/tickets.csv -n 400 -q", /log is inconsistent/, 99],
+  [
+    "calibrate site.yaml scenarios/outages-synthetic.csv --where part=none --from 2025-01-01 --until 2026-01-01 -q",
+    /^Wrote site-calibrated/m,
+  ],
   ["convert examples/convert/old.yaml", /two-of-three: \{needs: 2 of site\}/],
   ["schema", /json-schema\.org\/draft\/2020-12/],
   ["completion bash", /^complete .* quorate$/m],

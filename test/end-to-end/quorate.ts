@@ -18,6 +18,7 @@ const SIMULATING = new Set([
   "resume",
   "contingency",
   "backtest",
+  "calibrate",
   "import",
 ]);
 

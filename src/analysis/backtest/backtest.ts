@@ -43,6 +43,8 @@ export interface TestedSubject extends Subject {
    * The range of per-component MTBFs that is consistent with the log, in seconds, for all causes combined.
    */
   readonly mtbf: ValueBounds;
+  /** The Unix time at which the first outage began that is still ongoing at the end of the period. */
+  readonly ongoingSince?: number;
   /**
    * The number of failures per cause, both in the outage log (`inLog`) and summed over all simulated
    * replications (`inModel`).
@@ -135,8 +137,14 @@ export function testObservation(observation: Observation, replications: readonly
       WITHIN_RANGE,
     );
     const exposure = exposureOf(observation, subject);
+    const ongoing = outages[subject].find(
+      ({ end, isEndGuessed }) => end >= observation.view.until && !isEndGuessed,
+    );
     return {
       ...subjects[subject],
+      ...(ongoing &&
+        !observation.view.isMonitored &&
+        observation.hasOpenEnds && { ongoingSince: observation.period.from + ongoing.start }),
       figures: tried
         .filter((column) => column.subject === subject)
         .map((column) => testedStatistic(column, given, { lower, upper })),
@@ -203,7 +211,7 @@ function centralRange(sorted: Float64Array, share: number): ValueBounds {
  * Returns the uptime that the outage log covers, in seconds, summed over one group of components. `subject`
  * is the index of the group.
  */
-function exposureOf({ subjects, view, outages }: Observation, subject: number): number {
+export function exposureOf({ subjects, view, outages }: Observation, subject: number): number {
   const periods = subjects[subject].parts.flatMap((part) => view.parts.get(part)?.periods ?? []);
   const watched = totalLength(periods);
   return Math.max(0, watched - outages[subject].reduce((sum, { start, end }) => sum + end - start, 0));

@@ -5,7 +5,7 @@
 import type { Model } from "../../model/model.ts";
 import { formatMoment } from "../../text/format/moment.ts";
 import { hostSpellings } from "../../text/host-names.ts";
-import type { Log, Period } from "../../text/logs/log.ts";
+import type { Log, LogOptions, Period } from "../../text/logs/log.ts";
 import { namesIn, type Outages, outagesByPart, unobservedNotes } from "../../text/logs/outages.ts";
 import { partFinder, renaming } from "../../text/logs/part-names.ts";
 import { clippedTo } from "../../text/logs/periods.ts";
@@ -21,7 +21,7 @@ import { UsageError } from "../../usage-error.ts";
 import { partsByName, type Subject, subjectsNamed, subjectsOf } from "./subjects.ts";
 
 /** The user's description of what an outage log covers. */
-export interface Coverage extends Partial<Period> {
+export interface Coverage extends Partial<Period>, Pick<LogOptions, "missingEnd"> {
   /**
    * The names of the subjects (groups of components) that the log covers. The default is every subject that
    * the log mentions.
@@ -49,6 +49,8 @@ export interface Observation {
   readonly coversAll: boolean;
   readonly view: LogCoverage;
   readonly withPlanned: boolean;
+  /** Whether any outage has no end, and so counts as ongoing. */
+  readonly hasOpenEnds?: boolean;
   /**
    * Simulated outages of at most this many seconds are dropped, to imitate a log that omits short outages. It
    * is nonzero only if the log has dates but no times of day. With times of day, durations are known, so a
@@ -75,14 +77,19 @@ const PERIOD_MAX = 100 * YEAR;
 export function observe(model: Model, log: Log, coverage: Coverage): Observation {
   const allSubjects = subjectsOf(model);
   const specified = coverage.of && subjectsNamed(allSubjects, coverage.of);
+  const isEmpty = namesIn(log).length === 0;
+  if (isEmpty && specified === undefined)
+    throw new UsageError(
+      "the log has no outages, so it does not show what it covers; specify that with --of",
+    );
   const renamed = renaming(coverage.names);
-  const outages = outagesByPart(log, partOf(model, log, specified, renamed));
+  const outages = outagesByPart(log, isEmpty ? () => undefined : partOf(model, log, specified, renamed));
   const findChange = partFinder(model.changes.map(({ name }) => name));
   const changeOf = new Map(
     outages.unknown.map((name) => [name, model.changes[findChange(renamed(name)) ?? -1]]),
   );
   const unknown = outages.unknown.filter((name) => changeOf.get(name) === undefined);
-  if (outages.byPart.size === 0) {
+  if (outages.byPart.size === 0 && !isEmpty) {
     const advice =
       "specify --of hosts if they are all hosts, or map each name, as in --name esx07=prod/esx-07";
     throw new UsageError(
@@ -98,7 +105,13 @@ export function observe(model: Model, log: Log, coverage: Coverage): Observation
     );
   const onClock = clockOf(log, period);
   const spans = [...outages.byPart].flatMap(([part, partOutages]) =>
-    partOutages.map(({ start, end, cause }) => ({ part, start: onClock(start), end: onClock(end), cause })),
+    partOutages.map(({ start, end, cause, isEndGuessed }) => ({
+      part,
+      start: onClock(start),
+      end: onClock(end),
+      cause,
+      ...(isEndGuessed && coverage.missingEnd === "unknown" && { isEndGuessed }),
+    })),
   );
   const everything = { from: period.from, until: period.until + (coverage.until === undefined ? 1 : 0) };
   const observed = recordedOutages(
@@ -117,6 +130,7 @@ export function observe(model: Model, log: Log, coverage: Coverage): Observation
     subjects,
     coversAll,
     view,
+    hasOpenEnds: spans.some(({ end }) => end === Infinity),
     withPlanned: coverage.planned ?? log.isSampled,
     unnoticed: coverage.shortest - view.shortest,
     outages: observed,

@@ -46,6 +46,9 @@ export function setupOf(
     given,
     withPlanned,
     unnoticed,
+    unknownShares: observation.outages.map(
+      (spans) => spans.filter(({ isEndGuessed }) => isEndGuessed).length / Math.max(1, spans.length),
+    ),
     lead: leadOf(model, period.from + zone(period.from)),
   };
 }

@@ -6,6 +6,7 @@ import { RunAccumulator, summarizeModel } from "../../metrics/accumulators/run-a
 import type { Model } from "../../model/model.ts";
 import { uncertaintyOf } from "../../model/uncertain-parameters.ts";
 import { momentsOf } from "../../statistics/moments.ts";
+import type { ColumnBatch } from "../../tables/table.ts";
 import { LOSSES } from "../../tables/tables.ts";
 import { YEAR } from "../../text/units.ts";
 import type { DesignWork } from "./simulate.ts";
@@ -17,6 +18,8 @@ const REPLICATION_EVENTS = 300;
 export class Trial {
   readonly model: Model;
   readonly accumulator: RunAccumulator;
+  /** Receives the rows of all replications, in order. */
+  onBatch: ((batches: readonly ColumnBatch[]) => void) | undefined;
   readonly #runner: ReplicationRunner;
   readonly #seed: string;
   /** The seconds of writes that all services lost in each replication. Those without a loss are holes. */
@@ -98,6 +101,7 @@ export class Trial {
 
   add({ batches }: ReplicationBatch): void {
     this.accumulator.add(batches);
+    this.onBatch?.(batches);
     if (!batches.some(({ table }) => table === LOSSES.name)) return;
     const {
       rows,

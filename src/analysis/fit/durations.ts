@@ -3,9 +3,11 @@
 import { formatCount } from "../../text/format/format.ts";
 import { csvRows } from "../../text/logs/csv-rows.ts";
 import { durationKindOf, parseLength, unitOfName } from "../../text/logs/lengths.ts";
+import type { RowCondition } from "../../text/logs/log.ts";
 import { FILE_START, type LogCell, LogProblems, quoted } from "../../text/logs/problems.ts";
 import { LogTable } from "../../text/logs/table.ts";
 import { isDate } from "../../text/logs/time-fields.ts";
+import { rowsWhere } from "../../text/logs/where.ts";
 import { parseUnit, YEAR } from "../../text/units.ts";
 import { shortened } from "../../text/visible.ts";
 import {
@@ -37,10 +39,11 @@ export function readDurations(
   specified: SpecifiedColumns,
   specifiedUnit: string | undefined,
   areRepairs = false,
+  where?: readonly RowCondition[],
 ): FitInput {
   const problems = new LogProblems(text, "command");
   const isHeader = (names: readonly string[]) => columnOf(names, "column", specified) !== undefined;
-  const table = new LogTable(csvRows(text, [isHeader], problems));
+  const table = new LogTable(rowsWhere(csvRows(text, [isHeader], problems), where, problems));
   const { names } = table;
   const [column, censoring, counting] = (["column", "censored", "count"] as const).map((role) => {
     const found = columnOf(names, role, specified, (index) => !table.mostly(index, isDate));
@@ -52,7 +55,11 @@ export function readDurations(
     const advice = "specify --start and --end for an outage log, or --column for durations";
     throw problems.fatal(FILE_START, `no column name was recognized; ${advice}`, true);
   }
-  if (table.length === 0) throw problems.fatal(FILE_START, "the file has no rows below the header");
+  if (table.length === 0)
+    throw problems.fatal(
+      FILE_START,
+      where ? "no row is left; correct --where" : "the file has no rows below the header",
+    );
   const unit = specifiedUnit ?? unitOfName(column.name);
   const ended: number[] = [];
   const censored: number[] = [];

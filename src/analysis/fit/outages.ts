@@ -41,7 +41,11 @@ export function readOutages(log: Log, fleet: Fleet): FitInput {
     throw new UsageError("--population requires --from, the time at which the components entered service");
   const found = outagesByPart(log, partOf(log, fleet));
   const { byPart, watched, unknown, notes } = found;
-  if (byPart.size === 0)
+  if (namesIn(log).length === 0 && (fleet.population ?? fleet.hosts) === undefined)
+    throw new UsageError(
+      "the log has no outages, so it does not show what it covers; specify --population or --scenario",
+    );
+  if (byPart.size === 0 && unknown.length > 0)
     throw new UsageError(
       `none of the names in the log matches a host in the scenario: ${someQuoted(unknown)}; check --part, or omit --scenario`,
     );
@@ -130,7 +134,7 @@ function populationOf(
 ): number {
   if (hosts === undefined || from === undefined || log.watched !== undefined) return byPart.size;
   const clusters = new Set([...byPart.keys()].map((host) => hosts[Number(host)].cluster));
-  return hosts.filter(({ cluster }) => clusters.has(cluster)).length;
+  return hosts.filter(({ cluster }) => clusters.size === 0 || clusters.has(cluster)).length;
 }
 
 /**
@@ -182,6 +186,7 @@ function addMonitoredTimes(
 }
 
 function namesNotes(log: Log, parts: number, unknown: readonly string[]): string[] {
+  if (parts === 0) return [];
   if (!log.columns.some(({ role }) => role === "part"))
     return [
       "No component column was found, so all outages are attributed to one component. Use --part to specify the column.",

@@ -6,7 +6,13 @@ import { hasObjective } from "../../model/services.ts";
 import { isScriptOnly } from "../../model/without-random-faults.ts";
 import { type RunScenario, runScenario } from "../../runner/stored/scenario.ts";
 import { compile } from "../../scenario/compile/compile.ts";
-import { parseRaw, type Resolved, readScenario, variantsIn } from "../../scenario/load/load.ts";
+import {
+  parseRaw,
+  type Resolved,
+  readScenario,
+  resolveInclude,
+  variantsIn,
+} from "../../scenario/load/load.ts";
 import { scenarioError } from "../../scenario/load/problems.ts";
 import { isManagementPlaneName } from "../../scenario/schema/management.ts";
 import { TRANSLATE } from "../../scenario/translation/translate.ts";
@@ -81,8 +87,11 @@ export function sizeQuestion(
     platforms ?? (present.length === 1 && Object.hasOwn(PRODUCTION, present[0]) ? present : [PRESENT]);
   const { asWritten } = resolved;
   const variants = [
-    ...variantsIn(parseRaw(asWritten.text, asWritten.fileName), asWritten.ownName, asWritten.overrides)
-      .variants,
+    ...variantsIn(
+      resolveInclude(parseRaw(asWritten.text, asWritten.fileName), (name) => asWritten.files[name]),
+      asWritten.ownName,
+      asWritten.overrides,
+    ).variants,
   ];
   const families = new Map(
     names.map((platform) => {

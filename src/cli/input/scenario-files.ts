@@ -78,7 +78,7 @@ async function entriesOf(folder: string): Promise<FolderEntry[]> {
     return isScenario ? { path } : { path, reason: "not_a_scenario" };
   });
   const classified = entries.map((entry): FolderEntry => {
-    // A file that includes another cannot be included itself, so it stays a scenario and reports the error.
+    // A file that includes another is a scenario in its own right. In a cycle, it also reports the error.
     const isFragment =
       included.has(identityOf(entry.path)) && kindOfYamlFile(entry.path).include === undefined;
     return isFragment ? { ...entry, reason: "included" } : entry;

@@ -1,6 +1,6 @@
-/** The options for reading an outage log, which `fit` and `backtest` share. */
+/** The options for reading an outage log, which `fit`, `backtest` and `calibrate` share. */
 import { type Command, InvalidArgumentError, Option } from "commander";
-import type { Period } from "../../text/logs/log.ts";
+import type { Period, RowCondition } from "../../text/logs/log.ts";
 import type { LogTableOptions } from "../../text/logs/table.ts";
 import { DATE_ORDERS, type LogTime, orderOf, parseTime } from "../../text/logs/times.ts";
 import { momentOf, UTC, ZONE_EXAMPLES, type Zone, zoneCalled } from "../../text/logs/zones.ts";
@@ -8,7 +8,10 @@ import { UsageError } from "../../usage-error.ts";
 import { parseDuration, parseUnitOfTime } from "./values.ts";
 
 export interface LogArguments
-  extends Pick<LogTableOptions, "start" | "end" | "duration" | "unit" | "part" | "zone" | "dates" | "step"> {
+  extends Pick<
+    LogTableOptions,
+    "start" | "end" | "duration" | "unit" | "part" | "zone" | "dates" | "step" | "where" | "missingEnd"
+  > {
   readonly from?: LogTime;
   readonly until?: LogTime;
 }
@@ -17,12 +20,25 @@ export interface LogArguments
  * Adds the log options to `command`. `fromHelp` is the help text of `--from`, whose meaning varies by
  * command.
  */
-export function addLogOptions(command: Command, fromHelp: string): Command {
+export function addLogOptions(command: Command, fromHelp: string, missingEnd = "ongoing"): Command {
   return command
     .option("--from <time>", fromHelp, parseMoment)
     .option("--until <time>", "end of the observation period (default: last time in the log)", parseMoment)
     .option("--start <column>", "column with the start time of each outage, or the time of each event")
-    .option("--end <column>", "column with the end time; an empty cell means ongoing")
+    .option("--end <column>", "column with the end time")
+    .addOption(
+      new Option(
+        "--missing-end <meaning>",
+        "whether an outage without an end is ongoing or of unknown duration",
+      )
+        .choices(["ongoing", "unknown"])
+        .default(missingEnd),
+    )
+    .option(
+      "--where <column=values>",
+      "keep only such rows, as in severity=major,critical; != drops them (repeatable)",
+      addCondition,
+    )
     .option("--duration <column>", "column with the duration of each outage")
     .option(
       "-u, --unit <unit>",
@@ -39,17 +55,40 @@ export function addLogOptions(command: Command, fromHelp: string): Command {
     );
 }
 
-export function logOptionsOf({
-  start,
-  end,
-  duration,
-  unit,
-  part,
-  zone,
-  dates,
-  step,
-}: LogArguments): LogTableOptions {
-  return { namedBy: "command", start, end, duration, unit, part, zone, dates, step };
+export interface CoverageArguments {
+  readonly of?: readonly string[];
+  readonly name?: Readonly<Record<string, string>>;
+  readonly shortest: number;
+}
+
+/** Adds the options that relate a log to a scenario. */
+export function addCoverageOptions(command: Command, ofHelp: string): Command {
+  return command
+    .option("--of <names>", ofHelp, parseNames)
+    .option("--name <theirs=ours>", "map a name in the log to a name in the scenario (repeatable)", addName)
+    .addOption(
+      new Option("--shortest <duration>", "ignore outages shorter than this")
+        .argParser(parseDuration)
+        .default(60, "1min"),
+    );
+}
+
+export function logOptionsOf(options: LogArguments): LogTableOptions {
+  const { start, end, duration, unit, part, zone, dates, step, where, missingEnd } = options;
+  return {
+    namedBy: "command",
+    start,
+    end,
+    duration,
+    unit,
+    part,
+    zone,
+    dates,
+    step,
+    where,
+    missingEnd,
+    period: periodOf(options),
+  };
 }
 
 /** Returns the times of `--from` and `--until`, where they were given, in seconds since the Unix epoch. */
@@ -73,4 +112,21 @@ function parseZone(text: string): Zone {
   const zone = zoneCalled(text);
   if (zone === undefined) throw new InvalidArgumentError(`Use a time zone such as ${ZONE_EXAMPLES}.`);
   return zone;
+}
+
+function parseNames(text: string): string[] {
+  return text.split(",").map((name) => name.trim());
+}
+
+function addName(text: string, names: Readonly<Record<string, string>> = {}): Record<string, string> {
+  const at = text.lastIndexOf("=");
+  if (at < 1 || at === text.length - 1)
+    throw new InvalidArgumentError("Use LOG_NAME=SCENARIO_NAME, such as esx07=prod/esx-07.");
+  return { ...names, [text.slice(0, at).trim()]: text.slice(at + 1).trim() };
+}
+
+function addCondition(text: string, conditions: readonly RowCondition[] = []): RowCondition[] {
+  const [, column, operator, values] = /^(.+?)(!=|==?)(.*)$/.exec(text) ?? [];
+  if (column === undefined) throw new InvalidArgumentError("Use COLUMN=VALUE, such as severity=outage.");
+  return [...conditions, { column: column.trim(), values: parseNames(values), isNegated: operator === "!=" }];
 }

@@ -197,11 +197,7 @@ export class AssumedDowntime {
       product.squares += weighted * weighted;
       remaining -= seconds;
     };
-    const waiting =
-      outages.repair_s[row] +
-      outages.capacity_s[row] +
-      ifLong(outages.storage_s[row]) +
-      ifLong(outages.management_s[row]);
+    const waiting = repairWait(outages, row);
     // While the service waits for a repair, no restart has ended the effect of the earlier incidents.
     if (waiting > 0)
       add(
@@ -274,6 +270,16 @@ export class AssumedDowntime {
       data,
     };
   }
+}
+
+/** Returns the seconds for which the outage in `row` waited for a repair. */
+export function repairWait(outages: ColumnsOf<typeof OUTAGES>, row: number): number {
+  return (
+    outages.repair_s[row] +
+    outages.capacity_s[row] +
+    ifLong(outages.storage_s[row]) +
+    ifLong(outages.management_s[row])
+  );
 }
 
 function ifLong(seconds: number): number {

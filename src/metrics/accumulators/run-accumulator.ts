@@ -297,7 +297,7 @@ export class RunAccumulator {
   }
 }
 
-function isOfOutage(
+export function isOfOutage(
   chains: ColumnsOf<typeof CHAINS>,
   chain: number,
   outages: ColumnsOf<typeof OUTAGES>,

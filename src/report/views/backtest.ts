@@ -110,7 +110,11 @@ function alarmOf(subject: TestedSubject): Line[] {
     statistic.measure === "count"
       ? `${titleOf(subject)}: ${finding}${mainCause(subject, isHigh)} ${mtbfAdvice(subject)}`
       : `${titleOf(subject)}, ${LABELS[statistic.measure]}: ${finding}`;
-  return [{ text: sentences, tone: "bad" }];
+  const ongoing =
+    subject.ongoingSince !== undefined && isHigh && isDuration(statistic)
+      ? ` The outage of ${formatMoment(subject.ongoingSince)} has no end; if that is an oversight, add --missing-end unknown.`
+      : "";
+  return [{ text: sentences + ongoing, tone: "bad" }];
 }
 
 /**

@@ -32,7 +32,12 @@ export function compileAssumptions(
   if (assumed.length === 0 || scenario.only === "script") return undefined;
   const tracer = new AssumptionCompiler(new AssumedSettings(assumed), compilation, model);
   const assumptions = tracer.compile();
-  return assumptions.settings.length === 0 ? undefined : assumptions;
+  if (assumptions.settings.length === 0) return undefined;
+  if (scenario.siteFactors === undefined) return assumptions;
+  return {
+    ...assumptions,
+    settings: assumptions.settings.map((setting) => ({ ...setting, isCalibrated: true })),
+  };
 }
 
 const meanOf = (time: Distribution | undefined): number => (time === undefined ? 0 : mean(time));

@@ -6,6 +6,7 @@
 import { applyLegacy } from "../../compat/scenario/apply/apply.ts";
 import { infrastructureOf } from "../../model/infrastructure.ts";
 import type { Model } from "../../model/model.ts";
+import { withSiteFactors } from "../../model/site-factors.ts";
 import { withoutRandomFaults } from "../../model/without-random-faults.ts";
 import type { Resolved } from "../load/load.ts";
 import { scenarioError } from "../load/problems.ts";
@@ -104,8 +105,9 @@ function runCompiler(resolved: Resolved): { model: Model; compilation: Compilati
       compilation.stopIfInvalid();
       compilation = beginCompilation(withDaemonCounts(compilation));
     }
-    const model = assemble(compilation, resolved);
+    const stated = assemble(compilation, resolved);
     compilation.stopIfInvalid();
+    const model = scenario.siteFactors ? withSiteFactors(stated, scenario.siteFactors) : stated;
     const selected = scenario.only === undefined ? model : ONLY[scenario.only](model);
     checkRecoveryObjectives(compilation, selected);
     compilation.stopIfInvalid();

@@ -72,7 +72,12 @@ export function parseVariants(
   overrides: Readonly<Record<string, unknown>> = {},
 ): Resolved[] {
   const { name: _, ...changes } = overrides;
-  const { variants } = variantsIn(parseRaw(text, fileName), scenarioNameOf(fileName), overrides);
+  const main = parseRaw(text, fileName);
+  const { variants } = variantsIn(
+    resolveInclude(main, readReferencedText),
+    scenarioNameOf(fileName),
+    overrides,
+  );
   const readVariant = (name: string) => () => parseScenario(text, fileName, changes, {}, name);
   return collectOrThrow([
     () => parseScenario(text, fileName, overrides),

@@ -6,6 +6,7 @@
 import { isMap, type KeyPath, type RawMap, valueAt } from "../paths.ts";
 import { scenario } from "../schema/scenario.ts";
 import { locateAll, ScenarioError, type Source, scenarioError } from "./problems.ts";
+import { withResizedHosts } from "./resized-hosts.ts";
 
 /** The unvalidated data of a YAML file, with the source that is needed to report positions in it. */
 export interface Parsed {
@@ -19,45 +20,87 @@ export interface Parsed {
  * Returns the name of the included file, if there is one. Throws a ScenarioError if the scenario key
  * `include` is not a file name.
  */
-export function includedName({ file, data: { include } }: Parsed): string | undefined {
+function includedName({ file, data: { include } }: Parsed): string | undefined {
   if (include === undefined || (typeof include === "string" && include.trim() !== "")) return include;
   const message = "expected a single file name, as in `include: estate.yaml`";
   throw scenarioError(file, [{ path: ["include"], message }]);
 }
 
 /**
- * Returns `main` merged over the included file `name`. The result remembers which file each setting came
- * from, so that errors can point there. `parse` reads the included file, given the name to use in messages.
- * Throws a ScenarioError if that file is not a scenario. The error shows none of the file's contents, which
- * could be secret.
+ * Reads the file `name`, which `source` includes, as `fileName`. Its name is relative to the outermost file.
  */
-export function withIncluded(main: Parsed, name: string, parse: (fileName: string) => Parsed): Parsed {
-  const base = scenarioIn(main.file, name, parse);
+type IncludeReader = (name: string, fileName: string, source: Source) => () => Parsed;
+
+/** The most files that a scenario includes, directly and through each other. */
+const INCLUDES_MAX = 10;
+
+/**
+ * Returns `main` merged over the files that it includes. The result remembers which file each setting came
+ * from, so that errors can point there. Throws a ScenarioError if one of them is not a scenario. The error
+ * shows none of the file's contents, which could be secret. `chain` holds the names of the files from the
+ * outermost one to `main`.
+ */
+export function withIncluded(
+  main: Parsed,
+  read: IncludeReader,
+  chain: readonly string[] = [main.file.fileName.slice(folderOf(main.file.fileName).length)],
+): Parsed {
+  const written = includedName(main);
+  if (written === undefined) return main;
+  const name =
+    chain.length === 1 || written.startsWith("/")
+      ? written
+      : simplified(folderOf(chain[chain.length - 1]) + written);
+  const isCycle = chain.map(simplified).includes(simplified(name));
+  if (isCycle || chain.length > INCLUDES_MAX) {
+    const message = isCycle
+      ? `the includes form a cycle: ${[...chain, name].join(" includes ")}; remove one of them`
+      : `includes nest more than ${INCLUDES_MAX} deep; merge some of the files`;
+    throw new ScenarioError(locateAll(main.file, [{ path: ["include"], message }]));
+  }
+  const own = scenarioIn(main.file, name, read(name, folderOf(main.file.fileName) + written, main.file));
+  const base = withIncluded(own, read, [...chain, name]);
+  // The middle file's edits apply as they would if it were run.
+  const included = base.included ? withResizedHosts(base.data, [base.included]) : base.data;
   const { include: _, ...overlay } = main.data;
   const includedAt = (path: KeyPath) =>
-    matchedDepth(base.data, path) > matchedDepth(overlay, path) ? base.file : undefined;
-  return {
-    file: { ...main.file, includedAt },
-    data: merge(base.data, overlay, []) as RawMap,
-    included: base.data,
-  };
+    matchedDepth(base.data, path) > matchedDepth(overlay, path)
+      ? (base.file.includedAt?.(path) ?? base.file)
+      : undefined;
+  return { file: { ...main.file, includedAt }, data: merge(included, overlay, []) as RawMap, included };
 }
 
-function scenarioIn(source: Source, name: string, parse: (fileName: string) => Parsed): Parsed {
+function folderOf(name: string): string {
+  return name.replace(/[^/\\]*$/, "");
+}
+
+/** Resolves the steps "." and ".." in a relative path. */
+function simplified(name: string): string {
+  const steps: string[] = [];
+  for (const step of name.split(/[/\\]/)) {
+    if (step === ".." && (steps.at(-1) ?? "..") !== "..") steps.pop();
+    else if (step !== ".") steps.push(step);
+  }
+  return steps.join("/");
+}
+
+function scenarioIn(source: Source, name: string, parse: () => Parsed): Parsed {
   const refused = (why: string) =>
-    scenarioError(source, [
-      { path: ["include"], message: `${JSON.stringify(name)} is not a scenario: ${why}` },
-    ]);
+    new ScenarioError(
+      locateAll(source, [
+        { path: ["include"], message: `${JSON.stringify(name)} is not a scenario: ${why}` },
+      ]),
+    );
   let parsed: Parsed;
   try {
-    parsed = parse(`${source.fileName.replace(/[^/\\]*$/, "")}${name}`);
+    parsed = parse();
   } catch (error) {
     if (!(error instanceof ScenarioError)) throw error;
     const [{ file, line, column }] = error.problems;
     throw refused(`it is not a valid YAML map (${file}:${line}:${column})`);
   }
   const { data } = parsed;
-  if (data.clusters === undefined && data.domains === undefined)
+  if (data.clusters === undefined && data.domains === undefined && typeof data.include !== "string")
     throw refused("it has no clusters or domains");
   const file = { ...parsed.file, isIncluded: true, data };
   const unknownKey = Object.keys(data).find((key) => !Object.hasOwn(scenario.settings ?? {}, key));
@@ -65,11 +108,7 @@ function scenarioIn(source: Source, name: string, parse: (fileName: string) => P
     const [{ line, column }] = locateAll(file, [{ path: [unknownKey], message: "", atKey: true }]);
     throw refused(`it has an unknown key at ${file.fileName}:${line}:${column}`);
   }
-  const nested = ["include", "variants"].filter((key) => Object.hasOwn(data, key));
-  const message = `this key is not allowed in an included file; move it to ${source.fileName}`;
-  if (nested.length === 0) return { file, data };
-  const diagnostics = nested.map((key) => ({ path: [key], message, atKey: true }));
-  throw new ScenarioError(locateAll(file, diagnostics));
+  return { file, data };
 }
 
 /** Returns how many leading keys of `path` exist in `data`. */

@@ -18,7 +18,7 @@ import type { TranslationNote } from "../translation/draft.ts";
 import { translationHint, withTranslation } from "../translation/translate.ts";
 import { type LevelOf, substituteRanges, type WrittenRange } from "../uncertainty/ranges.ts";
 import { withoutReplacedRanges } from "../uncertainty/replaced-ranges.ts";
-import { includedName, type Parsed, withIncluded } from "./include.ts";
+import { type Parsed, withIncluded } from "./include.ts";
 import { type OutageRecord, readOutages } from "./outage-record.ts";
 import { applyOverrides } from "./overrides.ts";
 import { ScenarioError, type Source, scenarioError, syntaxError } from "./problems.ts";
@@ -133,7 +133,7 @@ export function readScenario(
   };
   const main = parsedOnce(scenarioText);
   const isOld = isLegacy(main.data);
-  const { file, data, included } = isOld ? main : resolveInclude(main, textAt);
+  const { file, data, included } = resolveInclude(main, textAt);
   const { base, variants, diagnostics: variantErrors } = variantsIn({ file, data }, ownName, overrides);
   // Fall back on the variants as written in the file, so that the selected variant still applies if a
   // caller's override has removed it from `variants`.
@@ -226,12 +226,18 @@ function isOfVariants(path: string): boolean {
   return path === "variants" || path.startsWith("variants.");
 }
 
-/** Returns the parsed file `main` merged with the file that it includes, if any. */
+/** Returns the parsed file `main` merged with the files that it includes. */
 export function resolveInclude(main: Parsed, textOf: NonNullable<ReadOptions["textOf"]>): Parsed {
-  const name = includedName(main);
-  if (name === undefined) return main;
-  const text = textOf(name, main.file, ["include"]);
-  return withIncluded(main, name, (fileName) => parseRaw(text, fileName));
+  if (isLegacy(main.data)) return main;
+  return withIncluded(main, (name, fileName, source) => {
+    // The file is read from the folder of `main`, but an error points at the key that names it.
+    const text = textOf(
+      name,
+      source === main.file ? source : { ...main.file, includedAt: () => ({ ...source, isIncluded: false }) },
+      ["include"],
+    );
+    return () => parseRaw(text, fileName);
+  });
 }
 
 /**

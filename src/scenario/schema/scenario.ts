@@ -8,6 +8,7 @@ import { domain } from "./domains.ts";
 import { counted, map, named } from "./maps.ts";
 import { people } from "./people.ts";
 import { quantity, UNKNOWN_SCHEMA } from "./quantities.ts";
+import { parseMultiplier } from "./rate-multiplier.ts";
 import { script } from "./script.ts";
 import { service } from "./services.ts";
 import { TIME_SCHEMA } from "./time.ts";
@@ -32,6 +33,20 @@ const included = value("a file name", { type: "string" }, (): undefined => {
   );
 });
 
+const FACTOR_MAX = 10_000;
+
+const factor = value(
+  "a multiplier",
+  { anyOf: [{ type: "string" }, { $ref: "#/$defs/unknown" }] },
+  (written): number => {
+    const times = parseMultiplier(written) ?? 0;
+    if (times >= 1 / FACTOR_MAX && times <= FACTOR_MAX) return times;
+    throw new InvalidValueError(
+      `expected a multiplier such as 2x, from ${1 / FACTOR_MAX}x to ${FACTOR_MAX}x`,
+    );
+  },
+);
+
 export const scenario = map({
   include: optional(included, "scenario file that this file extends"),
   title: optional(text, "title shown in reports"),
@@ -52,6 +67,13 @@ export const scenario = map({
   platformSoftware: optional(
     flag,
     "whether management planes and storage software have assumed faults; by default, only if the scenario names `software-default`",
+  ),
+  siteFactors: optional(
+    map({
+      rates: required(factor, "multiplier of all failure rates, and of the chances that changes fail"),
+      times: required(factor, "multiplier of the times to notice, respond and repair"),
+    }),
+    "how this site differs from the stated and assumed values, as `quorate calibrate` estimates it",
   ),
   people: optional(named(counted(people), "teams", "{engineers: {count: 2}}"), "responder (on-call) teams"),
   domains: optional(

@@ -6,7 +6,7 @@ import type { Zone } from "./zones.ts";
 export interface Log {
   /**
    * The outages, sorted by start time. The list can be empty only if the log records its monitored periods in
-   * `watched`.
+   * `watched`, or if the reader was given a `period`.
    */
   readonly entries: readonly LogEntry[];
   /** The columns from which the start, end, component and cause were read. */
@@ -53,6 +53,8 @@ export interface LogEntry {
   readonly end: number;
   /** The root cause of the outage, or an empty string if the log gives none. */
   readonly cause: string;
+  /** True if the duration is unknown, so that `end` is an estimate from the log's median duration. */
+  readonly isEndGuessed?: true;
 }
 
 export interface LogColumn {
@@ -83,4 +85,16 @@ export interface LogOptions {
   readonly step?: number;
   /** If true, a row that names no host counts as an outage of the service that it names. */
   readonly withServices?: boolean;
+  readonly where?: readonly RowCondition[];
+  /** What an outage without an end stands for. The default is "ongoing". */
+  readonly missingEnd?: "ongoing" | "unknown";
+  /** The observation period. With both of its ends, a log without outages is valid. */
+  readonly period?: Partial<Period>;
+}
+
+/** Keeps the rows whose `column` has one of `values`, ignoring case, or drops them if `isNegated`. */
+export interface RowCondition {
+  readonly column: string;
+  readonly values: readonly string[];
+  readonly isNegated: boolean;
 }

@@ -9,13 +9,7 @@ import type { Log, LogEntry, Period, UpAndDown } from "./log.ts";
 import { combined, gapNotes, outagesIn, watchedPeriods } from "./monitoring.ts";
 import { differenceOf, periodAt, totalLength } from "./periods.ts";
 
-export interface Outage extends LogEntry {
-  /**
-   * True if the end is estimated from the log's median outage duration, because the ticket was still open
-   * when the component failed again.
-   */
-  readonly isEndGuessed?: true;
-}
+export type Outage = LogEntry;
 
 export interface Outages<Part> {
   /**
@@ -75,7 +69,11 @@ export function outagesByPart<Part>(
     if (last < 0 || (entry.start >= outages[last].end && entry.start > outages[last].start))
       outages.push(entry);
     else {
-      outages[last] = { ...outages[last], end: endOfBoth(outages[last], entry, log.isSampled) };
+      const { isEndGuessed, ...earlier } = outages[last];
+      // A recorded end outranks a guessed one.
+      if (isEndGuessed === entry.isEndGuessed)
+        outages[last] = { ...outages[last], end: endOfBoth(earlier, entry, log.isSampled) };
+      else if (isEndGuessed && entry.end < Infinity) outages[last] = { ...earlier, end: entry.end };
       merged++;
     }
   }
@@ -174,6 +172,16 @@ function endOfBoth(a: LogEntry, b: LogEntry, isSampled: boolean): number {
 function medianDuration(entries: readonly LogEntry[]): number {
   const ended = Float64Array.from(entries, ({ start, end }) => end - start).filter(Number.isFinite);
   return ended.sort()[ended.length >> 1] ?? Infinity;
+}
+
+/** Gives the outages without an end the median duration of the others, or none if there are no others. */
+export function withGuessedEnds(entries: readonly LogEntry[]): LogEntry[] {
+  const median = medianDuration(entries);
+  return entries.map((entry) =>
+    entry.end < Infinity
+      ? entry
+      : { ...entry, end: entry.start + (median < Infinity ? median : 0), isEndGuessed: true },
+  );
 }
 
 function notesOn(merged: number, forgotten: number): string[] {

@@ -27,6 +27,7 @@ import {
   seriesWithParts,
 } from "./prometheus-series.ts";
 import { CONSECUTIVE_STEPS, ownStep, stepOf } from "./prometheus-step.ts";
+import { rowsWhere } from "./where.ts";
 
 export { isPrometheusResponse } from "./prometheus-response.ts";
 
@@ -36,7 +37,19 @@ export { isPrometheusResponse } from "./prometheus-response.ts";
 export function readPrometheus(json: unknown, options: LogOptions, problems: LogProblems): Log {
   const { namedBy } = options;
   const response = seriesInResponse(json, namedBy, problems);
-  const relevant = relevantSeries(response.series, namedBy, problems);
+  const labels = [...new Set(response.series.flatMap((one) => Object.keys(one.labels)))];
+  const cell = (row: number, column: number) => ({ text: labelOf(response.series[row], labels[column]) });
+  const { kept, notes = [] } = rowsWhere(
+    { names: labels, length: response.series.length, cell },
+    options.where,
+    problems,
+  );
+  if (kept?.length === 0) throw problems.fatal(FILE_START, `no series is left; correct --where. ${notes[0]}`);
+  const relevant = relevantSeries(
+    kept?.map((row) => response.series[row]) ?? response.series,
+    namedBy,
+    problems,
+  );
   const { series: named, label, notes: labelNotes } = seriesWithParts(relevant.series, options, problems);
   const series = named.map((one) => ({ ...one, samples: samplesOf(one, problems) }));
   if (series.every(({ samples }) => samples.values.every(Number.isNaN)))
@@ -86,6 +99,7 @@ export function readPrometheus(json: unknown, options: LogOptions, problems: Log
     ...(isEverUp && { watched }),
     notes: [
       ...response.notes,
+      ...notes,
       ...relevant.notes,
       ...labelNotes,
       ...(series.every(isAlert) ? alertNotes(series, namedBy) : joinNotes(byPart, isEverUp, namedBy)),

@@ -10,7 +10,7 @@ import { FILE_START, LogProblems } from "./problems.ts";
 import { isPrometheusResponse, readPrometheus } from "./prometheus.ts";
 import { recordsIn } from "./records.ts";
 import { LOG_ROWS_MAX, type LogRows, type LogTableOptions, TOO_MANY_ROWS } from "./table.ts";
-import { readTickets } from "./tickets.ts";
+import { emptyLog, readTickets } from "./tickets.ts";
 
 const JSON_ADVICE = "save complete responses, or one record per line";
 const JSON_FAULTS = {
@@ -60,7 +60,6 @@ export function readLog(text: string, options: LogTableOptions): Log {
       "this JSON is neither a list of incidents nor a Prometheus range query result",
     );
   if (rows.length > LOG_ROWS_MAX) throw problems.fatal(FILE_START, TOO_MANY_ROWS);
-  if (rows.length === 0)
-    throw problems.fatal(FILE_START, ["the log contains no outages", ...(rows.notes ?? [])].join(". "));
+  if (rows.length === 0) return emptyLog(rows.notes ?? [], options, problems);
   return fromRows(rows);
 }

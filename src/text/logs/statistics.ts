@@ -52,6 +52,8 @@ export interface OutageSpan<Cause> {
   readonly start: number;
   readonly end: number;
   readonly cause: Cause;
+  /** True if the outage counts, but its duration is unknown. */
+  readonly isEndGuessed?: boolean;
 }
 
 /**
@@ -73,7 +75,8 @@ export function recordedOutages<Cause>(
     if (observed === undefined || period === undefined || (isMonitored && start === period.from)) continue;
     const until = isMonitored ? period.until : coverage.until;
     const end = Math.min(onClock(span.end), until);
-    if (end - start >= shortest || end === until) bySubject[observed.subject].push({ ...span, start, end });
+    if (end - start >= shortest || end === until || span.isEndGuessed)
+      bySubject[observed.subject].push({ ...span, start, end });
   }
   return bySubject.map((outages) => outages.sort((a, b) => a.start - b.start));
 }
@@ -97,7 +100,10 @@ export function failuresAmong<Cause>(spans: readonly OutageSpan<Cause>[]): Outag
  */
 export function outageStatistics(spans: readonly OutageSpan<unknown>[]): number[] {
   const failures = failuresAmong(spans);
-  const durations = Float64Array.from(spans, ({ start, end }) => end - start).sort();
+  const durations = Float64Array.from(
+    spans.filter(({ isEndGuessed }) => !isEndGuessed),
+    ({ start, end }) => end - start,
+  ).sort();
   const middle = (durations.length - 1) / 2;
   const statistics: Record<Measure, number> = {
     count: failures.length,
@@ -107,6 +113,16 @@ export function outageStatistics(spans: readonly OutageSpan<unknown>[]): number[
     most: mostAtOnce(spans),
   };
   return MEASURES.map((measure) => statistics[measure]);
+}
+
+/** Makes the durations of a `share` of simulated `spans` unknown, as they are in the real log. */
+export function withUnknownDurations<Cause>(
+  spans: readonly OutageSpan<Cause>[],
+  share: number,
+): OutageSpan<Cause>[] {
+  return spans.map((span, i) =>
+    i < Math.round(share * spans.length) ? { ...span, isEndGuessed: true } : span,
+  );
 }
 
 function mostAtOnce(spans: readonly OutageSpan<unknown>[]): number {

@@ -32,6 +32,8 @@ export interface LogRows {
   cell(row: number, column: number): LogTableCell;
   /** Sentences about records and pages that the rows lack. They must not quote the file. */
   readonly notes?: readonly string[];
+  /** The columns that a filter has read. */
+  readonly used?: readonly number[];
 }
 
 /** Matches the placeholders that programs and people write for an empty cell. */
@@ -61,6 +63,7 @@ export class LogTable {
     this.names = rows.names;
     this.length = rows.length;
     this.#isRead = new Uint8Array(rows.names.length);
+    for (const column of rows.used ?? []) this.#isRead[column] = 1;
   }
 
   /** Returns a cell whose value is used, and marks its column as read. */
@@ -109,6 +112,11 @@ export class LogTable {
   /** Counts a skipped row. `why` is phrased to follow a count such as "3 rows". */
   skip(why: string): void {
     this.#skipped.set(why, (this.#skipped.get(why) ?? 0) + 1);
+  }
+
+  /** Returns whether any row was skipped for another reason than `why`. */
+  hasSkippedBesides(why: string): boolean {
+    return [...this.#skipped.keys()].some((reason) => reason !== why);
   }
 
   /** Returns sentences about the missing pages and the skipped rows. They do not quote the file. */

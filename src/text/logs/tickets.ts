@@ -3,9 +3,10 @@
 import { pluralize } from "../format/format.ts";
 import { DAY, YEAR } from "../units.ts";
 import { type EventWord, eventOf, pairEvents } from "./events.ts";
-import { type LogLayout, layoutOf } from "./layout.ts";
+import { headerTests, type LogLayout, layoutOf } from "./layout.ts";
 import { parseLength, unitOfName } from "./lengths.ts";
 import type { Log, LogColumn, LogEntry } from "./log.ts";
+import { withGuessedEnds } from "./outages.ts";
 import { type LogPart, PartReader } from "./parts.ts";
 import { FILE_START, type LogCell, type LogProblems } from "./problems.ts";
 import { StatusReader } from "./statuses.ts";
@@ -13,6 +14,7 @@ import { isEmptyCell, type LogRows, LogTable, type LogTableOptions } from "./tab
 import { TimeField } from "./time-fields.ts";
 import { LogTimeReader, type TimeCell } from "./time-reader.ts";
 import { DATE_ORDERS, parseTime, TIME_MAX } from "./times.ts";
+import { rowsWhere } from "./where.ts";
 
 interface Reading {
   readonly table: LogTable;
@@ -44,16 +46,20 @@ const SKIPPED = {
 
 /** Converts `rows` to an outage log. Throws a LogError if columns are missing or values are invalid. */
 export function readTickets(rows: LogRows, options: LogTableOptions, problems: LogProblems): Log {
-  const table = new LogTable(rows);
-  const layout = layoutOf(table, options, problems);
+  const table = new LogTable(rowsWhere(rows, options.where, problems));
+  // Without values, only the header shows that this is a log. Rows that are left out still show its layout.
+  if (rows.length === 0 && headerTests(options)[1](rows.names))
+    return emptyLog(table.omissions(), options, problems);
+  const layout = layoutOf(table.length === 0 ? new LogTable(rows) : table, options, problems);
   const reading = { table, layout, options, problems };
   const { entries, times } = layout.event.length > 0 ? entriesOfEvents(reading) : entriesOfTickets(reading);
   problems.check();
+  // Rows that could not be read are no evidence of a period without outages.
   if (entries.length === 0)
-    throw problems.fatal(FILE_START, ["the log contains no outages", ...table.omissions()].join(". "));
+    return emptyLog(table.omissions(), table.hasSkippedBesides(SKIPPED.cancelled) ? {} : options, problems);
   entries.sort((a, b) => a.start - b.start);
   return {
-    entries,
+    entries: options.missingEnd === "unknown" ? withGuessedEnds(entries) : entries,
     columns: (["start", "end", "duration", "event", "part", "cause"] as const).flatMap((role): LogColumn[] =>
       layout[role].slice(0, 1).map((i) => ({
         role: role === "start" && layout.event.length > 0 ? "time" : role,
@@ -68,6 +74,22 @@ export function readTickets(rows: LogRows, options: LogTableOptions, problems: L
     notes: table.allNotes(),
     assumed: times.assumed(),
   };
+}
+
+/** Returns a log without outages. Throws a LogError unless its period is known. */
+export function emptyLog(
+  notes: readonly string[],
+  { period }: Pick<LogTableOptions, "period">,
+  problems: LogProblems,
+): Log {
+  const { from: first, until: last } = period ?? {};
+  if (first !== undefined && last !== undefined)
+    return { entries: [], columns: [], first, last, resolution: 1, isSampled: false, notes, assumed: [] };
+  const remedy = period === undefined ? "" : "; to use that as evidence, specify --from and --until";
+  throw problems.fatal(
+    FILE_START,
+    [`the log contains no outages${remedy}`, ...(notes.length > 0 ? [notes.join(" ")] : [])].join(". "),
+  );
 }
 
 function entriesOfTickets(reading: Reading): { entries: LogEntry[]; times: LogTimeReader } {
@@ -108,7 +130,7 @@ function entriesOfTickets(reading: Reading): { entries: LogEntry[]; times: LogTi
     );
   problems.check();
   if (open > 0 && open === tickets.length) reportNoEnds(reading, entries);
-  noteOngoing(table, open);
+  noteOngoing(reading, open);
   return { entries, times };
 }
 
@@ -134,7 +156,12 @@ function ticketsIn(reading: Reading): Ticket[] {
     else if (layout.start.length === 0 && duration === undefined) table.skip(SKIPPED.duration);
     else if (layout.start.length > 0 && start === undefined)
       problems.add(table.peek(row, timeColumn), "the start time is missing");
-    else if (end === undefined && duration === undefined && status === "over") {
+    else if (
+      end === undefined &&
+      duration === undefined &&
+      status === "over" &&
+      reading.options.missingEnd !== "unknown"
+    ) {
       table.skip(SKIPPED.closed);
       closed++;
     } else tickets.push({ row, parts, start, end, duration });
@@ -181,7 +208,7 @@ function entriesOfEvents(reading: Reading): { entries: LogEntry[]; times: LogTim
   }));
   const open = entries.filter(({ end }) => end === Infinity).length;
   if (open > 0 && open === entries.length) reportNoEnds(reading, entries);
-  noteOngoing(table, open);
+  noteOngoing(reading, open);
   return { entries, times };
 }
 
@@ -248,16 +275,16 @@ function noEndsMessage(problems: LogProblems): string {
  * Reports that no outage has ended. That is an error if a component failed twice, because the log then has no
  * duration to assume for the earlier outage.
  */
-function reportNoEnds({ table, problems }: Reading, entries: readonly LogEntry[]): void {
+function reportNoEnds({ table, problems, options }: Reading, entries: readonly LogEntry[]): void {
   const message = noEndsMessage(problems);
-  if (new Set(entries.map(({ part }) => part)).size < entries.length)
+  if (options.missingEnd !== "unknown" && new Set(entries.map(({ part }) => part)).size < entries.length)
     throw problems.fatal(FILE_START, message);
   table.notes.push(`N${message.slice(1)}.`);
 }
 
-function noteOngoing(table: LogTable, open: number): void {
+function noteOngoing({ table, options }: Reading, open: number): void {
   if (open > 0)
     table.notes.push(
-      `${pluralize(open, "outage has no end time and is", "outages have no end time and are")} treated as ongoing.`,
+      `${pluralize(open, "outage has no end time and is", "outages have no end time and are")} ${options.missingEnd === "unknown" ? "counted with an unknown duration" : "treated as ongoing"}.`,
     );
 }

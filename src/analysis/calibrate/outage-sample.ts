@@ -1,0 +1,94 @@
+import { repairWait } from "../../metrics/accumulators/assumed-downtime.ts";
+import { rowsOf } from "../../metrics/accumulators/columns.ts";
+import { isOfOutage } from "../../metrics/accumulators/run-accumulator.ts";
+import { softwareCauses } from "../../model/infrastructure.ts";
+import type { Model } from "../../model/model.ts";
+import type { SiteFactors } from "../../model/site-factors.ts";
+import { exp, log } from "../../statistics/numerics/elementary.ts";
+import { CHAINS } from "../../tables/schemas/chains.ts";
+import { OUTAGES } from "../../tables/schemas/outages.ts";
+import type { ColumnBatch } from "../../tables/table.ts";
+import { Experiment } from "../designs/experiment.ts";
+import type { TrialRunner } from "../designs/trial-runner.ts";
+
+/** One simulated outage. Times are in seconds. */
+export interface ScalableOutage {
+  readonly service: number;
+  /** Identifies the incident, which can take down several services. */
+  readonly incident: string;
+  readonly start: number;
+  /** The occurrences per second that this outage stands for. */
+  readonly frequency: number;
+  /** The number of random failures that had to coincide. It is 0 for planned work. */
+  readonly order: number;
+  /** The parts of the duration that the factor for times does and does not multiply. */
+  readonly manual: number;
+  readonly automatic: number;
+}
+
+/**
+ * Returns the factor on the frequency of outages of `order`. Each further failure must come during a repair.
+ */
+export function frequencyFactor(order: number, { rates, times }: SiteFactors): number {
+  return order === 0 ? 1 : exp(order * log(rates) + (order - 1) * log(times));
+}
+
+export function durationAt({ manual, automatic }: ScalableOutage, times: number): number {
+  return automatic + manual * times;
+}
+
+/** The sample has at least `first` replications, and grows to `outages` per service within `work` events. */
+const SIZE = { first: 30, outages: 4000, work: 3_000_000 };
+
+/** Returns the outages of `services`, with uncertain parameters at their medians. */
+export async function sampleOutages(
+  runner: TrialRunner,
+  model: Model,
+  services: readonly number[],
+  seed: string,
+): Promise<ScalableOutage[]> {
+  const design = { model };
+  const experiment = await Experiment.open(runner, { seed, faultless: [], samplesParameters: false }, [
+    design,
+  ]);
+  const trial = experiment.trialOf(design);
+  const outages: ScalableOutage[] = [];
+  trial.onBatch = (batches) => {
+    for (const outage of outagesOf(batches, model))
+      if (services.includes(outage.service)) outages.push(outage);
+  };
+  await runner.extend([trial], SIZE.first);
+  const wanted =
+    (SIZE.first * SIZE.outages * services.length) / outages.filter(({ manual }) => manual > 0).length;
+  await runner.extend(
+    [trial],
+    Math.ceil(Math.min(Math.max(wanted, experiment.leastReplications), SIZE.work / trial.workPerReplication)),
+  );
+  const observed = trial.replications * (model.horizon - model.warmUp);
+  return outages.map((outage) => ({ ...outage, frequency: outage.frequency / observed }));
+}
+
+function outagesOf(batches: readonly ColumnBatch[], model: Model): ScalableOutage[] {
+  const { rows, columns } = rowsOf(batches, OUTAGES);
+  const chains = rowsOf(batches, CHAINS);
+  const software = softwareCauses(model);
+  let chain = 0;
+  return Array.from({ length: rows }, (_, row) => {
+    const failures = new Set<number>();
+    for (; chain < chains.rows && isOfOutage(chains.columns, chain, columns, row); chain++) {
+      const cause = chains.columns.cause[chain];
+      if (cause >= 0 && cause < model.causes.length) failures.add(chains.columns.incident[chain]);
+    }
+    const noticing = software.includes(columns.cause[row]) ? columns.detection_s[row] : 0;
+    const manual = failures.size === 0 ? 0 : noticing + columns.operator_s[row] + repairWait(columns, row);
+    return {
+      service: columns.service[row],
+      incident: `${columns.replication[row]} ${columns.branch[row]} ${columns.incident[row]}`,
+      start: columns.start_s[row],
+      frequency: columns.weight[row],
+      order: failures.size,
+      manual,
+      automatic: Math.max(0, columns.duration_s[row] - manual),
+    };
+  });
+}

@@ -1,0 +1,115 @@
+/** `quorate calibrate`: writes a scenario whose causes are scaled to an outage log. */
+import { existsSync } from "node:fs";
+import { dirname, relative, resolve, sep } from "node:path";
+import type { Command } from "commander";
+import { jsonText } from "../report/json/text.ts";
+import { appearanceOf } from "../report/terminal/appearance.ts";
+import { defaultWorkers } from "../runner/pool/default-workers.ts";
+import { UsageError } from "../usage-error.ts";
+import { version } from "../version.ts";
+import { fromLogFile } from "./input/log.ts";
+import {
+  addCoverageOptions,
+  addLogOptions,
+  type CoverageArguments,
+  type LogArguments,
+  logOptionsOf,
+  periodOf,
+} from "./options/log.ts";
+import { parseSeed, parseWorkers } from "./options/values.ts";
+import { withProgress } from "./running/progress.ts";
+import { writeNamedFile } from "./running/write-file.ts";
+
+interface CalibrateArguments extends LogArguments, CoverageArguments {
+  readonly out?: string;
+  readonly force?: boolean;
+  readonly seed: string;
+  readonly workers?: number;
+  readonly json?: boolean;
+  readonly quiet?: boolean;
+}
+
+export function register(program: Command): void {
+  const command = program
+    .command("calibrate")
+    .description("scale a scenario's failures to your own outage log")
+    .argument("<file>", "scenario file")
+    .argument("<log>", "outages of services, in any format that backtest reads");
+  addLogOptions(command, "start of the observation period (default: first time in the log)", "unknown");
+  addCoverageOptions(command, "services that the log covers (default: those that appear in it)")
+    .option("-o, --out <file>", "scenario to write (default: NAME-calibrated.yaml beside the original)")
+    .option("--force", "overwrite that file")
+    .option("-s, --seed <text>", "random seed", parseSeed, "1")
+    .option(
+      "-w, --workers <number>",
+      "maximum number of threads (default: one per core, within the CPU quota)",
+      parseWorkers,
+    )
+    .option("--json", "print the result as one JSON object")
+    .option("-q, --quiet", "do not show progress")
+    .action(run);
+}
+
+async function run(file: string, logFile: string, options: CalibrateArguments): Promise<void> {
+  const { calibrate } = await import("../analysis/calibrate/calibrate.ts");
+  const { calibratedScenario, calibrationView } = await import("../report/views/calibrate.ts");
+  const { renderTerminal } = await import("../report/document/terminal.ts");
+  const { loadScenario } = await import("../scenario/load/files.ts");
+  const { readLog } = await import("../text/logs/read.ts");
+  const {
+    out = `${file.replace(/\.ya?ml$/, "")}-calibrated.yaml`,
+    force = false,
+    name: names = {},
+    workers = defaultWorkers(),
+    of,
+    shortest,
+    missingEnd,
+    seed,
+  } = options;
+  const resolved = loadScenario(file);
+  if (resolved.legacy !== undefined)
+    throw new UsageError(
+      `${file} has the format of 0.1.0, which cannot be included; upgrade it with quorate convert`,
+    );
+  const original = relative(dirname(out), file).split(sep).join("/");
+  // An outage log in a script is relative to the outermost file.
+  if (original.startsWith("../") || (resolved.record !== undefined && original.includes("/")))
+    throw new UsageError(`--out ${out} could not include ${file}; choose a file in the same folder`);
+  const inputs = [
+    resolve(file),
+    resolve(logFile),
+    ...Object.keys(resolved.files).map((name) => resolve(dirname(file), name)),
+  ];
+  if (inputs.includes(resolve(out))) throw new UsageError(`--out ${out} is an input; choose another file`);
+  if (existsSync(out) && !force)
+    throw new UsageError(`${out}: the file already exists; use --force to overwrite it`);
+  const log = await fromLogFile(logFile, (text) =>
+    readLog(text, { ...logOptionsOf(options), withServices: true, withoutCauses: true }),
+  );
+  const result = await withProgress(options.quiet, (onProgress) =>
+    calibrate(resolved, log, {
+      ...periodOf(options),
+      of,
+      names,
+      shortest,
+      missingEnd,
+      seed,
+      workers,
+      onProgress,
+    }),
+  );
+  writeNamedFile(out, calibratedScenario(original, result), force);
+  const { manifestHead } = await import("../metrics/estimates/manifest.ts");
+  process.stdout.write(
+    options.json
+      ? jsonText({
+          ...manifestHead(version()),
+          command: "calibrate",
+          scenario: resolved.name,
+          seed,
+          file: out,
+          ...result,
+        })
+      : renderTerminal(calibrationView(resolved.name, out, result), appearanceOf(process.stdout)),
+  );
+}

@@ -1,0 +1,65 @@
+/** Calibrates to logs that the engine generates with known site factors. */
+import seedrandom from "seedrandom";
+import { expect } from "vitest";
+import { asLogged } from "../../../src/analysis/calibrate/calibrate.ts";
+import { sampleOutages } from "../../../src/analysis/calibrate/outage-sample.ts";
+import { factorAt, posteriorFactors, SITE_PRIOR } from "../../../src/analysis/calibrate/posterior.ts";
+import { DesignPool } from "../../../src/analysis/designs/pool.ts";
+import { TrialRunner } from "../../../src/analysis/designs/trial-runner.ts";
+import { Simulation } from "../../../src/engine/simulation.ts";
+import { rowsOf } from "../../../src/metrics/accumulators/columns.ts";
+import { withSiteFactors } from "../../../src/model/site-factors.ts";
+import { compile } from "../../../src/scenario/compile/compile.ts";
+import { parseScenario } from "../../../src/scenario/load/files.ts";
+import { momentsOf, variance } from "../../../src/statistics/moments.ts";
+import { OUTAGES } from "../../../src/tables/schemas/outages.ts";
+import { provedTest } from "../../support/cases.ts";
+
+const SITES = {
+  "software and changes": `clusters: {c: {platform: plain, hosts: {h: 1}}}
+changes: {release: {to: api, every: 14d, failures: software-default}}
+services: {api: {needs: h, failures: software-default}}`,
+  "a redundant pair": `clusters: {c: {platform: plain, hosts: {h: {count: 2, failures: {f: {mtbf: 60d, repair: {exponential: 6h}}}}}}}
+services: {api: {needs: 1 of h}}`,
+};
+const LOGS = 300;
+
+provedTest.each(Object.keys(SITES))(
+  "nine in ten ranges hold the true factors of %s",
+  async (name) => {
+    const model = compile(parseScenario(`horizon: 2y\n${SITES[name]}`, "site.yaml"));
+    const pool = new DesignPool({ workers: 1 });
+    const sample = asLogged(
+      await sampleOutages(new TrialRunner(pool, {}), model, [0], "1").finally(() => pool.close()),
+    );
+    const random = seedrandom("sites");
+    const held = { rates: 0, times: 0 };
+    for (let i = 0; i < LOGS; i++) {
+      const truth = {
+        rates: factorAt(SITE_PRIOR.rates, random()),
+        times: factorAt(SITE_PRIOR.times, random()),
+      };
+      const simulation = new Simulation(withSiteFactors(model, truth));
+      simulation.run("log", i);
+      const durations = rowsOf(simulation.take(), OUTAGES).columns.duration_s.filter(
+        (seconds) => seconds >= 60,
+      );
+      const [{ length }, logs] = [durations, momentsOf(durations.map(Math.log))];
+      const exposure = durations.reduce((rest, seconds) => rest - seconds, model.horizon);
+      const ranges = posteriorFactors(sample, {
+        exposure,
+        shortest: 60,
+        outages: length,
+        timed: length,
+        logMean: logs.mean,
+        logVariance: length > 1 ? variance(logs) : 0,
+      });
+      for (const key in held)
+        held[key] += Number(ranges[key][0] < truth[key] && truth[key] < ranges[key][1]) / LOGS;
+    }
+    console.log(name, held);
+    for (const share of Object.values(held))
+      expect(Math.abs(share - 0.9)).toBeLessThan(3 * Math.sqrt(0.09 / LOGS));
+  },
+  120_000,
+);
