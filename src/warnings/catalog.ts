@@ -277,8 +277,10 @@ const STATISTICS = {
 const SINGLE_POINTS = {
   "single-point-of-failure": {
     description: "One host or domain takes down a redundant group.",
-    message: (parts, figures: SinglePointFigures) => {
+    message: (parts, figures: SinglePointFigures & { extent?: "all" }) => {
       if (figures.placements !== undefined) return possibleLossText(parts, figures);
+      if (figures.extent)
+        return `${singlePoints(parts.slice(0, 1))}: it holds all of ${names(parts.slice(1))}.`;
       const { points, relation, bound } = figures;
       const loss = `${bound === undefined ? "" : "at least "}${lossText(parts.slice(points), figures)}`;
       const [pronoun, object] = points === 1 ? ["it", "it"] : ["each", "each of them"];

@@ -62,8 +62,16 @@ function lossFindings(
     };
     return { ...loss, figures };
   });
-  const byPoint = grouped(effects, ({ point, figures }) => JSON.stringify([point, figures])).map(
-    ([, same]) => ({ ...same[0], affected: distinct(same.map(({ of }) => of.name)) }),
+  // The only site holds everything, which one warning can say.
+  const sites = model.domains.filter(({ level }) => level === "site");
+  const isWhole = ({ point, of, lost }: FatalLoss): boolean =>
+    sites.length === 1 && points.nameOf(point) === sites[0].name && lost === of.parts.length;
+  const byPoint = grouped(effects, (loss) => JSON.stringify([loss.point, isWhole(loss) || loss.figures])).map(
+    ([, same]) => ({
+      ...same[0],
+      figures: { ...same[0].figures, ...(isWhole(same[0]) && same.length > 1 && { extent: "all" as const }) },
+      affected: distinct(same.map(({ of }) => of.name)),
+    }),
   );
   return grouped(byPoint, ({ affected, figures }) => JSON.stringify([affected, figures])).map(([, same]) => ({
     code: "single-point-of-failure",

@@ -2,20 +2,27 @@
  * Measures how often a backtest raises an alarm, on logs simulated from the model itself and on logs with
  * doubled failure rates.
  */
-import { readFileSync } from "node:fs";
+import { cpSync, readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { FALSE_ALARM_RATE } from "../../src/analysis/backtest/backtest.ts";
 import { quorate, REPOSITORY } from "../end-to-end/quorate.ts";
 import { expectGeneratedAtRelease } from "../support/generated-files.ts";
 import { reportMeasurement } from "../support/measurements.ts";
+import { useTemporaryFolder } from "../support/temporary-folder.ts";
 import { A_YEAR, countAlarms, modelOf, plainSite } from "../unit/analysis/backtest/logs.ts";
 
-test("the backtest of docs/guides/calibrate.md rejects its model", { tags: ["docs"] }, async () => {
+const inFolder = useTemporaryFolder();
+
+test.for([
+  ["backtest", 99],
+  ["calibrate", 0],
+])("docs/guides/calibrate.md shows the output of %s", { tags: ["docs"] }, async ([name, exit]) => {
   const file = `${REPOSITORY}/docs/guides/calibrate.md`;
   const page = readFileSync(file, "utf8");
-  const [block, command] = /\$ quorate (backtest .*)\n[\s\S]*?```/.exec(page) ?? ["", ""];
-  const { code, stdout } = await quorate([...command.split(" "), "-q"], REPOSITORY);
-  expect(code).toBe(99);
+  const [block, command] = new RegExp(`\\$ quorate (${name} .*)\\n[^]*?\`\`\``).exec(page) ?? ["", ""];
+  cpSync(`${REPOSITORY}/examples/backtest`, inFolder("examples/backtest"), { recursive: true });
+  const { code, stdout } = await quorate([...command.split(" "), "-q"], inFolder());
+  expect(code).toBe(exit);
   const updated = page.replace(block, () => `$ quorate ${command}\n${stdout}\`\`\``);
   expectGeneratedAtRelease(file, updated);
 });

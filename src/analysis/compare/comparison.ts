@@ -13,6 +13,7 @@ import {
   NO_MARGINS,
   widened,
 } from "../../metrics/definitions/service/lasting-margins.ts";
+import { PlausibleOrder } from "../../metrics/estimates/plausible-order.ts";
 import { setsOf } from "../../metrics/estimates/sets.ts";
 import type { Model } from "../../model/model.ts";
 import { sampledSiteErrors } from "../../scenario/uncertainty/assumed-errors.ts";
@@ -21,7 +22,6 @@ import { DOWNTIME_FLOOR } from "../../statistics/nines.ts";
 import { pairedDifference } from "../../statistics/paired-difference.ts";
 import { byHalf } from "../../statistics/uncertainty/parameter-samples.ts";
 import { NO_UNCERTAINTY } from "../../statistics/uncertainty/parameter-uncertainty.ts";
-import { PlausibleOrder } from "../../statistics/uncertainty/plausible-order.ts";
 import { rowOf } from "../../tables/row.ts";
 import type { RowOf } from "../../tables/table.ts";
 import { DIFFERENCES } from "../../tables/tables.ts";

@@ -3,10 +3,10 @@
 import { z } from "zod";
 import { shareOfTime } from "../../metrics/definitions/estimators.ts";
 import { SCENARIO } from "../../metrics/estimates/manifest.ts";
+import { orderHolds, PlausibleOrder } from "../../metrics/estimates/plausible-order.ts";
 import { sampledSiteErrors } from "../../scenario/uncertainty/assumed-errors.ts";
 import { type Interval, scaleInterval } from "../../statistics/interval.ts";
 import { pairedDifference } from "../../statistics/paired-difference.ts";
-import { orderHolds, PlausibleOrder } from "../../statistics/uncertainty/plausible-order.ts";
 import type { DowntimeResponse } from "../../statistics/uncertainty/plausible-range.ts";
 import { YEAR } from "../../text/units.ts";
 import { isOverBudget, standingOf } from "./standing.ts";

@@ -73,7 +73,7 @@ export const scenario = map({
       rates: required(factor, "multiplier of all failure rates, and of the chances that changes fail"),
       times: required(factor, "multiplier of the times to notice, respond and repair"),
     }),
-    "how this site differs from the stated and assumed values, as `quorate calibrate` estimates it",
+    "how this site differs from the stated and assumed values, as quorate calibrate estimates it",
   ),
   people: optional(named(counted(people), "teams", "{engineers: {count: 2}}"), "responder (on-call) teams"),
   domains: optional(

@@ -34,7 +34,7 @@ test("validate prints the size, capacity, defaults and warnings of a scenario", 
   const { out, error, code } = await quorate("validate", REFERENCE);
   expect(out).toBe(
     `${REFERENCE} is valid.
-It has 11 failure domains, 20 hosts, 70 instances, 3 services.
+It has 13 failure domains, 20 hosts, 70 instances, 3 services.
 
 cluster            available to instances                    requested
 (platform)         hosts      cores  memory                  vCPUs      memory
@@ -42,17 +42,19 @@ prod (vsphere)     20         640    11,000 GB (10,240 GiB)  532        2,085 GB
 
 N-1: if prod loses its largest host (host-01), all instances still fit.
 Default failure rates: feed outage every 5y, rack outage every 25y, tor outage
-  5% a year, tor no-start 1% of starts, array outage every 10y, host crash every
-  10y, host hardware 8% a year.
+  5% a year, tor no-start 1% of starts, array outage every 10y, array no-start
+  2% of starts, host crash every 10y, host hardware 8% a year.
 Assumed software failure rates, which often cause most of the downtime, apply
   to: control-plane, worker, vcenter, api-change, node-change, kubernetes-api,
   worker-capacity, management-plane.
 
+! site is a single point of failure: it holds all of etcd and worker-capacity.
 ! At least 2 of 3 quorum members of etcd share one rack in 55 % of placements.
   To prevent this, set apart: rack on control-plane.
 ! At least 13 of 60 instances of worker-capacity share one rack in all
   placements, and 48 must be up. No rule can prevent this with only 4 racks.
 ! array is a single point of failure for the disks of etcd and worker-capacity.
+  So is site, which holds it.
 `,
   );
   expect([error, code]).toEqual(["", 0]);

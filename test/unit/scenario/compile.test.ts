@@ -23,7 +23,7 @@ describe("the reference scenario", () => {
     expect(reference.hosts).toHaveLength(20);
     expect(reference.instances).toHaveLength(3 + 60 + 6 + 1);
     expect(reference.domains.map(({ name }) => name)).toEqual([
-      ...["feed-1", "feed-2", "rack-1", "rack-2", "rack-3", "rack-4"],
+      ...["site", "uplink", "feed-1", "feed-2", "rack-1", "rack-2", "rack-3", "rack-4"],
       ...["tor-1", "tor-2", "tor-3", "tor-4", "array"],
     ]);
     expect(reference.hosts[0]).toMatchObject({ cores: 32, memory: 512 * GIB, bandwidth: 3.125e9 });
@@ -68,9 +68,19 @@ describe("the reference scenario", () => {
   });
 
   test("has the expected failure processes, and causes with readable names", () => {
-    expect(reference.processes).toHaveLength(2 + 4 + 2 * 4 + 1 + 3 * 20 + 64 + 2 * 4 + 3 + 1);
+    expect(reference.processes).toHaveLength(3 + 2 + 4 + 2 * 4 + 2 + 3 * 20 + 64 + 2 * 4 + 3 + 1);
     expect(reference.causes).toEqual([
-      ...["feed outage", "rack outage", "tor outage", "tor no-start", "array outage"],
+      ...[
+        "site power",
+        "site other",
+        "uplink outage",
+        "feed outage",
+        "rack outage",
+        "tor outage",
+        "tor no-start",
+        "array outage",
+        "array no-start",
+      ],
       ...["host crash", "host hardware", "host no-start"],
       ...["control-plane crash", "worker crash", "vcenter crash"],
       ...["kubernetes-api", "worker-capacity", "management-plane"].flatMap((name) =>
@@ -88,7 +98,10 @@ describe("the reference scenario", () => {
 
   test("has the requirements, objectives and quorum of its services", () => {
     const [api, workers, management] = reference.services;
-    expect(api.terms.map(({ need, parts }) => [need, parts.length])).toEqual([[1, 1]]);
+    expect(api.terms.map(({ need, parts }) => [need, parts.length])).toEqual([
+      [1, 1],
+      [1, 1],
+    ]);
     expect(api.objective).toBeCloseTo(0.999, 12);
     expect(workers.terms[0].need).toBe(48);
     expect(workers.objective).toBeNaN();

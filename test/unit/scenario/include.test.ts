@@ -166,10 +166,7 @@ describe("a problem is reported in the file that contains it,", () => {
       "include: estate.yaml\nvariants: {b: {include: b.yaml}}",
       /variants\.b\.include: "include" cannot be changed by a variant/,
     ],
-    [
-      "include: mine.yaml\ndomains: {rack: 2}",
-      /mine\.yaml:1:1 include: this key is not allowed in an included file/,
-    ],
+    ["include: mine.yaml\ndomains: {rack: 2}", /mine\.yaml:1:10 include: the includes form a cycle/],
   ])("and the invalid include in %s is rejected", (text, expected) => {
     writeFileSync(inFolder("estate.yaml"), ESTATE);
     writeFileSync(inFolder("mine.yaml"), text);

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
+import { PlausibleOrder } from "../../../src/metrics/estimates/plausible-order.ts";
 import { sampledSiteErrors } from "../../../src/scenario/uncertainty/assumed-errors.ts";
 import { normalCdf } from "../../../src/statistics/distributions.ts";
-import { PlausibleOrder } from "../../../src/statistics/uncertainty/plausible-order.ts";
 
 /** A design whose causes each rest on one lognormal value with an error factor of 3. */
 const design = (causes) => ({

@@ -26,6 +26,7 @@ const KNOWN = {
   replications: 10,
   replications_needed: 400,
   method: "given",
+  order_chance: 0.5,
 } as const;
 
 test("rows are read back unchanged, and a missing value is NaN or an infinite bound in memory and null in the file", async () => {

@@ -55,6 +55,7 @@ test("the terminal shows the same warnings within 80 columns", async () => {
 test("the warnings of the reference scenario have their figures, and fit in eight lines", () => {
   const singlePoints = singlePointWarnings(compile(loadScenario("scenarios/opencenter-vsphere.yaml")));
   expect(singlePoints).toMatchObject([
+    { parts: ["site", "etcd", "worker-capacity"] },
     {
       parts: ["rack-1", "rack-2", "rack-3", "rack-4", "etcd"],
       figures: { points: 4, lost: 2, members: 3, needed: 2 },

@@ -1,8 +1,8 @@
 /** The summary of several runs: each service in each variant, changes against the baseline, and costs. */
 
+import { orderHolds } from "../../../metrics/estimates/plausible-order.ts";
 import type { Result, ServiceResult } from "../../../metrics/estimates/result.ts";
 import { hasReversibleVerdict } from "../../../metrics/estimates/verdict-doubts.ts";
-import { orderHolds } from "../../../statistics/uncertainty/plausible-order.ts";
 import { pluralize } from "../../../text/format/format.ts";
 import { joined } from "../../../text/format/joined.ts";
 import { type Blocks, type Line, quiet, text, warn } from "../../document/document.ts";

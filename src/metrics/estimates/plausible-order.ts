@@ -1,6 +1,5 @@
 /** Tests whether the order of two designs holds when both get the same errors of the assumed values. */
 
-import { grouped } from "../../text/format/grouped.ts";
 import {
   type DowntimeResponse,
   type DowntimeTerm,
@@ -9,7 +8,8 @@ import {
   type TermSampler,
   termSampler,
   totalOf,
-} from "./plausible-range.ts";
+} from "../../statistics/uncertainty/plausible-range.ts";
+import { grouped } from "../../text/format/grouped.ts";
 
 /** Downtime that rests on the same values in both designs is equal within this many standard errors. */
 const NOISE = 2;
