@@ -9,6 +9,7 @@ import type { Engine } from "../../kernel/engine.ts";
 import { NONE } from "../../kernel/none.ts";
 import { softwareCauses } from "../../model/infrastructure.ts";
 import type { Model } from "../../model/model.ts";
+import { engineCause } from "../../model/parts.ts";
 import { scriptedCauses } from "../../model/planned-work.ts";
 import { ColumnLog } from "../../tables/column-log.ts";
 import { OUTAGES, REPLICATIONS } from "../../tables/tables.ts";
@@ -140,6 +141,8 @@ export class Availability extends Listener {
     this.sector[service] = this.path.sectorBehind(this.firstService + service);
     this.displacedBy[service] = this.violations.displacedBy;
     this.incidents.serviceLost();
+    if (this.incidents.causeOf(this.incident[service]) === engineCause(this.model, "rebalancing"))
+      this.path.keepBalancing();
     this.attribution.serviceDown(service);
   }
 

@@ -40,6 +40,8 @@ export interface BranchPoint {
   readonly repair: number;
   /** The names of the sectors for which the branch counts. */
   readonly sectors: readonly string[];
+  /** True if the plan follows some failures to the horizon. */
+  readonly mayLast?: boolean;
 }
 
 /**
@@ -75,6 +77,7 @@ export function enterBranch(
 ): void {
   const point = branchPoints[branchPoints.length - 1];
   path.branch = point.branch;
+  if (point.mayLast) path.keepBalancing();
   const sectors = sectorsOf(model);
   const counted = point.sectors.map((name) => sectors.names.indexOf(name));
   // A replay may use an edited model, which can have other sectors.

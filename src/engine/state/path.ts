@@ -28,6 +28,11 @@ export class Path {
   /** For each cluster, 1 if this branch skips its routine work, which cannot affect a counted sector. */
   readonly idle: Uint8Array;
   private readonly branchNow: Int32Array;
+  /**
+   * Holds 1 once load balancing matters on this path: it has caused an outage, or a branch runs to the
+   * horizon.
+   */
+  private readonly balancing: Uint8Array;
   private readonly ratioNow: Float64Array;
   private readonly branchDraws: Int32Array;
   private readonly samplers = new Map<Distribution, LengthBiasedSampler>();
@@ -48,6 +53,7 @@ export class Path {
     this.counted = arrays.uint8(Math.max(1, clusters)).fill(1);
     this.idle = arrays.uint8(clusters);
     this.branchNow = arrays.int32(1).fill(NONE);
+    this.balancing = arrays.uint8(1);
     this.branchDraws = arrays.int32(1);
     this.ratioNow = arrays.float64(1).fill(1);
   }
@@ -85,6 +91,18 @@ export class Path {
     this.weightChanging();
     this.counted.fill(0);
     for (const sector of sectors) this.counted[sector] = 1;
+  }
+
+  /**
+   * Whether this is a branch that needs neither demand steps nor load balancing, unless a host may be
+   * overloaded.
+   */
+  get isCalm(): boolean {
+    return this.branch !== NONE && this.balancing[0] === 0;
+  }
+
+  keepBalancing(): void {
+    this.balancing[0] = 1;
   }
 
   isIdle(cluster: number): boolean {

@@ -211,13 +211,12 @@ export class Demand implements Mechanism {
 
   private step(cluster: number): void {
     const { model, engine, path } = this.context;
-    // A branch (a copy of the simulation with an injected failure) does not record unmet CPU demand. It
-    // therefore needs hourly demand updates only for a rebalancer, or while a host can become overloaded, and
-    // never in an idle cluster.
+    // A branch does not record unmet CPU demand. It therefore needs hourly updates only for load balancing,
+    // or while a host can become overloaded.
     const spec = model.clusters[cluster];
     if (
       path.branch !== NONE &&
-      (path.isIdle(cluster) || (!isRebalanced(spec) && !this.isAnyAtRisk(cluster)))
+      (path.isIdle(cluster) || ((path.isCalm || !isRebalanced(spec)) && !this.isAnyAtRisk(cluster)))
     ) {
       this.isResting[cluster] = 0;
       return;
@@ -231,7 +230,8 @@ export class Demand implements Mechanism {
     this.wasWoken[cluster] = 0;
   }
 
-  private isAnyAtRisk(cluster: number): boolean {
+  /** Returns whether a host of `cluster` may lack CPU at some hour. */
+  isAnyAtRisk(cluster: number): boolean {
     if (this.context.model.clusters[cluster].overload === undefined) return false;
     return this.unmet[cluster] > 0 || this.hosts[cluster].some((host) => this.hostClaims.mayLackCpu(host));
   }

@@ -116,8 +116,17 @@ export class Rebalancing implements Mechanism {
     this.isIncidentOpen = false;
     const { balance, moves } = this.controllers[cluster] as Controller;
     const wereSatisfied = !repairsRules || this.repairRules(cluster);
+    // Evictions restart instances, so they go on in every branch.
+    const isCalm =
+      this.context.path.isCalm && !onlyEvicts(balance.policy) && !balance.uses.demand.isAnyAtRisk(cluster);
+    if (isCalm && !this.isMemoryOvercommitted(balance)) return;
     this.balance(balance, moves);
     if (wereSatisfied && moves.tolerated !== undefined) balance.restWithin(moves.tolerated());
+  }
+
+  private isMemoryOvercommitted({ hosts }: Balance): boolean {
+    const { model, state } = this.context;
+    return hosts.some((host) => state.allocatedMemory[host] > model.hosts[host].memory);
   }
 
   /**
