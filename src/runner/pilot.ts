@@ -11,12 +11,12 @@ import type { ReplicationRunner } from "../../workers/task.ts";
 import { REPLICATIONS_MIN } from "../engine/rare-events/plan-forecast.ts";
 import { type ModelSummary, RunAccumulator } from "../metrics/accumulators/run-accumulator.ts";
 import type { ServiceEstimates } from "../metrics/estimates/result.ts";
-import type { Interval } from "../statistics/interval.ts";
 import { nextPilotSize, pilotIsEnough } from "../statistics/pilot.ts";
 import { replicationsNeeded } from "../statistics/replications-needed.ts";
 import { type ReplicateOptions, replicate } from "./pool/replicate.ts";
 import {
   DEFAULT_PRECISION_GOAL,
+  type DecidingEstimate,
   extrapolatedNeed,
   isDefaultGoal,
   type Plan,
@@ -88,12 +88,12 @@ export async function planReplications(
  * has more replications if the estimates miss the precision goal and the run is below its maximum size.
  * `shares` holds the estimated unavailability of each service.
  */
-export function replan(previous: Plan, shares: readonly Interval[]): Plan {
+export function replan(previous: Plan, shares: readonly DecidingEstimate[]): Plan {
   if (previous.goal === undefined) return previous;
   const { maximum } = previous.goal;
   const done = previous.replications;
   const needed = serviceGoals(previous.goal, shares.length).map(({ index, precision }) =>
-    extrapolatedNeed(done, precisionOf(shares[index]), precision),
+    shares[index].exemption ? 1 : extrapolatedNeed(done, precisionOf(shares[index]), precision),
   );
   const services = previous.services.map(({ service, precision }, i): ServicePlan => {
     return {

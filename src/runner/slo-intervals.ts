@@ -3,10 +3,35 @@ import type { Exceedances } from "../metrics/accumulators/exceedances.ts";
 import type { RunAccumulator } from "../metrics/accumulators/run-accumulator.ts";
 import { chanceValues, pooledChance } from "../metrics/definitions/service/exceedance-chance.ts";
 import { unavailabilitiesWithSamplingError } from "../metrics/definitions/service/unavailability.ts";
-import { ownLongRunObjective } from "../model/services.ts";
+import { hasObjective, ownLongRunObjective, type ServiceObjectives } from "../model/services.ts";
 import { availabilityInterval } from "../statistics/availability.ts";
 import type { Interval } from "../statistics/interval.ts";
+import { momentsOf } from "../statistics/moments.ts";
+import { DOWNTIME_FLOOR } from "../statistics/nines.ts";
+import { YEAR } from "../text/units.ts";
 import { type DecidingEstimate, precisionOf } from "./precision.ts";
+
+/**
+ * Without SLOs, the entry points and the `services` with most downtime decide. If there are more, each needs
+ * a `share` of the largest.
+ */
+const LEADING = { services: 4, share: 0.01 };
+
+/** Returns whether a mean downtime of `DOWNTIME_FLOOR` could miss an SLO, by Markov's inequality. */
+function isTightlyLimited({ objective, yearly = [], budgets = [] }: ServiceObjectives): boolean {
+  const allowed = [
+    (1 - objective) * YEAR,
+    ...yearly.map(
+      ({ availability = 0, longest = Infinity, years }) =>
+        Math.min((1 - availability) * YEAR, longest) * (1 - years),
+    ),
+    ...budgets.map(
+      ({ availability = 0, window = YEAR, windows = 0, years = 0 }) =>
+        (1 - availability) * window * (1 - Math.max(windows, years)),
+    ),
+  ];
+  return allowed.some((seconds) => seconds < DOWNTIME_FLOOR);
+}
 
 /**
  * Returns the least precise of the estimates that each service's SLOs rest on, with sampling error only.
@@ -21,18 +46,33 @@ export function sloIntervals(accumulator: RunAccumulator, confidence: number): D
     return accumulator.uncertainty.samplingError(pooledChance(exceedances, values, confidence), values);
   };
   const widthOf = (interval: Interval): number => precisionOf(interval) ?? Infinity;
-  return unavailabilitiesWithSamplingError(accumulator, confidence).map((total, service) => {
+  const totals = unavailabilitiesWithSamplingError(accumulator, confidence);
+  const leading = [...totals.keys()]
+    .sort((a, b) => totals[b].estimate - totals[a].estimate)
+    .slice(0, LEADING.services)
+    .filter(
+      (service, _, [most]) =>
+        totals.length <= LEADING.services ||
+        totals[service].estimate >= LEADING.share * totals[most].estimate,
+    );
+  return totals.map((total, service): DecidingEstimate => {
     const objectives = accumulator.model.services[service];
     const { counted, degradedShares, recovery, losses } = accumulator.services[service];
     const countsAll =
       counted.length === 0 || !Number.isNaN(ownLongRunObjective(objectives)) || objectives.yearly?.length;
-    const intervals: DecidingEstimate[] = [
-      ...(countsAll ? [total] : []),
-      ...counted.map(({ shares }) => ({
-        ...intervalOf(shares.values()),
-        figure: "the downtime that an SLO counts",
-      })),
-    ];
+    const matters = hasObjective(objectives) || objectives.role === "entry" || leading.includes(service);
+    const isDegraded = YEAR * momentsOf(degradedShares.values()).mean >= DOWNTIME_FLOOR;
+    const isNegligible = YEAR * total.upper < DOWNTIME_FLOOR && !isTightlyLimited(objectives);
+    const exemption = isDegraded ? undefined : isNegligible ? "negligible" : matters ? undefined : "minor";
+    const intervals: DecidingEstimate[] = exemption
+      ? []
+      : [
+          ...(countsAll ? [total] : []),
+          ...counted.map(({ shares }) => ({
+            ...intervalOf(shares.values()),
+            figure: "the downtime that an SLO counts",
+          })),
+        ];
     if (objectives.degraded !== undefined) {
       const degraded = intervalOf(degradedShares.values());
       const isOpen = degraded.lower <= objectives.degraded && objectives.degraded < degraded.upper;
@@ -47,6 +87,7 @@ export function sloIntervals(accumulator: RunAccumulator, confidence: number): D
     });
     if (losses !== undefined) chances.push({ ...chanceOf(losses.any), figure: "the chance of a data loss" });
     intervals.push(...chances.filter(({ estimate }) => estimate > 0));
+    if (intervals.length === 0) return { ...total, exemption };
     return intervals.reduce((widest, interval) => (widthOf(interval) > widthOf(widest) ? interval : widest));
   });
 }
