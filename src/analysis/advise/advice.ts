@@ -30,6 +30,10 @@ const SAVING = z.object({
   replications: z.int().positive(),
   /** Whether a confirmed saving stays positive across the plausible range. Absent if nothing is assumed. */
   order_holds: z.boolean().optional(),
+  /**
+   * Present if the change was not simulated. Its upper bound is then all the downtime that it could affect.
+   */
+  bounded: z.literal(true).optional(),
 });
 
 const CHANGE = SAVING.extend({

@@ -60,7 +60,7 @@ export class Findings {
 
   /** Records a change that is not in the plan. One that stops work is harmful, whatever it seems to save. */
   record(change: MeasuredChange, status: ChangeStatus): void {
-    const judged = stopsWork(change) ? "harmful" : status;
+    const judged = !change.saving.isBound && stopsWork(change) ? "harmful" : status;
     this.others.set(change.candidate.id, { ...change, status: judged, afterSteps: this.plan.length });
   }
 

@@ -32,6 +32,8 @@ export interface Saving {
   readonly risks: readonly string[];
   /** Whether a confirmed saving stays positive across the plausible range, if it rests on assumed values. */
   readonly orderHolds?: boolean;
+  /** True if the change was not simulated, because even the upper bounds are too small. */
+  readonly isBound?: true;
   readonly replications: number;
   readonly isConfirmed: boolean;
 }

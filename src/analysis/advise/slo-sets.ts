@@ -5,7 +5,7 @@ import { type AppliedChange, type ChangeCandidate, chainOf, rankOf } from "./can
 import type { SiteDesign } from "./design.ts";
 import { type ChangeSet, type Findings, HELPFUL, type SloSets, stopsWork } from "./findings.ts";
 import { addedCostOf } from "./savings.ts";
-import type { Screening } from "./screening.ts";
+import { RISKY_USE, type Screening } from "./screening.ts";
 
 /**
  * The most changes whose subsets are considered, and the most subsets that each of the searches simulates.
@@ -22,9 +22,6 @@ const PLAUSIBLE_SHARE = 0.8;
 const SAFE_USE = 0.5;
 
 type Chain = readonly AppliedChange[];
-
-/** An undecided SLO that uses this share of its budget may still turn out to be missed. */
-const RISKY_USE = 0.8;
 
 /** The excess that is assumed for an SLO near its limit, as a share of its budget. */
 const EXCESS_MIN = 0.02;

@@ -85,7 +85,7 @@ export function summarize(findings: Findings, baseline: SiteDesign, confidence: 
 function describeChange(change: OtherChange, { plan, hazards }: Findings, targets: Targets): AdvisedChange {
   const { candidate, saving, status, afterSteps, overlaps = [] } = change;
   const { id, entry, title, kind, patch, setting, hazard } = candidate;
-  const [stopped] = stoppedWork(change.after);
+  const [stopped] = saving.isBound ? [] : stoppedWork(change.after);
   const added = hazards.get(id);
   const isHarmful = added !== undefined && added.weighted.estimate > 0;
   return {
@@ -126,6 +126,7 @@ function savingFields(saving: Saving, cost: number | undefined, { price }: Targe
     data_loss_saving_s_per_year: saving.data ? amountOf(saving.data) : null,
     confirmed: saving.isConfirmed,
     replications: saving.replications,
+    ...(saving.isBound && { bounded: true as const }),
     ...(saving.orderHolds !== undefined && { order_holds: saving.orderHolds }),
   };
 }

@@ -1,6 +1,10 @@
 /** Simulates designs with common random numbers: one seed, and the same forced failures for all of them. */
 import type { BranchPlan } from "../../engine/rare-events/branch-plan.ts";
-import { replicationsToSample, unfollowedEffects } from "../../engine/rare-events/lasting-effects.ts";
+import {
+  type LastingFindings,
+  replicationsToSample,
+  unfollowedEffects,
+} from "../../engine/rare-events/lasting-effects.ts";
 import { sourceClasses } from "../../engine/rare-events/source-classes.ts";
 import { IN_MAINTENANCE, UNDISTURBED } from "../../engine/rare-events/strata.ts";
 import type { Model } from "../../model/model.ts";
@@ -20,10 +24,12 @@ export interface ExperimentSetup {
   readonly seed: string;
   /** The services whose own faults and bad releases are left out, because they only add noise. */
   readonly faultless: readonly string[];
-  /**
-   * Whether uncertain parameters are sampled, instead of having their medians, and assumed values are traced.
-   */
+  /** Whether uncertain parameters are sampled. Otherwise they have their medians. */
   readonly samplesParameters: boolean;
+  /** The indexes of the services that the plan must serve. The default is all of them. */
+  readonly focus?: readonly number[];
+  /** What probes have found in the same design with more faults. It replaces new probes. */
+  readonly probed?: LastingFindings;
 }
 
 export class Experiment {
@@ -55,7 +61,13 @@ export class Experiment {
     const samplings = await chooseSampling(
       models.map((model) => runner.pool.runner(model, setup.faultless)),
       models,
-      { seed: setup.seed, signal: runner.signal, onProgress: (progress) => runner.report(progress) },
+      {
+        seed: setup.seed,
+        focus: setup.focus,
+        probed: setup.probed,
+        signal: runner.signal,
+        onProgress: (progress) => runner.report(progress),
+      },
     );
     if (samplings === undefined) throw new SearchInterrupted();
     for (const [
@@ -66,10 +78,29 @@ export class Experiment {
     ] of samplings.entries())
       if (plan !== undefined) experiment.#plans.set(designs[i], plan);
     const [baseline] = samplings;
+    const matters = (service: number): boolean => setup.focus?.includes(service) ?? true;
     const forEffects = unfollowedEffects(baseline.runner.plan)
-      .filter(({ measure }) => measure === "downtime")
+      .filter(
+        ({ measure, service }) =>
+          measure === "downtime" && matters(models[0].services.findIndex(({ name }) => name === service)),
+      )
       .map(replicationsToSample);
-    experiment.leastReplications = Math.max(0, ...(baseline.leastReplications ?? []), ...forEffects);
+    experiment.leastReplications = Math.max(
+      0,
+      ...(baseline.leastReplications ?? []).filter((_, service) => matters(service)),
+      ...forEffects,
+    );
+    return experiment;
+  }
+
+  findingsOf(design: ModeledDesign): LastingFindings | undefined {
+    return this.#plans.get(design);
+  }
+
+  /** Returns an experiment with this one's plans, on a fresh `seed` and with sampled parameters. */
+  repeatedWith(seed: string): Experiment {
+    const experiment = new Experiment(this.#runner, { ...this.#setup, seed, samplesParameters: true });
+    for (const [design, plan] of this.#plans) experiment.#plans.set(design, plan);
     return experiment;
   }
 
@@ -98,10 +129,7 @@ export class Experiment {
 
   #modelOf({ model }: ModeledDesign): Model {
     const { faultless, samplesParameters } = this.#setup;
-    return withoutOwnFaults(
-      samplesParameters ? model : { ...model, unknowns: undefined, assumptions: undefined },
-      faultless,
-    );
+    return withoutOwnFaults(samplesParameters ? model : { ...model, unknowns: undefined }, faultless);
   }
 }
 

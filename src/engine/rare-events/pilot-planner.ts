@@ -27,7 +27,7 @@ import {
   pilotStatisticsFor,
 } from "./pilot-statistics.ts";
 import { PlanForecast } from "./plan-forecast.ts";
-import { similarServices, withMeansOf } from "./similar-services.ts";
+import { focusedOn, similarServices, withMeansOf } from "./similar-services.ts";
 import { type SourceClass, sourceClasses } from "./source-classes.ts";
 import { NEGLIGIBLE_SHARE, type UnluckyPlacements } from "./unlucky-placements.ts";
 
@@ -109,6 +109,7 @@ export class PilotPlanner {
   private readonly similar: readonly number[][];
   private readonly statistics: PilotStatistics;
   private readonly unlucky: UnluckySample[] = [];
+  private readonly focus: readonly number[] | undefined;
   private readonly hasPrior: boolean;
   private explorationsLeft = EXPLORATION.rounds;
   private extensionsLeft = EXTENSION.rounds;
@@ -129,9 +130,10 @@ export class PilotPlanner {
   /**
    * Creates a planner that uses rounds of trial replications to tune how often importance sampling injects
    * failures into `model`. Given `prior`, the tuning result for a similar model, it starts from that result
-   * and skips the early rounds.
+   * and skips the early rounds. With `focus`, the plan serves only those services.
    */
-  constructor(model: Model, prior?: PriorPilot) {
+  constructor(model: Model, prior?: PriorPilot, focus?: readonly number[]) {
+    this.focus = focus;
     this.model = model;
     this.sources = sourceClasses(model);
     this.statistics = pilotStatisticsFor(model, this.sources.length);
@@ -264,7 +266,8 @@ export class PilotPlanner {
       const weight = (probability * this.statistics.replications) / statistics.replications;
       addPilotStatistics(pooled, statistics, weight);
     }
-    return withMeansOf(this.similar, pooled);
+    const similar = withMeansOf(this.similar, pooled);
+    return this.focus === undefined ? similar : focusedOn(this.focus, similar);
   }
 
   /**

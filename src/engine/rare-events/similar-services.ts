@@ -53,3 +53,19 @@ export function withMeansOf(
   }
   return { ...pilot, totals, squares };
 }
+
+/** Returns `pilot` with the statistics of all services outside `focus` replaced by those of its first one. */
+export function focusedOn(focus: readonly number[], pilot: PilotStatistics): PilotStatistics {
+  const { services, totals, squares } = pilot;
+  const standIn = (statistic: number): number => {
+    const service = statistic % services;
+    return statistic >= STATISTICS_PER_SERVICE * services || focus.includes(service)
+      ? statistic
+      : statistic - service + focus[0];
+  };
+  return {
+    ...pilot,
+    totals: totals.map((_, i) => totals[standIn(i)]),
+    squares: squares.map((_, i) => squares[standIn(i)]),
+  };
+}

@@ -23,7 +23,8 @@ export function formatSaving(saving: AdvisedAmount): Formatted {
   const { estimate, lower, upper } = saving;
   const plain = (words: string): Formatted => ({ estimate: words, interval: "" });
   if (estimate <= -1 && Number(upper) < 0) return plain(`adds ${rough(-estimate, TIME)}`);
-  if (estimate < 1) return plain(Number(lower) > 0 ? "< 1\u00a0s" : "nothing");
+  if (estimate < 1 && !(lower === null && Number(upper) >= 1))
+    return plain(Number(lower) > 0 ? "< 1\u00a0s" : "nothing");
   if (Number(lower) > 0) return formatAmount(saving);
   return plain(`up to ${rough(upper ?? estimate, TIME)}`);
 }
