@@ -1,15 +1,10 @@
 /** `quorate advise`: tries a catalog of changes on a scenario, and prints those that save most downtime. */
 import type { Command } from "commander";
-import { jsonText } from "../report/json/text.ts";
-import { defaultWorkers } from "../runner/pool/default-workers.ts";
-import { version } from "../version.ts";
+import type { Resolved } from "../scenario/load/load.ts";
 import { readScenarios } from "./input/scenarios.ts";
 import { type SearchArguments, withSearchOptions } from "./options/search.ts";
 import { claimDefaultFolder } from "./running/default-folder.ts";
-import { onInterrupt } from "./running/interrupt.ts";
-import { writePages } from "./running/pages.ts";
-import { withProgress } from "./running/progress.ts";
-import { render } from "./running/render.ts";
+import { searchAndReport } from "./running/search.ts";
 
 export function register(program: Command): void {
   const command = program
@@ -29,31 +24,28 @@ Ctrl-C keeps what is known. See docs/guides/advise.md.
 Exit codes: 0 success, 2 invalid input, 130 interrupted.`;
 
 async function advise(file: string, options: SearchArguments): Promise<void> {
-  const { variant, seed, confidence, workers = defaultWorkers() } = options;
+  const { variant, seed } = options;
   const [{ model, resolved }] = await readScenarios([file], {}, { variant });
-  const { advisableDesign, adviseOn, hasFindings } = await import("../analysis/advise/advise.ts");
-  const baseline = advisableDesign(resolved);
-  const folder = options.out ?? claimDefaultFolder(`${model.name}-advice-${seed}`, [file], variant, [model]);
-  const interrupt = onInterrupt();
-  const advice = await withProgress(options.quiet, (show) =>
-    adviseOn(baseline, {
-      seed,
-      confidence,
-      workers,
-      folder,
-      version: version(),
-      signal: interrupt.signal,
-      onProgress: (progress, stage) => show(progress, `${stage}: `),
-    }),
+  return adviseAndReport(
+    resolved,
+    () => options.out ?? claimDefaultFolder(`${model.name}-advice-${seed}`, [file], variant, [model]),
+    options,
   );
-  const written = hasFindings(advice) ? folder : undefined;
+}
+
+/** `folder` is called only if the scenario can get advice. */
+export async function adviseAndReport(
+  resolved: Resolved,
+  folder: () => string,
+  options: SearchArguments,
+): Promise<void> {
+  const { advisableDesign, adviseOn } = await import("../analysis/advise/advise.ts");
   const { adviceOutput } = await import("../report/views/advise/output.ts");
-  process.stdout.write(
-    options.json
-      ? jsonText({ ...advice, folder: written ?? null })
-      : render(adviceOutput(advice, written, options), options),
+  const baseline = advisableDesign(resolved);
+  return searchAndReport(
+    folder(),
+    options,
+    (request) => adviseOn(baseline, request),
+    (advice, written) => adviceOutput(advice, written, options),
   );
-  if (options.report && written !== undefined)
-    await writePages([folder], options.json ?? options.markdown ?? false);
-  process.exitCode = interrupt.exitCode;
 }

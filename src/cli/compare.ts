@@ -55,7 +55,7 @@ export async function compareAndReport(
   folder: string,
   options: RunArguments,
 ): Promise<void> {
-  const interrupt = onInterrupt();
+  const interrupt = onInterrupt(options);
   const { compareExperiment, hasResults } = await import("../analysis/compare/compare.ts");
   const outcome = await withProgress(options.quiet, (show) =>
     compareExperiment(variants, {
@@ -67,7 +67,7 @@ export async function compareAndReport(
       signal: interrupt.signal,
       onProgress: (now, i) => show(now, `${variants[i].model.name} (${i + 1} of ${variants.length}): `),
     }),
-  );
+  ).finally(interrupt.finish);
   if (shouldPrintResult(interrupt, options)) {
     process.stdout.write(await formatOutcome(outcome, folder, options));
     if (options.report && hasResults(outcome))

@@ -50,7 +50,7 @@ async function exportRun(run: string, options: ExportArguments): Promise<void> {
   const folder = options.out ?? defaultFolder(run, options.format);
   const { checkNoLink, exportTables } = await import("../storage/export/export-tables.ts");
   if (options.out === undefined) checkNoLink(folder);
-  const interrupt = onInterrupt(() => {});
+  const interrupt = onInterrupt({}, () => {});
   const progress = options.quiet ? undefined : progressLine();
   try {
     const { signal } = interrupt;

@@ -7,6 +7,7 @@ import type { Request } from "../runner/checkpoints/request.ts";
 import { damaged } from "../storage/results-error.ts";
 import { REQUEST_FILE, SCENARIO_FILE } from "../storage/run-folder.ts";
 import { UsageError } from "../usage-error.ts";
+import { adviseAndReport } from "./advise.ts";
 import { runBatchAndReport } from "./batch/run.ts";
 import { compareAndReport } from "./compare.ts";
 import { checkNames, compileForRun, type ReadScenario } from "./input/scenarios.ts";
@@ -20,13 +21,14 @@ import {
 } from "./options/run.ts";
 import { runAndReport } from "./run.ts";
 import { printError } from "./running/print-error.ts";
+import { sizeAndReport } from "./size.ts";
 import { sweepAndReport } from "./sweep.ts";
 
 export function register(program: Command): void {
   const command = program
     .command("resume")
     .description("resume an interrupted run, merge its shards, or add replications")
-    .argument("<run>", "results folder of a run, batch, comparison or sweep");
+    .argument("<run>", "results folder of a run, batch, comparison, sweep, advice or sizing");
   withWorkOptions(
     withResumableOptions(command, "total number of replications (default: as originally requested)"),
   )
@@ -64,6 +66,21 @@ async function resume(folder: string, given: ResumableArguments): Promise<void> 
         `${folder} contains a sweep, which supports neither --precision nor --markdown; omit the option`,
       );
     return sweepAndReport(parsedScenarios[0], request.sweep, () => folder, options);
+  }
+  if (request.command === "advise" || request.command === "size") {
+    if (isResized(given))
+      throw new UsageError(
+        `quorate ${request.command} chooses its own replications; omit --replications and --precision`,
+      );
+    const { resolved, model } = await compileForRun(file, parsedScenarios[0]);
+    if (request.size === undefined) return adviseAndReport(resolved, () => folder, options);
+    const { sizeQuestion } = await import("../analysis/size/question.ts");
+    const { priceSheet, ...inputs } = request.size;
+    return sizeAndReport(
+      sizeQuestion(resolved, model, { ...inputs, prices: priceSheet && REQUEST_FILE }, priceSheet),
+      folder,
+      options,
+    );
   }
   if (request.command !== (parsedScenarios.length === 1 ? "run" : "compare"))
     throw damaged(join(folder, REQUEST_FILE), "the number of scenarios does not match the command");

@@ -65,7 +65,7 @@ async function run(paths: string[], options: RunArguments): Promise<void> {
 /** Simulates one scenario, prints its results and sets the exit code. */
 export async function runAndReport(planned: ScenarioWithFolder, options: RunArguments): Promise<void> {
   const { scenario, model, folder } = planned;
-  const interrupt = onInterrupt();
+  const interrupt = onInterrupt(options);
   const { executeRun } = await import("../runner/run.ts");
   const outcome = await withProgress(options.quiet, (show) =>
     executeRun(scenario, model, {
@@ -74,7 +74,7 @@ export async function runAndReport(planned: ScenarioWithFolder, options: RunArgu
       signal: interrupt.signal,
       onProgress: (now) => show(now, ""),
     }),
-  );
+  ).finally(interrupt.finish);
   if (shouldPrintResult(interrupt, options)) {
     process.stdout.write(await formatRun(planned, { ...outcome, folder }, options));
     if (options.report && outcome.result.run.replications.finished > 0)

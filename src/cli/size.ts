@@ -1,17 +1,12 @@
 /** `quorate size`: finds the smallest design that works on each platform. */
 import { type Command, InvalidArgumentError } from "commander";
+import type { SizeQuestion } from "../analysis/size/question.ts";
 import { PRODUCTION } from "../catalog/production.ts";
-import { jsonText } from "../report/json/text.ts";
-import { defaultWorkers } from "../runner/pool/default-workers.ts";
-import { version } from "../version.ts";
 import { readScenarios } from "./input/scenarios.ts";
 import { type SearchArguments, withSearchOptions } from "./options/search.ts";
 import { parseCores, parseGrowth, parseSizeText } from "./options/values.ts";
 import { claimDefaultFolder } from "./running/default-folder.ts";
-import { onInterrupt } from "./running/interrupt.ts";
-import { writePages } from "./running/pages.ts";
-import { withProgress } from "./running/progress.ts";
-import { render } from "./running/render.ts";
+import { searchAndReport } from "./running/search.ts";
 
 interface SizeArguments extends SearchArguments {
   readonly platform?: readonly string[];
@@ -55,41 +50,26 @@ function parsePlatforms(text: string, earlier: readonly string[] = []): string[]
 }
 
 async function size(file: string, options: SizeArguments): Promise<void> {
-  const {
-    variant,
-    seed,
-    confidence,
-    workers = defaultWorkers(),
-    platform: platforms,
-    growth,
-    prices,
-  } = options;
+  const { variant, seed, platform: platforms, growth, prices } = options;
   const [{ model, resolved }] = await readScenarios([file], {}, { variant });
   const { sizeQuestion } = await import("../analysis/size/question.ts");
-  const { sizePlatforms } = await import("../analysis/size/size.ts");
   const host = { cpu: options.hostCpu, memory: options.hostMemory, disk: options.hostDisk };
   const question = sizeQuestion(resolved, model, { platforms, host, growth, prices });
   const folder = options.out ?? claimDefaultFolder(`${model.name}-sizing-${seed}`, [file], variant, [model]);
-  const interrupt = onInterrupt();
-  const sizing = await withProgress(options.quiet, (show) =>
-    sizePlatforms(question, {
-      seed,
-      confidence,
-      workers,
-      folder,
-      version: version(),
-      signal: interrupt.signal,
-      onProgress: (progress, stage) => show(progress, `${stage}: `),
-    }),
-  );
-  const written = Object.keys(sizing.tables).length > 0 ? folder : undefined;
+  return sizeAndReport(question, folder, options);
+}
+
+export async function sizeAndReport(
+  question: SizeQuestion,
+  folder: string,
+  options: SearchArguments,
+): Promise<void> {
+  const { sizePlatforms } = await import("../analysis/size/size.ts");
   const { sizingOutput } = await import("../report/views/size.ts");
-  process.stdout.write(
-    options.json
-      ? jsonText({ ...sizing, folder: written ?? null })
-      : render(sizingOutput(sizing, written, options.full ?? options.markdown ?? false), options),
+  return searchAndReport(
+    folder,
+    options,
+    (request) => sizePlatforms(question, request),
+    (sizing, written) => sizingOutput(sizing, written, options.full ?? options.markdown ?? false),
   );
-  if (options.report && written !== undefined)
-    await writePages([folder], options.json ?? options.markdown ?? false);
-  process.exitCode = interrupt.exitCode;
 }

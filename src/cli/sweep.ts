@@ -26,6 +26,7 @@ import { render } from "./running/render.ts";
 import { executeShard } from "./running/shard.ts";
 
 interface SweepArguments {
+  readonly timeLimit?: number;
   readonly variant?: string;
   readonly set?: readonly string[];
   readonly latin?: number;
@@ -164,7 +165,7 @@ export async function sweepAndReport(
   if (part !== undefined)
     return executeShard(part, options, (...args) => sweepShard(sweep, { ...sweepOptions(...args), part }));
   const folder = folderOf();
-  const interrupt = onInterrupt();
+  const interrupt = onInterrupt(options);
   const outcome = await withProgress(options.quiet, (show) =>
     runSweep(sweep, sweepOptions(folder, interrupt.signal, show)),
   );

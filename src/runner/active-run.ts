@@ -4,7 +4,6 @@ import { join } from "node:path";
 import { withWholeOutageCounts } from "../compat/storage/old-columns.ts";
 import { RunAccumulator, summarizeModel } from "../metrics/accumulators/run-accumulator.ts";
 import { shareOfTime } from "../metrics/definitions/estimators.ts";
-import { unavailabilitiesWithSamplingError } from "../metrics/definitions/service/unavailability.ts";
 import { estimate } from "../metrics/estimates/estimate.ts";
 import { inputRows } from "../metrics/estimates/inputs.ts";
 import { metricRows } from "../metrics/estimates/metric-rows.ts";
@@ -29,10 +28,11 @@ import { withDegradedSlos, withRecoverySlos } from "./plan.ts";
 import { secondsSince } from "./pool/progress.ts";
 import { replicate } from "./pool/replicate.ts";
 import type { PooledRunner } from "./pool/replication-pool.ts";
-import { type DecidingEstimate, isDefaultGoal, type Plan, precisionWarnings } from "./precision.ts";
+import { type DecidingEstimate, type Plan, precisionWarnings } from "./precision.ts";
+import { expectedSize, provisionalDowntimes } from "./provisional.ts";
 import { type PathRecorder, recordHere } from "./replay/worst-case.ts";
 import { RunTables, type TableLayout } from "./run-tables.ts";
-import { sloIntervals } from "./slo-intervals.ts";
+import { decidingEstimates } from "./slo-intervals.ts";
 import type { RunScenario } from "./stored/scenario.ts";
 
 /** A scenario that is ready to run. */
@@ -94,9 +94,9 @@ export class ActiveRun {
   /**
    * Simulates until the run has `replications` replications in total, and appends their rows to the result
    * tables, which the first call opens. Returns false if interrupted, and otherwise plans how many more
-   * replications are needed.
+   * replications are needed. The progress covers all of `runs`.
    */
-  async advanceTo(replications: number): Promise<boolean> {
+  async advanceTo(replications: number, runs: readonly ActiveRun[] = [this]): Promise<boolean> {
     const { accumulator } = this;
     const { model, sampling, options } = this.#run;
     if (options.folder !== undefined)
@@ -104,6 +104,15 @@ export class ActiveRun {
     const started = performance.now();
     const elapsed = () => this.#seconds + secondsSince(started);
     const current = () => currentAvailability(accumulator, options.confidence);
+    const provisional = () =>
+      provisionalDowntimes(
+        runs.map((run) => run.accumulator),
+        options.confidence,
+      );
+    const overall = (): number =>
+      runs.reduce((sum, run) => sum + run.accumulator.replications, 0) /
+      runs.length /
+      Math.max(...runs.map((run) => expectedSize(run.accumulator, run.plan, options.confidence)));
     this.plan &&= { ...this.plan, replications };
     await replicate(
       sampling.runner,
@@ -118,6 +127,8 @@ export class ActiveRun {
           of: replications,
           elapsed: elapsed(),
           current,
+          overall,
+          provisional,
         });
       },
       options,
@@ -125,8 +136,7 @@ export class ActiveRun {
     this.#seconds = elapsed();
     if (options.signal?.aborted) return false;
     const { goal } = this.plan ?? {};
-    const intervalsOf = goal && isDefaultGoal(goal) ? sloIntervals : unavailabilitiesWithSamplingError;
-    if (goal !== undefined) this.#intervals = intervalsOf(accumulator, options.confidence);
+    if (goal !== undefined) this.#intervals = decidingEstimates(accumulator, goal, options.confidence);
     this.plan &&= replan(this.plan, this.#intervals);
     this.plan &&= withDegradedSlos(this.plan, accumulator, options.confidence);
     this.plan &&= withRecoverySlos(this.plan, accumulator, options.confidence);
@@ -235,7 +245,7 @@ export async function simulateInStages(
   // of replications if possible.
   for (let wanted = largestPlan(), isFirstStage = true; ; isFirstStage = false) {
     for (const [i, run] of runs.entries())
-      if (!(await run.advanceTo(wanted))) return isFirstStage ? runs.slice(0, i + 1) : runs;
+      if (!(await run.advanceTo(wanted, runs))) return isFirstStage ? runs.slice(0, i + 1) : runs;
     const next = largestPlan() > wanted ? largestPlan() : minimum;
     if (next <= wanted) return runs;
     wanted = next;

@@ -9,7 +9,7 @@ import type { Interval } from "../statistics/interval.ts";
 import { momentsOf } from "../statistics/moments.ts";
 import { DOWNTIME_FLOOR } from "../statistics/nines.ts";
 import { YEAR } from "../text/units.ts";
-import { type DecidingEstimate, precisionOf } from "./precision.ts";
+import { type DecidingEstimate, isDefaultGoal, type PrecisionGoal, precisionOf } from "./precision.ts";
 
 /**
  * Without SLOs, the entry points and the `services` with most downtime decide. If there are more, each needs
@@ -90,4 +90,13 @@ export function sloIntervals(accumulator: RunAccumulator, confidence: number): D
     if (intervals.length === 0) return { ...total, exemption };
     return intervals.reduce((widest, interval) => (widthOf(interval) > widthOf(widest) ? interval : widest));
   });
+}
+
+/** Returns the estimate of each service that `goal` applies to. */
+export function decidingEstimates(
+  accumulator: RunAccumulator,
+  goal: PrecisionGoal,
+  confidence: number,
+): DecidingEstimate[] {
+  return (isDefaultGoal(goal) ? sloIntervals : unavailabilitiesWithSamplingError)(accumulator, confidence);
 }

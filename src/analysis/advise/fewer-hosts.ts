@@ -27,7 +27,7 @@ export async function searchFewerHosts(
   screening: Screening,
   before: SiteDesign,
 ): Promise<HostReduction | undefined> {
-  screening.begin("Removing hosts");
+  screening.begin("Removing hosts", 0.65);
   const site = siteOf(before);
   const removable = site.vmClusters.flatMap((cluster) => {
     const group = largestHostGroup(site, cluster);

@@ -1,6 +1,10 @@
 /** Runs the stages of the search for advice. See docs/methods/advice.md. */
 
+import { formatWholePercent } from "../../text/format/format.ts";
+import { rough, TIME } from "../../text/format/rough.ts";
+import { largestCauses } from "../designs/figures.ts";
 import type { DesignPool } from "../designs/pool.ts";
+import { targetsOf } from "../designs/targets.ts";
 import { type SearchControls, SearchInterrupted, TrialRunner } from "../designs/trial-runner.ts";
 import type { CatalogEntry } from "./catalog/entry.ts";
 import { CATALOG } from "./catalog/index.ts";
@@ -10,7 +14,7 @@ import { searchFewerHosts } from "./fewer-hosts.ts";
 import { Findings } from "./findings.ts";
 import { hazardOf } from "./hazards.ts";
 import { buildPlan } from "./planning.ts";
-import { Screening } from "./screening.ts";
+import { Screening, THRESHOLD } from "./screening.ts";
 import { searchSloSets } from "./slo-sets.ts";
 import { settleVerdicts } from "./verdicts.ts";
 
@@ -31,13 +35,15 @@ export async function search(
   const runner = new TrialRunner(pool, options);
   const findings = new Findings();
   try {
+    runner.provisional = () => provisionalAdvice(findings, baseline);
+    runner.expect(0.15);
     runner.begin("Baseline");
     const screening = await Screening.open(runner, baseline, seed, confidence);
     findings.now = screening.whole.experiment.trialOf(baseline);
     await buildPlan(screening, catalog, findings);
     findings.sloSets = await searchSloSets(screening, findings);
     findings.fewerHosts = await searchFewerHosts(screening, findings.plan.at(-1)?.after ?? baseline);
-    await confirm(runner, screening, findings, seed);
+    await confirm(screening, findings, seed);
     await settleVerdicts(runner, screening, findings, seed);
     runner.begin("Hazards");
     const { cheapest, fewest } = findings.sloSets ?? {};
@@ -57,4 +63,24 @@ export async function search(
     if (!(error instanceof SearchInterrupted)) throw error;
   }
   return findings;
+}
+
+/** Returns the largest cause of downtime, and the changes that seem to save most. */
+function provisionalAdvice({ now, plan, others }: Findings, { model }: SiteDesign): string[] {
+  const causes = now ? largestCauses(now, targetsOf(model).services).slice(0, 1) : [];
+  const best = [...plan, ...[...others.values()].filter(({ status }) => status !== "harmful")]
+    .filter(({ saving }) => saving.seconds.estimate >= THRESHOLD.seconds)
+    .sort((a, b) => b.saving.weighted.estimate - a.saving.weighted.estimate);
+  return [
+    ...causes.map(
+      ({ service, cause, share }) =>
+        `  ${cause} causes ${formatWholePercent(share)} of the downtime of ${service}.`,
+    ),
+    ...best
+      .slice(0, 3)
+      .map(
+        ({ candidate, saving }) =>
+          `  about ${rough(saving.seconds.estimate, TIME)} a year less: ${candidate.title}`,
+      ),
+  ];
 }

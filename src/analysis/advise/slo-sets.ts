@@ -32,7 +32,7 @@ function isAtRisk(slo: SloStanding): boolean {
 
 /** Returns undefined if no SLO of the baseline is at risk. */
 export async function searchSloSets(screening: Screening, findings: Findings): Promise<SloSets | undefined> {
-  screening.begin("Meeting the SLOs");
+  screening.begin("Meeting the SLOs", 0.63);
   const rough = await screening.standingOf(screening.baseline);
   if (rough.every(({ use }) => use < SAFE_USE)) return undefined;
   const now = await screening.standingOf(screening.baseline, true);

@@ -113,7 +113,10 @@ export class Experiment {
     const plan = this.#plans.get(design) ?? planFor([...this.#plans.values()], model);
     const trial = new Trial(
       model,
-      plan === undefined ? plain : withBranches(plain, withOwnFaultsForced(plan, model)),
+      this.#runner.pool.withCheckpoints(
+        plan === undefined ? plain : withBranches(plain, withOwnFaultsForced(plan, model)),
+        model,
+      ),
       this.#setup.seed,
     );
     this.#trials.set(design, trial);

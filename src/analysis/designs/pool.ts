@@ -8,8 +8,10 @@ import {
 } from "../../../workers/task.ts";
 import { relativeEventCost } from "../../engine/rare-events/branch-plan.ts";
 import type { Model } from "../../model/model.ts";
+import type { Job } from "../../runner/checkpoints/job.ts";
 import { WORK_PER_THREAD } from "../../runner/pool/thread-count.ts";
 import { type PoolOptions, WorkerPool } from "../../runner/pool/worker-pool.ts";
+import { designOf } from "../../runner/run-tables.ts";
 
 export class DesignPool extends WorkerPool<DesignTask, ReplicationBatch> {
   /** The number of events simulated so far. */
@@ -17,9 +19,19 @@ export class DesignPool extends WorkerPool<DesignTask, ReplicationBatch> {
   /** The same, in events of a small model. */
   #work = 0;
   #models = 0;
+  #trials = 0;
+  readonly #job: Job | undefined;
 
-  constructor(options: PoolOptions) {
+  constructor(options: PoolOptions, job?: Job) {
     super("designs", undefined, options);
+    this.#job = job;
+  }
+
+  /**
+   * Adds checkpoints to the runner of a new trial. A search creates its trials in the same order every time.
+   */
+  withCheckpoints(runner: ReplicationRunner, model: Model): ReplicationRunner {
+    return this.#job?.withCheckpoints(runner, designOf(model, this.#trials++, false)) ?? runner;
   }
 
   /** Returns a runner for `model`, which lacks the own faults of the services `faultless`. */

@@ -3,12 +3,12 @@
 import { join } from "node:path";
 import type { z } from "zod";
 import { manifestHead } from "../../metrics/estimates/manifest.ts";
+import { Job } from "../../runner/checkpoints/job.ts";
+import { type Request, requestHead } from "../../runner/checkpoints/request.ts";
 import { secondsSince } from "../../runner/pool/progress.ts";
 import { type RunScenario, scenarioOf } from "../../runner/stored/scenario.ts";
 import { writeAtomically } from "../../storage/atomic-file.ts";
-import { closing } from "../../storage/closing.ts";
 import { completeFolder } from "../../storage/folder/checksums.ts";
-import { Output } from "../../storage/folder/output.ts";
 import { writeScenario } from "../../storage/run-folder.ts";
 import { type CellValue, writeRows } from "../../storage/write-rows.ts";
 import type { Table } from "../../tables/table.ts";
@@ -23,6 +23,8 @@ export interface SearchRequest extends SearchControls {
   readonly version: string;
   /** The results folder. If it is absent, nothing is written. */
   readonly folder?: string;
+  /** If true, an interruption leaves the stored result as it is. */
+  readonly resumes?: boolean;
 }
 
 export interface SearchOutcome<T> {
@@ -37,20 +39,29 @@ export interface SearchOutcome<T> {
 
 export type SearchHead = z.infer<z.ZodObject<typeof SEARCH_FIELDS>>;
 
-/** Claims the folder, runs `search` on a new pool, and stores what it found. */
-export async function runSearch<Command extends string, T>(
+/**
+ * Claims the folder, runs `search` on a new pool, and stores what it found. A search is deterministic, so it
+ * is resumed by repeating it with the checkpoints of its trials.
+ */
+export async function runSearch<Command extends "advise" | "size", T>(
   {
     command,
     table,
     scenario,
-  }: { readonly command: Command; readonly table: Table; readonly scenario: RunScenario },
+    size,
+  }: {
+    readonly command: Command;
+    readonly table: Table;
+    readonly scenario: RunScenario;
+    readonly size?: Request["size"];
+  },
   request: SearchRequest,
   search: (pool: DesignPool) => Promise<SearchOutcome<T>>,
 ): Promise<SearchHead & T & { command: Command }> {
   const { seed, confidence, version, signal, folder } = request;
-  const run = async (output?: Output): Promise<SearchHead & T & { command: Command }> => {
+  const run = async (job?: Job): Promise<SearchHead & T & { command: Command }> => {
     const start = performance.now();
-    const pool = new DesignPool(request);
+    const pool = new DesignPool(request, job);
     const { body, stored } = await search(pool).finally(() => pool.close());
     const result = {
       ...manifestHead(version),
@@ -60,20 +71,35 @@ export async function runSearch<Command extends string, T>(
       confidence,
       interrupted: signal?.aborted ?? false,
       ...body,
-      tables: output && stored ? { [table.file]: stored.rows.length } : {},
+      tables: job && stored ? { [table.file]: stored.rows.length } : {},
       timing: { workers: pool.threads, wall_s: secondsSince(start), events: pool.events },
     };
-    if (output === undefined || stored === undefined) return result;
-    const { staged } = output;
+    if (job === undefined || stored === undefined) return result;
+    const staged = job.stage();
     const metadata = { scenario: scenario.name, scenario_hash: scenario.sha256, seed, version };
     await writeRows(join(staged, table.file), table, stored.rows, metadata);
     writeScenario(staged, scenario);
     for (const [name, text] of stored.files) writeAtomically(join(staged, name), [text]);
     completeFolder(staged, result);
-    output.publish();
+    job.publish();
     return result;
   };
   if (folder === undefined) return run();
-  const output = await Output.open(folder, { makes: "result", key: "0" });
-  return closing(output, () => run(output));
+  const asked = {
+    ...requestHead(version, command, [scenario]),
+    size,
+    seed,
+    method: "forced",
+    migrations: false,
+    confidence,
+  } as const;
+  const job = await Job.open(asked, { folder, signal, resumes: request.resumes });
+  try {
+    return await run(job);
+  } catch (error) {
+    job.fail(error);
+    throw error;
+  } finally {
+    job.close();
+  }
 }

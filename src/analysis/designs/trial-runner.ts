@@ -14,11 +14,18 @@ export interface SearchControls {
   readonly onProgress?: (progress: Progress, stage: string) => void;
 }
 
+const UNKNOWN_REPLICATIONS = 40;
+
 export class TrialRunner {
   readonly pool: DesignPool;
   readonly signal: AbortSignal | undefined;
   readonly #onProgress: SearchControls["onProgress"];
+  /** Describes what the search has found so far. */
+  provisional: Progress["provisional"];
   #stage = "";
+  /** The share of the search that is done, and the shares at which the present part of it begins and ends. */
+  #share = 0;
+  #span = [0, 0];
   #done = 0;
   #start = performance.now();
 
@@ -35,8 +42,21 @@ export class TrialRunner {
     this.#start = performance.now();
   }
 
+  /** Announces that the work from here on usually ends at `share` of the search. */
+  expect(share: number): void {
+    this.#span = [this.#span[1], share];
+  }
+
   report(progress: Progress): void {
-    this.#onProgress?.(progress, this.#stage);
+    const [from, to] = this.#span;
+    // Further rounds can follow those that are known, so these count for only a part of the span.
+    if (progress.phase === "run")
+      this.#share = Math.max(
+        this.#share,
+        from + ((to - from) * progress.done) / (progress.of + UNKNOWN_REPLICATIONS),
+      );
+    const overall = to > 0 ? () => this.#share : undefined;
+    this.#onProgress?.({ ...progress, overall, provisional: this.provisional }, this.#stage);
   }
 
   /** Extends each of `trials` to `replications`. Throws SearchInterrupted if the signal aborts. */

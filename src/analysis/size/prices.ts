@@ -34,9 +34,13 @@ const sheet = map({
 export type PriceSheet = ValueOf<typeof sheet>;
 
 /** Throws a ScenarioError if the sheet is invalid, or lacks one of `platforms`. */
-export function readPrices(file: string, platforms: readonly string[]): PriceSheet {
+export function readPrices(
+  file: string,
+  platforms: readonly string[],
+  text = scenarioText(file),
+): PriceSheet {
   const { file: source, data } = parseRaw(
-    scenarioText(file),
+    text,
     file,
     "a price sheet must be a YAML map with the keys host and licenses",
   );

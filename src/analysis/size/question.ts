@@ -4,8 +4,10 @@ import { PRODUCTION } from "../../catalog/production.ts";
 import type { Model } from "../../model/model.ts";
 import { hasObjective } from "../../model/services.ts";
 import { isScriptOnly } from "../../model/without-random-faults.ts";
+import type { Request } from "../../runner/checkpoints/request.ts";
 import { type RunScenario, runScenario } from "../../runner/stored/scenario.ts";
 import { compile } from "../../scenario/compile/compile.ts";
+import { scenarioText } from "../../scenario/input-files.ts";
 import {
   parseRaw,
   type Resolved,
@@ -42,6 +44,8 @@ export interface SizeQuestion {
   readonly services: readonly string[];
   readonly growth: number;
   readonly prices: PriceSheet | undefined;
+  /** The inputs as request.json stores them. */
+  readonly asked: Request["size"];
 }
 
 /** Throws a ScenarioError if the scenario cannot be sized, or if the price sheet is invalid. */
@@ -49,6 +53,7 @@ export function sizeQuestion(
   resolved: Resolved,
   model: Model,
   { platforms, host = {}, growth = 0, prices }: SizeInputs,
+  priceSheet = prices === undefined ? undefined : scenarioText(prices),
 ): SizeQuestion {
   const refusal = (key: string, message: string): Error =>
     scenarioError(resolved.source, [{ path: [key], message, atKey: true }]);
@@ -118,6 +123,7 @@ export function sizeQuestion(
       ({ name }) => name,
     ),
     growth,
-    prices: prices === undefined ? undefined : readPrices(prices, platforms ?? present),
+    prices: prices === undefined ? undefined : readPrices(prices, platforms ?? present, priceSheet),
+    asked: { platforms, host, growth, priceSheet },
   };
 }

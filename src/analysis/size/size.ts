@@ -1,14 +1,16 @@
 /** Implements `quorate size`: finds the smallest design that works on each platform. */
 import { setImmediate } from "node:timers/promises";
 import { secondsSince } from "../../runner/pool/progress.ts";
+import { provisionalTime } from "../../runner/provisional.ts";
 import { SIZED_FILES } from "../../storage/run-folder.ts";
 import { SIZES } from "../../tables/schemas/sizes.ts";
+import { pluralize } from "../../text/format/format.ts";
 import { scenarioFiles } from "../designs/scenario-files.ts";
 import { runSearch, type SearchHead, type SearchRequest } from "../designs/store.ts";
 import type { Trial } from "../designs/trial.ts";
 import { SearchInterrupted, TrialRunner } from "../designs/trial-runner.ts";
 import { describeSized, sizeRows } from "./describe.ts";
-import { sizedClusters } from "./family.ts";
+import { indexIn, sizedClusters } from "./family.ts";
 import { Measurement, type MeasurementOptions } from "./measurement.ts";
 import { capacityMinimum } from "./minimum.ts";
 import type { SizeQuestion } from "./question.ts";
@@ -20,31 +22,35 @@ type SizingBody = Omit<Sizing, keyof SearchHead | "command">;
 /** After an interruption, the result has the finished platforms. Without any, nothing is written. */
 export function sizePlatforms(question: SizeQuestion, request: SearchRequest): Promise<Sizing> {
   const { scenario, today, families, services, growth, prices } = question;
-  return runSearch({ command: "size", table: SIZES, scenario }, request, async (pool) => {
-    const body: SizingBody = {
-      currency: prices?.host.currency ?? null,
-      services: [...services],
-      growth,
-      today: null,
-      designs: [],
-      infeasible: [],
-      unfinished: [...families.keys()],
-    };
-    try {
-      await fill(body, question, new TrialRunner(pool, request), { ...request, services });
-    } catch (error) {
-      if (!(error instanceof SearchInterrupted)) throw error;
-    }
-    if (body.unfinished.length === families.size) return { body };
-    const variants = Object.fromEntries(body.designs.map(({ platform, patch }) => [platform, patch]));
-    const header = [
-      `This is ${scenario.name}, with a variant for each design. To check them, run: quorate compare ${SIZED_FILES.scenario}`,
-    ];
-    return {
-      body,
-      stored: { rows: sizeRows(body), files: scenarioFiles(today.resolved, variants, header, SIZED_FILES) },
-    };
-  });
+  return runSearch(
+    { command: "size", table: SIZES, scenario, size: question.asked },
+    request,
+    async (pool) => {
+      const body: SizingBody = {
+        currency: prices?.host.currency ?? null,
+        services: [...services],
+        growth,
+        today: null,
+        designs: [],
+        infeasible: [],
+        unfinished: [...families.keys()],
+      };
+      try {
+        await fill(body, question, new TrialRunner(pool, request), { ...request, services });
+      } catch (error) {
+        if (!(error instanceof SearchInterrupted)) throw error;
+      }
+      if (body.unfinished.length === families.size) return { body };
+      const variants = Object.fromEntries(body.designs.map(({ platform, patch }) => [platform, patch]));
+      const header = [
+        `This is ${scenario.name}, with a variant for each design. To check them, run: quorate compare ${SIZED_FILES.scenario}`,
+      ];
+      return {
+        body,
+        stored: { rows: sizeRows(body), files: scenarioFiles(today.resolved, variants, header, SIZED_FILES) },
+      };
+    },
+  );
 }
 
 async function fill(
@@ -53,6 +59,18 @@ async function fill(
   runner: TrialRunner,
   options: MeasurementOptions,
 ): Promise<void> {
+  // The capacity minimum of a platform is known long before its downtime.
+  let pending: string[] = [];
+  runner.provisional = () => [
+    ...[body.today ?? [], body.designs]
+      .flat()
+      .map(
+        ({ platform, hosts, downtime_s_per_year: { estimate } }) =>
+          `  ${platform}: ${pluralize(hosts, "host")}, downtime ${provisionalTime({ estimate, lower: estimate, upper: estimate })}`,
+      ),
+    ...pending,
+  ];
+  runner.expect(1 / (families.size + 1));
   runner.begin("Today");
   const trial = await (await Measurement.open(runner, today, options)).precise(today);
   const earlier = new Map<string, Trial>();
@@ -62,6 +80,7 @@ async function fill(
   for (const [i, [platform, family]] of [...families].entries()) {
     const stage = `${platform} (${i + 1} of ${families.size})`;
     runner.begin(stage);
+    runner.expect((i + 2) / (families.size + 1));
     const start = performance.now();
     const minimum = await capacityMinimum(family, async (done) => {
       runner.report({
@@ -77,6 +96,12 @@ async function fill(
     });
     if ("check" in minimum) body.infeasible.push({ platform, ...minimum });
     else {
+      const { model } = minimum.design;
+      const hosts = family.clusters.reduce(
+        (sum, sized) => sum + model.clusters[indexIn(model, sized)].hosts.length,
+        0,
+      );
+      pending = [`  ${platform}: at least ${pluralize(hosts, "host")}`];
       const measurement = await Measurement.open(runner, minimum.design, options);
       runner.begin(stage);
       const found = await simulateUpward(
@@ -89,6 +114,7 @@ async function fill(
       body.designs.push(describeSized(platform, found, sized, { ...basis, clusters: family.clusters }));
       earlier.set(platform, sized);
     }
+    pending = [];
     body.unfinished.shift();
   }
 }

@@ -20,7 +20,7 @@ export async function runBatchAndReport(
   skipped: readonly SkippedEntry[] = [],
 ): Promise<void> {
   const { executeBatch } = await import("../../analysis/batch/run-batch.ts");
-  const interrupt = onInterrupt();
+  const interrupt = onInterrupt(options);
   const { runs, isPublished } = await withProgress(options.quiet, (show) =>
     executeBatch(members, {
       folder,
@@ -28,7 +28,7 @@ export async function runBatchAndReport(
       signal: interrupt.signal,
       onProgress: (now, i) => show(now, progressLabel(members, i)),
     }),
-  );
+  ).finally(interrupt.finish);
   if (isPublished || shouldPrintResult(interrupt, options))
     process.stdout.write(await formatBatch(members, runs, { folder, isPublished, skipped }, options));
   if (isPublished) {

@@ -16,6 +16,7 @@ import {
 import { UsageError } from "../../usage-error.ts";
 import { version } from "../../version.ts";
 import {
+  parseDuration,
   parseDurationText,
   parsePercentage,
   parseReplications,
@@ -53,6 +54,7 @@ export interface ResumableArguments {
   readonly precision?: number;
   readonly maxReplications?: number;
   readonly workers?: number;
+  readonly timeLimit?: number;
   readonly failOn: "missed" | "undecided";
   readonly full?: boolean;
   readonly markdown?: boolean;
@@ -77,7 +79,7 @@ export interface RunArguments extends ResumableArguments {
 /** Adds all options of `run` and `compare` to `command`. `outHelp` is the help text of `--out`. */
 export function withRunOptions(command: Command, outHelp: string): Command {
   const replicationsHelp =
-    `number of replications, each one simulation of the horizon (default: until the downtime of each service with an SLO, or of all if none has one, is within ` +
+    `number of replications, each one simulation of the horizon (default: until the downtime of each service with an SLO, or of the main ones if none has one, is within ` +
     `±${100 * DEFAULT_PRECISION_GOAL.precision}% or a work limit is reached; ${DEFAULT_REPLICATION_COUNT} with --method plain)`;
   withResumableOptions(command, replicationsHelp).option(
     "--tables <names>",
@@ -155,6 +157,7 @@ export function withWorkOptions(command: Command): Command {
       "maximum number of threads (default: one per core, within the CPU quota)",
       parseWorkers,
     )
+    .option("--time-limit <duration>", "stop after this time, as Ctrl-C does (exit code 130)", parseDuration)
     .option("--json", "print the result as one JSON object")
     .option("-q, --quiet", "do not show progress");
 }

@@ -13,8 +13,10 @@ export interface SearchArguments {
   readonly seed: string;
   readonly out?: string;
   readonly workers?: number;
+  readonly timeLimit?: number;
   readonly json?: boolean;
   readonly quiet?: boolean;
+  readonly resumes?: boolean;
 }
 
 /** `result` is the noun for what the command finds, and `details` says what `--full` adds. */

@@ -3,7 +3,7 @@
  * Ctrl-C quits immediately.
  */
 import { join } from "node:path";
-import { CLEAR_LINE, canRepaint } from "../../report/terminal/appearance.ts";
+import { CLEAR_BELOW, CLEAR_LINE, canRepaint } from "../../report/terminal/appearance.ts";
 import { entryExists } from "../../storage/folder/entries.ts";
 import { REQUEST_FILE, UNFINISHED } from "../../storage/run-folder.ts";
 import { shellWord } from "../../text/shell-word.ts";
@@ -19,15 +19,20 @@ const DUPLICATE_SIGNAL_MS = 500;
 
 export interface Interrupt {
   readonly signal: AbortSignal;
+  /** Lifts the time limit, because the result is complete. */
+  readonly finish: () => void;
   /** The exit code for the signal that was received, or undefined if there was none. */
   readonly exitCode: number | undefined;
 }
 
 /**
  * Handles termination signals until the program ends. `notify` is called once, to acknowledge the first
- * signal.
+ * signal. A `timeLimit`, in seconds, acts like Ctrl-C.
  */
-export function onInterrupt(notify: () => void = printStopping): Interrupt {
+export function onInterrupt(
+  { timeLimit }: { readonly timeLimit?: number } = {},
+  notify: (notice: string) => void = printStopping,
+): Interrupt {
   const controller = new AbortController();
   let exitCode: number | undefined;
   let mayForceQuit = false;
@@ -40,11 +45,21 @@ export function onInterrupt(notify: () => void = printStopping): Interrupt {
       // blocked past the timeout, Node runs the timer before it handles the duplicate. setImmediate delays
       // setting `mayForceQuit` until the duplicate has been ignored.
       setTimeout(() => setImmediate(() => (mayForceQuit = true)), DUPLICATE_SIGNAL_MS).unref();
-      notify();
+      notify("Stopping. Completed work is kept. Press Ctrl-C again to quit immediately.");
       controller.abort();
     });
   }
+  const expire = (): void => {
+    if (exitCode !== undefined) return;
+    exitCode = EXIT_CODES.SIGINT;
+    mayForceQuit = true;
+    notify("The time limit is reached. Completed work is kept.");
+    controller.abort();
+  };
+  const timer =
+    timeLimit === undefined ? undefined : setTimeout(expire, Math.min(2 ** 31 - 1, 1000 * timeLimit)).unref();
   return {
+    finish: () => clearTimeout(timer),
     signal: controller.signal,
     get exitCode() {
       return exitCode;
@@ -70,7 +85,7 @@ export function printResumeHint({ signal }: Interrupt, folder: string): void {
 }
 
 /** Prints the notice that the command is stopping, in place of the progress line if there is one. */
-function printStopping(): void {
-  const clear = canRepaint(process.stderr) ? CLEAR_LINE : "";
-  process.stderr.write(`${clear}Stopping. Completed work is kept. Press Ctrl-C again to quit immediately.\n`);
+function printStopping(notice: string): void {
+  const clear = canRepaint(process.stderr) ? CLEAR_LINE + CLEAR_BELOW : "";
+  process.stderr.write(`${clear}${notice}\n`);
 }

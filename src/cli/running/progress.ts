@@ -1,13 +1,21 @@
 /**
- * Shows progress on stderr. A terminal gets one line that is redrawn in place and erased at the end. Other
- * streams get an occasional plain line.
+ * Shows progress on stderr. A terminal gets one line that is redrawn in place and erased at the end, with the
+ * provisional result below it. Other streams get an occasional plain line.
  */
 
-import { CLEAR_LINE, canRepaint, colorsOf, widthOf } from "../../report/terminal/appearance.ts";
+import {
+  CLEAR_BELOW,
+  CLEAR_LINE,
+  canRepaint,
+  colorsOf,
+  linesUp,
+  widthOf,
+} from "../../report/terminal/appearance.ts";
 import { flooredAvailability } from "../../report/views/floor.ts";
 import type { Progress } from "../../runner/pool/progress.ts";
 import { formatCount, formatWait } from "../../text/format/format.ts";
 import { inBrackets } from "../../text/format/rough.ts";
+import { visible } from "../../text/visible.ts";
 
 /** The minimum time between two redraws of the progress line, in milliseconds. */
 const REPAINT_MS = 100;
@@ -32,6 +40,13 @@ const BAR_MIN = 5;
 const BAR_MAX = 20;
 /** The space between the progress bar and the text. */
 const GAP = "  ";
+
+const PROVISIONAL_LINES = 8;
+
+interface TimedProgress extends Progress {
+  /** The estimated seconds until the whole command ends. */
+  readonly left?: number;
+}
 
 interface ProgressStream {
   write(text: string): unknown;
@@ -66,6 +81,10 @@ export class ProgressPrinter {
   #lastPoll = Number.NEGATIVE_INFINITY;
   #current: RunningEstimate | undefined;
   #isLineVisible = false;
+  #provisional: readonly string[] = [];
+  /** The time and the share done at the first estimate of the whole command's progress. */
+  #origin: { readonly time: number; readonly share: number } | undefined;
+  #left: number | undefined;
 
   /** Creates a printer for the stream `out`. `now` returns the current time in milliseconds. */
   constructor(out: ProgressStream, now: () => number = () => performance.now()) {
@@ -91,13 +110,13 @@ export class ProgressPrinter {
     this.#last = now;
     this.#lastDone = progress.done;
     this.#pollEstimate(progress, now);
-    if (this.#isPainting) this.#paint(progress);
-    else this.#out.write(`${plainLine(progress, this.#label, this.#current)}\n`);
+    if (this.#isPainting) this.#paint({ ...progress, left: this.#left });
+    else this.#out.write(`${plainLine({ ...progress, left: this.#left }, this.#label, this.#current)}\n`);
   }
 
   /** Erases the progress line from the terminal. */
   clear(): void {
-    if (this.#isLineVisible) this.#out.write(CLEAR_LINE);
+    if (this.#isLineVisible) this.#out.write(CLEAR_LINE + (this.#provisional.length > 0 ? CLEAR_BELOW : ""));
     this.#isLineVisible = false;
   }
 
@@ -108,10 +127,22 @@ export class ProgressPrinter {
     return passed >= LINE_AFTER_MS || isStep;
   }
 
-  #pollEstimate({ current }: Progress, now: number): void {
+  #pollEstimate({ current, overall, provisional }: Progress, now: number): void {
     if (now - this.#lastPoll < POLL_MS && this.#isPainting) return;
     this.#lastPoll = now;
-    const found = current?.();
+    const share = overall?.();
+    if (share !== undefined) {
+      this.#origin ??= { time: now, share };
+      const gained = share - this.#origin.share;
+      if (gained > 0) this.#left = (((now - this.#origin.time) / 1000) * (1 - share)) / gained;
+    }
+    const lines = (this.#isPainting && provisional?.()) || [];
+    if (lines.length > 0)
+      this.#provisional = [
+        "Provisional result, which may still change:",
+        ...lines.slice(0, PROVISIONAL_LINES),
+      ];
+    const found = this.#provisional.length > 0 ? undefined : current?.();
     if (found === undefined) return;
     this.#current = {
       service: found.service,
@@ -119,11 +150,16 @@ export class ProgressPrinter {
     };
   }
 
-  #paint(progress: Progress): void {
+  #paint(progress: TimedProgress): void {
     const columns = Math.max(0, widthOf(this.#out) - 1);
     const text = fittingText(progress, this.#label, this.#current, columns);
     const bar = this.#bar(progress, columns - text.length - GAP.length);
-    this.#out.write(`${CLEAR_LINE}${bar}${text}`);
+    // The cursor returns to the progress line, so that any later message can erase all of this.
+    const lines = this.#provisional.map(
+      (line) => `\n${visible(line).replaceAll("\n", " ").slice(0, columns)}`,
+    );
+    const below = lines.length === 0 ? "" : CLEAR_BELOW + lines.join("") + linesUp(lines.length);
+    this.#out.write(`${CLEAR_LINE}${bar}${text}${below}`);
     this.#isLineVisible = true;
   }
 
@@ -153,7 +189,7 @@ const COUNTED = {
  * Formats the full progress line: `412 of 1,000 replications, 83/s, 7 s left; api 99.987 % (99.981 … 99.991
  * %)`.
  */
-function plainLine(progress: Progress, label: string, current: RunningEstimate | undefined): string {
+function plainLine(progress: TimedProgress, label: string, current: RunningEstimate | undefined): string {
   const tail = current === undefined ? "" : `; ${current.service} ${current.availability}`;
   return `${label}${workText(progress, COUNTED[progress.phase].full)}${tail}`;
 }
@@ -164,7 +200,7 @@ function plainLine(progress: Progress, label: string, current: RunningEstimate |
  * time are kept longest.
  */
 function fittingText(
-  progress: Progress,
+  progress: TimedProgress,
   label: string,
   current: RunningEstimate | undefined,
   columns: number,
@@ -185,11 +221,15 @@ function fittingText(
 }
 
 /** Formats the count, the rate and the remaining time: `412 of 1,000 replications, 83/s, 7 s left`. */
-function workText({ phase, done, of, elapsed, counted: own }: Progress, counted: string): string {
+function workText(
+  { phase, done, of, elapsed, counted: own, overall, left: whole }: TimedProgress,
+  counted: string,
+): string {
   if (own !== undefined) return `${formatCount(done)} of ${formatCount(of)} ${own}`;
   const rate = done / Math.max(elapsed, 1e-3);
-  const isPredictable = done > 0 && phase !== "pilot" && phase !== "learn";
-  const left = isPredictable ? `, ${formatWait((of - done) / rate)} left` : "";
+  const isPredictable = overall === undefined && done > 0 && phase !== "pilot" && phase !== "learn";
+  const seconds = isPredictable ? (of - done) / rate : whole;
+  const left = seconds === undefined ? "" : `, ${formatWait(seconds)} left`;
   const speed = rate >= 1 ? `${formatCount(rate)}/s` : `${formatCount(rate * 60)}/min`;
   return `${formatCount(done)} of ${formatCount(of)}${counted}, ${speed}${left}`;
 }

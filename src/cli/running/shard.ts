@@ -12,6 +12,7 @@ import { onInterrupt } from "./interrupt.ts";
 import { type ShowProgress, withProgress } from "./progress.ts";
 
 interface ShardArguments {
+  readonly timeLimit?: number;
   readonly out?: string;
   readonly quiet?: boolean;
 }
@@ -21,12 +22,12 @@ interface ShardArguments {
  */
 export async function executeShard(
   { number, of }: Shard,
-  { out: folder, quiet }: ShardArguments,
+  { out: folder, quiet, timeLimit }: ShardArguments,
   work: (folder: string, signal: AbortSignal, show: ShowProgress) => Promise<boolean>,
 ): Promise<void> {
   if (folder === undefined)
     throw new UsageError("--part requires --out; specify the same folder for all shards");
-  const interrupt = onInterrupt();
+  const interrupt = onInterrupt({ timeLimit });
   const isComplete = await withProgress(quiet, (show) => work(folder, interrupt.signal, show));
   process.stdout.write(
     isComplete

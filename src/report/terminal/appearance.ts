@@ -52,3 +52,11 @@ export function appearanceOf(stream: Stream): Appearance {
 export function canRepaint(stream: Stream): boolean {
   return stream.isTTY === true && process.env.TERM !== "dumb";
 }
+
+/** Erases everything after the cursor. */
+export const CLEAR_BELOW = markTrusted("\u001b[0J");
+
+/** Moves the cursor to the start of an earlier line. */
+export function linesUp(count: number): string {
+  return markTrusted(`\r\u001b[${count}A`);
+}

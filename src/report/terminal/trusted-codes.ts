@@ -6,7 +6,7 @@ import { visible } from "../../text/visible.ts";
 
 const SECRET = crypto.getRandomValues(new Uint32Array(2)).join("");
 const MARK = `\u001b[9${SECRET}m`;
-const MARKED = new RegExp(`\u001b\\[9${SECRET}m(\r?\u001b\\[\\d+[mK])`);
+const MARKED = new RegExp(`\u001b\\[9${SECRET}m(\r?\u001b\\[\\d+[mKJA])`);
 
 /** Marks the escape codes in `codes` as trusted. The string must not contain any external input. */
 export function markTrusted(codes: string): string {

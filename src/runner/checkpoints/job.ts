@@ -1,5 +1,5 @@
 /**
- * Manages the results folder of `run`, `compare` or `sweep`. The folder ends up with a complete result, or
+ * Manages the results folder of a command that can be resumed. The folder ends up with a complete result, or
  * with checkpoints to resume from.
  */
 
@@ -213,6 +213,8 @@ export function staleCheckpointKeys(folder: string, request: Request, isShard: b
       `${folder} contains shards from an incompatible version. ${whyNotReusable(begun)} Use the same version of quorate for all shards, or run quorate resume to recompute them.`,
     );
   }
+  // A search is soon repeated, so its checkpoints do not block the folder.
+  if (begun?.command === "advise" || begun?.command === "size") otherKeys.delete(keyOf(begun));
   if (otherKeys.size > 0) {
     throw new ResultsError(
       `${folder} contains an unfinished run with a different scenario, seed or method; complete it with quorate resume, or delete ${unfinished}`,

@@ -33,6 +33,14 @@ const SWEEP = z.object({
   select: z.object({ indifference: z.number().positive().optional() }).optional(),
 });
 
+const SIZING = z.object({
+  platforms: z.array(z.string()).readonly().optional(),
+  host: z.object({ cpu: z.number().optional(), memory: z.string().optional(), disk: z.string().optional() }),
+  growth: z.number(),
+  /** The text of the price sheet. */
+  priceSheet: z.string().optional(),
+});
+
 const REQUESTED_SCENARIO = SCENARIO.extend({
   /** The original file name, for the locations of warnings. Releases before 0.3.0 did not store it. */
   file: z.string().optional(),
@@ -41,9 +49,10 @@ const REQUESTED_SCENARIO = SCENARIO.extend({
 });
 
 export const REQUEST = PROVENANCE.extend({
-  command: z.enum(["run", "compare", "sweep"]),
+  command: z.enum(["run", "compare", "sweep", "advise", "size"]),
   scenarios: z.array(REQUESTED_SCENARIO).min(1),
   sweep: SWEEP.optional(),
+  size: SIZING.optional(),
   seed: z.string().max(200),
   method: z.enum(["forced", "plain"]),
   migrations: z.boolean(),
@@ -73,7 +82,16 @@ export function requestHead(
  * Returns the fields of a run request that determine what is simulated. The number of replications and the
  * quorate version are left out.
  */
-function workOf({ command, scenarios, sweep, seed, method, migrations }: Request): unknown[] {
+function workOf({
+  command,
+  scenarios,
+  sweep,
+  size,
+  seed,
+  method,
+  migrations,
+  confidence,
+}: Request): unknown[] {
   const designs = scenarios.map(({ name, variant, changes, text, files }) => [
     name,
     variant,
@@ -81,7 +99,9 @@ function workOf({ command, scenarios, sweep, seed, method, migrations }: Request
     text,
     files,
   ]);
-  return [command, designs, sweep?.set, sweep?.plan, seed, method, migrations];
+  // The confidence level decides which designs a search tries.
+  const search = command === "advise" || command === "size" ? [confidence, size && SIZING.parse(size)] : [];
+  return [command, designs, sweep?.set, sweep?.plan, seed, method, migrations, ...search];
 }
 
 export function isSameWork(first: Request, second: Request): boolean {
@@ -116,7 +136,7 @@ export function requestIn(folder: string): Request {
   const request = unfinishedRequest(folder) ?? finishedRequest(folder);
   if (request !== undefined) return request;
   throw new ResultsError(
-    `${folder} contains nothing to resume (${REQUEST_FILE} is missing); specify a folder written by run, compare or sweep`,
+    `${folder} contains nothing to resume (${REQUEST_FILE} is missing); specify a folder written by run, compare, sweep, advise or size`,
   );
 }
 
@@ -155,7 +175,9 @@ export function readWithChecksum<T>(path: string, schema: z.ZodType<T>): T {
 
 const SIZE = z.object({
   interrupted: z.boolean(),
-  replications: z.object({ finished: z.int().nonnegative(), per_point: COUNT.optional() }),
+  replications: z
+    .object({ finished: z.int().nonnegative(), per_point: COUNT.optional() })
+    .default({ finished: 0 }),
 });
 
 /**

@@ -24,6 +24,10 @@ export interface Progress {
    * cost of a call is proportional to `done`.
    */
   readonly current?: () => { readonly service: string; readonly availability: Interval } | undefined;
+  /** Estimates the share of the whole command that is done, across its phases and designs. */
+  readonly overall?: () => number;
+  /** Returns the provisional result as short lines, or none if there is none yet. */
+  readonly provisional?: () => readonly string[];
 }
 
 /** Returns the seconds that have passed since `start`, a value of `performance.now()` in milliseconds. */

@@ -1,0 +1,47 @@
+/** Runs `advise` or `size`, prints the result and sets the exit code. */
+
+import type { SearchHead, SearchRequest } from "../../analysis/designs/store.ts";
+import type { Document } from "../../report/document/document.ts";
+import { jsonText } from "../../report/json/text.ts";
+import { defaultWorkers } from "../../runner/pool/default-workers.ts";
+import { version } from "../../version.ts";
+import type { SearchArguments } from "../options/search.ts";
+import { onInterrupt, printResumeHint, shouldPrintResult } from "./interrupt.ts";
+import { writePages } from "./pages.ts";
+import { withProgress } from "./progress.ts";
+import { render } from "./render.ts";
+
+/** `view` gets the results folder, or undefined if nothing was written. */
+export async function searchAndReport<T extends SearchHead>(
+  folder: string,
+  options: SearchArguments,
+  search: (request: SearchRequest) => Promise<T>,
+  view: (result: T, written: string | undefined) => Document,
+): Promise<void> {
+  const { seed, confidence, workers = defaultWorkers() } = options;
+  const interrupt = onInterrupt(options);
+  const result = await withProgress(options.quiet, (show) =>
+    search({
+      seed,
+      confidence,
+      workers,
+      folder,
+      resumes: options.resumes,
+      version: version(),
+      signal: interrupt.signal,
+      onProgress: (progress, stage) => show(progress, `${stage}: `),
+    }),
+  ).finally(interrupt.finish);
+  const written = Object.keys(result.tables).length > 0 ? folder : undefined;
+  if (shouldPrintResult(interrupt, options)) {
+    process.stdout.write(
+      options.json
+        ? jsonText({ ...result, folder: written ?? null })
+        : render(view(result, written), options),
+    );
+    if (options.report && written !== undefined)
+      await writePages([folder], options.json ?? options.markdown ?? false);
+  }
+  printResumeHint(interrupt, folder);
+  process.exitCode = interrupt.exitCode;
+}

@@ -1,0 +1,55 @@
+/** Describes runs that are still in progress. */
+
+import type { RunAccumulator } from "../metrics/accumulators/run-accumulator.ts";
+import { shareOfTime } from "../metrics/definitions/estimators.ts";
+import { hasObjective } from "../model/services.ts";
+import { scaleInterval } from "../statistics/interval.ts";
+import { DOWNTIME_FLOOR } from "../statistics/nines.ts";
+import type { Estimate } from "../text/format/estimate.ts";
+import { inBrackets, roughly, TIME } from "../text/format/rough.ts";
+import { YEAR } from "../text/units.ts";
+import { extrapolatedNeed, type Plan, precisionOf, serviceGoals } from "./precision.ts";
+import { decidingEstimates } from "./slo-intervals.ts";
+
+export function provisionalTime(seconds: Estimate): string {
+  if (seconds.estimate === 0) return "none seen";
+  return `${seconds.estimate < DOWNTIME_FLOOR ? "< 1 s" : inBrackets(roughly(seconds, TIME))} a year`;
+}
+
+/** Returns the downtime so far of the main services of one run, or of the first service of several. */
+export function provisionalDowntimes(runs: readonly RunAccumulator[], confidence: number): string[] {
+  return runs.flatMap(({ model, services, replications, uncertainty }) => {
+    if (replications < 2) return [];
+    const rankOf = (i: number): number =>
+      hasObjective(model.services[i]) ? 0 : model.services[i].role === "entry" ? 1 : 2;
+    return [...services.keys()]
+      .sort((a, b) => rankOf(a) - rankOf(b))
+      .slice(0, runs.length > 1 ? 1 : 4)
+      .map((i) => {
+        const downtime = scaleInterval(
+          shareOfTime(services[i].downtimeShares.values(), { confidence, uncertainty }),
+          YEAR,
+        );
+        return `  downtime of ${model.services[i].name}${runs.length > 1 ? ` in ${model.name}` : ""}: ${provisionalTime(downtime)}`;
+      });
+  });
+}
+
+/** With fewer replications, their variance says too little about the size of the run. */
+const FORECAST_AFTER = 10;
+
+/** Predicts the replications with which a run will end. */
+export function expectedSize(
+  accumulator: RunAccumulator,
+  plan: Plan | undefined,
+  confidence: number,
+): number {
+  const { goal, replications: planned = 1 } = plan ?? {};
+  const done = accumulator.replications;
+  if (goal === undefined || done < FORECAST_AFTER) return planned;
+  const intervals = decidingEstimates(accumulator, goal, confidence);
+  const needs = serviceGoals(goal, intervals.length).map(({ index, precision }) =>
+    intervals[index].exemption ? 0 : extrapolatedNeed(done, precisionOf(intervals[index]), precision),
+  );
+  return Math.max(planned, Math.min(goal.maximum, Math.max(...needs)));
+}

@@ -1,0 +1,87 @@
+/** Tests the time limit, provisional results, and resumed searches. */
+import { readFileSync } from "node:fs";
+import { expect, test, vi } from "vitest";
+import { ProgressPrinter } from "../../src/cli/running/progress.ts";
+import { forTerminal } from "../../src/report/terminal/trusted-codes.ts";
+import { provedTest } from "../support/cases.ts";
+import { useTemporaryFolder } from "../support/temporary-folder.ts";
+import { checkpointWritten, finished, quorate, start, writeScenario } from "./quorate.ts";
+
+const inFolder = useTemporaryFolder();
+const run = (command) => quorate(`${command} -q --no-report`.split(" "), inFolder());
+const manifestOf = (folder) => JSON.parse(readFileSync(inFolder(folder, "run.json"), "utf8"));
+
+test("a time limit interrupts a run, which then passes no gate", async () => {
+  writeScenario(inFolder("site.yaml"));
+  const { code, stderr } = await finished(
+    start(
+      "run site.yaml -n 900000000 --method plain -o out -q --no-report --time-limit 3s".split(" "),
+      inFolder(),
+    ),
+  );
+  expect([code, stderr]).toEqual([130, expect.stringContaining("The time limit is reached")]);
+  expect((await run("run site.yaml -n 2 -o short --time-limit 1y")).stderr).toBe("");
+  expect(manifestOf("short").interrupted).toBe(false);
+});
+
+provedTest.for([
+  ["advise", "advice"],
+  ["size --growth 20% --platform proxmox", "sizes"],
+])("a killed %s resumes to the same table, with less work", async ([command, table]) => {
+  writeScenario(
+    inFolder("site.yaml"),
+    `domains: {rack: {count: 3, needs: switch}, switch: {count: 3, in: rack}}
+clusters: {prod: {platform: vsphere, management: none, hosts: {esx: {count: 6, cpu: 16, memory: 64GiB, in: rack}}, instances: {vm: {count: 2, cpu: 2, memory: 8GiB}}}}
+services: {app: {needs: all of vm}}`,
+  );
+  await run(`${command} site.yaml -o whole`);
+  const child = start(`${command} site.yaml -o killed -q`.split(" "), inFolder());
+  await checkpointWritten(inFolder("killed"));
+  child.kill("SIGKILL");
+  await finished(child);
+  expect((await run("resume killed")).code).toBe(0);
+  expect(readFileSync(inFolder("killed", `${table}.arrow`))).toEqual(
+    readFileSync(inFolder("whole", `${table}.arrow`)),
+  );
+  expect(manifestOf("killed").timing.events).toBeLessThan(manifestOf("whole").timing.events);
+});
+
+test("a terminal shows the provisional result, and a time left that survives a new stage", () => {
+  vi.stubEnv("TERM", "xterm");
+  vi.stubEnv("CI", "");
+  let [now, shown] = [0, ""];
+  const printer = new ProgressPrinter(
+    { isTTY: true, columns: 80, write: (text) => (shown = forTerminal(text)) },
+    () => now,
+  );
+  for (const stage of ["Screening: ", "Confirming: "]) {
+    printer.update(
+      {
+        phase: "run",
+        done: 1,
+        of: 2,
+        elapsed: 1,
+        overall: () => now / 40_000,
+        provisional: () => ["a saving"],
+      },
+      stage,
+    );
+    now += 10_000;
+  }
+  vi.unstubAllEnvs();
+  expect(shown).toMatch(/30 s left.*\nProvisional result.*\na saving\r.\[2A$/);
+});
+
+test("a default run does not refine milliseconds, unless an SLO needs them", async () => {
+  const needOf = async (objective) => {
+    writeScenario(
+      inFolder("site.yaml"),
+      `clusters: {c: {platform: plain, hosts: {h: {count: 7, failures: {f: {mtbf: 1y, repair: {median: 2h, p95: 24h}}}}}}}
+services: {api: {needs: 4 of h, objective: ${objective}}}`,
+    );
+    await run("run site.yaml -o out");
+    return manifestOf("out").replications.finished;
+  };
+  expect(await needOf("99.9%")).toBe(30);
+  expect(await needOf("99.9999999%")).toBeGreaterThan(30);
+});
