@@ -6,7 +6,13 @@ import { jsonText } from "../report/json/text.ts";
 import { variantFolder } from "../storage/folder/variant-folder.ts";
 import { UsageError } from "../usage-error.ts";
 import { checkSameCosts } from "./input/same-costs.ts";
-import { checkNames, type ReadScenario, readScenarios, type VariantSelection } from "./input/scenarios.ts";
+import {
+  checkNames,
+  type ReadScenario,
+  readScenarios,
+  type VariantSelection,
+  withMetricsOnly,
+} from "./input/scenarios.ts";
 import {
   checkRunOptions,
   missesObjective,
@@ -95,7 +101,7 @@ async function readVariants(files: readonly string[], options: RunArguments): Pr
   checkNames(variants);
   checkSameCosts(variants);
   checkSharedServices(variants);
-  return variants;
+  return variants.map((each) => withMetricsOnly(each, options.metricsOnly));
 }
 
 /** Throws a UsageError unless two variants share a service name, because services are matched by name. */

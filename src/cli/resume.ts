@@ -10,7 +10,7 @@ import { UsageError } from "../usage-error.ts";
 import { adviseAndReport } from "./advise.ts";
 import { runBatchAndReport } from "./batch/run.ts";
 import { compareAndReport } from "./compare.ts";
-import { checkNames, compileForRun, type ReadScenario } from "./input/scenarios.ts";
+import { checkNames, compileForRun, type ReadScenario, withMetricsOnly } from "./input/scenarios.ts";
 import {
   checkRunOptions,
   type ResumableArguments,
@@ -85,7 +85,9 @@ async function resume(folder: string, given: ResumableArguments): Promise<void> 
   if (request.command !== (parsedScenarios.length === 1 ? "run" : "compare"))
     throw damaged(join(folder, REQUEST_FILE), "the number of scenarios does not match the command");
   const scenarios = await Promise.all(
-    parsedScenarios.map((resolved, i) => compileForRun(file, resolved, request.scenarios[i].file)),
+    parsedScenarios.map(async (resolved, i) =>
+      withMetricsOnly(await compileForRun(file, resolved, request.scenarios[i].file), request.metrics_only),
+    ),
   );
   checkNames(scenarios);
   return request.command === "run"
@@ -103,7 +105,7 @@ async function resumeBatch(folder: string, batch: ResumableBatch, given: Resumab
     const [{ text, changes, name, files, variant, file: originalFile }] = request.scenarios;
     const file = join(folder, member, SCENARIO_FILE);
     const resolved = parseScenario(text, file, { ...changes, name }, files, variant);
-    const read = await compileForRun(file, resolved, originalFile);
+    const read = withMetricsOnly(await compileForRun(file, resolved, originalFile), request.metrics_only);
     const options = runOptionsOf({ ...argumentsOf(request, given), resumes }, [read.model]);
     members.push({ ...read, folder: member, options });
   }

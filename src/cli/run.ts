@@ -5,7 +5,7 @@ import type { PrintableRun } from "../report/views/run/output.ts";
 import { shellWord } from "../text/shell-word.ts";
 import { startBatch } from "./batch/start.ts";
 import { scenarioFilesIn } from "./input/scenario-files.ts";
-import { type ReadScenario, readScenarios } from "./input/scenarios.ts";
+import { type ReadScenario, readScenarios, withMetricsOnly } from "./input/scenarios.ts";
 import {
   checkRunOptions,
   missesObjective,
@@ -50,7 +50,9 @@ interface ScenarioWithFolder extends ReadScenario {
 async function run(paths: string[], options: RunArguments): Promise<void> {
   const { out, part, seed, variant } = options;
   const found = await scenarioFilesIn(paths);
-  const scenarios = await readScenarios(found.files, overridesOf(options), { variant });
+  const scenarios = (await readScenarios(found.files, overridesOf(options), { variant })).map((read) =>
+    withMetricsOnly(read, options.metricsOnly),
+  );
   checkRunOptions(
     options,
     scenarios.map(({ model }) => [model]),

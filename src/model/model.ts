@@ -59,6 +59,8 @@ export interface Model {
   readonly unknowns?: UncertainParameters;
   /** Run settings from the scenario file. Present only if the file uses the 0.1.0 scenario format. */
   readonly legacy?: LegacyRunSettings;
+  /** If true, a run neither attributes outages nor stores them. */
+  readonly isMetricsOnly?: true;
 }
 
 /**

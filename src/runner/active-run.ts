@@ -31,7 +31,7 @@ import type { PooledRunner } from "./pool/replication-pool.ts";
 import { type DecidingEstimate, type Plan, precisionWarnings } from "./precision.ts";
 import { expectedSize, provisionalDowntimes } from "./provisional.ts";
 import { type PathRecorder, recordHere } from "./replay/worst-case.ts";
-import { RunTables, type TableLayout } from "./run-tables.ts";
+import { isStored, RunTables, type TableLayout } from "./run-tables.ts";
 import { decidingEstimates } from "./slo-intervals.ts";
 import type { RunScenario } from "./stored/scenario.ts";
 
@@ -268,6 +268,7 @@ async function writeEstimates(
     [IMPORTANCE, services.flatMap(({ importance }) => importance)],
     [CUT_SETS, services.flatMap(({ cutSets }) => cutSets)],
   ] as const) {
+    if (!isStored(table, model)) continue;
     await writeRows<Table>(join(folder, table.file), stored(table), rows, metadata);
     written[table.file] = rows.length;
   }

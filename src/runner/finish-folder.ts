@@ -36,11 +36,11 @@ export async function finishFolder(
   }
   const service = featuredService(result);
   // The timeline of the worst outage requires another simulation, so it is skipped after Ctrl-C.
-  if (service !== undefined && !interrupted) {
+  if (service !== undefined && !interrupted && !model.isMetricsOnly) {
     const staged = { folder, model, seed, plan, finished: replications.finished, isStaged: true };
     const replication = await worstSamplePath(staged, service, record);
     if (replication !== undefined) writeWorstTimeline(folder, timelineOf(replication, model));
   }
   completeFolder(folder, result.run);
-  rememberModel(scenario, model);
+  if (!model.isMetricsOnly) rememberModel(scenario, model);
 }

@@ -68,6 +68,7 @@ export function runManifest(
     ...(isForced && { failures: "forced" }),
     ...(plainBecause !== undefined && { plain_because: plainBecause }),
     ...(isUnprobed && { unprobed: true }),
+    ...(model.isMetricsOnly && { metrics_only: true }),
     interrupted,
     objectives: services.flatMap(objectivesOf),
     ...(cost !== undefined && { cost: costOf(cost) }),

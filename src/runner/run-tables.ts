@@ -9,6 +9,8 @@ import { makeFolders } from "../storage/folder/entries.ts";
 import { rewriteTable } from "../storage/rewrite-table.ts";
 import { TableWriter } from "../storage/table-writer.ts";
 import { withDowntimePerYear } from "../storage/yearly-downtime-column.ts";
+import { INPUTS } from "../tables/schemas/inputs.ts";
+import { METRICS } from "../tables/schemas/metrics.ts";
 import type { ColumnBatch, Table } from "../tables/table.ts";
 import {
   ACTIVITY,
@@ -45,6 +47,11 @@ export function designOf(model: Model, number: number, migrations: boolean): Omi
   return { number, model, tables, thinned };
 }
 
+/** Returns whether a run of `model` keeps `table` in its results folder. */
+export function isStored(table: Table, { isMetricsOnly }: Model): boolean {
+  return !isMetricsOnly || ([METRICS, INPUTS, REPLICATIONS, ACTIVITY] as Table[]).includes(table);
+}
+
 /** The metadata and column types with which the tables of one run are written. */
 export interface TableLayout {
   readonly metadata: Readonly<Record<string, string>>;
@@ -66,6 +73,7 @@ export class RunTables {
     makeFolders(folder);
     try {
       for (const table of designOf(model, 0, migrations).tables) {
+        if (!isStored(table, model)) continue;
         const writer = new TableWriter(
           join(folder, table.file),
           layout.stored(table),
@@ -91,6 +99,7 @@ export class RunTables {
   async close(replications: number): Promise<Record<string, number>> {
     const rows: Record<string, number> = {};
     for (const { table, writer } of this.#writers) rows[table.file] = writer.close().rows;
+    if (!isStored(OUTAGES, this.#model)) return rows;
     const { horizon, warmUp } = this.#model;
     await rewriteTable(join(this.#folder, OUTAGES.file), (outages) =>
       withDowntimePerYear(outages, replications * (horizon - warmUp)),

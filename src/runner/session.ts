@@ -61,7 +61,7 @@ export class RunSession {
    */
   async reuseSavedWork(): Promise<void> {
     const { folder } = this.#options;
-    if (folder === undefined || !this.job?.reusesResult) return;
+    if (folder === undefined || !this.job?.reusesResult || this.#designs[0].model.isMetricsOnly) return;
     for (const [designIndex, runFolder] of earlierRuns(folder, this.#variants))
       await checkpointStoredRun(this.job.checkpoints, readStoredRun(runFolder), designIndex, this.#options);
   }
@@ -162,5 +162,13 @@ export function requestOf(
   }: Omit<RunnerOptions, "onProgress">,
 ): Request {
   const scenarios = designs.map(({ scenario }) => scenario);
-  return { ...requestHead(version, command, scenarios), seed, method, migrations, confidence, replications };
+  return {
+    ...requestHead(version, command, scenarios),
+    seed,
+    method,
+    migrations,
+    confidence,
+    replications,
+    ...(designs[0].model.isMetricsOnly && { metrics_only: true }),
+  };
 }

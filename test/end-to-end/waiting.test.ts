@@ -85,3 +85,34 @@ services: {api: {needs: 4 of h, objective: ${objective}}}`,
   expect(await needOf("99.9%")).toBe(30);
   expect(await needOf("99.9999999%")).toBeGreaterThan(30);
 });
+
+test.for([
+  ["forced", "99.9%"],
+  ["plain", "99.9%"],
+  ["forced", "{availability: 99.9%, window: 30d}"],
+])(
+  "--metrics-only has the same replications (%s, %s), which other commands accept",
+  async ([method, objective]) => {
+    writeScenario(
+      inFolder("site.yaml"),
+      `clusters: {c: {platform: vsphere, hosts: {h: 3}, instances: {vm: 2}}}
+changes: {patches: {to: c, every: 90d}}
+services: {app: {needs: all of vm, failures: software-default, objective: ${objective}}}`,
+    );
+    await run(`run site.yaml --method ${method} -n 6 -o whole`);
+    expect(
+      (await run(`run site.yaml --method ${method} -n 4 -o lean --metrics-only --full`)).stdout,
+    ).toContain("omits root causes");
+    await run("resume lean -n 6");
+    expect(Object.keys(manifestOf("lean").tables)).toEqual([
+      "metrics.arrow",
+      "replications.arrow",
+      "activity.arrow",
+    ]);
+    expect(readFileSync(inFolder("lean/replications.arrow"))).toEqual(
+      readFileSync(inFolder("whole/replications.arrow")),
+    );
+    for (const command of ["report lean", "export lean -f csv", "replay lean --worst app"])
+      expect(await quorate(command.split(" "), inFolder())).toMatchObject({ code: 0 });
+  },
+);

@@ -104,3 +104,8 @@ function nameInRun(file: string): { readonly name?: string } {
     return {};
   }
 }
+
+/** Returns `read` for a run that keeps only metrics, if that is asked for. */
+export function withMetricsOnly(read: ReadScenario, isAsked: boolean | undefined): ReadScenario {
+  return isAsked ? { ...read, model: { ...read.model, isMetricsOnly: true } } : read;
+}

@@ -70,6 +70,7 @@ export interface RunArguments extends ResumableArguments {
   readonly seed: string;
   readonly out?: string;
   readonly part?: Shard;
+  readonly metricsOnly?: boolean;
   readonly tables?: readonly string[];
   readonly variant?: string;
   /** True if `quorate resume` is continuing the run. There is no command-line option for this field. */
@@ -81,11 +82,18 @@ export function withRunOptions(command: Command, outHelp: string): Command {
   const replicationsHelp =
     `number of replications, each one simulation of the horizon (default: until the downtime of each service with an SLO, or of the main ones if none has one, is within ` +
     `±${100 * DEFAULT_PRECISION_GOAL.precision}% or a work limit is reached; ${DEFAULT_REPLICATION_COUNT} with --method plain)`;
-  withResumableOptions(command, replicationsHelp).option(
-    "--tables <names>",
-    "write optional tables: migrations (also keeps routine incidents that had no impact)",
-    parseTables,
-  );
+  withResumableOptions(command, replicationsHelp)
+    .option(
+      "--tables <names>",
+      "write optional tables: migrations (also keeps routine incidents that had no impact)",
+      parseTables,
+    )
+    .addOption(
+      new Option(
+        "--metrics-only",
+        "skip root causes, plausible ranges and the tables of outages, for large studies",
+      ).conflicts("tables"),
+    );
   return withSimulationOptions(command, outHelp);
 }
 

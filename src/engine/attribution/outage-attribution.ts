@@ -33,6 +33,8 @@ export class OutageAttribution {
   readonly chains = new ColumnLog(CHAINS);
   readonly parts = new ColumnLog(PARTS);
   readonly planned: PlannedTimes;
+  /** False in a run for metrics only, unless an SLO must know which downtime is planned. */
+  readonly isOn: boolean;
   private readonly model: Model;
   private readonly engine: Engine;
   private readonly numbering: Parts;
@@ -107,6 +109,7 @@ export class OutageAttribution {
     });
     this.tree = new FaultTree(model, parts, state, reasons, this.terms);
     this.planned = new PlannedTimes(context, this.tree, reasons, incidents);
+    this.isOn = !model.isMetricsOnly || this.planned.isMeasured.includes(1);
     this.counterfactual = new Counterfactual(model, parts, state, reasons, this.terms, partOf);
     this.phaseResolver = new PhaseResolver(model, parts, state, reasons, this.terms);
     const partCount = partNames(model).length;
@@ -146,6 +149,7 @@ export class OutageAttribution {
   }
 
   serviceDown(service: number): void {
+    if (!this.isOn) return;
     if (this.isDown[service] === 0) this.down.add(0, service);
     this.isDown[service] = 1;
     this.attributedUntil[0] = this.engine.queue.now;
@@ -202,7 +206,7 @@ export class OutageAttribution {
    */
   end(): void {
     const services = this.model.services.length;
-    if (services === 0) return;
+    if (services === 0 || !this.isOn) return;
     for (const part of this.times.parts) {
       const failed = this.partTimes.failedTime(part);
       if (failed > 0) this.writePart(part, NONE, failed, 0, 0, 0);

@@ -48,6 +48,8 @@ export class Observers {
    * with an injected failure) ends. Branches nest, so this is a stack with one entry per active branch.
    */
   private readonly marks: number[][] = [];
+  /** The logs whose rows are needed only during their replication. */
+  private readonly discarded: readonly ColumnLog<Table>[];
   private replication = 0;
   /**
    * For each table of results being recorded, the index of the first row that belongs to the current
@@ -73,11 +75,14 @@ export class Observers {
     const losses = simulatesDataLoss(context.model.services)
       ? [new DataLosses(context, this.incidents, this.availability.recovery)]
       : [];
+    this.discarded = context.model.isMetricsOnly
+      ? ([this.incidents.rows, this.attribution.chains, this.attribution.parts] as ColumnLog<Table>[])
+      : [];
     const recorder = new ReasonRecorder(context, reasons);
     this.listeners = [
-      this.attributeBefore(recorder),
-      recorder,
-      this.incidents,
+      ...(this.attribution.isOn
+        ? [this.attributeBefore(recorder), recorder, this.incidents]
+        : [{ incidentOpened: (cause: number, part: number) => this.incidents.incidentOpened(cause, part) }]),
       this.availability,
       this.degradedTime,
       this.activity,
@@ -168,6 +173,7 @@ export class Observers {
     this.attribution.end();
     this.violations.end();
     this.activity.end(events, this.incidents.count);
+    for (const log of this.discarded) log.truncate(0);
     this.incidents.end();
     this.logs.forEach(({ columns, length }, index) => {
       columns.variant.fill(0, this.firstRows[index], length);

@@ -93,6 +93,7 @@ export interface ModelSummary {
   readonly warmUp: number;
   readonly horizon: number;
   readonly cost?: Cost;
+  readonly isMetricsOnly?: true;
   readonly assumptions?: Model["assumptions"];
   /**
    * The name of each placement rule, whether it is mandatory, and the length of time over which violations
@@ -134,7 +135,7 @@ export function summarizeModel(model: Model, findings: LastingFindings = {}): Mo
     warmUp: model.warmUp,
     horizon: model.horizon,
     cost: model.cost,
-    assumptions: model.assumptions,
+    ...(model.isMetricsOnly ? { isMetricsOnly: true } : { assumptions: model.assumptions }),
     ...(model.rules.length > 0 && {
       rules: { list: model.rules, observed: model.horizon - model.warmUp },
     }),
@@ -216,9 +217,10 @@ export class RunAccumulator {
     this.#addActivity(activity);
     this.#serviceAccumulators.add(batches);
     this.#addAttributed(totals, outages);
+    if (this.rules.length > 0) this.#addRules(activity, rowsOf(batches, VIOLATIONS));
+    if (this.model.isMetricsOnly) return;
     this.#addCutSets(outages, rowsOf(batches, CHAINS), rowsOf(batches, INCIDENTS));
     this.#addImportance(totals, rowsOf(batches, PARTS));
-    if (this.rules.length > 0) this.#addRules(activity, rowsOf(batches, VIOLATIONS));
   }
 
   #addDegraded({ columns }: Rows<typeof ACTIVITY>, degraded: Rows<typeof DEGRADED>): void {

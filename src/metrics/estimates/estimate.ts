@@ -41,7 +41,7 @@ export function estimate(accumulator: RunAccumulator, confidence: number): Estim
   return {
     services,
     sets: estimateSets(accumulator, services, confidence),
-    risks: risksOf(accumulator, confidence),
+    risks: model.isMetricsOnly ? [] : risksOf(accumulator, confidence),
     platform: estimateAll(PLATFORM_METRICS, { accumulator, confidence, uncertainty }),
     rules: rules.map(({ name, must }, rule) => {
       const source = { accumulator: accumulator.rules[rule], observed, confidence, uncertainty };
@@ -113,10 +113,12 @@ function serviceResult(
       causes: model.causes,
       uncertainty,
     }),
-    shares: familiesBy(DOWNTIME_SHARES, (family) => DOWNTIME_SHARES[family].estimate(source)),
+    shares: familiesBy(DOWNTIME_SHARES, (family) =>
+      model.isMetricsOnly ? [] : DOWNTIME_SHARES[family].estimate(source),
+    ),
     costOfDowntime: costOfDowntime(accumulator, confidence, service),
-    importance: importanceFor(service, accumulator, confidence),
-    cutSets: cutSetsFor(service, accumulator),
+    importance: model.isMetricsOnly ? [] : importanceFor(service, accumulator, confidence),
+    cutSets: model.isMetricsOnly ? [] : cutSetsFor(service, accumulator),
   };
 }
 

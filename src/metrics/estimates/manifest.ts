@@ -101,6 +101,8 @@ export const RUN = z.object({
   plain_because: z.string().optional(),
   /** Present if the model was too large to be probed for the lasting effects of rare failures. */
   unprobed: z.literal(true).optional(),
+  /** Present if the run has no root causes, plausible ranges or tables of outages. */
+  metrics_only: z.literal(true).optional(),
   interrupted: z.boolean(),
   objectives: z.array(
     z.object({

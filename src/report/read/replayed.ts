@@ -40,7 +40,7 @@ function compiledRun({ folder, result }: RunData): CompiledRun | undefined {
 }
 
 async function simulatedTimeline(run: CompiledRun, { result }: RunData): Promise<WorstTimeline | undefined> {
-  const service = featuredService(result);
+  const service = result.run.metrics_only ? undefined : featuredService(result);
   const history = service === undefined ? undefined : await worstSamplePath(run, service);
   return history && timelineOf(history, run.model);
 }

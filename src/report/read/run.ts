@@ -28,7 +28,7 @@ export async function readRun(folder: string, run: RunManifest): Promise<RunData
 /** Reads the outage durations and yearly downtimes of the services that are shown in detail. */
 async function readShown({ folder, result }: StoredResult): Promise<ShownService[]> {
   const services = leadingServices(result, SHOWN_MAX);
-  if (services.length === 0) return [];
+  if (services.length === 0 || result.run.metrics_only) return [];
   const numbers = services.map((service) => result.services.indexOf(service));
   const { horizon_s: horizon, warm_up_s: warmUp, seed, unknowns = [] } = result.run;
   const model = {

@@ -128,6 +128,12 @@ export function degradedCell({ metrics }: ServiceEstimates): Cell | undefined {
   return degraded && degraded.estimate >= DEGRADED_SHOWN_MIN ? roughly(degraded, TIME) : undefined;
 }
 
+export function metricsOnlyLine({ run }: Result): Line | undefined {
+  return (
+    run.metrics_only && quiet("--metrics-only omits root causes, plausible ranges and the tables of outages.")
+  );
+}
+
 export const SCRIPT_NOTE =
   "Only scripted faults were injected, so this shows their impact, not their frequency.";
 

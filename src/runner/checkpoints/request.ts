@@ -56,6 +56,7 @@ export const REQUEST = PROVENANCE.extend({
   seed: z.string().max(200),
   method: z.enum(["forced", "plain"]),
   migrations: z.boolean(),
+  metrics_only: z.literal(true).optional(),
   confidence: SHARE,
   replications: z.union([COUNT, z.object({ precision: z.number().positive(), maximum: COUNT })]).optional(),
 });
@@ -91,6 +92,7 @@ function workOf({
   method,
   migrations,
   confidence,
+  metrics_only,
 }: Request): unknown[] {
   const designs = scenarios.map(({ name, variant, changes, text, files }) => [
     name,
@@ -101,7 +103,17 @@ function workOf({
   ]);
   // The confidence level decides which designs a search tries.
   const search = command === "advise" || command === "size" ? [confidence, size && SIZING.parse(size)] : [];
-  return [command, designs, sweep?.set, sweep?.plan, seed, method, migrations, ...search];
+  return [
+    command,
+    designs,
+    sweep?.set,
+    sweep?.plan,
+    seed,
+    method,
+    migrations,
+    ...search,
+    ...(metrics_only ? ["metrics"] : []),
+  ];
 }
 
 export function isSameWork(first: Request, second: Request): boolean {

@@ -3,11 +3,16 @@
  * once in 1,000 years on average. The longest simulated outage is unsuitable, because injected failures can
  * produce outages that occur only once in a million years.
  */
+
+import { ParameterSampleSimulator } from "../../../workers/parameter-samples.ts";
+import { BranchingSimulation } from "../../engine/rare-events/branching-simulation.ts";
 import { NONE } from "../../kernel/none.ts";
 import { rowsOf } from "../../metrics/accumulators/columns.ts";
 import { type RowsOfRun, storedRows } from "../../metrics/accumulators/stored-rows.ts";
+import type { ColumnBatch } from "../../tables/table.ts";
 import { OUTAGES } from "../../tables/tables.ts";
 import { YEAR } from "../../text/units.ts";
+import type { StoredRun } from "../stored/stored-run.ts";
 
 /**
  * The return period, in seconds, of the outage that is selected as the worst case: an outage at least that
@@ -50,7 +55,7 @@ export interface WorstOutage {
  * Returns undefined if the service was never down. Rejects with a ResultsError if the outage table cannot be
  * read.
  */
-export async function worstOutage(run: RowsOfRun, service: string): Promise<WorstOutage | undefined> {
+export async function worstOutage(run: RunWithOutages, service: string): Promise<WorstOutage | undefined> {
   const { outages, replications } = await outagesOf(run, service);
   const observed = replications * (run.model.horizon - run.model.warmUp);
   const totalWeight = outages.reduce((sum, { weight }) => sum + weight, 0);
@@ -63,11 +68,29 @@ export async function worstOutage(run: RowsOfRun, service: string): Promise<Wors
   return undefined;
 }
 
-async function outagesOf(run: RowsOfRun, service: string) {
+type RunWithOutages = RowsOfRun & Pick<StoredRun, "model" | "seed" | "plan" | "lacksOutages">;
+
+/** A run that stored no outages repeats its first replications, up to this many events. */
+const REPEATED_EVENTS = 1_000_000;
+
+function* repeatedRows({
+  model,
+  seed,
+  plan,
+  finished,
+}: RunWithOutages): Generator<{ to: number; batches: ColumnBatch[] }> {
+  const simulator = model.unknowns ? new ParameterSampleSimulator(model, {}) : new BranchingSimulation(model);
+  for (let to = 1, events = 0; to <= finished && events < REPEATED_EVENTS; to++) {
+    events += simulator.run(seed, to - 1, plan);
+    yield { to, batches: simulator.take() };
+  }
+}
+
+async function outagesOf(run: RunWithOutages, service: string) {
   const code = run.model.services.findIndex(({ name }) => name === service);
   const outages: (Omit<WorstOutage, "apart"> & { readonly weight: number })[] = [];
   let replications = 0;
-  for await (const { to, batches } of storedRows(run, [OUTAGES])) {
+  for await (const { to, batches } of run.lacksOutages ? repeatedRows(run) : storedRows(run, [OUTAGES])) {
     const { rows, columns } = rowsOf(batches, OUTAGES);
     for (let row = 0; row < rows; row++) {
       if (columns.service[row] !== code) continue;

@@ -40,8 +40,8 @@ export async function readResult(folder: string, run: RunManifest): Promise<Stor
   const rows = await read(METRICS);
   const inputs = run.format < 3 ? inferredInputs(run, rows) : readResolvedInputs(folder);
   const metrics = new MetricLookup(rows);
-  const importance = byService(await read(IMPORTANCE));
-  const cutSets = byService(await read(CUT_SETS));
+  const importance = byService(run.metrics_only ? [] : await read(IMPORTANCE));
+  const cutSets = byService(run.metrics_only ? [] : await read(CUT_SETS));
   const services = inputs.services.map((service): ServiceResult => {
     const { name, objective } = service;
     const values = valuesBy(SERVICE_METRICS, (metric) => metrics.find(name, metric));

@@ -12,5 +12,6 @@ import { readScenario } from "../load/load.ts";
 export function sampledModel(model: Model, seed: string, replication: number): Model {
   if (model.unknowns === undefined) return model;
   const levelOf = (input: string) => quantileLevelsOf(seed, input)[parameterSampleOf(replication)];
-  return compileFixed(readScenario(model.unknowns.written, { levelOf }));
+  const sample = compileFixed(readScenario(model.unknowns.written, { levelOf }));
+  return model.isMetricsOnly ? { ...sample, isMetricsOnly: true } : sample;
 }

@@ -9,6 +9,7 @@ import { type Blocks, type Line, quiet, text, warn } from "../../document/docume
 import {
   intervalNote,
   leadingServices,
+  metricsOnlyLine,
   omittedCausesLine,
   omittedServices,
   SCRIPT_NOTE,
@@ -53,6 +54,7 @@ export function comparisonSummary(compared: Compared, options: SummaryOptions): 
       ...missedSloLines(runs, names),
       ...warnings,
       omittedServices(serviceNames(runs).length - names.length, elsewhere),
+      metricsOnlyLine(runs[0]),
       infrastructureNote(differences, names),
       areScripts(runs) ? SCRIPT_NOTE : intervalNote(runs, shown),
       differences.length > 0 &&

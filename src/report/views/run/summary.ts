@@ -27,6 +27,7 @@ import {
   downtimeCell,
   intervalNote,
   leadingServices,
+  metricsOnlyLine,
   nameCell,
   omittedCausesLine,
   omittedServices,
@@ -79,7 +80,7 @@ export function runSummary(
 ): Blocks {
   const services = leadingServices(result, limits.services);
   const omitted = omittedServices(result.services.length - services.length, "listed by --full");
-  const notes = [...warnings, limits.services < Infinity && omitted];
+  const notes = [...warnings, limits.services < Infinity && omitted, metricsOnlyLine(result)];
   if (result.run.happened !== undefined) {
     const verdicts = [...scriptVerdicts(services), ...degradedCauseLines(services)];
     return [scriptTables(result, services, limits), text(...verdicts, ...notes, SCRIPT_NOTE, ...closing)];
@@ -145,6 +146,7 @@ export function answerSection(result: Result, prefix: string): Section | undefin
       ...degradedCauseLines(services),
       ...measureFirstLines(result, services),
       omitted,
+      metricsOnlyLine(result),
       intervalNote([result], services),
     ),
   );
