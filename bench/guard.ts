@@ -9,6 +9,7 @@
  */
 import { BranchingSimulation } from "../src/engine/rare-events/branching-simulation.ts";
 import { assumptionOverhead } from "./assumptions.ts";
+import { siteLossAttribution } from "./attribution.ts";
 import { fitting, sorting } from "./fitting.ts";
 import { learn } from "./learn.ts";
 import { MACHINE_REPAIR, specializedLoop } from "./machine-repair.ts";
@@ -95,10 +96,9 @@ check("an event with pods, 200 nodes vs. 20", timeRatio(5, perEvent(pods(200)), 
 
 check("setup time per host, 4000 vs. 500 hosts", timeRatio(1, settingUp(4000), settingUp(500)), 1.5);
 
-for (const [name, text, held] of [
-  ["20 hosts", REFERENCE, 0.2],
-  // After a storage stall, hundreds of guests hang at different times, and each starts another attribution.
-  ["200 hosts", scenario("two-hundred-servers-openstack"), 0.3],
+for (const [name, text] of [
+  ["20 hosts", REFERENCE],
+  ["200 hosts", scenario("two-hundred-servers-openstack")],
 ] as const) {
   const model = modelOf(text);
   const simulation = new BranchingSimulation(model);
@@ -106,7 +106,7 @@ for (const [name, text, held] of [
     () => learn(simulation, model),
     [/outage-attribution\.js/, /kernel.(arrays|journal|times)\.js/],
   );
-  check(`time share of attribution, ${name}`, attribution, 0.2, held);
+  check(`time share of attribution, ${name}`, attribution, 0.2);
   check(`time share of state copying, ${name}`, copying, 0.1);
 }
 
@@ -114,6 +114,12 @@ const crowds = perEvent(scenario("google-cluster-year"), 20);
 crowds(0);
 const [attribution] = await profileFractions(() => crowds(1), [/outage-attribution\.js/]);
 check("time share of attribution, 2000 hosts at once", attribution, 0.2);
+
+check(
+  "attribution of a site's loss, 2000 vs. 200 hosts",
+  (await siteLossAttribution(2000)) / (await siteLossAttribution(200)),
+  15,
+);
 
 check("extra time for assumed values", assumptionOverhead(modelOf(scenario("opencenter-vsphere"))), 0.1);
 

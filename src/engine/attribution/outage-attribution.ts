@@ -14,13 +14,15 @@ import { ColumnLog } from "../../tables/column-log.ts";
 import { CHAINS, PARTS } from "../../tables/tables.ts";
 import type { Context } from "../mechanisms/context.ts";
 import type { Incidents } from "../observers/incidents.ts";
+import { type Sectors, sectorsOf } from "../rare-events/sectors.ts";
 import { AttributedTimes, CONTRIBUTING, CRITICAL, DIRECT } from "./attributed-times.ts";
 import { CausalChains } from "./causal-chains.ts";
 import { Counterfactual } from "./counterfactual.ts";
 import { FaultTree, type IncidentVisitor } from "./fault-tree.ts";
+import { groupReaders } from "./group-readers.ts";
 import type { PartTimes } from "./part-times.ts";
 import { PhaseResolver } from "./phase-resolver.ts";
-import { PHASES } from "./phases.ts";
+import { NO_PHASE, PHASES } from "./phases.ts";
 import { PlannedTimes } from "./planned-times.ts";
 import type { Reasons } from "./reasons.ts";
 import { SoleCauses } from "./sole-causes.ts";
@@ -48,7 +50,8 @@ export class OutageAttribution {
 
   /** Holds 1 for each service that is down. */
   private readonly isDown: Uint8Array;
-  /** The services that are down, stored as the only list (index 0) of a `ShortLists`. */
+  private readonly sectors: Sectors;
+  /** The services that are down, in one list for each sector and a last one for those in several. */
   private readonly down: ShortLists;
   /**
    * Holds 1 for each service that has gone down but whose outage has not yet been traced back to the failures
@@ -59,8 +62,12 @@ export class OutageAttribution {
   private readonly trigger: Int32Array;
   /** The seconds that each service's current outage has spent in each recovery phase. */
   private readonly phases: Float64Array;
-  /** The simulation time, in seconds, up to which service downtime has been attributed to its root causes. */
+  /** For each service, the time in seconds up to which its downtime has been attributed. */
   private readonly attributedUntil: Float64Array;
+  /** The time at which each whole list of `down` was last attributed. */
+  private readonly settledAt: Float64Array;
+  /** For each instance that only some services can depend on, those services, by component number. */
+  private readonly readers: readonly (readonly number[] | undefined)[];
   private readonly times: AttributedTimes;
 
   /** Scratch space for the components that currently keep one service down. `marked` prevents duplicates. */
@@ -106,6 +113,8 @@ export class OutageAttribution {
       equivalenceKeyOf: (part) => soleCauses.equivalenceKeyOf(part),
       originOf: partOf,
       phaseOf: (part) => this.phaseResolver.phaseOfPart(part),
+      clusterPhaseOf: (cluster) =>
+        reasons.isAnyHostServing(cluster) ? NO_PHASE : this.phaseResolver.nearestHostPhase(cluster),
     });
     this.tree = new FaultTree(model, parts, state, reasons, this.terms);
     this.planned = new PlannedTimes(context, this.tree, reasons, incidents);
@@ -117,11 +126,18 @@ export class OutageAttribution {
     const services = model.services.length;
     this.causalChains = new CausalChains(arrays, services);
     this.isDown = arrays.uint8(services);
-    this.down = new ShortLists(arrays, 1, services);
+    this.sectors = sectorsOf(model);
+    this.down = new ShortLists(arrays, this.sectors.count + 1, services);
     this.isNew = arrays.uint8(services);
     this.trigger = arrays.int32(services);
     this.phases = arrays.float64(services * PHASES.length);
-    this.attributedUntil = arrays.float64(1);
+    this.attributedUntil = arrays.float64(services);
+    this.settledAt = arrays.float64(this.sectors.count + 1);
+    const ofGroup = groupReaders(model);
+    this.readers = Array.from(
+      { length: parts.count },
+      (_, part) => ofGroup[model.instances[part - parts.firstInstance]?.group],
+    );
     this.times = new AttributedTimes(context);
     this.found = new Int32Array(partCount);
     this.marked = new Uint8Array(partCount);
@@ -133,26 +149,53 @@ export class OutageAttribution {
    * this before anything changes which components are down or why.
    */
   settle(): void {
-    if (this.down.first(0) !== NONE && this.engine.queue.now > this.attributedUntil[0]) this.attributeAll();
+    for (let list = 0; list <= this.sectors.count; list++) this.settleList(list);
   }
 
-  private attributeAll(): void {
-    const { now } = this.engine.queue;
-    const from = this.attributedUntil[0];
-    this.attributedUntil[0] = now;
-    this.terms.update();
-    const elapsed = now - Math.max(from, this.model.warmUp);
-    for (let service = this.down.first(0); service !== NONE; service = this.down.next(service)) {
-      if (this.isNew[service] === 1) this.findChains(service);
-      if (elapsed > 0) this.attribute(service, elapsed);
+  /** Does the same before a change to `part`, for only the services that can depend on it. */
+  settleAround(part: number): void {
+    const readers = this.readers[part];
+    if (readers !== undefined) {
+      for (let i = 0; i < readers.length; i++) {
+        if (this.isDown[readers[i]] === 0 || this.attributedUntil[readers[i]] === this.engine.queue.now)
+          continue;
+        this.terms.update();
+        this.settleService(readers[i]);
+      }
+      return;
     }
+    const reached = this.sectors.ofPart[part];
+    for (let i = 0; i < reached.length; i++) this.settleList(reached[i]);
+    this.settleList(this.sectors.count);
+  }
+
+  private settleList(list: number): void {
+    const { now } = this.engine.queue;
+    if (this.down.first(list) === NONE || this.settledAt[list] === now) return;
+    this.settledAt[list] = now;
+    this.terms.update();
+    for (let service = this.down.first(list); service !== NONE; service = this.down.next(service))
+      if (now > this.attributedUntil[service]) this.settleService(service);
+  }
+
+  private listOf(service: number): number {
+    const own = this.sectors.ofPart[this.numbering.firstService + service];
+    return own.length === 1 ? own[0] : this.sectors.count;
+  }
+
+  private settleService(service: number): void {
+    const { now } = this.engine.queue;
+    const elapsed = now - Math.max(this.attributedUntil[service], this.model.warmUp);
+    this.attributedUntil[service] = now;
+    if (this.isNew[service] === 1) this.findChains(service);
+    if (elapsed > 0) this.attribute(service, elapsed);
   }
 
   serviceDown(service: number): void {
     if (!this.isOn) return;
-    if (this.isDown[service] === 0) this.down.add(0, service);
+    if (this.isDown[service] === 0) this.down.add(this.listOf(service), service);
     this.isDown[service] = 1;
-    this.attributedUntil[0] = this.engine.queue.now;
+    this.attributedUntil[service] = this.engine.queue.now;
     for (let phase = 0; phase < PHASES.length; phase++) this.phases[service * PHASES.length + phase] = 0;
     this.planned.beginOutage(service);
     this.isNew[service] = 1;
@@ -167,7 +210,7 @@ export class OutageAttribution {
   serviceUp(service: number, weight: number): void {
     if (this.isDown[service] === 0) return;
     this.isDown[service] = 0;
-    this.down.remove(0, service);
+    this.down.remove(this.listOf(service), service);
     this.times.close(service, weight);
   }
 

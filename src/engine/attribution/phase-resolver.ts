@@ -239,12 +239,15 @@ export class PhaseResolver {
    * Returns the most advanced recovery phase among the hosts of `cluster`. For example, if one host is
    * booting and the others await repair, the result is `BOOT`.
    */
-  private nearestHostPhase(cluster: number): Phase {
+  nearestHostPhase(cluster: number): Phase {
+    if (this.reasons.stalledIn[cluster] === this.model.clusters[cluster].hosts.length) return REPAIR;
     if (cluster === this.cluster && this.moment === this.reasons.moment) return this.nearest;
-    this.nearest = this.model.clusters[cluster].hosts.reduce((nearest, host) => {
-      const phase = this.reasons.isStalled(host) ? REPAIR : this.phaseOfHost(host);
-      return Math.min(nearest, phase);
-    }, REPAIR);
+    const { hosts } = this.model.clusters[cluster];
+    this.nearest = REPAIR;
+    // A host that is as near as its boot delays no instance, so the search can end there.
+    for (let i = 0; i < hosts.length && this.nearest > BOOT; i++)
+      if (!this.reasons.isStalled(hosts[i]))
+        this.nearest = Math.min(this.nearest, this.phaseOfHost(hosts[i]));
     this.cluster = cluster;
     this.moment = this.reasons.moment;
     return this.nearest;

@@ -6,6 +6,7 @@
 
 import type { Engine } from "../../kernel/engine.ts";
 import { NONE } from "../../kernel/none.ts";
+import type { Requirement } from "../../model/domains.ts";
 import type { Effect } from "../../model/effects.ts";
 import type { Model } from "../../model/model.ts";
 import type { Parts } from "../../model/parts.ts";
@@ -39,8 +40,10 @@ export class ReasonRecorder extends Listener {
    * fails.
    */
   private readonly ownerOf: Int32Array;
-  /** Holds 1 for each service that is the management plane of a cluster, or that pods need to start. */
-  private readonly gatesRecovery: Uint8Array;
+  /** For each service, the clusters whose instances can wait for it before they start. */
+  private readonly gatedClusters: readonly Set<number>[];
+  /** For each domain that has changed, the hosts that need it, directly or not. */
+  private readonly hostsBehind: (number[] | undefined)[] = [];
   /**
    * For each failure process (one failure mode of one component), the recovery phase that is recorded at the
    * moment of failure: `MAINTENANCE` for planned work, otherwise `REPAIR`.
@@ -62,10 +65,12 @@ export class ReasonRecorder extends Listener {
     );
     this.partitionedBy = engine.arrays.int32(hasSites(model) ? model.hosts.length : 0);
     this.ownerOf = Int32Array.from(model.processes, (process) => parts.ownerOf(process));
-    this.gatesRecovery = new Uint8Array(model.services.length);
-    for (const { management } of model.clusters) if (management >= 0) this.gatesRecovery[management] = 1;
-    for (const { kind, index } of model.groups.flatMap(({ workload }) => workload?.startNeeds ?? []))
-      if (kind === "service") this.gatesRecovery[index] = 1;
+    this.gatedClusters = model.services.map(() => new Set());
+    for (const [cluster, { management }] of model.clusters.entries())
+      this.gatedClusters[management]?.add(cluster);
+    for (const { cluster, workload } of model.groups)
+      for (const { kind, index } of workload?.startNeeds ?? [])
+        if (kind === "service") this.gatedClusters[index].add(cluster);
   }
 
   override processFailed(process: number): void {
@@ -109,9 +114,10 @@ export class ReasonRecorder extends Listener {
   override partChanged(part: number, up: boolean): void {
     const { firstInstance, firstService } = this.parts;
     if (part < firstInstance) this.setHost(part, up ? 1 : 0, this.reasons.stalled[part]);
-    else if (part >= firstService && this.gatesRecovery[part - firstService] === 1)
-      this.reasons.changes.addAll();
     else this.markChanged(part);
+    if (part >= firstService)
+      for (const cluster of this.gatedClusters[part - firstService])
+        this.reasons.invalidateInstances(cluster);
     this.reasons.partJournal.changing(part);
     this.reasons.up[part] = up ? 1 : 0;
     if (up && part >= this.parts.firstQuorum && part < firstService)
@@ -124,21 +130,21 @@ export class ReasonRecorder extends Listener {
 
   override hostLost(host: number): void {
     this.reasons.hostPhase[host] = REPAIR;
-    this.markHostChanged(host);
+    this.reasons.changes.add(host);
     this.reasons.partJournal.changing(host);
     this.reasons.downIncident[host] = this.engine.queue.incident;
   }
 
   override hostBooting(host: number): void {
     this.reasons.hostPhase[host] = BOOT;
-    this.markHostChanged(host);
+    this.reasons.changes.add(host);
     this.reasons.partJournal.changing(host);
     this.reasons.downIncident[host] = this.engine.queue.incident;
   }
 
   override hostStaysDown(host: number): void {
     this.reasons.hostPhase[host] = REPAIR;
-    this.markHostChanged(host);
+    this.reasons.changes.add(host);
   }
 
   override requirementEffectChanged(part: number, position: number, isInEffect: boolean): void {
@@ -148,7 +154,7 @@ export class ReasonRecorder extends Listener {
 
   override hostTakenOut(host: number): void {
     this.reasons.hostPhase[host] = MAINTENANCE;
-    this.markHostChanged(host);
+    this.reasons.changes.add(host);
     this.reasons.partJournal.changing(host);
     this.reasons.downIncident[host] = this.engine.queue.incident;
   }
@@ -160,7 +166,7 @@ export class ReasonRecorder extends Listener {
       this.reasons.partJournal.changing(host);
       this.reasons.downIncident[host] = this.partitionedBy[host];
     }
-    this.markHostChanged(host);
+    this.reasons.changes.add(host);
   }
 
   override effectBegan(host: number, effect: Effect): void {
@@ -325,7 +331,7 @@ export class ReasonRecorder extends Listener {
   override heartbeatsAwaited(host: number, isAwaited: boolean): void {
     if (isAwaited === (this.reasons.isSuspected[host] === 1)) return;
     this.reasons.isSuspected[host] = isAwaited ? 1 : 0;
-    this.reasons.changes.addAll();
+    this.reasons.changes.add(host);
   }
 
   override ghostsSuspected(cluster: number, isSuspected: boolean): void {
@@ -342,24 +348,31 @@ export class ReasonRecorder extends Listener {
   }
 
   private markChanged(part: number): void {
-    if (part < this.parts.firstInstance) this.markHostChanged(part);
-    else if (part >= this.parts.firstDomain && part < this.parts.firstQuorum) this.reasons.changes.addAll();
-    else this.reasons.changes.add(part);
+    this.reasons.changes.add(part);
+    if (part >= this.parts.firstDomain && part < this.parts.firstQuorum)
+      this.markDomainChanged(part - this.parts.firstDomain);
     const { firstService } = this.parts;
     const lead = part < firstService ? undefined : this.model.services[part - firstService]?.cycleLead;
     if (lead !== undefined) this.reasons.changes.add(firstService + lead);
   }
 
-  /**
-   * Invalidates the cached explanation of why `host` is down. When no host of a cluster is in service, a
-   * change to one host can affect every instance in that cluster. That case simply invalidates the whole
-   * cache.
-   */
-  private markHostChanged(host: number): void {
-    const isLocal =
-      this.state.isBare[host] === 1 || this.reasons.isAnyHostServing(this.model.hosts[host].cluster);
-    if (isLocal) this.reasons.changes.add(host);
-    else this.reasons.changes.addAll();
+  /** Invalidates the explanations of the hosts that depend on `domain`, or of everything if most do. */
+  private markDomainChanged(domain: number): void {
+    const { changes } = this.reasons;
+    const { hosts, domains } = this.model;
+    if (this.hostsBehind[domain] === undefined) {
+      const known = new Map([[domain, true]]);
+      const needs = ({ requirements }: { readonly requirements: readonly Requirement[] }): boolean =>
+        requirements.some((requirement) =>
+          requirement.domains.some((other) => {
+            if (!known.has(other)) known.set(other, false).set(other, needs(domains[other]));
+            return known.get(other);
+          }),
+        );
+      this.hostsBehind[domain] = [...hosts.keys()].filter((host) => needs(hosts[host]));
+    }
+    if (2 * this.hostsBehind[domain].length > hosts.length) changes.addAll();
+    else for (const host of this.hostsBehind[domain]) changes.add(host);
   }
 
   private setHost(host: number, up: number, isStalled: number): void {
@@ -367,11 +380,10 @@ export class ReasonRecorder extends Listener {
     if (isStalled !== this.reasons.stalled[host])
       this.reasons.stalledIn[this.model.hosts[host].cluster] += 2 * isStalled - 1;
     this.reasons.stalled[host] = isStalled;
-    this.markHostChanged(host);
+    this.reasons.changes.add(host);
     if (change === 0 || this.state.isBare[host] === 1) return;
     const { cluster } = this.model.hosts[host];
     this.reasons.serving[cluster] += change;
-    if (this.reasons.serving[cluster] === 0) this.reasons.changes.addAll();
   }
 
   /** Captures the host, recovery phase and incident of an instance at the moment it becomes unavailable. */

@@ -413,6 +413,13 @@ export class Reasons {
     return this.stalledIn[cluster] > 0;
   }
 
+  /** Marks the instances of `cluster` that are down as changed. */
+  invalidateInstances(cluster: number): void {
+    for (const instance of this.model.clusters[cluster].instances)
+      if (this.up[this.parts.firstInstance + instance] === 0)
+        this.changes.add(this.parts.firstInstance + instance);
+  }
+
   /**
    * Returns whether a stopped instance can recover on its own host: the host is down, and the recovery policy
    * restarts the instance when the host returns.

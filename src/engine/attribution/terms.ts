@@ -38,6 +38,11 @@ export interface Explainer {
   /** Returns the component whose failure initiated `incident`. */
   originOf(incident: number): number;
   phaseOf(part: number): Phase;
+  /**
+   * Returns the phase of the host that all instances of `cluster` wait for, or NO_PHASE while any host
+   * serves.
+   */
+  clusterPhaseOf(cluster: number): Phase;
 }
 
 export class Terms {
@@ -69,6 +74,11 @@ export class Terms {
    * instance to the same list again.
    */
   private readonly listedAt: Int32Array;
+  /** The cluster of each host, or -1 if it has no instances with a cached phase, as when it is nested. */
+  private readonly clusterOf: Int32Array;
+  private readonly cachedClusters: readonly number[];
+  /** For each cluster, the `clusterPhaseOf` behind the cache. */
+  private readonly clusterPhases: Int8Array;
 
   constructor(model: Model, parts: Parts, reasons: Reasons, explainer: Explainer) {
     this.parts = parts;
@@ -97,6 +107,14 @@ export class Terms {
     this.ofCluster = model.clusters.map(({ hosts }) => termOf(hosts.length, Int32Array.from(hosts)));
     this.occurrences = flatten(occurrences);
     this.isCurrent = new Uint8Array(this.members.length);
+    const isNested = model.clusters.map(({ hosts }) =>
+      hosts.some((host) => model.hosts[host].nestedIn !== undefined),
+    );
+    this.clusterOf = Int32Array.from(model.hosts, ({ cluster }) =>
+      isNested[cluster] || model.clusters[cluster].instances.length === 0 ? NONE : cluster,
+    );
+    this.cachedClusters = [...new Set(this.clusterOf)].filter((cluster) => cluster !== NONE);
+    this.clusterPhases = new Int8Array(model.clusters.length);
     this.dependents = model.hosts.map(() => []);
     this.listedAt = new Int32Array(parts.count).fill(NONE);
   }
@@ -105,7 +123,11 @@ export class Terms {
   update(): void {
     this.reasons.moment++;
     const { changes } = this.reasons;
-    if (changes.takeAll()) this.isCurrent.fill(0);
+    if (changes.takeAll()) {
+      this.isCurrent.fill(0);
+      for (const cluster of this.cachedClusters)
+        this.clusterPhases[cluster] = this.explainer.clusterPhaseOf(cluster);
+    }
     for (let part = changes.take(); part !== NONE; part = changes.take()) {
       if (part < this.parts.firstInstance) this.invalidateDependents(part);
       const { start, items } = this.occurrences;
@@ -157,6 +179,11 @@ export class Terms {
   }
 
   private invalidateDependents(host: number): void {
+    const cluster = this.clusterOf[host];
+    if (cluster !== NONE && this.clusterPhases[cluster] !== this.explainer.clusterPhaseOf(cluster)) {
+      this.clusterPhases[cluster] = this.explainer.clusterPhaseOf(cluster);
+      this.reasons.invalidateInstances(cluster);
+    }
     const instances = this.dependents[host];
     for (let part = instances.pop(); part !== undefined; part = instances.pop()) {
       if (this.listedAt[part] === host) this.listedAt[part] = NONE;

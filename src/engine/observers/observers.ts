@@ -81,7 +81,7 @@ export class Observers {
     const recorder = new ReasonRecorder(context, reasons);
     this.listeners = [
       ...(this.attribution.isOn
-        ? [this.attributeBefore(recorder), recorder, this.incidents]
+        ? [this.attributeBefore(recorder, context), recorder, this.incidents]
         : [{ incidentOpened: (cause: number, part: number) => this.incidents.incidentOpened(cause, part) }]),
       this.availability,
       this.degradedTime,
@@ -109,11 +109,41 @@ export class Observers {
    * Returns handlers that run just before each event that `recorder` handles. They attribute the downtime
    * elapsed so far to the reasons that held before the event.
    */
-  private attributeBefore(recorder: ReasonRecorder): EventHandlers {
-    const settle = () => this.attribution.settle();
-    return Object.fromEntries(
+  private attributeBefore(recorder: ReasonRecorder, { model, parts }: Context): EventHandlers {
+    const { attribution } = this;
+    const owners = Int32Array.from(model.processes, (process) => parts.ownerOf(process));
+    const ofPart = (part: number) => attribution.settleAround(part);
+    const ofInstance = (instance: number) => attribution.settleAround(parts.firstInstance + instance);
+    const ofProcess = (process: number) => attribution.settleAround(owners[process]);
+    const settle = () => attribution.settle();
+    const all = Object.fromEntries(
       EVENT_NAMES.filter((name) => handles(recorder, name)).map((name) => [name, settle]),
     );
+    // A mass outage has very many of these events, and each concerns only the sector of its subject.
+    const local: EventHandlers = {
+      partChanged: ofPart,
+      hostLost: ofPart,
+      hostBooting: ofPart,
+      hostReturned: ofPart,
+      effectBegan: ofPart,
+      effectEnded: ofPart,
+      heartbeatsAwaited: ofPart,
+      instanceLost: ofInstance,
+      instanceWaiting: ofInstance,
+      instanceStranded: ofInstance,
+      instanceStarting: ofInstance,
+      instanceRunning: ofInstance,
+      instanceMoved: ofInstance,
+      operatorCalled: ofInstance,
+      operatorAwaited: ofInstance,
+      processFailed: ofProcess,
+      repairAwaited: ofProcess,
+      repairBegan: ofProcess,
+      hostStaysDown: ofPart,
+      requirementEffectChanged: ofPart,
+      processRepaired: ofProcess,
+    };
+    return { ...all, ...local };
   }
 
   /** Prepares the observers for a new replication. */

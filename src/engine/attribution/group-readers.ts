@@ -1,0 +1,36 @@
+/** Finds the services whose attribution can depend on the instances of each group. */
+import type { Model } from "../../model/model.ts";
+import type { Part } from "../../model/services.ts";
+
+/**
+ * Returns the services that need each group, directly or through quorums and other services. The entry is
+ * undefined if the group can also keep other instances down, as a management plane or a nested host can.
+ */
+export function groupReaders(model: Model): (readonly number[] | undefined)[] {
+  const { groups, instances, quorums, services, clusters, hosts, stores, data } = model;
+  if (data !== undefined) return groups.map(() => undefined);
+  const ofService: number[][] = [];
+  const under = (parts: readonly Part[]): number[] => [...new Set(parts.flatMap(groupsOf))];
+  const groupsOf = ({ kind, index }: Part): number[] => {
+    if (kind === "instance") return [instances[index].group];
+    if (kind === "quorum") return under(quorums[index].members);
+    if (kind !== "service") return [];
+    ofService[index] ??= under(services[index].terms.flatMap(({ parts }) => parts));
+    return ofService[index];
+  };
+  const readers = groups.map((): number[] | undefined => []);
+  for (const index of services.keys())
+    for (const group of groupsOf({ kind: "service", index })) readers[group]?.push(index);
+  const gates = under([
+    ...clusters.flatMap(({ management }): Part[] =>
+      management < 0 ? [] : [{ kind: "service", index: management }],
+    ),
+    ...hosts.flatMap(({ nestedIn }): Part[] =>
+      nestedIn === undefined ? [] : [{ kind: "instance", index: nestedIn }],
+    ),
+    ...groups.flatMap(({ workload }) => workload?.startNeeds ?? []),
+    ...stores.flatMap((store) => (store.kind === "replicated" && store.witnessAt) || []),
+  ]);
+  for (const group of gates) readers[group] = undefined;
+  return readers;
+}
