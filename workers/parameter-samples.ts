@@ -7,6 +7,7 @@ import { type BranchPlan, planForParameterSample } from "../src/engine/rare-even
 import { BranchingSimulation } from "../src/engine/rare-events/branching-simulation.ts";
 import { Simulation, type SimulationOptions } from "../src/engine/simulation.ts";
 import type { Model } from "../src/model/model.ts";
+import { sampledLifetimes } from "../src/scenario/uncertainty/rate-samples.ts";
 import { sampledModel } from "../src/scenario/uncertainty/sampled-model.ts";
 import { parameterSampleOf } from "../src/statistics/uncertainty/parameter-samples.ts";
 import { type ColumnBatch, joinedBatches } from "../src/tables/table.ts";
@@ -24,6 +25,8 @@ export class ParameterSampleSimulator implements Simulator {
   readonly #options: SimulationOptions;
   readonly #adjust: (sample: Model) => Model;
   readonly #samples = new Map<string, { model: Model; simulator: Simulator }>();
+  /** The plain and the branching simulation that serve all samples, if only failure rates are uncertain. */
+  readonly #reweighted: (Simulation | BranchingSimulation)[] = [];
   /** The rows that have not been taken yet, indexed by replication and then by table. */
   #rows: ColumnBatch[][] = [];
 
@@ -48,6 +51,16 @@ export class ParameterSampleSimulator implements Simulator {
   }
 
   #sampleFor(seed: string, replication: number, hasBranches: boolean) {
+    const lifetimes = sampledLifetimes(this.#model, seed, replication);
+    if (lifetimes !== undefined) {
+      this.#reweighted[Number(hasBranches)] ??= new (hasBranches ? BranchingSimulation : Simulation)(
+        this.#model,
+        this.#options,
+      );
+      const simulator = this.#reweighted[Number(hasBranches)];
+      simulator.reweight(lifetimes);
+      return { model: this.#model, simulator };
+    }
     const key = `${parameterSampleOf(replication)} ${hasBranches} ${seed}`;
     const cached = this.#samples.get(key);
     if (cached !== undefined) return cached;

@@ -41,6 +41,8 @@ export interface PathRequest {
   /** The number of the branch, or undefined for the replication itself. */
   readonly branch: number | undefined;
   readonly plan: BranchPlan | undefined;
+  /** The model that the run simulated, if it was reweighted to the lifetimes of `model`. */
+  readonly reweighted?: Model;
 }
 
 /** The number of events that a sample path took, and its rows of the result tables. */
@@ -60,12 +62,13 @@ export interface RecordedPath {
  * an existing simulation of the model.
  */
 export function findPath(
-  { model, seed, replication, branch: number, plan }: PathRequest,
-  branching = (): BranchingSimulation => new BranchingSimulation(model),
+  { model, seed, replication, branch: number, plan, reweighted }: PathRequest,
+  branching = (): BranchingSimulation => new BranchingSimulation(reweighted ?? model),
 ): SamplePath | undefined {
   if (number === undefined) return { seed, replication };
   if (plan === undefined) return undefined;
   const simulation = branching();
+  if (reweighted !== undefined) simulation.reweight(model.processes.map(({ lifetime }) => lifetime));
   // The stored importance-sampling plan has injection rates for each group of similar failures. Another
   // version of the simulator may have formed different groups, which makes the plan unusable.
   const classes = simulation.classes.length;

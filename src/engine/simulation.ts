@@ -5,6 +5,7 @@
  */
 
 import type { Snapshot } from "../kernel/arrays.ts";
+import type { Distribution } from "../kernel/distributions.ts";
 import { Engine } from "../kernel/engine.ts";
 import { type LoopHooks, runUntil } from "../kernel/event-loop.ts";
 import { NONE } from "../kernel/none.ts";
@@ -170,6 +171,11 @@ export class Simulation {
     const events = this.advance(this.context.model.horizon);
     this.end(events);
     return events;
+  }
+
+  /** Makes later replications use other exponential `lifetimes`, one for each failure process. */
+  reweight(lifetimes: readonly Distribution[]): void {
+    this.mechanisms.failures.lifetime = lifetimes;
   }
 
   /** Whether the initial placement can differ between replications. */

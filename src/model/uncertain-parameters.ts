@@ -1,6 +1,6 @@
 /**
  * Latin hypercube sampling of uncertain parameters, which are inputs that a scenario gives only as a range.
- * The base model uses their middle values, and each parameter sample is compiled into a separate model.
+ * The base model uses their middle values.
  */
 import { StateArrays } from "../kernel/arrays.ts";
 import { Streams } from "../kernel/streams.ts";

@@ -7,6 +7,7 @@ import { beginPath, findPath, type PathRequest, type SamplePath } from "../../..
 import { planForParameterSample } from "../../engine/rare-events/branch-plan.ts";
 import type { Simulation, SimulationOptions } from "../../engine/simulation.ts";
 import type { Model } from "../../model/model.ts";
+import { sampledLifetimes } from "../../scenario/uncertainty/rate-samples.ts";
 import { sampledModel } from "../../scenario/uncertainty/sampled-model.ts";
 import type { StoredRun } from "../stored/stored-run.ts";
 
@@ -21,6 +22,8 @@ export function pathRequest(
   branch?: number,
 ): PathRequest {
   const sampled = sampledModel(model, seed, replication);
+  if (branch !== undefined && sampledLifetimes(model, seed, replication) !== undefined)
+    return { model: sampled, seed, replication, branch, plan, reweighted: model };
   const sampledPlan = branch === undefined ? undefined : plan && planForParameterSample(plan, model, sampled);
   return { model: sampled, seed, replication, branch, plan: sampledPlan };
 }

@@ -4,6 +4,7 @@ import { quantileLevelsOf } from "../../model/uncertain-parameters.ts";
 import { parameterSampleOf } from "../../statistics/uncertainty/parameter-samples.ts";
 import { compileFixed } from "../compile/compile.ts";
 import { readScenario } from "../load/load.ts";
+import { sampledLifetimes } from "./rate-samples.ts";
 
 /**
  * Returns the model that `replication` simulates, with each uncertain parameter set to the value sampled for
@@ -11,6 +12,13 @@ import { readScenario } from "../load/load.ts";
  */
 export function sampledModel(model: Model, seed: string, replication: number): Model {
   if (model.unknowns === undefined) return model;
+  const lifetimes = sampledLifetimes(model, seed, replication);
+  if (lifetimes !== undefined)
+    return {
+      ...model,
+      unknowns: undefined,
+      processes: model.processes.map((process, i) => ({ ...process, lifetime: lifetimes[i] })),
+    };
   const levelOf = (input: string) => quantileLevelsOf(seed, input)[parameterSampleOf(replication)];
   const sample = compileFixed(readScenario(model.unknowns.written, { levelOf }));
   return model.isMetricsOnly ? { ...sample, isMetricsOnly: true } : sample;

@@ -33,7 +33,8 @@ export class Failures implements Mechanism {
   private readonly warningTimer: number;
   /** The first of the timers for delayed failures that are caused by the return of power. */
   private readonly powerUpFailureTimer: number;
-  private readonly lifetime: readonly Distribution[];
+  /** The lifetime of each process. A parameter sample can replace the list between replications. */
+  lifetime: readonly Distribution[];
   private readonly aged: readonly (Distribution | undefined)[];
   /**
    * For each failure process whose hazard depends on the component's age, that age at time 0, in seconds. It

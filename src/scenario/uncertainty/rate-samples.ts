@@ -1,0 +1,80 @@
+/** Applies the samples of uncertain failure rates to one compiled model. */
+import { type Distribution, EXPONENTIAL, stretched } from "../../kernel/distributions.ts";
+import type { Model } from "../../model/model.ts";
+import { quantileLevelsOf, type WrittenScenario } from "../../model/uncertain-parameters.ts";
+import { log1p } from "../../statistics/numerics/elementary.ts";
+import { parameterSampleOf } from "../../statistics/uncertainty/parameter-samples.ts";
+import { compileFixed } from "../compile/compile.ts";
+import { readScenario } from "../load/load.ts";
+import type { WrittenRange } from "./ranges.ts";
+
+/** Returns the factor on a mean lifetime when the parameter `input` is at the quantile `level`. */
+interface LifetimeLaw {
+  readonly input: string;
+  readonly at: (level: number) => number;
+}
+
+/** Values are written with six digits, so factors agree within this relative error. */
+const ROUNDING = 1e-4;
+
+const known = new WeakMap<WrittenScenario, (LifetimeLaw | undefined)[] | undefined>();
+
+/**
+ * Returns the lifetime of each failure process in a sample. Returns undefined unless all uncertain parameters
+ * are constant failure rates, which leave the rest of the model as it is.
+ */
+export function sampledLifetimes(
+  { unknowns, processes }: Model,
+  seed: string,
+  replication: number,
+): Distribution[] | undefined {
+  if (unknowns === undefined) return undefined;
+  if (!known.has(unknowns.written)) known.set(unknowns.written, lawsOf(unknowns.written));
+  const laws = known.get(unknowns.written);
+  if (laws === undefined) return undefined;
+  const factors = new Map(
+    [...new Set(laws)].map((law) => [
+      law,
+      law?.at(quantileLevelsOf(seed, law.input)[parameterSampleOf(replication)]) ?? 1,
+    ]),
+  );
+  return processes.map(({ lifetime }, i) =>
+    laws[i] ? stretched(lifetime, factors.get(laws[i])!) : lifetime,
+  );
+}
+
+/** Finds the parameter behind each lifetime, by compiling the scenario with another quantile for each. */
+function lawsOf(written: WrittenScenario): (LifetimeLaw | undefined)[] | undefined {
+  const resolved = readScenario(written);
+  const candidates = resolved.ranges.flatMap((range) => lawOf(range) ?? []);
+  if (candidates.length < resolved.ranges.length) return undefined;
+  const levelOf = (input: string): number =>
+    (1 + candidates.findIndex((law) => law.input === input)) / (3 * candidates.length + 3);
+  const [middle, other] = [resolved, readScenario(written, { levelOf })].map(compileFixed);
+  const restOf = (model: Model): string =>
+    JSON.stringify(model, (key, value) => (key === "lifetime" && value.kind === EXPONENTIAL ? 0 : value));
+  // The load on a shared team decides which clusters are sampled together, and it depends on the rates.
+  if ((middle.clusters.length > 1 && middle.crews.length > 0) || restOf(middle) !== restOf(other))
+    return undefined;
+  const probed = candidates.map((law) => law.at(levelOf(law.input)));
+  const laws: (LifetimeLaw | undefined)[] = [];
+  for (const [i, { lifetime, warning }] of middle.processes.entries()) {
+    const { a: mean } = other.processes[i].lifetime;
+    if (mean === lifetime.a) continue;
+    const matching = candidates.filter((_, k) => Math.abs((lifetime.a * probed[k]) / mean - 1) < ROUNDING);
+    if (new Set(matching.map(({ input }) => input)).size !== 1 || warning !== undefined) return undefined;
+    laws[i] = matching[0];
+  }
+  return laws;
+}
+
+function lawOf({ input, path, unit, at }: WrittenRange): LifetimeLaw | undefined {
+  const key = path.at(-1);
+  const law = (meanOf: (value: number) => number): LifetimeLaw => ({
+    input,
+    at: (level) => meanOf(at(level)) / meanOf(at(0.5)),
+  });
+  if (key === "mtbf" || (key === "exponential" && path.includes("lifetime"))) return law((mean) => mean);
+  if (key === "afr") return law((percent) => 1 / log1p(-percent / 100));
+  return key === "fit" || /^\s*x\b/.test(unit) ? law((rate) => 1 / rate) : undefined;
+}
