@@ -4,7 +4,7 @@ import { existsSync, mkdirSync, mkdtempSync, renameSync, rmSync } from "node:fs"
 import { homedir } from "node:os";
 import { join, resolve } from "node:path";
 
-const COMMIT = "8ecc4a9";
+const COMMIT = "efbb1aed";
 
 /** Returns the checkout that QUORATE_BEFORE names, or else builds the commit once in the user's cache. */
 export function checkoutBefore(): string {

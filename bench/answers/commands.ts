@@ -7,8 +7,8 @@ import type { ComparisonManifest, RunManifest } from "../../src/metrics/estimate
 
 /** The cost and the outcome of one command. */
 export interface Measured {
-  /** The user and system time of the whole process, with all its threads. */
-  readonly cpuSeconds: number;
+  /** The elapsed time of the whole process. */
+  readonly seconds: number;
   readonly peakBytes: number;
   /** The relative half-width of each service's downtime, or Infinity for a service without an outage. */
   readonly precisions: readonly number[];
@@ -25,28 +25,17 @@ export const PYTHON: string = process.env.QUORATE_PYTHON || "python3";
 /** The exit code of a run that is complete but misses an SLO. */
 const SLO_MISSED = 99;
 
-/** Runs a program under a shell, whose `times` reports the CPU time of its children on its second line. */
-function timed(command: readonly string[]): { cpuSeconds: number; stdout: string; peak: string } {
-  const script = '"$@"; code=$?; times >&3; exit $code';
-  const { status, output, error } = spawnSync("sh", ["-c", script, "sh", ...command], {
+function timed([program, ...args]: readonly string[]): { seconds: number; stdout: string; peak: string } {
+  const start = performance.now();
+  const { status, output, error } = spawnSync(program, args, {
     stdio: ["ignore", "pipe", "pipe", "pipe", "pipe"],
     encoding: "utf8",
     maxBuffer: 1 << 28,
   });
   if (error !== undefined) throw error;
-  const [, stdout, stderr, times, peak] = output.map((text) => text ?? "");
-  if (status !== 0 && status !== SLO_MISSED) throw new Error(`${command.join(" ")} failed:\n${stderr}`);
-  const parts = [
-    ...times
-      .split("\n")[1]
-      .replaceAll(",", ".")
-      .matchAll(/(\d+)m([\d.]+)s/g),
-  ];
-  const cpuSeconds = parts.reduce(
-    (sum, [, minutes, seconds]) => sum + 60 * Number(minutes) + Number(seconds),
-    0,
-  );
-  return { cpuSeconds, stdout, peak };
+  const [, stdout, stderr, , peak] = output.map((text) => text ?? "");
+  if (status !== 0 && status !== SLO_MISSED) throw new Error(`${args.join(" ")} failed:\n${stderr}`);
+  return { seconds: (performance.now() - start) / 1000, stdout, peak };
 }
 
 function jsonIn<T>(...path: string[]): T {
@@ -61,11 +50,11 @@ export function measureQuorate(checkout: string, args: readonly string[], scratc
   );
   const folder = mkdtempSync(join(scratch, "run-"));
   const node = [process.execPath, "--require", resolve("bench/answers/peak-memory.cjs")];
-  const { cpuSeconds, peak } = timed([...node, program, ...args, "--out", folder]);
+  const { seconds, peak } = timed([...node, program, ...args, "--workers", "1", "--out", folder]);
   const manifest = jsonIn<RunManifest | ComparisonManifest | Advice>(folder, "run.json");
   // Advice has no precision goal.
   if (manifest.command === "advise")
-    return { cpuSeconds, peakBytes: Number(peak), precisions: [], isPrecise: true };
+    return { seconds, peakBytes: Number(peak), precisions: [], isPrecise: true };
   const runs =
     manifest.command === "run"
       ? [manifest]
@@ -74,7 +63,7 @@ export function measureQuorate(checkout: string, args: readonly string[], scratc
     method.kind === "fixed" ? [] : method.services.map(({ reached }) => reached ?? Infinity),
   );
   return {
-    cpuSeconds,
+    seconds,
     peakBytes: Number(peak),
     precisions,
     isPrecise: runs.every(isPrecise),
@@ -82,13 +71,10 @@ export function measureQuorate(checkout: string, args: readonly string[], scratc
   };
 }
 
-/** The default goal, which alone has a limit on events, applies only to the services with an SLO, if any. */
-function isPrecise({ method, objectives }: RunManifest): boolean {
-  if (method.kind === "fixed") return true;
-  const appliesToAll = method.events === undefined || objectives.length === 0;
-  return method.services
-    .filter(({ service }) => appliesToAll || objectives.some((slo) => slo.service === service))
-    .every(({ reached, precision }) => reached !== null && reached <= precision);
+function isPrecise({ diagnostics }: RunManifest): boolean {
+  return diagnostics.every(
+    ({ code }) => code !== "default-limit-reached" && code !== "precision-not-reached",
+  );
 }
 
 export function hasSimPy(): boolean {
@@ -97,8 +83,8 @@ export function hasSimPy(): boolean {
 
 /** Runs the model `name` of bench/simpy. */
 export function measureSimPy(name: string, args: readonly string[]): Measured {
-  const { cpuSeconds, stdout } = timed([PYTHON, "-B", `bench/simpy/${name}.py`, ...args]);
+  const { seconds, stdout } = timed([PYTHON, "-B", `bench/simpy/${name}.py`, ...args]);
   const printed: Required<Pick<Measured, "peakBytes" | "unavailabilities">> = JSON.parse(stdout);
   const precisions = Object.values(printed.unavailabilities).map(([mean, margin]) => margin / mean);
-  return { ...printed, cpuSeconds, precisions, isPrecise: true };
+  return { ...printed, seconds, precisions, isPrecise: true };
 }

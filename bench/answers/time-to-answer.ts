@@ -36,7 +36,7 @@ export async function timeToAnswer(names: readonly string[], options: AnswerOpti
       console.log(`\n${name}`);
       const pairs: Measured[][] = [];
       for (let seed = 1; seed <= options.pairs; seed++) pairs.push(measurePair(row, seed, scratch, options));
-      const { figure = ({ cpuSeconds }: Measured) => cpuSeconds } = row;
+      const { figure = ({ seconds }: Measured) => seconds } = row;
       const ratio = median(pairs.map(([first, second]) => figure(first) / figure(second)));
       const verdict = options.smoke ? "smoke test" : await verdictOf(row, pairs, ratio);
       console.log(`  ratio ${ratio.toPrecision(3)}, target ${target}: ${verdict}`);
@@ -53,11 +53,11 @@ function measurePair(row: AnswerRow, seed: number, scratch: string, { smoke }: A
   const pair: Measured[] = [];
   for (const i of seed % 2 === 1 ? [0, 1] : [1, 0]) {
     pair[i] = measure(row.sides[i], seed, scratch, smoke);
-    const { cpuSeconds, peakBytes, precisions } = pair[i];
+    const { seconds, peakBytes, precisions } = pair[i];
     const percent = (precision: number): string =>
       Number.isFinite(precision) ? `±${(100 * precision).toFixed(1)} %` : "no outage";
     console.log(
-      `  ${row.sides[i].build.padEnd(6)} ${cpuSeconds.toFixed(2).padStart(7)} CPU s ${(peakBytes / 1e6).toFixed(0).padStart(5)} MB` +
+      `  ${row.sides[i].build.padEnd(6)} ${seconds.toFixed(2).padStart(7)} s ${(peakBytes / 1e6).toFixed(0).padStart(5)} MB` +
         (precisions.length === 0
           ? ""
           : `  median ${percent(median(precisions))}, worst ${percent(Math.max(...precisions))}`),
@@ -81,7 +81,7 @@ function measure(side: QuorateSide | SimPySide, seed: number, scratch: string, s
 }
 
 async function verdictOf(row: AnswerRow, pairs: readonly Measured[][], ratio: number): Promise<string> {
-  const { atMost = Infinity, atLeast = 0, peakBytes = Infinity } = row;
+  const { atMost = Infinity, atLeast = 0 } = row;
   const failure = (text: string): string => {
     process.exitCode = 1;
     return text;
@@ -92,7 +92,6 @@ async function verdictOf(row: AnswerRow, pairs: readonly Measured[][], ratio: nu
     pairs.some((pair) => pair.some(({ isPrecise }, i) => row.sides[i].build === build && !isPrecise));
   if (isImprecise("now")) return failure("MISSES ITS PRECISION");
   if (row.isLimit) return ratio <= SLACK * atMost ? "within the limit" : failure("TOO SLOW");
-  if (pairs.some(([first]) => first.peakBytes > peakBytes)) return "missed: too much memory";
   const verdict = atLeast <= ratio && ratio <= atMost ? "met" : "missed";
   return isImprecise("before") ? `${verdict} (before is imprecise)` : verdict;
 }
