@@ -5,49 +5,6 @@ const yaml = (scenario: object): string => stringify(scenario, { aliasDuplicateO
 
 const API = { quorum: { etcd: "control" } };
 
-/** Four hosts and seven VMs, with defaults for everything else. */
-export const TOY: string = yaml({
-  clusters: {
-    site: {
-      platform: "vsphere",
-      hosts: { host: { count: 4 } },
-      instances: { control: { count: 3, apart: "host" }, node: { count: 4 } },
-    },
-  },
-  services: { api: API },
-});
-
-/** Eight hosts in two racks, with one storage array. */
-export const FIRST_SITE: string = yaml({
-  domains: { rack: { count: 2, needs: "switch" }, switch: { count: 2, in: "rack" }, array: {} },
-  clusters: {
-    site: {
-      platform: "vsphere",
-      storage: "array",
-      hosts: { host: { count: 8, in: "rack", cpu: 32, memory: "512GiB", network: "25Gbps" } },
-      instances: {
-        control: { count: 3, apart: "host", cpu: 8, memory: "16GB" },
-        node: { count: 12, cpu: 8, memory: "32GB" },
-      },
-    },
-  },
-  services: { api: { ...API, objective: "99.95%" }, nodes: { needs: "80% of node" } },
-});
-
-/** Five hosts in five racks, of which three must be up. bench/simpy/three_of_five.py is the same model. */
-export const THREE_OF_FIVE: string = yaml({
-  horizon: "10y",
-  warmUp: "100h",
-  domains: { rack: { count: 5, failures: { from: "none", outage: { mtbf: "8766h", mttr: "4h" } } } },
-  clusters: {
-    site: {
-      platform: "plain",
-      hosts: { host: { count: 5, in: "rack", failures: { crash: { mtbf: "4000h", mttr: "8h" } } } },
-    },
-  },
-  services: { majority: { needs: "3 of site" } },
-});
-
 /** Twenty hosts and 70 VMs, limited to the mechanisms that bench/simpy/ha_etcd.py also has. */
 export const HA_ETCD: string = yaml({
   clusters: {

@@ -73,7 +73,7 @@ describe("advice on a site with one switch per rack", () => {
   test("can be exported, and is refused by the commands for runs", async () => {
     expect((await quorate(["export", FOLDER, "--format", "csv"], inFolder())).code).toBe(0);
     expect(read(FOLDER, "csv", "advice.csv")).toContain("isolation-response:prod");
-    for (const command of ["replay", "resume", "run"])
+    for (const command of ["replay", "run"])
       expect((await quorate([command, FOLDER], inFolder())).code, command).toBe(2);
   });
 

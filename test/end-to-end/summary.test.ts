@@ -106,7 +106,8 @@ provedTest.each(["run", "compare"])(
     );
     expect(inReport).toHaveLength(messages.length);
     const markdown = (await output("--markdown", "--no-report")).replaceAll("\\", "");
-    for (const text of [inReport.join(" "), markdown, await output("--no-report")])
+    expect(await output("--no-report")).toMatch(/\(\d more warnings?: --full\)/);
+    for (const text of [inReport.join(" "), markdown, await output("--no-report", "--full")])
       for (const message of messages) expect(unwrapped(text)).toContain(message);
   },
 );
