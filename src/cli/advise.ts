@@ -2,6 +2,7 @@
 import type { Command } from "commander";
 import type { Resolved } from "../scenario/load/load.ts";
 import { readScenarios } from "./input/scenarios.ts";
+import { setOption, settingsOf } from "./options/scenario.ts";
 import { type SearchArguments, withSearchOptions } from "./options/search.ts";
 import { claimDefaultFolder } from "./running/default-folder.ts";
 import { searchAndReport } from "./running/search.ts";
@@ -10,7 +11,8 @@ export function register(program: Command): void {
   const command = program
     .command("advise")
     .description("find the changes that save most downtime, and the cheapest way to meet an SLO")
-    .argument("<file>", "scenario file");
+    .argument("<file>", "scenario file")
+    .addOption(setOption());
   withSearchOptions(command, "advice", "each change's patch, commands and side effects")
     .addHelpText("after", HELP)
     .action(advise);
@@ -23,9 +25,12 @@ never run. The results folder has advised.yaml, which quorate compare checks.
 Ctrl-C keeps what is known. See docs/guides/advise.md.
 Exit codes: 0 success, 2 invalid input, 130 interrupted.`;
 
-async function advise(file: string, options: SearchArguments): Promise<void> {
+async function advise(
+  file: string,
+  options: SearchArguments & { readonly set?: readonly string[] },
+): Promise<void> {
   const { variant, seed } = options;
-  const [{ model, resolved }] = await readScenarios([file], {}, { variant });
+  const [{ model, resolved }] = await readScenarios([file], await settingsOf(options), { variant });
   return adviseAndReport(
     resolved,
     () => options.out ?? claimDefaultFolder(`${model.name}-advice-${seed}`, [file], variant, [model]),

@@ -2,10 +2,12 @@
 import type { Command } from "commander";
 import { jsonText } from "../report/json/text.ts";
 import { appearanceOf } from "../report/terminal/appearance.ts";
+import { setOption, settingsOf } from "./options/scenario.ts";
 import { VARIANT_OPTION } from "./options/variant.ts";
 
 interface ExplainArguments {
   readonly variant?: string;
+  readonly set?: readonly string[];
   readonly json?: boolean;
 }
 
@@ -15,6 +17,7 @@ export function register(program: Command): void {
     .description("print every value of a scenario, including defaults, with its origin and source")
     .argument("<file>", "scenario file")
     .option(...VARIANT_OPTION)
+    .addOption(setOption())
     .option("--json", "print JSON")
     .addHelpText("after", HELP)
     .action(explain);
@@ -28,13 +31,13 @@ Each value has one of these origins:
   default           it is the default of the key or product option
   assumption        it is an estimate without a verified source`;
 
-async function explain(file: string, { json = false, variant }: ExplainArguments): Promise<void> {
+async function explain(file: string, { json = false, variant, set }: ExplainArguments): Promise<void> {
   const { resolveNames } = await import("../scenario/index.ts");
   const { scenarioText } = await import("../scenario/input-files.ts");
   const { parseVariant } = await import("../scenario/load/single-variant.ts");
   const { explainView } = await import("../report/views/explain.ts");
   const { renderBlocks } = await import("../report/document/terminal.ts");
-  const resolved = parseVariant(scenarioText(file), file, variant);
+  const resolved = parseVariant(scenarioText(file), file, variant, await settingsOf({ set }));
   // Resolving the names also compiles the scenario, so compiler errors are reported too.
   const names = resolveNames(resolved);
   const { name } = resolved;
@@ -44,7 +47,7 @@ async function explain(file: string, { json = false, variant }: ExplainArguments
   });
   process.stdout.write(
     json
-      ? jsonText({ version: 1, file, name, values })
+      ? jsonText({ version: 1, file, name, ...(set && { changes: resolved.overrides }), values })
       : renderBlocks(explainView(values), appearanceOf(process.stdout)),
   );
 }

@@ -6,6 +6,7 @@ import { InputError } from "../input-error.ts";
 import { WorkerError } from "../runner/pool/worker-error.ts";
 import { version } from "../version.ts";
 import { addExamples } from "./examples.ts";
+import { addAllowFolder } from "./options/scenario.ts";
 import { guardOutput } from "./running/guard-output.ts";
 import { printError } from "./running/print-error.ts";
 
@@ -57,6 +58,7 @@ async function createProgram(): Promise<Command> {
     // Call exitOverride before adding the commands, because they inherit the setting.
     .exitOverride();
   for (const { register } of await Promise.all(COMMANDS)) register(program);
+  addAllowFolder(program);
   addExamples(program);
   return program;
 }

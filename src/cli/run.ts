@@ -15,6 +15,7 @@ import {
   runOptionsOf,
   withRunOptions,
 } from "./options/run.ts";
+import { setOption, settingsOf } from "./options/scenario.ts";
 import { VARIANT_OPTION } from "./options/variant.ts";
 import { claimDefaultFolder } from "./running/default-folder.ts";
 import { onInterrupt, printResumeHint, shouldPrintResult } from "./running/interrupt.ts";
@@ -28,7 +29,7 @@ export function register(program: Command): void {
     .command("run")
     .description("estimate the availability of each service, and check its SLO")
     .argument("<file|folder...>", "scenario files, or folders of them");
-  withRunOptions(command.option(...VARIANT_OPTION), OUT)
+  withRunOptions(command.option(...VARIANT_OPTION).addOption(setOption()), OUT)
     .addHelpText("after", HELP)
     .action(run);
 }
@@ -47,12 +48,15 @@ interface ScenarioWithFolder extends ReadScenario {
   readonly folder: string;
 }
 
-async function run(paths: string[], options: RunArguments): Promise<void> {
+async function run(
+  paths: string[],
+  options: RunArguments & { readonly set?: readonly string[] },
+): Promise<void> {
   const { out, part, seed, variant } = options;
   const found = await scenarioFilesIn(paths);
-  const scenarios = (await readScenarios(found.files, overridesOf(options), { variant })).map((read) =>
-    withMetricsOnly(read, options.metricsOnly),
-  );
+  const scenarios = (
+    await readScenarios(found.files, { ...(await settingsOf(options)), ...overridesOf(options) }, { variant })
+  ).map((read) => withMetricsOnly(read, options.metricsOnly));
   checkRunOptions(
     options,
     scenarios.map(({ model }) => [model]),

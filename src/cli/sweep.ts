@@ -12,6 +12,8 @@ import type { Method } from "../runner/method.ts";
 import { defaultWorkers } from "../runner/pool/default-workers.ts";
 import type { Progress } from "../runner/pool/progress.ts";
 import type { Resolved } from "../scenario/index.ts";
+import { REQUEST_FILE } from "../storage/run-folder.ts";
+import { decodeText } from "../text/decode.ts";
 import { formatCount } from "../text/format/format.ts";
 import { UsageError } from "../usage-error.ts";
 import { version } from "../version.ts";
@@ -29,6 +31,7 @@ interface SweepArguments {
   readonly timeLimit?: number;
   readonly variant?: string;
   readonly set?: readonly string[];
+  readonly designs?: string;
   readonly latin?: number;
   readonly morris?: number;
   readonly sobol?: number;
@@ -59,6 +62,12 @@ export function register(program: Command): void {
       new Option("--set <path=values>", "parameter to vary, such as PATH=8,12,16; can be repeated").argParser(
         (text: string, before: readonly string[] = []) => [...before, text],
       ),
+    )
+    .addOption(
+      new Option(
+        "--designs <file>",
+        "CSV table with a scenario path per column and a design per row",
+      ).conflicts(["set", "latin", "morris", "sobol", "oneAtATime"]),
     )
     .option("--latin <designs>", "sample this number of designs from a Latin hypercube", parseDesigns)
     .option(
@@ -112,13 +121,14 @@ Exit codes: 0 success, 2 invalid input, 99 no design qualifies,
 async function sweep(file: string, options: SweepArguments): Promise<void> {
   checkOptions(options);
   const { parseVariant } = await import("../scenario/load/single-variant.ts");
-  const { scenarioText } = await import("../scenario/input-files.ts");
+  const { scenarioText, readInputFile } = await import("../scenario/input-files.ts");
   const { compile } = await import("../scenario/index.ts");
   const { set = [], select, indifference, out, seed, variant } = options;
   const text = scenarioText(file);
   const base = parseVariant(text, file, variant, overridesOf(options));
   const model = compile(base);
-  const asked = { set, plan: planOf(options), ...(select && { select: { indifference } }) };
+  const table = options.designs === undefined ? undefined : decodeText(readInputFile(options.designs));
+  const asked = { set, table, plan: planOf(options), ...(select && { select: { indifference } }) };
   return sweepAndReport(
     base,
     asked,
@@ -133,16 +143,20 @@ async function sweep(file: string, options: SweepArguments): Promise<void> {
  */
 export async function sweepAndReport(
   base: Resolved,
-  { set, plan, select }: StoredSweepRequest,
+  { set, table, plan, select }: StoredSweepRequest,
   folderOf: () => string,
   options: SweepArguments,
 ): Promise<void> {
   const { parseParameters } = await import("./options/parameters.ts");
+  const { readDesigns } = await import("./input/designs.ts");
   const { planSweep } = await import("../analysis/sweep/plan.ts");
   const { runSweep, sweepShard } = await import("../analysis/sweep/run-sweep.ts");
   const { seed, method, replications, confidence, workers = defaultWorkers(), part, resumes } = options;
   const sweep = planSweep(base, {
-    parameters: parseParameters(set),
+    ...(table === undefined
+      ? { parameters: parseParameters(set) }
+      : readDesigns(table, options.designs ?? REQUEST_FILE)),
+    table,
     set,
     plan,
     seed,
@@ -179,9 +193,9 @@ export async function sweepAndReport(
 
 function checkOptions(options: SweepArguments): void {
   const { set = [], latin, morris, sobol, oneAtATime, select, indifference } = options;
-  if (set.length === 0)
+  if (set.length === 0 && options.designs === undefined)
     throw new UsageError(
-      "--set is required; specify a parameter to vary, such as --set clusters.prod.hosts.esx.count=8,12,16",
+      "--set is required; specify a parameter to vary, such as --set clusters.prod.hosts.esx.count=8,12,16, or a table with --designs",
     );
   const designs = Object.entries({ latin, morris, sobol, "one-at-a-time": oneAtATime })
     .filter(([, value]) => value !== undefined)
@@ -197,7 +211,8 @@ function checkOptions(options: SweepArguments): void {
   if (indifference !== undefined && !select) throw new UsageError("--indifference requires --select");
 }
 
-function planOf({ latin, morris, sobol, oneAtATime }: SweepArguments): SweepPlan {
+function planOf({ latin, morris, sobol, oneAtATime, designs }: SweepArguments): SweepPlan {
+  if (designs !== undefined) return { kind: "table" };
   if (latin !== undefined) return { kind: "latin", size: latin };
   if (morris !== undefined) return { kind: "morris", size: morris };
   if (sobol !== undefined) return { kind: "sobol", size: sobol };

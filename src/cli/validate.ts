@@ -6,6 +6,7 @@ import type { ValidScenario } from "../report/views/validate.ts";
 import type { Problem } from "../scenario/index.ts";
 import type { ScenarioWarning } from "../warnings/warnings.ts";
 import { scenarioFilesIn } from "./input/scenario-files.ts";
+import { setOption, settingsOf } from "./options/scenario.ts";
 import { VARIANT_OPTION } from "./options/variant.ts";
 import { printError } from "./running/print-error.ts";
 
@@ -15,6 +16,7 @@ export function register(program: Command): void {
     .description("check scenario files and report their capacity, defaults and warnings")
     .argument("<file|folder...>", "scenario files, or folders of them")
     .option(...VARIANT_OPTION)
+    .addOption(setOption())
     .option("--json", "print the results as JSON")
     .addHelpText("after", HELP)
     .action(validate);
@@ -26,7 +28,7 @@ is valid (warnings are allowed), 2 a file is invalid.`;
 
 async function validate(
   paths: string[],
-  { json = false, variant }: { json?: boolean; variant?: string },
+  { json = false, variant, set }: { json?: boolean; variant?: string; set?: readonly string[] },
 ): Promise<void> {
   const { files, skipped, hasFolder } = await scenarioFilesIn(paths);
   const { ScenarioError } = await import("../scenario/index.ts");
@@ -38,7 +40,7 @@ async function validate(
   for (const file of files) {
     try {
       const text = scenarioText(file);
-      const contents = await contentsOf(file, text, variant);
+      const contents = await contentsOf(file, text, variant, await settingsOf({ set }));
       scenarios.push(contents);
       valid.push(contents);
     } catch (error) {
@@ -60,7 +62,12 @@ async function validate(
  * Returns the `--json` entry for a scenario file. Throws a ScenarioError if the scenario or one of its
  * variants is invalid.
  */
-async function contentsOf(file: string, text: string, only: string | undefined) {
+async function contentsOf(
+  file: string,
+  text: string,
+  only: string | undefined,
+  changes: Record<string, unknown>,
+) {
   const { collectOrThrow, compile, notesOn, parseVariants, scenarioHash, defaultRates } = await import(
     "../scenario/index.ts"
   );
@@ -68,7 +75,7 @@ async function contentsOf(file: string, text: string, only: string | undefined) 
   const { inVariant } = await import("../warnings/warning.ts");
   const { singlePointWarnings } = await import("../warnings/single-point-warnings.ts");
   const [resolved, ...variants] =
-    only === undefined ? parseVariants(text, file) : [parseVariant(text, file, only)];
+    only === undefined ? parseVariants(text, file, changes) : [parseVariant(text, file, only, changes)];
   const { capacityOf, largestLosses } = await import("../warnings/capacity.ts");
   const { plainWarning, warningsOn } = await import("../warnings/warnings.ts");
   const [model, ...models] = collectOrThrow(
@@ -90,6 +97,7 @@ async function contentsOf(file: string, text: string, only: string | undefined) 
     file,
     valid: true,
     name: model.name,
+    ...(Object.keys(changes).length > 0 && { changes }),
     sha256: scenarioHash(resolved.source.text, resolved.files),
     domains: model.domains.length,
     hosts: model.hosts.length,

@@ -10,13 +10,14 @@ import { extremes, isRange, type Parameter, type Value, valueAtPosition } from "
 /**
  * The method by which a sweep chooses its design points:
  * - `grid`: every combination of the values.
+ * - `table`: the points that the user has listed.
  * - `latin`: `size` points of a Latin hypercube.
  * - `morris`: `size` Morris trajectories.
  * - `sobol`: `size` base samples for Sobol indices.
  * - `one-at-a-time`: the baseline, and then each value of one parameter at a time.
  */
 export type SweepPlan =
-  | { readonly kind: "grid" | "one-at-a-time" }
+  | { readonly kind: "grid" | "table" | "one-at-a-time" }
   | { readonly kind: "latin" | "morris" | "sobol"; readonly size: number };
 
 /**
@@ -48,9 +49,15 @@ export interface DesignMatrix {
  * Returns the number of combinations of parameter values that `plan` generates. Combinations can repeat, so
  * this is an upper bound on the number of distinct design points.
  */
-export function rowsOfPlan(plan: SweepPlan, parameters: readonly Parameter[]): number {
+export function rowsOfPlan(
+  plan: SweepPlan,
+  parameters: readonly Parameter[],
+  listed: readonly DesignPoint[] = [],
+): number {
   const sizes = parameters.map((parameter) => extremes(parameter).length);
   switch (plan.kind) {
+    case "table":
+      return listed.length;
     case "grid":
       return sizes.reduce((product, size) => product * size, 1);
     case "one-at-a-time":
@@ -72,8 +79,11 @@ export function createDesign(
   plan: SweepPlan,
   parameters: readonly Parameter[],
   uniform: () => number,
+  listed: readonly DesignPoint[] = [],
 ): DesignMatrix {
   switch (plan.kind) {
+    case "table":
+      return distinct(plan, listed, []);
     case "grid":
       return distinct(plan, grid(parameters), []);
     case "one-at-a-time":

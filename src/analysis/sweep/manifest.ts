@@ -79,7 +79,7 @@ export const SWEEP_MANIFEST = PROVENANCE.extend({
   scenario: SCENARIO,
   parameters: z.array(PARAMETER),
   design: z.object({
-    kind: z.enum(["grid", "one-at-a-time", "latin", "morris", "sobol"]),
+    kind: z.enum(["grid", "table", "one-at-a-time", "latin", "morris", "sobol"]),
     size: z.int().optional(),
     rows: z.int(),
     points: z.int(),

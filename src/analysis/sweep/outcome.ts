@@ -17,6 +17,8 @@ export interface Sweep {
   readonly scenario: RunScenario;
   /** The `--set` arguments as the user wrote them. */
   readonly set: readonly string[];
+  /** The text of the `--designs` file. */
+  readonly table?: string;
   readonly parameters: readonly Parameter[];
   readonly design: DesignMatrix;
   /** The baseline scenario's value for each parameter, or undefined if it does not set one. */

@@ -6,7 +6,7 @@ import { compile, type Resolved } from "../../scenario/index.ts";
 import { formatCount } from "../../text/format/format.ts";
 import { UsageError } from "../../usage-error.ts";
 import { watchedNames } from "./candidates.ts";
-import { createDesign, rowsOfPlan, type SweepPlan } from "./design.ts";
+import { createDesign, type DesignPoint, rowsOfPlan, type SweepPlan } from "./design.ts";
 import type { Sweep } from "./outcome.ts";
 import { isRange, type Parameter } from "./parameter.ts";
 import {
@@ -29,6 +29,9 @@ export interface SweepRequest {
   readonly parameters: readonly Parameter[];
   readonly set: readonly string[];
   readonly plan: SweepPlan;
+  /** The text of a table of designs, and its rows. */
+  readonly table?: string;
+  readonly points?: readonly DesignPoint[];
   readonly seed: string;
   /** Whether the sweep should pick the best of the parameter combinations that it simulates. */
   readonly selects: boolean;
@@ -47,8 +50,8 @@ export function planSweep(base: Resolved, request: SweepRequest): Sweep {
     plan.kind === "one-at-a-time"
       ? withoutBaselineValues(request.parameters, baselineValues)
       : request.parameters;
-  checkSize(plan, parameters, selects);
-  const design = createDesign(plan, parameters, sweepRandom(request.seed, "design"));
+  checkSize(request, parameters);
+  const design = createDesign(plan, parameters, sweepRandom(request.seed, "design"), request.points);
   const modelOf = modelsOf(base, parameters, design);
   const candidates = checkPoints(parameters, design, modelOf);
   checkCandidates(candidates, watchedNames(candidates));
@@ -57,6 +60,7 @@ export function planSweep(base: Resolved, request: SweepRequest): Sweep {
   return {
     scenario: runScenario(base, model),
     set: request.set,
+    table: request.table,
     parameters,
     design,
     baselineValues,
@@ -68,14 +72,14 @@ export function planSweep(base: Resolved, request: SweepRequest): Sweep {
   };
 }
 
-function checkSize(plan: SweepPlan, parameters: readonly Parameter[], selects: boolean): void {
+function checkSize({ plan, selects, points }: SweepRequest, parameters: readonly Parameter[]): void {
   const range = parameters.find(({ values }) => isRange(values));
   if (plan.kind === "grid" && range !== undefined) {
     throw new UsageError(
       `--set ${range.name} is a range, which requires --latin, --morris, --sobol or --one-at-a-time; add one of them, or list the values (8,12,16)`,
     );
   }
-  const rows = rowsOfPlan(plan, parameters);
+  const rows = rowsOfPlan(plan, parameters, points);
   const limit = selects ? SELECTED_FROM_MAX : POINTS_MAX;
   if (rows > limit) {
     const advice =

@@ -141,7 +141,7 @@ function requestOf(sweep: Sweep, requested: RequestedOptions): Request {
   const { version, seed, method = "forced", confidence, replications, select } = requested;
   return {
     ...requestHead(version, "sweep", [sweep.scenario]),
-    sweep: { set: sweep.set, plan: sweep.design.plan, select },
+    sweep: { set: sweep.set, table: sweep.table, plan: sweep.design.plan, select },
     seed,
     method,
     migrations: false,

@@ -72,6 +72,7 @@ export function sensitivityOf(
   switch (design.plan.kind) {
     case "latin":
       return [];
+    case "table":
     case "grid":
       return mainEffects(gridLevels(parameters), outputs, counts, confidence, uniform).map((interval, i) =>
         measureRow(i, "main_effect", interval),
@@ -121,6 +122,7 @@ function completeRows(
   if (plan.kind === "one-at-a-time") return isUsable(0) ? indices.filter(isUsable) : [];
   const blockSize = {
     grid: rows.length,
+    table: rows.length,
     latin: 1,
     morris: morrisRows(parameters),
     sobol: sobolRows(parameters),

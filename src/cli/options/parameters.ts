@@ -34,6 +34,37 @@ export function parseParameters(texts: readonly string[]): Parameter[] {
   return parameters;
 }
 
+/** Parses the `--set` values of a single design, each of which has one YAML value. */
+export function parseSettings(texts: readonly string[]): Record<string, unknown> {
+  const settings = new Map<string, unknown>();
+  for (const text of texts) {
+    const [left] = splitOutsideQuotes(text, "=");
+    const value = text.slice(left.length + 1);
+    if (value.trim() === "")
+      throw new UsageError(
+        `--set ${shown(text)}: expected PATH=VALUE, such as clusters.prod.hosts.esx.count=8`,
+      );
+    const path = parsePathText(left.trim(), { name: "rename the file" });
+    if (settings.has(path))
+      throw new UsageError(`--set ${path} is specified twice; to try several values, use quorate sweep`);
+    settings.set(path, parseYamlValue(path, value));
+  }
+  return Object.fromEntries(settings);
+}
+
+function parseYamlValue(path: string, text: string): unknown {
+  const document = parseDocument(text, { prettyErrors: false });
+  try {
+    if (document.errors.length + document.warnings.length === 0 && document.contents !== null)
+      return document.toJS({ maxAliasCount: 0 });
+  } catch {
+    // An alias gets the same error.
+  }
+  throw new UsageError(
+    `--set ${path}: ${shown(text)} is not a YAML value; quote text that contains special characters`,
+  );
+}
+
 function parseParameter(text: string): Parameter {
   const [left, ...rest] = splitOutsideQuotes(text, "=");
   if (rest.length === 0) {
@@ -47,7 +78,7 @@ function parseParameter(text: string): Parameter {
 }
 
 /** Validates a scenario path and returns its canonical spelling, regardless of how it was quoted. */
-function parsePathText(text: string): string {
+export function parsePathText(text: string, refused = NOT_TO_SET): string {
   let path: string[];
   try {
     path = parsePath(text);
@@ -55,8 +86,8 @@ function parsePathText(text: string): string {
     throw new UsageError(`--set: ${(error as Error).message}`);
   }
   const [first] = path;
-  if (Object.hasOwn(NOT_TO_SET, first))
-    throw new UsageError(`--set ${text}: ${first} cannot be varied; ${NOT_TO_SET[first]}`);
+  if (Object.hasOwn(refused, first))
+    throw new UsageError(`--set ${text}: ${first} cannot be varied; ${refused[first]}`);
   if (path.includes("__proto__")) throw new UsageError(`--set ${shown(text)}: "__proto__" cannot be set`);
   return pathText(path);
 }
@@ -87,7 +118,7 @@ function parseValues(name: string, pathCount: number, text: string): Value[] | P
  * Parses one value of a sweep parameter that sets `pathCount` scenario paths: a single scalar for all paths,
  * or one scalar per path, joined by `+`.
  */
-function parseValue(name: string, pathCount: number, text: string): Value {
+export function parseValue(name: string, pathCount: number, text: string): Value {
   const parts = pathCount === 1 ? [text] : splitOutsideQuotes(text, "+").map((part) => part.trim());
   if (parts.length !== 1 && parts.length !== pathCount)
     throw new UsageError(

@@ -71,16 +71,19 @@ export function commandsForBatch(runs: readonly StoredResult[], folder: string):
 
 /** Returns `command` with the options that reproduce `runs`, or an empty array if no options do. */
 function repeatCommand(purpose: string, command: string, runs: readonly RunData[]): ShellCommand[] {
-  const options = repeatOptions(runs[0]);
+  const options = repeatOptions(runs[0], runs.length === 1);
   return options === undefined ? [] : [{ purpose, command: `${command} ${options} ${OUT}` }];
 }
 
-/** Returns the options that reproduce a run, or undefined if it overrode a key other than `horizon`. */
-function repeatOptions({ result }: StoredResult): string | undefined {
+/** Returns the options that reproduce a run, or undefined if it needs `--set`, which the command lacks. */
+function repeatOptions({ result }: StoredResult, takesSet = true): string | undefined {
   const { seed, confidence, replications, failures, plain_because, scenario } = result.run;
   const { horizon, ...others } = scenario.changes ?? {};
-  if (Object.keys(others).length > 0) return undefined;
+  if (Object.keys(others).length > 0 && !takesSet) return undefined;
   return [
+    ...Object.entries(others).map(
+      ([path, value]) => `--set ${shellWord(`${path}=${JSON.stringify(value)}`)}`,
+    ),
     `--replications ${replications.finished}`,
     `--seed ${shellWord(seed)}`,
     ...(failures === undefined && plain_because === undefined ? ["--method plain"] : []),

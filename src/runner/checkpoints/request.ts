@@ -26,8 +26,10 @@ const SHARE = z.number().gt(0).lt(1);
 const SWEEP = z.object({
   /** The swept parameters, as written after `--set`. */
   set: z.array(z.string()).readonly(),
+  /** The text of the table of `--designs`. */
+  table: z.string().optional(),
   plan: z.union([
-    z.object({ kind: z.enum(["grid", "one-at-a-time"]) }),
+    z.object({ kind: z.enum(["grid", "table", "one-at-a-time"]) }),
     z.object({ kind: z.enum(["latin", "morris", "sobol"]), size: z.int().min(1).max(POINTS_MAX) }),
   ]),
   select: z.object({ indifference: z.number().positive().optional() }).optional(),
@@ -106,7 +108,7 @@ function workOf({
   return [
     command,
     designs,
-    sweep?.set,
+    sweep?.table ?? sweep?.set,
     sweep?.plan,
     seed,
     method,

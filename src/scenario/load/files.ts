@@ -51,9 +51,14 @@ export function scenarioNameOf(fileName: string): string {
  * Returns the text of the file `name`, which the scenario refers to at `path`. Throws a ScenarioError unless
  * it is a regular file in or below the scenario's folder.
  */
-export function readReferencedText(name: string, source: Source, path: KeyPath): string {
+export function readReferencedText(
+  name: string,
+  source: Source,
+  path: KeyPath,
+  read = readReferencedFile,
+): string {
   try {
-    return decodeText(readReferencedFile(name, source.fileName, TABLE_MAX));
+    return decodeText(read(name, source.fileName, TABLE_MAX));
   } catch (error) {
     if (!(error instanceof UnreadableFileError)) throw error;
     throw scenarioError(source, [

@@ -1,5 +1,6 @@
 /**
- * Reads untrusted files, with a limit on their size. A scenario can only name files in or below its folder.
+ * Reads untrusted files, with a limit on their size. A scenario can only name files in or below its folder,
+ * or in one that the user allows.
  */
 import { closeSync, constants, fstatSync, openSync, readSync, realpathSync, statSync } from "node:fs";
 import { dirname, isAbsolute, relative, resolve, sep } from "node:path";
@@ -49,15 +50,34 @@ export function readReferencedFile(name: string, scenario: string, maxBytes: num
     const folder = resolve(dirname(scenario));
     // Check the path before resolving links, so that error messages do not reveal which files exist
     // elsewhere.
-    const real = realpathSync(requireInside(folder, resolve(folder, name)));
-    return bytesAt(requireInside(realpathSync(folder), real), maxBytes, false);
+    const path = resolve(folder, name);
+    requireAllowed(folder, path);
+    const real = realpathSync(path);
+    requireAllowed(realpathSync(folder), real);
+    return bytesAt(real, maxBytes, false);
   });
 }
 
-function requireInside(folder: string, path: string): string {
+/**
+ * The folders that the user has opened to scenarios on the command line, as written and with links resolved.
+ */
+let allowedFolders: readonly string[] = [];
+
+export function allowFolders(folders: readonly string[]): void {
+  allowedFolders = folders.flatMap((folder) => [resolve(folder), realpathSync(folder)]);
+}
+
+export function isInFolder(folder: string, path: string): boolean {
   const relativePath = relative(folder, path);
-  if (relativePath.split(sep)[0] !== ".." && !isAbsolute(relativePath)) return path;
-  throw new UnreadableFileError("it is outside the scenario's folder; copy it into that folder");
+  return relativePath.split(sep)[0] !== ".." && !isAbsolute(relativePath);
+}
+
+/** Throws an UnreadableFileError unless `path` is in the scenario's `folder` or in an allowed one. */
+export function requireAllowed(folder: string, path: string): void {
+  if ([folder, ...allowedFolders].some((each) => isInFolder(each, path))) return;
+  throw new UnreadableFileError(
+    "it is outside the scenario's folder; copy it into that folder, or add --allow-folder DIR",
+  );
 }
 
 function bytesAt(file: string, maxBytes: number, mayBePipe: boolean): Buffer {

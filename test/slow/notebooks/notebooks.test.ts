@@ -127,7 +127,7 @@ describe("the Python notebook", () => {
     });
 
     it("reports the same numbers for the comparison as the TypeScript notebook", () => {
-      expect(markdownOf(shownIn(executed)).slice(0, -1)).toEqual(markdownOf([...shown.values()].flat()));
+      expect(markdownOf(shownIn(executed)).slice(0, -2)).toEqual(markdownOf([...shown.values()].flat()));
       expect(figuresOf(shownIn(executed)).length).toBe(FIGURES.length + 1);
     });
 
@@ -141,7 +141,13 @@ describe("the Python notebook", () => {
       const committed = shownIn(readNotebook(pathOf(IN_PYTHON)));
       if (docsMode() === "check")
         expect(markdownOf(shownIn(executed)), UPDATE).toEqual(markdownOf(committed));
-      expect(figuresOf(committed.slice(-1)), UPDATE).toEqual([readFileSync(image, "utf8")]);
+      expect(figuresOf(committed).slice(-1), UPDATE).toEqual([readFileSync(image, "utf8")]);
+    });
+
+    it("reads one row for each design, whose downtime grows with the repair time of the hall", () => {
+      const hours = rowsOf(markdownOf(shownBy("designs-run"))[0]).map(([, value]) => Number(value));
+      // The hall with two members fails once a year, and its repair takes 1, 2, 4 or 8 h.
+      expect(hours.map((value) => value - hours[0])).toEqual([0, 1, 3, 7].map((h) => expect.closeTo(h, 0)));
     });
 
     it("runs thirty scenarios whose results and verdicts agree with the exact solution", async () => {
@@ -165,7 +171,10 @@ describe("the Python notebook", () => {
   });
 });
 
-/** Returns the probability that a majority is up in a scenario of the batch, such as `3-in-2-halls-012-months`. */
+/**
+ * Returns the probability that a majority is up in a scenario of the batch, such as
+ * `3-in-2-halls-012-months`.
+ */
 function exactAvailability(scenario: string): number {
   const [members, halls, months] = (scenario.match(/\d+/g) ?? []).map(Number);
   const [hall, host] = [(730 * months) / (730 * months + 4), 4380 / (4380 + 24)];

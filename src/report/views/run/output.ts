@@ -45,7 +45,13 @@ export function runOutput(run: PrintableRun, hints: readonly string[], options: 
     { folder },
     options,
   );
-  const closing = options.markdown ? [] : hints.map(quiet);
+  const changes = Object.entries(scenario.changes ?? {}).flatMap(([path, value]) =>
+    path === "horizon" ? [] : `${path}=${JSON.stringify(value)}`,
+  );
+  const closing = [
+    ...(changes.length > 0 ? [`Overrides: ${changes.join(", ")}`] : []),
+    ...(options.markdown ? [] : hints),
+  ].map(quiet);
   if (!options.full)
     return { title, blocks: withAskedDigits(runSummary(result, ONE_SCREEN, warnings, closing), [result]) };
   const isHard = result.rules.map(({ must }) => must);

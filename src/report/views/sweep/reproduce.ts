@@ -20,6 +20,8 @@ export function reproduceBlocks({ run, request, scenario }: StoredSweep): Blocks
           text("The same scenario, seed and version give the same figures. Run this in the results folder:"),
           code(command),
         ],
+    request?.sweep?.table !== undefined &&
+      section({ title: "Save this as designs.csv first", fold: "screen" }, code(request.sweep.table)),
     files.length > 0 &&
       text(`The scenario reads ${joined(files)}. Restore these files from ${FILES_FILE} before you run it.`),
     table("Swept parameters", run.parameters, [
@@ -45,6 +47,7 @@ function commandOf(
   const { set, plan, select } = sweep;
   const [{ variant, changes: { horizon } = {} }] = scenarios;
   const options = {
+    designs: sweep.table && "designs.csv",
     variant,
     horizon,
     ...("size" in plan && { [plan.kind]: plan.size }),

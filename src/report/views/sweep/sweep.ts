@@ -105,7 +105,9 @@ export function sweepReport(data: StoredSweep): Document {
  */
 function leadingRanking(data: SweepData): Ranking | undefined {
   const { design, services } = data.run;
-  return design.kind === "grid" ? undefined : rankingOf(data, services[rankedService(data)]);
+  return design.kind === "grid" || design.kind === "table"
+    ? undefined
+    : rankingOf(data, services[rankedService(data)]);
 }
 
 function conclusion(
@@ -120,6 +122,7 @@ function setupText({ run }: SweepData): string {
   const size = formatCount(design.size ?? 0);
   const method = {
     grid: "all combinations",
+    table: "listed in a table",
     latin: "Latin hypercube",
     morris: `Morris screening, ${size} trajectories`,
     sobol: `Sobol indices, ${size} base samples`,

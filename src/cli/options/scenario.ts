@@ -1,0 +1,43 @@
+/** The options that decide how scenario files are read. */
+import { statSync } from "node:fs";
+import { type Command, InvalidArgumentError, Option } from "commander";
+import { allowFolders } from "../../scenario/load/read-file.ts";
+
+const READERS =
+  "run compare advise size sweep validate explain contingency replay play backtest calibrate fit".split(" ");
+
+/** Adds `--allow-folder` to the commands that read scenarios. */
+export function addAllowFolder(program: Command): void {
+  for (const command of program.commands.filter((each) => READERS.includes(each.name())))
+    command.option(
+      "--allow-folder <dir>",
+      "let scenarios include files from this folder (repeatable)",
+      addFolder,
+    );
+  program.hook("preAction", (_, command) => allowFolders(command.opts().allowFolder ?? []));
+}
+
+function addFolder(folder: string, folders: readonly string[] = []): string[] {
+  try {
+    if (statSync(folder).isDirectory()) return [...folders, folder];
+  } catch {
+    // A folder that cannot be read gets the same error.
+  }
+  throw new InvalidArgumentError("Specify a folder that exists.");
+}
+
+export function setOption(): Option {
+  return new Option(
+    "--set <path=value>",
+    "override a value of the scenario, in YAML; null removes it (repeatable)",
+  ).argParser((text: string, before: readonly string[] = []) => [...before, text]);
+}
+
+/** Returns the overrides that `--set` gives, by path. Throws a UsageError if one is malformed. */
+export async function settingsOf({
+  set,
+}: {
+  readonly set?: readonly string[];
+}): Promise<Record<string, unknown>> {
+  return set === undefined ? {} : (await import("./parameters.ts")).parseSettings(set);
+}

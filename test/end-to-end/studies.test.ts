@@ -1,0 +1,69 @@
+/** Tests `--set`, `--allow-folder` and `sweep --designs`. */
+import { mkdirSync, readFileSync, symlinkSync } from "node:fs";
+import { tableFromIPC } from "apache-arrow";
+import { beforeEach, expect, test } from "vitest";
+import { useTemporaryFolder } from "../support/temporary-folder.ts";
+import { quorate, writeScenario } from "./quorate.ts";
+
+const inFolder = useTemporaryFolder();
+const run = (command, ...more) => quorate([...command.split(" "), ...more], inFolder());
+const MODE = "clusters.c.hosts.h.failures.f";
+
+beforeEach(() => {
+  writeScenario(
+    inFolder("site.yaml"),
+    "clusters: {c: {platform: plain, hosts: {h: {failures: {f: {mtbf: 1y, repair: 1h}}}}}}\nservices: {api: {needs: h}}",
+  );
+});
+
+test.each(["run -q --no-report", "advise -q --no-report", "validate", "explain"])(
+  "%s applies and records --set",
+  async (command) => {
+    const json = JSON.parse(
+      (await run(`${command} site.yaml --json --set`, `${MODE}={mtbf: 1y, repair: 3h}`)).stdout,
+    );
+    expect((json.scenario ?? json.scenarios?.[0] ?? json).changes).toEqual({
+      [MODE]: { mtbf: "1y", repair: "3h" },
+    });
+    expect(await run(`${command} site.yaml --set ${MODE}.repair=soon`)).toMatchObject({
+      code: 2,
+      stderr: expect.stringContaining("soon"),
+    });
+  },
+);
+
+test("each row of a table is one design, which a resumed sweep keeps", async () => {
+  writeScenario(inFolder("d.csv"), `${MODE}.mtbf,${MODE}.repair\n0.5y,3h\n,2h\n2y,\n`);
+  await run("sweep site.yaml --designs d.csv -o out -q");
+  expect((await run("resume out -n 200 -q")).code).toBe(0);
+  const rows = tableFromIPC(readFileSync(inFolder("out/sweep.arrow"))).toArray();
+  expect(rows.map((row) => row.downtime_per_year_s / 3600 / [6, 2, 0.5][row.point])).toEqual(
+    [1, 1, 1].map((one) => expect.closeTo(one, 1)),
+  );
+});
+
+test.each([
+  [`,${MODE}.mtbf\n0,1y`, /d.csv:1:1 .*index=False/],
+  [`${MODE}.mtbf\n1y\n2y\n1y`, /d.csv:4:1 .*repeats line 2/],
+  [`${MODE}.mtbf,${MODE}.repair\n,\n1y,2h`, /d.csv:3:1 .*no values/],
+  [`${MODE}.mtbf\n[1y`, /d.csv:2:1 .*not a single value/],
+])("refuses the table %j", async (text, message) => {
+  writeScenario(inFolder("d.csv"), text);
+  expect(await run("sweep site.yaml --designs d.csv")).toMatchObject({
+    code: 2,
+    stderr: expect.stringMatching(message),
+  });
+});
+
+test("--allow-folder applies after links are resolved, and to one command only", async () => {
+  for (const folder of ["study", "open"]) mkdirSync(inFolder(folder));
+  symlinkSync("../site.yaml", inFolder("open/link.yaml"));
+  writeScenario(inFolder("study/a.yaml"), "include: ../open/link.yaml");
+  expect((await run("run study/a.yaml -n 2 -q -o out --allow-folder .")).code).toBe(0);
+  expect((await run("resume out -n 3 -q")).code).toBe(0);
+  for (const flags of ["", " --allow-folder open"])
+    expect(await run(`validate study/a.yaml${flags}`)).toMatchObject({
+      code: 2,
+      stderr: expect.stringContaining("--allow-folder"),
+    });
+});
