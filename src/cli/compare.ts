@@ -1,10 +1,11 @@
 /** `quorate compare`: simulates variants with common random numbers and tests which is better. */
 import { join } from "node:path";
-import type { Command } from "commander";
+import { type Command, Option } from "commander";
 import type { CompareOutcome } from "../analysis/compare/compare.ts";
 import { jsonText } from "../report/json/text.ts";
 import { variantFolder } from "../storage/folder/variant-folder.ts";
 import { UsageError } from "../usage-error.ts";
+import type { GateArguments } from "./gate.ts";
 import { checkSameCosts } from "./input/same-costs.ts";
 import {
   checkNames,
@@ -22,6 +23,7 @@ import {
   runOptionsOf,
   withRunOptions,
 } from "./options/run.ts";
+import { parseDuration } from "./options/values.ts";
 import { VARIANT_OPTION } from "./options/variant.ts";
 import { claimDefaultFolder } from "./running/default-folder.ts";
 import { onInterrupt, printResumeHint, shouldPrintResult } from "./running/interrupt.ts";
@@ -35,7 +37,18 @@ export function register(program: Command): void {
     .command("compare")
     .description("compare designs: which has less downtime, by how much, and at what cost")
     .argument("<file...>", "several scenario files, or one file with variants")
-    .option(VARIANT_OPTION[0], "compare only this variant with the baseline");
+    .option(VARIANT_OPTION[0], "compare only this variant with the baseline")
+    .addOption(
+      new Option(
+        "--against <revision>",
+        "check one scenario against its version at a Git revision, and print Markdown",
+      ).conflicts("part"),
+    )
+    .option(
+      "--tolerate <duration>",
+      "with --against, the allowed increase in a service's downtime per year (default: 1min)",
+      parseDuration,
+    );
   withRunOptions(command, OUT).addHelpText("after", HELP).action(compare);
 }
 
@@ -45,10 +58,15 @@ const HELP = `
 The first scenario is the baseline. All variants use common random numbers: a
 host with the same name fails at the same times in each, so a difference needs
 far fewer replications than with separate runs. Ctrl-C keeps finished work.
-Exit codes: 0 success, 2 invalid input, 99 every variant misses an SLO,
-130 interrupted.`;
+Exit codes: 0 success, 2 invalid input, 99 every variant misses an SLO or the
+check of --against fails, 130 interrupted.`;
 
-async function compare(files: string[], options: RunArguments): Promise<void> {
+async function compare(files: string[], options: GateArguments): Promise<void> {
+  if (options.against !== undefined) {
+    if (files.length > 1) throw new UsageError("--against takes a single file; check each by itself");
+    return (await import("./gate.ts")).gate(files[0], options.against, options);
+  }
+  if (options.tolerate !== undefined) throw new UsageError("--tolerate requires --against");
   const variants = await readVariants(files, options);
   checkRunOptions(options, [variants.map(({ model }) => model)]);
   if (options.part !== undefined) return executeRunShard(variants, options.part, options);

@@ -6,7 +6,7 @@ import { Parts } from "../model/parts.ts";
 import type { Part } from "../model/services.ts";
 import { reach } from "../scenario/compile/reach.ts";
 import type { Resolved } from "../scenario/index.ts";
-import { isMap, type RawMap, valueAt } from "../scenario/paths.ts";
+import { isMap, type KeyPath, pathText, type RawMap, valueAt } from "../scenario/paths.ts";
 import { formatCount, pluralize } from "../text/format/format.ts";
 import { grouped } from "../text/format/grouped.ts";
 import { nameList } from "../text/format/name-list.ts";
@@ -63,6 +63,35 @@ export function changesBetween(
     ),
   ];
   return sentences.length > 0 ? sentences : ["Only the sizes or the order of groups changed."];
+}
+
+/** Describes every key that differs between two versions of a scenario, except where instances start. */
+export function editsBetween(before: ImportSnapshot, now: ImportSnapshot): string[] {
+  const within = (path: KeyPath, old: RawMap, current: RawMap): string[] => {
+    const nested = inBoth(old, current).filter(([key]) => path.length > 0 || key !== "vms");
+    const [a, b] =
+      path.length === 4 && path[2] === "instances" ? [old, current].map(withoutCurrentHosts) : [old, current];
+    const isOfEntries =
+      path.length === 1 || (path.length === 3 && ["hosts", "instances"].includes(String(path[2])));
+    const [added, removed] = [
+      [b, a],
+      [a, b],
+    ].map(([one, other]) => (isOfEntries ? without(Object.keys(one), Object.keys(other)) : []));
+    return [
+      ...added.map((key) => `${pathText([...path, key])} was added.`),
+      ...removed.map((key) => `${pathText([...path, key])} was removed.`),
+      ...changedKeys(pathText(path) || "scenario", a, b, [
+        ...nested.map(([key]) => key),
+        ...added,
+        ...removed,
+        ...(path.length === 0 ? ["vms"] : []),
+      ]),
+      ...nested.flatMap(([key, x, y]) =>
+        key === "in" && path[2] === "instances" ? [] : within([...path, key], x, y),
+      ),
+    ];
+  };
+  return [...within([], before.resolved.written, now.resolved.written), ...moves(before.model, now.model)];
 }
 
 /**

@@ -3,7 +3,6 @@
  * scenario with both inventories under common random numbers.
  */
 
-import { compareExperiment } from "../../analysis/compare/compare.ts";
 import {
   changesBetween,
   dependentsOfPods,
@@ -14,11 +13,8 @@ import { lostMembers } from "../../import/lost-members.ts";
 import type { ImportComparison } from "../../report/views/import.ts";
 import type { Method } from "../../runner/method.ts";
 import { defaultWorkers } from "../../runner/pool/default-workers.ts";
-import { runScenario } from "../../runner/stored/scenario.ts";
-import { rough, TIME } from "../../text/format/rough.ts";
 import { version } from "../../version.ts";
-import { onInterrupt } from "../running/interrupt.ts";
-import { withProgress } from "../running/progress.ts";
+import { regressions, simulateVersions } from "../running/versions.ts";
 
 export interface CompareArguments {
   /** The allowed increase in a service's expected downtime, in seconds per year. */
@@ -51,32 +47,17 @@ export async function compareImports(
     lost.map((clause) => `The service ${clause}.`),
   );
   if (changes.length === 0) return { changes, differences: [], failures: [] };
-  const interrupt = onInterrupt();
-  const variants = [before, now].map(({ resolved, model }) => ({
-    model,
-    scenario: runScenario(resolved, model),
-  }));
-  const outcome = await withProgress(options.quiet, (show) =>
-    compareExperiment(variants, {
-      seed,
-      method,
-      replications,
-      workers,
-      confidence: CONFIDENCE,
-      migrations: false,
-      version: version(),
-      signal: interrupt.signal,
-      onProgress: (progress, i) => show(progress, `${variants[i].model.name}: `),
-    }),
+  const outcome = await simulateVersions(
+    [before, now],
+    { seed, method, replications, workers, confidence: CONFIDENCE, migrations: false, version: version() },
+    options,
   );
-  process.exitCode = interrupt.exitCode;
   if (outcome.interrupted) return undefined;
   const differences = outcome.differences.filter(({ metric }) => metric === "downtime_per_year");
   const exempt = areReinterpreted ? dependentsOfPods(now.model) : new Set<string>();
-  const worse = differences.filter(({ service, lower }) => lower > tolerate && !exempt.has(service));
-  const losses = worse.map(
-    ({ service }) =>
-      `the expected downtime of ${service} rose by more than ${rough(tolerate, TIME)} per year`,
+  const losses = regressions(
+    differences.filter(({ service }) => !exempt.has(service)),
+    tolerate,
   );
   return {
     changes,

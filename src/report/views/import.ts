@@ -57,7 +57,7 @@ export function importView({
 }
 
 /** Replaces the items after the first `limit` with their count, unless that would hide only one item. */
-function truncated(items: readonly string[], limit: number, noun: string): readonly string[] {
+export function truncated(items: readonly string[], limit: number, noun: string): readonly string[] {
   if (items.length <= limit + 1) return items;
   return [...items.slice(0, limit), `${items.length - limit} more ${noun}.`];
 }
