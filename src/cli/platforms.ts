@@ -10,6 +10,7 @@ export function register(program: Command): void {
     .command("platforms")
     .description("list the platforms, or print a platform's options and defaults with their sources")
     .argument("[name]", "platform to describe")
+    .option("--full", "also print the internal parameters")
     .option("--json", "print JSON")
     .addHelpText("after", HELP)
     .action(platforms);
@@ -20,7 +21,10 @@ Set options on a cluster in the scenario, for example:
   recovery: {ha: {isolation: power-off}}
   platform: {openstack: {service_down_time: 120s}}`;
 
-async function platforms(name: string | undefined, { json = false }: { json?: boolean }): Promise<void> {
+async function platforms(
+  name: string | undefined,
+  { json, full }: { json?: boolean; full?: boolean },
+): Promise<void> {
   const { ALL_PLATFORMS } = await import("../catalog/platforms/index.ts");
   const platform = name === undefined ? undefined : namedEntry("platform", name, ALL_PLATFORMS);
   if (json) {
@@ -40,6 +44,6 @@ async function platforms(name: string | undefined, { json = false }: { json?: bo
   process.stdout.write(
     platform === undefined
       ? renderBlocks(platformsView(ALL_PLATFORMS), style)
-      : renderTerminal(platformView(platform), style),
+      : renderTerminal(platformView(platform, full), style),
   );
 }

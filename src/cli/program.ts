@@ -10,32 +10,38 @@ import { addAllowFolder } from "./options/scenario.ts";
 import { guardOutput } from "./running/guard-output.ts";
 import { printError } from "./running/print-error.ts";
 
-/** The command modules, in the order in which the help lists them. */
-const COMMANDS = [
-  import("./init.ts"),
-  import("./import.ts"),
-  import("./run.ts"),
-  import("./advise.ts"),
-  import("./size.ts"),
-  import("./compare.ts"),
-  import("./sweep.ts"),
-  import("./resume.ts"),
-  import("./replay.ts"),
-  import("./report.ts"),
-  import("./export.ts"),
-  import("./contingency.ts"),
-  import("./validate.ts"),
-  import("./play.ts"),
-  import("./explain.ts"),
-  import("./platforms.ts"),
-  import("./field-data.ts"),
-  import("./fit.ts"),
-  import("./backtest.ts"),
-  import("./calibrate.ts"),
-  import("./convert.ts"),
-  import("./schema.ts"),
-  import("./completion.ts"),
-];
+/** The command modules under their headings, as the help lists them. */
+const COMMANDS = {
+  "Everyday commands:": [
+    import("./init.ts"),
+    import("./import.ts"),
+    import("./validate.ts"),
+    import("./run.ts"),
+    import("./advise.ts"),
+    import("./compare.ts"),
+    import("./size.ts"),
+  ],
+  "Study a design:": [
+    import("./contingency.ts"),
+    import("./sweep.ts"),
+    import("./play.ts"),
+    import("./explain.ts"),
+  ],
+  "Use results:": [
+    import("./replay.ts"),
+    import("./report.ts"),
+    import("./export.ts"),
+    import("./resume.ts"),
+  ],
+  "Use outage logs:": [import("./calibrate.ts"), import("./fit.ts"), import("./backtest.ts")],
+  "Reference and setup:": [
+    import("./platforms.ts"),
+    import("./field-data.ts"),
+    import("./schema.ts"),
+    import("./convert.ts"),
+    import("./completion.ts"),
+  ],
+};
 
 const INTERNAL_ERROR = 1;
 export const INVALID_INPUT = 2;
@@ -52,12 +58,13 @@ async function createProgram(): Promise<Command> {
     )
     .version(version(), "-V, --version", "print the version")
     .helpOption("-h, --help", "print help")
-    .helpCommand("help [command]", "print help for a command")
     .addHelpText("after", HELP)
     .showSuggestionAfterError()
     // Call exitOverride before adding the commands, because they inherit the setting.
     .exitOverride();
-  for (const { register } of await Promise.all(COMMANDS)) register(program);
+  for (const [heading, modules] of Object.entries(COMMANDS))
+    for (const { register } of await Promise.all(modules)) register(program.commandsGroup(heading));
+  program.helpCommand("help [command]", "print help for a command");
   addAllowFolder(program);
   addExamples(program);
   return program;

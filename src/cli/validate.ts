@@ -101,6 +101,7 @@ async function contentsOf(
     sha256: scenarioHash(resolved.source.text, resolved.files),
     domains: model.domains.length,
     hosts: model.hosts.length,
+    nested_hosts: model.hosts.filter(({ nestedIn }) => nestedIn !== undefined).length || undefined,
     instances: model.instances.length,
     services: model.services.length,
     variants: resolved.variants,

@@ -34,7 +34,14 @@ export function omittedCauses(model: Model): { service: string; causes: CommonOu
   for (const hit of new Set([...badChanges, ...operatorErrors].map((change) => change.processes)))
     for (const process of hit) owners.get("changes")?.add(parts.ownerOf(processes[process]));
   return services.flatMap(({ name: service }, index) => {
-    const needed = [...dependenciesOf(model, parts, { kind: "service", index }).keys()];
+    const direct = dependenciesOf(model, parts, { kind: "service", index });
+    // A primary steps down when it cannot renew its lease.
+    const locks = (model.data ?? []).flatMap(({ service, failover }) =>
+      direct.has(parts.firstService + service) && !isNever(failover.lease) ? failover.needs : [],
+    );
+    const needed = [direct, ...locks.map((lock) => dependenciesOf(model, parts, lock))].flatMap((each) => [
+      ...each.keys(),
+    ]);
     const causes = [...owners].flatMap(([cause, failing]) =>
       needed.some((part) => failing.has(part)) ? [] : cause,
     );

@@ -510,7 +510,7 @@ function singlePoints(points: WarningParts): string {
  * Users' scripts select warnings by this prefix, so its format must not change.
  */
 function subject(services: WarningParts, { set, set_size }: SampleFigures): string {
-  return set === undefined ? services[0] : `${set} (${services.length} of ${set_size} services)`;
+  return set === undefined ? names(services) : `${set} (${services.length} of ${set_size} services)`;
 }
 
 function outOf(count: number | undefined, sample: SampleFigures): string {

@@ -4,6 +4,7 @@
  */
 import type { Model } from "../model/model.ts";
 import { grouped } from "../text/format/grouped.ts";
+import { joined } from "../text/format/joined.ts";
 import { fatalLossesIn, fewestFatal, type RedundantGroup, redundantIn } from "./fatal-losses.ts";
 import { keysOf, type PodCluster, type PodGroup } from "./pod-clusters.ts";
 import { type SampledPlacement, sampledPlacements } from "./sampled-placements.ts";
@@ -52,12 +53,16 @@ export function convergingReplicas(
   if (atRisk.length === 0) return [];
   const vms = [...new Set(atRisk.flatMap((each) => each.vms))];
   const group = vms.find((each) => movers.get(each) !== undefined) as number;
-  const size = model.instances.filter((vm) => vm.group === group).length;
+  // One rule for each group suffices if the groups share no host, as in separate clusters.
+  const hosts = vms.map((each) => moves.hostsOf(each));
+  const hasRoom = vms.every(
+    (each, i) => model.instances.filter((vm) => vm.group === each).length <= hosts[i].length,
+  );
+  const isRuleEnough = hasRoom && new Set(hosts.flat()).size === hosts.flat().length;
   const figures = {
-    vms: model.groups[group].name,
+    vms: joined((isRuleEnough ? vms : [group]).map((each) => model.groups[each].name)),
     moved_by: movers.get(group) as string,
-    fix:
-      vms.length === 1 && size <= moves.hostsOf(group).length ? ("rule" as const) : ("node group" as const),
+    fix: isRuleEnough ? ("rule" as const) : ("node group" as const),
   };
   const parts = keysOf(atRisk.map(({ pods }) => pods));
   return [{ code: "replicas-can-converge", parts, figures, path: atRisk[0].pods.path, atKey: true }];

@@ -2,6 +2,7 @@
 import type { Model } from "../model/model.ts";
 import type { Resolved } from "../scenario/index.ts";
 import { pathText } from "../scenario/paths.ts";
+import { KRAFT_NAME } from "../scenario/schema/quorums.ts";
 import type { ScenarioFinding } from "./warning.ts";
 
 const ETCD_NAME = /etcd|(^|-)(rke2|k3s)(-|$)/i;
@@ -27,7 +28,8 @@ export function guessedQuorums({ scenario, values, legacy }: Resolved, model: Mo
       if (!hangsWithHost || isStacked || written.has(pathText(["services", service, "election-timeout"])))
         return [];
       const suggestsEtcd = apiServers.includes(service) || names.some((each) => ETCD_NAME.test(each));
-      if (ETCD_NAME.test(name) || (suggestsEtcd && !DATABASE_NAME.test(name))) return [];
+      if (ETCD_NAME.test(name) || KRAFT_NAME.test(name) || (suggestsEtcd && !DATABASE_NAME.test(name)))
+        return [];
       return [
         {
           code: "guessed-quorum-kind",

@@ -2,7 +2,7 @@
 
 /** Returns the commands that the program's help lists, except `help`. */
 export function commandsIn(help: string): string[] {
-  const [, list = ""] = /\nCommands:\n([\s\S]*?)\n\n/.exec(help) ?? [];
+  const [, list = ""] = /\nEveryday commands:\n([\s\S]*?)\n {2}help /.exec(help) ?? [];
   return [...list.matchAll(/^ {2}(\S+)/gm)].map(([, name]) => name).filter((name) => name !== "help");
 }
 

@@ -41,7 +41,7 @@ test("--help loads neither Arrow nor the simulator, so that it and Tab completio
   const script = `import(${JSON.stringify(program)}).then(({ runProgram }) => runProgram(["--help"]))`;
   const args = ["--import", `data:text/javascript,${encodeURIComponent(REGISTER)}`, "--eval", script];
   const { stderr, stdout } = spawnSync(process.execPath, args, { encoding: "utf8" });
-  expect(stdout).toContain("Commands:");
+  expect(stdout).toContain("Everyday commands:");
   expect(stderr).toContain("/src/cli/sweep.js");
   expect(stderr).not.toMatch(/apache-arrow|\/yaml\/|\/zod\/|\/src\/(engine|kernel|workers)\//);
 });

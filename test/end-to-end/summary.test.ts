@@ -101,9 +101,9 @@ provedTest.each(["run", "compare"])(
     );
     const messages = [...new Set(warnings.map(({ message }) => message))];
     const { document } = parseHTML(readFileSync(inFolder("out/report.html"), "utf8"));
-    const inReport = [...document.querySelectorAll("[aria-labelledby=warnings] p")].map(
-      (line) => line.textContent,
-    );
+    const inReport = [
+      ...document.querySelectorAll("[aria-labelledby=warnings] p, [aria-labelledby=single-points] p"),
+    ].map((line) => line.textContent);
     expect(inReport).toHaveLength(messages.length);
     const markdown = (await output("--markdown", "--no-report")).replaceAll("\\", "");
     expect(await output("--no-report")).toMatch(/\(\d more warnings?: --full\)/);

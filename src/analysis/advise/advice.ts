@@ -104,6 +104,8 @@ export const ADVICE_MANIFEST = z.object({
   /** Their summed downtime per year, now and with the plan. Null if the search was interrupted before. */
   downtime_s_per_year: AMOUNT.nullable(),
   advised_downtime_s_per_year: AMOUNT.nullable(),
+  /** Their summed error budgets, if each has an SLO on its availability that counts all downtime. */
+  error_budget_s_per_year: z.number().optional(),
   /** The cost of the scenario's priced items per year. */
   cost_per_year: z.number().nullable(),
   /** The recommended changes, in order. */

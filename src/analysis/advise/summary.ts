@@ -1,4 +1,6 @@
+import { ownLongRunObjective } from "../../model/services.ts";
 import { scaleInterval } from "../../statistics/interval.ts";
+import { YEAR } from "../../text/units.ts";
 import { amountOf, dominantCauses, downtimeOf } from "../designs/figures.ts";
 import { standingOf, worstVerdict } from "../designs/standing.ts";
 import type { SearchHead } from "../designs/store.ts";
@@ -34,6 +36,13 @@ export function summarize(findings: Findings, baseline: SiteDesign, confidence: 
           ...savingFields(set.saving, addedCostOf(set.changes), targets),
           patch: set.after.patch,
         };
+  const budget = targets.services.reduce((sum, service) => {
+    const { objective, yearly = [], budgets = [] } = model.services[service];
+    const whole = [...yearly, ...budgets.filter((slo) => !slo.excludesMaintenance && !slo.hours)];
+    const target =
+      ownLongRunObjective({ objective, budgets }) || whole.find((slo) => slo.availability)?.availability;
+    return sum + (1 - (target ?? Number.NaN)) * YEAR;
+  }, 0);
   const hasCosts = (model.cost?.items.length ?? 0) > 0;
   return {
     has_unknowns: model.unknowns !== undefined,
@@ -41,6 +50,7 @@ export function summarize(findings: Findings, baseline: SiteDesign, confidence: 
     services: targets.services.map((service) => model.services[service].name),
     downtime_s_per_year: downtimeOf(now, targets, confidence),
     advised_downtime_s_per_year: downtimeOf(advised, targets, confidence),
+    ...(budget > 0 && { error_budget_s_per_year: budget }),
     cost_per_year: hasCosts ? yearlyCostOf(baseline) : null,
     plan: plan.map((change, afterSteps) => changeOf({ ...change, status: "planned", afterSteps })),
     total: total ? savingFields(total, addedCostOf(plan), targets) : null,

@@ -43,7 +43,7 @@ type SampleFinding = WarningFinding<
   "no-outages" | "few-outages" | "long-outages-dominate" | "forced-failures-dominate"
 >;
 
-/** Warns about services whose estimates rest on few outages. Identical services share a warning. */
+/** Warns about services whose estimates rest on few outages. Equal findings share a warning. */
 export function warningsOf({ model, services }: RunAccumulator): Warning[] {
   const sets = setsOf(model.services);
   const found = services.flatMap((accumulator, service) => {
@@ -51,14 +51,16 @@ export function warningsOf({ model, services }: RunAccumulator): Warning[] {
     const set = sets.find(({ members }) => members.includes(service));
     return finding === undefined ? [] : [{ finding, set }];
   });
-  const thin = grouped(found, ({ finding, set }) =>
-    set === undefined ? finding : `${finding.code} ${set.name}`,
+  const thin = grouped(
+    found,
+    ({ finding, set }) => `${finding.code} ${set?.name ?? JSON.stringify(finding.figures)}`,
   ).map(([, group]) => {
     const [{ finding, set }] = group;
-    if (set === undefined) return toWarning(finding);
+    const parts = group.flatMap((member) => member.finding.parts);
+    if (set === undefined) return toWarning({ ...finding, parts });
     return toWarning({
       code: finding.code,
-      parts: group.flatMap((member) => member.finding.parts),
+      parts,
       figures: { replications: finding.figures.replications, set: set.name, set_size: set.members.length },
     });
   });

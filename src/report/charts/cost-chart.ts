@@ -3,7 +3,15 @@ import { scaleLinear } from "d3-scale";
 import { element, escaped, rounded } from "../svg/xml.ts";
 import { AXIS_HEIGHT, drawXAxis, drawYAxis, type XAxis, yAxisWidth } from "./axis.ts";
 import type { ChartText } from "./chart.ts";
-import { type Canvas, type Drawing, drawChart, HEADING, vertical } from "./drawing.ts";
+import {
+  type Canvas,
+  MARK as DASHED,
+  type Drawing,
+  drawChart,
+  HEADING,
+  horizontal,
+  vertical,
+} from "./drawing.ts";
 import { drawLabel, QUIET } from "./labels.ts";
 import { durationTicks, formatTime } from "./ticks.ts";
 
@@ -29,9 +37,13 @@ export interface CostChart extends ChartText {
   readonly categories?: number;
   /** If the marks are names, crowded points stay in place while their marks move down. */
   readonly hasNames?: boolean;
+  /** A horizontal line at the downtime that the SLO allows. */
+  readonly limit?: { readonly at: number; readonly label: string };
 }
 
 const PLOT = { top: 28, height: 260, inset: 26 };
+
+const LIMIT_RATIO_MAX = 10;
 
 /** A point moves right by this many pixels while it is as close to an earlier one. */
 const CLEARANCE = 26;
@@ -43,9 +55,15 @@ export function drawCosts(chart: CostChart): string | undefined {
   return chart.points.length < 2 ? undefined : drawChart(chart, (canvas) => drawOn(canvas, chart));
 }
 
-function drawOn(canvas: Canvas, { points, axis: label, format, categories, hasNames }: CostChart): Drawing {
+function drawOn(
+  canvas: Canvas,
+  { points, axis: label, format, categories, hasNames, limit }: CostChart,
+): Drawing {
   const bottom = PLOT.top + PLOT.height;
   const downtimes = points.flatMap(({ downtime, range = [] }) => [downtime, ...range]);
+  // A distant limit would flatten the points, so it gets only its label.
+  const hasLine = limit !== undefined && limit.at <= LIMIT_RATIO_MAX * Math.max(...downtimes);
+  if (hasLine) downtimes.push(limit.at);
   const [least, most] = [(hasNames ? 0.8 : 1) * Math.min(...downtimes), Math.max(...downtimes)];
   const margin = 0.08 * (most - least) || 1;
   const y = scaleLinear([Math.max(0, least - margin), most + margin], [bottom, PLOT.top]);
@@ -87,6 +105,16 @@ function drawOn(canvas: Canvas, { points, axis: label, format, categories, hasNa
       drawLabel({ ...QUIET, text: "downtime per year", x: 0, y: 9 }),
       ...drawYAxis(yAxis, left, canvas.width),
       ...drawXAxis({ scale: x, ticks, format, label }, PLOT.top, bottom, canvas),
+      hasLine ? horizontal(left, canvas.width, y(limit.at), DASHED) : "",
+      limit
+        ? drawLabel({
+            ...QUIET,
+            text: limit.label,
+            x: canvas.width,
+            y: hasLine ? y(limit.at) - 9 : 9,
+            anchor: "end",
+          })
+        : "",
       element("polyline", {
         points: path.join(" "),
         fill: "none",

@@ -35,6 +35,8 @@ export interface Section {
 export interface Text {
   readonly kind: "text";
   readonly lines: readonly Line[];
+  /** The terminal puts no empty line between a note and the block that it belongs to. */
+  readonly isNote?: boolean;
 }
 
 export interface Line {
@@ -55,8 +57,6 @@ export interface TableBlock {
   /** The rows, in groups. The first cell of each row is its heading. */
   readonly groups: readonly RowGroup[];
   readonly hasTitle?: boolean;
-  /** On a narrow HTML page, each row becomes a card instead of scrolling sideways. */
-  readonly isStacked?: boolean;
 }
 
 export interface ColumnHead {
@@ -67,6 +67,8 @@ export interface ColumnHead {
   readonly isNumeric?: boolean;
   /** The terminal drops an optional column if the table would not fit otherwise. */
   readonly isOptional?: boolean;
+  /** If the terminal must split the table, the second part starts here. */
+  readonly startsPart?: boolean;
 }
 
 export interface RowGroup<Row = readonly Cell[]> {
@@ -78,7 +80,7 @@ export interface RowGroup<Row = readonly Cell[]> {
 /** A formatted value. Its field `interval` holds a confidence interval or other short qualifier. */
 export interface Cell extends Formatted {
   readonly tone?: Tone;
-  /** The length of a bar beside the value, from 0 to 1. */
+  /** The length of a bar beside the value, where 1 is full. A larger value is marked as an overrun. */
   readonly bar?: number;
   /** The relative address of a page that the value links to. Only HTML shows the link. */
   readonly href?: string;
@@ -132,6 +134,10 @@ export function text(...lines: (Line | string | false | undefined)[]): Text | un
   return present.length === 0 ? undefined : { kind: "text", lines: present };
 }
 
+export function withNote(blocks: Blocks, note: Line | false): Blocks {
+  return [blocks, note && { kind: "text", lines: [note], isNote: true }];
+}
+
 export function quiet(text: string): Line {
   return { text, tone: "quiet" };
 }
@@ -159,7 +165,7 @@ export type ColumnOf<Item> = readonly [
   cellOf: (item: Item) => Cell | string | false | undefined,
 ];
 
-type TableOptions = Pick<TableBlock, "hasTitle" | "isStacked">;
+type TableOptions = Pick<TableBlock, "hasTitle">;
 
 /** Returns a numeric column, optionally under the heading `span` that it shares with its neighbors. */
 export function numeric(title: string, span?: string): ColumnHead {

@@ -1,9 +1,13 @@
-/** Renders a table of the document model as HTML. The table scrolls sideways where it does not fit. */
+/** Renders a table of the document model as HTML. */
 import type { VNode } from "preact";
 import { type Cell, type ColumnHead, fullTitle, spansOf, type TableBlock, unbroken } from "./document.ts";
 
+/** On a narrow screen, each row of a table with more columns becomes a card. */
+const COLUMNS_ON_PHONE = 3;
+
 export function TableView({ table }: { readonly table: TableBlock }): VNode {
-  const { caption, columns, groups, hasTitle, isStacked } = table;
+  const { caption, columns, groups, hasTitle } = table;
+  const isStacked = columns.length > COLUMNS_ON_PHONE;
   return (
     // biome-ignore lint/a11y/useSemanticElements: a fieldset is for form controls; this is a scrollable box
     <div class="scroll" role="group" aria-label={caption} tabindex={0}>
@@ -69,7 +73,10 @@ function cellView(cell: Cell, column: ColumnHead, isFirst: boolean, isStacked = 
     <>
       <span class={tone}>{href === undefined ? unbroken(estimate) : <a href={href}>{estimate}</a>}</span>
       {bar !== undefined && (
-        <span class={`meter ${tone ?? ""}`} style={`--fill:${Math.round(100 * Math.min(1, bar))}%`} />
+        <span
+          class={`meter ${tone ?? ""}${bar > 1 ? " over" : ""}`}
+          style={`--fill:${Math.round(100 * Math.min(1 / bar, bar))}%`}
+        />
       )}
       {interval !== "" && [
         " ",
@@ -81,12 +88,7 @@ function cellView(cell: Cell, column: ColumnHead, isFirst: boolean, isStacked = 
   );
   if (isFirst) return <th scope="row">{content}</th>;
   return (
-    <td class={column.isNumeric ? "n" : undefined}>
-      {isStacked && (
-        <span class="head" aria-hidden="true">
-          {fullTitle(column)}
-        </span>
-      )}
+    <td class={column.isNumeric ? "n" : undefined} data-head={isStacked ? fullTitle(column) : undefined}>
       {content}
     </td>
   );

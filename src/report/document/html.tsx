@@ -105,7 +105,7 @@ function blockView(block: Block, level: number): ComponentChildren {
       return <FigureView figure={block} level={level} />;
     default:
       return (
-        <pre>
+        <pre tabindex={0}>
           <code>{block.text}</code>
         </pre>
       );

@@ -48,7 +48,7 @@ function measuredColumns({ columns, groups }: TableBlock): Measured[] {
     const values = measured(column, cells, i === 0 ? indent : 0, opensSpan ? column.span : "");
     if (cells.every(({ bar }) => bar === undefined)) return values;
     const bars = cells.map(({ bar = 0 }) => ({
-      estimate: "█".repeat(Math.round(BAR_WIDTH * Math.max(0, Math.min(1, bar)))),
+      estimate: "█".repeat(Math.round(BAR_WIDTH * Math.max(0, Math.min(1, bar)))) + (bar > 1 ? "+" : ""),
       interval: "",
     }));
     return [values, measured({ title: "", span: column.span, isOptional: true }, bars, 0)];
@@ -90,9 +90,11 @@ function widthOfAll(widths: readonly number[]): number {
 /** Splits the columns into tables that fit, each of which repeats the first column. */
 function split([first, ...others]: readonly Measured[], width: number): Measured[][] {
   const parts = [[first]];
+  const isTooWide = total([first, ...others], "wrappedCells") > width;
   for (const column of others) {
     const last = parts[parts.length - 1];
-    if (last.length === 1 || total([...last, column], "wrappedCells") <= width) last.push(column);
+    const fits = !(isTooWide && column.startsPart) && total([...last, column], "wrappedCells") <= width;
+    if (last.length === 1 || fits) last.push(column);
     else parts.push([first, column]);
   }
   return parts;

@@ -24,9 +24,9 @@ function finished(lines: readonly string[]): string {
 /** Renders blocks as lines of text, with an empty line between blocks. */
 function blockLines(blocks: Blocks, style: Appearance): string[] {
   return flatten(blocks)
-    .map((block) => linesOf(block, style))
-    .filter((lines) => lines.length > 0)
-    .flatMap((lines, i) => (i === 0 ? lines : ["", ...lines]));
+    .map((block) => ({ lines: linesOf(block, style), isNote: block.kind === "text" && block.isNote }))
+    .filter(({ lines }) => lines.length > 0)
+    .flatMap(({ lines, isNote }, i) => (i === 0 || isNote ? lines : ["", ...lines]));
 }
 
 function linesOf(block: Block, style: Appearance): string[] {

@@ -8,6 +8,7 @@ import type { LostBy, TimelineEvent, UnavailableBy } from "../../engine/observer
 import type { Effect } from "../../model/effects.ts";
 import { INJECTED_CAUSE } from "../../model/injection-points.ts";
 import type { ReplayedEvent } from "../../runner/replay/replay.ts";
+import { causeName } from "../../text/format/cause-name.ts";
 import { formatCount, formatDuration } from "../../text/format/format.ts";
 import { grouped } from "../../text/format/grouped.ts";
 import { nameList } from "../../text/format/name-list.ts";
@@ -248,7 +249,7 @@ function isLoss(event: string): boolean {
 }
 
 function causeText(cause = ""): string {
-  return cause === INJECTED_CAUSE ? "injected failure" : cause;
+  return cause === INJECTED_CAUSE ? "injected failure" : causeName(cause);
 }
 
 function lineOf(phrased: readonly PhrasedEvent[], lost: number, start: number): EventLine {

@@ -2,6 +2,7 @@
 
 import { INJECTED_CAUSE } from "../../model/injection-points.ts";
 import { CONDITIONS, type Condition, isInService, type Moment } from "../../model/moment.ts";
+import { causeName } from "../../text/format/cause-name.ts";
 import { pluralize } from "../../text/format/format.ts";
 import { grouped } from "../../text/format/grouped.ts";
 import { nameList } from "../../text/format/name-list.ts";
@@ -81,7 +82,7 @@ export function repairLines({ model }: SitePlan, faults: readonly DownSpan[]): S
     if (cause === INJECTED_CAUSE) return { what: "Injected failure", who: names };
     return {
       what: crew === undefined ? "To be repaired" : `To be repaired by ${crew.name}`,
-      who: `${names} (${cause})`,
+      who: `${names} (${causeName(cause)})`,
     };
   });
 }

@@ -1,3 +1,6 @@
+/** Short names for the topology picture. */
+import { grouped } from "../../text/format/grouped.ts";
+
 /**
  * Drops cluster prefixes, so `prod/host-01` becomes `host-01`. If `test/host-01` also exists, all names in
  * `prod` and `test` keep their prefixes.
@@ -29,10 +32,10 @@ export function lettersFor(names: readonly string[]): string[] {
   const taken = new Set<string>();
   return names.map((name, index) => {
     const number = /-0*(\d+)$/.exec(name)?.[1] ?? "";
-    const initials = name.match(/(?<!\p{L})\p{L}/gu) ?? [];
-    const wanted = [...initials, ...(name.match(/\p{L}/gu) ?? [])].map(
-      (letter) => letter.toUpperCase() + number,
-    );
+    const [first = "", ...others] = name.match(/\p{L}/gu) ?? [];
+    const initials = (name.match(/(?<!\p{L})\p{L}/gu) ?? []).slice(1).map((letter) => letter.toUpperCase());
+    const wanted =
+      first === "" ? [] : ["", ...initials, ...others].map((second) => first.toUpperCase() + second + number);
     const letter = wanted.find((code) => !taken.has(code)) ?? String(index + 1);
     taken.add(letter);
     return letter;
@@ -44,4 +47,12 @@ export function abbreviated(name: string): string {
   const words = endOf(name).match(/\p{L}+/gu) ?? [];
   const letters = words.length === 1 ? [...words[0]] : words.map(([letter]) => letter);
   return letters.slice(0, 2).join("") + (/\d+$/.exec(name)?.[0] ?? "");
+}
+
+/** Abbreviates instance names. Those that would be equal get a letter each: "cp1a" and "cp1b". */
+export function distinctLabels(names: readonly string[]): string[] {
+  const labels = names.map(abbreviated);
+  for (const [, same] of grouped([...labels.keys()], (i) => labels[i]))
+    if (same.length > 1) for (const [n, i] of same.entries()) labels[i] += (10 + n).toString(36);
+  return labels;
 }

@@ -8,7 +8,7 @@ import type { ServiceData } from "../../model/service-data.ts";
 import { grouped } from "../../text/format/grouped.ts";
 import { addBars } from "./bars.ts";
 import { type Box, boxesOf, bundle } from "./boxes.ts";
-import { abbreviated, endOf, lettersFor, shortNames } from "./names.ts";
+import { distinctLabels, lettersFor, shortNames } from "./names.ts";
 import { nest, SITE } from "./nesting.ts";
 import { storageRolesOf } from "./storage-roles.ts";
 
@@ -30,6 +30,8 @@ export interface SitePlan {
    * service cannot do without.
    */
   readonly roles: ReadonlyMap<number, HighlightedRole>;
+  /** The short text on the instances that have one. */
+  readonly labels: ReadonlyMap<number, string>;
   /** The label of each witness, monitor, mirrored array and preferred site. */
   readonly storageRoles: ReadonlyMap<number, string>;
   /** For each instance, the index of the nested host that runs in it, or -1. */
@@ -53,7 +55,7 @@ export function planOf(model: Model): SitePlan {
     site.allHosts.length > TILES_MAX ? "folded" : site.allHosts.length > ROWS_MAX ? "tiles" : "rows";
   if (scale === "folded") for (const box of boxes.values()) bundle(model, box);
   const fullNames = partNames(model);
-  return {
+  const plan: Omit<SitePlan, "labels"> = {
     model,
     parts,
     site,
@@ -71,6 +73,27 @@ export function planOf(model: Model): SitePlan {
     dedicatedDomains,
     parentOfDomain: nesting.parentOfDomain,
   };
+  return { ...plan, labels: labelsOf(plan) };
+}
+
+/** With more pods than this, only those with a role are labeled. */
+const LABELED_PODS_MAX = 40;
+
+function labelsOf({
+  scale,
+  model,
+  parts,
+  roles,
+  names,
+  hostIn,
+}: Omit<SitePlan, "labels">): SitePlan["labels"] {
+  if (scale !== "rows") return new Map();
+  const isPod = model.instances.map(({ group }) => model.groups[group].workload !== undefined);
+  const hasFewPods = isPod.filter(Boolean).length <= LABELED_PODS_MAX;
+  const labeled = model.instances
+    .map((_, i) => parts.firstInstance + i)
+    .filter((part, i) => hostIn[i] < 0 && (roles.has(part) || (hasFewPods && isPod[i])));
+  return new Map(distinctLabels(labeled.map((part) => names[part])).map((label, i) => [labeled[i], label]));
 }
 
 function rolesOf({ services, quorums, data = [] }: Model, parts: Parts): SitePlan["roles"] {
@@ -88,22 +111,9 @@ function rolesOf({ services, quorums, data = [] }: Model, parts: Parts): SitePla
  * Returns examples that explain the diagram's abbreviations, each with an instance's label and full name.
  * Instances whose names differ only in digits share one example.
  */
-export function abbreviationsOf({
-  scale,
-  parts,
-  roles,
-  names,
-  hostIn,
-}: SitePlan): { label: string; name: string }[] {
-  if (scale !== "rows") return [];
-  const labeled = names
-    .slice(parts.firstInstance, parts.firstDomain)
-    .filter((_, instance) => roles.has(parts.firstInstance + instance) && hostIn[instance] < 0)
-    .map(endOf);
-  return grouped(labeled, (name) => name.replaceAll(/\d/g, "")).map(([, [name]]) => ({
-    label: abbreviated(name),
-    name,
-  }));
+export function abbreviationsOf({ labels, names }: SitePlan): { label: string; name: string }[] {
+  const all = Array.from(labels, ([part, label]) => ({ label, name: names[part] }));
+  return grouped(all, ({ name }) => name.replaceAll(/\d/g, "")).map(([, [first]]) => first);
 }
 
 /**

@@ -8,6 +8,7 @@ import {
 } from "../../analysis/backtest/backtest.ts";
 import { durationText, LIFETIME_MAX } from "../../analysis/fit/fragment.ts";
 import { WITHIN_RANGE } from "../../scenario/uncertainty/range.ts";
+import { causeName } from "../../text/format/cause-name.ts";
 import { formatCount, formatDuration, formatExactPercent } from "../../text/format/format.ts";
 import { formatMoment } from "../../text/format/moment.ts";
 import { formatPValue } from "../../text/format/p-value.ts";
@@ -127,7 +128,7 @@ function mainCause({ began: { inLog, inModel } }: TestedSubject, isHigh: boolean
   const total = inModel.reduce((sum, { count }) => sum + count, 0);
   return total === 0
     ? ""
-    : ` Top cause in the model: ${inModel[0].cause} (${roughChance(inModel[0].count / total)}).`;
+    : ` Top cause in the model: ${causeName(inModel[0].cause)} (${roughChance(inModel[0].count / total)}).`;
 }
 
 /** Suggests an `mtbf` value. No-break spaces keep the YAML on one line, so that it can be copied. */

@@ -20,7 +20,7 @@ export function platformsView(platforms: readonly Platform[]): Blocks {
   ]);
 }
 
-export function platformView(platform: Platform): Document {
+export function platformView(platform: Platform, isFull = false): Document {
   const { name, title, recovery, rebalancing, storage, options, cluster, hosts, instances } = platform;
   const datastores = Object.entries(storage).map(
     ([key, { does, copies, stretch, recovery = {}, store = {} }]) =>
@@ -28,7 +28,7 @@ export function platformView(platform: Platform): Document {
         { title: key },
         text(does),
         settingList([entry("copies", copies, "number of data replicas")]),
-        parameterList({ recovery, store }),
+        isFull && parameterList({ recovery, store }),
         stretch &&
           section(
             { title: "With a witness and two sites" },
@@ -43,10 +43,13 @@ export function platformView(platform: Platform): Document {
     title: `${name}: ${title}`,
     blocks: [
       text(
-        "You can set the options and override the defaults in a scenario. Internal parameters follow from them and are not scenario keys.",
+        "You can set the options and override the defaults in a scenario. The internal parameters, which --full lists, follow from them.",
       ),
-      section({ title: "Recovery after a host failure (cluster key: recovery)" }, choiceSections(recovery)),
-      section({ title: "Load rebalancing (cluster key: rebalancing)" }, choiceSections(rebalancing)),
+      section(
+        { title: "Recovery after a host failure (cluster key: recovery)" },
+        choiceSections(recovery, isFull),
+      ),
+      section({ title: "Load rebalancing (cluster key: rebalancing)" }, choiceSections(rebalancing, isFull)),
       section({ title: "Replicated datastores on the hosts (cluster key: storage)" }, datastores),
       section({ title: `Platform options (cluster key: platform.${name})` }, list(optionEntries(options))),
       section({ title: "Cluster defaults" }, list(defaultEntries(cluster))),
@@ -54,7 +57,7 @@ export function platformView(platform: Platform): Document {
       section({ title: "Instance defaults" }, list(defaultEntries(instances))),
       section(
         { title: "Internal parameters that apply unless a choice above overrides them" },
-        list(parameterEntries(platform.policies)),
+        isFull && list(parameterEntries(platform.policies)),
       ),
     ],
   };
@@ -82,13 +85,13 @@ export function dataSetView({ name, title, citation, says, leavesOut, kinds }: F
 }
 
 /** Returns a section per alternative, such as each recovery method. The first is marked as the default. */
-function choiceSections(choices: Choices): Blocks {
+function choiceSections(choices: Choices, isFull: boolean): Blocks {
   return Object.entries(choices).map(([name, { does, settings = {}, ...policies }], i) =>
     section(
       { title: i === 0 ? `${name} (default)` : name },
       text(does),
       settingList(optionEntries(settings)),
-      parameterList(policies),
+      isFull && parameterList(policies),
     ),
   );
 }

@@ -68,15 +68,12 @@ function piecesOf({ message, parts, figures }: Warning): string[] {
 
 /** A warning of one or several scenarios. */
 export interface MergedWarning {
-  /** The scenarios that it applies to, by name, or only their number if `text` names them. */
+  /** The scenarios to which its first wording applies. */
   readonly scope: string;
   readonly text: string;
 }
 
-/**
- * Words a group of similar warnings as one. Whatever differs between them is in square brackets, and its
- * values in each scenario follow.
- */
+/** Words a group of similar warnings as the first of them, followed by what differs in the others. */
 export function mergedWarning(
   group: readonly WarningOccurrence[],
   all: readonly WarnedScenario[],
@@ -91,16 +88,12 @@ export function mergedWarning(
   }));
   const [{ pieces: first }] = rows;
   const varies = first.map((piece, i) => rows.some(({ pieces }) => pieces[i] !== piece));
-  const text = first.map((piece, i) => (varies[i] ? `[${piece}]` : piece)).join("");
-  const cases = grouped(rows, ({ pieces }) =>
-    pieces.flatMap((piece, i) => (varies[i] ? `[${piece}]` : [])).join(" "),
-  );
-  if (cases.length === 1) return { scope, text };
-  const values = cases.map(([differing, found]) => `${scenarioList(found, all)} ${differing}`);
-  const { size } = new Set(group.map(({ scenario }) => scenario));
+  const text = first.join("");
+  const [[, alike], ...others] = grouped(rows, ({ pieces }) => pieces.filter((_, i) => varies[i]).join(", "));
+  const values = others.map(([differing, found]) => `${scenarioList(found, all)} (${differing})`);
   return {
-    scope: size === all.length || size <= SEPARATE_MAX ? scope : `${size} scenarios`,
-    text: `${text} By scenario: ${values.join("; ")}.`,
+    scope: scenarioList(alike, all),
+    text: others.length === 0 ? text : `${text} The same holds in ${values.join("; ")}.`,
   };
 }
 

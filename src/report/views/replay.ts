@@ -3,6 +3,7 @@
 import { EVENTS_MAX, type IncidentEvents, type ReplaySelection } from "../../analysis/replay/selection.ts";
 import type { Model } from "../../model/model.ts";
 import type { ReplayedIncident, ReplayedOutage, ReplayOverview } from "../../runner/replay/replay.ts";
+import { causeName } from "../../text/format/cause-name.ts";
 import { formatDayMinute, formatDayTime } from "../../text/format/day-time.ts";
 import { formatCount, formatDuration, pluralize } from "../../text/format/format.ts";
 import { grouped } from "../../text/format/grouped.ts";
@@ -270,7 +271,11 @@ function eventLines(lines: readonly EventLine[], start: number, { colors, width 
  * it gives only one.
  */
 function rootCause({ part, cause }: ReplayedIncident): string {
-  return part === cause ? part : `${part}: ${cause}`;
+  return part === cause
+    ? part
+    : causeName(cause).startsWith(`${part}:`)
+      ? causeName(cause)
+      : `${part}: ${causeName(cause)}`;
 }
 
 function longestOf(outages: readonly ReplayedOutage[]): ReplayedOutage {

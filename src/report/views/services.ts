@@ -8,6 +8,8 @@ import type { Result, ServiceEstimates, ServiceResult } from "../../metrics/esti
 import { hasParameterUncertainty } from "../../metrics/estimates/verdict-reason.ts";
 import { COMMON_OUTAGE_CAUSES, type CommonOutageCause } from "../../model/omitted-causes.ts";
 import { formatPrecision, precisionReached } from "../../runner/precision.ts";
+import { type Interval, scaleInterval } from "../../statistics/interval.ts";
+import { complementInterval } from "../../statistics/nines.ts";
 import {
   type Estimate,
   formatAvailabilityWith,
@@ -114,9 +116,7 @@ export function omittedCausesLine(runs: readonly Result[], service: string | und
     "site outages and uplink",
     words.length > 2 ? "and site and uplink" : "site and uplink",
   );
-  return (
-    service !== undefined && words.length > 0 && { text: `The figures of ${service} leave out ${list}.` }
-  );
+  return service !== undefined && words.length > 0 && { text: `The model of ${service} omits ${list}.` };
 }
 
 /** The least degraded time per year that a summary shows, in seconds. "All metrics" lists any amount. */
@@ -202,4 +202,11 @@ export function availabilityFigure(id: string, rows: readonly AvailabilityRow[])
     rows.length <= CHART_ROWS_MAX &&
     figure(title, () => drawIntervals({ id, title, description, rows: marks, ...axes }))
   );
+}
+
+/** Formats an estimated quantile of yearly availability as downtime per year, or "none" if that is zero. */
+export function quantileText(availability: Interval | undefined): Cell | string | undefined {
+  if (availability === undefined) return undefined;
+  if (availability.estimate === 1) return "none";
+  return briefTime(scaleInterval(complementInterval(availability), YEAR));
 }

@@ -5,6 +5,7 @@ import { limitsOf, type SizedDesign, type Sizing } from "../../analysis/size/siz
 import { PRODUCTION } from "../../catalog/production.ts";
 import { TRANSLATION_KINDS } from "../../scenario/translation/draft.ts";
 import { SIZED_FILES } from "../../storage/run-folder.ts";
+import { causeName } from "../../text/format/cause-name.ts";
 import { formatCount, formatExactPercent, formatWholePercent, pluralize } from "../../text/format/format.ts";
 import { grouped } from "../../text/format/grouped.ts";
 import { joined } from "../../text/format/joined.ts";
@@ -95,28 +96,23 @@ function designTable(sizing: Sizing): Blocks {
       return "similar";
     return `${change.estimate > 0 ? "+" : "−"}${rough(Math.abs(change.estimate), TIME)}`;
   };
-  return table(
-    "The smallest design on each platform",
-    [sizing.today ?? [], sizing.designs].flat(),
+  return table("The smallest design on each platform", [sizing.today ?? [], sizing.designs].flat(), [
+    ["platform", ({ platform }) => platform],
+    [numeric("hosts"), ({ hosts }) => formatCount(hosts)],
+    ["limited by", limitsOf],
     [
-      ["platform", ({ platform }) => platform],
-      [numeric("hosts"), ({ hosts }) => formatCount(hosts)],
-      ["limited by", limitsOf],
-      [
-        numeric("downtime"),
-        ({ downtime_s_per_year: downtime }) => downtimeText(downtime, rough(downtime.estimate, TIME)),
-      ],
-      [numeric("change"), changeOf],
-      [
-        "SLO",
-        ({ verdict }) =>
-          verdict !== null &&
-          plain(verdict, ({ met: "good", missed: "bad", undecided: undefined } as const)[verdict]),
-      ],
-      [numeric("cost"), ({ cost_per_year: cost }) => cost !== null && rough(cost.total, moneyOf(sizing), 3)],
+      numeric("downtime"),
+      ({ downtime_s_per_year: downtime }) => downtimeText(downtime, rough(downtime.estimate, TIME)),
     ],
-    { isStacked: true },
-  );
+    [numeric("change"), changeOf],
+    [
+      "SLO",
+      ({ verdict }) =>
+        verdict !== null &&
+        plain(verdict, ({ met: "good", missed: "bad", undecided: undefined } as const)[verdict]),
+    ],
+    [numeric("cost"), ({ cost_per_year: cost }) => cost !== null && rough(cost.total, moneyOf(sizing), 3)],
+  ]);
 }
 
 function remarks({ designs, infeasible, unfinished, services, growth, currency }: Sizing): Blocks {
@@ -168,7 +164,7 @@ function causeSentences({ dominant }: SizedDesign): string[] {
     ({ service }) => service,
   ).map(
     ([service, causes]) =>
-      `The downtime of ${service} comes from ${joined(causes.map(({ cause, share }) => `${cause} (${formatWholePercent(share)})`))}.`,
+      `The downtime of ${service} comes from ${joined(causes.map(({ cause, share }) => `${causeName(cause)} (${formatWholePercent(share)})`))}.`,
   );
 }
 

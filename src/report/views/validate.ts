@@ -15,6 +15,8 @@ export interface ValidScenario {
   readonly file: string;
   readonly domains: number;
   readonly hosts: number;
+  /** How many of the `hosts` are VMs. */
+  readonly nested_hosts?: number;
   readonly instances: number;
   readonly services: number;
   readonly variants: readonly string[];
@@ -66,10 +68,11 @@ export function validateView(
   scenario: ValidScenario,
   overruled: readonly string[] = shortClusters(scenario),
 ): Document {
-  const { file, variants, clusters, defaults, notes, diagnostics } = scenario;
+  const { file, variants, clusters, defaults, notes, diagnostics, nested_hosts: nested = 0 } = scenario;
   const counts = [
     pluralize(scenario.domains, "failure domain"),
-    pluralize(scenario.hosts, "host"),
+    pluralize(scenario.hosts - nested, "host"),
+    ...(nested > 0 ? [pluralize(nested, "virtual node")] : []),
     pluralize(scenario.instances, "instance"),
     pluralize(scenario.services, "service"),
     ...(variants.length > 0 ? [pluralize(variants.length, "variant")] : []),

@@ -3,8 +3,9 @@ import type { Result } from "../../metrics/estimates/result.ts";
 import { engineNotice, type StoredProvenance } from "../../storage/provenance.ts";
 import { pluralize } from "../../text/format/format.ts";
 import { grouped } from "../../text/format/grouped.ts";
+import type { Warning } from "../../warnings/warning.ts";
 import { type Line, type Section, section, type Text, text, warn } from "../document/document.ts";
-import { mergedWarning, similarWarnings } from "./merged-warnings.ts";
+import { mergedWarning, similarWarnings, type WarningOccurrence } from "./merged-warnings.ts";
 import { isImprecision, shortfallLines } from "./shortfall.ts";
 
 /**
@@ -23,15 +24,37 @@ export function warningLines(runs: readonly Result[], isVaried = false): Line[] 
     ([{ warning }]) => `${warning.code} ${warning.message.includes("To prevent this")}`,
   );
   const ranks = new Map(kinds.flatMap(([, alike]) => alike.map((group, rank) => [group, rank] as const)));
-  const lines = (isVaried ? groups.toSorted((a, b) => ranks.get(a)! - ranks.get(b)!) : groups).map(
-    (group) => ({
-      ...mergedWarning(group, scenarios),
-      isCommon: new Set(group.map(({ scenario }) => scenario)).size === runs.length,
-    }),
+  const order = (group: WarningOccurrence[]): number => 3 * ranks.get(group)! + urgencyOf(group[0].warning);
+  const lines = (isVaried ? groups.toSorted((a, b) => order(a) - order(b)) : groups).map((group) =>
+    mergedWarning(group, scenarios),
   );
-  const areCommon = runs.length <= SIDE_BY_SIDE_MAX && lines.every(({ isCommon }) => isCommon);
+  const areCommon = runs.length <= SIDE_BY_SIDE_MAX && lines.every(({ scope }) => scope === "all");
   const texts = lines.map(({ scope, text }) => (areCommon ? text : `In ${scope}: ${text}`));
   return [...new Set(texts)].map(warn);
+}
+
+export function isSinglePoint({ code }: Warning): boolean {
+  return ["single-point-of-failure", "single-storage-array", "more-single-points"].includes(code);
+}
+
+/** Returns 0 for a design that cannot work, 1 for a single point of failure, and 2 for other warnings. */
+function urgencyOf(warning: Warning): number {
+  if (["unplaced-instances", "start-cycle", "never-repaired", "no-services"].includes(warning.code)) return 0;
+  return isSinglePoint(warning) ? 1 : 2;
+}
+
+export function withWarnings(result: Result, isKept: (warning: Warning) => boolean): Result {
+  return { ...result, run: { ...result.run, diagnostics: result.run.diagnostics.filter(isKept) } };
+}
+
+export function singlePointsSection(result: Result, prefix: string): Section | undefined {
+  const lines = warningLines([withWarnings(result, isSinglePoint)], true);
+  const rest = lines.length > WARNINGS_ON_SCREEN + 1 ? lines.splice(WARNINGS_ON_SCREEN) : [];
+  return section(
+    { id: `${prefix}single-points`, title: "Single points of failure" },
+    text(...lines),
+    section({ title: `${rest.length} more`, fold: "screen" }, text(...rest)),
+  );
 }
 
 /** The most scenarios that are shown side by side. More are summarized as a batch. */

@@ -116,6 +116,10 @@ export const QUORUMS: Readonly<Record<string, DefaultTree>> = {
  */
 const RKE2_NAME = /(^|-)(rke2|k3s)(-|$)/i;
 
+/** Matches the names of Kafka's controller quorums. */
+export const KRAFT_NAME = /(^|-)kraft(-|$)/i;
+const KRAFT_TIMEOUT = sourced("2s", "Apache Kafka, controller.quorum.fetch.timeout.ms");
+
 /** The limits that etcd enforces at startup (Config.Validate in server/embed/config.go). */
 const ETCD_HEARTBEATS_MIN = 5;
 const ETCD_TIMEOUT_MAX = 50;
@@ -222,6 +226,7 @@ function overridesOf(node: ConfigNode, name: string, values: Values<typeof QUORU
     if (written !== undefined && isValid)
       return [[timing, sourced(shortText(written), `${key}, set by you`)]];
     if (isSourcedDefault(defaults)) return [[timing, defaults]];
+    if (KRAFT_NAME.test(name) && timing === "electionTimeout") return [[timing, KRAFT_TIMEOUT]];
     return RKE2_NAME.test(name) ? [[timing, RKE2_TIMEOUTS[key]]] : [];
   });
   return Object.fromEntries(entries);

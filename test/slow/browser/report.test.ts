@@ -126,6 +126,8 @@ describe.skipIf(isMissing).each(["run", "comparison", "sweep"] as const)("the re
       }
       const [content, window] = await page.evaluate<[number, number]>(WIDTHS);
       expect(content).toBeLessThanOrEqual(window);
+      const scrolling = `[...document.querySelectorAll(".scroll:has(table)")].filter((box) => box.scrollWidth > box.clientWidth + 1).map((box) => box.ariaLabel)`;
+      if (window < 640) expect(await page.evaluate(scrolling)).toEqual([]);
     });
   });
 

@@ -180,15 +180,15 @@ describe("on the report page", () => {
     expect(intervals).toEqual([expect.stringMatching(/\d\s%$/), expect.stringMatching(/\d\s%$/)]);
   });
 
-  test("the answer and its chart come first, and details are collapsed under the ids of earlier releases", () => {
+  test("the answer and the site come first, and details are collapsed under the ids of earlier releases", () => {
     const headings = [...documentOf("run").querySelectorAll("main h2")].filter(({ id }) => id !== "warnings");
     const idsOf = (isFolded: boolean) =>
       headings
         .filter((heading) => Boolean(heading.closest("details:not([open])")) === isFolded)
         .map(({ id }) => id);
-    expect(idsOf(false)).toEqual(["answer", "downtime"]);
+    expect(idsOf(false)).toEqual(["answer", "single-points", "site", "downtime"]);
     expect(idsOf(true).sort()).toEqual(
-      "activity assumptions durations history parts reproduce services site words years".split(" "),
+      "activity assumptions durations history parts reproduce services words years".split(" "),
     );
     expect(documentOf("run").querySelector("svg title")?.id).toBe("by-cause-chart-wide-title");
   });

@@ -85,7 +85,7 @@ services:
 );
 
 test.each([
-  ["changes.release.failures.gone-bad.chance", "release gone-bad chance"],
+  ["changes.release.failures.gone-bad.chance", "release: failed rollout chance"],
   ["clusters.prod.policies.recovery.operator", "people response"],
   ["services.api.quorum.etcd.restore", "api rebuild"],
 ])("the setting %s is called %s", (path, name) => {

@@ -68,24 +68,18 @@ export function patchText(patch: AdvisedChange["patch"]): string {
 
 export function allChangesTable(advice: Advice): Blocks {
   const scale = moneyOf(advice);
-  return table(
-    "All changes that were tried",
-    allChanges(advice),
+  return table("All changes that were tried", allChanges(advice), [
+    ["change", ({ title }) => title],
+    [{ title: "kind", isOptional: true }, ({ kind }) => kind],
+    [numeric("saves per year"), ({ saving_s_per_year }) => formatSaving(saving_s_per_year)],
     [
-      ["change", ({ title }) => title],
-      [{ title: "kind", isOptional: true }, ({ kind }) => kind],
-      [numeric("saves per year"), ({ saving_s_per_year }) => formatSaving(saving_s_per_year)],
-      [
-        { ...numeric("worth per year"), isOptional: true },
-        ({ value_per_year: value }) =>
-          value !== null && Number(value.lower) > 0 && formatAmount(value, scale),
-      ],
-      [
-        { ...numeric("costs per year"), isOptional: true },
-        ({ cost_per_year: cost }) => (cost ? rough(cost, scale) : undefined),
-      ],
-      ["outcome", statusText],
+      { ...numeric("worth per year"), isOptional: true },
+      ({ value_per_year: value }) => value !== null && Number(value.lower) > 0 && formatAmount(value, scale),
     ],
-    { isStacked: true },
-  );
+    [
+      { ...numeric("costs per year"), isOptional: true },
+      ({ cost_per_year: cost }) => (cost ? rough(cost, scale) : undefined),
+    ],
+    ["outcome", statusText],
+  ]);
 }

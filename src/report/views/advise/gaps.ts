@@ -1,5 +1,6 @@
 /** Words the root causes and single points of failure that the plan leaves. */
 import type { Advice, AdviceGap, AdvisedChange } from "../../../analysis/advise/advice.ts";
+import { causeName } from "../../../text/format/cause-name.ts";
 import { formatWholePercent } from "../../../text/format/format.ts";
 import { grouped } from "../../../text/format/grouped.ts";
 import { joined } from "../../../text/format/joined.ts";
@@ -36,7 +37,7 @@ function gapSentences(advice: Advice, gaps: readonly AdviceGap[]): string[] {
   const nothing = `The catalog has nothing ${advice.plan.length > 0 ? "more " : ""}for`;
   return grouped(gaps, ({ change, consider }) => change ?? consider).map(([, alike]) => {
     const causes = alike.flatMap(({ subjects, share }) =>
-      share === null ? [] : `${subjects[0]} (${formatWholePercent(share)})`,
+      share === null ? [] : `${causeName(subjects[0])} (${formatWholePercent(share)})`,
     );
     const points = alike.filter(({ share }) => share === null).map(singlePointSentence);
     const facts = [...(causes.length > 0 ? [`Downtime comes from ${joined(causes)}.`] : []), ...points].join(

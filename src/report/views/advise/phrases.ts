@@ -1,6 +1,7 @@
 /** Words the figures of advice, for the terminal and the report alike. */
 import type { Advice, AdvisedAmount, AdvisedChange, AdvisedSaving } from "../../../analysis/advise/advice.ts";
 import { DOWNTIME_FLOOR } from "../../../statistics/nines.ts";
+import { causeName } from "../../../text/format/cause-name.ts";
 import { type Formatted, formatWholePercent } from "../../../text/format/format.ts";
 import { joined } from "../../../text/format/joined.ts";
 import { inBrackets, money, PLAIN, rough, roughly, type Scale, TIME } from "../../../text/format/rough.ts";
@@ -57,7 +58,7 @@ export function savingSentence({ saving_s_per_year: saving, risks }: AdvisedChan
   if (saving.estimate <= -1 && Number(saving.upper) < 0)
     return `It ${savingText(saving)} of downtime a year.`;
   if (saving.estimate < 1) return "It saves no measurable downtime.";
-  return `It saves ${savingText(saving)} a year.${risks.length > 0 ? ` It addresses ${joined(risks)}.` : ""}`;
+  return `It saves ${savingText(saving)} a year.${risks.length > 0 ? ` It addresses ${joined(risks.map(causeName))}.` : ""}`;
 }
 
 /** Returns the effect on data loss, if it is significant. */
@@ -99,7 +100,7 @@ export function dominantSentences({ to_meet_slos: sets }: Advice): string[] {
   const dominant = sets?.dominant ?? [];
   return [...new Set(dominant.map(({ service }) => service))].map((service) => {
     const causes = dominant.filter((each) => each.service === service && each.share >= 0.05);
-    const shares = causes.map(({ cause, share }) => `${cause} (${formatWholePercent(share)})`);
+    const shares = causes.map(({ cause, share }) => `${causeName(cause)} (${formatWholePercent(share)})`);
     return `Even with the best set of changes, the downtime of ${service} comes from ${joined(shares)}.`;
   });
 }

@@ -85,7 +85,7 @@ export function adviceReport(advice: Advice): Document {
  * change stands for its cost.
  */
 function costFigure(advice: Advice): Blocks {
-  const { plan, alternatives, downtime_s_per_year: now } = advice;
+  const { plan, alternatives, downtime_s_per_year: now, error_budget_s_per_year: budget } = advice;
   const changes = [
     ...plan,
     ...alternatives.filter(({ after_steps, status }) => after_steps === 0 && status !== "protects-data"),
@@ -133,6 +133,13 @@ function costFigure(advice: Advice): Blocks {
     points,
     axis,
     format: costText,
+    limit:
+      budget === undefined
+        ? undefined
+        : {
+            at: budget,
+            label: `${advice.services.length > 1 ? "sum of the SLOs" : "SLO"}: ${rough(budget, TIME)}`,
+          },
     categories: isPriced ? undefined : CHANGE_KINDS.length + 1,
   };
   return [
@@ -144,8 +151,18 @@ function costFigure(advice: Advice): Blocks {
     ),
     table("The points of the chart", points, [
       ["point", ({ mark, label }) => `${mark}: ${label}`],
-      ["downtime per year", ({ downtime }) => rough(downtime, TIME)],
+      [
+        "downtime per year",
+        (point) =>
+          point === start ? rough(point.downtime, TIME) : changeText(point.downtime - start.downtime),
+      ],
       [isPriced ? axis : "kind", ({ cost }) => costText(cost)],
     ]),
   ];
+}
+
+function changeText(seconds: number): string {
+  return Math.abs(seconds) < 1
+    ? "the same"
+    : `${rough(Math.abs(seconds), TIME)} ${seconds < 0 ? "less" : "more"}`;
 }

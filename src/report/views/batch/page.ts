@@ -43,23 +43,18 @@ export function batchDocument(
       section({ id: "services", title: "All services", fold: "screen" }, verdictsTable(allRows, links)),
     section(
       { id: "scenarios", title: "Scenarios", summary: "Titles, replications and reports", fold: "screen" },
-      table<Result>(
-        "The scenarios of the batch",
-        runs,
+      table<Result>("The scenarios of the batch", runs, [
         [
-          [
-            "scenario",
-            ({
-              run: {
-                scenario: { name },
-              },
-            }) => ({ estimate: name, interval: "", href: links.get(name) }),
-          ],
-          ["title", ({ run: { scenario } }) => scenario.title !== scenario.name && scenario.title],
-          ["simulated", ({ run }) => `${replicationsText(run)}, seed ${run.seed}`],
+          "scenario",
+          ({
+            run: {
+              scenario: { name },
+            },
+          }) => ({ estimate: name, interval: "", href: links.get(name) }),
         ],
-        { isStacked: true },
-      ),
+        ["title", ({ run: { scenario } }) => scenario.title !== scenario.name && scenario.title],
+        ["simulated", ({ run }) => `${replicationsText(run)}, seed ${run.seed}`],
+      ]),
     ),
     section({ id: "again", ...REPRODUCE_HEADING, summary: undefined }, commandBlocks(commands, finished)),
   ];

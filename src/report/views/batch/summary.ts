@@ -144,31 +144,26 @@ export function verdictsTable(
     const { name } = result.run.scenario;
     return { estimate: name, interval: "", href: links?.get(name) };
   };
-  return groupedTable(
-    "Each service in each scenario",
-    groups,
+  return groupedTable("Each service in each scenario", groups, [
+    ["scenario", scenarioCell],
+    ["service", ({ result, service }) => nameCell(result, service)],
+    ["SLO", sloCell],
+    [numeric(withCi("downtime per year", rows[0].result.run)), batchDowntimeCell],
+    [numeric("degraded per year"), batchDegradedCell],
     [
-      ["scenario", scenarioCell],
-      ["service", ({ result, service }) => nameCell(result, service)],
-      ["SLO", sloCell],
-      [numeric(withCi("downtime per year", rows[0].result.run)), batchDowntimeCell],
-      [numeric("degraded per year"), batchDegradedCell],
-      [
-        numeric("chance of data loss per year"),
-        ({
-          result,
-          service: {
-            metrics: { chance_of_data_loss: chance },
-          },
-        }) => result.run.happened === undefined && chance && formatRareChance(chance).estimate,
-      ],
-      [
-        { title: "main root cause", isOptional: true },
-        ({ service }) => largestShare(service.shares.downtime_share),
-      ],
+      numeric("chance of data loss per year"),
+      ({
+        result,
+        service: {
+          metrics: { chance_of_data_loss: chance },
+        },
+      }) => result.run.happened === undefined && chance && formatRareChance(chance).estimate,
     ],
-    { isStacked: true },
-  );
+    [
+      { title: "main root cause", isOptional: true },
+      ({ service }) => largestShare(service.shares.downtime_share),
+    ],
+  ]);
 }
 
 /** Returns the target of a service's only SLO, or else its verdicts in short. */

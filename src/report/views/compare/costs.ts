@@ -20,29 +20,24 @@ export function costTable(
   if (cost === undefined) return undefined;
   const scale = money(cost.currency);
   const pairs = differences.filter(({ metric }) => metric === "cost_in_all");
-  return table(
-    "The cost of each variant",
-    runs,
+  return table("The cost of each variant", runs, [
+    [differences.length > 0 ? "variant" : "scenario", ({ run }) => run.scenario.name],
+    [numeric(`cost over ${formatSpan(cost.period_s)}`), (result) => rough(priceOf(result), scale, 3)],
     [
-      [differences.length > 0 ? "variant" : "scenario", ({ run }) => run.scenario.name],
-      [numeric(`cost over ${formatSpan(cost.period_s)}`), (result) => rough(priceOf(result), scale, 3)],
-      [
-        numeric(withCi("cost including downtime", runs[0].run)),
-        (result) => {
-          const downtime = result.cost.cost_downtime_period;
-          return (
-            downtime &&
-            roughly(
-              mapped(downtime, (loss) => priceOf(result) + loss),
-              scale,
-            )
-          );
-        },
-      ],
-      [numeric("change vs\u00a0baseline"), ({ run }) => changeCell(pairs, run.scenario.name, scale)],
+      numeric(withCi("cost including downtime", runs[0].run)),
+      (result) => {
+        const downtime = result.cost.cost_downtime_period;
+        return (
+          downtime &&
+          roughly(
+            mapped(downtime, (loss) => priceOf(result) + loss),
+            scale,
+          )
+        );
+      },
     ],
-    { isStacked: true },
-  );
+    [numeric("change vs\u00a0baseline"), ({ run }) => changeCell(pairs, run.scenario.name, scale)],
+  ]);
 }
 
 function priceOf({ run }: Result): number {

@@ -21,27 +21,21 @@ export function rebalancingBlocks(compared: Compared, isScript: boolean): Blocks
   const total = (rate: Estimate | undefined, { run }: Result, scale: Scale) =>
     amountCell(rate && mapped(rate, (value) => (isScript ? (value * run.horizon_s) / YEAR : value)), scale);
   return [
-    table(
-      "Contention and migrations in each variant",
-      runs,
+    table("Contention and migrations in each variant", runs, [
+      ["variant", ({ run }) => run.scenario.name],
       [
-        ["variant", ({ run }) => run.scenario.name],
-        [
-          numeric(withCi("unmet CPU demand", runs[0].run)),
-          ({ platform }) => amountCell(platform.unmet_cpu_share, PERCENT),
-        ],
-        [
-          numeric(`live migrations${perYear}`),
-          (result) => total(result.platform.migrations_per_year, result, PLAIN),
-        ],
-        [
-          numeric(`stun time${perYear}`),
-          (result) =>
-            total(result.platform.stun_per_year, result, TIME)?.estimate ?? (hasStun && "none seen"),
-        ],
+        numeric(withCi("unmet CPU demand", runs[0].run)),
+        ({ platform }) => amountCell(platform.unmet_cpu_share, PERCENT),
       ],
-      { isStacked: true },
-    ),
+      [
+        numeric(`live migrations${perYear}`),
+        (result) => total(result.platform.migrations_per_year, result, PLAIN),
+      ],
+      [
+        numeric(`stun time${perYear}`),
+        (result) => total(result.platform.stun_per_year, result, TIME)?.estimate ?? (hasStun && "none seen"),
+      ],
+    ]),
     text(...recommendationsOf(compared).map((advice) => recommendationText(advice, compared))),
   ];
 }

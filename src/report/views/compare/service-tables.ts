@@ -117,7 +117,7 @@ function serviceTable(
     differences.length > 0 ? "variant" : "scenario",
     ({ variant }) => variant,
   ];
-  return groupedTable(caption, groups, [first, ...columns], { isStacked: true });
+  return groupedTable(caption, groups, [first, ...columns]);
 }
 
 /** Returns the downtime that infrastructure causes, in seconds per year. */

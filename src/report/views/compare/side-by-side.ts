@@ -4,6 +4,7 @@ import { DOWNTIME_COST, ITEM_TOTALS } from "../../../metrics/definitions/cost.ts
 import { type FamilyValue, labeledMetrics } from "../../../metrics/definitions/metric.ts";
 import { PLATFORM_METRICS } from "../../../metrics/definitions/platform.ts";
 import type { Result, ServiceResult } from "../../../metrics/estimates/result.ts";
+import { causeName } from "../../../text/format/cause-name.ts";
 import { formatMoney, formatMoneyInterval, formatShareOfTotal } from "../../../text/format/format.ts";
 import { grouped } from "../../../text/format/grouped.ts";
 import { formatSpan } from "../../../text/format/span.ts";
@@ -111,7 +112,10 @@ export function largestShare([largest]: readonly FamilyValue[]): Cell | undefine
   if (largest === undefined) return undefined;
   const { of, value } = largest;
   const isVague = value.upper - value.lower > SHARE_WIDTH_MAX;
-  return { estimate: of, interval: isVague ? "insufficient data" : formatShareOfTotal(value).estimate };
+  return {
+    estimate: causeName(of),
+    interval: isVague ? "insufficient data" : formatShareOfTotal(value).estimate,
+  };
 }
 
 /** Returns a run's rows of platform metrics, such as restarts, omitting any that are 0 in all `runs`. */

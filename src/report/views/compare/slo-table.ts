@@ -56,7 +56,6 @@ export function sloTable({ runs, differences }: Compared, names: readonly string
       [numeric("in a year", chance), ({ slo }) => chanceCell(slo.estimates?.yearBreach)?.estimate],
       ["SLO", ({ slo }) => VERDICTS[slo.verdict]],
     ],
-    { isStacked: true },
   );
 }
 

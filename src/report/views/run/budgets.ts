@@ -3,6 +3,7 @@ import type { Threshold } from "../../../metrics/definitions/service/thresholds.
 import type { RunManifest } from "../../../metrics/estimates/manifest.ts";
 import type { Result, ServiceEstimates } from "../../../metrics/estimates/result.ts";
 import { scaleInterval } from "../../../statistics/interval.ts";
+import { causeName } from "../../../text/format/cause-name.ts";
 import { formatBudget } from "../../../text/format/objective.ts";
 import { PERCENT, roughEstimate, roughly, TIME } from "../../../text/format/rough.ts";
 import {
@@ -16,6 +17,7 @@ import {
 } from "../../document/document.ts";
 import { leadingServices, withCi } from "../services.ts";
 import { chanceCell, usedCell } from "../verdict.ts";
+import { withMinorFolded } from "./minor-causes.ts";
 
 /** One SLO, with the name of its service or variant. */
 export interface BudgetRow {
@@ -61,7 +63,7 @@ export function budgetTable(
 export function budgetCausesLine({ label, threshold: { estimates } }: BudgetRow): string | undefined {
   const causes = (estimates?.usedBy ?? []).slice(0, CAUSES_ON_SCREEN).map(({ of, value }) => {
     const { estimate, interval } = roughly(value, PERCENT);
-    return `${of} ${estimate}${interval && ` (${interval})`}`;
+    return `${causeName(of)} ${estimate}${interval && ` (${interval})`}`;
   });
   return causes.length === 0 ? undefined : `Error budget of ${label} used by cause: ${causes.join(", ")}.`;
 }
@@ -73,16 +75,16 @@ export function budgetCausesTable(
 ): TableBlock | undefined {
   const groups = rows.map(({ label, threshold: { words, estimates } }) => ({
     title: `${label}: ${words}`,
-    rows: (estimates?.usedBy ?? []).map((cause) => ({
+    rows: withMinorFolded(estimates?.usedBy ?? []).map((cause) => ({
       ...cause,
       allowed: estimates?.allowed?.estimate ?? 1,
     })),
   }));
   return groupedTable("The share of each error budget that each root cause uses", groups, [
-    ["root cause", ({ of }) => of],
+    ["root cause", ({ of }) => causeName(of)],
     [
       numeric(withCi("share of the error budget", run)),
-      ({ value }) => ({ ...roughly(value, PERCENT), bar: Math.min(1, value.estimate) }),
+      ({ value }) => ({ ...roughly(value, PERCENT), bar: value.estimate }),
     ],
     [numeric("mean downtime"), ({ value, allowed }) => roughEstimate(scaleInterval(value, allowed), TIME)],
   ]);
@@ -95,7 +97,11 @@ export function budgetsSection(result: Result, most: number, prefix: string): Se
   return section(
     { id: `${prefix}budgets`, title: "Error budgets" },
     budgetTable(rows, result.run),
-    budgetCausesTable(rows, result.run),
+    // Where all downtime counts, the chart of root causes has the same shares.
+    section(
+      { title: "Use of each budget by root cause", fold: "screen" },
+      budgetCausesTable(rows, result.run),
+    ),
     text(
       quiet(
         "Budgets and downtime are per window, or per year for an SLO without one. Calendar windows follow each other, whereas a rolling window ends at every moment.",

@@ -2,6 +2,7 @@
 import type { FamilyValue } from "../../../metrics/definitions/metric.ts";
 import type { Result, ServiceResult } from "../../../metrics/estimates/result.ts";
 import { scaleInterval } from "../../../statistics/interval.ts";
+import { causeName } from "../../../text/format/cause-name.ts";
 import { formatShareOfTotal } from "../../../text/format/format.ts";
 import { joined } from "../../../text/format/joined.ts";
 import { PERCENT, rough, roughEstimate, TIME } from "../../../text/format/rough.ts";
@@ -23,7 +24,9 @@ export function degradedCauseLines(services: readonly ServiceResult[]): Line[] {
   const { degraded_share: shares } = worst.shares;
   const causes = major(shares)
     .slice(0, NAMED_CAUSES_MAX)
-    .map(({ of, value }) => (value.estimate > 0.995 ? of : `${of} (${rough(value.estimate, PERCENT)})`));
+    .map(({ of, value }) =>
+      value.estimate > 0.995 ? causeName(of) : `${causeName(of)} (${rough(value.estimate, PERCENT)})`,
+    );
   return [
     {
       text: `${worst.name} is degraded by a lack of ${resourcesOf(worst)}, due to ${joined(causes)}.`,
@@ -49,7 +52,7 @@ export function degradedSection(result: Result, prefix: string): Section | undef
         'The cause "peak load" means that hosts were overloaded although none was out of service.',
     ),
     groupedTable("Degraded time by cause", groups, [
-      ["cause", ({ of }) => of],
+      ["cause", ({ of }) => causeName(of)],
       [
         numeric(withCi("share of degraded time", run)),
         ({ value }) => ({ ...formatShareOfTotal(value), bar: value.estimate }),

@@ -5,16 +5,19 @@ import type { Result, ServiceResult } from "../../../metrics/estimates/result.ts
 import type { Risk } from "../../../metrics/estimates/risks.ts";
 import { isManagementPlaneName } from "../../../scenario/schema/management.ts";
 import { scaleInterval } from "../../../statistics/interval.ts";
-import { formatShareOfTotal } from "../../../text/format/format.ts";
+import { causeName } from "../../../text/format/cause-name.ts";
+import { formatShareOfTotal, pluralize } from "../../../text/format/format.ts";
 import { nameList } from "../../../text/format/name-list.ts";
 import { money, PERCENT, rough, roughEstimate, type Scale, TIME } from "../../../text/format/rough.ts";
 import { YEAR } from "../../../text/units.ts";
 import { drawShares } from "../../charts/index.ts";
 import {
+  type Blocks,
   type Figure,
   figure,
   groupedTable,
   numeric,
+  quiet,
   type Section,
   section,
   type TableBlock,
@@ -23,9 +26,10 @@ import {
 } from "../../document/document.ts";
 import { briefTime, needsDigits } from "../floor.ts";
 import { leadingServices, withCi } from "../services.ts";
+import { MINOR_SHARE, withMinorFolded } from "./minor-causes.ts";
 
 /** The most services and bars per service in the chart, and the smallest share that gets a bar. */
-const CHART = { services: 3, bars: 4, leastShare: 0.005 };
+const CHART = { services: 3, bars: 4, leastShare: MINOR_SHARE };
 const RISKS_IN_REPORT = 20;
 
 export function downtimeSection(result: Result, most: number, prefix = ""): Section | undefined {
@@ -39,10 +43,10 @@ export function downtimeSection(result: Result, most: number, prefix = ""): Sect
   } as const;
   return section(
     { id: `${prefix}downtime`, title: "Downtime by root cause", label: "Root causes" },
-    sharesFigure(result, services, byCause),
+    sharesFigure(result, services, { ...byCause, isFolded: most < Infinity }),
     section(
       { title: "Frequency and duration of each root cause", fold: "screen" },
-      most < Infinity && risksTable(result, RISKS_IN_REPORT),
+      most < Infinity && majorRisks(result),
     ),
     section(
       { title: "Downtime by recovery phase", fold: "screen" },
@@ -52,19 +56,32 @@ export function downtimeSection(result: Result, most: number, prefix = ""): Sect
   );
 }
 
+/** Lists the root causes that are not minor for some service, and counts the others. */
+function majorRisks(result: Result): Blocks {
+  const shares = result.services.flatMap(({ shares }) => shares.downtime_share);
+  const major = new Set(shares.filter(({ value }) => value.estimate >= MINOR_SHARE).map(({ of }) => of));
+  const risks = result.risks.filter(({ cause }) => major.has(cause));
+  const rest = result.risks.length - risks.length;
+  return [
+    risksTable({ ...result, risks }, RISKS_IN_REPORT),
+    text(rest > 0 && quiet(`risks.arrow has ${pluralize(rest, "more cause")}, below 1 % for every service.`)),
+  ];
+}
+
 interface Breakdown {
   readonly id: string;
   readonly by: string;
+  readonly isFolded?: boolean;
   readonly metric: keyof ServiceResult["shares"];
 }
 
 function sharesFigure({ run }: Result, services: readonly ServiceResult[], breakdown: Breakdown): Figure {
-  const { id, by, metric } = breakdown;
+  const { id, by, metric, isFolded } = breakdown;
   const groups = services.map(({ name, shares, metrics, thresholds }) => ({
     title: name,
-    rows: shares[metric].map(({ of, value }: FamilyValue) => ({
-      label: of,
-      share: value,
+    rows: (isFolded ? withMinorFolded(shares[metric]) : shares[metric]).map(({ of, value }: FamilyValue) => ({
+      label: causeName(of),
+      share: { ...value, upper: Math.min(1, value.upper) },
       downtime: briefTime(
         scaleInterval(value, metrics.downtime_per_year.estimate),
         needsDigits({ thresholds }),
@@ -113,7 +130,7 @@ export function risksTable({ risks, run, services: all }: Result, most: number):
   const shown = risks.filter((risk) => kept.has(risk));
   const isPriced = shown.every(({ cost_per_year: cost }) => cost > 0);
   return table("Root causes, the most costly first", shown, [
-    [shown.length < risks.length ? "top root causes" : "root cause", ({ cause }) => cause],
+    [shown.length < risks.length ? "top root causes" : "root cause", ({ cause }) => causeName(cause)],
     ["takes down", ({ services }) => affected(services.split("|"))],
     [numeric("once every"), recurrence],
     [numeric("mean duration"), ({ duration_s }) => rough(duration_s, TIME)],

@@ -3,7 +3,7 @@
 import type { Blocks } from "../../document/document.ts";
 import type { ReportedRun, RunData } from "../../read/run-data.ts";
 import { withAskedDigits } from "../floor.ts";
-import { warningsSection } from "../warnings.ts";
+import { isSinglePoint, singlePointsSection, warningsSection, withWarnings } from "../warnings.ts";
 import { activitySection, costSection, rulesSection, servicesSection } from "./all-metrics.ts";
 import { assumptionsSection } from "./assumptions.ts";
 import { budgetsSection } from "./budgets.ts";
@@ -31,12 +31,14 @@ export function runSections({ run, commands }: ReportedRun, prefix: string, base
   const isHard = inputs.rules.map(({ must }) => must);
   const sections = [
     answerSection(result, prefix),
+    singlePointsSection(result, prefix),
+    topologySection(run, prefix),
     dependenciesSection(result, prefix),
     hasRates && budgetsSection(result, shown.length, prefix),
     hasRates && downtimeSection(result, shown.length, prefix),
     recoverySection(result, shown, prefix),
     degradedSection(result, prefix),
-    warningsSection([result], prefix),
+    warningsSection([withWarnings(result, (warning) => !isSinglePoint(warning))], prefix),
     hasRates && [sentencesSection(result, prefix), yearsSection(run, prefix)],
     durationsSection(run, prefix),
     hasRates && [
@@ -44,7 +46,6 @@ export function runSections({ run, commands }: ReportedRun, prefix: string, base
       uncertaintySection(result, shown.length, prefix, inputs.values),
     ],
     worstSection(run, prefix),
-    topologySection(run, prefix),
     costSection(result, prefix),
     hasRates && [
       servicesSection(result, prefix),

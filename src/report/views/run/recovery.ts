@@ -7,6 +7,7 @@ import {
   type ServiceEstimates,
   type ServiceResult,
 } from "../../../metrics/estimates/result.ts";
+import { causeName } from "../../../text/format/cause-name.ts";
 import { formatRareChance, formatRareRate } from "../../../text/format/chance.ts";
 import { type Estimate, formatDuration, formatDurationInterval } from "../../../text/format/format.ts";
 import { PERCENT, PLAIN, rough, roughEstimate, TIME } from "../../../text/format/rough.ts";
@@ -27,11 +28,17 @@ import {
 } from "../../document/document.ts";
 import type { ShownService } from "../../read/run-data.ts";
 import { metricColumns } from "../metrics.ts";
-import { briefDowntimeCell, degradedCell, leadingServices, withCi } from "../services.ts";
+import { briefDowntimeCell, degradedCell, leadingServices, quantileText, withCi } from "../services.ts";
 import { CURVES_MAX, LANDMARKS, shareBeyond } from "./durations.ts";
 
-/** The tables of losses by recovery and by cause give the rate, so the overview omits it. */
-const { data_losses_per_year: _rate, ...LISTED_METRICS } = DATA_LOSS;
+/** The metrics that no other table of the section has. */
+const {
+  data_losses_per_year: _rate,
+  chance_of_data_loss: _chance,
+  data_loss_mean: _mean,
+  data_loss_p95: _p95,
+  ...LISTED_METRICS
+} = DATA_LOSS;
 
 export const RECOVERY_HEADING = { title: "Recovery time and data loss", label: "Recovery" } as const;
 
@@ -50,10 +57,18 @@ export function recoveryTable(
   services: readonly ServiceResult[],
   hasDowntime = false,
 ): TableBlock | undefined {
-  const [time, loss] = ["recovery time", "data loss"];
+  const [year, time, loss] = ["downtime per year", "recovery time", "data loss"];
   return table(`${RECOVERY_HEADING.title} of each service`, services.filter(hasRecoveryFigures), [
     ["service", ({ name }) => name],
-    [numeric("downtime per year"), (service) => hasDowntime && briefDowntimeCell(service)],
+    [numeric("mean", year), (service) => hasDowntime && briefDowntimeCell(service)],
+    [
+      numeric("p90", year),
+      ({ metrics }) => hasDowntime && quantileText(metrics.availability_worst_year_in_10),
+    ],
+    [
+      numeric("p99", year),
+      ({ metrics }) => hasDowntime && quantileText(metrics.availability_worst_year_in_100),
+    ],
     [numeric("degraded per year"), (service) => hasDowntime && degradedCell(service)?.estimate],
     [numeric("median", time), ({ metrics }) => shortDuration(metrics.outage_duration_median)],
     [numeric("p95", time), ({ metrics }) => shortDuration(metrics.outage_duration_p95)],
@@ -103,6 +118,7 @@ export function recoverySection(
     text(
       "The recovery time is the duration of an outage. A data loss is the period of writes that a failover, restart or restore discards.",
     ),
+    shown.length > 0 && result.run.happened === undefined && recoveryTable(result, services),
     recoveryFigures(`${prefix}recovery`, curves),
     curves.length > 0 &&
       result.run.happened === undefined &&
@@ -112,7 +128,6 @@ export function recoverySection(
         [["service", ({ name }) => name], ...metricColumns(LISTED_METRICS)],
         {
           hasTitle: true,
-          isStacked: true,
         },
       ),
     breakdownTable(result, services, "recovery"),
@@ -138,7 +153,7 @@ function breakdownTable(
     `Data losses by ${by}`,
     groups,
     [
-      [by, ({ of }) => of],
+      [by, ({ of }) => causeName(of)],
       [
         numeric(isScript ? "losses" : withCi("losses per year", run)),
         ({ value, observed }) =>

@@ -4,6 +4,7 @@ import type { FamilyValue } from "../../../metrics/definitions/metric.ts";
 import { overallVerdict } from "../../../metrics/definitions/service/thresholds.ts";
 import type { RunManifest } from "../../../metrics/estimates/manifest.ts";
 import type { Result, ServiceResult, SetResult } from "../../../metrics/estimates/result.ts";
+import { causeName } from "../../../text/format/cause-name.ts";
 import { formatRareChance } from "../../../text/format/chance.ts";
 import {
   type Estimate,
@@ -89,12 +90,12 @@ export function replicationsText({ replications: { finished }, horizon_s, warm_u
 }
 
 function causeSentence(causes: readonly FamilyValue[]): string | undefined {
-  if (causes.length === 1) return `All observed downtime was caused by ${causes[0].of}.`;
+  if (causes.length === 1) return `All observed downtime was caused by ${causeName(causes[0].of)}.`;
   const named: string[] = [];
   let sum = 0;
   for (const { of, value } of causes.slice(0, CAUSES.most)) {
     if (sum >= CAUSES.enough || value.estimate < CAUSES.least) break;
-    named.push(`${of} (${formatShareOfTotal(value).estimate} of the downtime)`);
+    named.push(`${causeName(of)} (${formatShareOfTotal(value).estimate} of the downtime)`);
     sum += value.estimate;
   }
   if (named.length === 0) return undefined;

@@ -1,7 +1,6 @@
 /** The summary of a run, which opens the terminal output, the Markdown output and the HTML report. */
 
 import { hasRecoveryFigures, type Result, type ServiceResult } from "../../../metrics/estimates/result.ts";
-import { type Interval, scaleInterval } from "../../../statistics/interval.ts";
 import { complementInterval } from "../../../statistics/nines.ts";
 import { formatDayMinute } from "../../../text/format/day-time.ts";
 import { type Estimate, formatAvailability, formatDuration } from "../../../text/format/format.ts";
@@ -19,8 +18,9 @@ import {
   type TableBlock,
   table,
   text,
+  withNote,
 } from "../../document/document.ts";
-import { briefTime, flooredAvailability, needsDigits } from "../floor.ts";
+import { flooredAvailability, needsDigits } from "../floor.ts";
 import {
   availabilityCell,
   degradedCell,
@@ -31,6 +31,7 @@ import {
   nameCell,
   omittedCausesLine,
   omittedServices,
+  quantileText,
   SCRIPT_NOTE,
   SERVICES_ON_SCREEN,
   scriptDegradedCell,
@@ -90,8 +91,7 @@ export function runSummary(
   // To fit one screen, a service has a row for either its recovery or its years.
   const isShort = limits.services < Infinity;
   return [
-    availabilityTable(result, services),
-    text(omittedCausesLine([result], services[0]?.name)),
+    withNote(availabilityTable(result, services), omittedCausesLine([result], services[0]?.name)),
     yearTable(result, isShort ? services.filter((service) => !hasRecoveryFigures(service)) : services),
     recoveryTable(result, services, isShort),
     // The sentence on a single SLO has all its figures, so one screen does not need the table.
@@ -125,21 +125,15 @@ export function answerSection(result: Result, prefix: string): Section | undefin
   }
   return section(
     { ...heading, title: sloHeadline(result.services) },
-    table(
-      "SLO verdict, availability and error budget of each service",
-      services,
-      [
-        ["service", (service) => nameCell(result, service)],
-        ["SLO", qualifiedVerdictCell],
-        [numeric(withCi("availability", run)), availabilityCell],
-        [numeric("downtime per year"), (service) => downtimeCell(service)],
-        [numeric("degraded per year"), degradedCell],
-        [numeric("error budget used"), budgetCell],
-      ],
-      { isStacked: true },
-    ),
+    table("SLO verdict, availability and error budget of each service", services, [
+      ["service", (service) => nameCell(result, service)],
+      ["SLO", qualifiedVerdictCell],
+      [numeric(withCi("availability", run)), availabilityCell],
+      [numeric("downtime per year"), (service) => downtimeCell(service)],
+      [numeric("degraded per year"), degradedCell],
+      [numeric("error budget used"), budgetCell],
+    ]),
     text(omittedCausesLine([result], services[0]?.name)),
-    recoveryTable(result, services),
     text(
       ...metWindowLines(services),
       ...openSloLines(services),
@@ -196,13 +190,6 @@ function yearTable({ run }: Result, services: readonly ServiceResult[]): TableBl
         observed >= YEAR && met && chanceText(complementInterval(met)),
     ],
   ]);
-}
-
-/** Formats an estimated quantile of yearly availability as downtime per year, or "none" if that is zero. */
-function quantileText(availability: Interval | undefined): Cell | string | undefined {
-  if (availability === undefined) return undefined;
-  if (availability.estimate === 1) return "none";
-  return briefTime(scaleInterval(complementInterval(availability), YEAR));
 }
 
 /** Formats a probability, or its upper bound if the event was never observed. */

@@ -11,8 +11,7 @@ const REFUSED =
   "The topology cannot be drawn, because the installed engine rejects a setting of this scenario. Run quorate validate scenario.yaml to see which.";
 
 export function topologySection({ snapshot, result }: RunPage, prefix: string): Section | undefined {
-  const summary = "Failure domains, hosts and instances";
-  const heading = { id: `${prefix}site`, title: "Topology", summary, fold: "screen" } as const;
+  const heading = { id: `${prefix}site`, title: "Topology" };
   if (snapshot === undefined) return section(heading, text(REFUSED));
   const { plan, blastRadii, drawnFor } = snapshot;
   const drawing = (

@@ -7,6 +7,7 @@ import type { ReplayedOutage } from "../../../runner/replay/replay.ts";
 import { featuredService } from "../../../runner/replay/worst-case.ts";
 import type { WorstTimeline } from "../../../runner/replay/worst-timeline.ts";
 import { engineNotice } from "../../../storage/provenance.ts";
+import { causeName } from "../../../text/format/cause-name.ts";
 import { formatDayMinute } from "../../../text/format/day-time.ts";
 import { formatCount, formatDuration } from "../../../text/format/format.ts";
 import { grouped } from "../../../text/format/grouped.ts";
@@ -140,7 +141,7 @@ function outageTable({ outages, outageCount, incidents }: WorstTimeline): Sectio
       ["service", ({ service }) => service],
       ["start", ({ start }) => formatDayMinute(start)],
       [numeric("duration"), ({ censored, duration }) => (censored ? "> " : "") + formatDuration(duration)],
-      ["root cause", ({ incident = -1 }) => byNumber.get(incident)?.cause ?? "unknown"],
+      ["root cause", ({ incident = -1 }) => causeName(byNumber.get(incident)?.cause ?? "unknown")],
       ["causal chain", ({ way }) => way.join(" › ")],
       [
         "also failed",

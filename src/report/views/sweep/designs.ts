@@ -129,7 +129,7 @@ export function serviceTable(data: SweepData, design: DesignResult, limit: numbe
         ({ target }) => target !== undefined && formatDuration(budgetOf(target)),
       ],
     ],
-    { isStacked: true, hasTitle: true },
+    { hasTitle: true },
   );
 }
 
@@ -163,7 +163,7 @@ function designTable(
     ...parameterNames(data).map(
       (name, i): ColumnOf<DesignResult> => [name, ({ values }) => values[i] ?? "unchanged"],
     ),
-    [numeric("cost"), (design) => hasCosts && costCell(data, design)],
+    [{ ...numeric("cost"), startsPart: true }, (design) => hasCosts && costCell(data, design)],
     ["selection", (design) => selectionCell(data, design)],
     [
       numeric("SLO"),

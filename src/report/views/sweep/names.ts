@@ -15,8 +15,10 @@ export function shortNames(paths: readonly string[]): string[] {
   });
 }
 
+/** Names each parameter after all the paths that it sets. */
 export function parameterNames({ run }: SweepData): string[] {
-  return shortNames(run.parameters.map(({ name }) => name));
+  const names = shortNames(run.parameters.flatMap(({ paths }) => paths));
+  return run.parameters.map(({ paths }) => names.splice(0, paths.length).join(" + "));
 }
 
 /** Returns a design's number with its values, such as `3 (hosts.count=8, failure.mttr=5h)`. */

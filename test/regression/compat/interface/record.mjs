@@ -35,8 +35,8 @@ function call(line) {
 }
 
 const commands = quorate("--help")
-  .stdout.split("\nCommands:\n")[1]
-  .split("\n\n")[0]
+  .stdout.split(/[Cc]ommands:\n/)[1]
+  .split("\n  help ")[0]
   .match(/(?<=^ {2})(?!help)[\w-]+/gm);
 const calls = readFileSync(join(fixtures, "calls.txt"), "utf8").trim().split("\n");
 const declared = readFileSync(join(checkout, "dist/src/index.d.ts"), "utf8");

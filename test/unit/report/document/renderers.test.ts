@@ -131,8 +131,9 @@ describe("the HTML renderer", () => {
       [
         [nasty, String],
         [numeric(nasty, nasty), String],
+        [nasty, String],
+        [nasty, String],
       ],
-      { isStacked: true },
     );
     const heading = { id: "a", title: nasty, label: nasty, summary: nasty, fold: "always" } as const;
     const blocks = section(heading, text(nasty), list([nasty]), code(nasty), cells);

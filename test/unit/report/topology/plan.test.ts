@@ -95,7 +95,7 @@ test("the legend explains one abbreviation for each group of labeled instances",
 test("each service gets a unique abbreviation", () => {
   expect(lettersFor(["keystone", "kubernetes-api", "tenant-1", "tenant-12", "k", "😀"])).toEqual([
     "K",
-    "A",
+    "KA",
     "T1",
     "T12",
     "5",

@@ -42,8 +42,8 @@ test("names every scenario that a warning applies to, in the shortest form", () 
 test("prints a warning once although its figures and services differ, and keeps each of them", () => {
   const lines = linesOf(times(8, (i) => [few(i < 8 ? "shop" : "c++ (api)", i < 5 ? 3 : 7)]));
   expect(lines).toEqual([
-    "In all: [shop]: Fewer than ten replications had an outage ([3] of 20), so the estimates are unreliable. " +
-      "Run more replications. By scenario: s1 to s4 [shop] [3]; s5 to s7 [shop] [7]; s8 [c++ (api)] [7].",
+    "In s1 to s4: shop: Fewer than ten replications had an outage (3 of 20), so the estimates are unreliable. " +
+      "Run more replications. The same holds in s5 to s7 (shop, 7); s8 (c++ (api), 7).",
   ]);
 });
 
@@ -54,8 +54,8 @@ test("omits file names that the scenarios imply, and keeps differing lines and o
   const [line] = linesOf(
     times(7, (i) => [unused("lab", i === 7 ? "base.yaml" : `s${i}.yaml`, i === 6 ? 9 : 3)]),
   );
-  expect(line).toContain("In all: [line 3:5] domains");
-  expect(line).toContain("By scenario: s1 to s5 [line 3:5]; s6 [line 9:5]; s7 [base.yaml:3:5].");
+  expect(line).toContain("In s1 to s5: line 3:5 domains");
+  expect(line).toContain("The same holds in s6 (line 9:5); s7 (base.yaml:3:5).");
 });
 
 test("keeps a line for each component if one scenario has all of them, or if the scenarios are few", () => {

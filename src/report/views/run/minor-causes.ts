@@ -1,0 +1,24 @@
+/** Folds the root causes that hardly matter into one row. */
+import type { FamilyValue } from "../../../metrics/definitions/metric.ts";
+
+/** A cause is minor if it has less than this share of the total. */
+export const MINOR_SHARE = 0.01;
+
+/** Replaces two or more minor causes by their sum. The summed bounds give a conservative interval. */
+export function withMinorFolded(causes: readonly FamilyValue[]): readonly FamilyValue[] {
+  const total = (rows: readonly FamilyValue[], key: "estimate" | "lower" | "upper"): number =>
+    rows.reduce((sum, { value }) => sum + value[key], 0);
+  const limit = MINOR_SHARE * total(causes, "estimate");
+  const minor = causes.filter(({ value }) => value.estimate < limit);
+  if (minor.length < 2) return causes;
+  const value = {
+    ...minor[0].value,
+    estimate: total(minor, "estimate"),
+    lower: total(minor, "lower"),
+    upper: total(minor, "upper"),
+  };
+  return [
+    ...causes.filter((cause) => !minor.includes(cause)),
+    { of: `${minor.length} others, each below 1 %`, value },
+  ];
+}
