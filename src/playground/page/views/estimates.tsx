@@ -4,15 +4,11 @@
  */
 import { objectiveOf } from "../../../metrics/definitions/service/objective.ts";
 import { undecidedLabel } from "../../../metrics/estimates/verdict-reason.ts";
+import { flooredAvailability } from "../../../report/views/floor.ts";
 import { VERDICTS } from "../../../report/views/verdict.ts";
 import { type Interval, scaleInterval } from "../../../statistics/interval.ts";
 import { complementInterval } from "../../../statistics/nines.ts";
-import {
-  formatAvailability,
-  formatCount,
-  formatDurationInterval,
-  formatExactPercent,
-} from "../../../text/format/format.ts";
+import { formatCount, formatDurationInterval, formatExactPercent } from "../../../text/format/format.ts";
 import { YEAR } from "../../../text/units.ts";
 import type { LongRun } from "../state/long-run.ts";
 import { session } from "../state/session.ts";
