@@ -3,7 +3,7 @@ import seedrandom from "seedrandom";
 import { analyze } from "../src/analysis/fit/analysis.ts";
 import { fragmentLines } from "../src/analysis/fit/fragment.ts";
 import { readOutages } from "../src/analysis/fit/outages.ts";
-import { readLog } from "../src/text/logs/read.ts";
+import { readLog } from "../src/scenario/logs/read.ts";
 
 const HOUR = 3_600_000;
 const TICKETS_PER_HOST = 4;

@@ -8,7 +8,6 @@ import { DownTimes } from "../src/engine/attribution/down-times.ts";
 import { Simulation } from "../src/engine/simulation.ts";
 import type { Model } from "../src/model/model.ts";
 import { causeNames } from "../src/model/parts.ts";
-import { sampledModel } from "../src/scenario/uncertainty/sampled-model.ts";
 import {
   failuresAmong,
   type LogCoverage,
@@ -16,7 +15,8 @@ import {
   outageStatistics,
   recordedOutages,
   withUnknownDurations,
-} from "../src/text/logs/statistics.ts";
+} from "../src/scenario/logs/statistics.ts";
+import { sampledModel } from "../src/scenario/uncertainty/sampled-model.ts";
 
 /** The data that each backtest worker receives once, at startup. */
 export interface BacktestSetup {

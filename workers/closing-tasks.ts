@@ -3,8 +3,8 @@
  * faster than the main thread, because it has already optimized the engine's code.
  */
 import type { BranchingSimulation } from "../src/engine/rare-events/branching-simulation.ts";
+import { type SampledPlacement, sampledPlacements } from "../src/engine/trials/sampled-placements.ts";
 import type { Model } from "../src/model/model.ts";
-import { type SampledPlacement, sampledPlacements } from "../src/warnings/sampled-placements.ts";
 import { findPath, type PathRequest, type RecordedPath, recordPath } from "./sample-paths.ts";
 import { type TaskFailure, toTaskFailure } from "./task.ts";
 

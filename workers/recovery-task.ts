@@ -1,12 +1,12 @@
 /** Runs one replication of the disaster-recovery table: every loss, in every case that applies to it. */
 
+import type { SimulationOptions } from "../src/engine/simulation.ts";
 import {
   type DisasterTimes,
   DisasterTrials,
   type LossTrial,
   type RecoveryTrial,
-} from "../src/engine/disaster-trials.ts";
-import type { SimulationOptions } from "../src/engine/simulation.ts";
+} from "../src/engine/trials/disaster-trials.ts";
 import type { DisasterCase } from "../src/model/disaster-cases.ts";
 import { type Disaster, hasFallibleFailover, isDestructible } from "../src/model/disasters.ts";
 import type { Model } from "../src/model/model.ts";

@@ -4,7 +4,7 @@ import type { Command } from "commander";
 import { jsonText } from "../report/json/text.ts";
 import { appearanceOf } from "../report/terminal/appearance.ts";
 import { defaultWorkers } from "../runner/pool/default-workers.ts";
-import { UTC } from "../text/logs/zones.ts";
+import { UTC } from "../scenario/logs/zones.ts";
 import { fromLogFile } from "./input/log.ts";
 import { readScenarios } from "./input/scenarios.ts";
 import {
@@ -74,7 +74,7 @@ model, this happens with at most 5 % of logs. See docs/guides/calibrate.md.`;
 
 async function run(file: string, logFile: string, options: BacktestArguments): Promise<void> {
   const { backtest } = await import("../analysis/backtest/backtest.ts");
-  const { readLog } = await import("../text/logs/read.ts");
+  const { readLog } = await import("../scenario/logs/read.ts");
   const { cause, of, name: names = {}, shortest, planned, seed, zone = UTC, variant } = options;
   const period = periodOf(options);
   const [{ model }] = await readScenarios([file], {}, { variant });

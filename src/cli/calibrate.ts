@@ -55,7 +55,7 @@ async function run(file: string, logFile: string, options: CalibrateArguments): 
   const { calibratedScenario, calibrationView } = await import("../report/views/calibrate.ts");
   const { renderTerminal } = await import("../report/document/terminal.ts");
   const { loadScenario } = await import("../scenario/load/files.ts");
-  const { readLog } = await import("../text/logs/read.ts");
+  const { readLog } = await import("../scenario/logs/read.ts");
   const {
     out = `${file.replace(/\.ya?ml$/, "")}-calibrated.yaml`,
     force = false,

@@ -133,8 +133,8 @@ async function readObservations(file: string, options: FitArguments): Promise<Fi
     throw new UsageError("--column and --duration both name the column of durations; use only one of them");
   const { readDurations } = await import("../analysis/fit/durations.ts");
   const { readOutages } = await import("../analysis/fit/outages.ts");
-  const { LogError } = await import("../text/logs/problems.ts");
-  const { isJsonText, readLog } = await import("../text/logs/read.ts");
+  const { LogError } = await import("../scenario/logs/problems.ts");
+  const { isJsonText, readLog } = await import("../scenario/logs/read.ts");
   const { scenario, population, column, duration, censored, count, unit } = options;
   // Loading the scenario reader takes longer than fitting a small log, so it is skipped unless it is needed.
   const [site] = scenario === undefined ? [] : await readScenarios([scenario], {}, { variant: undefined });

@@ -1,6 +1,6 @@
 /**
  * The discrete-event simulation of one model. It assembles the state, mechanisms and observers, runs
- * replications one after another, and can pause, snapshot and resume them. consequences.ts defines how
+ * replications one after another, and can pause, snapshot and resume them. consequences/ defines how
  * mechanisms react to events, and startup.ts what happens at time 0.
  */
 
@@ -16,8 +16,9 @@ import { Parts } from "../model/parts.ts";
 import { SourceNumbers } from "../model/source-numbers.ts";
 import type { ColumnBatch } from "../tables/table.ts";
 import { Conditions } from "./attribution/conditions.ts";
-import { consequences } from "./consequences.ts";
-import { kubernetesConsequences } from "./kubernetes-consequences.ts";
+import { consequences } from "./consequences/index.ts";
+import { kubernetesConsequences } from "./consequences/kubernetes.ts";
+import { siteConsequences } from "./consequences/sites.ts";
 import { createMechanisms, type Mechanisms } from "./mechanisms/all.ts";
 import type { Context } from "./mechanisms/context.ts";
 import { connect, type EventHandlers, type Subscriber } from "./mechanisms/dispatcher.ts";
@@ -25,16 +26,15 @@ import { Events } from "./mechanisms/events.ts";
 import { createIsUp } from "./mechanisms/is-up.ts";
 import { PlacementDraws } from "./mechanisms/placement/placement-draws.ts";
 import { checkVolumes } from "./mechanisms/storage/volume-invariants.ts";
-import { kubernetesTimeline } from "./observers/kubernetes-timeline.ts";
 import { type ObservedSnapshot, Observers } from "./observers/observers.ts";
-import { overloadTimeline } from "./observers/overload-timeline.ts";
-import { siteTimeline } from "./observers/site-timeline.ts";
-import { Timeline } from "./observers/timeline.ts";
-import { siteConsequences } from "./site-consequences.ts";
 import { bringUp, startClocks } from "./startup.ts";
 import { checkInvariants } from "./state/invariants.ts";
 import { Path } from "./state/path.ts";
 import { ClusterState } from "./state/state.ts";
+import { kubernetesTimeline } from "./timeline/kubernetes.ts";
+import { overloadTimeline } from "./timeline/overload.ts";
+import { siteTimeline } from "./timeline/sites.ts";
+import { Timeline } from "./timeline/timeline.ts";
 
 export interface SimulationOptions {
   /** Whether to record one row for each live migration. */
@@ -131,7 +131,7 @@ export class Simulation {
   /**
    * Attaches the event listeners in the order in which they must be called. The first gives each new incident
    * a number. Next come those that record results, and then `others`. The last ones simulate the consequences
-   * of each event (consequences.ts).
+   * of each event (consequences/).
    */
   private connect(others: readonly Subscriber[]): void {
     const incidentNumbering: EventHandlers = {

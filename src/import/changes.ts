@@ -1,5 +1,6 @@
 /** Describes the differences between two imports of an inventory in sentences, the most important first. */
 
+import { SMALL_SAMPLE, sampledPlacements } from "../engine/trials/sampled-placements.ts";
 import type { Model } from "../model/model.ts";
 import { needsByPart } from "../model/needs.ts";
 import { Parts } from "../model/parts.ts";
@@ -10,7 +11,6 @@ import { isMap, type KeyPath, pathText, type RawMap, valueAt } from "../scenario
 import { formatCount, pluralize } from "../text/format/format.ts";
 import { grouped } from "../text/format/grouped.ts";
 import { nameList } from "../text/format/name-list.ts";
-import { SMALL_SAMPLE, sampledPlacements } from "../warnings/sampled-placements.ts";
 import { type SinglePointOfFailure, singlePointsOfFailure } from "../warnings/single-point-warnings.ts";
 import { SinglePoints } from "../warnings/single-points.ts";
 import { sum } from "./inventory.ts";

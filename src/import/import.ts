@@ -1,4 +1,6 @@
 /** The import pipeline: reads inventory exports, joins them and generates the text of estate.yaml. */
+
+import { SMALL_SAMPLE, sampledPlacements } from "../engine/trials/sampled-placements.ts";
 import { MODEL_LIMITS } from "../scenario/compile/limits.ts";
 import { compile, parseScenario, ScenarioError } from "../scenario/index.ts";
 import { SCENARIO_MAX } from "../scenario/input-files.ts";
@@ -7,7 +9,6 @@ import { MB } from "../scenario/load/read-file.ts";
 import { TOKENS_LIMIT } from "../scenario/load/yaml.ts";
 import { pluralize } from "../text/format/format.ts";
 import { UsageError } from "../usage-error.ts";
-import { SMALL_SAMPLE, sampledPlacements } from "../warnings/sampled-placements.ts";
 import { type InventoryCluster, sum } from "./inventory.ts";
 import { joinFaultDomains } from "./join/fault-domains.ts";
 import { fillGaps } from "./join/gaps.ts";

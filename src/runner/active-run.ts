@@ -2,6 +2,7 @@
 
 import { join } from "node:path";
 import { withWholeOutageCounts } from "../compat/storage/old-columns.ts";
+import { adoptPlacements } from "../engine/trials/sampled-placements.ts";
 import { RunAccumulator, summarizeModel } from "../metrics/accumulators/run-accumulator.ts";
 import { shareOfTime } from "../metrics/definitions/estimators.ts";
 import { estimate } from "../metrics/estimates/estimate.ts";
@@ -18,7 +19,6 @@ import type { Table } from "../tables/table.ts";
 import { CUT_SETS, IMPORTANCE, INPUTS, METRICS, RISKS } from "../tables/tables.ts";
 import { YEAR } from "../text/units.ts";
 import { placementsExamined } from "../warnings/fatal-losses.ts";
-import { adoptPlacements } from "../warnings/sampled-placements.ts";
 import { finishFolder } from "./finish-folder.ts";
 import { runManifest } from "./manifest.ts";
 import type { SamplingSetup } from "./method.ts";

@@ -2,11 +2,12 @@
  * Computes the capacity of a cluster, the demand of its instances, and the effect of losing its largest
  * host.
  */
+
+import { sampledPlacements } from "../engine/trials/sampled-placements.ts";
 import type { Cluster } from "../model/clusters.ts";
 import { hostsForInstances } from "../model/host-roles.ts";
 import type { Model } from "../model/model.ts";
 import { grouped } from "../text/format/grouped.ts";
-import { sampledPlacements } from "./sampled-placements.ts";
 
 /**
  * The capacity of a cluster and the demand on it. The capacity excludes what the platform reserves and hosts

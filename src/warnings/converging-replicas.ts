@@ -2,12 +2,13 @@
  * Warns about replicas that start on enough hypervisors, but whose nodes' VMs can later move onto one.
  * Replicas that already share a hypervisor at the start are reported as a single point of failure.
  */
+
+import { type SampledPlacement, sampledPlacements } from "../engine/trials/sampled-placements.ts";
 import type { Model } from "../model/model.ts";
 import { grouped } from "../text/format/grouped.ts";
 import { joined } from "../text/format/joined.ts";
 import { fatalLossesIn, fewestFatal, type RedundantGroup, redundantIn } from "./fatal-losses.ts";
 import { keysOf, type PodCluster, type PodGroup } from "./pod-clusters.ts";
-import { type SampledPlacement, sampledPlacements } from "./sampled-placements.ts";
 import { SinglePoints } from "./single-points.ts";
 import { VmMoves } from "./vm-moves.ts";
 import type { ScenarioFinding } from "./warning.ts";

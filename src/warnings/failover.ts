@@ -3,6 +3,7 @@
  * failover, and a management plane that depends on itself.
  */
 import { neededByClusterManagement } from "../engine/mechanisms/recovery/management-needs.ts";
+import { sampledPlacements } from "../engine/trials/sampled-placements.ts";
 import type { Cluster } from "../model/clusters.ts";
 import { hostsForInstances } from "../model/host-roles.ts";
 import type { InstanceGroup } from "../model/instances.ts";
@@ -11,7 +12,6 @@ import { ruleName } from "../scenario/compile/rules.ts";
 import type { Scenario } from "../scenario/index.ts";
 import { capacityOf } from "./capacity.ts";
 import { pathsOfGroups } from "./placement.ts";
-import { sampledPlacements } from "./sampled-placements.ts";
 import { type FailurePoint, SinglePoints } from "./single-points.ts";
 import type { ScenarioFinding } from "./warning.ts";
 

@@ -2,11 +2,12 @@
  * Finds the hosts and domains whose loss takes down a redundant quorum or service, and the share of initial
  * placements in which it does.
  */
+
+import { type SampledPlacement, sampledPlacements, sampleSize } from "../engine/trials/sampled-placements.ts";
 import type { Model } from "../model/model.ts";
 import { hasObjective, type Part, type Term } from "../model/services.ts";
 import { grouped } from "../text/format/grouped.ts";
 import type { PlacementShare } from "./placement-share.ts";
-import { type SampledPlacement, sampledPlacements, sampleSize } from "./sampled-placements.ts";
 import type { FailurePoint, SinglePoints } from "./single-points.ts";
 
 /**

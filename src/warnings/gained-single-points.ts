@@ -1,9 +1,9 @@
 /** Finds the single points of failure that a service gains, in itself or in anything that it needs. */
 
+import { type SampledPlacement, sampledPlacements } from "../engine/trials/sampled-placements.ts";
 import type { Model } from "../model/model.ts";
 import type { Part } from "../model/services.ts";
 import { grouped } from "../text/format/grouped.ts";
-import { type SampledPlacement, sampledPlacements } from "./sampled-placements.ts";
 import { type FailurePoint, SinglePoints } from "./single-points.ts";
 
 const PLACEMENTS = 32;

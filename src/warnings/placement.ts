@@ -5,6 +5,12 @@
  * - Hosts that the platform reserves for its control plane, which leaves fewer for workloads.
  * - Admission control that has no effect.
  */
+
+import {
+  type SampledPlacement,
+  SMALL_SAMPLE,
+  sampledPlacements,
+} from "../engine/trials/sampled-placements.ts";
 import type { Cluster } from "../model/clusters.ts";
 import { hostsForInstances } from "../model/host-roles.ts";
 import type { Model } from "../model/model.ts";
@@ -14,7 +20,6 @@ import type { Resolved, Scenario } from "../scenario/index.ts";
 import { type KeyPath, parsePath, pathText } from "../scenario/paths.ts";
 import { grouped } from "../text/format/grouped.ts";
 import { capacityOf } from "./capacity.ts";
-import { type SampledPlacement, SMALL_SAMPLE, sampledPlacements } from "./sampled-placements.ts";
 import type { ScenarioFinding } from "./warning.ts";
 
 /**

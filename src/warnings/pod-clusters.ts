@@ -1,4 +1,6 @@
 /** Lists the workloads of Kubernetes clusters with the facts that several warnings need. */
+
+import type { SampledPlacement } from "../engine/trials/sampled-placements.ts";
 import { NONE } from "../kernel/none.ts";
 import type { Cluster } from "../model/clusters.ts";
 import type { Topology, Workload } from "../model/kubernetes.ts";
@@ -7,7 +9,6 @@ import type { Scenario } from "../scenario/index.ts";
 import type { KeyPath } from "../scenario/paths.ts";
 import { grouped } from "../text/format/grouped.ts";
 import { pathsOfGroups } from "./placement.ts";
-import type { SampledPlacement } from "./sampled-placements.ts";
 
 /** A Deployment or StatefulSet. */
 export interface PodGroup {

@@ -3,11 +3,12 @@
  * VMs, there are two ways: a rule for the VMs, which the platform enforces whenever it moves one, and a rule
  * for the pods, which Kubernetes checks only when it schedules one.
  */
+
+import { sampledPlacements } from "../engine/trials/sampled-placements.ts";
 import type { Workload } from "../model/kubernetes.ts";
 import type { Model } from "../model/model.ts";
 import { pluralize } from "../text/format/format.ts";
 import { nodesFor } from "./pod-clusters.ts";
-import { sampledPlacements } from "./sampled-placements.ts";
 import { type FailurePoint, SinglePoints } from "./single-points.ts";
 import { VmMoves } from "./vm-moves.ts";
 

@@ -2,13 +2,14 @@
  * Finds, for each component, the hosts and domains whose loss alone takes it down under a given placement of
  * the instances.
  */
+
+import type { SampledPlacement } from "../engine/trials/sampled-placements.ts";
 import type { Requirement } from "../model/domains.ts";
 import type { Effect } from "../model/effects.ts";
 import type { Model } from "../model/model.ts";
 import type { Part } from "../model/services.ts";
 import { KINDS } from "../scenario/schema/kinds.ts";
 import { grouped } from "../text/format/grouped.ts";
-import type { SampledPlacement } from "./sampled-placements.ts";
 
 /** The effects of a domain failure that do not stop running instances. */
 const HARMLESS: readonly Effect[] = ["isolate", "slow", "unmanage"];

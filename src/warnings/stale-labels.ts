@@ -1,4 +1,10 @@
 /** Warns about topology labels that go stale, because a node keeps its label when its VM moves. */
+
+import {
+  type SampledPlacement,
+  SMALL_SAMPLE,
+  sampledPlacements,
+} from "../engine/trials/sampled-placements.ts";
 import { NONE } from "../kernel/none.ts";
 import type { Topology } from "../model/kubernetes.ts";
 import type { Model } from "../model/model.ts";
@@ -6,7 +12,6 @@ import type { Scenario } from "../scenario/index.ts";
 import type { KeyPath } from "../scenario/paths.ts";
 import type { GroupSpec } from "../scenario/schema/workloads.ts";
 import { keysOf, labelOf, type PodCluster, type PodGroup } from "./pod-clusters.ts";
-import { type SampledPlacement, SMALL_SAMPLE, sampledPlacements } from "./sampled-placements.ts";
 import { type FailurePoint, SinglePoints } from "./single-points.ts";
 import { VmMoves } from "./vm-moves.ts";
 import type { ScenarioFinding } from "./warning.ts";

@@ -2,6 +2,8 @@
  * Warns about settings under which Kubernetes waits forever: for an eviction that a budget forbids, for a
  * node that anti-affinity rules out, or for a failed node to release its pods.
  */
+
+import { SMALL_SAMPLE, sampledPlacements } from "../engine/trials/sampled-placements.ts";
 import { NONE } from "../kernel/none.ts";
 import type { Topology } from "../model/kubernetes.ts";
 import type { Model } from "../model/model.ts";
@@ -11,7 +13,6 @@ import { grouped } from "../text/format/grouped.ts";
 import { startsElsewhere } from "./failover.ts";
 import { pathsOfGroups } from "./placement.ts";
 import { keysOf, labelOf, type PodCluster, type PodGroup } from "./pod-clusters.ts";
-import { SMALL_SAMPLE, sampledPlacements } from "./sampled-placements.ts";
 import { VmMoves } from "./vm-moves.ts";
 import type { ScenarioFinding } from "./warning.ts";
 

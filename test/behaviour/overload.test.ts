@@ -1,8 +1,8 @@
 /** Checks what instances and services get on overloaded hosts, against calculations by hand. */
 import { describe, expect, test } from "vitest";
 import { REBALANCING } from "../../src/engine/mechanisms/migration/outcomes.ts";
-import { TIMELINE_EVENTS } from "../../src/engine/observers/timeline-names.ts";
 import { Simulation } from "../../src/engine/simulation.ts";
+import { TIMELINE_EVENTS } from "../../src/engine/timeline/names.ts";
 import { causeNames } from "../../src/model/parts.ts";
 import { TIMELINE } from "../../src/tables/tables.ts";
 import { durations, modelFor, simulate, totals } from "../support/simulate.ts";
@@ -160,7 +160,9 @@ services: {first: {needs: a}, second: {needs: b}}`;
   });
 });
 
-/** Two hosts of 16 cores, each with two instances of 8 vCPUs. The second host is down from hour 2 to hour 6. */
+/**
+ * Two hosts of 16 cores, each with two instances of 8 vCPUs. The second host is down from hour 2 to hour 6.
+ */
 function hostLoss(demand: string, keys: string, services = "app: {needs: 4 of vm}", more = "") {
   return `
 horizon: 1d

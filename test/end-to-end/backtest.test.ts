@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { provedTest } from "../support/cases.ts";
 import { useTemporaryFolder } from "../support/temporary-folder.ts";
 import { plainSite } from "../unit/analysis/backtest/logs.ts";
-import { range, rangeResponse, series } from "../unit/text/logs/prometheus.ts";
+import { range, rangeResponse, series } from "../unit/scenario/logs/prometheus.ts";
 import { quorate, REPOSITORY, writeScenario } from "./quorate.ts";
 
 const inFolder = useTemporaryFolder();

@@ -4,11 +4,11 @@
  */
 import type { EventHandlers } from "../../engine/mechanisms/dispatcher.ts";
 import { Simulation } from "../../engine/simulation.ts";
+import { sampledPlacements } from "../../engine/trials/sampled-placements.ts";
 import type { Model } from "../../model/model.ts";
 import { withoutRandomFaults } from "../../model/without-random-faults.ts";
 import { pathText } from "../../scenario/paths.ts";
 import { DAY } from "../../text/units.ts";
-import { sampledPlacements } from "../../warnings/sampled-placements.ts";
 import { type SiteGroup, siteOf } from "./catalog/site.ts";
 import type { SiteDesign } from "./design.ts";
 

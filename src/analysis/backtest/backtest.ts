@@ -4,13 +4,13 @@
  */
 import type { SimulatedLog } from "../../../workers/backtest-task.ts";
 import type { Model } from "../../model/model.ts";
+import type { Log, Period } from "../../scenario/logs/log.ts";
+import { totalLength } from "../../scenario/logs/periods.ts";
+import { failuresAmong, MEASURES, type Measure, outageStatistics } from "../../scenario/logs/statistics.ts";
 import { WITHIN_RANGE } from "../../scenario/uncertainty/range.ts";
 import { monteCarloPValues, type PValues } from "../../statistics/monte-carlo-test.ts";
 import { log1p } from "../../statistics/numerics/elementary.ts";
 import { poissonRateInterval } from "../../statistics/rate.ts";
-import type { Log, Period } from "../../text/logs/log.ts";
-import { totalLength } from "../../text/logs/periods.ts";
-import { failuresAmong, MEASURES, type Measure, outageStatistics } from "../../text/logs/statistics.ts";
 import { type CauseCount, causesInLog, tally } from "./causes.ts";
 import { type Coverage, type Observation, observe } from "./observation.ts";
 import { type BacktestRunOptions, setupOf, simulateBacktest } from "./replications.ts";

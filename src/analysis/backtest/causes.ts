@@ -2,8 +2,9 @@
  * For a backtest, counts the failures in each group of components by root cause, both in the outage log and
  * in the simulation.
  */
+
+import { failuresAmong, SAME_FAILURE_WINDOW } from "../../scenario/logs/statistics.ts";
 import { grouped } from "../../text/format/grouped.ts";
-import { failuresAmong, SAME_FAILURE_WINDOW } from "../../text/logs/statistics.ts";
 import { HOUR } from "../../text/units.ts";
 import type { Observation } from "./observation.ts";
 

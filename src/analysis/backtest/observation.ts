@@ -3,19 +3,19 @@
  */
 
 import type { Model } from "../../model/model.ts";
-import { formatMoment } from "../../text/format/moment.ts";
-import { hostSpellings } from "../../text/host-names.ts";
-import type { Log, LogOptions, Period } from "../../text/logs/log.ts";
-import { namesIn, type Outages, outagesByPart, unobservedNotes } from "../../text/logs/outages.ts";
-import { partFinder, renaming } from "../../text/logs/part-names.ts";
-import { clippedTo } from "../../text/logs/periods.ts";
-import { someQuoted } from "../../text/logs/problems.ts";
+import type { Log, LogOptions, Period } from "../../scenario/logs/log.ts";
+import { namesIn, type Outages, outagesByPart, unobservedNotes } from "../../scenario/logs/outages.ts";
+import { partFinder, renaming } from "../../scenario/logs/part-names.ts";
+import { clippedTo } from "../../scenario/logs/periods.ts";
+import { someQuoted } from "../../scenario/logs/problems.ts";
 import {
   type LogCoverage,
   type OutageSpan,
   recordedOutages,
   SAME_FAILURE_WINDOW,
-} from "../../text/logs/statistics.ts";
+} from "../../scenario/logs/statistics.ts";
+import { formatMoment } from "../../text/format/moment.ts";
+import { hostSpellings } from "../../text/host-names.ts";
 import { DAY, YEAR } from "../../text/units.ts";
 import { UsageError } from "../../usage-error.ts";
 import { partsByName, type Subject, subjectsNamed, subjectsOf } from "./subjects.ts";

@@ -5,9 +5,9 @@ import { WEEK } from "../../model/hours.ts";
 import type { Model } from "../../model/model.ts";
 import { type Progress, secondsSince } from "../../runner/pool/progress.ts";
 import { WorkerPool } from "../../runner/pool/worker-pool.ts";
+import type { Zone } from "../../scenario/logs/zones.ts";
 import { HALVES, parameterSampleOf } from "../../statistics/uncertainty/parameter-samples.ts";
 import { grouped } from "../../text/format/grouped.ts";
-import type { Zone } from "../../text/logs/zones.ts";
 import { DAY } from "../../text/units.ts";
 import type { Observation } from "./observation.ts";
 

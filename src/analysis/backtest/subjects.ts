@@ -5,9 +5,9 @@
 
 import type { Model } from "../../model/model.ts";
 import { Parts } from "../../model/parts.ts";
+import { partFinder } from "../../scenario/logs/part-names.ts";
+import { quoted } from "../../scenario/logs/problems.ts";
 import { grouped } from "../../text/format/grouped.ts";
-import { partFinder } from "../../text/logs/part-names.ts";
-import { quoted } from "../../text/logs/problems.ts";
 import { suggestion } from "../../text/nearest.ts";
 import { UsageError } from "../../usage-error.ts";
 

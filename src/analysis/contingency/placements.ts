@@ -3,8 +3,8 @@
  * several placements, and sets that differ only by equivalent hosts share their results.
  */
 import { type ContingencyBatch, countOf, UNAFFECTED } from "../../../workers/contingency-task.ts";
+import { isPlacementDrawn } from "../../engine/trials/sampled-placements.ts";
 import type { Model } from "../../model/model.ts";
-import { isPlacementDrawn } from "../../warnings/sampled-placements.ts";
 import { countSets } from "./sets.ts";
 
 /** The largest sample, which estimates the probability for one set to within 3.5 points (standard error). */

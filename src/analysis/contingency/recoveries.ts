@@ -3,7 +3,7 @@
  * and data loss of each service, and whether it needs responders.
  */
 import type { RecoveryReplication, RecoverySetup } from "../../../workers/recovery-task.ts";
-import type { RecoveryTrial } from "../../engine/disaster-trials.ts";
+import type { RecoveryTrial } from "../../engine/trials/disaster-trials.ts";
 import { DISASTER_CASES } from "../../model/disaster-cases.ts";
 import type { Disaster } from "../../model/disasters.ts";
 import type { Model } from "../../model/model.ts";

@@ -2,9 +2,9 @@
  * Identifies the columns of a table of durations, from command-line options or else from common column names.
  */
 
-import { usualColumns } from "../../text/logs/columns.ts";
-import { type DurationKind, durationKindOf } from "../../text/logs/lengths.ts";
-import type { LogColumn as Named } from "../../text/logs/log.ts";
+import { usualColumns } from "../../scenario/logs/columns.ts";
+import { type DurationKind, durationKindOf } from "../../scenario/logs/lengths.ts";
+import type { LogColumn as Named } from "../../scenario/logs/log.ts";
 
 export type DurationColumnRole = "column" | "censored" | "count";
 

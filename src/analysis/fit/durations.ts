@@ -1,13 +1,13 @@
 /** Reads a CSV file with a column of durations and optional columns of censoring flags and counts. */
 
+import { csvRows } from "../../scenario/logs/csv-rows.ts";
+import { durationKindOf, parseLength, unitOfName } from "../../scenario/logs/lengths.ts";
+import type { RowCondition } from "../../scenario/logs/log.ts";
+import { FILE_START, type LogCell, LogProblems, quoted } from "../../scenario/logs/problems.ts";
+import { LogTable } from "../../scenario/logs/table.ts";
+import { isDate } from "../../scenario/logs/time-fields.ts";
+import { rowsWhere } from "../../scenario/logs/where.ts";
 import { formatCount } from "../../text/format/format.ts";
-import { csvRows } from "../../text/logs/csv-rows.ts";
-import { durationKindOf, parseLength, unitOfName } from "../../text/logs/lengths.ts";
-import type { RowCondition } from "../../text/logs/log.ts";
-import { FILE_START, type LogCell, LogProblems, quoted } from "../../text/logs/problems.ts";
-import { LogTable } from "../../text/logs/table.ts";
-import { isDate } from "../../text/logs/time-fields.ts";
-import { rowsWhere } from "../../text/logs/where.ts";
 import { parseUnit, YEAR } from "../../text/units.ts";
 import { shortened } from "../../text/visible.ts";
 import {

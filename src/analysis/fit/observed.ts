@@ -1,4 +1,4 @@
-import type { LogColumn } from "../../text/logs/log.ts";
+import type { LogColumn } from "../../scenario/logs/log.ts";
 
 /**
  * The observed lifetimes or repair times from a file, before fitting. All times are in seconds and may be 0.

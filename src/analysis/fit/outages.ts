@@ -1,15 +1,15 @@
 /** Converts an outage log to operating times between failures and repair times. */
 
 import type { Host } from "../../model/hosts.ts";
+import type { Log, Period } from "../../scenario/logs/log.ts";
+import { sampledPeriods } from "../../scenario/logs/monitoring.ts";
+import { namesIn, type Outage, outagesByPart, unobservedNotes } from "../../scenario/logs/outages.ts";
+import { partFinder } from "../../scenario/logs/part-names.ts";
+import { clippedTo } from "../../scenario/logs/periods.ts";
+import { someQuoted } from "../../scenario/logs/problems.ts";
 import { formatCount, pluralize } from "../../text/format/format.ts";
 import { formatMoment } from "../../text/format/moment.ts";
 import { hostSpellings } from "../../text/host-names.ts";
-import type { Log, Period } from "../../text/logs/log.ts";
-import { sampledPeriods } from "../../text/logs/monitoring.ts";
-import { namesIn, type Outage, outagesByPart, unobservedNotes } from "../../text/logs/outages.ts";
-import { partFinder } from "../../text/logs/part-names.ts";
-import { clippedTo } from "../../text/logs/periods.ts";
-import { someQuoted } from "../../text/logs/problems.ts";
 import { UsageError } from "../../usage-error.ts";
 import type { FitInput } from "./observed.ts";
 

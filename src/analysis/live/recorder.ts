@@ -3,8 +3,8 @@
  * effect of an action at any time. A single simulation does both by switching between snapshots.
  */
 import { FaultInjector, type Interruption } from "../../engine/fault-injector.ts";
-import { timelineDictionaries } from "../../engine/observers/timeline-names.ts";
 import type { Simulation, SimulationSnapshot } from "../../engine/simulation.ts";
+import { timelineDictionaries } from "../../engine/timeline/names.ts";
 import { rowsOf } from "../../metrics/accumulators/columns.ts";
 import { withInjectionPoints } from "../../model/injection-points.ts";
 import type { Model } from "../../model/model.ts";

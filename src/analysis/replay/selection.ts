@@ -1,5 +1,5 @@
 /** Selects the outages, incidents and events of a replication that `quorate replay` shows. */
-import { timelineDictionaries } from "../../engine/observers/timeline-names.ts";
+import { timelineDictionaries } from "../../engine/timeline/names.ts";
 import { NONE } from "../../kernel/none.ts";
 import type { Model } from "../../model/model.ts";
 import { eventFilter, partsNamed, withoutCluster } from "../../runner/replay/filter.ts";

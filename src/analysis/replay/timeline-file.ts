@@ -1,6 +1,6 @@
 /** Streams the full timeline of a sample path to an Arrow file while it is simulated. */
 
-import { timelineDictionaries } from "../../engine/observers/timeline-names.ts";
+import { timelineDictionaries } from "../../engine/timeline/names.ts";
 import type { Model } from "../../model/model.ts";
 import { overviewOf, type ReplayOverview } from "../../runner/replay/replay.ts";
 import type { SamplePath } from "../../runner/replay/sample-path.ts";

@@ -2,14 +2,14 @@
 
 import type { EventHandlers } from "../../engine/mechanisms/dispatcher.ts";
 import { Simulation } from "../../engine/simulation.ts";
+import { atPeak } from "../../engine/trials/peak-trial.ts";
+import { SMALL_SAMPLE, sampledPlacements } from "../../engine/trials/sampled-placements.ts";
 import type { Model } from "../../model/model.ts";
 import { withoutRandomFaults } from "../../model/without-random-faults.ts";
 import { ScenarioError } from "../../scenario/load/problems.ts";
 import { DAY } from "../../text/units.ts";
 import { overloadOf } from "../../warnings/overload/overload.ts";
-import { atPeak } from "../../warnings/overload/peak-trial.ts";
 import { overloadText } from "../../warnings/overload-catalog.ts";
-import { SMALL_SAMPLE, sampledPlacements } from "../../warnings/sampled-placements.ts";
 import { type DesignFamily, type HostDesign, indexIn, type SizedCluster } from "./family.ts";
 import type { FailedCheck } from "./sizing.ts";
 import { invalidDesign } from "./totals.ts";

@@ -1,5 +1,6 @@
 /** The checks of a cluster that follow from its totals, without a simulation. */
 
+import { atPeak } from "../../engine/trials/peak-trial.ts";
 import { NONE } from "../../kernel/none.ts";
 import type { Cluster } from "../../model/clusters.ts";
 import { hostsForInstances } from "../../model/host-roles.ts";
@@ -10,7 +11,6 @@ import { ScenarioError } from "../../scenario/load/problems.ts";
 import { formatCount, pluralize } from "../../text/format/format.ts";
 import { designFailures } from "../../warnings/overload/design-failures.ts";
 import { confinements } from "../../warnings/overload/overload.ts";
-import { atPeak } from "../../warnings/overload/peak-trial.ts";
 import { terabytes } from "../../warnings/overload-catalog.ts";
 import { diskNeedOf } from "../../warnings/platform-needs.ts";
 import { type HostDesign, indexIn, type SizedCluster } from "./family.ts";

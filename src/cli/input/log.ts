@@ -15,7 +15,7 @@ interface LogFile {
  * UsageError that gives the file, line and column of each problem.
  */
 export async function fromLogFile<T>(path: string, read: (text: string) => T): Promise<T> {
-  const { LogError } = await import("../../text/logs/problems.ts");
+  const { LogError } = await import("../../scenario/logs/problems.ts");
   const { readInputFile } = await import("../../scenario/input-files.ts");
   const files = isFolder(path) ? await pagesIn(path) : [{ path, text: decodeText(readInputFile(path)) }];
   try {
@@ -42,7 +42,7 @@ function isFolder(path: string): boolean {
  */
 async function pagesIn(folder: string): Promise<LogFile[]> {
   const { readInputFile, TABLE_MAX } = await import("../../scenario/input-files.ts");
-  const { isJsonText } = await import("../../text/logs/read.ts");
+  const { isJsonText } = await import("../../scenario/logs/read.ts");
   const layoutOf = (text: string) => (isJsonText(text) ? "JSON" : /.*/.exec(text)?.[0]);
   const files: LogFile[] = [];
   let size = 0;

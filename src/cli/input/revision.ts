@@ -13,9 +13,9 @@ import {
   requireAllowed,
   UnreadableFileError,
 } from "../../scenario/load/read-file.ts";
+import { quoted } from "../../scenario/logs/problems.ts";
 import { codeOf } from "../../storage/results-error.ts";
 import { decodeText } from "../../text/decode.ts";
-import { quoted } from "../../text/logs/problems.ts";
 import { UsageError } from "../../usage-error.ts";
 
 const LINKS_MAX = 40;

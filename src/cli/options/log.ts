@@ -1,9 +1,9 @@
 /** The options for reading an outage log, which `fit`, `backtest` and `calibrate` share. */
 import { type Command, InvalidArgumentError, Option } from "commander";
-import type { Period, RowCondition } from "../../text/logs/log.ts";
-import type { LogTableOptions } from "../../text/logs/table.ts";
-import { DATE_ORDERS, type LogTime, orderOf, parseTime } from "../../text/logs/times.ts";
-import { momentOf, UTC, ZONE_EXAMPLES, type Zone, zoneCalled } from "../../text/logs/zones.ts";
+import type { Period, RowCondition } from "../../scenario/logs/log.ts";
+import type { LogTableOptions } from "../../scenario/logs/table.ts";
+import { DATE_ORDERS, type LogTime, orderOf, parseTime } from "../../scenario/logs/times.ts";
+import { momentOf, UTC, ZONE_EXAMPLES, type Zone, zoneCalled } from "../../scenario/logs/zones.ts";
 import { UsageError } from "../../usage-error.ts";
 import { parseDuration, parseUnitOfTime } from "./values.ts";
 

@@ -2,7 +2,7 @@
  * The events of a simulation. A mechanism first updates its own state, and then emits an event by calling the
  * method of that name once. The event queue supplies the time and the current incident. dispatcher.ts
  * delivers each event to its listeners in a fixed order: first the observers that record the event, then the
- * mechanisms that react to it (../consequences.ts).
+ * mechanisms that react to it (../consequences/).
  */
 
 import type { StorageHostChange } from "../../model/datastores.ts";

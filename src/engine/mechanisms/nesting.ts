@@ -8,7 +8,7 @@ import { NONE } from "../../kernel/none.ts";
 import { nestedHostByInstance } from "../../model/nesting.ts";
 import { RUNNING } from "../state/state.ts";
 import type { Context, Mechanism } from "./context.ts";
-import type { QuorumGroups } from "./quorum.ts";
+import type { QuorumGroups } from "./quorums/groups.ts";
 
 /**
  * A nested host is a host that runs as a VM in another cluster. This constant and the next two describe how

@@ -2,8 +2,8 @@
  * Measures how close the services with a primary are to a loss of data, for the strata of importance
  * sampling.
  */
-import type { DataServices } from "../mechanisms/data/data-services.ts";
-import type { Role } from "../mechanisms/data/role.ts";
+import type { DataServices } from "../mechanisms/failover/data-services.ts";
+import type { Role } from "../mechanisms/failover/role.ts";
 import { copyLevel } from "./strata.ts";
 
 /** The most services that are watched, because each is examined after every event of a failure. */

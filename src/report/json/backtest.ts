@@ -5,7 +5,7 @@ import {
   FALSE_ALARM_RATE,
   type TestedSubject,
 } from "../../analysis/backtest/backtest.ts";
-import type { Measure } from "../../text/logs/statistics.ts";
+import type { Measure } from "../../scenario/logs/statistics.ts";
 import { mtbfRange } from "../views/backtest.ts";
 
 const KEYS: Readonly<Record<Measure, string>> = {

@@ -1,5 +1,5 @@
 /** Defines the wording of each kind of timeline event. */
-import type { LostBy, TimelineEvent, UnavailableBy } from "../../engine/observers/timeline-names.ts";
+import type { LostBy, TimelineEvent, UnavailableBy } from "../../engine/timeline/names.ts";
 import type { Effect } from "../../model/effects.ts";
 
 /** The tone of a line: `bad` affects users, `warning` affects infrastructure, and `good` is a recovery. */

@@ -4,7 +4,7 @@
  * line if they are simultaneous or form an uninterrupted series, such as a wave of restarts.
  */
 
-import type { LostBy, TimelineEvent, UnavailableBy } from "../../engine/observers/timeline-names.ts";
+import type { LostBy, TimelineEvent, UnavailableBy } from "../../engine/timeline/names.ts";
 import type { Effect } from "../../model/effects.ts";
 import { INJECTED_CAUSE } from "../../model/injection-points.ts";
 import type { ReplayedEvent } from "../../runner/replay/replay.ts";

@@ -1,10 +1,10 @@
 /** The state of a site at one moment of a replication, for drawing a static picture. */
 import { Recorder } from "../../analysis/live/recorder.ts";
+import { isPlacementDrawn } from "../../engine/trials/sampled-placements.ts";
 import type { Model } from "../../model/model.ts";
 import type { Moment } from "../../model/moment.ts";
 import type { SamplePath } from "../../runner/replay/sample-path.ts";
 import { pluralize } from "../../text/format/format.ts";
-import { isPlacementDrawn } from "../../warnings/sampled-placements.ts";
 import { type BlastRadii, blastRadiiOf, faultsFor, LOOK_AHEAD } from "./blast-radius.ts";
 import { planOf, type SitePlan, visibleParts } from "./plan.ts";
 

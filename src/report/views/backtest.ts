@@ -7,14 +7,14 @@ import {
   type TestedSubject,
 } from "../../analysis/backtest/backtest.ts";
 import { durationText, LIFETIME_MAX } from "../../analysis/fit/fragment.ts";
+import { quoted } from "../../scenario/logs/problems.ts";
+import type { Measure } from "../../scenario/logs/statistics.ts";
 import { WITHIN_RANGE } from "../../scenario/uncertainty/range.ts";
 import { causeName } from "../../text/format/cause-name.ts";
 import { formatCount, formatDuration, formatExactPercent } from "../../text/format/format.ts";
 import { formatMoment } from "../../text/format/moment.ts";
 import { formatPValue } from "../../text/format/p-value.ts";
 import { fromTo, PLAIN, rough, roughChance, TIME } from "../../text/format/rough.ts";
-import { quoted } from "../../text/logs/problems.ts";
-import type { Measure } from "../../text/logs/statistics.ts";
 import {
   type Cell,
   type Document,

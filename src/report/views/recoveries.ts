@@ -1,6 +1,6 @@
 /** The disaster-recovery table of `quorate contingency`, with a group of rows for each loss. */
 import { type Recovery, type RecoveryTable, strictestLimit } from "../../analysis/contingency/recoveries.ts";
-import { RECOVERY_MAX } from "../../engine/disaster-trials.ts";
+import { RECOVERY_MAX } from "../../engine/trials/disaster-trials.ts";
 import type { ContingencyTimes } from "../../model/contingency.ts";
 import type { DisasterCase } from "../../model/disaster-cases.ts";
 import type { Service } from "../../model/services.ts";

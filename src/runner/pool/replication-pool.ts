@@ -9,8 +9,8 @@ import {
   type TaskFailure,
   type WorkerSetup,
 } from "../../../workers/task.ts";
+import type { SampledPlacement } from "../../engine/trials/sampled-placements.ts";
 import type { Model } from "../../model/model.ts";
-import type { SampledPlacement } from "../../warnings/sampled-placements.ts";
 import { ThreadCount } from "./thread-count.ts";
 import { type PoolOptions, WorkerPool } from "./worker-pool.ts";
 

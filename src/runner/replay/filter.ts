@@ -1,6 +1,6 @@
 /** Filters the events of a replayed replication by incident, component and time. */
 
-import { type TimelineColumns, timelineDictionaries } from "../../engine/observers/timeline-names.ts";
+import { type TimelineColumns, timelineDictionaries } from "../../engine/timeline/names.ts";
 import type { Model } from "../../model/model.ts";
 import { delayFilter, type MaintenanceDelay } from "./maintenance-delays.ts";
 import type { EventFilter } from "./replay.ts";

@@ -1,5 +1,5 @@
 /** Finds the blocked drains and long waits of rollouts in a timeline, which a replay shows by default. */
-import { TIMELINE_EVENTS, type TimelineColumns } from "../../engine/observers/timeline-names.ts";
+import { TIMELINE_EVENTS, type TimelineColumns } from "../../engine/timeline/names.ts";
 
 const BLOCKED = TIMELINE_EVENTS.indexOf("drain blocked");
 const ABANDONED = TIMELINE_EVENTS.indexOf("drain abandoned");

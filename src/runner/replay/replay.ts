@@ -15,7 +15,7 @@ import {
   type TimelineColumns,
   type TimelineEvent,
   timelineDictionaries,
-} from "../../engine/observers/timeline-names.ts";
+} from "../../engine/timeline/names.ts";
 import { NONE } from "../../kernel/none.ts";
 import { rowsOf } from "../../metrics/accumulators/columns.ts";
 import type { Model } from "../../model/model.ts";

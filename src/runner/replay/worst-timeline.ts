@@ -9,7 +9,7 @@ import {
   REASONS_UNAVAILABLE,
   TIMELINE_EVENTS,
   type TimelineEvent,
-} from "../../engine/observers/timeline-names.ts";
+} from "../../engine/timeline/names.ts";
 import { EFFECTS } from "../../model/effects.ts";
 import type { Model } from "../../model/model.ts";
 import { writeAtomically } from "../../storage/atomic-file.ts";

@@ -4,11 +4,11 @@
  */
 
 import type { Trace } from "../../model/traces.ts";
-import { namesIn, outagesByPart } from "../../text/logs/outages.ts";
-import { partFinder, renaming } from "../../text/logs/part-names.ts";
-import { someQuoted } from "../../text/logs/problems.ts";
 import { DAY } from "../../text/units.ts";
 import type { OutageRecord } from "../load/outage-record.ts";
+import { namesIn, outagesByPart } from "../logs/outages.ts";
+import { partFinder, renaming } from "../logs/part-names.ts";
+import { someQuoted } from "../logs/problems.ts";
 import type { Compilation } from "./compilation.ts";
 
 const FILE = ["script", "file"];

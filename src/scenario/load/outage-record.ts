@@ -1,11 +1,11 @@
 /** Reads the outage log that a scenario's script replays. */
 import { hostSpellings } from "../../text/host-names.ts";
-import type { Log } from "../../text/logs/log.ts";
-import { namesIn, outagesByPart } from "../../text/logs/outages.ts";
-import { renaming } from "../../text/logs/part-names.ts";
-import { LogError } from "../../text/logs/problems.ts";
-import { readLog } from "../../text/logs/read.ts";
-import { momentOf, UTC, zoneCalled } from "../../text/logs/zones.ts";
+import type { Log } from "../logs/log.ts";
+import { namesIn, outagesByPart } from "../logs/outages.ts";
+import { renaming } from "../logs/part-names.ts";
+import { LogError } from "../logs/problems.ts";
+import { readLog } from "../logs/read.ts";
+import { momentOf, UTC, zoneCalled } from "../logs/zones.ts";
 import type { Diagnostic } from "../schema/config-node.ts";
 import type { OutageLogSpec } from "../schema/script.ts";
 

@@ -1,9 +1,9 @@
 /** The schema of `script`: faults to inject at fixed times, or an outage log to replay. */
 
 import { type IsoTime, parseIsoTime } from "../../text/iso-time.ts";
-import { DATE_ORDERS } from "../../text/logs/times.ts";
-import { ZONE_EXAMPLES, zoneCalled } from "../../text/logs/zones.ts";
 import { parseUnit } from "../../text/units.ts";
+import { DATE_ORDERS } from "../logs/times.ts";
+import { ZONE_EXAMPLES, zoneCalled } from "../logs/zones.ts";
 import { isMap } from "../paths.ts";
 import { InvalidValueError } from "./config-node.ts";
 import { effect } from "./effects.ts";

@@ -5,6 +5,9 @@
  * - The loss of one domain of a level over which the needed instances are spread, kept apart or pinned.
  * - Each scripted fault, together with the earlier ones that are still in effect.
  */
+
+import type { TrialFailure } from "../../engine/trials/peak-trial.ts";
+import type { SampledPlacement } from "../../engine/trials/sampled-placements.ts";
 import { mean } from "../../kernel/distributions.ts";
 import { hostsForInstances } from "../../model/host-roles.ts";
 import type { Model } from "../../model/model.ts";
@@ -13,18 +16,13 @@ import { grouped } from "../../text/format/grouped.ts";
 import { nameList } from "../../text/format/name-list.ts";
 import { confinedInstances } from "../capacity.ts";
 import type { FailureBasis } from "../overload-catalog.ts";
-import type { SampledPlacement } from "../sampled-placements.ts";
 import { SinglePoints } from "../single-points.ts";
 import type { NeededParts } from "./needed-parts.ts";
 
-export interface DesignFailure {
+export interface DesignFailure extends TrialFailure {
   readonly basis: FailureBasis;
   /** The names of the lost components as one phrase, which is empty for normal operation. */
   readonly name: string;
-  /** The hosts and domains to fail. */
-  readonly points: readonly { readonly kind: "host" | "domain"; readonly index: number }[];
-  /** The events to run, as indexes into `Model.script`. */
-  readonly events: readonly number[];
   /** The hosts that the failure takes out of service. */
   readonly hosts: ReadonlySet<number>;
 }

@@ -3,15 +3,16 @@
  * that ends up down or degraded counts only if it would be better off with larger hosts, so failures that no
  * capacity helps against, such as the loss of a local disk, do not.
  */
+
+import { atPeak, type LoadCondition, PeakTrial, withAmpleHosts } from "../../engine/trials/peak-trial.ts";
+import { sampledPlacements } from "../../engine/trials/sampled-placements.ts";
 import type { Model } from "../../model/model.ts";
 import { hasObjective, type Service } from "../../model/services.ts";
 import { grouped } from "../../text/format/grouped.ts";
 import type { OverloadFigures } from "../overload-catalog.ts";
-import { sampledPlacements } from "../sampled-placements.ts";
 import type { ScenarioFinding } from "../warning.ts";
 import { designFailures } from "./design-failures.ts";
 import { type NeededParts, neededParts } from "./needed-parts.ts";
-import { atPeak, type LoadCondition, PeakTrial, withAmpleHosts } from "./peak-trial.ts";
 import { loadOf, ratioOf, shortageOf } from "./shortage.ts";
 
 /** A failure after which a design cannot carry its load. */

@@ -4,7 +4,7 @@ import { describe, expect, it } from "vitest";
 import { Simulation } from "../../../src/engine/simulation.ts";
 import { rowsOf } from "../../support/simulate.ts";
 import { useTemporaryFolder } from "../../support/temporary-folder.ts";
-import { range } from "../../unit/text/logs/prometheus.ts";
+import { range } from "../../unit/scenario/logs/prometheus.ts";
 import { type Fragment, modelOf } from "./scenario-builders.ts";
 
 const inFolder = useTemporaryFolder();

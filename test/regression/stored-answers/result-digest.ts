@@ -2,8 +2,8 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { tableFromIPC } from "apache-arrow";
-import { timelineDictionaries } from "../../../src/engine/observers/timeline-names.ts";
 import { Simulation } from "../../../src/engine/simulation.ts";
+import { timelineDictionaries } from "../../../src/engine/timeline/names.ts";
 import { exponential, mean } from "../../../src/kernel/distributions.ts";
 import { dictionaries } from "../../../src/metrics/accumulators/row-validation.ts";
 import { RunAccumulator, summarizeModel } from "../../../src/metrics/accumulators/run-accumulator.ts";

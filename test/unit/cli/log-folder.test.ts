@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { fromLogFile } from "../../../src/cli/input/log.ts";
-import { readLog } from "../../../src/text/logs/read.ts";
+import { readLog } from "../../../src/scenario/logs/read.ts";
 
 function readPages(...pages: string[]) {
   const folder = mkdtempSync(join(tmpdir(), "quorate-pages-"));

@@ -16,7 +16,7 @@ import { flatten, type Lists, listsBy, ownersOf } from "../../../model/lists.ts"
 import type { Context, Mechanism, PartFilter } from "../context.ts";
 import type { Failures } from "../failures/failures.ts";
 import { isHit } from "../is-hit.ts";
-import type { Responders } from "../responders.ts";
+import type { Responders } from "../responders/responders.ts";
 
 export class BadChanges implements Mechanism {
   private readonly context: Context;

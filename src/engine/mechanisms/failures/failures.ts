@@ -23,7 +23,7 @@ import { type Lists, listsBy } from "../../../model/lists.ts";
 import { RUNNING } from "../../state/state.ts";
 import type { Context, Mechanism, PartFilter } from "../context.ts";
 import { isHit } from "../is-hit.ts";
-import type { Responders } from "../responders.ts";
+import type { Responders } from "../responders/responders.ts";
 import { Repairs } from "./repairs.ts";
 
 export class Failures implements Mechanism {

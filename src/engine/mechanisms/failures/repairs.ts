@@ -9,8 +9,8 @@ import { NONE } from "../../../kernel/none.ts";
 import type { Times } from "../../../kernel/times.ts";
 import { isNoticedLate } from "../../../model/failures.ts";
 import type { Context } from "../context.ts";
-import type { Responders } from "../responders.ts";
-import { RepairCrews } from "./repair-crews.ts";
+import { RepairCrews } from "../responders/repair-crews.ts";
+import type { Responders } from "../responders/responders.ts";
 
 export class Repairs {
   /** For each failure process (one failure mode of one component), the incident in which it last failed. */

@@ -7,7 +7,7 @@
 import { NONE } from "../../../kernel/none.ts";
 import { HOST_UP } from "../../state/state.ts";
 import type { Context } from "../context.ts";
-import type { Responders } from "../responders.ts";
+import type { Responders } from "../responders/responders.ts";
 import type { ControllerTimers, ControlPlanes } from "./controller-timers.ts";
 import type { NodeController } from "./node-controller.ts";
 import type { PodEvictions } from "./pod-evictions.ts";

@@ -2,7 +2,7 @@
 import type { Context, Mechanism } from "../context.ts";
 import type { Instances } from "../instances.ts";
 import type { Placement } from "../placement/placement.ts";
-import type { Responders } from "../responders.ts";
+import type { Responders } from "../responders/responders.ts";
 import type { ControlPlanes } from "./controller-timers.ts";
 import { Drains } from "./drains.ts";
 import { Kubectl } from "./kubectl.ts";

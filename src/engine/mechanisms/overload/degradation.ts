@@ -9,7 +9,7 @@ import { flatten, type Lists } from "../../../model/lists.ts";
 import type { Context, Mechanism } from "../context.ts";
 import type { IsUp } from "../is-up.ts";
 import type { Nesting } from "../nesting.ts";
-import type { QuorumGroups } from "../quorum.ts";
+import type { QuorumGroups } from "../quorums/groups.ts";
 import type { Services } from "../services.ts";
 
 interface DegradationDeps {

@@ -6,7 +6,7 @@
 import { BitSet } from "../../../kernel/bit-set.ts";
 import { sample } from "../../../kernel/distributions.ts";
 import type { Context, Mechanism, PartFilter } from "../context.ts";
-import type { Responders } from "../responders.ts";
+import type { Responders } from "../responders/responders.ts";
 
 export class DisabledHosts implements Mechanism {
   private readonly context: Context;

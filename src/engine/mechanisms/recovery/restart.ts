@@ -18,9 +18,9 @@ import type { Context, Mechanism } from "../context.ts";
 import type { Instances } from "../instances.ts";
 import type { AdmissionControl } from "../placement/admission.ts";
 import type { Placement } from "../placement/placement.ts";
-import type { Responders } from "../responders.ts";
+import { People } from "../responders/people.ts";
+import type { Responders } from "../responders/responders.ts";
 import type { Detection } from "./detection.ts";
-import { People } from "./people.ts";
 import { Starts } from "./starts.ts";
 
 export class Restart implements Mechanism {

@@ -12,7 +12,7 @@ import type { Context } from "../context.ts";
 import type { Instances } from "../instances.ts";
 import type { Detection } from "../recovery/detection.ts";
 import type { Restart } from "../recovery/restart.ts";
-import type { Responders } from "../responders.ts";
+import type { Responders } from "../responders/responders.ts";
 import type { Arbiter } from "./arbiter.ts";
 import type { SiteMap } from "./site-map.ts";
 

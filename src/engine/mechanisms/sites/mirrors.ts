@@ -9,7 +9,7 @@ import { type Distribution, sample } from "../../../kernel/distributions.ts";
 import { NONE } from "../../../kernel/none.ts";
 import type { MirroredDatastore } from "../../../model/datastores.ts";
 import type { Context } from "../context.ts";
-import type { Responders } from "../responders.ts";
+import type { Responders } from "../responders/responders.ts";
 import { tryRestore } from "../storage/backups.ts";
 import type { StoredCopies, VoteResult } from "./arbiter.ts";
 

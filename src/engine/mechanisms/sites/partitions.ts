@@ -8,7 +8,7 @@ import { outermostFirst } from "../../../model/nesting.ts";
 import type { Context, Mechanism } from "../context.ts";
 import type { Dependencies } from "../failures/dependencies.ts";
 import type { Impairments } from "../failures/impairments.ts";
-import type { QuorumGroups } from "../quorum.ts";
+import type { QuorumGroups } from "../quorums/groups.ts";
 import type { Volumes } from "../storage/volumes.ts";
 import { Arbiter, arbiterState } from "./arbiter.ts";
 import { type GhostDependencies, Ghosts } from "./ghosts.ts";

@@ -1,7 +1,7 @@
 /** Chooses the side of a partition on which a cluster or a quorum group continues. */
 import { NONE } from "../../../kernel/none.ts";
 import type { Context } from "../context.ts";
-import type { QuorumGroups } from "../quorum.ts";
+import type { QuorumGroups } from "../quorums/groups.ts";
 import type { Arbiter } from "./arbiter.ts";
 import type { SiteMap } from "./site-map.ts";
 

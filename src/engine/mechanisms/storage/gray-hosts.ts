@@ -13,7 +13,7 @@ import type { ReplicatedDatastore } from "../../../model/datastores.ts";
 import { hasSites } from "../../../model/sites.ts";
 import { HOST_IN_MAINTENANCE } from "../../state/state.ts";
 import type { Context } from "../context.ts";
-import type { Responders } from "../responders.ts";
+import type { Responders } from "../responders/responders.ts";
 import { ABSENT, CURRENT, type Replicas, STALE } from "./replicas.ts";
 
 /** The number of closely spaced connection losses from which a host counts as flapping (an assumption). */

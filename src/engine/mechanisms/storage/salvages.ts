@@ -4,7 +4,7 @@
  */
 import { mean, sample } from "../../../kernel/distributions.ts";
 import type { Context } from "../context.ts";
-import type { Responders } from "../responders.ts";
+import type { Responders } from "../responders/responders.ts";
 import type { DataSets } from "./data-sets.ts";
 
 /** The placeholder time of a data set that has a reachable replica. */

@@ -13,7 +13,7 @@ import { NONE } from "../../../kernel/none.ts";
 import { HOST_IN_MAINTENANCE, HOST_UP, RUNNING } from "../../state/state.ts";
 import type { Context, Mechanism, PartFilter } from "../context.ts";
 import type { Links } from "../links.ts";
-import type { Responders } from "../responders.ts";
+import type { Responders } from "../responders/responders.ts";
 import { tryRestore } from "./backups.ts";
 import { type DataSets, dataSetsOf } from "./data-sets.ts";
 import { ExternalVolumes } from "./external-volumes.ts";

@@ -5,12 +5,12 @@
 import { type Analysis, FIT_SIGNIFICANCE, type TestedFit } from "../../../analysis/fit/analysis.ts";
 import { fragmentLines } from "../../../analysis/fit/fragment.ts";
 import type { FitInput } from "../../../analysis/fit/observed.ts";
+import { quoted } from "../../../scenario/logs/problems.ts";
 import { countOf, longestOf } from "../../../statistics/fit/lifetimes.ts";
 import type { Interval } from "../../../statistics/interval.ts";
 import { survivalCurve } from "../../../statistics/survival.ts";
 import { formatCount, formatExactPercent, pluralize } from "../../../text/format/format.ts";
 import { PLAIN, rough, roughly, type Scale, TIME } from "../../../text/format/rough.ts";
-import { quoted } from "../../../text/logs/problems.ts";
 import { parseUnit, YEAR } from "../../../text/units.ts";
 import {
   type Blocks,

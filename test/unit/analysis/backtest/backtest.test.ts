@@ -1,9 +1,9 @@
 import { describe, expect, test } from "vitest";
-import { outageStatistics } from "../../../../src/text/logs/statistics.ts";
-import { zoneCalled } from "../../../../src/text/logs/zones.ts";
+import { outageStatistics } from "../../../../src/scenario/logs/statistics.ts";
+import { zoneCalled } from "../../../../src/scenario/logs/zones.ts";
 import { DAY, HOUR, YEAR } from "../../../../src/text/units.ts";
 import { provedTest } from "../../../support/cases.ts";
-import { range } from "../../text/logs/prometheus.ts";
+import { range } from "../../scenario/logs/prometheus.ts";
 import { A_YEAR, countAlarms, csvOf, MONDAY, modelOf, plainSite, type Row, runBacktest } from "./logs.ts";
 
 /** Returns `count` host outages of `duration` seconds, evenly spread over one year. */

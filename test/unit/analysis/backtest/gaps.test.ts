@@ -1,12 +1,12 @@
 /** Tests that time without monitoring samples is excluded from a backtest. */
 import { expect, test } from "vitest";
 import { observe } from "../../../../src/analysis/backtest/observation.ts";
+import { readLog } from "../../../../src/scenario/logs/read.ts";
+import { recordedOutages } from "../../../../src/scenario/logs/statistics.ts";
 import { WITHIN_RANGE } from "../../../../src/scenario/uncertainty/range.ts";
 import { poissonRateInterval } from "../../../../src/statistics/rate.ts";
-import { readLog } from "../../../../src/text/logs/read.ts";
-import { recordedOutages } from "../../../../src/text/logs/statistics.ts";
 import { HOUR } from "../../../../src/text/units.ts";
-import { MARCH, range } from "../../text/logs/prometheus.ts";
+import { MARCH, range } from "../../scenario/logs/prometheus.ts";
 import { modelOf, plainSite, runBacktest } from "./logs.ts";
 
 const model = modelOf(plainSite("1y"));

@@ -6,11 +6,11 @@ import { Simulation } from "../../../../src/engine/simulation.ts";
 import type { Model } from "../../../../src/model/model.ts";
 import { partNames } from "../../../../src/model/parts.ts";
 import { compile, parseScenario } from "../../../../src/scenario/index.ts";
+import { readLog } from "../../../../src/scenario/logs/read.ts";
+import { UTC } from "../../../../src/scenario/logs/zones.ts";
 import { sampledModel } from "../../../../src/scenario/uncertainty/sampled-model.ts";
 import { parameterSampleOf } from "../../../../src/statistics/uncertainty/parameter-samples.ts";
 import { grouped } from "../../../../src/text/format/grouped.ts";
-import { readLog } from "../../../../src/text/logs/read.ts";
-import { UTC } from "../../../../src/text/logs/zones.ts";
 import { YEAR } from "../../../../src/text/units.ts";
 import { BacktestSimulator, type SimulatedLog } from "../../../../workers/backtest-task.ts";
 

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { isRepairColumn, type SpecifiedColumns } from "../../../../src/analysis/fit/columns.ts";
 import { readDurations } from "../../../../src/analysis/fit/durations.ts";
-import { unitOfName } from "../../../../src/text/logs/lengths.ts";
+import { unitOfName } from "../../../../src/scenario/logs/lengths.ts";
 
 const read = (text: string, columns: SpecifiedColumns = {}, unit?: string) =>
   readDurations(text, columns, unit);

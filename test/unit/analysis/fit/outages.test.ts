@@ -4,12 +4,12 @@ import { type Fleet, readOutages } from "../../../../src/analysis/fit/outages.ts
 import { StateArrays } from "../../../../src/kernel/arrays.ts";
 import { lognormal, sample, weibull } from "../../../../src/kernel/distributions.ts";
 import { Streams } from "../../../../src/kernel/streams.ts";
+import { readLog } from "../../../../src/scenario/logs/read.ts";
 import { FAMILIES, fitFamily } from "../../../../src/statistics/fit/fit.ts";
 import { parseIsoTime } from "../../../../src/text/iso-time.ts";
-import { readLog } from "../../../../src/text/logs/read.ts";
 import { provedTest } from "../../../support/cases.ts";
+import { range } from "../../scenario/logs/prometheus.ts";
 import { lifetimesOf } from "../../statistics/fit/data.ts";
-import { range } from "../../text/logs/prometheus.ts";
 
 const HOUR = 3600;
 

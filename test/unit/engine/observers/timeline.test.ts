@@ -1,7 +1,7 @@
 /** Tests which events get a row in the timeline table. */
 import { describe, expect, it } from "vitest";
-import { Timeline } from "../../../../src/engine/observers/timeline.ts";
-import { TIMELINE_EVENTS, timelineDictionaries } from "../../../../src/engine/observers/timeline-names.ts";
+import { TIMELINE_EVENTS, timelineDictionaries } from "../../../../src/engine/timeline/names.ts";
+import { Timeline } from "../../../../src/engine/timeline/timeline.ts";
 import { Parts } from "../../../../src/model/parts.ts";
 import { TIMELINE } from "../../../../src/tables/tables.ts";
 import { modelOf, vms, vsphere } from "../../../behaviour/timelines/scenario-builders.ts";

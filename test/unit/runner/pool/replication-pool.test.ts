@@ -1,10 +1,10 @@
 import { afterEach, describe, expect, onTestFinished, test } from "vitest";
+import { sampledPlacements } from "../../../../src/engine/trials/sampled-placements.ts";
 import { ReplicationPool } from "../../../../src/runner/pool/replication-pool.ts";
 import { ThreadCount, WORK_PER_THREAD } from "../../../../src/runner/pool/thread-count.ts";
 import { eventsOf, overviewOf } from "../../../../src/runner/replay/replay.ts";
 import { pathRequest } from "../../../../src/runner/replay/sample-path.ts";
 import { compile, parseScenario } from "../../../../src/scenario/index.ts";
-import { sampledPlacements } from "../../../../src/warnings/sampled-placements.ts";
 import { recordPath } from "../../../../workers/sample-paths.ts";
 import { provedTest } from "../../../support/cases.ts";
 

@@ -1,7 +1,7 @@
 /** A test harness with one replicated datastore, whose hosts fail and return when the test says so. */
 
 import { Links } from "../../../../../src/engine/mechanisms/links.ts";
-import { Responders } from "../../../../../src/engine/mechanisms/responders.ts";
+import { Responders } from "../../../../../src/engine/mechanisms/responders/responders.ts";
 import { tieBreakerFor } from "../../../../../src/engine/mechanisms/storage/replica-placement.ts";
 import { checkVolumes } from "../../../../../src/engine/mechanisms/storage/volume-invariants.ts";
 import { Volumes } from "../../../../../src/engine/mechanisms/storage/volumes.ts";

@@ -1,0 +1,267 @@
+/**
+ * Wires the mechanisms of Kubernetes clusters to each other and to the rest of the simulation, as
+ * consequences/ does for the other mechanisms. These reactions run after those of consequences/, and only
+ * in a model that has such clusters.
+ */
+import { NONE } from "../../kernel/none.ts";
+import type { Mechanisms } from "../mechanisms/all.ts";
+import type { Context } from "../mechanisms/context.ts";
+import type { EventHandlers } from "../mechanisms/dispatcher.ts";
+import type { NodeMonitor } from "../mechanisms/kubernetes/node-monitor.ts";
+import type { PodMechanisms } from "../mechanisms/kubernetes/pod-mechanisms.ts";
+import { replicaOf } from "../mechanisms/kubernetes/pod-table.ts";
+import { LOST } from "../state/state.ts";
+
+/** Returns the listeners for the node controller and for pods, as far as the model has them. */
+export function kubernetesConsequences(context: Context, mechanisms: Mechanisms): EventHandlers[] {
+  const { monitor, kubernetes } = mechanisms;
+  if (monitor === undefined) return [];
+  const ofNodes = nodeConsequences(context, mechanisms, monitor);
+  return kubernetes === undefined ? [ofNodes] : [ofNodes, podConsequences(context, mechanisms, kubernetes)];
+}
+
+function nodeConsequences(
+  { model }: Context,
+  { detection }: Mechanisms,
+  { nodes, planes }: NodeMonitor,
+): EventHandlers {
+  const connectionChanged = (host: number): void => nodes.connectionChanged(host);
+  return {
+    effectBegan: connectionChanged,
+    effectEnded: connectionChanged,
+    hostLost: connectionChanged,
+    hostTakenOut: connectionChanged,
+
+    hostReturned(host) {
+      if (model.clusters[model.hosts[host].cluster].nodes === undefined) return;
+      nodes.register(host);
+      nodes.connectionChanged(host);
+    },
+
+    nodeNotReady: (host) => detection.nodeNotReady(host),
+    nodeTainted: (host) => detection.taintChanged(host, true),
+    nodeUntainted: (host) => detection.taintChanged(host, false),
+    evictionsLimited: (host) => detection.evictionsLimited(host),
+
+    managementReturned: () => planes.resume(),
+
+    controllersRestarted(cluster) {
+      if (model.clusters[cluster].nodes === undefined) return;
+      nodes.restart(cluster);
+      planes.resume();
+    },
+  };
+}
+
+function podConsequences(
+  { model, state, parts, engine, events }: Context,
+  { instances, renewal, demand, restart, failures, maintenance, rollingStages, degradation }: Mechanisms,
+  {
+    pods,
+    replicas,
+    attachments,
+    scheduler,
+    kubelets,
+    workloads,
+    updates,
+    evictions,
+    drains,
+    plannedDrains,
+    nodeResponders,
+    machineHealth,
+  }: PodMechanisms,
+): EventHandlers {
+  const isNode = Uint8Array.from(model.hosts, ({ cluster }) => (model.clusters[cluster].kubernetes ? 1 : 0));
+  const isReplica = Uint8Array.from(model.instances, ({ group }) => (model.groups[group].workload ? 1 : 0));
+  const forNodes =
+    (handler: (node: number) => void) =>
+    (host: number): void => {
+      if (isNode[host] === 1) handler(host);
+    };
+  const forReplicas =
+    (handler: (replica: number) => void) =>
+    (instance: number): void => {
+      if (isReplica[instance] === 1) handler(instance);
+    };
+  const wakeScheduler = (node: number): void => scheduler.wake(model.hosts[node].cluster);
+
+  function nodeReconnected(node: number): void {
+    if (state.isConnected(node)) replicas.stopOrphans(node);
+    kubelets.nodeChanged(node);
+    attachments.nodeChanged(node);
+  }
+
+  function nodeDown(node: number): void {
+    instances.loseAllOn(node);
+    replicas.stopOrphans(node);
+    kubelets.nodeDown(node);
+  }
+
+  function setUnready(node: number, isUnready: 0 | 1): void {
+    state.isUnready[node] = isUnready;
+    // A terminating pod does not rejoin its Service.
+    for (const replica of state.instancesOn(node))
+      if (isUnready === 1 || pods.isTerminating[replicas.podOf(replica)] !== 1) instances.refresh(replica);
+  }
+
+  function cordonChanged(node: number): void {
+    drains.cordonChanged(node);
+    machineHealth.cordonChanged(node);
+    wakeScheduler(node);
+  }
+
+  /** Announces what a replica waits for if its old pod cannot terminate on the unreachable `node`. */
+  function awaitTermination(replica: number, node: number): void {
+    const isHeld = pods.workloadOf(replica).kind === "StatefulSet" || attachments.isHeldByOldPod(replica);
+    if (!isHeld || state.available[replica] === 1) return;
+    events.terminationAwaited(replica, node);
+    if (nodeResponders.areAwaited(node) && state.phase[replica] === LOST) events.operatorCalled(replica);
+  }
+
+  return {
+    hostLost: forNodes(nodeDown),
+    hostTakenOut: forNodes(nodeDown),
+
+    effectEnded(host) {
+      machineHealth.wake();
+      if (isNode[host] === 1) nodeReconnected(host);
+    },
+
+    hostReturned(host) {
+      machineHealth.wake();
+      if (isNode[host] === 0) return;
+      plannedDrains.nodeReturned(host);
+      nodeReconnected(host);
+    },
+
+    controllersRestarted(cluster) {
+      attachments.restart(cluster);
+      if (model.clusters[cluster].kubernetes !== undefined) evictions.restart(cluster);
+    },
+
+    capacityFreed: () => machineHealth.wake(),
+    hostEnabled: () => machineHealth.wake(),
+
+    nodeNotReady: forNodes((node) => {
+      setUnready(node, 1);
+      evictions.nodeNotReady(node);
+      nodeResponders.nodeNotReady(node);
+      machineHealth.nodeNotReady(node);
+      wakeScheduler(node);
+    }),
+
+    nodeReady: forNodes((node) => {
+      setUnready(node, 0);
+      evictions.taintChanged(node);
+      nodeResponders.nodeReady(node);
+      machineHealth.nodeReady(node);
+      wakeScheduler(node);
+    }),
+
+    nodeTainted: forNodes((node) => evictions.taintChanged(node)),
+    nodeUntainted: forNodes((node) => evictions.taintChanged(node)),
+
+    nodeDeleted(node) {
+      evictions.nodeDeleted(node);
+      wakeScheduler(node);
+    },
+
+    outOfServiceChanged(node) {
+      attachments.nodeChanged(node);
+      wakeScheduler(node);
+    },
+
+    maintenanceBegan: forNodes((node) => plannedDrains.begin(node)),
+    cordonChanged,
+
+    maintenanceEnded(host) {
+      if (isNode[host] === 1) cordonChanged(host);
+      else machineHealth.wake();
+    },
+
+    drainProgressed(node) {
+      const vm = model.hosts[node].nestedIn;
+      maintenance.capacityOrHealthChanged(model.hosts[node].cluster);
+      machineHealth.wake();
+      if (vm === undefined) return;
+      maintenance.capacityOrHealthChanged(state.clusterOf(vm));
+      rollingStages.wakeAll();
+    },
+
+    vmRecreated(vm, host, delay) {
+      restart.recreate(vm, host, delay);
+      failures.clear(parts.firstInstance + vm);
+      events.instanceDiskLost(vm);
+    },
+
+    podBound(pod) {
+      const replica = replicaOf(pod);
+      attachments.podsChanged(replica);
+      kubelets.sync(pod);
+      if (!pods.workloadOf(replica).attachesVolume && replicas.isAwaited(pod))
+        events.instanceWaiting(replica);
+    },
+
+    podReadinessChanged(pod, isReady) {
+      const group = pods.groupOf(pod);
+      updates.wake(group);
+      drains.budgetChanged(group);
+      if (isReady) workloads.wake(group);
+    },
+
+    podEvicted(pod) {
+      const node = pods.node[pod];
+      workloads.delete(pod);
+      awaitTermination(replicaOf(pod), node);
+    },
+
+    podDeleted(pod) {
+      evictions.podDeleted(pod);
+      updates.wake(pods.groupOf(pod));
+      machineHealth.wake();
+    },
+
+    podChanged: (replica) => renewal.podChanged(parts.firstInstance + replica),
+    podPreempted: (pod) => workloads.delete(pod),
+    podTerminated: (pod) => workloads.remove(pod),
+
+    podRemoved(replica, node) {
+      const { group } = model.instances[replica];
+      updates.wake(group);
+      if (node === NONE) return;
+      attachments.podsChanged(replica);
+      kubelets.roomFreed(node);
+      drains.podRemoved(node);
+      wakeScheduler(node);
+    },
+
+    podReplaced(replica) {
+      renewal.stopped(parts.firstInstance + replica);
+      renewal.renew(parts.firstInstance + replica, "restart");
+      demand.instanceMoved(replica);
+      instances.refresh(replica);
+      degradation.partChanged(parts.firstInstance + replica);
+    },
+
+    instanceLost: forReplicas((replica) => {
+      pods.incident[replica] = engine.queue.incident;
+    }),
+
+    volumeAttached: (replica) => kubelets.syncReplica(replica),
+    volumeChanged: (instance) =>
+      isReplica[instance] === 1 ? kubelets.syncReplica(instance) : machineHealth.wake(),
+    guestLost: forReplicas((replica) => kubelets.restart(replica)),
+    guestHung: forReplicas((replica) => kubelets.restart(replica)),
+
+    faultNoticed(process) {
+      const { subject, resetBy } = model.processes[process];
+      if (resetBy !== undefined && isReplica[subject] === 1) kubelets.restart(subject);
+    },
+
+    partChanged(part, isUp) {
+      if (part >= parts.firstDomain) kubelets.startNeeds.partChanged(part, isUp);
+      const replica = part - parts.firstInstance;
+      if (isReplica[replica] === 1) kubelets.report(replicas.podOf(replica));
+    },
+  };
+}

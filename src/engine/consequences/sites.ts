@@ -1,0 +1,107 @@
+/**
+ * Wires the mechanisms of partitions between sites and of services' data to the rest of the simulation, as
+ * consequences/ does for the other mechanisms. These reactions run last, and only in a model that needs
+ * them.
+ */
+
+import { isSoftwareFault } from "../../model/failures.ts";
+import type { Mechanisms } from "../mechanisms/all.ts";
+import type { Context } from "../mechanisms/context.ts";
+import type { EventHandlers } from "../mechanisms/dispatcher.ts";
+import type { DataServices } from "../mechanisms/failover/data-services.ts";
+import type { Partitions } from "../mechanisms/sites/partitions.ts";
+
+export function siteConsequences(context: Context, { partitions, data }: Mechanisms): EventHandlers[] {
+  return [
+    ...(partitions ? [partitionConsequences(context, partitions)] : []),
+    ...(data ? [dataConsequences(context, data, partitions)] : []),
+  ];
+}
+
+function partitionConsequences({ parts }: Context, partitions: Partitions): EventHandlers {
+  const wake = (): void => partitions.wake();
+  const wakeIfPartitioned = (): void => {
+    if (partitions.map.isPartitioned) partitions.wake();
+  };
+  const abandon = (host: number): void => {
+    partitions.ghosts.hostAbandoned(host);
+    wake();
+  };
+  return {
+    partChanged(part) {
+      const isDomain = part >= parts.firstDomain && part < parts.firstQuorum;
+      if (isDomain) partitions.map.domainChanged(part - parts.firstDomain);
+      if (isDomain || part < parts.firstInstance) wake();
+      else if (part < parts.firstDomain) wakeIfPartitioned();
+    },
+    impairmentsChanged: wake,
+    effectBegan: wake,
+    effectEnded: wake,
+    hostLost: wake,
+    hostReturned: wake,
+    hostEvicted: abandon,
+    verdictWithheld: abandon,
+    hostLeftToResponders: abandon,
+    hostReconnected: (host) => partitions.ghosts.hostReconnected(host),
+    disksLost: wake,
+    redundancyRestored: wake,
+    instanceRunning: wakeIfPartitioned,
+    instanceMoved: wakeIfPartitioned,
+    volumeChanged: wakeIfPartitioned,
+    arrayDestroyed: (array) => partitions.mirrors.arrayDestroyed(array),
+  };
+}
+
+function dataConsequences(
+  { model, parts }: Context,
+  data: DataServices,
+  partitions?: Partitions,
+): EventHandlers {
+  const { sharedDisks } = data;
+  const replicasChanged = (): void => data.volumes.replicasChanged();
+  const plannedWork = new Set(model.changes.flatMap(({ stages }) => stages.flatMap(({ work = [] }) => work)));
+  return {
+    partChanged: (part, up) => data.partChanged(part, up),
+    sidesChosen: () => data.wakeAll(),
+    effectBegan: replicasChanged,
+    effectEnded: replicasChanged,
+    hostLost: replicasChanged,
+    hostReturned: replicasChanged,
+    redundancyRestored: replicasChanged,
+    instanceStarting: (instance) => data.instanceStarting(instance),
+
+    instanceMoved() {
+      if (partitions?.map.isPartitioned) data.wakeAll();
+    },
+
+    instanceStopping: (instance) => data.partStopping(parts.firstInstance + instance),
+
+    hostTakenOut(host) {
+      data.partStopping(host);
+      replicasChanged();
+    },
+
+    processFailed(process) {
+      const part = parts.ownerOf(model.processes[process]);
+      if (plannedWork.has(process)) data.partStopping(part);
+      else if (isSoftwareFault(model.processes[process]))
+        for (const role of data.roles) role.softwareFailed(part);
+    },
+
+    disksLost(host) {
+      sharedDisks.disksLost(host);
+      data.wipe(host, false);
+    },
+
+    arrayDestroyed(array) {
+      sharedDisks.arrayDestroyed(array);
+      data.wipe(parts.firstDomain + array, false);
+    },
+
+    domainDestroyed: () => sharedDisks.destructionSpread(),
+    reserveExhausted: () => sharedDisks.destructionSpread(),
+    instanceDiskLost: (instance) => data.wipe(parts.firstInstance + instance, false),
+    volumeLost: (instance) => data.wipe(parts.firstInstance + instance, true),
+    dataLost: (quorum) => data.wipe(parts.firstQuorum + quorum, true),
+  };
+}

@@ -1,0 +1,397 @@
+/**
+ * Moves the primary role of one service. The service is down while no member holds the role. A primary that
+ * returns before a standby has been promoted resumes, and nothing is lost. A promotion loses the writes that
+ * had not reached the standby, and a restore those since the last backup. A planned move loses nothing.
+ */
+import { type Distribution, isNever } from "../../../kernel/distributions.ts";
+import { NONE } from "../../../kernel/none.ts";
+import {
+  LOSSY_RECOVERIES,
+  type LossyRecovery,
+  ROLE_WAITS,
+  type RoleWait,
+  type ServiceData,
+} from "../../../model/service-data.ts";
+import type { Context } from "../context.ts";
+import type { Responders } from "../responders/responders.ts";
+import { tryRestore } from "../storage/backups.ts";
+import { Copies, type CopyDependencies } from "./copies.ts";
+import type { Losses } from "./losses.ts";
+import { ARRIVAL, FAILBACK, LEASE, RoleTimers, SEED, SPLIT, STEP } from "./role-timers.ts";
+import { SplitBrain } from "./split-brain.ts";
+import { Standbys } from "./standbys.ts";
+
+export interface RoleDependencies extends CopyDependencies {
+  readonly responders: Responders;
+  readonly losses: Losses;
+}
+
+/** The steps of a role. In all but the first two, a timer ends the step. */
+const HELD = 0;
+const BLOCKED = 1;
+const FAILING_OVER = 2;
+const SWITCHING = 3;
+const REPAIRING = 4;
+const RESTORING = 5;
+
+/** The entries of `Role.integers`. */
+const HOLDER = 0;
+const STAGE = 1;
+const WAIT = 2;
+const INCIDENT = 3;
+/** The member to which the role moves in a planned way, or -1. */
+const TARGET = 4;
+/** The member that was last announced as the primary. */
+const ANNOUNCED = 5;
+/** The index in `LOSSY_RECOVERIES` of the recovery that caused `OWN_LOSS`. */
+const OWN_RECOVERY = 6;
+
+/** The entries of `Role.times`. The last write is the last one that the lost primary acknowledged. */
+const LAST_WRITE = 0;
+/** The time at which the primary lost its lock, or Infinity. */
+const UNLOCKED = 1;
+const STOPPING = 2;
+const CALLED = 3;
+/** The writes that the lost primary has discarded in its own recovery, in seconds. */
+const OWN_LOSS = 4;
+/** The time at which the database of the primary last failed on a working node. */
+const DATABASE_FAILED = 5;
+
+/** The lag of a standby for which a synchronous primary does not wait, in seconds (an assumption). */
+const ASYNCHRONOUS_LAG = 1;
+
+export class Role {
+  readonly data: ServiceData;
+  readonly copies: Copies;
+  private readonly context: Context;
+  private readonly deps: RoleDependencies;
+  private readonly timers: RoleTimers;
+  private readonly standbys: Standbys;
+  private readonly split: SplitBrain;
+  private readonly integers: Int32Array;
+  private readonly times: Float64Array;
+
+  /** Creates the role of `data`. `timer` is the first of its `ROLE_TIMERS` timers. */
+  constructor(context: Context, deps: RoleDependencies, data: ServiceData, timer: number) {
+    this.context = context;
+    this.deps = deps;
+    this.data = data;
+    const { model, engine } = context;
+    this.copies = new Copies(context, deps, data);
+    this.timers = new RoleTimers(engine, timer, model.services[data.service].name);
+    this.standbys = new Standbys(context, data, this.copies, this.timers);
+    this.split = new SplitBrain(context, data, this.copies, this.timers, deps.losses);
+    this.integers = engine.arrays.int32(7);
+    this.integers.set([0, HELD, NONE, NONE, NONE, 0, 0]);
+    this.times = engine.arrays.float64(6);
+    this.times.set([0, Infinity, -Infinity, 0, 0, -Infinity]);
+  }
+
+  /** The member that holds the role, or held it last. */
+  get holder(): number {
+    return this.integers[HOLDER];
+  }
+
+  get isHeld(): boolean {
+    return this.integers[STAGE] === HELD;
+  }
+
+  /** Gives the role to the first member that is up at time 0. */
+  start(): void {
+    const { copies } = this;
+    copies.points.start();
+    this.hold(Math.max(0, copies.firstUp()));
+    this.update();
+  }
+
+  /** Returns whether the service has fewer good copies than usual, or its role is yet to move. */
+  isUnsettled(): boolean {
+    const isMoving = !this.isHeld || this.timers.isRunning(FAILBACK);
+    return isMoving || this.split.rival !== NONE || this.standbys.isAnyBehind();
+  }
+
+  /** Records that the primary is about to be shut down gracefully. */
+  primaryStopping(): void {
+    this.times[STOPPING] = this.now;
+  }
+
+  /** Records that the software in the component `part` has failed, while its node keeps running. */
+  softwareFailed(part: number): void {
+    if (this.copies.partsOf[this.holder].includes(part)) this.times[DATABASE_FAILED] = this.now;
+  }
+
+  /**
+   * Handles a loss of `seconds` of writes within `member`, such as a restore of its own backup. The service
+   * loses them only if that member is its primary, and goes on serving or resumes.
+   */
+  memberLostWrites(member: number, seconds: number, recovery: LossyRecovery): void {
+    if (member !== this.holder || seconds <= this.times[OWN_LOSS]) return;
+    this.times[OWN_LOSS] = seconds;
+    this.integers[OWN_RECOVERY] = LOSSY_RECOVERIES.indexOf(recovery);
+    if (this.isHeld && this.copies.isUp(member)) this.announceOwnLoss();
+  }
+
+  /** Asks again when the responders arrive, because their monitoring has failed or returned. */
+  arrivalsChanged(): void {
+    if (this.timers.isRunning(ARRIVAL)) this.inIncident(() => this.awaitResponders());
+  }
+
+  /** Reacts to a change in the members, in their links, or in what a failover needs. */
+  update(): void {
+    const { copies, holder } = this;
+    copies.findEmpty();
+    if (this.isHeld && !(copies.isUp(holder) && copies.hasData(holder))) this.release();
+    if (!this.isHeld) this.inIncident(() => this.recover());
+    if (this.isHeld) this.serve();
+  }
+
+  expired(kind: number): void {
+    if (kind === ARRIVAL) this.beginWork();
+    else if (kind === STEP) this.endStep();
+    else if (kind === LEASE) this.release(NONE, true);
+    else if (kind === SPLIT) this.split.timedOut(this.holder);
+    else if (kind === SEED && this.isHeld) this.standbys.seeded(this.holder);
+    else if (kind === FAILBACK && this.isHeld && this.holder !== 0) this.release(0);
+    this.update();
+  }
+
+  /** Runs the streams and timers of a working primary. */
+  private serve(): void {
+    const { copies, holder, times, timers } = this;
+    const { lease, failback } = this.data.failover;
+    this.announceOwnLoss();
+    this.split.update(holder);
+    this.standbys.feed(holder);
+    const hasLock = this.hasLock();
+    times[UNLOCKED] = hasLock ? Infinity : Math.min(times[UNLOCKED], this.now);
+    timers.runWhile(LEASE, !hasLock, lease);
+    timers.runWhile(FAILBACK, copies.points.isRunning(0) && copies.hasNeeds(0), failback);
+  }
+
+  /** Returns whether the holder can renew its lock, or needs none. */
+  private hasLock(): boolean {
+    const { lease, manager, failsafe } = this.data.failover;
+    if (isNever(lease) || this.copies.hasNeeds(this.holder)) return true;
+    // A primary that Patroni has demoted needs the lock to serve again.
+    if (failsafe && this.isHeld && this.standbys.areAllReached(this.holder)) return true;
+    return manager === "cloudnative-pg" && this.standbys.isAnyReached(this.holder);
+  }
+
+  private announceOwnLoss(): void {
+    const seconds = this.times[OWN_LOSS];
+    this.times[OWN_LOSS] = 0;
+    this.deps.losses.announce(this.data.service, seconds, LOSSY_RECOVERIES[this.integers[OWN_RECOVERY]]);
+  }
+
+  /**
+   * Takes the role from its holder. `target` is the member to which it moves in a planned way, if any.
+   * `isDemoted` is true if the holder's lease has expired.
+   */
+  private release(target = NONE, isDemoted = false): void {
+    const { standbys, integers, times, timers, holder, now } = this;
+    const { service, replication, failover } = this.data;
+    const isGraceful = target !== NONE || times[STOPPING] === now;
+    const isSwitched = target === NONE && isGraceful && failover.isAutomatic;
+    integers[TARGET] = isSwitched ? standbys.follower(holder) : target;
+    // Without its lock, a synchronous primary cannot give up a standby, so it acknowledges no more writes.
+    const isBlocked = replication.mode === "synchronous" && (isDemoted || timers.isRunning(LEASE));
+    times[LAST_WRITE] = isBlocked ? times[UNLOCKED] : now;
+    times[CALLED] = Math.min(times[UNLOCKED], now);
+    times[UNLOCKED] = Infinity;
+    standbys.cutOff(holder, isGraceful);
+    timers.stop(LEASE);
+    timers.stop(SPLIT);
+    integers[STAGE] = BLOCKED;
+    integers[INCIDENT] = this.context.engine.queue.incident;
+    if (this.data.members.length === 0) return;
+    const takes = (times[DATABASE_FAILED] === now && failover.databaseTakes) || failover.takes;
+    if (integers[TARGET] !== NONE) this.begin(SWITCHING, "switchover", failover.switchover);
+    else if (failover.isAutomatic)
+      this.begin(FAILING_OVER, standbys.obstacle(holder) ?? "failover", takes, times[CALLED]);
+    else this.wait(standbys.obstacle(holder) ?? "responders");
+    this.deps.services.faultChanged(service, true, false);
+  }
+
+  /** Takes the next step toward a working primary, if one is possible. */
+  private recover(): void {
+    const { copies, holder } = this;
+    const { rival } = this.split;
+    const stage = this.integers[STAGE];
+    if (stage === SWITCHING || stage === RESTORING) return;
+    if (!copies.hasData(holder) && rival === NONE) this.standbys.discardOutdated(this.times[LAST_WRITE]);
+    if (copies.isUp(holder) && copies.hasData(holder) && this.hasLock()) this.hold(holder);
+    else if (!copies.isEmpty.includes(0)) this.restore();
+    else if (rival !== NONE && this.standbys.isCandidate(holder, rival)) this.promote(rival);
+    else if (this.data.members.length > 0) this.failOver();
+  }
+
+  private failOver(): void {
+    const { standbys, holder } = this;
+    const { failover } = this.data;
+    const obstacle = standbys.obstacle(holder);
+    if (this.integers[STAGE] !== BLOCKED) {
+      if (!this.timers.isRunning(ARRIVAL)) this.wait(obstacle ?? "failover");
+      else if (obstacle === undefined && this.resumesUnaided()) {
+        this.cancelStep();
+        this.begin(FAILING_OVER, "failover", failover.takes);
+      }
+    } else if (obstacle !== undefined) this.wait(obstacle);
+    else if (failover.isAutomatic && this.isSafe(standbys.candidate(holder)))
+      this.begin(FAILING_OVER, "failover", failover.takes);
+    else this.call(FAILING_OVER);
+  }
+
+  /** Returns whether `member` may be promoted without people. CloudNativePG accepts any loss by default. */
+  private isSafe(member: number): boolean {
+    const { manager, maxLag = Infinity } = this.data.failover;
+    const needsAll = this.data.replication.mode === "synchronous" && manager !== "cloudnative-pg";
+    return this.lossAt(member) <= (needsAll ? 0 : maxLag);
+  }
+
+  /** Returns whether Patroni, which had refused every standby, now finds one that it may promote. */
+  private resumesUnaided(): boolean {
+    const { manager, isAutomatic } = this.data.failover;
+    return (
+      manager === "patroni" &&
+      isAutomatic &&
+      this.integers[STAGE] === FAILING_OVER &&
+      this.isSafe(this.standbys.candidate(this.holder))
+    );
+  }
+
+  private lossAt(copy: number): number {
+    const missed = this.times[LAST_WRITE] - this.copies.points.pointOf(copy);
+    return this.standbys.isAsynchronous[copy] === 1 ? Math.max(missed, ASYNCHRONOUS_LAG) : missed;
+  }
+
+  /** Announces the loss of every copy, and calls responders once there is a member to restore onto. */
+  private restore(): void {
+    const { copies, integers } = this;
+    const { services, losses } = this.deps;
+    if (ROLE_WAITS[integers[WAIT]] !== "restore") {
+      const isNew = integers[WAIT] === NONE;
+      integers[STAGE] = BLOCKED;
+      this.cancelStep();
+      this.wait("restore");
+      if (isNew) services.faultChanged(this.data.service, true, false);
+      losses.announce(this.data.service, this.lossAt(copies.backup), "restore");
+    }
+    if (copies.restoreTarget() !== NONE) this.call(RESTORING);
+  }
+
+  /** Ends a restore. It has to start again if the member that received it has been lost meanwhile. */
+  private endRestore(): void {
+    const member = this.copies.restoreTarget();
+    if (member === NONE) return;
+    this.integers[HOLDER] = member;
+    this.times[OWN_LOSS] = 0;
+    this.deps.holders.restored(this.copies.partsOf[member]);
+    this.copies.fill(member);
+    this.wait("standby");
+  }
+
+  /** Calls responders to carry out the step `stage`. */
+  private call(stage: number): void {
+    this.integers[STAGE] = stage;
+    this.times[CALLED] = this.now;
+    this.wait("responders");
+    this.awaitResponders();
+  }
+
+  private awaitResponders(): void {
+    const { queue } = this.context.engine;
+    const { responders, holders } = this.deps;
+    const { crew } = this.data.failover;
+    const called = this.times[CALLED];
+    const arrival =
+      crew === NONE
+        ? responders.taskFrom(holders.clusterOf(this.copies.partsOf[0]), queue.incident, called)
+        : responders.workFrom(crew, queue.incident, called);
+    // The timer stays pending if nobody ever arrives, because it marks the step as waiting for responders.
+    this.timers.start(ARRIVAL, 0, Math.min(arrival, Number.MAX_VALUE));
+  }
+
+  private beginWork(): void {
+    const { failover, restore } = this.data;
+    const stage = this.integers[STAGE];
+    if (stage === RESTORING) this.begin(stage, "restore", restore);
+    else if (stage === REPAIRING || failover.isAutomatic) this.begin(REPAIRING, "failover", failover.repair);
+    else this.begin(stage, "failover", failover.takes);
+  }
+
+  /** Begins the step `stage`, which ends `duration` after the time `from`. */
+  private begin(stage: number, wait: RoleWait, duration: Distribution, from = this.now): void {
+    this.integers[STAGE] = stage;
+    this.wait(wait);
+    this.timers.start(STEP, duration, from);
+  }
+
+  private endStep(): void {
+    const { standbys, integers, holder } = this;
+    const { service, failover } = this.data;
+    const stage = integers[STAGE];
+    if (stage === RESTORING && !tryRestore(this.context, this.timers.indexOf(STEP))) return;
+    integers[STAGE] = BLOCKED;
+    if (stage === RESTORING) {
+      this.endRestore();
+      return;
+    }
+    const next = stage === SWITCHING ? integers[TARGET] : standbys.candidate(holder);
+    if (next === NONE || !standbys.isCandidate(holder, next)) return;
+    if (stage === SWITCHING) this.hold(next);
+    else if (stage === REPAIRING) this.promote(next);
+    else if (failover.isAutomatic && !this.isSafe(next)) this.call(FAILING_OVER);
+    else if (!this.timers.happens(failover.failureChance)) this.promote(next);
+    else {
+      this.context.events.failoverFailed(service);
+      this.call(REPAIRING);
+    }
+  }
+
+  private promote(member: number): void {
+    const former = this.holder;
+    const lost = this.lossAt(member);
+    this.hold(member);
+    this.deps.losses.announce(this.data.service, lost, "failover");
+    this.split.promoted(member, former, this.times[LAST_WRITE]);
+  }
+
+  private hold(member: number): void {
+    const { integers } = this;
+    const { service } = this.data;
+    const isNew = member !== integers[ANNOUNCED];
+    const wasWaiting = integers[WAIT] !== NONE;
+    if (member !== this.holder) this.times[OWN_LOSS] = 0;
+    this.cancelStep();
+    integers[HOLDER] = integers[ANNOUNCED] = member;
+    integers[STAGE] = HELD;
+    integers[WAIT] = NONE;
+    if (wasWaiting || isNew) this.context.events.roleHeld(service, this.copies.members[member], isNew);
+    if (wasWaiting) this.deps.services.faultChanged(service, false, false);
+    this.announceOwnLoss();
+  }
+
+  private wait(wait: RoleWait): void {
+    if (ROLE_WAITS[this.integers[WAIT]] === wait) return;
+    this.integers[WAIT] = ROLE_WAITS.indexOf(wait);
+    this.context.events.roleWaiting(this.data.service, wait, this.copies.members[this.holder]);
+  }
+
+  private cancelStep(): void {
+    this.timers.stop(STEP);
+    this.timers.stop(ARRIVAL);
+  }
+
+  /** Runs `action` as part of the incident in which the role was lost. */
+  private inIncident(action: () => void): void {
+    const { queue } = this.context.engine;
+    const current = queue.incident;
+    queue.incident = this.integers[INCIDENT];
+    action();
+    queue.incident = current;
+  }
+
+  private get now(): number {
+    return this.context.engine.queue.now;
+  }
+}

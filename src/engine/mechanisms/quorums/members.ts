@@ -1,0 +1,150 @@
+/** The members of all quorum groups, and whether each is enrolled, is up and has its disk. */
+import { NONE } from "../../../kernel/none.ts";
+import { flatten, type Lists } from "../../../model/lists.ts";
+import { HOST_UP, RUNNING } from "../../state/state.ts";
+import type { Context } from "../context.ts";
+
+/** The values of `QuorumMembers.severed` other than 0, which keep the availability of a severed member. */
+export const SEVERED_AND_UP = 1;
+export const SEVERED_AND_DOWN = 2;
+
+export class QuorumMembers {
+  /**
+   * For each quorum member, the index of its quorum group. Members are numbered consecutively across all
+   * groups.
+   */
+  readonly groupOf: Int32Array;
+  /**
+   * For each quorum group, the index of its first member. Members are numbered consecutively across all
+   * groups. A final entry holds the total number of members.
+   */
+  readonly firstMember: Int32Array;
+  /** For each quorum member, the component index of its host or instance. */
+  readonly memberPart: Int32Array;
+  /** For each component, its quorum member indices, one for each quorum group that it belongs to. */
+  readonly membersAt: Lists;
+
+  /**
+   * For each quorum member, 1 while it belongs to its group and counts toward the size of the majority.
+   * Rebuilding a group removes the members that are unavailable.
+   */
+  readonly isEnrolled: Uint8Array;
+  /** For each member, 1 while it is available and not severed. */
+  readonly up: Uint8Array;
+  /** For each member, 0 unless it is severed: cut off from the side on which its group continues. */
+  readonly severed: Uint8Array;
+  readonly hasDisk: Uint8Array;
+  private readonly context: Context;
+
+  constructor(context: Context) {
+    this.context = context;
+    const { model, engine, parts } = context;
+    const { quorums } = model;
+    this.groupOf = Int32Array.from(quorums.flatMap(({ members }, group) => members.map(() => group)));
+    this.memberPart = Int32Array.from(quorums.flatMap(({ members }) => members.map((m) => parts.of(m))));
+    this.firstMember = new Int32Array(quorums.length + 1);
+    quorums.forEach(({ members }, group) => {
+      this.firstMember[group + 1] = this.firstMember[group] + members.length;
+    });
+    const membersAt: number[][] = Array.from({ length: parts.count }, () => []);
+    this.memberPart.forEach((part, member) => {
+      membersAt[part].push(member);
+    });
+    this.membersAt = flatten(membersAt);
+    const count = this.groupOf.length;
+    this.isEnrolled = engine.arrays.uint8(count).fill(1);
+    this.up = engine.arrays.uint8(count);
+    this.severed = engine.arrays.uint8(count);
+    this.hasDisk = engine.arrays.uint8(count).fill(1);
+  }
+
+  isRunning(member: number): boolean {
+    return this.up[member] === 1 || this.severed[member] === SEVERED_AND_UP;
+  }
+
+  /**
+   * Returns whether the quorum member `part` could vote again without a host repair. That is the case if its
+   * host is up, even if the member is cut off from the network or has yet to start. `part` is an instance or
+   * the host itself.
+   */
+  isRecoverable(part: number): boolean {
+    const { state, parts } = this.context;
+    const instance = part - parts.firstInstance;
+    const host = instance < 0 ? part : state.hostOf[instance];
+    return host !== NONE && state.hostPhase[host] === HOST_UP;
+  }
+
+  recoverableCount(group: number): number {
+    let recoverable = 0;
+    for (let member = this.firstMember[group]; member < this.firstMember[group + 1]; member++) {
+      if (this.isEnrolled[member] === 1 && this.isRecoverable(this.memberPart[member])) recoverable++;
+    }
+    return recoverable;
+  }
+
+  hasAvailableMember(group: number): boolean {
+    for (let member = this.firstMember[group]; member < this.firstMember[group + 1]; member++) {
+      if (this.up[member] === 1) return true;
+    }
+    return false;
+  }
+
+  /**
+   * Returns whether no member of `group` is up and has its disk. A stalled or severed member counts as up.
+   */
+  areAllDown(group: number): boolean {
+    for (let member = this.firstMember[group]; member < this.firstMember[group + 1]; member++) {
+      if (this.isRunning(member) && this.hasDisk[member] === 1) return false;
+    }
+    return true;
+  }
+
+  intactDiskCount(group: number): number {
+    let disks = 0;
+    for (let member = this.firstMember[group]; member < this.firstMember[group + 1]; member++) {
+      disks += this.hasDisk[member];
+    }
+    return disks;
+  }
+
+  memberCount(group: number): number {
+    let members = 0;
+    for (let member = this.firstMember[group]; member < this.firstMember[group + 1]; member++) {
+      members += this.isEnrolled[member];
+    }
+    return members;
+  }
+
+  majority(group: number): number {
+    return Math.floor(this.memberCount(group) / 2) + 1;
+  }
+
+  /** Returns whether `member` still runs and has its disk, even if it is paused, stalled or unreachable. */
+  mayResume(member: number): boolean {
+    const { state, parts } = this.context;
+    const part = this.memberPart[member];
+    if (this.hasDisk[member] === 0) return false;
+    if (part >= parts.firstDomain) return true;
+    return (
+      (part < parts.firstInstance || state.phase[part - parts.firstInstance] === RUNNING) &&
+      this.isRecoverable(part)
+    );
+  }
+
+  areOfOneInstanceGroup(member: number, other: number): boolean {
+    const { model, state, parts } = this.context;
+    const a = this.memberPart[member] - parts.firstInstance;
+    const b = this.memberPart[other] - parts.firstInstance;
+    if (Math.min(a, b) < 0 || Math.max(a, b) >= model.instances.length) return false;
+    return state.groupOf(a) === state.groupOf(b);
+  }
+
+  /** Returns whether the member at `position` in `group` is severed, and whether it could vote otherwise. */
+  standingOf(group: number, position: number): { readonly isSevered: boolean; readonly hasVote: boolean } {
+    const member = this.firstMember[group] + position;
+    return {
+      isSevered: this.severed[member] !== 0,
+      hasVote: this.isRunning(member) && this.hasDisk[member] === 1,
+    };
+  }
+}

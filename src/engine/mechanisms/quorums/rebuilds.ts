@@ -1,0 +1,241 @@
+/**
+ * Simulates the manual recovery of quorum groups. Operators rebuild a group that has lost its majority: they
+ * form a smaller group from the surviving members, and the other members later rejoin as replacements. They
+ * first wait a while for the majority to return. If most disks are destroyed, they restore the group from
+ * backup instead, without that wait. Nor do they wait to bootstrap a group whose members are all back.
+ *
+ * The work starts only when responders have arrived and are on duty. If the scenario has a team, each of its
+ * members works on one group at a time.
+ */
+
+import { type Distribution, sample } from "../../../kernel/distributions.ts";
+import { NONE } from "../../../kernel/none.ts";
+import type { Context } from "../context.ts";
+import type { Responders } from "../responders/responders.ts";
+import { tryRestore } from "../storage/backups.ts";
+
+/** The view of the quorum groups that a rebuild needs. Each function takes the index of a group. */
+export interface QuorumMembership {
+  /** Returns the number of members that belong to the group. */
+  size(group: number): number;
+  /** Returns the number of members that can vote. */
+  voters(group: number): number;
+  /** Returns the number of members whose hosts are up, including those that are unreachable or starting. */
+  recoverable(group: number): number;
+  /** Returns whether all members have been down at once since the group was last available. */
+  isCold(group: number): boolean;
+  /** Returns whether any member is up, even one that has lost its disk. */
+  hasAvailableMember(group: number): boolean;
+  /** Forms a new group from the members that are up. */
+  reform(group: number): void;
+}
+
+export class QuorumRebuilds {
+  private readonly context: Context;
+  private readonly members: QuorumMembership;
+  private readonly responders: Responders;
+  /** For each group, the cluster whose responders look after it. */
+  private readonly cluster: Int32Array;
+  private readonly giveUpTimer: number;
+  private readonly restoredTimer: number;
+  private readonly streams: Int32Array;
+  /** For each group, 1 from when most of its members lose their disks until it is restored from backup. */
+  private readonly dataLost: Uint8Array;
+  /** For each group, 1 while operators are rebuilding it. */
+  private readonly isRebuilding: Uint8Array;
+  /** For each group, 1 if its rebuild or restore is complete but no member is up to form the new group. */
+  private readonly awaitsMember: Uint8Array;
+  /** For each group, 1 if operators have stopped waiting and will rebuild it once a member returns. */
+  private readonly areOperatorsWaiting: Uint8Array;
+  /** For each group, the incident in which it last lost its majority. */
+  private readonly incident: Int32Array;
+  /** For each group, the time at which it last lost its majority, in seconds. */
+  private readonly lostAt: Float64Array;
+  /** For each group, 1 while its recovery waits only for a responder. */
+  private readonly needsResponder: Uint8Array;
+  /** For each group, 1 while a responder is busy with it. */
+  private readonly hasResponder: Uint8Array;
+
+  constructor(context: Context, responders: Responders, members: QuorumMembership) {
+    this.context = context;
+    this.members = members;
+    this.responders = responders;
+    const { model, engine, state } = context;
+    this.cluster = Int32Array.from(model.quorums, ({ members: [{ kind, index }] }) =>
+      kind === "host" ? model.hosts[index].cluster : state.clusterOf(index),
+    );
+    const count = model.quorums.length;
+    this.giveUpTimer = engine.timers.block(count, (group) => this.giveUp(group));
+    this.restoredTimer = engine.timers.block(count, (group) => {
+      this.freeResponder(group);
+      // A rebuild uses the data of the surviving members, so only a restore needs a working backup.
+      if (this.isRebuilding[group] === 1 || tryRestore(context, this.restoredTimer + group))
+        this.restored(group);
+    });
+    this.streams = Int32Array.from(model.quorums, ({ name }) => engine.stream(`${name}|rebuild`));
+    this.dataLost = engine.arrays.uint8(count);
+    this.isRebuilding = engine.arrays.uint8(count);
+    this.awaitsMember = engine.arrays.uint8(count);
+    this.areOperatorsWaiting = engine.arrays.uint8(count);
+    this.incident = engine.arrays.int32(count).fill(NONE);
+    this.lostAt = engine.arrays.float64(count);
+    this.needsResponder = engine.arrays.uint8(count);
+    this.hasResponder = engine.arrays.uint8(count);
+    responders.onArrivalsChanged(() => this.reconsiderAll());
+  }
+
+  /** Returns whether `group` has lost most of its disks and has not been restored from backup yet. */
+  isDataLost(group: number): boolean {
+    return this.dataLost[group] === 1;
+  }
+
+  /** Starts the wait after which operators rebuild `group`. */
+  majorityLost(group: number): void {
+    this.recordLoss(group);
+    this.schedule(this.giveUpTimer, group, this.context.model.quorums[group].patience);
+  }
+
+  /** Cancels the manual recovery of `group`, because it has enough members to elect a leader. */
+  majorityRegained(group: number): void {
+    this.stop(group);
+    this.areOperatorsWaiting[group] = 0;
+    this.incident[group] = NONE;
+  }
+
+  /** Abandons any rebuild of `group`, which has lost most of its disks, and restores it from backup. */
+  restoreFromBackup(group: number): void {
+    this.dataLost[group] = 1;
+    this.stop(group);
+    if (this.incident[group] === NONE) this.recordLoss(group);
+    this.decideAt(group, this.context.engine.queue.now);
+  }
+
+  /**
+   * Handles the return of a voting member. If the group still lacks a majority, operators start to wait for
+   * the others. A group that needs a manual bootstrap gets it without further delay if all its members are
+   * back, or if a majority is and operators have already stopped waiting.
+   */
+  voterReturned(group: number): void {
+    const { engine, model } = this.context;
+    const { coldStart, patience } = model.quorums[group];
+    if (this.dataLost[group] === 1 || this.isRebuilding[group] === 1) return;
+    const voters = this.members.voters(group);
+    const hasMajority = voters >= this.majority(group);
+    if (hasMajority && !this.members.isCold(group)) return;
+    const isDue = voters === this.members.size(group) || this.areOperatorsWaiting[group] === 1;
+    if (hasMajority && coldStart === "people" && isDue) this.decideAt(group, engine.queue.now);
+    else if (this.needsResponder[group] === 0 && !engine.queue.isPending(this.giveUpTimer + group))
+      this.schedule(this.giveUpTimer, group, patience);
+  }
+
+  /** Completes a rebuild or restore that was waiting for a member, after a member has gone up or down. */
+  memberChanged(group: number): void {
+    if (this.awaitsMember[group] === 1) this.restored(group);
+    if (this.members.isCold(group)) this.reportWait(group);
+  }
+
+  private recordLoss(group: number): void {
+    const { incident, now } = this.context.engine.queue;
+    this.incident[group] = incident;
+    this.lostAt[group] = now;
+  }
+
+  /**
+   * Decides what operators do once they need not wait any longer. Normally they rebuild the group. If no
+   * member's host is up, they wait for a member to return. If a majority of the members are on working hosts
+   * but too few can vote, those may only be unreachable or starting, so operators wait another period.
+   */
+  private giveUp(group: number): void {
+    const recoverable = this.members.recoverable(group);
+    const majority = this.majority(group);
+    this.needsResponder[group] = 0;
+    if (this.dataLost[group] === 1) this.callResponder(group);
+    else if (recoverable === 0) this.areOperatorsWaiting[group] = 1;
+    else if (recoverable >= majority && this.members.voters(group) < majority)
+      this.schedule(this.giveUpTimer, group, this.context.model.quorums[group].patience);
+    else this.callResponder(group);
+    this.reportWait(group);
+  }
+
+  /** Starts the work on `group` if a responder is present and free. Otherwise it is decided again later. */
+  private callResponder(group: number): void {
+    const { model, engine, events } = this.context;
+    const from = this.responders.taskFrom(this.cluster[group], this.incident[group], this.lostAt[group]);
+    if (from > engine.queue.now || this.isTeamBusy()) {
+      this.needsResponder[group] = 1;
+      if (from > engine.queue.now) this.decideAt(group, from);
+      return;
+    }
+    this.areOperatorsWaiting[group] = 0;
+    if (this.dataLost[group] === 0) {
+      this.isRebuilding[group] = 1;
+      events.rebuildBegan(group);
+    }
+    this.schedule(this.restoredTimer, group, model.quorums[group].restore);
+    if (engine.queue.isPending(this.restoredTimer + group)) this.hasResponder[group] = 1;
+  }
+
+  private isTeamBusy(): boolean {
+    let busy = 0;
+    for (let group = 0; group < this.hasResponder.length; group++) busy += this.hasResponder[group];
+    return busy >= (this.context.model.crews[0]?.size ?? Infinity);
+  }
+
+  private freeResponder(group: number): void {
+    if (this.hasResponder[group] === 0) return;
+    this.hasResponder[group] = 0;
+    this.reconsiderAll();
+  }
+
+  private reconsiderAll(): void {
+    for (let group = 0; group < this.needsResponder.length; group++)
+      if (this.needsResponder[group] === 1) this.decideAt(group, this.context.engine.queue.now);
+  }
+
+  private decideAt(group: number, time: number): void {
+    const { queue } = this.context.engine;
+    const { incident } = queue;
+    if (this.incident[group] !== NONE) queue.incident = this.incident[group];
+    queue.schedule(this.giveUpTimer + group, time);
+    queue.incident = incident;
+  }
+
+  /** Announces what the recovery of `group` is waiting for, so that the downtime gets the right phase. */
+  private reportWait(group: number): void {
+    const { model, events } = this.context;
+    const needsAll = this.members.isCold(group) && model.quorums[group].coldStart !== "majority";
+    events.quorumWaits(group, this.needsResponder[group] === 1, needsAll);
+  }
+
+  private stop(group: number): void {
+    const { engine, events } = this.context;
+    engine.queue.cancel(this.giveUpTimer + group);
+    this.needsResponder[group] = 0;
+    events.quorumWaits(group, false, false);
+    if (this.isRebuilding[group] === 0) return;
+    this.isRebuilding[group] = 0;
+    this.awaitsMember[group] = 0;
+    engine.queue.cancel(this.restoredTimer + group);
+    this.freeResponder(group);
+    events.rebuildStopped(group);
+  }
+
+  /** Re-forms `group` now if any member is up, and otherwise when the first returns. */
+  private restored(group: number): void {
+    this.awaitsMember[group] = 1;
+    if (!this.members.hasAvailableMember(group)) return;
+    this.awaitsMember[group] = 0;
+    this.dataLost[group] = 0;
+    this.isRebuilding[group] = 0;
+    this.members.reform(group);
+  }
+
+  private majority(group: number): number {
+    return Math.floor(this.members.size(group) / 2) + 1;
+  }
+
+  private schedule(timers: number, group: number, delay: Distribution): void {
+    const { queue, streams } = this.context.engine;
+    queue.schedule(timers + group, queue.now + sample(delay, streams, this.streams[group]));
+  }
+}

@@ -1,0 +1,252 @@
+/**
+ * Simulates the loss and the return of a site, link, witness or array in an otherwise healthy system, and
+ * measures how each service recovers. All losses of a replication start from one snapshot.
+ */
+import { type Disaster, type DisasterModel, disasterModel } from "../../model/disasters.ts";
+import { WEEK } from "../../model/hours.ts";
+import type { Model } from "../../model/model.ts";
+import type { LossyRecovery, RoleWait } from "../../model/service-data.ts";
+import { DAY } from "../../text/units.ts";
+import type { Mechanisms } from "../mechanisms/all.ts";
+import type { Context } from "../mechanisms/context.ts";
+import { Listener } from "../mechanisms/dispatcher.ts";
+import { Simulation, type SimulationOptions, type SimulationSnapshot } from "../simulation.ts";
+
+/** The time after which a service that is still down counts as not recovering, in seconds. */
+export const RECOVERY_MAX = 30 * DAY;
+/** The multiples of this number, the golden ratio less 1, cover a period evenly in any count. */
+const GOLDEN_STEP = (Math.sqrt(5) - 1) / 2;
+
+export interface DisasterTimes {
+  /** The time of the loss, in seconds. With `isSpread`, the replications cover the week after it. */
+  readonly at: number;
+  readonly isSpread: boolean;
+  /** The time from the loss until the repair whose effects are examined, in seconds. */
+  readonly duration: number;
+}
+
+/** What one loss or repair does to one service in one replication. */
+export interface RecoveryTrial {
+  /** The longest outage in seconds: 0 without one, and Infinity if it does not end. */
+  readonly outage: number;
+  /** The largest loss of data, in seconds of writes. */
+  readonly dataLoss: number;
+  /** Whether the service recovers, but would not without responders. */
+  readonly needsPeople: boolean;
+}
+
+export interface LossTrial {
+  /** The effect on each service if the loss is never repaired. */
+  readonly trials: readonly RecoveryTrial[];
+  readonly hasFailedOver: boolean;
+  /** Simulates the repair, and returns its effect on each service. An ongoing outage counts from then. */
+  readonly repair: () => readonly RecoveryTrial[];
+}
+
+export class DisasterTrials {
+  private readonly simulation: Simulation;
+  private readonly eventOf: DisasterModel["eventOf"];
+  private readonly times: DisasterTimes;
+  /** The time for which services are observed after a repair, which covers a refill and a failback. */
+  private readonly afterRepair: number;
+  private watch!: RecoveryWatch;
+  private healthy!: SimulationSnapshot;
+
+  constructor(
+    model: Model,
+    disasters: readonly Disaster[],
+    times: DisasterTimes,
+    options: Pick<SimulationOptions, "hostOrder"> & { readonly failoversFail: boolean },
+  ) {
+    const prepared = disasterModel(model, disasters, options.failoversFail);
+    const failbacks = (model.data ?? []).map(({ failover }) => failover.failback).filter(Number.isFinite);
+    this.eventOf = prepared.eventOf;
+    this.times = times;
+    this.afterRepair = failbacks.length === 0 ? DAY : WEEK + Math.max(...failbacks);
+    const horizon = times.at + WEEK + times.duration + this.afterRepair + RECOVERY_MAX + DAY;
+    this.simulation = new Simulation(
+      { ...prepared.model, warmUp: times.at, horizon },
+      {
+        hostOrder: options.hostOrder,
+        extension: (context, mechanisms) => {
+          this.watch = new RecoveryWatch(context, mechanisms);
+          return { listeners: [this.watch] };
+        },
+      },
+    );
+  }
+
+  /** Simulates the healthy system up to the time of the loss, and returns which services are then up. */
+  begin(seed: string, replication: number): boolean[] {
+    const { simulation } = this;
+    const { at, isSpread } = this.times;
+    simulation.begin(seed, replication);
+    simulation.advance(at + (isSpread ? ((replication * GOLDEN_STEP) % 1) * WEEK : 0));
+    this.healthy = simulation.snapshot();
+    return simulation.context.model.services.map((_, service) =>
+      simulation.mechanisms.services.isUp(service),
+    );
+  }
+
+  /** Simulates a loss from the healthy state, with the disks destroyed if `isDestroyed` is set. */
+  lose(disaster: Disaster, isDestroyed: boolean): LossTrial {
+    const { simulation, watch, healthy } = this;
+    let processes: number[] = [];
+    const fail = (): void => {
+      simulation.restore(healthy);
+      watch.reset();
+      processes = this.fail(disaster, isDestroyed);
+      simulation.advance(this.now + this.times.duration);
+    };
+    const repair = (): void =>
+      simulation.intervene(({ failures }) => {
+        for (const process of processes) failures.repairNow(process);
+      });
+    watch.hasFailedOver = false;
+    watch.wereRespondersCalled = false;
+    fail();
+    const beforeRepair = simulation.snapshot();
+    const trials = this.observe(Math.max(0, DAY - this.times.duration), fail);
+    const { hasFailedOver, wereRespondersCalled } = watch;
+    const afterRepair = (): RecoveryTrial[] => {
+      simulation.restore(beforeRepair);
+      watch.reset();
+      watch.wereRespondersCalled = wereRespondersCalled;
+      repair();
+      // Responders who came for the loss are still at work, so the repetition without them starts earlier.
+      return this.observe(this.afterRepair, () => {
+        fail();
+        repair();
+      });
+    };
+    return { trials, hasFailedOver, repair: afterRepair };
+  }
+
+  /** Fails the components of `disaster`, and returns the failure processes that keep them down. */
+  private fail({ parts, hostOf }: Disaster, isDestroyed: boolean): number[] {
+    const { model, state } = this.simulation.context;
+    const lost = hostOf === undefined ? parts : parts.filter(({ index }) => index === state.hostOf[hostOf]);
+    const events = lost.map((part) => this.eventOf(part, isDestroyed));
+    for (const event of events) this.simulation.runScriptedEvent(event);
+    return events.flatMap((event) => model.script[event].processes);
+  }
+
+  /**
+   * Observes the services for `least` seconds and then until all are up. If responders were called, `repeat`
+   * reaches the present again without them, which shows the services that need them.
+   */
+  private observe(least: number, repeat: () => void): RecoveryTrial[] {
+    const { simulation, watch } = this;
+    const from = this.now;
+    simulation.advance(from + least);
+    while (watch.isAnyDown() && this.now < from + RECOVERY_MAX) simulation.advance(this.now + DAY);
+    const trials = watch.trials();
+    const hasRecovered = ({ outage }: RecoveryTrial) => outage > 0 && outage < Infinity;
+    if (!watch.wereRespondersCalled || !trials.some(hasRecovered)) return trials;
+    const end = Math.max(from + least, watch.lastRecovery);
+    watch.withoutResponders(() => {
+      repeat();
+      simulation.advance(end);
+    });
+    return trials.map((trial, service) =>
+      hasRecovered(trial) && !simulation.mechanisms.services.isUp(service)
+        ? { ...trial, needsPeople: true }
+        : trial,
+    );
+  }
+
+  private get now(): number {
+    return this.simulation.context.engine.queue.now;
+  }
+}
+
+/** Records the outages and data losses of the services since `reset`, and can keep responders away. */
+class RecoveryWatch extends Listener {
+  wereRespondersCalled = false;
+  hasFailedOver = false;
+  /** The latest time at which a service recovered, in seconds. */
+  lastRecovery = 0;
+  private readonly context: Context;
+  private readonly mechanisms: Mechanisms;
+  /** For each service, the start of its current outage, or NaN while it is up. */
+  private readonly downSince: Float64Array;
+  private readonly longest: Float64Array;
+  private readonly dataLoss: Float64Array;
+  /** For each service, 1 if it was down for manual work that does not wait for responders. */
+  private readonly isManual: Uint8Array;
+  /** The time at which people last began a planned move of a primary role, in seconds. */
+  private switchedAt = Number.NaN;
+  private areRespondersAbsent = false;
+
+  constructor(context: Context, mechanisms: Mechanisms) {
+    super();
+    this.context = context;
+    this.mechanisms = mechanisms;
+    const { length } = context.model.services;
+    this.downSince = new Float64Array(length);
+    this.longest = new Float64Array(length);
+    this.dataLoss = new Float64Array(length);
+    this.isManual = new Uint8Array(length);
+    // Every manual task asks `workFrom` for its start, so wrapping that method covers all mechanisms.
+    const { responders } = mechanisms;
+    const workFrom = responders.workFrom.bind(responders);
+    responders.workFrom = (team, incident, since) => {
+      this.wereRespondersCalled = true;
+      return this.areRespondersAbsent ? Infinity : workFrom(team, incident, since);
+    };
+  }
+
+  reset(): void {
+    const { now } = this.context.engine.queue;
+    for (const service of this.downSince.keys())
+      this.downSince[service] = this.mechanisms.services.isUp(service) ? Number.NaN : now;
+    for (const values of [this.longest, this.dataLoss, this.isManual]) values.fill(0);
+    this.lastRecovery = now;
+    this.switchedAt = Number.NaN;
+  }
+
+  withoutResponders(action: () => void): void {
+    this.areRespondersAbsent = true;
+    action();
+    this.areRespondersAbsent = false;
+  }
+
+  isAnyDown(): boolean {
+    return this.downSince.some((since) => !Number.isNaN(since));
+  }
+
+  trials(): RecoveryTrial[] {
+    return Array.from(this.downSince, (since, service) => ({
+      outage: Number.isNaN(since) ? this.longest[service] : Infinity,
+      dataLoss: this.dataLoss[service],
+      needsPeople: Number.isNaN(since) && this.isManual[service] === 1,
+    }));
+  }
+
+  override partChanged(part: number, up: boolean): void {
+    const service = part - this.context.parts.firstService;
+    if (service < 0 || up === Number.isNaN(this.downSince[service])) return;
+    const { now } = this.context.engine.queue;
+    if (up) {
+      this.longest[service] = Math.max(this.longest[service], now - this.downSince[service]);
+      this.lastRecovery = now;
+    } else if (now === this.switchedAt) this.isManual[service] = 1;
+    this.downSince[service] = up ? Number.NaN : now;
+  }
+
+  override roleWaiting(service: number, wait: RoleWait): void {
+    const { model, engine } = this.context;
+    if (wait === "switchover" && !model.data?.find((data) => data.service === service)?.failover.isAutomatic)
+      this.switchedAt = engine.queue.now;
+  }
+
+  override roleHeld(_service: number, _primary: number, isNew: boolean): void {
+    this.hasFailedOver ||= isNew;
+  }
+
+  override writesLost(service: number, seconds: number, recovery: LossyRecovery): void {
+    this.dataLoss[service] = Math.max(this.dataLoss[service], seconds);
+    // A restore from backup is manual work, even where its duration includes the response.
+    if (recovery === "restore") this.isManual[service] = 1;
+  }
+}

@@ -1,0 +1,141 @@
+/** Simulates one failure at a time in an otherwise healthy site whose CPU demand stays at its daily peak. */
+
+import { fixed } from "../../kernel/distributions.ts";
+import { contingencyModel } from "../../model/contingency.ts";
+import type { DemandProfile, InstanceGroup } from "../../model/instances.ts";
+import type { Model } from "../../model/model.ts";
+import type { ScriptedEvent } from "../../model/script.ts";
+import { cosineOfTurns } from "../../statistics/numerics/elementary.ts";
+import { DAY, HOUR } from "../../text/units.ts";
+import { Simulation, type SimulationSnapshot } from "../simulation.ts";
+import type { ClusterState } from "../state/state.ts";
+import type { SampledPlacement } from "./sampled-placements.ts";
+
+/** The seed is constant, so that the outcome depends only on the scenario. */
+const SEED = "peak load";
+/** Load balancing gets an hour before the failure, and recovery, including manual work, two days after it. */
+const TIMES = { at: HOUR, apart: 0, duration: 2 * DAY };
+/** The factor by which `withAmpleHosts` enlarges every host. */
+const AMPLE = 1024;
+
+/** The condition of a service once recovery has ended. */
+export type LoadCondition = "healthy" | "degraded" | "down";
+
+/**
+ * Returns a copy of `model` in which all hosts have joined, and the demand in each cluster stays at the value
+ * that it has, without noise, in the cluster's busiest hour.
+ */
+export function atPeak(model: Model): Model {
+  const shareAt = ({ mean, daily, peak }: DemandProfile, hour: number) =>
+    Math.min(1, mean * Math.max(0, 1 + daily * cosineOfTurns((hour * HOUR - peak) / DAY)));
+  const totals = model.clusters.map(() => new Float64Array(DAY / HOUR));
+  const counts = new Float64Array(model.groups.length);
+  for (const { group } of model.instances) counts[group]++;
+  for (const [group, { cluster, cpu, demand }] of model.groups.entries())
+    for (const hour of totals[cluster].keys())
+      totals[cluster][hour] += counts[group] * cpu * shareAt(demand, hour);
+  const busiest = totals.map((byHour) => byHour.indexOf(Math.max(...byHour)));
+  const groups = model.groups.map(
+    (group): InstanceGroup => ({
+      ...group,
+      demand: { ...group.demand, mean: shareAt(group.demand, busiest[group.cluster]), daily: 0, noise: 0 },
+      startFailures: [],
+    }),
+  );
+  return { ...model, groups, hosts: model.hosts.map(({ joins: _joins, ...host }) => host) };
+}
+
+/** Returns a copy of `model` whose hosts are never full, and whose instances begin in `placement`. */
+export function withAmpleHosts(model: Model, placement: SampledPlacement): Model {
+  return {
+    ...model,
+    hosts: model.hosts.map((host) => ({
+      ...host,
+      cores: AMPLE * host.cores,
+      memory: AMPLE * host.memory,
+      hugePages: AMPLE * host.hugePages,
+    })),
+    clusters: model.clusters.map((cluster) => ({
+      ...cluster,
+      placement: { ...cluster.placement, maxPerHost: AMPLE * cluster.placement.maxPerHost },
+    })),
+    instances: model.instances.map((instance, i) =>
+      placement[i] < 0 ? instance : { ...instance, beginsOn: [placement[i]] },
+    ),
+  };
+}
+
+export interface TrialFailure {
+  /** The hosts and domains to fail. */
+  readonly points: readonly { readonly kind: "host" | "domain"; readonly index: number }[];
+  /** The events to run, as indexes into `Model.script`. */
+  readonly events: readonly number[];
+}
+
+export class PeakTrial {
+  readonly #simulation: Simulation;
+  /** The index of the event that fails each host or domain, keyed by kind and index. */
+  readonly #eventOf: ReadonlyMap<string, number>;
+  /** The index of the first event that comes from the scenario's own script. */
+  readonly #firstScripted: number;
+  #healthy: SimulationSnapshot | undefined;
+
+  /** Prepares trials of `model`, which must come from `atPeak`. */
+  constructor(model: Model) {
+    const { model: quiet } = contingencyModel(model, ["hosts", "domains"], TIMES, 1);
+    const scripted = new Set(model.script.flatMap(({ processes }) => processes));
+    const lasting = model.script.map(
+      ({ impairment, ...event }): ScriptedEvent => ({
+        ...event,
+        at: Infinity,
+        ...(impairment && { impairment: { ...impairment, duration: Infinity } }),
+      }),
+    );
+    this.#eventOf = new Map(quiet.script.map(({ part }, event) => [`${part.kind} ${part.index}`, event]));
+    this.#firstScripted = quiet.script.length;
+    this.#simulation = new Simulation({
+      ...quiet,
+      script: [...quiet.script, ...lasting],
+      processes: quiet.processes.map((process, i) =>
+        scripted.has(i) ? { ...process, repair: fixed(Infinity) } : process,
+      ),
+    });
+  }
+
+  /** The state at the end of the latest trial. */
+  get state(): ClusterState {
+    return this.#simulation.context.state;
+  }
+
+  get isPlacementDrawn(): boolean {
+    return this.#simulation.isPlacementDrawn;
+  }
+
+  /** Starts the healthy site of `replication`, and returns the placement in which failures will find it. */
+  begin(replication: number): SampledPlacement {
+    this.#simulation.begin(SEED, replication);
+    this.#simulation.advance(TIMES.at);
+    this.#healthy = this.#simulation.snapshot();
+    return Int32Array.from(this.state.hostOf);
+  }
+
+  /**
+   * Applies `failure` to the healthy site for good, and returns the final condition of each of `services`.
+   */
+  run({ points, events }: TrialFailure, services: readonly number[]): LoadCondition[] {
+    const simulation = this.#simulation;
+    if (this.#healthy === undefined) throw new Error("the trial has not begun");
+    simulation.restore(this.#healthy);
+    const all = [
+      ...points.flatMap(({ kind, index }) => this.#eventOf.get(`${kind} ${index}`) ?? []),
+      ...events.map((event) => this.#firstScripted + event),
+    ];
+    for (const event of all) simulation.runScriptedEvent(event);
+    simulation.advance(TIMES.at + TIMES.duration);
+    const { mechanisms, context } = simulation;
+    return services.map((service) => {
+      if (!mechanisms.services.isUp(service)) return "down";
+      return mechanisms.degradation.isDegraded(context.parts.firstService + service) ? "degraded" : "healthy";
+    });
+  }
+}

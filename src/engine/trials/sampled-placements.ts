@@ -1,0 +1,66 @@
+/**
+ * Samples the initial placements that the engine draws for replications. The seed is constant, so that the
+ * warnings about a scenario do not change from run to run.
+ */
+
+import type { Model } from "../../model/model.ts";
+import { Simulation } from "../simulation.ts";
+
+/** The host of each instance at the start of a replication, or -1 for an instance that fits nowhere. */
+export type SampledPlacement = Int32Array;
+
+const SEED = "placements";
+/** The largest sample, which estimates a probability with a standard error of at most 1.1 points. */
+const SAMPLE_MAX = 2000;
+const SAMPLE_MIN = 8;
+/** The number of components that one sample may place and examine, summed over its placements. */
+const WORK_MAX = 150_000;
+/** The Kubernetes scheduler scores every node for every pod. This many scores count as one component. */
+const SCORES_PER_COMPONENT = 50;
+
+/** The sample size for checks that rarely depend on the placement, such as whether instances fit. */
+export const SMALL_SAMPLE = 32;
+
+const SAMPLES = new WeakMap<Model, SampledPlacement[]>();
+
+/**
+ * Returns up to `limit` placements: fewer for a large model, and one if the scenario fixes the placement.
+ * `work` is the number of components that the caller examines in each.
+ */
+export function sampledPlacements(model: Model, limit = SAMPLE_MAX, work = 0): readonly SampledPlacement[] {
+  const size = sampleSize(model, limit, work);
+  const sample = SAMPLES.get(model) ?? (model.instances.length === 0 ? [new Int32Array(0)] : []);
+  SAMPLES.set(model, sample);
+  let simulation: Simulation | undefined;
+  while (sample.length < size && !(sample.length === 1 && isAsSpecified(model, sample[0]))) {
+    simulation ??= new Simulation(model);
+    sample.push(Int32Array.from(simulation.place(SEED, sample.length)));
+  }
+  return sample.slice(0, size);
+}
+
+/** Returns the size of the sample that `sampledPlacements` takes, unless the scenario fixes the placement. */
+export function sampleSize(model: Model, limit = SAMPLE_MAX, work = 0): number {
+  const scoring = model.clusters.reduce(
+    (sum, { kubernetes, hosts, instances }) => sum + (kubernetes ? hosts.length * instances.length : 0),
+    0,
+  );
+  const each = model.hosts.length + model.instances.length + scoring / SCORES_PER_COMPONENT + work;
+  return Math.min(limit, Math.max(SAMPLE_MIN, Math.floor(WORK_MAX / each)));
+}
+
+/** Keeps the placements that another thread has sampled for `model`, so that they are not sampled again. */
+export function adoptPlacements(model: Model, sample: readonly SampledPlacement[]): void {
+  if (sample.length > (SAMPLES.get(model)?.length ?? 0)) SAMPLES.set(model, [...sample]);
+}
+
+/** Returns whether the initial placement differs between replications. */
+export function isPlacementDrawn(model: Model): boolean {
+  const [first, ...others] = sampledPlacements(model, SMALL_SAMPLE);
+  return others.some((placement) => placement.some((host, instance) => host !== first[instance]));
+}
+
+/** Returns whether every instance is on the one host that the scenario names for it. */
+function isAsSpecified({ instances }: Model, placement: SampledPlacement): boolean {
+  return instances.every(({ beginsOn }, i) => beginsOn?.length === 1 && beginsOn[0] === placement[i]);
+}

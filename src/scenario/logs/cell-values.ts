@@ -1,0 +1,55 @@
+/** Interprets the objects and lists in a log's cells, whether they are JSON values or serialized as text. */
+import { fieldsOf, textOf } from "../../text/json/values.ts";
+
+/** Returns a JSON value as text. An object that refers to another record gives that record's name. */
+export function cellTextOf(value: unknown): string {
+  if (typeof value === "string") return value.trim();
+  if (typeof value === "boolean") return String(value);
+  if (Array.isArray(value)) return value.map(itemTextOf).join("\n");
+  return itemTextOf(value);
+}
+
+const SERVICENOW_TIME = /^\d{4}-\d\d-\d\d \d\d:\d\d:\d\d$/;
+
+function itemTextOf(item: unknown): string {
+  if (typeof item !== "object" || item === null) return textOf(item);
+  const { display_value, value } = fieldsOf(item);
+  // ServiceNow displays a time in the user's format and zone, whereas its value is always in UTC.
+  if (display_value !== undefined && SERVICENOW_TIME.test(textOf(value))) return `${value}Z`;
+  return nameIn(item) ?? JSON.stringify(Object.values(item).map(textOf));
+}
+
+const NAME_KEYS =
+  "name summary display_value displayName display_name hostname host label title value id".split(" ");
+
+/** Returns the name of the record that `item` refers to, or undefined if it has no field for a name. */
+export function nameIn(item: unknown): string | undefined {
+  if (typeof item !== "object" || item === null) return textOf(item);
+  const fields = fieldsOf(item);
+  const names = NAME_KEYS.filter((key) => key in fields).map((key) => textOf(fields[key]));
+  if (names.length === 0) return Object.keys(item).length === 0 ? "" : undefined;
+  return names.find((name) => name !== "") ?? "";
+}
+
+/** Returns whether `text` is an object or a list that a script wrote into a cell. */
+export function isSerialized(text: string): boolean {
+  if (/^(System\.[\w.`]+(\[.*)?|\[object \w+\])$/.test(text)) return true;
+  return /^(@?\{|\[(?![\da-f]*:)|\(['"]|\w+\([[{])/i.test(text) && /[\]})]$/.test(text);
+}
+
+const PYTHON_TOKEN = /"(?:[^"\\]|\\.)*"|u?'((?:[^'\\]|\\.)*)'|\b(?:None|True|False)\b/g;
+const SERIALIZED_MAX = 20_000;
+
+/** Parses an object or a list in JSON or Python notation. Returns undefined for any other text. */
+export function parseSerialized(text: string): unknown {
+  if (text.length > SERIALIZED_MAX) return undefined;
+  const json = text.replaceAll(PYTHON_TOKEN, (token, single: string | undefined) => {
+    if (single !== undefined) return JSON.stringify(single.replaceAll(/\\(['\\])/g, "$1"));
+    return token[0] === '"' ? token : token === "None" ? "null" : token.toLowerCase();
+  });
+  try {
+    return JSON.parse(json);
+  } catch {
+    return undefined;
+  }
+}

@@ -1,0 +1,33 @@
+/** Reads the rows of a log or a table of durations from CSV text. */
+import { parseCsv } from "../../text/csv.ts";
+import { roundCountNotes } from "./paging.ts";
+import type { LogProblems } from "./problems.ts";
+import { LOG_ROWS_MAX, type LogRows, TOO_MANY_ROWS } from "./table.ts";
+
+/**
+ * Parses `text` with the first of `headerTests` that accepts a line near the top as the header. Throws a
+ * LogError if the text is invalid or has too many rows.
+ */
+export function csvRows(
+  text: string,
+  headerTests: readonly ((names: readonly string[]) => boolean)[],
+  problems: LogProblems,
+): LogRows {
+  let found: LogRows = { names: [], length: 0, cell: () => ({ text: "" }) };
+  for (const isHeader of headerTests) {
+    const csv = parseCsv(text, isHeader, { rows: LOG_ROWS_MAX, message: TOO_MANY_ROWS });
+    if ("message" in csv)
+      throw problems.fatal({ text: "", offset: csv.offset }, csv.message, csv.message !== TOO_MANY_ROWS);
+    found = {
+      names: csv.header.cells,
+      length: csv.rows.length,
+      cell: (row, column) => {
+        const { cells, offsets } = csv.rows[row];
+        return { text: cells[column]?.trim() ?? "", offset: offsets[column] ?? offsets[0] };
+      },
+      notes: roundCountNotes(csv.header.cells, csv.rows.length),
+    };
+    if (csv.header.offsets.length > 0) break;
+  }
+  return found;
+}

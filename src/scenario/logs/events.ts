@@ -1,0 +1,137 @@
+/** Reads a log in which the start and the end of an outage are separate rows, and pairs those events. */
+import { pluralize } from "../../text/format/format.ts";
+import { plainName } from "./columns.ts";
+import type { LogPart } from "./parts.ts";
+import { INSPECTED_MAX, isEmptyCell, type LogTable } from "./table.ts";
+import { isDate } from "./time-fields.ts";
+
+// These patterns match a whole value in lowercase, with only its letters.
+const SUBJECT = "(?:fault|failure|outage|incident|alert|alarm|problem|downtime|host|node|link|service)?";
+const STARTS = new RegExp(
+  `^${SUBJECT}(start(?:ed)?|begin|began|raised?|open(?:ed)?|trigger(?:ed)?|down|problem|firing|alerting|alarm|fail(?:ed|ure)?|fault|outage|offline|unreachable|unavailable|critical|notready|disconnected)(?:logentry)?$`,
+);
+const ENDS = new RegExp(
+  `^${SUBJECT}(end(?:ed)?|stop(?:ped)?|clear(?:ed)?|closed?|resolved?|up|ok|normal|recover(?:ed|y)?|restored?|repair(?:ed)?|fixed|online|reachable|available|ready|(?:re)?connected)(?:logentry)?$`,
+);
+/** Matches the words that announce one more fault. The other words report a state, and may be repeated. */
+const ADDS_FAULT = /^(start|beg|raise|open)/;
+/** Matches the words that report a working component. Their rows are not tickets, even with a duration. */
+const WORKING = /^(up|ok|normal|online|reachable|available|ready)$/;
+
+const lettersOf = (text: string) => text.toLowerCase().replaceAll(/[^a-z]/g, "");
+
+/** Returns the column that says whether a row starts or ends an outage, or undefined if there is none. */
+export function eventColumn(
+  table: LogTable,
+  time: number,
+  part: number | undefined,
+  hasDurations: boolean,
+): number | undefined {
+  const isDated = table.mostly(time, isDate);
+  return [...table.names.keys()].slice(0, INSPECTED_MAX).find((column) => {
+    if (column === part || !table.sample(column).some((text) => eventOf(text) !== undefined)) return false;
+    const [starts, ends] = [new Set<string>(), new Set<string>()];
+    const [failed, repaired] = [new Set<string>(), new Set<string>()];
+    const events = new Map<string, EventWord | undefined>();
+    for (let row = 0; row < table.length; row++) {
+      const { text } = table.peek(row, column);
+      if (!events.has(text)) events.set(text, eventOf(text));
+      const event = events.get(text);
+      if (event === undefined) continue;
+      (event.isStart ? starts : ends).add(event.word);
+      if (!isDated && part !== undefined) (event.isStart ? failed : repaired).add(table.peek(row, part).text);
+    }
+    if (starts.size === 0 || ends.size === 0) return false;
+    // A table of lifetimes also has numbers next to "failed" and "ok", but only one row for each component.
+    if (!isDated && ![...failed].some((name) => repaired.has(name)) && !starts.has("start")) return false;
+    if (hasDurations) return [...ends].some((word) => WORKING.test(word) || word === "end");
+    const isTicketStatus = /stat/i.test(table.names[column]) && /creat|open/i.test(table.names[time]);
+    return !(isTicketStatus && [...starts].every((word) => /^(open|trigger)/.test(word)));
+  });
+}
+
+export interface EventWord {
+  readonly isStart: boolean;
+  readonly word: string;
+}
+
+/** Returns the meaning of a value such as `fault_start` or `OK`, or undefined if it has none. */
+export function eventOf(text: string): EventWord | undefined {
+  const letters = text.length > 40 ? "" : lettersOf(text);
+  const [start, end] = [STARTS.exec(letters), ENDS.exec(letters)];
+  const word = (start ?? end)?.[1];
+  return word === undefined ? undefined : { isStart: start !== null, word };
+}
+
+export interface OutageEvent extends EventWord {
+  readonly row: number;
+  readonly part: LogPart;
+  readonly time: number;
+}
+
+/** An outage from the event `start` until `end`, which is Infinity if no event ends it. */
+export interface PairedEvents {
+  readonly start: OutageEvent;
+  readonly end: number;
+}
+
+/** Matches the names of columns that may tell simultaneous faults of one component apart. */
+const FAULT_COLUMN =
+  /^((fault|failure|problem|alert|alarm|incident|trigger|check|outage|event|correlation)(id|key|name|type|code|number)?|id|fingerprint|dedupkey|alias|service|name|description)$/;
+
+/** Pairs the events of each fault of each component, and counts the unmatched ones in the table's notes. */
+export function pairEvents(table: LogTable, events: readonly OutageEvent[]): PairedEvents[] {
+  const columns = table
+    .unread()
+    .slice(0, INSPECTED_MAX)
+    .filter(
+      (column) => FAULT_COLUMN.test(plainName(table.names[column])) && identifies(table, column, events),
+    );
+  const faults = new Map<string, OutageEvent[]>();
+  for (const event of events) {
+    let key = event.part.name.toLowerCase();
+    for (const column of columns) key += `\0${table.read(event.row, column).text}`;
+    if (faults.get(key)?.push(event) === undefined) faults.set(key, [event]);
+  }
+  const outages: PairedEvents[] = [];
+  let [repeated, unmatched] = [0, 0];
+  for (const fault of faults.values()) {
+    fault.sort((a, b) => a.time - b.time || Number(a.isStart) - Number(b.isStart));
+    const starts = fault.filter(({ isStart }) => isStart);
+    // Faults overlap only if each has an end. Otherwise one lost event would hide all later outages.
+    const overlap = starts.length * 2 <= fault.length && starts.every(({ word }) => ADDS_FAULT.test(word));
+    const open: OutageEvent[] = [];
+    for (let i = 0; i < fault.length; i++) {
+      // An end and a start at the same time are an outage of no length, unless an outage is in progress.
+      if (
+        open.length === 0 &&
+        !fault[i].isStart &&
+        fault[i + 1]?.isStart &&
+        fault[i + 1].time === fault[i].time
+      )
+        [fault[i], fault[i + 1]] = [fault[i + 1], fault[i]];
+      const event = fault[i];
+      if (event.isStart && (overlap || open.length === 0)) open.push(event);
+      else if (event.isStart) repeated++;
+      else if (open.length === 0) unmatched++;
+      else outages.push({ start: open.pop() as OutageEvent, end: event.time });
+    }
+    for (const start of open) outages.push({ start, end: Infinity });
+  }
+  const counts = [
+    ...(unmatched > 0 ? [`${pluralize(unmatched, "end event")} with no outage in progress`] : []),
+    ...(repeated > 0 ? [`${pluralize(repeated, "start event")} during an outage of the same component`] : []),
+  ];
+  if (counts.length > 0) table.notes.push(`Ignored ${counts.join(" and ")}.`);
+  return outages;
+}
+
+/** Returns whether most values of a column occur in both a start and an end event of the same component. */
+function identifies(table: LogTable, column: number, events: readonly OutageEvent[]): boolean {
+  const [starts, ends] = [new Set<string>(), new Set<string>()];
+  for (const { row, part, isStart } of events) {
+    const { text } = table.peek(row, column);
+    if (!isEmptyCell(text)) (isStart ? starts : ends).add(`${part.name}\0${text}`);
+  }
+  return [...ends].filter((key) => starts.has(key)).length * 2 > ends.size;
+}

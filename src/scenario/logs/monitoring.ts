@@ -1,0 +1,83 @@
+/** Combines what several monitored series show about one component, and finds the gaps in the data. */
+import { formatDuration, pluralize } from "../../text/format/format.ts";
+import { formatMoment } from "../../text/format/moment.ts";
+import type { Log, LogEntry, Period, UpAndDown } from "./log.ts";
+import { differenceOf, periodAt, totalLength, unionOf } from "./periods.ts";
+
+/**
+ * The seconds for which Prometheus repeats the last sample of a series that has stopped without a staleness
+ * marker. This is the default of its flag `--query.lookback-delta`.
+ */
+const LOOKBACK = 300;
+
+/**
+ * Combines several sources of samples of one component, taken `step` seconds apart. The component is up while
+ * any source is up, and down while a source is down and none is up.
+ *
+ * There is one exception. If an exporter has long been down and the series that showed the host to be up
+ * merely stops, no source has reported a failure, so that time is unobserved.
+ */
+export function combined(sources: readonly UpAndDown[], step: number): UpAndDown {
+  if (sources.length === 1) return sources[0];
+  const up = unionOf(sources.flatMap((source) => source.up));
+  const reports = sources.flatMap((source) => source.down);
+  const failures = Float64Array.from(reports, ({ from }) => from).sort();
+  const delay = Math.max(step, LOOKBACK);
+  let next = 0;
+  const down = differenceOf(unionOf(reports), up).filter(({ from, until }) => {
+    while (failures[next] < from - delay) next++;
+    return failures[next] < until;
+  });
+  return { up, down };
+}
+
+/** Returns the outages of a component. One that lasts until `last`, the end of the log, is still open. */
+export function outagesIn({ down }: UpAndDown, part: string, last: number): LogEntry[] {
+  return down.map(({ from, until }) => ({
+    part,
+    start: from,
+    end: until >= last ? Infinity : until,
+    cause: "",
+  }));
+}
+
+/**
+ * Returns the periods in which a component's failures could be observed. Each lasts from an up sample to the
+ * next gap, so an outage that was already in progress when the samples began or resumed is in none of them.
+ */
+export function watchedPeriods(states: UpAndDown): Period[] {
+  return sampledPeriods([states]).flatMap(({ from, until }) => {
+    const firstUp = periodAt(states.down, from)?.until ?? from;
+    return firstUp < until ? [{ from: firstUp, until }] : [];
+  });
+}
+
+/** Returns the periods in which any of `components` has samples. */
+export function sampledPeriods(components: Iterable<UpAndDown>): Period[] {
+  return unionOf([...components].flatMap(({ up, down }) => [...up, ...down]));
+}
+
+/** Describes the time in `log` for which `components` have no samples. `treatment` is a sentence. */
+export function gapNotes(log: Log, components: readonly UpAndDown[], treatment: string): string[] {
+  const sampled = sampledPeriods(log.watched?.values() ?? []);
+  const gaps = differenceOf([{ from: log.first, until: log.last }], sampled);
+  const sampledTime = totalLength(sampled);
+  // Series of raw samples begin and end at different moments within a step, which is not a gap.
+  const missing = components
+    .map((states) => sampledTime - totalLength(states.up) - totalLength(states.down))
+    .filter((time) => time > log.resolution - 0.001);
+  const notes: string[] = [];
+  if (gaps.length > 0) {
+    const where = `${pluralize(gaps.length, "gap")}, starting ${formatMoment(gaps[0].from)}`;
+    notes.push(
+      `No series has samples for ${formatDuration(totalLength(gaps))} (${where}). ${treatment} An outage may have taken Prometheus down with it, and would then be missing from the log.`,
+    );
+  }
+  if (missing.length > 0) {
+    const total = formatDuration(missing.reduce((sum, time) => sum + time));
+    notes.push(
+      `${pluralize(missing.length, "component has", "components have")} no samples for a total of ${total} while other series do. ${treatment} An outage may have removed a target from Prometheus or taken its Prometheus server down, and would then be missing from the log.`,
+    );
+  }
+  return notes;
+}

@@ -1,0 +1,198 @@
+/**
+ * Turns the entries of a log into the outages of each component. Tickets that overlap or touch are merged,
+ * and a ticket that was left open by mistake gets an estimated end.
+ */
+
+import { formatDuration, pluralize } from "../../text/format/format.ts";
+import { grouped } from "../../text/format/grouped.ts";
+import type { Log, LogEntry, Period, UpAndDown } from "./log.ts";
+import { combined, gapNotes, outagesIn, watchedPeriods } from "./monitoring.ts";
+import { differenceOf, periodAt, totalLength } from "./periods.ts";
+
+export type Outage = LogEntry;
+
+export interface Outages<Part> {
+  /**
+   * The outages of each component, sorted by start and separated by uptime. The list is empty for a monitored
+   * component that never failed.
+   */
+  readonly byPart: ReadonlyMap<Part, readonly Outage[]>;
+  /**
+   * The sorted periods in which each component's failures could be observed, if the log records them. Each
+   * begins with the component up. An outage that reaches the end of a period has an unknown end.
+   */
+  readonly watched: ReadonlyMap<Part, readonly Period[]> | undefined;
+  /** The names in the log that match no component, the most frequent first. */
+  readonly unknown: readonly string[];
+  readonly notes: readonly string[];
+}
+
+/** Returns the distinct component names in a log. */
+export function namesIn({ entries, watched }: Log): string[] {
+  return [...new Set([...entries.map(({ part }) => part), ...(watched?.keys() ?? [])])];
+}
+
+/**
+ * Groups the outages in `log` by component. `partOf` resolves a name to a component and is called once per
+ * name. `onGaps` is the sentence with which the notes say how time without samples is treated.
+ */
+export function outagesByPart<Part>(
+  log: Log,
+  partOf: (name: string) => Part | undefined,
+  onGaps = "That time is unobserved, and does not count as uptime.",
+): Outages<Part> {
+  const parts = new Map(namesIn(log).map((name) => [name, partOf(name)]));
+  const byPart = new Map<Part, Outage[]>();
+  const unknown = new Map<string, number>();
+  for (const [name, part] of parts) {
+    if (part === undefined) unknown.set(name, 0);
+    else byPart.set(part, []);
+  }
+  for (const { part } of log.entries) if (unknown.has(part)) unknown.set(part, (unknown.get(part) ?? 0) + 1);
+  const unknownNames = [...unknown].sort((a, b) => b[1] - a[1]).map(([name]) => name);
+  if (log.watched !== undefined)
+    return { ...monitoredOutages(log, log.watched, parts, onGaps), unknown: unknownNames };
+  const medianLength = medianDuration(log.entries);
+  let [merged, forgotten] = [0, 0];
+  for (const entry of log.entries) {
+    const outages = byPart.get(parts.get(entry.part) as Part);
+    if (outages === undefined) continue;
+    const last = outages.length - 1;
+    if (
+      outages[last]?.end === Infinity &&
+      !log.isSampled &&
+      entry.start > outages[last].start + medianLength
+    ) {
+      outages[last] = { ...outages[last], end: outages[last].start + medianLength, isEndGuessed: true };
+      forgotten++;
+    }
+    if (last < 0 || (entry.start >= outages[last].end && entry.start > outages[last].start))
+      outages.push(entry);
+    else {
+      const { isEndGuessed, ...earlier } = outages[last];
+      // A recorded end outranks a guessed one.
+      if (isEndGuessed === entry.isEndGuessed)
+        outages[last] = { ...outages[last], end: endOfBoth(earlier, entry, log.isSampled) };
+      else if (isEndGuessed && entry.end < Infinity) outages[last] = { ...earlier, end: entry.end };
+      merged++;
+    }
+  }
+  // This comes last, because an open ticket that follows a closed one extends it, and is not its duplicate.
+  for (const [part, outages] of byPart) {
+    const joined = withoutTouching(outages);
+    merged += outages.length - joined.length;
+    byPart.set(part, joined);
+  }
+  return { byPart, watched: undefined, unknown: unknownNames, notes: notesOn(merged, forgotten) };
+}
+
+/** Joins each outage that starts at the end of the previous one, because the component never ran between. */
+function withoutTouching(outages: readonly Outage[]): Outage[] {
+  const joined: Outage[] = [];
+  for (const outage of outages) {
+    const last = joined.at(-1);
+    if (last?.end === outage.start) joined[joined.length - 1] = { ...outage, ...last, end: outage.end };
+    else joined.push(outage);
+  }
+  return joined;
+}
+
+/**
+ * Returns the outages in a log that also records uptime. Several names may denote one component, which is
+ * then up while any of them is up.
+ */
+function monitoredOutages<Part>(
+  log: Log,
+  byName: ReadonlyMap<string, UpAndDown>,
+  parts: ReadonlyMap<string, Part | undefined>,
+  onGaps: string,
+): Omit<Outages<Part>, "unknown"> {
+  const byPart = new Map<Part, LogEntry[]>();
+  const watched = new Map<Part, Period[]>();
+  const components: UpAndDown[] = [];
+  let joined = 0;
+  for (const [part, names] of grouped([...parts.keys()], (name) => parts.get(name))) {
+    if (part === undefined) continue;
+    const states = combined(
+      names.flatMap((name) => byName.get(name) ?? []),
+      log.resolution,
+    );
+    components.push(states);
+    byPart.set(part, outagesIn(states, names[0], log.last));
+    watched.set(part, watchedPeriods(states));
+    if (names.length > 1) joined++;
+  }
+  const notes = gapNotes(log, components, onGaps);
+  if (joined > 0)
+    notes.push(
+      `${pluralize(joined, "component has", "components have")} series under several names. A component counts as up while any of its series is up. To use one job only, query up{job="..."}.`,
+    );
+  return { byPart, watched, notes };
+}
+
+/** Returns notes on the time and the outages that an estimate for `period` excludes for lack of samples. */
+export function unobservedNotes<Part>(
+  log: Log,
+  { byPart, watched }: Outages<Part>,
+  period: Period,
+): string[] {
+  if (watched === undefined) return [];
+  const beyond = totalLength(differenceOf([period], [{ from: log.first, until: log.last }]));
+  const inProgress = [...watched].flatMap(([part, periods]) =>
+    (byPart.get(part) ?? []).filter(
+      ({ start }) => start >= period.from && start < period.until && periodAt(periods, start) === undefined,
+    ),
+  ).length;
+  const notes = [];
+  if (beyond >= log.resolution)
+    notes.push(
+      `The observation period extends ${formatDuration(beyond)} beyond the samples. That time is unobserved.`,
+    );
+  if (inProgress > 0)
+    notes.push(
+      `${pluralize(inProgress, "outage was", "outages were")} already in progress when samples began or resumed. Without a known start, an outage counts as neither a failure nor a repair time.`,
+    );
+  return notes;
+}
+
+/**
+ * Returns the end time of an outage that two overlapping log entries describe, normally the later end. If
+ * only one entry has ended, a ticket log uses that end, whereas in a log of monitoring samples (`isSampled`)
+ * the outage stays open.
+ */
+function endOfBoth(a: LogEntry, b: LogEntry, isSampled: boolean): number {
+  const later = Math.max(a.end, b.end);
+  return later < Infinity || isSampled ? later : Math.min(a.end, b.end);
+}
+
+/**
+ * Returns the median duration of the outages that have ended, in seconds. If none has, it returns Infinity,
+ * so that no end is estimated.
+ */
+function medianDuration(entries: readonly LogEntry[]): number {
+  const ended = Float64Array.from(entries, ({ start, end }) => end - start).filter(Number.isFinite);
+  return ended.sort()[ended.length >> 1] ?? Infinity;
+}
+
+/** Gives the outages without an end the median duration of the others, or none if there are no others. */
+export function withGuessedEnds(entries: readonly LogEntry[]): LogEntry[] {
+  const median = medianDuration(entries);
+  return entries.map((entry) =>
+    entry.end < Infinity
+      ? entry
+      : { ...entry, end: entry.start + (median < Infinity ? median : 0), isEndGuessed: true },
+  );
+}
+
+function notesOn(merged: number, forgotten: number): string[] {
+  const notes = [];
+  if (merged > 0)
+    notes.push(
+      `${pluralize(merged, "outage")} overlapped or continued an earlier outage of the same component and ${merged === 1 ? "was" : "were"} merged with it.`,
+    );
+  if (forgotten > 0)
+    notes.push(
+      `${pluralize(forgotten, "ticket was", "tickets were")} still open when the same component failed again. The log's median duration is assumed instead.`,
+    );
+  return notes;
+}

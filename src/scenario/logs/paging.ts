@@ -1,0 +1,39 @@
+/** Words the warnings that a response or an export holds only part of a log. */
+import { formatCount } from "../../text/format/format.ts";
+import { missingPages, pagingOf } from "../../text/json/paging.ts";
+import type { JsonFields } from "../../text/json/values.ts";
+import { isServiceNow } from "./columns.ts";
+
+/** One response of an API: the object around a list, and the number of records in that list. */
+export interface LogPage {
+  readonly envelope: JsonFields;
+  readonly count: number;
+}
+
+const ADVICE = "Outages on the other pages are missing. Save all pages in one file, one after another.";
+
+/** Returns a note if the paging fields of `pages` show that other pages exist. */
+export function pagingNotes(pages: readonly LogPage[]): string[] {
+  const count = pages.reduce((sum, page) => sum + page.count, 0);
+  const missing = missingPages(
+    pages.map((page) => pagingOf(page.envelope, page.count)),
+    count,
+  );
+  if (missing === undefined) return [];
+  if (missing.total !== undefined)
+    return [`The file has only ${formatCount(count)} of ${formatCount(missing.total)} records. ${ADVICE}`];
+  return [
+    `The file ${pages.length === 1 ? "is one page of several" : "has only some of the pages"}. ${ADVICE}`,
+  ];
+}
+
+/**
+ * Returns a note if an export without paging fields has as many rows as a usual page. ServiceNow reports
+ * further pages only in HTTP headers, and a CSV export of Jira does not report them. The sizes are
+ * assumptions.
+ */
+export function roundCountNotes(names: readonly string[], count: number): string[] {
+  const isRound = [100, 250, 500, 1000, 5000, 10_000].includes(count);
+  if (!isRound || !(isServiceNow(names) || names.includes("Issue key"))) return [];
+  return [`The file has exactly ${formatCount(count)} records, so it may be one page of several.`];
+}

@@ -1,0 +1,137 @@
+/**
+ * Collects and formats the errors in a log. Messages never quote a log that a scenario names, because an
+ * untrusted scenario could name any file.
+ */
+import { positionIn } from "../../text/csv.ts";
+import { nearest } from "../../text/nearest.ts";
+import { shortened } from "../../text/visible.ts";
+
+/**
+ * Whether the log's path came from the command line or from a scenario. That determines the syntax of
+ * suggested options, and whether error messages may quote the file.
+ */
+export type NamedBy = "command" | "scenario";
+
+export interface LogProblem {
+  readonly line: number;
+  readonly column: number;
+  readonly message: string;
+}
+
+export class LogError extends Error {
+  override readonly name = "LogError";
+  readonly problems: readonly LogProblem[];
+  /** True if the file is probably not an outage log at all, because it has no start and end columns. */
+  readonly isNoLog: boolean;
+
+  constructor(problems: readonly LogProblem[], isNoLog: boolean) {
+    super(problems.map(({ line, column, message }) => `${line}:${column} ${message}`).join("\n"));
+    this.problems = problems;
+    this.isNoLog = isNoLog;
+  }
+}
+
+/** A value from a log, with its character offset in the file if that is known. */
+export interface LogCell {
+  readonly text: string;
+  readonly offset?: number;
+}
+
+const REPORTED_MAX = 5;
+const COUNTED_MAX = 1000;
+const QUOTED_MAX = 40;
+const COMPARED_MAX = 1000;
+
+/** Returns `text` in double quotes, shortened to one line and escaped for a terminal. */
+export function quoted(text: string): string {
+  return `"${shortened(text, QUOTED_MAX)}"`;
+}
+
+/** Quotes the first three names and counts the rest: `"a", "b", "c" and 38 more`. */
+export function someQuoted(names: readonly string[]): string {
+  const shown = names.slice(0, 3).map(quoted).join(", ");
+  return names.length > 3 ? `${shown} and ${names.length - 3} more` : shown;
+}
+
+/** Collects the problems in a log, so that the first few can be reported together. */
+export class LogProblems {
+  readonly #text: string;
+  readonly #namedBy: NamedBy;
+  readonly #reported: LogProblem[] = [];
+  #more = 0;
+
+  constructor(text: string, namedBy: NamedBy) {
+    this.#text = text;
+    this.#namedBy = namedBy;
+  }
+
+  /**
+   * Returns how an error message refers to an invalid cell: by its quoted text, or as `substitute` if the
+   * log's contents must not be quoted.
+   */
+  describe({ text }: LogCell, substitute = "this value"): string {
+    return this.#namedBy === "command" ? quoted(text) : substitute;
+  }
+
+  /**
+   * Formats an option as the user would write it: `--dates us` on the command line, or `dates: us` in a
+   * scenario.
+   */
+  option(key: string, value: string): string {
+    return this.#namedBy === "command" ? `--${key} ${value}` : `${key}: ${value}`;
+  }
+
+  /**
+   * Records a problem with a cell. Throws a LogError once there are too many problems to continue reading.
+   */
+  add({ text, offset }: LogCell, message: string): void {
+    if (this.#more === COUNTED_MAX) throw this.#error(false);
+    if (this.#reported.length === REPORTED_MAX) this.#more++;
+    else {
+      const at = offset ?? this.#offsetOf(text.slice(0, QUOTED_MAX));
+      this.#reported.push({ ...positionIn(this.#text, Math.max(0, at)), message });
+    }
+  }
+
+  /**
+   * Records a problem that prevents further reading, and returns the error to throw. Set `isNoLog` if the
+   * problem suggests that the file is not an outage log at all.
+   */
+  fatal(cell: LogCell, message: string, isNoLog = false): LogError {
+    this.add(cell, message);
+    return this.#error(isNoLog);
+  }
+
+  /** Returns the error for a column that the user specified as `wanted` but that is not among `names`. */
+  noColumn(wanted: string, names: readonly string[]): LogError {
+    const near = this.#namedBy === "command" ? nearest(wanted, names.slice(0, COMPARED_MAX)) : undefined;
+    const suggestion = near === undefined ? "" : `; did you mean ${quoted(near)}?`;
+    return this.fatal(FILE_START, `the file has no column ${quoted(wanted)}${suggestion}`);
+  }
+
+  /** Throws a LogError if any problem has been recorded. */
+  check(): void {
+    if (this.#reported.length > 0) throw this.#error(false);
+  }
+
+  /** Returns the offset of the first JSON string that begins with `text`, or else of the bare text. */
+  #offsetOf(text: string): number {
+    const at = this.#text.indexOf(JSON.stringify(text).slice(0, -1));
+    return at < 0 ? this.#text.indexOf(text) : at;
+  }
+
+  #error(isNoLog: boolean): LogError {
+    const reported = this.#reported.map((problem, i) =>
+      i === REPORTED_MAX - 1 && this.#more > 0
+        ? {
+            ...problem,
+            message: `${problem.message} (and ${this.#more === COUNTED_MAX ? "at least " : ""}${this.#more} more)`,
+          }
+        : problem,
+    );
+    return new LogError(reported, isNoLog);
+  }
+}
+
+/** The position used for problems that concern the whole file. */
+export const FILE_START: LogCell = { text: "", offset: 0 };

@@ -1,0 +1,159 @@
+/** Validates a response of the Prometheus HTTP API, and extracts its series and its warnings. */
+import { formatCount, pluralize } from "../../text/format/format.ts";
+import { fieldsOf, itemsOf, type JsonFields, textOf } from "../../text/json/values.ts";
+import { shortened } from "../../text/visible.ts";
+import { FILE_START, type LogProblems, type NamedBy, someQuoted } from "./problems.ts";
+import { TIME_MAX } from "./times.ts";
+
+/** A series of a response, with its samples not yet validated. */
+export interface ResponseSeries {
+  readonly labels: JsonFields;
+  readonly values: readonly unknown[];
+}
+
+/** The samples of a series in chronological order. */
+export interface SeriesSamples {
+  /** The timestamps in whole milliseconds since the Unix epoch, which is the precision of Prometheus. */
+  readonly times: Float64Array;
+  /** The value at each timestamp: 0, 1 or NaN. */
+  readonly values: Float64Array;
+}
+
+/**
+ * The maximum number of rows in a response. A row is a run of consecutive equal samples in one series, so a
+ * series that is always up is one row, however long it is.
+ */
+const ROWS_MAX = 1_000_000;
+/** The maximum number of characters that are quoted from a message of the server. */
+const MESSAGE_MAX = 200;
+const MESSAGES_MAX = 3;
+
+const RANGE_QUERY = "save a response of /api/v1/query_range";
+
+/** Returns whether `json` is a response of the Prometheus API, or its `data` or `result` alone. */
+export function isPrometheusResponse(json: unknown): boolean {
+  return dataOf(json).resultType !== undefined || fieldsOf(json).errorType !== undefined;
+}
+
+function dataOf(json: unknown): JsonFields {
+  if (!Array.isArray(json)) return fieldsOf(fieldsOf(json).data ?? json);
+  const { metric, values, value } = fieldsOf(json[0]);
+  if (typeof metric !== "object" || !Array.isArray(values ?? value)) return {};
+  return { resultType: values === undefined ? "vector" : "matrix", result: json };
+}
+
+/**
+ * Returns the series of a range query response that have samples, and notes on whatever else the response
+ * reports. Throws a LogError if it is any other kind of response.
+ */
+export function seriesInResponse(
+  json: unknown,
+  namedBy: NamedBy,
+  problems: LogProblems,
+): { series: ResponseSeries[]; notes: string[] } {
+  const { status, errorType, error, warnings, infos, isPartial } = fieldsOf(json);
+  const { resultType, result } = dataOf(json);
+  if (status === "error" || textOf(errorType) !== "")
+    throw problems.fatal(
+      { text: "error" },
+      `the Prometheus query failed${messagesText([error ?? errorType], namedBy)}; correct it and ${RANGE_QUERY}`,
+    );
+  if (resultType !== "matrix")
+    throw problems.fatal(
+      { text: "resultType" },
+      `this is the result of a Prometheus instant query, which has no history; ${RANGE_QUERY}`,
+    );
+  if (itemsOf(result).length > ROWS_MAX) throw tooManyRows(problems);
+  const all = itemsOf(result).map(fieldsOf);
+  const series = all
+    .map(({ metric, values }) => ({ labels: fieldsOf(metric), values: itemsOf(values) }))
+    .filter(({ values }) => values.length > 0);
+  const withHistograms = all.filter(({ histograms }) => itemsOf(histograms).length > 0).length;
+  const empty = all.filter(
+    ({ values, histograms }) => itemsOf(values).length + itemsOf(histograms).length === 0,
+  );
+  if (series.length === 0 && withHistograms > 0)
+    throw problems.fatal(
+      { text: "histograms" },
+      'the response contains only histograms; query a 0/1 metric such as up{job="..."}',
+    );
+  const warned = messagesText(itemsOf(warnings), namedBy);
+  if (series.length === 0)
+    throw problems.fatal(
+      FILE_START,
+      `the response contains no samples${warned && `, and Prometheus warned${warned}`}; check the query and its time range`,
+    );
+  const notes = [
+    itemsOf(warnings).length > 0 && `The response may be incomplete, because Prometheus warned${warned}.`,
+    // VictoriaMetrics sets this field if some of its storage nodes did not answer.
+    isPartial === true && "The server marked the response as partial, so outages may be missing.",
+    itemsOf(infos).length > 0 && `Prometheus commented on the query${messagesText(itemsOf(infos), namedBy)}.`,
+    withHistograms > 0 && `Ignored the histogram samples of ${countOfSeries(withHistograms)}.`,
+    empty.length > 0 && `Skipped ${countOfSeries(empty.length)} without samples.`,
+  ];
+  return { series, notes: notes.filter((note) => note !== false) };
+}
+
+/** Quotes the server's messages after a colon, unless the file's contents must not be quoted. */
+function messagesText(messages: readonly unknown[], namedBy: NamedBy): string {
+  if (messages.length === 0) return "";
+  if (namedBy !== "command") return " (see the file for its message)";
+  const shown = messages.slice(0, MESSAGES_MAX).map((text) => `"${shortened(textOf(text), MESSAGE_MAX)}"`);
+  const more = messages.length - shown.length;
+  return `: ${shown.join(", ")}${more > 0 ? ` and ${more} more` : ""}`;
+}
+
+/** Lists the distinct `names` in parentheses, unless the file's contents must not be quoted. */
+export function namesText(names: Iterable<string>, namedBy: NamedBy): string {
+  const distinct = [...new Set(names)].filter((name) => name !== "");
+  return namedBy === "command" && distinct.length > 0 ? ` (${someQuoted(distinct)})` : "";
+}
+
+export function countOfSeries(count: number): string {
+  return pluralize(count, "series", "series");
+}
+
+/** Returns the samples of a series. Throws a LogError if one is malformed or is not 0, 1 or NaN. */
+export function samplesOf(series: ResponseSeries, problems: LogProblems): SeriesSamples {
+  const times = new Float64Array(series.values.length);
+  const values = new Float64Array(times.length);
+  let isSorted = true;
+  for (let i = 0; i < times.length; i++) {
+    const [time, value] = itemsOf(series.values[i]);
+    if (typeof time !== "number" || !(time >= 0 && time < TIME_MAX))
+      throw problems.fatal(
+        { text: "values" },
+        'a sample has an invalid timestamp; expected Unix seconds and a value, such as [1772374500, "1"]',
+      );
+    times[i] = Math.round(time * 1000);
+    values[i] = value === "1" ? 1 : sampleValue(textOf(value), problems);
+    if (times[i] < times[i - 1]) isSorted = false;
+  }
+  if (isSorted) return { times, values };
+  const order = Float64Array.from(times.keys()).sort((a, b) => times[a] - times[b]);
+  return { times: order.map((i) => times[i]), values: order.map((i) => values[i]) };
+}
+
+function sampleValue(text: string, problems: LogProblems): number {
+  const value = text === "" ? Number.NaN : Number(text);
+  if (value === 0 || value === 1 || text === "NaN") return value;
+  throw problems.fatal(
+    { text: text || "values" },
+    `${problems.describe({ text })} is neither 0 nor 1; query a 0/1 metric such as up{job="..."}, or append "> bool 0" to the query`,
+  );
+}
+
+/** Returns a function to call once for each row of a response. It throws a LogError at the row limit. */
+export function rowCounter(problems: LogProblems): () => void {
+  let rows = 0;
+  return () => {
+    if (++rows > ROWS_MAX) throw tooManyRows(problems);
+  };
+}
+
+function tooManyRows(problems: LogProblems): Error {
+  return problems.fatal(
+    FILE_START,
+    `the response has more than ${formatCount(ROWS_MAX)} rows, where a row is a run of equal samples in one series; query fewer series or a shorter period`,
+  );
+}

@@ -1,0 +1,158 @@
+/**
+ * The table from which every layout of log is read. It records the columns that were read and the rows that
+ * were skipped, so that a layout cannot drop either without a note.
+ */
+import { formatCount, pluralize } from "../../text/format/format.ts";
+import type { LogOptions } from "./log.ts";
+import { type LogCell, quoted } from "./problems.ts";
+
+/** The maximum number of rows in a log or in a table of durations. */
+export const LOG_ROWS_MAX = 1_000_000;
+
+export const TOO_MANY_ROWS = `the file exceeds the limit: it has more than ${formatCount(LOG_ROWS_MAX)} rows; export a shorter period or fewer components`;
+
+export interface LogTableOptions extends LogOptions {
+  /** The name of the column with the duration of each outage. */
+  readonly duration?: string;
+  /** The unit of durations and times that are plain numbers, such as `min`. */
+  readonly unit?: string;
+  /** True if the caller has no use for causes, so that their column is reported as not read. */
+  readonly withoutCauses?: boolean;
+}
+
+export interface LogTableCell extends LogCell {
+  /** The parsed value of a JSON field. It is undefined in a CSV file. */
+  readonly value?: unknown;
+}
+
+/** The rows of a CSV file or the records of a JSON list. */
+export interface LogRows {
+  readonly names: readonly string[];
+  readonly length: number;
+  cell(row: number, column: number): LogTableCell;
+  /** Sentences about records and pages that the rows lack. They must not quote the file. */
+  readonly notes?: readonly string[];
+  /** The columns that a filter has read. */
+  readonly used?: readonly number[];
+}
+
+/** Matches the placeholders that programs and people write for an empty cell. */
+const EMPTY_CELL = /^(|-+|–|—|\?|null|nil|none|n\/?a|#n\/a|nan|nat|unknown|\(empty\))$/i;
+
+export function isEmptyCell(text: string): boolean {
+  return text.length === 0 || EMPTY_CELL.test(text);
+}
+
+const SUMMARY = /^((grand |sub-?)?totals?|sum|average|mean|median):?$/i;
+
+/** The number of values from which the kind of a column is detected. */
+const SAMPLE_SIZE = 50;
+
+export class LogTable {
+  readonly names: readonly string[];
+  readonly length: number;
+  /** Sentences for the user about how the values were interpreted. Layouts append to this list. */
+  readonly notes: string[] = [];
+  readonly #rows: LogRows;
+  readonly #isRead: Uint8Array;
+  readonly #samples = new Map<number, string[]>();
+  readonly #skipped = new Map<string, number>();
+
+  constructor(rows: LogRows) {
+    this.#rows = rows;
+    this.names = rows.names;
+    this.length = rows.length;
+    this.#isRead = new Uint8Array(rows.names.length);
+    for (const column of rows.used ?? []) this.#isRead[column] = 1;
+  }
+
+  /** Returns a cell whose value is used, and marks its column as read. */
+  read(row: number, column: number): LogTableCell {
+    this.#isRead[column] = 1;
+    return this.#rows.cell(row, column);
+  }
+
+  /** Returns a cell without marking its column as read. */
+  peek(row: number, column: number): LogTableCell {
+    return this.#rows.cell(row, column);
+  }
+
+  /** Returns the first values of a column that are not empty, without marking it as read. */
+  sample(column: number): readonly string[] {
+    let values = this.#samples.get(column);
+    if (values !== undefined) return values;
+    values = [];
+    for (let row = 0; row < this.length && values.length < SAMPLE_SIZE; row++) {
+      const { text } = this.peek(row, column);
+      if (!isEmptyCell(text) && text !== this.names[column]) values.push(text);
+    }
+    this.#samples.set(column, values);
+    return values;
+  }
+
+  /** Returns whether more than half of the sampled values of a column pass `test`. */
+  mostly(column: number, test: (text: string) => boolean): boolean {
+    const values = this.sample(column);
+    return values.filter(test).length * 2 > values.length;
+  }
+
+  /**
+   * Returns whether a row holds data. It does not if it repeats the header in `column`, as in concatenated
+   * exports, or if it is a spreadsheet's row of totals, which is counted as skipped. A row that begins with a
+   * word such as "Average" is data if `isRecord` accepts it.
+   */
+  isData(row: number, column: number, isRecord: (row: number) => boolean): boolean {
+    if (this.peek(row, column).text.replace(/^\uFEFF"?|"$/g, "") === this.names[column]) return false;
+    const { text, value } = this.peek(row, 0);
+    if (value !== undefined || !SUMMARY.test(text) || isRecord(row)) return true;
+    this.skip("with a total or an average");
+    return false;
+  }
+
+  /** Counts a skipped row. `why` is phrased to follow a count such as "3 rows". */
+  skip(why: string): void {
+    this.#skipped.set(why, (this.#skipped.get(why) ?? 0) + 1);
+  }
+
+  /** Returns whether any row was skipped for another reason than `why`. */
+  hasSkippedBesides(why: string): boolean {
+    return [...this.#skipped.keys()].some((reason) => reason !== why);
+  }
+
+  /** Returns sentences about the missing pages and the skipped rows. They do not quote the file. */
+  omissions(): string[] {
+    const counts = [...this.#skipped].map(([why, count]) => `${pluralize(count, "row")} ${why}`);
+    return [...(this.#rows.notes ?? []), ...(counts.length > 0 ? [`Skipped ${counts.join("; ")}.`] : [])];
+  }
+
+  /** Returns the indices of the columns that were not read. */
+  unread(): number[] {
+    return [...this.names.keys()].filter((column) => this.#isRead[column] === 0);
+  }
+
+  /** Returns every note: the omissions, the interpretations, and the names of the columns not read. */
+  allNotes(): string[] {
+    const names = this.unread()
+      .filter((column, i) => i >= INSPECTED_MAX || this.sample(column).length > 0)
+      .map((column) => this.names[column] || `column ${column + 1}`);
+    return [...this.omissions(), ...this.notes, ...unreadColumnsNote(names)];
+  }
+}
+
+/** The maximum number of columns whose values are inspected. It keeps very wide files fast. */
+export const INSPECTED_MAX = 500;
+const LISTED_MAX = 8;
+
+/** Matches the names of columns that only number the tickets, which cannot change a result. */
+const TICKET_NUMBER = /^(number|sys_id|(issue|incident|ticket)[ _]?(id|key|number))$/i;
+/** Matches the names of the columns that are most likely to change a result. They are listed first. */
+const RELEVANT =
+  /dur|down|outage|impact|sever|prior|type|plan|maint|stat|resol|clos|start|end|time|date|host|node|cause|fail|cens/i;
+
+function unreadColumnsNote(unread: readonly string[]): string[] {
+  const names = [...new Set(unread)].filter((name) => !TICKET_NUMBER.test(name));
+  if (names.length === 0) return [];
+  if (names.length > LISTED_MAX) names.sort((a, b) => Number(RELEVANT.test(b)) - Number(RELEVANT.test(a)));
+  const more = names.length > LISTED_MAX ? ` and ${formatCount(names.length - LISTED_MAX)} more` : "";
+  return [`Columns not read: ${names.slice(0, LISTED_MAX).map(quoted).join(", ")}${more}.`];
+}

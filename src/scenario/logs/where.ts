@@ -1,0 +1,46 @@
+/** Filters the rows of a log by `--where`. */
+
+import { formatCount, pluralize } from "../../text/format/format.ts";
+import { namedColumns } from "./columns.ts";
+import type { RowCondition } from "./log.ts";
+import { type LogProblems, quoted, someQuoted } from "./problems.ts";
+import type { LogRows } from "./table.ts";
+
+/**
+ * Returns the rows that meet all `conditions`, with their positions in `rows`. Throws a LogError for an
+ * unknown column.
+ */
+export function rowsWhere(
+  rows: LogRows,
+  conditions: readonly RowCondition[] | undefined,
+  problems: LogProblems,
+): LogRows & { readonly kept?: readonly number[] } {
+  if (conditions === undefined || rows.length === 0) return rows;
+  const all = Array.from({ length: rows.length }, (_, row) => row);
+  const notes = [...(rows.notes ?? [])];
+  let kept = all;
+  const used = conditions.flatMap(({ column, values, isNegated }) => {
+    const columns = namedColumns(rows.names, column);
+    if (columns.length === 0) throw problems.noColumn(column, rows.names);
+    const textsOf = (row: number): string[] =>
+      columns.map((index) => rows.cell(row, index).text.toLowerCase());
+    const wanted = values.map((value) => value.toLowerCase());
+    const present = new Set(all.flatMap(textsOf));
+    const absent = wanted.filter((value) => !present.has(value));
+    if (absent.length > 0)
+      notes.push(
+        `No row has ${someQuoted(absent)} in the column ${quoted(column)}, which has ${someQuoted([...present])}.`,
+      );
+    kept = kept.filter((row) => textsOf(row).some((text) => wanted.includes(text)) !== isNegated);
+    return columns;
+  });
+  notes.push(`--where keeps ${formatCount(kept.length)} of ${pluralize(rows.length, "row")}.`);
+  return {
+    names: rows.names,
+    length: kept.length,
+    cell: (row, column) => rows.cell(kept[row], column),
+    notes,
+    used,
+    kept,
+  };
+}
