@@ -17,8 +17,6 @@ import { SourceNumbers } from "../model/source-numbers.ts";
 import type { ColumnBatch } from "../tables/table.ts";
 import { Conditions } from "./attribution/conditions.ts";
 import { consequences } from "./consequences/index.ts";
-import { kubernetesConsequences } from "./consequences/kubernetes.ts";
-import { siteConsequences } from "./consequences/sites.ts";
 import { createMechanisms, type Mechanisms } from "./mechanisms/all.ts";
 import type { Context } from "./mechanisms/context.ts";
 import { connect, type EventHandlers, type Subscriber } from "./mechanisms/dispatcher.ts";
@@ -154,12 +152,7 @@ export class Simulation {
     ].flat();
     const recorders = [incidentNumbering, ...optional, ...this.observers.listeners, ...others];
     connect(this.recordOnly, recorders);
-    connect(context.events, [
-      ...recorders,
-      consequences(context, mechanisms),
-      ...kubernetesConsequences(context, mechanisms),
-      ...siteConsequences(context, mechanisms),
-    ]);
+    connect(context.events, [...recorders, ...consequences(context, mechanisms)]);
   }
 
   /**

@@ -2,7 +2,7 @@
 import { describe, expect, test } from "vitest";
 import { REBALANCING } from "../../src/engine/mechanisms/migration/outcomes.ts";
 import { Simulation } from "../../src/engine/simulation.ts";
-import { TIMELINE_EVENTS } from "../../src/engine/timeline/names.ts";
+import { TIMELINE_EVENTS } from "../../src/engine/timeline/table.ts";
 import { causeNames } from "../../src/model/parts.ts";
 import { TIMELINE } from "../../src/tables/tables.ts";
 import { durations, modelFor, simulate, totals } from "../support/simulate.ts";

@@ -1,8 +1,4 @@
-/**
- * Wires the mechanisms of partitions between sites and of services' data to the rest of the simulation, as
- * consequences/ does for the other mechanisms. These reactions run last, and only in a model that needs
- * them.
- */
+/** The reactions of partitions between sites and of services' data, in the models that have them. */
 
 import { isSoftwareFault } from "../../model/failures.ts";
 import type { Mechanisms } from "../mechanisms/all.ts";

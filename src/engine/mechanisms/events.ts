@@ -8,6 +8,7 @@
 import type { StorageHostChange } from "../../model/datastores.ts";
 import type { Effect } from "../../model/effects.ts";
 import type { WithheldBy } from "../../model/policies/recovery.ts";
+import type { TimelineEvent } from "../timeline/table.ts";
 import type { Obstacle } from "./changes/obstacles.ts";
 import { KubernetesEvents } from "./kubernetes/events.ts";
 import type { MigrationOutcome, MigrationReason } from "./migration/outcomes.ts";
@@ -24,6 +25,8 @@ export class Events extends SiteEvents {
    * every event scheduled from now on belongs to it.
    */
   incidentOpened(_cause: number, _part: number): void {}
+  /** Something has happened that only the timeline shows. `EventPhrase.on` explains the arguments. */
+  noted(_event: TimelineEvent, _subject: number, _at?: number): void {}
 
   /**
    * A random failure is about to occur or to be announced. `_source` identifies it, such as the crash of one
@@ -115,8 +118,6 @@ export class Events extends SiteEvents {
 
   /** All requirements of a domain are about to be met again, as when its power returns. */
   domainSupplied(_domain: number): void {}
-  /** All requirements of a failure domain are met again, and the domain has begun its startup delay. */
-  domainStarting(_domain: number): void {}
 
   /** A host has been added to its cluster. `hostReturned` follows as soon as nothing keeps it down. */
   hostJoined(_host: number): void {}
@@ -175,8 +176,6 @@ export class Events extends SiteEvents {
   hostSkipped(_host: number): void {}
   /** The drain of a host has met its first obstacle. `blocker` is the component responsible, or `NONE`. */
   drainBlocked(_host: number, _obstacle: Obstacle, _blocker: number): void {}
-  /** A blocked drain is attempted again. */
-  drainRetried(_host: number): void {}
   /** A drain is out of retries. Its instances are powered off if `isForced`, or else the host is skipped. */
   drainGivenUp(_host: number, _obstacle: Obstacle, _blocker: number, _isForced: boolean): void {}
   /** A rollout to the component or cluster `target` waits, or now waits for another obstacle. */
@@ -277,10 +276,6 @@ export class Events extends SiteEvents {
    * `instance` is -1, and so is `host` if the data went to all remaining hosts.
    */
   replicaRebuilt(_store: number, _instance: number, _host: number): void {}
-  /** The replicas of an instance's volume are back, but the volume stays down until responders repair it. */
-  salvageNeeded(_instance: number): void {}
-  /** Responders have repaired an instance's volume. */
-  volumeSalvaged(_instance: number): void {}
   /**
    * A host of a replicated datastore has begun to flap or become too slow, was removed by responders or
    * dropped by the datastore, or was readmitted.

@@ -4,7 +4,15 @@
  * line if they are simultaneous or form an uninterrupted series, such as a wave of restarts.
  */
 
-import type { LostBy, TimelineEvent, UnavailableBy } from "../../engine/timeline/names.ts";
+import type { LostBy, UnavailableBy } from "../../engine/timeline/names.ts";
+import {
+  type EventPhrase,
+  type EventTone,
+  PHRASES,
+  type PhraseKey,
+  SERVICE,
+  type TimelineEvent,
+} from "../../engine/timeline/table.ts";
 import type { Effect } from "../../model/effects.ts";
 import { INJECTED_CAUSE } from "../../model/injection-points.ts";
 import type { ReplayedEvent } from "../../runner/replay/replay.ts";
@@ -12,7 +20,6 @@ import { causeName } from "../../text/format/cause-name.ts";
 import { formatCount, formatDuration } from "../../text/format/format.ts";
 import { grouped } from "../../text/format/grouped.ts";
 import { nameList } from "../../text/format/name-list.ts";
-import { type EventPhrase, type EventTone, PHRASES, type PhraseKey, SERVICE } from "./event-phrases.ts";
 import { obstacleText } from "./maintenance-text.ts";
 
 export interface EventLine {

@@ -1,5 +1,6 @@
 /** Finds the blocked drains and long waits of rollouts in a timeline, which a replay shows by default. */
-import { TIMELINE_EVENTS, type TimelineColumns } from "../../engine/timeline/names.ts";
+import type { TimelineColumns } from "../../engine/timeline/names.ts";
+import { TIMELINE_EVENTS } from "../../engine/timeline/table.ts";
 
 const BLOCKED = TIMELINE_EVENTS.indexOf("drain blocked");
 const ABANDONED = TIMELINE_EVENTS.indexOf("drain abandoned");

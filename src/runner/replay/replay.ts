@@ -11,11 +11,8 @@ import {
   type SimulatedPath,
   simulatePath,
 } from "../../../workers/sample-paths.ts";
-import {
-  type TimelineColumns,
-  type TimelineEvent,
-  timelineDictionaries,
-} from "../../engine/timeline/names.ts";
+import { type TimelineColumns, timelineDictionaries } from "../../engine/timeline/names.ts";
+import type { TimelineEvent } from "../../engine/timeline/table.ts";
 import { NONE } from "../../kernel/none.ts";
 import { rowsOf } from "../../metrics/accumulators/columns.ts";
 import type { Model } from "../../model/model.ts";

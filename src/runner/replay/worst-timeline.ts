@@ -4,12 +4,8 @@
  */
 import { join } from "node:path";
 import { z } from "zod";
-import {
-  REASONS_LOST,
-  REASONS_UNAVAILABLE,
-  TIMELINE_EVENTS,
-  type TimelineEvent,
-} from "../../engine/timeline/names.ts";
+import { REASONS_LOST, REASONS_UNAVAILABLE } from "../../engine/timeline/names.ts";
+import { TIMELINE_EVENTS, type TimelineEvent } from "../../engine/timeline/table.ts";
 import { EFFECTS } from "../../model/effects.ts";
 import type { Model } from "../../model/model.ts";
 import { writeAtomically } from "../../storage/atomic-file.ts";

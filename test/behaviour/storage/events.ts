@@ -1,7 +1,8 @@
 /** Reads the timeline of a scenario's replications, for tests of storage behavior. */
 
 import { Simulation } from "../../../src/engine/simulation.ts";
-import { type TimelineEvent, timelineDictionaries } from "../../../src/engine/timeline/names.ts";
+import { timelineDictionaries } from "../../../src/engine/timeline/names.ts";
+import type { TimelineEvent } from "../../../src/engine/timeline/table.ts";
 import type { ColumnsOf } from "../../../src/tables/table.ts";
 import { TIMELINE } from "../../../src/tables/tables.ts";
 import { modelFor, SEED, type TestSimulationOptions } from "../../support/simulate.ts";

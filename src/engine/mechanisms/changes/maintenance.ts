@@ -338,7 +338,7 @@ export class Maintenance implements Mechanism {
       this.retries[host]++;
     }
     if (this.retries[host] <= retries) {
-      if (obstacle !== NONE) events.drainRetried(host);
+      if (obstacle !== NONE) events.noted("drain retried", host);
       this.continueDrain(host);
     } else if (this.powersOff(host) && this.deps.volumes.canSpare(host)) {
       if (obstacle !== NONE) events.drainGivenUp(host, obstacle, this.blocker[host], true);

@@ -343,7 +343,7 @@ export class Role {
     else if (failover.isAutomatic && !this.isSafe(next)) this.call(FAILING_OVER);
     else if (!this.timers.happens(failover.failureChance)) this.promote(next);
     else {
-      this.context.events.failoverFailed(service);
+      this.context.events.noted("failover failed", service);
       this.call(REPAIRING);
     }
   }

@@ -245,7 +245,7 @@ export class Dependencies implements Mechanism {
       return;
     }
     this.isStarting[domain] = 1;
-    events.domainStarting(domain);
+    events.noted("domain starting", domain);
     engine.queue.schedule(this.startTimer + domain, engine.queue.now + duration);
   }
 

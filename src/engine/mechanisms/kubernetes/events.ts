@@ -29,8 +29,6 @@ export class KubernetesEvents {
   /** The drain of a node is complete or was canceled. */
   drainEnded(_node: number): void {}
 
-  /** A health check has begun to replace the machine of a node. */
-  replacementBegan(_node: number): void {}
   /** The replacement of a machine waits for healthier peers, or for the platform that runs its VM. */
   replacementWithheld(_node: number, _reason: "health" | "platform"): void {}
   /** The VM of a node is deleted, and a new one will be powered on at `host` after `delay` seconds. */
@@ -63,8 +61,6 @@ export class KubernetesEvents {
 
   /** The pod of a replica waits for its volume to be detached from another node. */
   detachAwaited(_replica: number, _node: number): void {}
-  /** The volume of a replica is detached from an unresponsive node by force. */
-  volumeForcedOff(_replica: number, _node: number): void {}
   /** The volume of a replica is attached to a node that one of its pods is bound to. */
   volumeAttached(_replica: number): void {}
 }

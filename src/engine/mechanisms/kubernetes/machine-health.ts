@@ -130,7 +130,7 @@ export class MachineHealth {
     this.stage[node] = DRAINING;
     this.isAnnounced[node] = 0;
     this.timeoutTimers.schedule(node, engine.queue.now + drainTimeout);
-    events.replacementBegan(node);
+    events.noted("replacement began", node);
     state.beginDraining(node);
     events.cordonChanged(node);
   }

@@ -156,7 +156,7 @@ export class VolumeAttachments {
 
   private endStep(replica: number): void {
     if (this.status[replica] === ABANDONED) {
-      this.context.events.volumeForcedOff(replica, this.node[replica]);
+      this.context.events.noted("volume forced off", replica, this.node[replica]);
       this.detach(replica);
       return;
     }

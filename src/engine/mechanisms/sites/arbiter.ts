@@ -189,7 +189,7 @@ export class Arbiter {
     if (status === state.announced[store]) return;
     state.announced[store] = status;
     context.engine.queue.cancel(state.ownerTimer + store);
-    if (status === STOPPED) context.events.storageStopped(store);
+    if (status === STOPPED) context.events.noted("storage stopped", store);
     else
       context.events.storageContinues(
         store,

@@ -13,12 +13,8 @@ export class SiteEvents extends KubernetesEvents {
   impairmentsChanged(): void {}
   /** A stretched datastore continues on the component `site` alone, or in all its sites if that is -1. */
   storageContinues(_store: number, _site: number): void {}
-  /** No side of a datastore has both a majority of the votes and current data, so it stops. */
-  storageStopped(_store: number): void {}
   /** The component `site` now holds a majority of the votes of a datastore by itself. */
   votesMoved(_store: number, _site: number): void {}
-  /** Responders have been called to force the surviving array of a mirrored pair into service. */
-  takeoverAwaited(_store: number): void {}
   /** A failure has destroyed the disks of the array `domain`. */
   arrayDestroyed(_domain: number): void {}
 
@@ -26,8 +22,6 @@ export class SiteEvents extends KubernetesEvents {
   roleWaiting(_service: number, _wait: RoleWait, _primary: number): void {}
   /** The component `primary` is the working primary of a service. `isNew` is true if the role has moved. */
   roleHeld(_service: number, _primary: number, _isNew: boolean): void {}
-  /** A failover has failed, and responders must complete it. */
-  failoverFailed(_service: number): void {}
   /** The component `rival` accepts writes beside the primary, from which it is cut off. */
   brainSplit(_service: number, _rival: number): void {}
   /**

@@ -150,7 +150,8 @@ export class Mirrors {
     this.run(store, TAKEOVER, isNeeded, takeover, () =>
       this.responders.taskFrom(cluster, queue.incident, queue.now),
     );
-    if (!wasAwaited && queue.isPending(this.timerOf(store, TAKEOVER))) events.takeoverAwaited(store);
+    if (!wasAwaited && queue.isPending(this.timerOf(store, TAKEOVER)))
+      events.noted("takeover awaited", store);
   }
 
   private expired(store: number, kind: number): void {

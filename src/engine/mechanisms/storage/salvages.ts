@@ -34,7 +34,7 @@ export class Salvages {
     this.timer = engine.timers.block(sets.count, (set) => {
       this.cancel(set);
       const { start, items } = sets.instances;
-      for (let i = start[set]; i < start[set + 1]; i++) events.volumeSalvaged(items[i]);
+      for (let i = start[set]; i < start[set + 1]; i++) events.noted("volume salvaged", items[i]);
       salvaged(set);
     });
     this.stream = Int32Array.from(model.stores, ({ name }) => engine.stream(`${name}|salvage`));
@@ -74,7 +74,7 @@ export class Salvages {
     const current = queue.incident;
     queue.incident = this.incident[set];
     const { start, items } = this.sets.instances;
-    for (let i = start[set]; i < start[set + 1]; i++) events.salvageNeeded(items[i]);
+    for (let i = start[set]; i < start[set + 1]; i++) events.noted("salvage needed", items[i]);
     const from = this.responders.taskFrom(cluster, queue.incident, lostAt);
     queue.schedule(this.timer + set, from + sample(salvage, streams, stream));
     queue.incident = current;

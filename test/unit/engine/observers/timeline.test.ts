@@ -1,6 +1,7 @@
 /** Tests which events get a row in the timeline table. */
 import { describe, expect, it } from "vitest";
-import { TIMELINE_EVENTS, timelineDictionaries } from "../../../../src/engine/timeline/names.ts";
+import { timelineDictionaries } from "../../../../src/engine/timeline/names.ts";
+import { TIMELINE_EVENTS } from "../../../../src/engine/timeline/table.ts";
 import { Timeline } from "../../../../src/engine/timeline/timeline.ts";
 import { Parts } from "../../../../src/model/parts.ts";
 import { TIMELINE } from "../../../../src/tables/tables.ts";

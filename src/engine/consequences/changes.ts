@@ -1,0 +1,35 @@
+import type { Mechanisms } from "../mechanisms/all.ts";
+import type { Context } from "../mechanisms/context.ts";
+import type { EventHandlers } from "../mechanisms/dispatcher.ts";
+
+export function changeConsequences({ model }: Context, mechanisms: Mechanisms): EventHandlers {
+  const { renewal, hiddenFaults, rollouts, hostStages, badChanges, operatorErrors, overload } = mechanisms;
+  return {
+    clusterChecked: (cluster) => hiddenFaults.inspectHosts(cluster),
+    hostSkipped: (host) => hostStages.hostSkipped(host),
+    rolloutBegan: (change) => badChanges.rolloutBegan(change),
+    stageEnded: (change) => rollouts.stageEnded(change),
+    changeWithdrawn: (change) => rollouts.stop(change),
+    workDone: (change, part) => operatorErrors.workDone(change, part),
+
+    maintenanceEnded(host) {
+      overload.hostChanged(host);
+      hostStages.wake(model.hosts[host].cluster);
+    },
+
+    rolloutEnded(change) {
+      badChanges.rolloutEnded(change);
+      renewal.rolloutEnded(change);
+    },
+
+    workBegan(change, part) {
+      badChanges.workBegan(change, part);
+      operatorErrors.workBegan(change, part);
+    },
+
+    changeApplied(change, part) {
+      renewal.renew(part, change);
+      badChanges.changeApplied(change, part);
+    },
+  };
+}

@@ -1,0 +1,141 @@
+/** The reactions to events of hosts. */
+
+import type { Mechanisms } from "../mechanisms/all.ts";
+import type { Context } from "../mechanisms/context.ts";
+import type { EventHandlers } from "../mechanisms/dispatcher.ts";
+import { HOST_UP } from "../state/state.ts";
+import { sharedReactions } from "./shared.ts";
+
+export function hostConsequences(context: Context, mechanisms: Mechanisms): EventHandlers {
+  const { model, state, events } = context;
+  const { failures, commonCauses, coldStarts, hosts, instances, detection, peerCheck } = mechanisms;
+  const { disabledHosts, isolation, selfFencing, restart, storageLoss, lockTakeover } = mechanisms;
+  const { hostEviction, links, volumes, demand, migrations, renewal, maintenance, proactive } = mechanisms;
+  const { quorums, nesting, overload } = mechanisms;
+  const { clusterChanged } = sharedReactions(context, mechanisms);
+
+  function connectionChanged(host: number): void {
+    hosts.refresh(host);
+    volumes.reachabilityChanged(host);
+    instances.refreshAllOn(host);
+    lockTakeover.hostChanged(host);
+    peerCheck.networkChanged(model.hosts[host].cluster);
+    disabledHosts.hostChanged(host);
+    clusterChanged(host);
+  }
+
+  return {
+    hostDegraded: (host, isSevere) => proactive.hostDegraded(host, isSevere),
+    hostJoined: (host) => failures.hostJoined(host),
+    hostShuttingDown: (host) => restart.hostShuttingDown(host),
+    hostFenced: (host) => hosts.reset(host),
+    hostDeclaredDead: (host) => restart.hostDeclaredDead(host),
+    hostEvicted: (host) => hostEviction.hostEvicted(host),
+    verdictWithheld: (host) => restart.verdictWithheld(host),
+    hostLeftToResponders: (host) => restart.verdictWithheld(host),
+    hostDisabled: (host) => disabledHosts.hostDisabled(host),
+    cpuContended: (host) => overload.assessSoon(host),
+
+    effectBegan(host, effect) {
+      if (effect === "down") hosts.fault(host);
+      if (effect === "down" || effect === "slow") return;
+      state.beginEffect(host, effect);
+      connectionChanged(host);
+      if (state.isCutOff(host) && state.hostPhase[host] === HOST_UP) events.hostCutOff(host);
+      if (effect === "stall") {
+        storageLoss.hostStalled(host);
+        return;
+      }
+      migrations.hostCutOff(host);
+      if (effect === "unmanage" && !state.isolates(host, effect)) return;
+      if (state.hostPhase[host] !== HOST_UP) return;
+      const wasPrimary = detection.primaryOf(model.hosts[host].cluster) === host;
+      detection.hostCutOff(host);
+      isolation.hostCutOff(host, wasPrimary);
+      selfFencing.hostCutOff(host);
+    },
+
+    effectEnded(host, effect) {
+      if (effect === "down") {
+        // A host can fail to start when its power returns. `powerReturned` decides that at random. It must
+        // run before `hosts.repaired`, which would otherwise start the host.
+        failures.powerReturned(host);
+        hosts.repaired(host, true);
+      }
+      if (effect === "down" || effect === "slow") return;
+      state.endEffect(host, effect);
+      connectionChanged(host);
+      if (!state.isCutOff(host)) events.hostReconnected(host);
+      if (effect === "stall") storageLoss.hostRecovered(host);
+      else {
+        isolation.hostReconnected(host);
+        selfFencing.hostReconnected(host);
+        detection.hostReconnected(host);
+        hostEviction.hostReconnected(host);
+      }
+      if (state.hostPhase[host] !== HOST_UP) return;
+      proactive.hostReturned(host);
+      if (!maintenance.isBeingDrained(host)) restart.hostReturned(host);
+    },
+
+    hostSlowed(host, pause) {
+      links.hostSlowed(host);
+      volumes.grayHosts.speedChanged(host);
+      overload.hostSlowed(host);
+      if (state.isBare[host] === 0) demand.hostSlowed(host);
+      if (pause > 0) nesting.hostDiskStalled(host, pause);
+    },
+
+    hostLost(host) {
+      coldStarts.machineLost(host);
+      hosts.refresh(host);
+      renewal.stopped(host);
+      commonCauses.partChanged(host, false);
+      if (state.isBare[host] === 1) return;
+      volumes.reachabilityChanged(host);
+      instances.loseAllOn(host);
+      restart.hostLost(host);
+      migrations.hostLost(host);
+      storageLoss.hostRecovered(host);
+      isolation.hostLost(host);
+      lockTakeover.hostChanged(host);
+      selfFencing.hostLost(host);
+      peerCheck.hostChanged(host);
+      disabledHosts.hostChanged(host);
+      detection.hostLost(host);
+      hostEviction.hostLost(host);
+      maintenance.hostLost(host);
+      clusterChanged(host);
+    },
+
+    hostReturned(host) {
+      coldStarts.machineReturning(host);
+      hosts.refresh(host);
+      renewal.renew(host, "restart");
+      commonCauses.partChanged(host, true);
+      if (state.isBare[host] === 1) return;
+      volumes.reachabilityChanged(host);
+      peerCheck.hostChanged(host);
+      disabledHosts.hostChanged(host);
+      detection.hostReturned(host);
+      proactive.hostReturned(host);
+      restart.hostReturned(host);
+      clusterChanged(host);
+    },
+
+    hostTakenOut(host) {
+      renewal.stopped(host);
+      quorums.memberStopping(host);
+      hosts.refresh(host);
+      volumes.reachabilityChanged(host);
+      peerCheck.hostChanged(host);
+      detection.hostTakenOut(host);
+      clusterChanged(host);
+    },
+
+    hostEnabled(host) {
+      restart.capacityFreed(model.hosts[host].cluster);
+      clusterChanged(host);
+    },
+  };
+}

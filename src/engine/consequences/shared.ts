@@ -1,0 +1,27 @@
+import type { Mechanisms } from "../mechanisms/all.ts";
+import type { Context } from "../mechanisms/context.ts";
+
+type SharedReactions = Record<"clusterChanged" | "wakeMaintenance", (index: number) => void>;
+
+export function sharedReactions({ model }: Context, mechanisms: Mechanisms): SharedReactions {
+  const { lockTakeover, rebalancing, hostStages, maintenance, proactive, returnHome } = mechanisms;
+  const { overload } = mechanisms;
+
+  /** Notifies the mechanisms that depend on the health or capacity of the cluster that contains `host`. */
+  function clusterChanged(host: number): void {
+    const { cluster } = model.hosts[host];
+    overload.hostChanged(host);
+    lockTakeover.retry(cluster);
+    rebalancing.changed(cluster);
+    proactive.capacityFreed(cluster);
+    returnHome.capacityFreed(cluster);
+    wakeMaintenance(cluster);
+  }
+
+  function wakeMaintenance(cluster: number): void {
+    hostStages.wake(cluster);
+    maintenance.capacityOrHealthChanged(cluster);
+  }
+
+  return { clusterChanged, wakeMaintenance };
+}

@@ -1,0 +1,42 @@
+/** The reactions to events of disks and volumes. */
+
+import type { Mechanisms } from "../mechanisms/all.ts";
+import type { Context } from "../mechanisms/context.ts";
+import type { EventHandlers } from "../mechanisms/dispatcher.ts";
+import { sharedReactions } from "./shared.ts";
+
+export function storageConsequences(context: Context, mechanisms: Mechanisms): EventHandlers {
+  const { state, parts, events } = context;
+  const { instances, restart, lockTakeover, volumes, hangingGuests, hiddenFaults, quorums } = mechanisms;
+  const { nesting } = mechanisms;
+  const { wakeMaintenance } = sharedReactions(context, mechanisms);
+  return {
+    volumeDown: (instance) => hiddenFaults.inspectDatastoreOf(instance),
+    backupUnavailable: () => hiddenFaults.inspectBackups(),
+    volumeLost: (instance) => events.instanceDiskLost(instance),
+    disksHang: (instance, hang) => hangingGuests.disksHang(instance, hang),
+    redundancyRestored: (cluster) => wakeMaintenance(cluster),
+
+    disksLost(host) {
+      quorums.diskLost(host);
+      for (let instance = state.firstOn[host]; instance >= 0; instance = state.nextOn[instance]) {
+        const { storage } = state.groupOf(instance);
+        if (storage === "local" || storage === "ephemeral") events.instanceDiskLost(instance);
+      }
+      volumes.disksLost(host);
+    },
+
+    instanceDiskLost(instance) {
+      quorums.diskLost(parts.firstInstance + instance);
+      const host = nesting.hostIn(instance);
+      if (host >= 0) events.disksLost(host);
+    },
+
+    volumeChanged(instance) {
+      instances.refresh(instance);
+      restart.volumeChanged(instance);
+      lockTakeover.retry(state.clusterOf(instance));
+      wakeMaintenance(state.clusterOf(instance));
+    },
+  };
+}

@@ -1,0 +1,303 @@
+/**
+ * Declares the events of the timeline, with their stored names, their wording and their source. An event
+ * without `on` comes from `Events.noted`, or from a handler in this folder if its row needs more.
+ */
+import type { Part } from "../../model/services.ts";
+
+/** The tone of a line: `bad` affects users, `warning` affects infrastructure, and `good` is a recovery. */
+export type EventTone = "bad" | "warning" | "good" | "plain";
+
+/** The wording of one kind of event, and the rules for merging such events into a line. */
+export interface EventPhrase {
+  /** The sort order among simultaneous events, with causes before effects. */
+  readonly layer: number;
+  readonly tone?: EventTone;
+  /**
+   * Whether the event is routine. Similar routine events share a line unless a non-routine one intervenes.
+   */
+  readonly isQuiet?: boolean;
+  /**
+   * Events of the same kind are merged into one line of the timeline if they are at most this many seconds
+   * apart. The default is five minutes.
+   */
+  readonly gap?: number;
+  /** The plural noun for the affected components, such as "hosts". */
+  readonly noun: string;
+  /** The verb phrase that describes the event, in the singular and in the plural. */
+  readonly singular: string;
+  readonly plural: string;
+  /** The kind of component that the event concerns. */
+  readonly subject?: Part["kind"] | "datastore";
+  /**
+   * The method of `Events` that adds the row. Its arguments are the subject's index among its kind and,
+   * optionally, another component. For an instance, that is by default its host.
+   */
+  readonly on?: string;
+  /** Whether the row belongs to the incident that took its subject down, instead of the current one. */
+  readonly isPartOfLoss?: boolean;
+}
+
+const DOMAIN = 0;
+const EFFECT = 1;
+/** Migrations sort before host events, because a host is drained before it enters maintenance. */
+const MIGRATION = 2;
+const HOST = 3;
+const VOLUME = 4;
+const INSTANCE = 5;
+const QUORUM = 6;
+export const SERVICE = 7;
+
+/** Returns a factory for phrases that share `common`. In their words, `{is|are}` is singular and plural. */
+function phrasesAbout(
+  common: Omit<EventPhrase, "singular" | "plural">,
+): (words: string, overrides?: Partial<EventPhrase>) => EventPhrase {
+  return (words, overrides) => {
+    const [singular, plural] = ["$1", "$2"].map((form) => words.replace(/\{(.*?)\|(.*?)\}/g, form));
+    return { ...common, singular, plural, ...overrides };
+  };
+}
+
+const components = phrasesAbout({ layer: DOMAIN, noun: "components" });
+const domains = phrasesAbout({ subject: "domain", layer: DOMAIN, noun: "failure domains" });
+const effects = phrasesAbout({ layer: EFFECT, noun: "hosts" });
+const migrations = phrasesAbout({ layer: MIGRATION, noun: "instances", isQuiet: true });
+const hosts = phrasesAbout({ subject: "host", layer: HOST, noun: "hosts" });
+const nodes = phrasesAbout({ subject: "host", layer: HOST, noun: "nodes" });
+const volumes = phrasesAbout({ subject: "instance", layer: VOLUME, noun: "instances" });
+const datastores = phrasesAbout({ subject: "datastore", layer: VOLUME, noun: "datastores" });
+const instances = phrasesAbout({ subject: "instance", layer: INSTANCE, noun: "instances" });
+const restarts = phrasesAbout({ subject: "instance", layer: INSTANCE, noun: "instances", isQuiet: true });
+const quorums = phrasesAbout({ subject: "quorum", layer: QUORUM, noun: "quorum groups", tone: "warning" });
+const services = phrasesAbout({ subject: "service", layer: SERVICE, noun: "services" });
+
+const GOOD = { tone: "good" } as const;
+const WARNING = { tone: "warning" } as const;
+const BAD = { tone: "bad" } as const;
+const PLAIN = { tone: "plain" } as const;
+const QUIET = { isQuiet: true } as const;
+
+/** Marks an event that has no wording of its own. */
+const BY_DETAIL = undefined;
+
+/** The position of an event is its stored code, so add new events at the end. */
+export const EVENT_TABLE = {
+  "incident opened": BY_DETAIL,
+  "process failed": components("{fails|fail}"),
+  "process repaired": components("{is|are} repaired", QUIET),
+  "domain down": domains("{goes|go} down"),
+  "domain up": domains("{comes|come} back up", GOOD),
+  "domain starting": domains("{regains|regain} power and {starts|start}", QUIET),
+  "effect began": BY_DETAIL,
+  "effect ended": BY_DETAIL,
+  "host lost": hosts("{goes|go} down"),
+  "host booting": hosts("{boots|boot}", { ...QUIET, on: "hostBooting", isPartOfLoss: true }),
+  "host stays down": hosts("{stays|stay} down because of another failure", { on: "hostStaysDown" }),
+  "host back": hosts("{returns|return} to service", { ...QUIET, ...GOOD }),
+  "host fenced": hosts("{is|are} reset by fencing", { on: "hostFenced" }),
+  "host declared dead": hosts("{is|are} declared dead", { ...QUIET, on: "hostDeclaredDead" }),
+  "host given up": hosts("{has|have} been unreachable for too long, so {its|their} instances must stop", {
+    on: "hostEvicted",
+  }),
+  "maintenance began": hosts("{starts|start} draining for maintenance", { on: "maintenanceBegan" }),
+  "host taken out": hosts("{is|are} drained and {enters|enter} maintenance"),
+  "instance lost": BY_DETAIL,
+  "instance unavailable": BY_DETAIL,
+  "instance available": restarts("{becomes|become} available again", GOOD),
+  "instance waiting": restarts("{is|are} queued for restart", { on: "instanceWaiting", isPartOfLoss: true }),
+  "instance stranded": restarts("cannot be placed on any host", WARNING),
+  "instance starting": restarts("{starts|start}"),
+  "instance running": restarts("{comes|come} back up", GOOD),
+  "power-on failed": restarts("{fails|fail} to power on", {
+    ...WARNING,
+    on: "restartFailed",
+    isPartOfLoss: true,
+  }),
+  "operator called": restarts("{needs|need} an operator", {
+    ...WARNING,
+    on: "operatorCalled",
+    isPartOfLoss: true,
+  }),
+  "migration started": migrations("{starts|start} migrating"),
+  "migration ended": BY_DETAIL,
+  "quorum down": quorums("{loses its leader|lose their leaders}"),
+  "quorum up": quorums("{has a leader|have leaders} again", GOOD),
+  "majority lost": quorums("{loses|lose} quorum", { on: "quorumLost" }),
+  "leader elected": quorums("{elects a leader|elect leaders}", PLAIN),
+  "voter disk lost": quorums("{loses|lose} the disk of a member", { on: "memberDiskLost" }),
+  "voter replaced": quorums("{replaces|replace} a member", { ...PLAIN, on: "memberReplaced" }),
+  "quorum given up": quorums("{is|are} being rebuilt from {its|their} remaining members", {
+    on: "rebuildBegan",
+  }),
+  "quorum data lost": quorums("{loses its|lose their} data and must be restored from backup", {
+    ...BAD,
+    on: "dataLost",
+  }),
+  "quorum data restored": quorums("{is|are} restored with {its|their} remaining members", {
+    ...GOOD,
+    on: "dataRestored",
+  }),
+  "volume down": volumes("{loses|lose} access to {its volume|their volumes}", { on: "volumeDown" }),
+  "volume lost": volumes("permanently {loses its volume|lose their volumes}", { ...BAD, on: "volumeLost" }),
+  "piece rebuilt": volumes("{finishes rebuilding a volume replica|finish rebuilding}", {
+    ...QUIET,
+    noun: "volume replicas",
+    gap: 6 * 3600,
+  }),
+  "service down": services("{goes|go} down", BAD),
+  "service up": services("{comes|come} back up", GOOD),
+  "fault noticed": components("{is|are} detected as failed"),
+  "repair began": components("{is|are} being repaired"),
+  "withheld for health": hosts("{is|are} not declared dead, because too few hosts are healthy"),
+  "withheld for upgrade": hosts("{is|are} not remediated during the upgrade"),
+  "withheld for controller": hosts("{waits|wait} for the remediation of another control-plane host"),
+  "withheld for power": hosts("cannot be fenced, because {its BMC has|their BMCs have} no power"),
+  "withheld for report": hosts(
+    "{is|are} not evacuated, because the management plane missed {its failure|their failures}",
+  ),
+  "withheld for disabled": hosts("{is|are} not evacuated, because {it is|they are} still disabled"),
+  "host disabled": hosts("{is|are} disabled until responders enable {it|them}", { on: "hostDisabled" }),
+  "host enabled": hosts("{is|are} enabled by responders", { ...GOOD, on: "hostEnabled" }),
+  "drain blocked": hosts("cannot be drained", WARNING),
+  "drain retried": hosts("{retries its drain|retry their drains}", { ...QUIET, gap: Infinity }),
+  "drain forced": hosts("{is|are} drained by force", WARNING),
+  "drain abandoned": hosts("{abandons its drain|abandon their drains} and {skips|skip} maintenance", WARNING),
+  "rollout waiting": components("{pauses its rollout|pause their rollouts}", WARNING),
+  "rollout wait ended": components("{ends|end} the {pause|pauses} of {its rollout|their rollouts}"),
+  "instance stunned": instances("{is|are} stunned"),
+  "disk stalled": instances("{has a|have} disk {stall|stalls}"),
+  "salvage needed": volumes("{needs|need} an operator to repair {its volume|their volumes}", WARNING),
+  "volume salvaged": volumes("{has its volume|have their volumes} repaired", GOOD),
+  "storage host flapping": hosts("{is|are} flapping, which stalls volumes and alerts operators", WARNING),
+  "storage host slow": hosts("{is|are} too slow for replica writes, which alerts operators", WARNING),
+  "storage host removed": hosts("{is|are} removed from {its|their} datastore by an operator"),
+  "storage host dropped": hosts("{is|are} dropped by {its|their} datastore after repeated failures"),
+  "storage host readmitted": hosts("{rejoins its|rejoin their} datastore", GOOD),
+  "node not ready": nodes("{is|are} marked NotReady", { ...QUIET, on: "nodeNotReady" }),
+  "node tainted": nodes("{is|are} tainted as unreachable", { ...QUIET, on: "nodeTainted" }),
+  "node untainted": nodes(
+    "{loses its taint,|lose their taints,} so {its|their} pods' toleration time starts over",
+    { on: "nodeUntainted" },
+  ),
+  "evictions limited": nodes(
+    "{waits|wait} for {its taint,|their taints,} because too many nodes are NotReady",
+    { ...WARNING, on: "evictionsLimited" },
+  ),
+  "node deleted": nodes("{is|are} deleted from the cluster", { on: "nodeDeleted" }),
+  "node cordoned": nodes("{is|are} cordoned and {starts|start} draining", { on: "drainBegan" }),
+  "node out of service": nodes("{is|are} tainted as out of service"),
+  "node in service": nodes("{loses its|lose their} out-of-service {taint|taints}"),
+  "replacement began": nodes("{fails its|fail their} health {check|checks} and will be replaced"),
+  "replacement waits for health": nodes(
+    "{is|are} not replaced, because too many machines are unhealthy",
+    WARNING,
+  ),
+  "replacement waits for platform": nodes(
+    "{waits|wait} until the platform can create {its|their} new {VM|VMs}",
+    WARNING,
+  ),
+  "pod evicted": restarts("{is|are} evicted from {its node|their nodes}"),
+  "pod preempted": instances("{is|are} preempted", WARNING),
+  "pod replaced": restarts("{is taken over by a new pod|are taken over by new pods}"),
+  "termination awaited": restarts("{waits|wait} for {its|their} old {pod|pods} to terminate", {
+    ...WARNING,
+    on: "terminationAwaited",
+  }),
+  "predecessor awaited": restarts("{waits for an earlier replica|wait for earlier replicas}", WARNING),
+  "detach awaited": restarts("{waits|wait} for volume detach", { on: "detachAwaited" }),
+  "volume forced off": restarts("{has its volume|have their volumes} detached by force"),
+  "instance short of cpu": restarts("{is|are} short of CPU", WARNING),
+  "instance short of memory": restarts("{is|are} short of memory", WARNING),
+  "instance starved of cpu": restarts("{is|are} starved of CPU", WARNING),
+  "instance starved of memory": restarts("{is|are} starved of memory", WARNING),
+  "instance no longer degraded": restarts("{is|are} no longer degraded", GOOD),
+  "service short of cpu": services("{is|are} degraded by a lack of CPU", WARNING),
+  "service short of memory": services("{is|are} degraded by a lack of memory", WARNING),
+  "service no longer degraded": services("{is|are} no longer degraded", GOOD),
+  "voter cut off": quorums("{loses|lose} contact with a member"),
+  "voter reconnected": quorums("{regains|regain} contact with a member", PLAIN),
+  "storage in all sites": datastores("{serves|serve} from all {its|their} sites again", GOOD),
+  "storage in one site": datastores("{continues alone|continue in one site}", WARNING),
+  "storage stopped": datastores(
+    "{stops,|stop,} because no site has both a majority and current data",
+    WARNING,
+  ),
+  "votes moved": datastores(
+    "{gives the majority of its votes|give the majority of their votes to one site}",
+    { on: "votesMoved" },
+  ),
+  "takeover awaited": datastores("{needs|need} an operator to force an array into service", WARNING),
+  "array destroyed": domains("{is|are} destroyed with {its|their} data", { ...BAD, on: "arrayDestroyed" }),
+  "role awaits failover": services("{starts|start} a failover"),
+  "role awaits switchover": services("{starts|start} a planned switchover"),
+  "role awaits responders": services("{needs|need} an operator to recover", WARNING),
+  "role awaits dependency": services(
+    "{has|have} no primary while a dependency of {its|their} failover is unavailable",
+    WARNING,
+  ),
+  "role awaits standby": services("{has|have} no working primary or standby", WARNING),
+  "role awaits restore": services("{waits|wait} for a restore from backup", WARNING),
+  "role moved": services("{moves its|move their} primary {role|roles}"),
+  "failover failed": services("{fails|fail} to promote a standby", WARNING),
+  "split brain": services("{has a|have} second {primary|primaries} that {accepts|accept} writes", {
+    ...BAD,
+    on: "brainSplit",
+  }),
+  "writes lost in failover": services("{loses|lose} writes in the failover", BAD),
+  "writes lost in restart": services("{loses|lose} writes in the restart", BAD),
+  "writes lost in restore": services("{loses|lose} the writes since {its|the} last backup", BAD),
+  "writes lost in split-brain": services("{discards|discard} the writes of {its|a} second primary", BAD),
+  "dependency awaited": restarts("cannot start without a dependency", {
+    ...WARNING,
+    on: "dependencyAwaited",
+  }),
+};
+
+export type TimelineEvent = keyof typeof EVENT_TABLE;
+export const TIMELINE_EVENTS = Object.keys(EVENT_TABLE) as readonly TimelineEvent[];
+
+/** The wording of all events, including the forms that depend on a row's detail or context. */
+export const PHRASES = {
+  ...EVENT_TABLE,
+  "effect began down": effects("{loses|lose} power"),
+  "effect ended down": effects("{regains|regain} power"),
+  "effect began cut-off": effects("{loses|lose} all network connectivity"),
+  "effect ended cut-off": effects("{regains|regain} network connectivity", GOOD),
+  "effect began isolate": effects("{loses|lose} the management network"),
+  "effect ended isolate": effects("{regains|regain} the management network", GOOD),
+  "effect began partition": effects("{is|are} cut off by a network partition"),
+  "effect ended partition": effects("{rejoins|rejoin} the network", GOOD),
+  "effect began stall": effects("{loses|lose} access to storage"),
+  "effect ended stall": effects("{regains|regain} access to storage", GOOD),
+  "effect began slow": effects("{slows|slow} down"),
+  "effect ended slow": effects("{returns|return} to normal speed"),
+  "effect began unmanage": effects("{loses its|lose their} management {agent|agents}"),
+  "effect ended unmanage": effects("{regains its|regain their} management {agent|agents}"),
+  "host back from maintenance": hosts("{returns|return} from maintenance", QUIET),
+  "instance lost with its host": instances("{goes|go} down"),
+  "instance lost stopped": instances("{is|are} stopped"),
+  "instance lost hung": instances("{fails|fail} with a disk I/O timeout"),
+  "instance lost crashed": instances("{is|are} found unresponsive and {needs|need} a reset"),
+  "instance lost stuck": instances("{hangs|hang} during startup"),
+  "instance lost no room": instances("cannot start because no host has free capacity"),
+  "instance unavailable network": instances("{becomes|become} unreachable"),
+  "instance unavailable storage": instances("{stalls|stall} because {its|their} storage is unavailable"),
+  "instance unavailable volume": instances(
+    "{stalls|stall} because {its volume is|their volumes are} unavailable",
+  ),
+  "instance unavailable pause": instances("{pauses|pause} for live migration"),
+  "instance unavailable fault": instances("{stops|stop} working"),
+  "instance running first": restarts("{comes|come} up"),
+  "migration completed": migrations("{finishes|finish} migrating"),
+  "migration failed": migrations("{fails|fail} to migrate", WARNING),
+  "quorum without majority": quorums("{loses|lose} quorum"),
+  "member silent": quorums("{waits for a silent member|wait for silent members}"),
+  "writes resumed": quorums("{accepts|accept} writes again", GOOD),
+  "leader silent": quorums("{waits|wait} for {its|their} unresponsive {leader|leaders}"),
+  "follower stalled": quorums("{waits for a stalled follower|wait for stalled followers}"),
+  "quorum resumed": quorums("{resumes|resume} under the same {leader|leaders}", GOOD),
+};
+
+type Phrases = typeof PHRASES;
+export type PhraseKey = {
+  [Key in keyof Phrases]: Phrases[Key] extends undefined ? never : Key;
+}[keyof Phrases];
