@@ -8,7 +8,7 @@ import { engineCause } from "../model/parts.ts";
 import type { Mechanisms } from "./mechanisms/all.ts";
 import type { Context } from "./mechanisms/context.ts";
 import type { Events } from "./mechanisms/events.ts";
-import { LOST } from "./state/state.ts";
+import { LOST } from "./state/phases.ts";
 
 /**
  * Starts all components at the beginning of a simulation. Any that cannot start are reported only through

@@ -2,7 +2,7 @@
 
 import { legacyGoal } from "../compat/api/run-defaults.ts";
 import { replicationsToSample, unfollowedEffects } from "../engine/rare-events/lasting-effects.ts";
-import { REPLICATIONS_MIN } from "../engine/rare-events/plan-forecast.ts";
+import { REPLICATIONS_MIN } from "../engine/rare-events/tuning.ts";
 import { Exceedances } from "../metrics/accumulators/exceedances.ts";
 import { type RunAccumulator, summarizeModel } from "../metrics/accumulators/run-accumulator.ts";
 import { unseenOverloadShare } from "../metrics/definitions/service/degraded.ts";

@@ -8,7 +8,7 @@ import type { Context } from "../mechanisms/context.ts";
 import type { EventHandlers } from "../mechanisms/dispatcher.ts";
 import type { EventName } from "../mechanisms/events.ts";
 import type { Degradation } from "../mechanisms/overload/degradation.ts";
-import { HOST_UP, LOST, OFF, STARTING } from "../state/state.ts";
+import { HOST_UP, LOST, OFF, STARTING } from "../state/phases.ts";
 import { DETECTION, OPERATOR, RESTART } from "./phases.ts";
 import type { Reasons } from "./reasons.ts";
 

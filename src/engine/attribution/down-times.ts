@@ -3,7 +3,7 @@
 import { engineCause } from "../../model/parts.ts";
 import type { Context } from "../mechanisms/context.ts";
 import { Listener } from "../mechanisms/dispatcher.ts";
-import { HOST_IN_MAINTENANCE } from "../state/state.ts";
+import { HOST_IN_MAINTENANCE } from "../state/phases.ts";
 
 /**
  * One period in which a component was down. Times are in seconds, and `end` is Infinity while it is ongoing.

@@ -14,7 +14,8 @@ import type { RoleWait } from "../../model/service-data.ts";
 import { hasSites } from "../../model/sites.ts";
 import type { Context } from "../mechanisms/context.ts";
 import { Listener } from "../mechanisms/dispatcher.ts";
-import { type ClusterState, LOST, OFF, RUNNING } from "../state/state.ts";
+import { LOST, OFF, RUNNING } from "../state/phases.ts";
+import type { ClusterState } from "../state/state.ts";
 import {
   BOOT,
   CAPACITY,

@@ -3,7 +3,7 @@
 import type { Mechanisms } from "../mechanisms/all.ts";
 import type { Context } from "../mechanisms/context.ts";
 import type { EventHandlers } from "../mechanisms/dispatcher.ts";
-import { OFF } from "../state/state.ts";
+import { OFF } from "../state/phases.ts";
 import { sharedReactions } from "./shared.ts";
 
 export function clusterConsequences(context: Context, mechanisms: Mechanisms): EventHandlers {

@@ -3,7 +3,7 @@
 import type { Mechanisms } from "../mechanisms/all.ts";
 import type { Context } from "../mechanisms/context.ts";
 import type { EventHandlers } from "../mechanisms/dispatcher.ts";
-import { HOST_UP } from "../state/state.ts";
+import { HOST_UP } from "../state/phases.ts";
 import { sharedReactions } from "./shared.ts";
 
 export function hostConsequences(context: Context, mechanisms: Mechanisms): EventHandlers {

@@ -10,7 +10,7 @@ import type { EventHandlers } from "../mechanisms/dispatcher.ts";
 import type { NodeMonitor } from "../mechanisms/kubernetes/node-monitor.ts";
 import type { PodMechanisms } from "../mechanisms/kubernetes/pod-mechanisms.ts";
 import { replicaOf } from "../mechanisms/kubernetes/pod-table.ts";
-import { LOST } from "../state/state.ts";
+import { LOST } from "../state/phases.ts";
 
 /** Returns the listeners for the node controller and for pods, as far as the model has them. */
 export function kubernetesConsequences(context: Context, mechanisms: Mechanisms): EventHandlers[] {

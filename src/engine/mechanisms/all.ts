@@ -111,10 +111,10 @@ export function createMechanisms(context: Context) {
     instances,
     hosts,
     restart,
-    volumes,
+    volumes: volumes.drainGate,
     drains,
   });
-  const hostStages = new HostStages(context, { maintenance, admission, volumes });
+  const hostStages = new HostStages(context, { maintenance, admission, volumes: volumes.drainGate });
   const hiddenFaults = new HiddenFaults(context, failures.repairs, isUp, (cluster) =>
     hostStages.isAtWorkIn(cluster),
   );

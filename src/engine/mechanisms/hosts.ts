@@ -6,7 +6,7 @@
  */
 
 import { sample } from "../../kernel/distributions.ts";
-import { HOST_BOOTING, HOST_DOWN, HOST_IN_MAINTENANCE, HOST_UP } from "../state/state.ts";
+import { HOST_BOOTING, HOST_DOWN, HOST_IN_MAINTENANCE, HOST_UP } from "../state/phases.ts";
 import type { Context, Mechanism } from "./context.ts";
 
 export class Hosts implements Mechanism {

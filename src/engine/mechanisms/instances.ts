@@ -6,7 +6,7 @@
 
 import { sample } from "../../kernel/distributions.ts";
 import type { Journal } from "../../kernel/journal.ts";
-import { HOST_UP, LOST, OFF, RUNNING, STARTING } from "../state/state.ts";
+import { HOST_UP, LOST, OFF, RUNNING, STARTING } from "../state/phases.ts";
 import type { Context, Mechanism } from "./context.ts";
 
 export class Instances implements Mechanism {

@@ -6,7 +6,7 @@
  */
 import { NONE } from "../../kernel/none.ts";
 import { nestedHostByInstance } from "../../model/nesting.ts";
-import { RUNNING } from "../state/state.ts";
+import { RUNNING } from "../state/phases.ts";
 import type { Context, Mechanism } from "./context.ts";
 import type { QuorumGroups } from "./quorums/groups.ts";
 

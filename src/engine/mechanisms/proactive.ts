@@ -15,7 +15,7 @@ import { sample } from "../../kernel/distributions.ts";
 import { NONE } from "../../kernel/none.ts";
 import { ShortLists } from "../../kernel/short-lists.ts";
 import { engineCause } from "../../model/parts.ts";
-import { RUNNING } from "../state/state.ts";
+import { RUNNING } from "../state/phases.ts";
 import type { Context, Mechanism } from "./context.ts";
 import type { Migrations } from "./migration/migration.ts";
 import { WARNING } from "./migration/outcomes.ts";

@@ -5,13 +5,7 @@
  */
 import type { StateArrays } from "../../kernel/arrays.ts";
 import { DIMENSIONS, type LowDiscrepancySequence, weylElement } from "./low-discrepancy-sequence.ts";
-
-/**
- * Within a branch, a lane's frequency halves after this many of its sub-branches, so that a long branch does
- * not start too many. The count is an expected value, because halving the frequency right after an actual
- * sub-branch would bias the estimate.
- */
-const BRANCHES_PER_HALVING = 8;
+import { BRANCHES_PER_HALVING } from "./tuning.ts";
 
 export class Countdowns {
   /** For each lane, the number of branches that the current path has started. */

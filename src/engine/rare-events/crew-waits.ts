@@ -5,12 +5,7 @@
 import { isNever, mean } from "../../kernel/distributions.ts";
 import type { Model } from "../../model/model.ts";
 import { grouped } from "../../text/format/grouped.ts";
-
-/** Failures with fewer occurrences per replication than this may be missing from the shortest run. */
-export const RARE_PER_REPLICATION = 1 / 3;
-
-/** A mean wait for a crew is negligible below this share of the crew's shortest mean repair time. */
-const NEGLIGIBLE_WAIT = 0.01;
+import { NEGLIGIBLE_WAIT, RARE_PER_REPLICATION } from "./tuning.ts";
 
 /** One kind of work for a crew. */
 interface RepairWork {

@@ -2,13 +2,7 @@
 import type { StateArrays } from "../../kernel/arrays.ts";
 import type { SourceClass } from "./source-classes.ts";
 import { IN_MAINTENANCE, type Strata, stratumAfter, stratumAtLevel, UNDISTURBED } from "./strata.ts";
-
-/**
- * A failure is not counted beside one that is at least this many times as rare. For example, a weekly host
- * crash during a once-a-decade power outage leaves the count at 1, so frequent failures do not hide rare
- * ones.
- */
-const BACKGROUND_RATE_RATIO = 10;
+import { BACKGROUND_RATE_RATIO } from "./tuning.ts";
 
 export class Disturbances {
   /** For each clock, the number of overlapping failures that count. */

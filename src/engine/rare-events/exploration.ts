@@ -16,19 +16,7 @@ import {
   stratumAfter,
   stratumCount,
 } from "./strata.ts";
-
-/**
- * Importance sampling spreads part of its effort evenly over all kinds of failure and system states. That
- * part may inject a failure at most this many times as often as it occurs naturally. Without the limit, a
- * state that the system is hardly ever in would get its whole share of injections in one short burst.
- */
-export const MAX_OVERSAMPLING = 1e6;
-
-/**
- * The fewest branches per replication with which a cell is explored beyond `MAX_OVERSAMPLING`. With fewer,
- * the pilot cannot measure the states that follow, and the run would start bursts of branches in them.
- */
-const BRANCHES_MIN = 0.5;
+import { BRANCHES_MIN, MAX_OVERSAMPLING } from "./tuning.ts";
 
 /** The cells of a plan. A cell pairs a stratum with a class of failures. */
 interface PlanCells {

@@ -7,9 +7,7 @@ import { DAY } from "../../text/units.ts";
 import type { Simulation } from "../simulation.ts";
 import type { BranchClocks } from "./branch-clocks.ts";
 import { sectorsOf } from "./sectors.ts";
-
-/** The share of the branches that are checked halves after this many checks, which limits their cost. */
-const CHECKS_PER_HALVING = 100;
+import { CHECKS_PER_HALVING } from "./tuning.ts";
 
 /** The services that a branch of `weight` leaves degraded at `time`. */
 export interface Leftover {

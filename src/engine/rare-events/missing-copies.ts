@@ -5,9 +5,7 @@
 import type { DataServices } from "../mechanisms/failover/data-services.ts";
 import type { Role } from "../mechanisms/failover/role.ts";
 import { copyLevel } from "./strata.ts";
-
-/** The most services that are watched, because each is examined after every event of a failure. */
-const ROLES_MAX = 16;
+import { ROLES_MAX } from "./tuning.ts";
 
 export class MissingCopies {
   private readonly roles: readonly Role[];

@@ -11,7 +11,6 @@ import { STATISTICS_PER_SERVICE } from "../observers/availability.ts";
 import {
   type BranchPlan,
   branchingVariances,
-  COPY_COST_IN_EVENTS,
   firstPlan,
   nextPlan,
   relativeEventCost,
@@ -29,63 +28,25 @@ import {
 import { PlanForecast } from "./plan-forecast.ts";
 import { focusedOn, similarServices, withMeansOf } from "./similar-services.ts";
 import { type SourceClass, sourceClasses } from "./source-classes.ts";
-import { NEGLIGIBLE_SHARE, type UnluckyPlacements } from "./unlucky-placements.ts";
-
-/**
- * The replications in each round of the pilot. Each round reaches one more simultaneous failure. A model is
- * large if its nominal path costs more than `LARGE_EVENTS` events of a small model.
- */
-const ROUNDS = { usual: [1, 2, 4], large: [1, 1, 2], deep: [2, 4, 12] } as const;
-const LARGE_EVENTS = 100_000;
-
-/** The branches per replication after the first round, unless the nominal path costs more than they do. */
-const FIRST_BRANCHES = { least: 100, perClass: 15 };
-
-/**
- * Configures the further rounds of a model that needs a long run. Each has `growth` times the branches of the
- * one before. There are at most `rounds`, while the pilot costs at most `share` of a run of the default size,
- * and at most `events` events of a small model.
- */
-const EXTENSION = { growth: 3, rounds: 3, share: 0.2, events: 4_000_000 };
-
-/**
- * A pilot has learned enough once its own estimates have this relative `variance`, and the outages that it
- * may have missed add at most the fraction `doubt` to the cost of the run.
- */
-const ENOUGH = { variance: 0.05, doubt: 0.3 };
-
-/**
- * Configures the extra rounds of a model with deep strata. Each round reaches one more simultaneous failure,
- * so they continue, up to `rounds`, until the budget reaches no new stratum.
- */
-const EXPLORATION = { replications: 2, rounds: 4 };
-
-/**
- * The full budget for the branches of a replication: `least` events of a small model, or `perNominalEvent`
- * times the cost of the nominal path if that is more. Branches within a replication are evenly spaced, so
- * many in one give less variance than the same number spread over several.
- */
-const BRANCH_EVENTS = { least: 50_000, perNominalEvent: 2 };
-
-/** The safeguards of the pilot's first rounds, of its further rounds, and of the final plan. */
-const EARLY: Safeguards = { evenShare: 0.5, waryShare: 0.9 };
-const LATE: Safeguards = { evenShare: 0.2, waryShare: 0.9 };
-const FINAL: Safeguards = { evenShare: 0.1, waryShare: 0.3 };
-
-/**
- * Configures an optional extra round of the pilot run, which tunes importance sampling. The round measures
- * how much replications differ from one another. A rare event with lasting effects, such as two quorum
- * members ending up in one rack, is easily missed in a dozen replications. This round therefore runs more
- * `replications`, each injecting only a `fraction` of the planned failures. It is skipped if it would cost
- * more than `maxCost` regular replications.
- */
-const SURVEY = { replications: 48, fraction: 1 / 32, maxCost: 6 };
-
-/**
- * The number of unlucky placements that a run must expect before it may stop. With fewer, it could stop
- * because it has seen none, and its sample variance would be unreliable.
- */
-const UNLUCKY_PLACEMENTS_PER_RUN = 10;
+import {
+  BRANCH_EVENTS,
+  CANDIDATE_FRACTIONS,
+  COPY_COST_IN_EVENTS,
+  EARLY,
+  ENOUGH,
+  EXPLORATION,
+  EXTENSION,
+  FINAL,
+  FIRST_BRANCHES,
+  LARGE_EVENTS,
+  LATE,
+  MEASURING_REPLICATIONS_MIN,
+  NEGLIGIBLE_SHARE,
+  ROUNDS,
+  SURVEY,
+  UNLUCKY_PLACEMENTS_PER_RUN,
+} from "./tuning.ts";
+import type { UnluckyPlacements } from "./unlucky-placements.ts";
 
 /** A set of rare placements, with the summed statistics of the pilot replications that had them. */
 interface UnluckySample extends UnluckyPlacements {
@@ -334,15 +295,6 @@ function realizedVariance(round: readonly PilotStatistics[], statistic: number):
   const squares = momentsOf(round.map(({ branchSquares }) => branchSquares[statistic])).mean;
   return mean > 0 ? squares / (mean * mean) : 0;
 }
-
-/** The fewest replications from which the variance between replications is estimated. */
-const MEASURING_REPLICATIONS_MIN = 12;
-
-/**
- * How many scale factors (1, 1/2 and so on down to 1/32) are tried when deciding whether importance sampling
- * should inject fewer failures than planned.
- */
-const CANDIDATE_FRACTIONS = 6;
 
 /**
  * Returns the factor (1, 1/2, 1/4, ...) by which to scale the number of injected failures. It minimizes

@@ -8,6 +8,7 @@ import { STATISTICS_PER_SERVICE } from "../observers/availability.ts";
 import { recoveryTotalCount } from "../observers/recovery-totals.ts";
 import type { ProbeOutcome } from "./probes.ts";
 import { IN_MAINTENANCE, type Strata, strataOf, stratumCount, UNDISTURBED } from "./strata.ts";
+import { RARE_OUTAGE_LIMIT } from "./tuning.ts";
 
 export interface PilotStatistics extends Strata {
   readonly services: number;
@@ -102,9 +103,6 @@ export function isMostlyBroken(
   );
   return Math.max(...healthySeconds) < (replications * horizon) / 2;
 }
-
-/** A service's outages count as rare if their mean number per replication is below this limit. */
-const RARE_OUTAGE_LIMIT = 0.3;
 
 /** Returns whether any service has rare outages. `means` are the `totals` of a pilot per replication. */
 export function hasRareOutages({ services: { length } }: Model, means: Float64Array): boolean {

@@ -5,32 +5,14 @@ import { recoveryTotalCount } from "../observers/recovery-totals.ts";
 import { type BranchPlan, branchingVariances, costsOf, overheadInEvents, scalePlan } from "./branch-plan.ts";
 import type { PilotStatistics } from "./pilot-statistics.ts";
 import { sourceClasses } from "./source-classes.ts";
-
-/** The usual least number of replications in a run with a precision goal. */
-export const REPLICATIONS_MIN = 30;
-
-/** The relative variance (variance / mean^2) of a run's mean downtime at the default precision of ±5 %. */
-const RUN_VARIANCE = 0.0006;
-
-/**
- * The factor by which systematic sampling is assumed to beat the independent sampling that the prediction
- * describes. Measured factors on the bundled scenarios range from 2 to 13.
- */
-const SYSTEMATIC_GAIN = 3;
-
-/**
- * A plan is made smaller while the default precision costs at most `cost` times as much as with the best
- * size, and takes at most `replications`. A run with a looser goal then overshoots less. Uncertain parameters
- * are simulated in passes of `HALVES` replications, and `withUnknowns` leaves a margin for the first pass to
- * suffice.
- */
-const SHRINKING = { cost: 1.2, replications: 300, withUnknowns: 0.6 * HALVES };
-
-/** The fewest events that the branches of a replication get, so that rare causes still appear. */
-const BRANCH_EVENTS_MIN = 2000;
-
-/** The factor between successive candidates for the size of a plan. */
-const SCALE_STEP = 0.8;
+import {
+  BRANCH_EVENTS_MIN,
+  REPLICATIONS_MIN,
+  RUN_VARIANCE,
+  SCALE_STEP,
+  SHRINKING,
+  SYSTEMATIC_GAIN,
+} from "./tuning.ts";
 
 export class PlanForecast {
   /** The cost of a replication without its branches, in events. */

@@ -3,12 +3,19 @@ import type { Model } from "../../model/model.ts";
 import { Parts } from "../../model/parts.ts";
 import { momentsOf, variance } from "../../statistics/moments.ts";
 import { STATISTICS_PER_SERVICE } from "../observers/availability.ts";
-import { RARE_PER_REPLICATION } from "./crew-waits.ts";
 import { memberAt } from "./lanes.ts";
-import { type LastingEffect, NEGLIGIBLE_EFFECT } from "./lasting-effects.ts";
+import type { LastingEffect } from "./lasting-effects.ts";
 import { DIMENSIONS, weylElement } from "./low-discrepancy-sequence.ts";
 import { sectorsOf, sectorsOfSources } from "./sectors.ts";
 import { type SourceClass, sourceClasses } from "./source-classes.ts";
+import {
+  BASELINES_MIN,
+  EARLY_SHARE,
+  NEGLIGIBLE_EFFECT,
+  NOISE_RATIO,
+  RARE_PER_REPLICATION,
+  SEQUENCE_START,
+} from "./tuning.ts";
 
 /** A pilot replication that searches for lasting effects. One without any setting is a baseline. */
 export interface Probe {
@@ -32,15 +39,6 @@ export interface ProbedClass {
   readonly sourceClass: SourceClass;
   readonly outcomes: readonly ProbeOutcome[];
 }
-
-/** Probes fail within this first share of the observed time, which leaves time for the effect to show. */
-const EARLY_SHARE = 0.1;
-/** The start of the sequences that choose the member and the time of each probe. */
-const SEQUENCE_START = 0.25;
-/** An effect is real if its mean square exceeds the variance between baselines by this factor. */
-const NOISE_RATIO = 100;
-/** The fewest baselines from which that variance is estimated. */
-export const BASELINES_MIN = 3;
 
 /** Returns the timed classes that the shortest run may not see on its nominal paths. */
 export function rareClasses(model: Model): SourceClass[] {

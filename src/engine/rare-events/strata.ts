@@ -8,6 +8,7 @@
 import type { Model } from "../../model/model.ts";
 import { STATISTICS_PER_SERVICE } from "../observers/availability.ts";
 import { recoveryTotalCount } from "../observers/recovery-totals.ts";
+import { DEEP_STATISTICS_MAX } from "./tuning.ts";
 
 /** The stratum in which nothing is failed or in maintenance. */
 export const UNDISTURBED = 0;
@@ -23,8 +24,6 @@ const MAX_MISSING = 3;
 const MISSING_AT_LEVEL: readonly number[] = [0, 1, 1, 2, 2, 2, 3, 3, 3, 3];
 /** The number of deep strata for each class of the first failure. */
 const DEEP_LAYERS = MAX_FAILURES + MISSING_AT_LEVEL.length - 1;
-/** The most numbers that the pilot statistics of deep strata may have, at 8 bytes each. */
-const DEEP_STATISTICS_MAX = 2_000_000;
 
 /** The layout of the strata of one model. */
 export interface Strata {

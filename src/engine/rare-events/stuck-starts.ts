@@ -6,9 +6,7 @@
 import { stuckChance } from "../../model/instances.ts";
 import type { Model } from "../../model/model.ts";
 import { sectorsOf } from "./sectors.ts";
-
-/** The most stuck starts that a sector may expect among its chosen instances if all of them restart. */
-const EXPECTED_MAX = 0.3;
+import { EXPECTED_MAX } from "./tuning.ts";
 
 /**
  * Returns the chance that a start gets stuck for each instance that is forced, and 0 for the others. The

@@ -6,23 +6,10 @@
 import type { Model } from "../../model/model.ts";
 import { Simulation } from "../simulation.ts";
 import { PlacementExposure } from "./placement-exposure.ts";
+import { COMMON, EXAMPLES, MAX_SERVICES, NEGLIGIBLE_SHARE, SCREENING } from "./tuning.ts";
 
 /** The seed of the screened placements. Their replications only tune the run, and are then discarded. */
 export const SCREENING_SEED = "unlucky placements";
-
-/**
- * The limits on the number of screened placements, and on the hosts and instances in all of them. Among few
- * hosts no placement is very rare, so `perPairOfHosts` is a further limit, which never goes below `least`.
- */
-const SCREENING = { placements: 2000, components: 500_000, perPairOfHosts: 5, least: 100 };
-/** A pilot run finds placements that have at least this probability without help. */
-const COMMON = 1 / 6;
-/** The rarest placements are ignored if together they account for less than this share of the downtime. */
-export const NEGLIGIBLE_SHARE = 0.02;
-/** The pilot run examines the unlucky placements of at most this many services. */
-const MAX_SERVICES = 3;
-/** The number of unlucky placements that the pilot run simulates for each of those services. */
-const EXAMPLES = 3;
 
 /** A set of rare placements that are similarly bad for one service. */
 export interface UnluckyPlacements {

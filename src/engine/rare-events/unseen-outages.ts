@@ -7,15 +7,7 @@ import { exp } from "../../statistics/numerics/elementary.ts";
 import type { PilotStatistics } from "./pilot-statistics.ts";
 import type { SourceClass } from "./source-classes.ts";
 import { AFTER_FIRST, firstClassOf, IN_MAINTENANCE, UNDISTURBED } from "./strata.ts";
-
-/** The assumed probability, before any branch, that some members of a cell cause a long outage. */
-const PRIOR = 0.1;
-
-/** The assumed number of members of a class that matter to a service, as for a small quorum. */
-const CRITICAL_MEMBERS = 2.5;
-
-/** A cell hides nothing once its branches would have hit the critical members this often on average. */
-const MISSES_TO_EXCLUDE = 4;
+import { CRITICAL_MEMBERS, MISSES_TO_EXCLUDE, PRIOR } from "./tuning.ts";
 
 /**
  * Returns, for each cell, the mean square of the downtime per failure that may still be unseen, in square

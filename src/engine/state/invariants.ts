@@ -5,7 +5,8 @@
 import type { Engine } from "../../kernel/engine.ts";
 import type { Model } from "../../model/model.ts";
 import { type NumaNodes, nodeSizeOf } from "./numa.ts";
-import { type ClusterState, HOST_UP, LOST, OFF, RUNNING, STARTING } from "./state.ts";
+import { HOST_UP, LOST, OFF, RUNNING, STARTING } from "./phases.ts";
+import type { ClusterState } from "./state.ts";
 
 /** The rounding error allowed in sums of reservations, relative to a host's capacity. */
 const ROUNDING = 1e-9;

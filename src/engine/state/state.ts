@@ -4,54 +4,23 @@
  * committed capacity always equals the sum over its instances, as invariants.ts checks.
  */
 
-import { BitSet } from "../../kernel/bit-set.ts";
 import type { Engine } from "../../kernel/engine.ts";
 import type { Journal } from "../../kernel/journal.ts";
 import { NONE } from "../../kernel/none.ts";
 import { ShortLists } from "../../kernel/short-lists.ts";
 import { StackSet } from "../../kernel/stack-set.ts";
-import type { Effect } from "../../model/effects.ts";
 import type { GroupRecovery, InstanceGroup } from "../../model/instances.ts";
 import type { Model } from "../../model/model.ts";
 import { EXCLUDED } from "./capacity-index.ts";
 import { FreeCapacity } from "./free-capacity.ts";
 import { HostRanks, type RankDraw } from "./host-ranks.ts";
+import { HostState } from "./host-state.ts";
 import { NumaNodes, needsNuma } from "./numa.ts";
+import { HOST_ABSENT, HOST_UP, STARTING } from "./phases.ts";
 import { Rules } from "./rules.ts";
 import { Totals } from "./totals.ts";
 
-/**
- * The lifecycle phase of a host that is running. The `HOST_*` constants are the values of
- * `ClusterState.hostPhase`.
- */
-export const HOST_UP = 0;
-export const HOST_DOWN = 1;
-export const HOST_BOOTING = 2;
-export const HOST_IN_MAINTENANCE = 3;
-/** The lifecycle phase of a host that has not joined its cluster yet. */
-export const HOST_ABSENT = 4;
-
-/** The number of restart priorities, which range from 0 (highest) to 4. */
-export const RESTART_PRIORITIES = 5;
-
-/**
- * The lifecycle phase of an instance that was never started, or was powered off deliberately, as for
- * maintenance without migration.
- */
-export const OFF = 0;
-/**
- * The lifecycle phase of an instance that went down with its host or was killed, and is waiting to be
- * restarted.
- */
-export const LOST = 1;
-/** The lifecycle phase of an instance that is being powered on at its host. */
-export const STARTING = 2;
-export const RUNNING = 3;
-
-export class ClusterState {
-  readonly model: Model;
-
-  readonly hostPhase: Uint8Array;
+export class ClusterState extends HostState {
   /**
    * A one-element array with the number of backup systems (a kind of failure domain) that are working. The
    * value is always 1 if the model has none.
@@ -62,40 +31,6 @@ export class ClusterState {
    * host's failures can be skipped. These flags never change.
    */
   readonly isBare: Uint8Array;
-  /**
-   * For each host, the number of active drain requests, from maintenance or a failure warning. Nothing new is
-   * placed on a draining host.
-   */
-  readonly draining: Uint8Array;
-  /**
-   * The hosts that are avoided because of a failure warning. They receive an instance only as a last resort.
-   */
-  readonly quarantined: BitSet;
-  /** 1 for each host that the platform has disabled after a failure. It accepts no new instances. */
-  readonly disabled: Uint8Array;
-  /** For each host, the number of failures that a warning has announced but that have not occurred yet. */
-  readonly announced: Uint8Array;
-  /** 1 for each host that has lost all its networks. */
-  readonly cutOff: Uint8Array;
-  /** For each host, the number of ongoing faults that disconnect it from its cluster's management network. */
-  readonly isolated: Uint8Array;
-  /** 1 for each host that is in a network partition separated from the rest of its cluster. */
-  readonly partitioned: Uint8Array;
-  /** 1 for each host that has lost access to its shared storage. */
-  readonly stalled: Uint8Array;
-
-  /** 1 for each host whose platform agent (such as the kubelet) is dead. */
-  readonly isAgentDead: Uint8Array;
-  /** For each Kubernetes node, 1 while its pods are out of their Services because it is NotReady. */
-  readonly isUnready: Uint8Array;
-
-  /** The fraction of each host's network bandwidth that remains during a slowdown, normally 1. */
-  readonly networkShare: Float64Array;
-  /** The fraction of each host's cores that remains during a slowdown, normally 1. */
-  readonly cpuShare: Float64Array;
-
-  /** 1 for each host that is up and reachable. */
-  readonly hostAvailable: Uint8Array;
 
   /**
    * The cores reserved on each host. Like the memory reservations (in bytes) and the `allocated` arrays, this
@@ -161,13 +96,7 @@ export class ClusterState {
   readonly changedHosts: StackSet;
   /** A callback that runs whenever the state or the instances of a host in the given cluster change. */
   clusterChanged = (_cluster: number): void => {};
-  /** A callback that runs whenever the `draining` count of the given host changes. */
-  drainingChanged = (_host: number): void => {};
 
-  /** 1 for each cluster whose management service is down. */
-  readonly unmanaged: Uint8Array;
-  /** For each cluster, 1 while its management plane is up, or is down only because of a software fault. */
-  readonly quorate: Uint8Array;
   readonly freeCapacity: FreeCapacity;
   /** The order in which hosts win ties in this replication. */
   readonly ranks: HostRanks;
@@ -184,11 +113,10 @@ export class ClusterState {
   readonly conditionJournal: Journal;
 
   constructor(model: Model, engine: Engine) {
-    this.model = model;
+    super(model, engine);
     const { arrays } = engine;
     const hosts = model.hosts.length;
     const instances = model.instances.length;
-    this.hostPhase = arrays.uint8(hosts);
     const workedOn = new Set([
       ...model.script.flatMap(({ maintenance }) => maintenance),
       ...model.changes.flatMap(({ stages }) =>
@@ -201,19 +129,6 @@ export class ClusterState {
     );
     this.backups = arrays.int32(1).fill(model.domains.some(({ level }) => level === "backup") ? 0 : 1);
     this.isBare = Uint8Array.from(model.hosts, ({ cluster }) => (isBare[cluster] ? 1 : 0));
-    this.draining = arrays.uint8(hosts);
-    this.quarantined = new BitSet(hosts, (length) => arrays.int32(length));
-    this.disabled = arrays.uint8(hosts);
-    this.announced = arrays.uint8(hosts);
-    this.cutOff = arrays.uint8(hosts);
-    this.isolated = arrays.uint8(hosts);
-    this.partitioned = arrays.uint8(hosts);
-    this.stalled = arrays.uint8(hosts);
-    this.isUnready = arrays.uint8(hosts);
-    this.isAgentDead = arrays.uint8(hosts);
-    this.networkShare = arrays.float64(hosts).fill(1);
-    this.cpuShare = arrays.float64(hosts).fill(1);
-    this.hostAvailable = arrays.uint8(hosts);
     this.hostJournal = arrays.journal(hosts);
     this.reservedCpu = this.hostJournal.float64();
     this.reservedMemory = this.hostJournal.float64();
@@ -241,8 +156,6 @@ export class ClusterState {
     this.changedHosts = new StackSet(arrays, model.clusters.length, hosts);
     this.rules = new Rules(model, arrays);
     this.groups = model.instances.map(({ group }) => model.groups[group]);
-    this.unmanaged = arrays.uint8(model.clusters.length);
-    this.quorate = arrays.uint8(model.clusters.length);
     this.freeCapacity = new FreeCapacity(model, arrays, this.rules);
     this.ranks = new HostRanks(model, arrays);
     this.positionOfHost = new Int32Array(hosts);
@@ -272,26 +185,10 @@ export class ClusterState {
     this.hostChanged(host);
   }
 
-  /** Starts or ends the quarantine of `host`, during which placement avoids it. */
-  setQuarantined(host: number, isQuarantined: boolean): void {
-    this.quarantined.set(host, isQuarantined);
-    this.hostChanged(host);
-  }
-
-  setDisabled(host: number, isDisabled: boolean): void {
-    this.disabled[host] = isDisabled ? 1 : 0;
-    this.hostChanged(host);
-  }
-
   /** Returns whether `host` holds as many instances as its platform allows, counting incoming migrations. */
   isFull(host: number): boolean {
     const { maxPerHost } = this.model.clusters[this.model.hosts[host].cluster].placement;
     return this.countOn[host] + this.arriving.count(host) >= maxPerHost;
-  }
-
-  /** Returns whether `host` has joined its cluster, whether or not it is up. */
-  hasJoined(host: number): boolean {
-    return this.hostPhase[host] !== HOST_ABSENT;
   }
 
   clusterOf(instance: number): number {
@@ -316,105 +213,6 @@ export class ClusterState {
   recoveryOf(instance: number): GroupRecovery {
     const { recovery, cluster } = this.groupOf(instance);
     return recovery ?? this.model.clusters[cluster].recovery;
-  }
-
-  /**
-   * Returns whether the management plane of `cluster` is up, as migration, rebalancing and maintenance
-   * require.
-   */
-  isManaged(cluster: number): boolean {
-    return this.unmanaged[cluster] === 0;
-  }
-
-  /** Returns whether the management plane of `cluster` has its quorum, even if its software has failed. */
-  isQuorate(cluster: number): boolean {
-    return this.quorate[cluster] === 1;
-  }
-
-  /** Returns whether `host` is up and connected to the rest of its cluster. */
-  isConnected(host: number): boolean {
-    return (
-      this.hostPhase[host] === HOST_UP &&
-      this.cutOff[host] === 0 &&
-      this.isolated[host] === 0 &&
-      this.partitioned[host] === 0
-    );
-  }
-
-  /**
-   * Returns whether `host` can run instances: it is up, and connected to its management network and storage.
-   */
-  isServing(host: number): boolean {
-    return (
-      this.hostPhase[host] === HOST_UP &&
-      this.isolated[host] === 0 &&
-      this.partitioned[host] === 0 &&
-      this.stalled[host] === 0
-    );
-  }
-
-  /**
-   * Returns whether `host` accepts new instances: it can run them, its agent is alive, and it is not
-   * draining, disabled or quarantined.
-   */
-  isOpen(host: number): boolean {
-    return (
-      this.draining[host] === 0 &&
-      this.disabled[host] === 0 &&
-      !this.quarantined.has(host) &&
-      this.isAgentDead[host] === 0 &&
-      this.isServing(host)
-    );
-  }
-
-  /** Returns whether a network failure or partition makes `host` unreachable, whether or not it is up. */
-  isCutOff(host: number): boolean {
-    return this.cutOff[host] === 1 || this.partitioned[host] === 1;
-  }
-
-  /**
-   * Returns whether the failure effect `effect` disconnects `host` from its cluster. A dead host agent does
-   * so only on platforms where the agent sends the heartbeats.
-   */
-  isolates(host: number, effect: Effect): boolean {
-    if (effect === "unmanage")
-      return this.model.clusters[this.model.hosts[host].cluster].recovery.agentIsHeartbeat;
-    return effect === "cut-off" || effect === "isolate";
-  }
-
-  /** Applies a failure `effect` to the network, storage or agent of `host` until `endEffect` is called. */
-  beginEffect(host: number, effect: Effect): void {
-    this.setEffect(host, effect, 1);
-  }
-
-  endEffect(host: number, effect: Effect): void {
-    this.setEffect(host, effect, 0);
-  }
-
-  private setEffect(host: number, effect: Effect, value: 0 | 1): void {
-    if (effect === "stall") this.stalled[host] = value;
-    if (effect === "partition") this.partitioned[host] = value;
-    if (effect === "cut-off") this.cutOff[host] = value;
-    if (effect === "unmanage") this.isAgentDead[host] = value;
-    if (this.isolates(host, effect)) this.isolated[host] += value === 1 ? 1 : -1;
-    this.hostChanged(host);
-  }
-
-  /**
-   * Adds a request to drain `host`. Requests are counted, because a host can be drained for maintenance and
-   * for a predicted failure at the same time.
-   */
-  beginDraining(host: number): void {
-    this.draining[host]++;
-    this.drainingChanged(host);
-    this.hostChanged(host);
-  }
-
-  /** Withdraws one request to drain `host`. */
-  endDraining(host: number): void {
-    this.draining[host]--;
-    this.drainingChanged(host);
-    this.hostChanged(host);
   }
 
   /** Places `instance`, which must not be on a host, on `host` and reserves its capacity there. */
@@ -513,7 +311,7 @@ export class ClusterState {
    * Updates the cluster's totals and the search trees of free capacity after the state of `host` has changed,
    * for example because it failed, booted, began draining or was quarantined.
    */
-  private hostChanged(host: number): void {
+  protected override hostChanged(host: number): void {
     this.totals.setConnected(host, this.isConnected(host));
     if (this.isBare[host] === 1) return;
     this.totals.hostChanged(host, {

@@ -18,7 +18,7 @@ import {
   type MigrationOutcome,
   type MigrationReason,
 } from "../mechanisms/migration/outcomes.ts";
-import { HOST_UP, RUNNING } from "../state/state.ts";
+import { HOST_UP, RUNNING } from "../state/phases.ts";
 import type { LostBy, QUORUM_DETAILS, UnavailableBy } from "./names.ts";
 import { NEVER, SpanTracker, TimelineRows } from "./rows.ts";
 import type { TimelineEvent } from "./table.ts";

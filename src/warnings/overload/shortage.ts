@@ -1,5 +1,7 @@
 /** Measures by how much a cluster or host falls short of the CPU and memory that its instances need. */
-import { type ClusterState, RUNNING } from "../../engine/state/state.ts";
+
+import { RUNNING } from "../../engine/state/phases.ts";
+import type { ClusterState } from "../../engine/state/state.ts";
 import { hostsForInstances } from "../../model/host-roles.ts";
 import type { Model } from "../../model/model.ts";
 import type { ShortageFigures } from "../overload-catalog.ts";

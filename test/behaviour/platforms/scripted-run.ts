@@ -1,6 +1,6 @@
 /** Runs a scripted scenario exactly as a user would write it, and records what happens to its instances. */
 import { Simulation } from "../../../src/engine/simulation.ts";
-import { RUNNING } from "../../../src/engine/state/state.ts";
+import { RUNNING } from "../../../src/engine/state/phases.ts";
 import { compile, parseScenario } from "../../../src/scenario/index.ts";
 
 /** An event, with the names of its instance and host. The instance is empty if a host goes down. */

@@ -5,7 +5,7 @@
  */
 import fc from "fast-check";
 import { expect } from "vitest";
-import { HOST_UP, RUNNING } from "../../../src/engine/state/state.ts";
+import { HOST_UP, RUNNING } from "../../../src/engine/state/phases.ts";
 import {
   type Fragment,
   failure,

@@ -7,7 +7,7 @@ import type { Mechanisms } from "../../../src/engine/mechanisms/all.ts";
 import type { Context } from "../../../src/engine/mechanisms/context.ts";
 import { createIsUp } from "../../../src/engine/mechanisms/is-up.ts";
 import { Simulation } from "../../../src/engine/simulation.ts";
-import { RUNNING } from "../../../src/engine/state/state.ts";
+import { RUNNING } from "../../../src/engine/state/phases.ts";
 import { provedTest } from "../../support/cases.ts";
 import { modelFor, rowsOf } from "../../support/simulate.ts";
 import { simulateBranches } from "../../support/simulate-branches.ts";

@@ -9,10 +9,10 @@
  */
 import { NONE } from "../../../kernel/none.ts";
 import { nextOpen } from "../../../model/hours.ts";
-import { LOST, STARTING } from "../../state/state.ts";
+import { LOST, STARTING } from "../../state/phases.ts";
 import type { Context, Mechanism } from "../context.ts";
 import type { AdmissionControl } from "../placement/admission.ts";
-import type { Volumes } from "../storage/volumes.ts";
+import type { DrainGate } from "../storage/drain-gate.ts";
 import type { Maintenance } from "./maintenance.ts";
 import {
   CAPACITY_NEEDED,
@@ -27,7 +27,7 @@ import type { StageRunner } from "./rollouts.ts";
 interface HostStagesDeps {
   readonly maintenance: Maintenance;
   readonly admission: AdmissionControl;
-  readonly volumes: Pick<Volumes, "canSpare" | "areWholeFor">;
+  readonly volumes: Pick<DrainGate, "canSpare" | "areWholeFor">;
 }
 
 export class HostStages implements Mechanism, StageRunner {

@@ -12,7 +12,7 @@ import { NONE } from "../../../kernel/none.ts";
 import { ShortLists } from "../../../kernel/short-lists.ts";
 import type { Change } from "../../../model/changes.ts";
 import { engineCause } from "../../../model/parts.ts";
-import { RUNNING, STARTING } from "../../state/state.ts";
+import { RUNNING, STARTING } from "../../state/phases.ts";
 import type { Context, Mechanism } from "../context.ts";
 import type { Hosts } from "../hosts.ts";
 import type { Instances } from "../instances.ts";
@@ -21,7 +21,7 @@ import type { Migrations } from "../migration/migration.ts";
 import { MAINTENANCE } from "../migration/outcomes.ts";
 import { ANY_HOST, DEFAULT_PLACEMENT, type Placement } from "../placement/placement.ts";
 import type { Restart } from "../recovery/restart.ts";
-import type { Volumes } from "../storage/volumes.ts";
+import type { DrainGate } from "../storage/drain-gate.ts";
 import {
   MIGRATION_FAILED,
   NO_MANAGEMENT,
@@ -38,7 +38,7 @@ interface MaintenanceDeps {
   readonly instances: Pick<Instances, "powerOff">;
   readonly hosts: Pick<Hosts, "takeOut" | "putBack">;
   readonly restart: Pick<Restart, "evict" | "hostReturned">;
-  readonly volumes: Pick<Volumes, "canSpare">;
+  readonly volumes: Pick<DrainGate, "canSpare">;
   readonly drains: PlannedDrains | undefined;
 }
 

@@ -8,7 +8,7 @@
  */
 import { NONE } from "../../../kernel/none.ts";
 import { isRebalanced } from "../../../model/clusters.ts";
-import { RUNNING } from "../../state/state.ts";
+import { RUNNING } from "../../state/phases.ts";
 import type { Context, Mechanism } from "../context.ts";
 import type { HostClaims } from "../overload/host-claims.ts";
 import { Forecast } from "./forecast.ts";

@@ -6,7 +6,7 @@
 import { NONE } from "../../../kernel/none.ts";
 import type { ServiceData } from "../../../model/service-data.ts";
 import type { Part } from "../../../model/services.ts";
-import { HOST_UP, RUNNING } from "../../state/state.ts";
+import { HOST_UP, RUNNING } from "../../state/phases.ts";
 import type { Context } from "../context.ts";
 import type { IsUp } from "../is-up.ts";
 import type { Services } from "../services.ts";

@@ -4,7 +4,7 @@
  */
 import { coldStartMachines } from "../../../model/cold-starts.ts";
 import { flatten, type Lists, listsBy, ownersOf } from "../../../model/lists.ts";
-import { HOST_UP, RUNNING } from "../../state/state.ts";
+import { HOST_UP, RUNNING } from "../../state/phases.ts";
 import type { Context, Mechanism } from "../context.ts";
 import type { Failures } from "./failures.ts";
 

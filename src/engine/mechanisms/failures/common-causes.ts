@@ -20,7 +20,7 @@ import {
   type Trigger,
 } from "../../../model/common-causes.ts";
 import { flatten, type Lists, listsBy, ownersOf } from "../../../model/lists.ts";
-import { HOST_UP } from "../../state/state.ts";
+import { HOST_UP } from "../../state/phases.ts";
 import type { Context, Mechanism } from "../context.ts";
 import { isHit } from "../is-hit.ts";
 import type { IsUp } from "../is-up.ts";

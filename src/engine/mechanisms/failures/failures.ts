@@ -20,7 +20,7 @@ import { NONE } from "../../../kernel/none.ts";
 import type { Times } from "../../../kernel/times.ts";
 import { type FailureProcess, isNoticedLate } from "../../../model/failures.ts";
 import { type Lists, listsBy } from "../../../model/lists.ts";
-import { RUNNING } from "../../state/state.ts";
+import { RUNNING } from "../../state/phases.ts";
 import type { Context, Mechanism, PartFilter } from "../context.ts";
 import { isHit } from "../is-hit.ts";
 import type { Responders } from "../responders/responders.ts";

@@ -3,7 +3,8 @@
  * times. Each entry is one incident. Each scripted failure is tracked and repaired separately, so a component
  * that several entries take down stays down until the last of them ends.
  */
-import { STARTING } from "../../state/state.ts";
+
+import { STARTING } from "../../state/phases.ts";
 import type { Maintenance } from "../changes/maintenance.ts";
 import type { Context, Mechanism } from "../context.ts";
 import type { Kubectl } from "../kubernetes/kubectl.ts";

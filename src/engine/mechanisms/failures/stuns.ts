@@ -6,7 +6,7 @@
 import { isNever, sample } from "../../../kernel/distributions.ts";
 import { isNoticeable } from "../../../model/effects.ts";
 import { isStun } from "../../../model/failures.ts";
-import { RUNNING } from "../../state/state.ts";
+import { RUNNING } from "../../state/phases.ts";
 import type { Context, Mechanism } from "../context.ts";
 import type { Instances } from "../instances.ts";
 import type { Nesting } from "../nesting.ts";

@@ -7,7 +7,7 @@
 import { sample } from "../../../kernel/distributions.ts";
 import { NONE } from "../../../kernel/none.ts";
 import { fitsInto } from "../../state/capacity-index.ts";
-import { HOST_UP } from "../../state/state.ts";
+import { HOST_UP } from "../../state/phases.ts";
 import type { Context } from "../context.ts";
 import type { ControllerTimers, ControlPlanes } from "./controller-timers.ts";
 import type { NodeController } from "./node-controller.ts";

@@ -9,7 +9,7 @@ import { BitSet } from "../../../kernel/bit-set.ts";
 import { sample } from "../../../kernel/distributions.ts";
 import { NONE } from "../../../kernel/none.ts";
 import { amountOf, type MachineHealthCheck } from "../../../model/kubernetes.ts";
-import { HOST_UP } from "../../state/state.ts";
+import { HOST_UP } from "../../state/phases.ts";
 import type { Context } from "../context.ts";
 import { ANY_HOST, DEFAULT_PLACEMENT, type Placement } from "../placement/placement.ts";
 import type { ControllerTimers, ControlPlanes } from "./controller-timers.ts";

@@ -7,7 +7,7 @@
 import { BitSet } from "../../../kernel/bit-set.ts";
 import { NONE } from "../../../kernel/none.ts";
 import { QueueSet } from "../../../kernel/queue-set.ts";
-import { HOST_UP } from "../../state/state.ts";
+import { HOST_UP } from "../../state/phases.ts";
 import type { Context } from "../context.ts";
 import type { ControllerTimers, ControlPlanes } from "./controller-timers.ts";
 import type { NodeLabels } from "./node-labels.ts";

@@ -5,7 +5,7 @@
  * taint when the node is back.
  */
 import { NONE } from "../../../kernel/none.ts";
-import { HOST_UP } from "../../state/state.ts";
+import { HOST_UP } from "../../state/phases.ts";
 import type { Context } from "../context.ts";
 import type { Responders } from "../responders/responders.ts";
 import type { ControllerTimers, ControlPlanes } from "./controller-timers.ts";

@@ -4,7 +4,7 @@
  * serving, and then stands for the instance until its successor runs.
  */
 import { NONE } from "../../../kernel/none.ts";
-import { RUNNING, STARTING } from "../../state/state.ts";
+import { RUNNING, STARTING } from "../../state/phases.ts";
 import type { Context } from "../context.ts";
 import type { Instances } from "../instances.ts";
 import { NO_POD, POD_RUNNING, POD_STARTING, type PodTable, replicaOf } from "./pod-table.ts";

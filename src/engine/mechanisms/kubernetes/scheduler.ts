@@ -5,7 +5,7 @@
  */
 import { NONE } from "../../../kernel/none.ts";
 import { QueueSet } from "../../../kernel/queue-set.ts";
-import { LOST } from "../../state/state.ts";
+import { LOST } from "../../state/phases.ts";
 import type { Context } from "../context.ts";
 import type { Instances } from "../instances.ts";
 import type { ControllerTimers, ControlPlanes } from "./controller-timers.ts";

@@ -14,7 +14,7 @@ import { NONE } from "../../../kernel/none.ts";
 import { QueueSet } from "../../../kernel/queue-set.ts";
 import { ShortLists } from "../../../kernel/short-lists.ts";
 import type { Times } from "../../../kernel/times.ts";
-import { HOST_UP, RUNNING } from "../../state/state.ts";
+import { HOST_UP, RUNNING } from "../../state/phases.ts";
 import type { Context, Mechanism } from "../context.ts";
 import type { Links } from "../links.ts";
 import {

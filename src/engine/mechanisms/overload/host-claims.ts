@@ -5,7 +5,8 @@
 import { NONE } from "../../../kernel/none.ts";
 import type { Model } from "../../../model/model.ts";
 import { heldMemoryOf, peakCpuOf } from "../../../model/overload.ts";
-import { type ClusterState, RUNNING } from "../../state/state.ts";
+import { RUNNING } from "../../state/phases.ts";
+import type { ClusterState } from "../../state/state.ts";
 import type { Context } from "../context.ts";
 
 /** The relative tolerance for rounding errors when claims are compared with a capacity. */

@@ -8,7 +8,7 @@ import { NONE } from "../../../kernel/none.ts";
 import { StackSet } from "../../../kernel/stack-set.ts";
 import type { OverloadLimits } from "../../../model/clusters.ts";
 import { selfManagingInstances } from "../../../model/overload.ts";
-import { RUNNING } from "../../state/state.ts";
+import { RUNNING } from "../../state/phases.ts";
 import type { Context, Mechanism, PartFilter } from "../context.ts";
 import type { Demand } from "../demand/demand.ts";
 import type { Instances } from "../instances.ts";

@@ -8,7 +8,7 @@ import { sample } from "../../../kernel/distributions.ts";
 import { NONE } from "../../../kernel/none.ts";
 import { type Cluster, isRebalanced } from "../../../model/clusters.ts";
 import { engineCause } from "../../../model/parts.ts";
-import { RUNNING } from "../../state/state.ts";
+import { RUNNING } from "../../state/phases.ts";
 import type { Context } from "../context.ts";
 import type { Migrations } from "../migration/migration.ts";
 import { OVERLOAD } from "../migration/outcomes.ts";

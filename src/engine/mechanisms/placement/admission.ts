@@ -8,7 +8,7 @@
  */
 import { NONE } from "../../../kernel/none.ts";
 import type { Host } from "../../../model/hosts.ts";
-import { HOST_UP, RUNNING, STARTING } from "../../state/state.ts";
+import { HOST_UP, RUNNING, STARTING } from "../../state/phases.ts";
 import type { Context, Mechanism } from "../context.ts";
 
 /** The tolerance for rounding errors in sums of reservations, in cores, bytes or slots. */

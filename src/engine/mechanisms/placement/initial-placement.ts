@@ -6,7 +6,7 @@
  */
 import { NONE } from "../../../kernel/none.ts";
 import { outermostFirst } from "../../../model/nesting.ts";
-import { HOST_DOWN, LOST, RUNNING } from "../../state/state.ts";
+import { HOST_DOWN, LOST, RUNNING } from "../../state/phases.ts";
 import type { Context } from "../context.ts";
 import type { Instances } from "../instances.ts";
 import type { NodeMonitor } from "../kubernetes/node-monitor.ts";

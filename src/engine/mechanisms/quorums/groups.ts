@@ -3,11 +3,6 @@
  * leader and a majority of its members can vote. A member whose disk is destroyed cannot vote until it is
  * replaced, which itself needs a majority. The manual recovery of a lost majority is in rebuilds.ts.
  *
- * Losing the leader causes an election. With election timeout T, each follower times out uniformly between T
- * and 2T after the last heartbeat. The first to time out wins. If a second follows within `voteWindow`
- * seconds, the vote is split and the election repeats. When a lost majority returns, the timers are already
- * running, so each has uniformly between 0 and 2T left.
- *
  * A leader that is only paused, stalled or unreachable keeps its office if it returns before a follower times
  * out. A leader without a majority steps down after T to 2T (CheckQuorum in etcd-io/raft).
  *
@@ -20,32 +15,21 @@ import { NONE } from "../../../kernel/none.ts";
 import { isNoticeable } from "../../../model/effects.ts";
 import type { Context, Mechanism, PartFilter } from "../context.ts";
 import type { Responders } from "../responders/responders.ts";
+import { Elections } from "./elections.ts";
 import { QuorumMembers, SEVERED_AND_DOWN, SEVERED_AND_UP } from "./members.ts";
 import { QuorumRebuilds } from "./rebuilds.ts";
+import { Replacements } from "./replacements.ts";
 import { MemberStalls } from "./stalls.ts";
-
-/**
- * The maximum number of rounds in one leader election. A round is repeated if two members time out within
- * `voteWindow` seconds of each other and split the vote. The last round elects a leader regardless. In
- * practice, the limit matters only if `voteWindow` is not much shorter than the election timeout.
- */
-const ROUNDS_MAX = 100;
-
-/** The interval at which Galera checks for silent members, in seconds (evs.inactive_check_period). */
-const INACTIVE_CHECK = 0.5;
 
 export class QuorumGroups implements Mechanism {
   readonly members: QuorumMembers;
   private readonly context: Context;
   private readonly rebuilds: QuorumRebuilds;
+  private readonly elections: Elections;
+  private readonly replacements: Replacements;
   private readonly stalls: MemberStalls;
   private readonly electedTimer: number;
-  private readonly replacedTimer: number;
-  private readonly electionStream: Int32Array;
-  private readonly repairStream: Int32Array;
 
-  /** For each member, 1 if its replacement is ready but cannot join until the group has a leader. */
-  private readonly isReplacementDue: Uint8Array;
   /** For each quorum group, such as an etcd cluster, the member that is its leader, or -1 if it has none. */
   private readonly leader: Int32Array;
   /** For each group, 1 while it has a leader and its clients are not waiting for a stalled member. */
@@ -54,10 +38,6 @@ export class QuorumGroups implements Mechanism {
   private readonly incumbent: Int32Array;
   /** For each group, the time in seconds from which its `incumbent` can no longer resume. */
   private readonly deposedAt: Float64Array;
-  /** The first follower timeout that the latest call of `drawElection` drew, in seconds. */
-  private firstTimeout = 0;
-  /** For each group, the member that will win the current election. */
-  private readonly winner: Int32Array;
   /**
    * For each quorum group (such as an etcd cluster), 1 if it needs a cold start because all its members have
    * been down at once since it was last available.
@@ -85,15 +65,17 @@ export class QuorumGroups implements Mechanism {
       stallChanged: (member, isStalled) => this.stallChanged(member, isStalled),
       clientsMoved: (member) => this.publish(this.members.groupOf[member]),
     });
-    this.replacedTimer = engine.timers.block(count, (member) => this.replaced(member));
-    this.electionStream = Int32Array.from(quorums, ({ name }) => engine.stream(`${name}|election`));
-    this.repairStream = Int32Array.from(quorums, ({ name }) => engine.stream(`${name}|replacement`));
-    this.isReplacementDue = engine.arrays.uint8(count);
+    this.elections = new Elections(context, this.members, (member) => this.canVote(member));
+    this.replacements = new Replacements(
+      context,
+      this.members,
+      this.rebuilds,
+      (group) => this.leader[group] !== NONE,
+    );
     this.leader = engine.arrays.int32(quorums.length).fill(NONE);
     this.isServing = engine.arrays.uint8(quorums.length);
     this.incumbent = engine.arrays.int32(quorums.length).fill(NONE);
     this.deposedAt = engine.arrays.float64(quorums.length);
-    this.winner = engine.arrays.int32(quorums.length).fill(NONE);
     this.leftAt = engine.arrays.float64(count).fill(NONE);
     this.isCold = engine.arrays.uint8(quorums.length);
   }
@@ -103,7 +85,7 @@ export class QuorumGroups implements Mechanism {
     for (let group = 0; group < this.leader.length; group++) {
       if (!this.hasMajority(group)) continue;
       this.context.engine.queue.cancel(this.electedTimer + group);
-      this.winner[group] = this.chooseLeader(group, NONE);
+      this.elections.winner[group] = this.elections.chooseLeader(group, NONE);
       this.lead(group);
     }
   }
@@ -129,11 +111,7 @@ export class QuorumGroups implements Mechanism {
   /** Severs the members of `group` for whose component `isInside` is false, and reconnects the others. */
   confine(group: number, isInside: (part: number) => boolean): void {
     for (const severs of [false, true])
-      for (
-        let member = this.members.firstMember[group];
-        member < this.members.firstMember[group + 1];
-        member++
-      ) {
+      for (const member of this.members.of[group]) {
         const part = this.members.memberPart[member];
         if (isInside(part) === severs || (this.members.severed[member] !== 0) === severs) continue;
         const isUp = this.members.isRunning(member);
@@ -150,7 +128,7 @@ export class QuorumGroups implements Mechanism {
 
   private setUp(member: number, up: boolean): void {
     this.members.up[member] = up ? 1 : 0;
-    if (this.members.isEnrolled[member] === 0) this.removedMemberChanged(member, up);
+    if (this.members.isEnrolled[member] === 0) this.replacements.removedMemberChanged(member, up);
     else if (this.members.hasDisk[member] === 1) this.memberChanged(member, up);
     this.rebuilds.memberChanged(this.members.groupOf[member]);
   }
@@ -166,8 +144,8 @@ export class QuorumGroups implements Mechanism {
       const group = this.members.groupOf[member];
       if (this.leader[group] !== member) continue;
       const { electionTimeout } = this.context.model.quorums[group];
-      const election = this.drawElection(group, electionTimeout, electionTimeout, member);
-      if (pause <= this.drawTolerance(group)) continue;
+      const election = this.elections.draw(group, electionTimeout, electionTimeout, member);
+      if (pause <= this.elections.drawTolerance(group)) continue;
       this.elect(group, election);
       this.stepDown(group);
     }
@@ -204,7 +182,7 @@ export class QuorumGroups implements Mechanism {
       const group = this.members.groupOf[member];
       this.leftAt[member] = this.context.engine.queue.now;
       if (this.leader[group] !== member) continue;
-      const successor = this.chooseLeader(group, member);
+      const successor = this.elections.chooseLeader(group, member);
       if (successor !== NONE) this.leader[group] = successor;
     }
   }
@@ -237,7 +215,7 @@ export class QuorumGroups implements Mechanism {
       if (this.members.up[member] === 1) this.memberChanged(member, false);
       if (this.rebuilds.isDataLost(group)) continue;
       if (this.members.intactDiskCount(group) < this.members.majority(group)) this.loseData(group);
-      else this.schedule(this.replacedTimer + member, group, this.context.model.quorums[group].replacement);
+      else this.replacements.schedule(member);
     }
   }
 
@@ -256,7 +234,9 @@ export class QuorumGroups implements Mechanism {
       const { electionTimeout } = this.context.model.quorums[group];
       // The only member of a group has no followers to miss, so it never steps down.
       const tenure =
-        this.members.memberCount(group) === 1 ? Infinity : electionTimeout * (1 + this.uniform(group));
+        this.members.memberCount(group) === 1
+          ? Infinity
+          : electionTimeout * (1 + this.elections.uniform(group));
       this.suspendLeader(group, tenure);
       this.stepDown(group);
       this.loseMajority(group);
@@ -287,7 +267,7 @@ export class QuorumGroups implements Mechanism {
       if (isStalled && this.isUp(group)) {
         // The stalled member no longer counts as a voter, but it still has its share of the clients.
         const blocks =
-          model.quorums[group].isStacked && this.uniform(group) * (this.votingCount(group) + 1) < 1;
+          model.quorums[group].isStacked && this.elections.uniform(group) * (this.votingCount(group) + 1) < 1;
         if (blocks) this.stalls.blockClients(member);
         if (member !== this.leader[group] && (blocks || !this.hasMajority(group)))
           events.quorumStalled(group, false);
@@ -301,8 +281,8 @@ export class QuorumGroups implements Mechanism {
   private loseLeader(group: number, leader: number): void {
     const { model, events } = this.context;
     const { electionTimeout } = model.quorums[group];
-    this.elect(group, this.drawElection(group, electionTimeout, electionTimeout, leader));
-    this.suspendLeader(group, this.drawTolerance(group));
+    this.elect(group, this.elections.draw(group, electionTimeout, electionTimeout, leader));
+    this.suspendLeader(group, this.elections.drawTolerance(group));
     if (this.incumbent[group] !== NONE && this.isUp(group)) events.quorumStalled(group, true);
     this.stepDown(group);
   }
@@ -314,14 +294,6 @@ export class QuorumGroups implements Mechanism {
     const leader = this.leader[group];
     this.incumbent[group] = this.members.mayResume(leader) ? leader : NONE;
     this.deposedAt[group] = this.context.engine.queue.now + seconds;
-  }
-
-  /**
-   * Returns for how many seconds a leader can be silent before a follower of the latest `drawElection` times
-   * out. The follower's timer has been running since the last heartbeat.
-   */
-  private drawTolerance(group: number): number {
-    return this.firstTimeout - this.context.model.quorums[group].heartbeat * this.uniform(group);
   }
 
   /**
@@ -340,11 +312,11 @@ export class QuorumGroups implements Mechanism {
     this.isCold[group] = 0;
     if (resumes) {
       queue.cancel(this.electedTimer + group);
-      this.winner[group] = incumbent;
+      this.elections.winner[group] = incumbent;
       this.lead(group, false);
       return;
     }
-    const election = this.drawElection(group, 0, 2 * model.quorums[group].electionTimeout, NONE);
+    const election = this.elections.draw(group, 0, 2 * model.quorums[group].electionTimeout, NONE);
     this.elect(group, Math.max(election, tenure));
   }
 
@@ -358,9 +330,9 @@ export class QuorumGroups implements Mechanism {
     if (!this.hasMajority(group)) {
       engine.queue.cancel(this.electedTimer + group);
       this.loseMajority(group);
-    } else if (this.winner[group] === lost || this.isAwaited(lost)) {
+    } else if (this.elections.winner[group] === lost || this.isAwaited(lost)) {
       const { electionTimeout } = model.quorums[group];
-      this.elect(group, this.drawElection(group, electionTimeout, electionTimeout, lost));
+      this.elect(group, this.elections.draw(group, electionTimeout, electionTimeout, lost));
     }
   }
 
@@ -368,46 +340,8 @@ export class QuorumGroups implements Mechanism {
   private elect(group: number, election: number): void {
     const { engine, model } = this.context;
     const { settle } = model.quorums[group];
-    const duration = election + sample(settle, engine.streams, this.electionStream[group]);
+    const duration = election + sample(settle, engine.streams, this.elections.stream[group]);
     engine.queue.schedule(this.electedTimer + group, engine.queue.now + duration);
-  }
-
-  /**
-   * Simulates the rounds of an election among all voting members except `excluded`, and records its winner.
-   * The first round's timeouts are uniform between `least` and `least + range` seconds. Returns the time
-   * until a member wins, in seconds, or Infinity if none can vote.
-   */
-  private drawElection(group: number, least: number, range: number, excluded: number): number {
-    const { electionTimeout, voteWindow, isLeaderless } = this.context.model.quorums[group];
-    if (isLeaderless && excluded !== NONE) {
-      this.winner[group] = this.chooseLeader(group, excluded);
-      this.firstTimeout =
-        this.winner[group] === NONE ? Infinity : electionTimeout + INACTIVE_CHECK * this.uniform(group);
-      return this.firstTimeout;
-    }
-    let elapsed = 0;
-    for (let round = 0; round < ROUNDS_MAX; round++) {
-      const [from, span] = round === 0 ? [least, range] : [electionTimeout, electionTimeout];
-      let first = Number.POSITIVE_INFINITY;
-      let second = Number.POSITIVE_INFINITY;
-      for (
-        let member = this.members.firstMember[group];
-        member < this.members.firstMember[group + 1];
-        member++
-      ) {
-        if (member === excluded || !this.canVote(member)) continue;
-        const timeout = from + span * this.uniform(group);
-        if (timeout < first) {
-          second = first;
-          first = timeout;
-          this.winner[group] = member;
-        } else if (timeout < second) second = timeout;
-      }
-      if (round === 0) this.firstTimeout = first;
-      elapsed += first;
-      if (second - first >= voteWindow) break;
-    }
-    return elapsed;
   }
 
   private elected(group: number): void {
@@ -417,16 +351,10 @@ export class QuorumGroups implements Mechanism {
   }
 
   private lead(group: number, isElected = true): void {
-    this.leader[group] = this.winner[group];
+    this.leader[group] = this.elections.winner[group];
     this.incumbent[group] = NONE;
     this.publish(group, isElected);
-    for (
-      let member = this.members.firstMember[group];
-      member < this.members.firstMember[group + 1];
-      member++
-    ) {
-      if (this.isReplacementDue[member] === 1) this.join(member);
-    }
+    for (const member of this.members.of[group]) this.replacements.joinIfDue(member);
   }
 
   private stepDown(group: number): void {
@@ -438,11 +366,7 @@ export class QuorumGroups implements Mechanism {
   private publish(group: number, isElected = false): void {
     const { parts, events } = this.context;
     let isServing = this.leader[group] !== NONE;
-    for (
-      let member = this.members.firstMember[group];
-      isServing && member < this.members.firstMember[group + 1];
-      member++
-    ) {
+    for (const member of this.members.of[group]) {
       if (this.stalls.blocksClients(member)) isServing = false;
     }
     if (isServing === this.isUp(group)) return;
@@ -451,29 +375,10 @@ export class QuorumGroups implements Mechanism {
     events.partChanged(parts.firstQuorum + group, isServing);
   }
 
-  private replaced(member: number): void {
-    const group = this.members.groupOf[member];
-    if (this.rebuilds.isDataLost(group)) return;
-    if (this.leader[group] === NONE) this.isReplacementDue[member] = 1;
-    else this.join(member);
-  }
-
-  private join(member: number): void {
-    this.isReplacementDue[member] = 0;
-    this.members.hasDisk[member] = 1;
-    this.members.isEnrolled[member] = 1;
-    this.context.events.memberReplaced(this.members.groupOf[member], this.members.memberPart[member]);
-  }
-
   private loseData(group: number): void {
     const { engine, events } = this.context;
-    for (
-      let member = this.members.firstMember[group];
-      member < this.members.firstMember[group + 1];
-      member++
-    ) {
-      engine.queue.cancel(this.replacedTimer + member);
-      this.isReplacementDue[member] = 0;
+    for (const member of this.members.of[group]) {
+      this.replacements.cancel(member);
     }
     engine.queue.cancel(this.electedTimer + group);
     this.incumbent[group] = NONE;
@@ -489,39 +394,17 @@ export class QuorumGroups implements Mechanism {
 
   /** Re-forms `group` from the members that are available now, and removes the others. */
   private reform(group: number): void {
-    const { events, engine } = this.context;
+    const { events } = this.context;
     this.isCold[group] = 0;
     this.incumbent[group] = NONE;
     events.dataRestored(group);
-    for (
-      let member = this.members.firstMember[group];
-      member < this.members.firstMember[group + 1];
-      member++
-    ) {
-      engine.queue.cancel(this.replacedTimer + member);
-      this.isReplacementDue[member] = 0;
+    for (const member of this.members.of[group]) {
+      this.replacements.cancel(member);
       this.members.isEnrolled[member] = this.members.up[member];
       this.members.hasDisk[member] = this.members.up[member];
       if (this.members.up[member] === 0) events.memberRemoved(group, this.members.memberPart[member]);
     }
     this.regain(group);
-  }
-
-  /**
-   * Schedules a quorum member that was removed by a rebuild to rejoin as a replacement once it is up, or
-   * cancels the rejoin if the member goes down again.
-   */
-  private removedMemberChanged(member: number, up: boolean): void {
-    const group = this.members.groupOf[member];
-    if (up) this.schedule(this.replacedTimer + member, group, this.context.model.quorums[group].replacement);
-    else this.context.engine.queue.cancel(this.replacedTimer + member);
-    this.isReplacementDue[member] = 0;
-  }
-
-  private schedule(timer: number, group: number, delay: Parameters<typeof sample>[0]): void {
-    const { engine } = this.context;
-    const duration = sample(delay, engine.streams, this.repairStream[group]);
-    engine.queue.schedule(timer, engine.queue.now + duration);
   }
 
   private canVote(member: number): boolean {
@@ -532,11 +415,7 @@ export class QuorumGroups implements Mechanism {
 
   private votingCount(group: number): number {
     let voters = 0;
-    for (
-      let member = this.members.firstMember[group];
-      member < this.members.firstMember[group + 1];
-      member++
-    ) {
+    for (const member of this.members.of[group]) {
       if (this.canVote(member)) voters++;
     }
     return voters;
@@ -559,37 +438,5 @@ export class QuorumGroups implements Mechanism {
     const { coldStart } = this.context.model.quorums[group];
     if (this.isCold[group] === 0 || coldStart === "majority") return this.hasMajority(group);
     return coldStart === "all" && this.votingCount(group) === this.members.memberCount(group);
-  }
-
-  /**
-   * Returns a voting member other than `excluded` to lead `group` without an election, or -1 if there is
-   * none. The choice is random, except that a witness domain comes last, and that the instances of one
-   * instance group are interchangeable, so the first of them stands for the others.
-   */
-  private chooseLeader(group: number, excluded: number): number {
-    const { state, parts } = this.context;
-    let chosen = NONE;
-    let best = -1;
-    for (
-      let member = this.members.firstMember[group];
-      member < this.members.firstMember[group + 1];
-      member++
-    ) {
-      if (member === excluded || !this.canVote(member)) continue;
-      if (!state.ranks.isRandom) return member;
-      const score = this.uniform(group) + (this.members.memberPart[member] < parts.firstDomain ? 1 : 0);
-      if (score <= best) continue;
-      best = score;
-      chosen = member;
-    }
-    for (let member = this.members.firstMember[group]; member < chosen; member++) {
-      if (member !== excluded && this.canVote(member) && this.members.areOfOneInstanceGroup(member, chosen))
-        return member;
-    }
-    return chosen;
-  }
-
-  private uniform(group: number): number {
-    return this.context.engine.streams.uniform(this.electionStream[group]);
   }
 }

@@ -1,7 +1,7 @@
 /** The members of all quorum groups, and whether each is enrolled, is up and has its disk. */
 import { NONE } from "../../../kernel/none.ts";
 import { flatten, type Lists } from "../../../model/lists.ts";
-import { HOST_UP, RUNNING } from "../../state/state.ts";
+import { HOST_UP, RUNNING } from "../../state/phases.ts";
 import type { Context } from "../context.ts";
 
 /** The values of `QuorumMembers.severed` other than 0, which keep the availability of a severed member. */
@@ -19,6 +19,8 @@ export class QuorumMembers {
    * groups. A final entry holds the total number of members.
    */
   readonly firstMember: Int32Array;
+  /** The members of each group. */
+  readonly of: readonly (readonly number[])[];
   /** For each quorum member, the component index of its host or instance. */
   readonly memberPart: Int32Array;
   /** For each component, its quorum member indices, one for each quorum group that it belongs to. */
@@ -46,6 +48,7 @@ export class QuorumMembers {
     quorums.forEach(({ members }, group) => {
       this.firstMember[group + 1] = this.firstMember[group] + members.length;
     });
+    this.of = quorums.map(({ members }, group) => members.map((_, i) => this.firstMember[group] + i));
     const membersAt: number[][] = Array.from({ length: parts.count }, () => []);
     this.memberPart.forEach((part, member) => {
       membersAt[part].push(member);
@@ -76,16 +79,13 @@ export class QuorumMembers {
 
   recoverableCount(group: number): number {
     let recoverable = 0;
-    for (let member = this.firstMember[group]; member < this.firstMember[group + 1]; member++) {
+    for (const member of this.of[group])
       if (this.isEnrolled[member] === 1 && this.isRecoverable(this.memberPart[member])) recoverable++;
-    }
     return recoverable;
   }
 
   hasAvailableMember(group: number): boolean {
-    for (let member = this.firstMember[group]; member < this.firstMember[group + 1]; member++) {
-      if (this.up[member] === 1) return true;
-    }
+    for (const member of this.of[group]) if (this.up[member] === 1) return true;
     return false;
   }
 
@@ -93,25 +93,20 @@ export class QuorumMembers {
    * Returns whether no member of `group` is up and has its disk. A stalled or severed member counts as up.
    */
   areAllDown(group: number): boolean {
-    for (let member = this.firstMember[group]; member < this.firstMember[group + 1]; member++) {
+    for (const member of this.of[group])
       if (this.isRunning(member) && this.hasDisk[member] === 1) return false;
-    }
     return true;
   }
 
   intactDiskCount(group: number): number {
     let disks = 0;
-    for (let member = this.firstMember[group]; member < this.firstMember[group + 1]; member++) {
-      disks += this.hasDisk[member];
-    }
+    for (const member of this.of[group]) disks += this.hasDisk[member];
     return disks;
   }
 
   memberCount(group: number): number {
     let members = 0;
-    for (let member = this.firstMember[group]; member < this.firstMember[group + 1]; member++) {
-      members += this.isEnrolled[member];
-    }
+    for (const member of this.of[group]) members += this.isEnrolled[member];
     return members;
   }
 

@@ -6,7 +6,7 @@
  */
 import { NONE } from "../../../kernel/none.ts";
 import { heldMemoryOf } from "../../../model/overload.ts";
-import { RUNNING } from "../../state/state.ts";
+import { RUNNING } from "../../state/phases.ts";
 import type { Balance, MoveFinder } from "./balance.ts";
 import { toleratedPairGap } from "./imbalance.ts";
 import { ROUNDING } from "./loads.ts";

@@ -7,7 +7,7 @@
  */
 import type { Times } from "../../../kernel/times.ts";
 import { onlyEvicts } from "../../../model/policies/rebalancing.ts";
-import { RUNNING } from "../../state/state.ts";
+import { RUNNING } from "../../state/phases.ts";
 import type { Context } from "../context.ts";
 import type { Migrations } from "../migration/migration.ts";
 

@@ -8,7 +8,7 @@ import { NONE } from "../../../kernel/none.ts";
 import { isRebalanced } from "../../../model/clusters.ts";
 import { engineCause } from "../../../model/parts.ts";
 import { onlyEvicts, type RebalancingPolicy, repairsSoftRules } from "../../../model/policies/rebalancing.ts";
-import { RUNNING } from "../../state/state.ts";
+import { RUNNING } from "../../state/phases.ts";
 import type { Context, Mechanism } from "../context.ts";
 import type { Demand } from "../demand/demand.ts";
 import type { Migrations } from "../migration/migration.ts";

@@ -3,7 +3,7 @@
  * counts at its target, so only one of two instances that must be kept apart is moved.
  */
 import { NONE } from "../../../kernel/none.ts";
-import { RUNNING } from "../../state/state.ts";
+import { RUNNING } from "../../state/phases.ts";
 import type { Context } from "../context.ts";
 import { DEFAULT_PLACEMENT, type Placement, type PlacementOptions } from "../placement/placement.ts";
 

@@ -19,7 +19,7 @@ import { type Distribution, sample } from "../../../kernel/distributions.ts";
 import type { Journal } from "../../../kernel/journal.ts";
 import { NONE } from "../../../kernel/none.ts";
 import type { Cluster } from "../../../model/clusters.ts";
-import { HOST_UP } from "../../state/state.ts";
+import { HOST_UP } from "../../state/phases.ts";
 import type { Context, Mechanism } from "../context.ts";
 import type { HostHealth } from "./host-health.ts";
 import type { Remediation } from "./remediation.ts";

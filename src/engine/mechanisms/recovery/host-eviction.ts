@@ -5,7 +5,7 @@
  * they shut down and restarted.
  */
 import { sample } from "../../../kernel/distributions.ts";
-import { RUNNING } from "../../state/state.ts";
+import { RUNNING } from "../../state/phases.ts";
 import type { Context, Mechanism } from "../context.ts";
 import type { Restart } from "./restart.ts";
 

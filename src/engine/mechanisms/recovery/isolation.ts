@@ -7,7 +7,7 @@
 
 import { type Distribution, sample } from "../../../kernel/distributions.ts";
 import { NONE } from "../../../kernel/none.ts";
-import { STARTING } from "../../state/state.ts";
+import { STARTING } from "../../state/phases.ts";
 import type { Context, Mechanism } from "../context.ts";
 import type { Instances } from "../instances.ts";
 import type { Detection } from "./detection.ts";

@@ -6,7 +6,7 @@
  */
 import { BitSet } from "../../../kernel/bit-set.ts";
 import { sample } from "../../../kernel/distributions.ts";
-import { HOST_UP, STARTING } from "../../state/state.ts";
+import { HOST_UP, STARTING } from "../../state/phases.ts";
 import type { Context, Mechanism } from "../context.ts";
 import type { Placement } from "../placement/placement.ts";
 import type { Detection } from "./detection.ts";

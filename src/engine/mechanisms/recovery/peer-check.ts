@@ -6,7 +6,7 @@
  * host reboots at most once per outage.
  */
 import { isNever, sample } from "../../../kernel/distributions.ts";
-import { HOST_UP } from "../../state/state.ts";
+import { HOST_UP } from "../../state/phases.ts";
 import type { Context, Mechanism } from "../context.ts";
 import type { HostHealth } from "./host-health.ts";
 

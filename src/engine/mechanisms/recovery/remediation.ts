@@ -11,7 +11,7 @@
 import { BitSet } from "../../../kernel/bit-set.ts";
 import { type Distribution, sample } from "../../../kernel/distributions.ts";
 import type { RecoveryPolicy, WithheldBy } from "../../../model/policies/recovery.ts";
-import { HOST_UP } from "../../state/state.ts";
+import { HOST_UP } from "../../state/phases.ts";
 import type { Context, Mechanism } from "../context.ts";
 import type { BmcPower } from "./bmc-power.ts";
 import type { HostHealth } from "./host-health.ts";

@@ -13,7 +13,7 @@
 
 import { NONE } from "../../../kernel/none.ts";
 import type { Times } from "../../../kernel/times.ts";
-import { LOST, OFF, RUNNING, STARTING } from "../../state/state.ts";
+import { LOST, OFF, RUNNING, STARTING } from "../../state/phases.ts";
 import type { Context, Mechanism } from "../context.ts";
 import type { Instances } from "../instances.ts";
 import type { AdmissionControl } from "../placement/admission.ts";

@@ -3,7 +3,8 @@
  * whose cluster has lost its management plane (its quorum), cannot know whether its instances are being
  * restarted elsewhere. The host therefore resets itself after a timeout if it runs any restartable instance.
  */
-import { HOST_UP, STARTING } from "../../state/state.ts";
+
+import { HOST_UP, STARTING } from "../../state/phases.ts";
 import type { Context, Mechanism } from "../context.ts";
 
 export class SelfFencing implements Mechanism {

@@ -11,7 +11,7 @@ import { sample } from "../../../kernel/distributions.ts";
 import type { Journal } from "../../../kernel/journal.ts";
 import { NONE } from "../../../kernel/none.ts";
 import type { Times } from "../../../kernel/times.ts";
-import { HOST_UP, LOST, RUNNING } from "../../state/state.ts";
+import { HOST_UP, LOST, RUNNING } from "../../state/phases.ts";
 import type { Context } from "../context.ts";
 import type { Instances } from "../instances.ts";
 import type { AdmissionControl } from "../placement/admission.ts";

@@ -6,7 +6,7 @@
  */
 
 import { sample } from "../../../kernel/distributions.ts";
-import { RUNNING } from "../../state/state.ts";
+import { RUNNING } from "../../state/phases.ts";
 import type { Context, Mechanism } from "../context.ts";
 import type { Placement } from "../placement/placement.ts";
 import type { Restart } from "./restart.ts";

@@ -5,7 +5,7 @@
 import type { StateArrays } from "../../../kernel/arrays.ts";
 import type { Journal } from "../../../kernel/journal.ts";
 import { NONE } from "../../../kernel/none.ts";
-import { RESTART_PRIORITIES } from "../../state/state.ts";
+import { RESTART_PRIORITIES } from "../../state/phases.ts";
 
 export class WaitingList {
   private readonly first: Int32Array;

@@ -7,7 +7,7 @@
 import { sample } from "../../../kernel/distributions.ts";
 import type { Journal } from "../../../kernel/journal.ts";
 import { NONE } from "../../../kernel/none.ts";
-import { RESTART_PRIORITIES } from "../../state/state.ts";
+import { RESTART_PRIORITIES } from "../../state/phases.ts";
 import type { Context } from "../context.ts";
 import type { Responders } from "./responders.ts";
 

@@ -7,7 +7,7 @@
  */
 import { sample } from "../../../kernel/distributions.ts";
 import { stopsGhosts } from "../../../model/policies/recovery.ts";
-import { HOST_UP, STARTING } from "../../state/state.ts";
+import { HOST_UP, STARTING } from "../../state/phases.ts";
 import type { Context } from "../context.ts";
 import type { Instances } from "../instances.ts";
 import type { Detection } from "../recovery/detection.ts";

@@ -5,7 +5,7 @@
  */
 import { NONE } from "../../../kernel/none.ts";
 import { linkedSites, siteAround, siteOfDomain } from "../../../model/sites.ts";
-import { HOST_UP, RUNNING } from "../../state/state.ts";
+import { HOST_UP, RUNNING } from "../../state/phases.ts";
 import type { Context } from "../context.ts";
 import type { Dependencies } from "../failures/dependencies.ts";
 import type { Impairments } from "../failures/impairments.ts";

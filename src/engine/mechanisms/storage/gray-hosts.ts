@@ -11,7 +11,7 @@ import { mean, sample } from "../../../kernel/distributions.ts";
 import { NONE } from "../../../kernel/none.ts";
 import type { ReplicatedDatastore } from "../../../model/datastores.ts";
 import { hasSites } from "../../../model/sites.ts";
-import { HOST_IN_MAINTENANCE } from "../../state/state.ts";
+import { HOST_IN_MAINTENANCE } from "../../state/phases.ts";
 import type { Context } from "../context.ts";
 import type { Responders } from "../responders/responders.ts";
 import { ABSENT, CURRENT, type Replicas, STALE } from "./replicas.ts";

@@ -4,7 +4,7 @@
  * guest's file systems are read-only and its processes have died, so only a reset recovers it.
  */
 import type { Times } from "../../../kernel/times.ts";
-import { RUNNING } from "../../state/state.ts";
+import { RUNNING } from "../../state/phases.ts";
 import type { Context, Mechanism } from "../context.ts";
 import { DiskTimeouts } from "./disk-timeouts.ts";
 

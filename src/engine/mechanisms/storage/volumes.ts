@@ -7,19 +7,19 @@
  * lost and is restored from backup.
  */
 
-import { BitSet } from "../../../kernel/bit-set.ts";
 import { type Distribution, isNever, sample } from "../../../kernel/distributions.ts";
 import { NONE } from "../../../kernel/none.ts";
-import { HOST_IN_MAINTENANCE, HOST_UP, RUNNING } from "../../state/state.ts";
+import { HOST_IN_MAINTENANCE, HOST_UP, RUNNING } from "../../state/phases.ts";
 import type { Context, Mechanism, PartFilter } from "../context.ts";
 import type { Links } from "../links.ts";
 import type { Responders } from "../responders/responders.ts";
-import { tryRestore } from "./backups.ts";
 import { type DataSets, dataSetsOf } from "./data-sets.ts";
+import { DrainGate } from "./drain-gate.ts";
 import { ExternalVolumes } from "./external-volumes.ts";
 import { GrayHosts } from "./gray-hosts.ts";
 import { Rebuilds } from "./rebuilds.ts";
 import { ABSENT, CURRENT, EMPTY, Replicas, STALE } from "./replicas.ts";
+import { Restores } from "./restores.ts";
 import { Salvages } from "./salvages.ts";
 
 /** The time after which a datastore reconsiders a rebuild that `minIn` prevented, in seconds. */
@@ -30,6 +30,8 @@ export class Volumes implements Mechanism {
   readonly rebuilds: Rebuilds;
   readonly grayHosts: GrayHosts;
   readonly salvages: Salvages;
+  readonly drainGate: DrainGate;
+  private readonly restores: Restores;
 
   /**
    * For each volume or striped datastore, 1 while its I/O is briefly paused after the loss of a replica,
@@ -55,16 +57,10 @@ export class Volumes implements Mechanism {
    * I/O after a pause.
    */
   private readonly resumeTimer: number;
-  /**
-   * The index of the first in a block of timers, one per data set (unit of replication). Each fires when a
-   * restore from backup ends.
-   */
-  private readonly restoreTimer: number;
   /** For each replica, the timer that ends its peering, if any datastore peers. */
   private readonly peeringTimer: number;
   private readonly pauseStream: Int32Array;
   private readonly resyncStream: Int32Array;
-  private readonly restoreStream: Int32Array;
 
   /** For each replica, the incident in which it was lost. */
   private readonly incident: Int32Array;
@@ -75,15 +71,6 @@ export class Volumes implements Mechanism {
    * paused I/O resumes, in seconds.
    */
   private readonly resumesAt: Float64Array;
-  /** The data sets (units of storage replication) whose data is lost and has not been restored yet. */
-  private readonly lost: BitSet;
-  /**
-   * For each cluster, the index of the first replica that can delay maintenance. Some datastores require
-   * their replicas to be healthy before a host is drained. Those replicas lie in the index range
-   * [`firstAwaited`, `awaitedEnd`).
-   */
-  private readonly firstAwaited: Int32Array;
-  private readonly awaitedEnd: Int32Array;
 
   constructor(context: Context, links: Links, responders: Responders) {
     this.context = context;
@@ -94,14 +81,7 @@ export class Volumes implements Mechanism {
     const replicaCount = sets.setOf.length;
     this.sets = sets;
     this.setOfInstance = new Int32Array(model.instances.length).fill(NONE);
-    this.firstAwaited = new Int32Array(model.clusters.length).fill(replicaCount);
-    this.awaitedEnd = new Int32Array(model.clusters.length);
     for (let set = 0; set < sets.count; set++) {
-      const { maintenance, cluster } = sets.store[set];
-      if (maintenance === "when-whole") {
-        this.awaitedEnd[cluster] = sets.firstReplica[set + 1];
-        this.firstAwaited[cluster] = Math.min(this.firstAwaited[cluster], sets.firstReplica[set]);
-      }
       const { start, items } = sets.instances;
       for (let i = start[set]; i < start[set + 1]; i++) this.setOfInstance[items[i]] = set;
     }
@@ -121,18 +101,15 @@ export class Volumes implements Mechanism {
       this.peered(replica),
     );
     this.resumeTimer = timers.block(sets.count, (set) => this.resume(set));
-    this.restoreTimer = timers.block(sets.count, (set) => {
-      if (tryRestore(context, this.restoreTimer + set)) this.restore(set);
-    });
+    this.restores = new Restores(context, sets, this, (set) => this.replicasChanged(set));
+    this.drainGate = new DrainGate(context, sets, this.replicas);
     const streams = (purpose: string) =>
       Int32Array.from(sets.name, (name) => engine.stream(`${name}|volume ${purpose}`));
     this.pauseStream = streams("pause");
     this.resyncStream = streams("resync");
-    this.restoreStream = streams("restore");
     this.isUp = arrays.uint8(sets.count).fill(1);
     this.isPaused = arrays.uint8(sets.count);
     this.resumesAt = arrays.float64(sets.count);
-    this.lost = new BitSet(sets.count, (length) => arrays.int32(length));
   }
 
   /**
@@ -148,7 +125,7 @@ export class Volumes implements Mechanism {
     if (canBeReached === (this.replicas.isReachable[host] === 1)) return;
     this.setHostReachable(host, canBeReached);
     if (canBeReached) {
-      this.retryRestores();
+      this.restores.retry();
       this.rebuilds.hostReturned();
     } else this.rebuilds.hostLost(host);
     this.rebuilds.beginQueued();
@@ -185,7 +162,7 @@ export class Volumes implements Mechanism {
     if (this.replicas.rule[store] === rule) return;
     this.replicas.rule[store] = rule;
     for (let set = 0; set < this.sets.count; set++)
-      if (this.sets.storeIndex[set] === store && !this.lost.has(set)) this.reevaluate(set);
+      if (this.sets.storeIndex[set] === store && !this.restores.lost.has(set)) this.reevaluate(set);
     this.rebuilds.beginQueued();
   }
 
@@ -206,21 +183,6 @@ export class Volumes implements Mechanism {
     }
   }
 
-  /**
-   * Returns whether storage allows `host` to enter maintenance. Every volume with a replica on the host must
-   * stay available without this host and the hosts already draining. Volumes that have no readable copy, and
-   * datastores whose maintenance policy is "anytime", are ignored.
-   */
-  canSpare(host: number): boolean {
-    const { firstOn, nextOn } = this.replicas;
-    for (let replica = firstOn[host]; replica !== NONE; replica = nextOn[replica]) {
-      const set = this.sets.setOf[replica];
-      if (this.sets.store[set].maintenance === "anytime" || !this.replicas.hasSource(set)) continue;
-      if (!this.replicas.isUpWithout(replica)) return false;
-    }
-    return true;
-  }
-
   /** Returns whether any replica or witness of any data set is stale, empty, removed or unsalvaged. */
   hasUnfinishedWork(isIncluded: PartFilter): boolean {
     const { grayHosts, salvages, sets } = this;
@@ -238,24 +200,6 @@ export class Volumes implements Mechanism {
   }
 
   /**
-   * Returns whether a maintenance rollout may proceed to `host`. It must wait while any datastore in the
-   * host's cluster has the maintenance policy "when-whole" and is not fully replicated.
-   */
-  areWholeFor(host: number): boolean {
-    const { cluster } = this.context.model.hosts[host];
-    const { degraded } = this.replicas;
-    const { setOf, store, firstReplica } = this.sets;
-    const end = this.awaitedEnd[cluster];
-    for (let replica = degraded.next(this.firstAwaited[cluster], end); replica !== NONE; ) {
-      const set = setOf[replica];
-      const isAwaited = store[set].maintenance === "when-whole" && store[set].cluster === cluster;
-      if (isAwaited && !this.replicas.isWhole(set, host) && this.replicas.hasSource(set)) return false;
-      replica = degraded.next(firstReplica[set + 1], end);
-    }
-    return true;
-  }
-
-  /**
    * Handles a replica whose host has become unreachable: starts its rebuild delay and pauses I/O if
    * necessary.
    */
@@ -264,7 +208,7 @@ export class Volumes implements Mechanism {
     const { queue } = engine;
     const set = this.sets.setOf[replica];
     const state = this.replicas.state[replica];
-    if (this.lost.has(set) || state === EMPTY) return;
+    if (this.restores.lost.has(set) || state === EMPTY) return;
     queue.cancel(this.resyncTimer + replica);
     this.incident[replica] = queue.incident;
     if (state === ABSENT) return;
@@ -283,7 +227,7 @@ export class Volumes implements Mechanism {
    */
   private replicaReturned(replica: number): void {
     const set = this.sets.setOf[replica];
-    if (this.lost.has(set)) return;
+    if (this.restores.lost.has(set)) return;
     this.context.engine.queue.cancel(this.rebuildTimer + replica);
     if (this.replicas.state[replica] === EMPTY) this.rebuilds.request(replica);
     else this.rebuilds.withdraw(replica);
@@ -308,7 +252,7 @@ export class Volumes implements Mechanism {
     const { queue } = this.context.engine;
     const { state } = this.replicas;
     const set = this.sets.setOf[replica];
-    if (this.lost.has(set) || state[replica] === EMPTY || state[replica] === ABSENT) return;
+    if (this.restores.lost.has(set) || state[replica] === EMPTY || state[replica] === ABSENT) return;
     this.replicas.setState(replica, EMPTY);
     this.incident[replica] = queue.incident;
     if (!this.rebuilds.isRequested(replica)) {
@@ -494,9 +438,9 @@ export class Volumes implements Mechanism {
   /** Marks the data of data set `set` as lost, and schedules its restore from backup. */
   private lose(set: number): void {
     const { engine, events } = this.context;
-    const { queue, streams } = engine;
-    const { firstReplica, instances, store } = this.sets;
-    this.lost.set(set, true);
+    const { queue } = engine;
+    const { firstReplica, instances } = this.sets;
+    this.restores.lost.set(set, true);
     this.rebuilds.clear(set);
     this.salvages.cancel(set);
     for (let replica = firstReplica[set]; replica < firstReplica[set + 1]; replica++) {
@@ -505,49 +449,10 @@ export class Volumes implements Mechanism {
       this.replicas.setState(replica, EMPTY);
     }
     if (this.isUp[set] === 1) this.setAvailable(set, false);
-    const duration = sample(store[set].restore, streams, this.restoreStream[set]);
-    queue.schedule(this.restoreTimer + set, queue.now + duration);
+    this.restores.schedule(set);
     for (let i = instances.start[set]; i < instances.start[set + 1]; i++)
       events.volumeLost(instances.items[i]);
     this.reportChanges(set);
-  }
-
-  /**
-   * Restores the data set `set` (one or more volumes that are replicated as a unit) from backup onto
-   * reachable hosts. If there are too few hosts, the data stays lost until one returns.
-   */
-  private restore(set: number): void {
-    const { firstReplica, isStriped } = this.sets;
-    const { state, hostOf, isReachable } = this.replicas;
-    const end = firstReplica[set + 1];
-    for (let replica = firstReplica[set]; replica < end; replica++) {
-      if (isReachable[hostOf[replica]] === 1) this.replicas.setState(replica, CURRENT);
-      else if (isStriped[set] === 1) this.replicas.setState(replica, ABSENT);
-      else this.restoreElsewhere(replica);
-    }
-    if (!this.replicas.couldHoldAll(set)) {
-      for (let replica = firstReplica[set]; replica < end; replica++) this.replicas.setState(replica, EMPTY);
-      return;
-    }
-    this.lost.set(set, false);
-    for (let replica = firstReplica[set]; replica < end; replica++) {
-      if (state[replica] === EMPTY) this.rebuilds.request(replica);
-    }
-    this.replicasChanged(set);
-  }
-
-  private restoreElsewhere(replica: number): void {
-    const host = this.rebuilds.newHostFor(replica);
-    if (host === NONE) return;
-    this.replicas.move(replica, host);
-    this.replicas.setState(replica, CURRENT);
-  }
-
-  /** Retries the restores from backup that could not complete because too few hosts were reachable. */
-  private retryRestores(): void {
-    for (let set = this.lost.next(0); set !== NONE; set = this.lost.next(set + 1)) {
-      if (!this.context.engine.queue.isPending(this.restoreTimer + set)) this.restore(set);
-    }
   }
 
   private reportDown(set: number): void {

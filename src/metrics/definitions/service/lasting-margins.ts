@@ -1,9 +1,6 @@
 /** Widens the intervals of a service that has too few replications to sample its lasting effects. */
-import {
-  type LastingEffect,
-  NEGLIGIBLE_EFFECT,
-  replicationsToSample,
-} from "../../../engine/rare-events/lasting-effects.ts";
+import { type LastingEffect, replicationsToSample } from "../../../engine/rare-events/lasting-effects.ts";
+import { NEGLIGIBLE_EFFECT } from "../../../engine/rare-events/tuning.ts";
 import type { Interval } from "../../../statistics/interval.ts";
 import { momentsOf } from "../../../statistics/moments.ts";
 import type { ServiceAccumulator } from "../../accumulators/service-accumulator.ts";

@@ -1,7 +1,7 @@
 /** Tests the lifecycle of an instance by calling the mechanism directly. */
 import { describe, expect, it } from "vitest";
 import { Instances } from "../../../../src/engine/mechanisms/instances.ts";
-import { HOST_DOWN, LOST, OFF, RUNNING, STARTING } from "../../../../src/engine/state/state.ts";
+import { HOST_DOWN, LOST, OFF, RUNNING, STARTING } from "../../../../src/engine/state/phases.ts";
 import { fixed } from "../../../../src/kernel/distributions.ts";
 import { type TinyGroup, TinySimulation, tinyModel } from "./tiny-model.ts";
 

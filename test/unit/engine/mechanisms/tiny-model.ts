@@ -11,7 +11,8 @@ import {
   MIGRATION_REASONS,
 } from "../../../../src/engine/mechanisms/migration/outcomes.ts";
 import { Path } from "../../../../src/engine/state/path.ts";
-import { ClusterState, RUNNING } from "../../../../src/engine/state/state.ts";
+import { RUNNING } from "../../../../src/engine/state/phases.ts";
+import { ClusterState } from "../../../../src/engine/state/state.ts";
 import { fixed } from "../../../../src/kernel/distributions.ts";
 import { Engine } from "../../../../src/kernel/engine.ts";
 import { runUntil } from "../../../../src/kernel/event-loop.ts";

@@ -6,7 +6,7 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { Placement } from "../../../../src/engine/mechanisms/placement/placement.ts";
 import { checkInvariants } from "../../../../src/engine/state/invariants.ts";
-import { LOST, RUNNING } from "../../../../src/engine/state/state.ts";
+import { LOST, RUNNING } from "../../../../src/engine/state/phases.ts";
 import { provedTest } from "../../../support/cases.ts";
 import { hasFreeCapacity, type Placed } from "../../../validation/oracles/placement.ts";
 import { type TinyCluster, type TinyGroup, TinySimulation, tinyModel } from "../mechanisms/tiny-model.ts";

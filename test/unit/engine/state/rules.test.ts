@@ -1,6 +1,6 @@
 /** Tests when each kind of placement rule counts as kept, given where its instances are. */
 import { describe, expect, it } from "vitest";
-import { LOST, STARTING } from "../../../../src/engine/state/state.ts";
+import { LOST, STARTING } from "../../../../src/engine/state/phases.ts";
 import type { Rule } from "../../../../src/model/rules.ts";
 import { hostRule, TinySimulation, tinyModel } from "../mechanisms/tiny-model.ts";
 

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { checkInvariants } from "../../../../src/engine/state/invariants.ts";
-import { HOST_DOWN, LOST, RUNNING, STARTING } from "../../../../src/engine/state/state.ts";
+import { HOST_DOWN, LOST, RUNNING, STARTING } from "../../../../src/engine/state/phases.ts";
 import { TinySimulation, tinyModel } from "../mechanisms/tiny-model.ts";
 
 const HOSTS = 4;

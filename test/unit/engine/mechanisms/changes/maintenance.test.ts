@@ -7,7 +7,7 @@ import { Migrations } from "../../../../../src/engine/mechanisms/migration/migra
 import { REBALANCING } from "../../../../../src/engine/mechanisms/migration/outcomes.ts";
 import { AdmissionControl } from "../../../../../src/engine/mechanisms/placement/admission.ts";
 import { Placement } from "../../../../../src/engine/mechanisms/placement/placement.ts";
-import type { Volumes } from "../../../../../src/engine/mechanisms/storage/volumes.ts";
+import type { DrainGate } from "../../../../../src/engine/mechanisms/storage/drain-gate.ts";
 import {
   HOST_DOWN,
   HOST_IN_MAINTENANCE,
@@ -16,7 +16,7 @@ import {
   OFF,
   RUNNING,
   STARTING,
-} from "../../../../../src/engine/state/state.ts";
+} from "../../../../../src/engine/state/phases.ts";
 import { fixed } from "../../../../../src/kernel/distributions.ts";
 import { engineCause } from "../../../../../src/model/parts.ts";
 import { hostRule, type TinyCluster, TinySimulation, tinyModel } from "../tiny-model.ts";
@@ -31,7 +31,7 @@ function setUp(
   {
     canSpare = () => true,
     areWholeFor = () => true,
-  }: Partial<Pick<Volumes, "canSpare" | "areWholeFor">> = {},
+  }: Partial<Pick<DrainGate, "canSpare" | "areWholeFor">> = {},
 ) {
   const simulation = new TinySimulation(tinyModel(tiny));
   const { context, follows, state } = simulation;

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { Demand } from "../../../../../src/engine/mechanisms/demand/demand.ts";
-import { LOST, RUNNING } from "../../../../../src/engine/state/state.ts";
+import { LOST, RUNNING } from "../../../../../src/engine/state/phases.ts";
 import { type TinyCluster, TinySimulation, tinyModel } from "../tiny-model.ts";
 
 function setUp(tiny: TinyCluster, hosts: readonly number[]) {

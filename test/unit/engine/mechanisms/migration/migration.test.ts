@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import { Links } from "../../../../../src/engine/mechanisms/links.ts";
 import { Migrations } from "../../../../../src/engine/mechanisms/migration/migration.ts";
 import { MAINTENANCE, REBALANCING, RULE } from "../../../../../src/engine/mechanisms/migration/outcomes.ts";
-import { HOST_DOWN, LOST } from "../../../../../src/engine/state/state.ts";
+import { HOST_DOWN, LOST } from "../../../../../src/engine/state/phases.ts";
 import { fixed } from "../../../../../src/kernel/distributions.ts";
 import { provedTest } from "../../../../support/cases.ts";
 import { preCopy } from "../../../../validation/oracles/precopy.ts";

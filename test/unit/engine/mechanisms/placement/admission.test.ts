@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { AdmissionControl } from "../../../../../src/engine/mechanisms/placement/admission.ts";
-import { HOST_DOWN, OFF } from "../../../../../src/engine/state/state.ts";
+import { HOST_DOWN, OFF } from "../../../../../src/engine/state/phases.ts";
 import { provedTest } from "../../../../support/cases.ts";
 import { type TinyCluster, TinySimulation, tinyModel } from "../tiny-model.ts";
 

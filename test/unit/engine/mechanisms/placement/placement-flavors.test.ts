@@ -4,7 +4,7 @@
  * a factor of 1.5, and memory is not.
  */
 import { describe, expect, it } from "vitest";
-import { RUNNING } from "../../../../../src/engine/state/state.ts";
+import { RUNNING } from "../../../../../src/engine/state/phases.ts";
 import {
   crashing,
   type Fragment,

@@ -12,7 +12,7 @@ import {
   LOST,
   OFF,
   STARTING,
-} from "../../../../../src/engine/state/state.ts";
+} from "../../../../../src/engine/state/phases.ts";
 import type { Rule } from "../../../../../src/model/rules.ts";
 import { hostRule, type TinyCluster, TinySimulation, tinyModel } from "../tiny-model.ts";
 

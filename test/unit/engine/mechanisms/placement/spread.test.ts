@@ -5,7 +5,7 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { DEFAULT_PLACEMENT, Placement } from "../../../../../src/engine/mechanisms/placement/placement.ts";
-import { HOST_DOWN, LOST } from "../../../../../src/engine/state/state.ts";
+import { HOST_DOWN, LOST } from "../../../../../src/engine/state/phases.ts";
 import type { Rule } from "../../../../../src/model/rules.ts";
 import { provedTest } from "../../../../support/cases.ts";
 import { rebalancing } from "../rebalancing/rebalancing-setup.ts";

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { HOST_DOWN, RUNNING } from "../../../../../src/engine/state/state.ts";
+import { HOST_DOWN, RUNNING } from "../../../../../src/engine/state/phases.ts";
 import { fixed } from "../../../../../src/kernel/distributions.ts";
 import { engineCause } from "../../../../../src/model/parts.ts";
 import {

@@ -3,7 +3,7 @@
  * test/behaviour/timelines.
  */
 import { describe, expect, it } from "vitest";
-import { HOST_IN_MAINTENANCE } from "../../../../../src/engine/state/state.ts";
+import { HOST_IN_MAINTENANCE } from "../../../../../src/engine/state/phases.ts";
 import {
   crashing,
   type Fragment,

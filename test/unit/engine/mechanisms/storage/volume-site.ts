@@ -5,7 +5,7 @@ import { Responders } from "../../../../../src/engine/mechanisms/responders/resp
 import { tieBreakerFor } from "../../../../../src/engine/mechanisms/storage/replica-placement.ts";
 import { checkVolumes } from "../../../../../src/engine/mechanisms/storage/volume-invariants.ts";
 import { Volumes } from "../../../../../src/engine/mechanisms/storage/volumes.ts";
-import { HOST_DOWN, HOST_IN_MAINTENANCE, HOST_UP } from "../../../../../src/engine/state/state.ts";
+import { HOST_DOWN, HOST_IN_MAINTENANCE, HOST_UP } from "../../../../../src/engine/state/phases.ts";
 import { fixed } from "../../../../../src/kernel/distributions.ts";
 import type { ReplicatedDatastore } from "../../../../../src/model/datastores.ts";
 import type { Host } from "../../../../../src/model/hosts.ts";

@@ -104,9 +104,9 @@ describe("a volume", () => {
   it("pauses when a replica is lost, but not when its host goes into maintenance", () => {
     const store = { ...TWO_OF_THREE, pause: fixed(5) };
     const site = new VolumeSite({ hosts: hosts(3), store, disks: [100] });
-    expect(site.volumes.canSpare(0)).toBe(true);
+    expect(site.volumes.drainGate.canSpare(0)).toBe(true);
     site.isTakenOut(0);
-    expect(site.volumes.canSpare(1)).toBe(false);
+    expect(site.volumes.drainGate.canSpare(1)).toBe(false);
     site.run(10).returns(0);
     site.run(20).fails(0);
     site.run(30);
@@ -147,9 +147,9 @@ describe("a volume", () => {
     const store = { rebuildAfter: Infinity };
     const site = new VolumeSite({ hosts: hosts(4), store, disks: [100] });
     site.fails(0);
-    expect([1, 2, 3].map((host) => site.volumes.canSpare(host))).toEqual([false, true, true]);
+    expect([1, 2, 3].map((host) => site.volumes.drainGate.canSpare(host))).toEqual([false, true, true]);
     site.fails(1);
-    expect([1, 2, 3].map((host) => site.volumes.canSpare(host))).toEqual([true, true, true]);
+    expect([1, 2, 3].map((host) => site.volumes.drainGate.canSpare(host))).toEqual([true, true, true]);
   });
 });
 
@@ -167,7 +167,7 @@ describe("host maintenance", () => {
     site.run(10).fails(1);
     site.run(20).returns(0);
     expect(site.told).toEqual(["10 0 down"]);
-    expect(site.volumes.canSpare(2)).toBe(false);
+    expect(site.volumes.drainGate.canSpare(2)).toBe(false);
   });
 
   it("delays a rebuild by `rebuildAfterWork` if that is longer than the usual delay", () => {
@@ -186,7 +186,7 @@ describe("host maintenance", () => {
 
   it("waits while any replica is stale, even one on the same host", () => {
     const site = new VolumeSite({ hosts: hosts(4), store: WHOLE, disks: [1] });
-    const areWhole = () => among.map((host) => site.volumes.areWholeFor(host));
+    const areWhole = () => among.map((host) => site.volumes.drainGate.areWholeFor(host));
     expect(areWhole()).toEqual([true, true, true, true]);
     site.fails(0);
     site.run(10).returns(0);
@@ -202,11 +202,18 @@ describe("host maintenance", () => {
     site.fails(0);
     site.run(90);
     // Data that is missing in the host's own domain is no reason to wait.
-    expect(among.map((host) => site.volumes.areWholeFor(host))).toEqual([true, false, false, false]);
+    expect(among.map((host) => site.volumes.drainGate.areWholeFor(host))).toEqual([
+      true,
+      false,
+      false,
+      false,
+    ]);
     site.run(1000);
-    expect(among.map((host) => site.volumes.areWholeFor(host))).toEqual([true, true, true, true]);
+    expect(among.map((host) => site.volumes.drainGate.areWholeFor(host))).toEqual([true, true, true, true]);
     const growing = [...hosts(1), { joins: 1000 }];
-    expect(new VolumeSite({ hosts: growing, store: WHOLE, disks: [1] }).volumes.areWholeFor(0)).toBe(true);
+    expect(
+      new VolumeSite({ hosts: growing, store: WHOLE, disks: [1] }).volumes.drainGate.areWholeFor(0),
+    ).toBe(true);
   });
 });
 

@@ -1,0 +1,65 @@
+import { NONE } from "../../../kernel/none.ts";
+import type { Context } from "../context.ts";
+import type { DataSets } from "./data-sets.ts";
+import type { Replicas } from "./replicas.ts";
+
+export class DrainGate {
+  private readonly context: Context;
+  private readonly sets: DataSets;
+  private readonly replicas: Replicas;
+  /**
+   * For each cluster, the index of the first replica that can delay maintenance. Some datastores require
+   * their replicas to be healthy before a host is drained. Those replicas lie in the index range
+   * [`firstAwaited`, `awaitedEnd`).
+   */
+  private readonly firstAwaited: Int32Array;
+  private readonly awaitedEnd: Int32Array;
+
+  constructor(context: Context, sets: DataSets, replicas: Replicas) {
+    this.context = context;
+    this.sets = sets;
+    this.replicas = replicas;
+    this.firstAwaited = new Int32Array(context.model.clusters.length).fill(sets.setOf.length);
+    this.awaitedEnd = new Int32Array(context.model.clusters.length);
+    for (let set = 0; set < sets.count; set++) {
+      const { maintenance, cluster } = sets.store[set];
+      if (maintenance === "when-whole") {
+        this.awaitedEnd[cluster] = sets.firstReplica[set + 1];
+        this.firstAwaited[cluster] = Math.min(this.firstAwaited[cluster], sets.firstReplica[set]);
+      }
+    }
+  }
+
+  /**
+   * Returns whether storage allows `host` to enter maintenance. Every volume with a replica on the host must
+   * stay available without this host and the hosts already draining. Volumes that have no readable copy, and
+   * datastores whose maintenance policy is "anytime", are ignored.
+   */
+  canSpare(host: number): boolean {
+    const { firstOn, nextOn } = this.replicas;
+    for (let replica = firstOn[host]; replica !== NONE; replica = nextOn[replica]) {
+      const set = this.sets.setOf[replica];
+      if (this.sets.store[set].maintenance === "anytime" || !this.replicas.hasSource(set)) continue;
+      if (!this.replicas.isUpWithout(replica)) return false;
+    }
+    return true;
+  }
+
+  /**
+   * Returns whether a maintenance rollout may proceed to `host`. It must wait while any datastore in the
+   * host's cluster has the maintenance policy "when-whole" and is not fully replicated.
+   */
+  areWholeFor(host: number): boolean {
+    const { cluster } = this.context.model.hosts[host];
+    const { degraded } = this.replicas;
+    const { setOf, store, firstReplica } = this.sets;
+    const end = this.awaitedEnd[cluster];
+    for (let replica = degraded.next(this.firstAwaited[cluster], end); replica !== NONE; ) {
+      const set = setOf[replica];
+      const isAwaited = store[set].maintenance === "when-whole" && store[set].cluster === cluster;
+      if (isAwaited && !this.replicas.isWhole(set, host) && this.replicas.hasSource(set)) return false;
+      replica = degraded.next(firstReplica[set + 1], end);
+    }
+    return true;
+  }
+}

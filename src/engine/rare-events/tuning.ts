@@ -1,0 +1,304 @@
+/**
+ * The tuning constants of importance sampling, under the file that applies them. Changing one changes the
+ * samples, and therefore needs a new `ENGINE_VERSION`.
+ */
+import { HALVES } from "../../statistics/uncertainty/parameter-samples.ts";
+
+// branch-clocks.ts
+/** The most branches per demand, such as one start of a generator. A heavy parent could start very many. */
+export const MAX_BRANCHES_PER_DEMAND = 4;
+
+// branch-plan.ts
+/**
+ * A class is not forced if there would be this many natural failures, or more, per forced one. The limit is
+ * above 1 because forced failures are evenly spaced, so they give less variance than as many natural ones.
+ */
+export const MAX_WEIGHT_RATIO = 2;
+/**
+ * How many branches a replication starts before any pilot run has provided data. A branch is a copy of the
+ * simulation in which importance sampling injects an extra failure.
+ */
+export const INITIAL_BRANCHES = 300;
+/** A model with more sectors than this gets proportionally more than `INITIAL_BRANCHES`. */
+export const SECTORS_PER_INITIAL_SHARE = 8;
+/**
+ * The assumed number of events needed to simulate the consequences of one failure that importance sampling
+ * injects. It is used for types of failure that no pilot run has measured.
+ */
+export const DEFAULT_BRANCH_EVENTS = 100;
+/**
+ * The cost of saving the simulation state before importance sampling injects a failure, and of restoring it
+ * afterward. The unit is the time needed to simulate one event.
+ */
+export const COPY_COST_IN_EVENTS = 10;
+/**
+ * Estimates how the CPU time per event grows with model size:
+ * relative cost = 1 + hosts / HOSTS_PER_COST_UNIT
+ * The hosts outside the largest sector count as three times the square root of their number.
+ * The value was measured with 200 hosts. An event in which 2,000 hosts fail together costs more than the
+ * formula predicts.
+ */
+export const HOSTS_PER_COST_UNIT = 100;
+/**
+ * Converts the cost of modeling CPU demand into simulation events. Computing this many demand values (one per
+ * instance and hour) takes as long as one event in a small model.
+ */
+export const DEMAND_STEPS_PER_EVENT = 1000;
+/** The time needed to place one instance at the start of a replication, in events of a small model. */
+export const PLACEMENT_COST_IN_EVENTS = 1;
+/**
+ * Importance sampling measures the mean impact of each kind of injected failure separately in each category
+ * of system state. Each such mean is shrunk toward the mean over all categories, which counts as this many
+ * extra observations.
+ */
+export const PRIOR_BRANCHES = 20;
+/**
+ * In deep strata, the mean toward which an impact is shrunk may account for at most this share of a
+ * statistic. The last failure of a rare chain would otherwise make the same failure look costly in every
+ * common state.
+ */
+export const PRIOR_SHARE_MAX = 0.1;
+/**
+ * The factor by which a shared rate in a deep stratum may differ from the rate that a model's pilot chose.
+ */
+export const SHARED_RATIO_MAX = 3;
+/**
+ * The share of the importance-sampling effort that is reserved for injecting failures while nothing else has
+ * failed. The rest may go to failures injected during an ongoing one. The reserve guards against a misleading
+ * pilot run, which assigns effort by the downtime that follows each injection. A harmless failure injected
+ * during a very long outage looks costly, and could otherwise attract all the effort.
+ */
+export const FIRST_FAILURE_SHARE = 0.3;
+/**
+ * The factor by which the relative variance of outage counts and of infrastructure downtime may exceed that
+ * of the other statistics. SLOs and the stopping rule do not depend on them.
+ */
+export const SECONDARY_VARIANCE_RATIO = 3;
+/**
+ * Restricts importance sampling to kinds of failure that seldom overlap. Each kind gets a score: its natural
+ * rate times the mean time to recover from a failure of that same kind. For example, 0.1 crashes per hour
+ * with a 2-hour recovery score 0.2. In each system state, the scores are added up, smallest first. Kinds that
+ * take the sum above this limit are not injected, and occur only naturally.
+ */
+export const MAX_OVERLAP = 0.7;
+/**
+ * The number of iterations used to divide the importance-sampling budget. Each iteration shifts injected
+ * failures toward those that improve the least precise estimates.
+ */
+export const REWEIGHTING_ROUNDS = 30;
+
+// branching-simulation.ts
+/**
+ * The limit on simulated events per replication, including those in branches (copies of the simulation with
+ * an injected failure):
+ * limit = base + perNominalEvent * events in the main simulation
+ * Branches normally use about a tenth of this or less. Without a limit, they would multiply endlessly in
+ * models where something is nearly always failed.
+ */
+export const EVENT_BUDGET = { base: 500_000, perNominalEvent: 10 };
+
+// countdowns.ts
+/**
+ * Within a branch, a lane's frequency halves after this many of its sub-branches, so that a long branch does
+ * not start too many. The count is an expected value, because halving the frequency right after an actual
+ * sub-branch would bias the estimate.
+ */
+export const BRANCHES_PER_HALVING = 8;
+
+// crew-waits.ts
+/** Failures with fewer occurrences per replication than this may be missing from the shortest run. */
+export const RARE_PER_REPLICATION = 1 / 3;
+/** A mean wait for a crew is negligible below this share of the crew's shortest mean repair time. */
+export const NEGLIGIBLE_WAIT = 0.01;
+
+// disturbances.ts
+/**
+ * A failure is not counted beside one that is at least this many times as rare. For example, a weekly host
+ * crash during a once-a-decade power outage leaves the count at 1, so frequent failures do not hide rare
+ * ones.
+ */
+export const BACKGROUND_RATE_RATIO = 10;
+
+// episodes.ts
+/** The maximum number of incidents tracked per episode. Further incidents do not delay its end. */
+export const INCIDENTS_MAX = 16;
+/** How long to wait before polling `isSettled` again, as a fraction of the time since the first failure. */
+export const POLL_FRACTION = 0.1;
+/** The minimum delay until `isSettled` is polled again, in seconds. */
+export const MIN_POLL_SECONDS = 60;
+
+// exploration.ts
+/**
+ * Importance sampling spreads part of its effort evenly over all kinds of failure and system states. That
+ * part may inject a failure at most this many times as often as it occurs naturally. Without the limit, a
+ * state that the system is hardly ever in would get its whole share of injections in one short burst.
+ */
+export const MAX_OVERSAMPLING = 1e6;
+/**
+ * The fewest branches per replication with which a cell is explored beyond `MAX_OVERSAMPLING`. With fewer,
+ * the pilot cannot measure the states that follow, and the run would start bursts of branches in them.
+ */
+export const BRANCHES_MIN = 0.5;
+
+// lasting-effects.ts
+/** An effect is negligible below this share of the service's downtime or degraded time. */
+export const NEGLIGIBLE_EFFECT = 0.02;
+/** The number of harmful natural failures that a run must expect before its interval covers their effect. */
+export const FAILURES_PER_RUN = 10;
+/**
+ * The most failures per replication and sector of a lasting class. Following it can overestimate by half of
+ * that share. A model adopts another's lasting class up to a higher limit, for common random numbers.
+ */
+export const FOLLOWED_MAX = { own: 0.02, adopted: 0.05 };
+
+// look-ahead.ts
+/** The share of the branches that are checked halves after this many checks, which limits their cost. */
+export const CHECKS_PER_HALVING = 100;
+
+// missing-copies.ts
+/** The most services that are watched, because each is examined after every event of a failure. */
+export const ROLES_MAX = 16;
+
+// pilot-planner.ts
+/**
+ * The replications in each round of the pilot. Each round reaches one more simultaneous failure. A model is
+ * large if its nominal path costs more than `LARGE_EVENTS` events of a small model.
+ */
+export const ROUNDS = { usual: [1, 2, 4], large: [1, 1, 2], deep: [2, 4, 12] } as const;
+export const LARGE_EVENTS = 100_000;
+/** The branches per replication after the first round, unless the nominal path costs more than they do. */
+export const FIRST_BRANCHES = { least: 100, perClass: 15 };
+/**
+ * Configures the further rounds of a model that needs a long run. Each has `growth` times the branches of the
+ * one before. There are at most `rounds`, while the pilot costs at most `share` of a run of the default size,
+ * and at most `events` events of a small model.
+ */
+export const EXTENSION = { growth: 3, rounds: 3, share: 0.2, events: 4_000_000 };
+/**
+ * A pilot has learned enough once its own estimates have this relative `variance`, and the outages that it
+ * may have missed add at most the fraction `doubt` to the cost of the run.
+ */
+export const ENOUGH = { variance: 0.05, doubt: 0.3 };
+/**
+ * Configures the extra rounds of a model with deep strata. Each round reaches one more simultaneous failure,
+ * so they continue, up to `rounds`, until the budget reaches no new stratum.
+ */
+export const EXPLORATION = { replications: 2, rounds: 4 };
+/**
+ * The full budget for the branches of a replication: `least` events of a small model, or `perNominalEvent`
+ * times the cost of the nominal path if that is more. Branches within a replication are evenly spaced, so
+ * many in one give less variance than the same number spread over several.
+ */
+export const BRANCH_EVENTS = { least: 50_000, perNominalEvent: 2 };
+/** The safeguards of the pilot's first rounds, of its further rounds, and of the final plan. */
+export const EARLY = { evenShare: 0.5, waryShare: 0.9 };
+export const LATE = { evenShare: 0.2, waryShare: 0.9 };
+export const FINAL = { evenShare: 0.1, waryShare: 0.3 };
+/**
+ * Configures an optional extra round of the pilot run, which tunes importance sampling. The round measures
+ * how much replications differ from one another. A rare event with lasting effects, such as two quorum
+ * members ending up in one rack, is easily missed in a dozen replications. This round therefore runs more
+ * `replications`, each injecting only a `fraction` of the planned failures. It is skipped if it would cost
+ * more than `maxCost` regular replications.
+ */
+export const SURVEY = { replications: 48, fraction: 1 / 32, maxCost: 6 };
+/**
+ * The number of unlucky placements that a run must expect before it may stop. With fewer, it could stop
+ * because it has seen none, and its sample variance would be unreliable.
+ */
+export const UNLUCKY_PLACEMENTS_PER_RUN = 10;
+/** The fewest replications from which the variance between replications is estimated. */
+export const MEASURING_REPLICATIONS_MIN = 12;
+/**
+ * How many scale factors (1, 1/2 and so on down to 1/32) are tried when deciding whether importance sampling
+ * should inject fewer failures than planned.
+ */
+export const CANDIDATE_FRACTIONS = 6;
+
+// pilot-statistics.ts
+/** A service's outages count as rare if their mean number per replication is below this limit. */
+export const RARE_OUTAGE_LIMIT = 0.3;
+
+// plan-forecast.ts
+/** The usual least number of replications in a run with a precision goal. */
+export const REPLICATIONS_MIN = 30;
+/** The relative variance (variance / mean^2) of a run's mean downtime at the default precision of ±5 %. */
+export const RUN_VARIANCE = 0.0006;
+/**
+ * The factor by which systematic sampling is assumed to beat the independent sampling that the prediction
+ * describes. Measured factors on the bundled scenarios range from 2 to 13.
+ */
+export const SYSTEMATIC_GAIN = 3;
+/**
+ * A plan is made smaller while the default precision costs at most `cost` times as much as with the best
+ * size, and takes at most `replications`. A run with a looser goal then overshoots less. Uncertain parameters
+ * are simulated in passes of `HALVES` replications, and `withUnknowns` leaves a margin for the first pass to
+ * suffice.
+ */
+export const SHRINKING = { cost: 1.2, replications: 300, withUnknowns: 0.6 * HALVES };
+/** The fewest events that the branches of a replication get, so that rare causes still appear. */
+export const BRANCH_EVENTS_MIN = 2000;
+/** The factor between successive candidates for the size of a plan. */
+export const SCALE_STEP = 0.8;
+
+// probes.ts
+/** Probes fail within this first share of the observed time, which leaves time for the effect to show. */
+export const EARLY_SHARE = 0.1;
+/** The start of the sequences that choose the member and the time of each probe. */
+export const SEQUENCE_START = 0.25;
+/** An effect is real if its mean square exceeds the variance between baselines by this factor. */
+export const NOISE_RATIO = 100;
+/** The fewest baselines from which that variance is estimated. */
+export const BASELINES_MIN = 3;
+
+// source-classes.ts
+/** Members that fail this many times less often than another get their own class, so that they are probed. */
+export const RARE_MEMBER_RATIO = 10;
+/**
+ * An outage of at least `sectors` whole sectors is a mass outage. It costs about `perInstance` events for
+ * each instance, and attribution multiplies that by the number of such groups of sectors.
+ */
+export const MASS_OUTAGE = { sectors: 8, perInstance: 2 };
+/**
+ * Importance sampling picks the failures to inject from groups of similar hosts. Hosts that form a quorum, or
+ * that a service requires, get their own group if they make up less than this share of their cluster.
+ * Otherwise two of them would hardly ever be picked to fail together.
+ */
+export const SMALL_GROUP_SHARE = 1 / 6;
+/**
+ * Importance sampling injects a rollout failure only if its natural probability per rollout is at most this
+ * value. The yearly statistics treat injected failures as a Poisson process. That turns a probability p into
+ * 1 - exp(-p), which is accurate only for small p.
+ */
+export const MAX_FORCED_PROBABILITY = 0.1;
+
+// strata.ts
+/** The most numbers that the pilot statistics of deep strata may have, at 8 bytes each. */
+export const DEEP_STATISTICS_MAX = 2_000_000;
+
+// stuck-starts.ts
+/** The most stuck starts that a sector may expect among its chosen instances if all of them restart. */
+export const EXPECTED_MAX = 0.3;
+
+// unlucky-placements.ts
+/**
+ * The limits on the number of screened placements, and on the hosts and instances in all of them. Among few
+ * hosts no placement is very rare, so `perPairOfHosts` is a further limit, which never goes below `least`.
+ */
+export const SCREENING = { placements: 2000, components: 500_000, perPairOfHosts: 5, least: 100 };
+/** A pilot run finds placements that have at least this probability without help. */
+export const COMMON = 1 / 6;
+/** The rarest placements are ignored if together they account for less than this share of the downtime. */
+export const NEGLIGIBLE_SHARE = 0.02;
+/** The pilot run examines the unlucky placements of at most this many services. */
+export const MAX_SERVICES = 3;
+/** The number of unlucky placements that the pilot run simulates for each of those services. */
+export const EXAMPLES = 3;
+
+// unseen-outages.ts
+/** The assumed probability, before any branch, that some members of a cell cause a long outage. */
+export const PRIOR = 0.1;
+/** The assumed number of members of a class that matter to a service, as for a small quorum. */
+export const CRITICAL_MEMBERS = 2.5;
+/** A cell hides nothing once its branches would have hit the critical members this often on average. */
+export const MISSES_TO_EXCLUDE = 4;
