@@ -4,7 +4,8 @@
  * and, for sequential failures, one after each failure but the last.
  */
 
-import { Simulation, type SimulationOptions, type SimulationSnapshot } from "../src/engine/simulation.ts";
+import type { SimulationOptions, SimulationSnapshot } from "../src/engine/simulation.ts";
+import { FailureProbe } from "../src/engine/trials/failure-probe.ts";
 import type { Model } from "../src/model/model.ts";
 import type { ColumnBatch, Table } from "../src/tables/table.ts";
 import { OUTAGES, REPLICATIONS } from "../src/tables/tables.ts";
@@ -80,7 +81,7 @@ export interface ContingencyBatch extends ContingencyTask, ContingencyEffects {
 
 export class ContingencySimulator {
   readonly #setup: ContingencySetup;
-  readonly #simulation: Simulation;
+  readonly #simulation: FailureProbe;
   readonly #services: number;
   /**
    * The snapshots of the simulation. Entry i is the state after the first i components in `#failed` have
@@ -95,7 +96,7 @@ export class ContingencySimulator {
     this.#setup = setup;
     const { model, hostOrder } = setup;
     this.#services = model.services.length;
-    this.#simulation = new Simulation(model, { hostOrder });
+    this.#simulation = new FailureProbe(model, { hostOrder });
   }
 
   run({ size, sets, placements = 1 }: ContingencyTask): ContingencyBatch {
@@ -108,7 +109,10 @@ export class ContingencySimulator {
       this.#begin(replication);
       for (let set = 0; set < count; set++) {
         const parts = [...sets.subarray(set * size, (set + 1) * size)];
-        events += this.#setup.apart > 0 && size > 0 ? this.#failInSequence(parts) : this.#failTogether(parts);
+        events +=
+          this.#setup.apart > 0 && size > 0
+            ? this.#failInSequence(parts)
+            : this.#simulation.tryFailure(parts, this.#setup.duration);
         this.#simulation.end(0);
         const tables = this.#simulation.take();
         for (const [service, { effect, seconds }] of outageEffects(tables))
@@ -126,15 +130,8 @@ export class ContingencySimulator {
   #begin(replication: number): void {
     if (replication === this.#replication) return;
     this.#replication = replication;
-    this.#simulation.begin(this.#setup.seed, replication);
-    this.#simulation.advance(this.#setup.model.warmUp);
-    this.#snapshots.splice(0, this.#snapshots.length, this.#simulation.snapshot());
-  }
-
-  #failTogether(parts: readonly number[]): number {
-    this.#simulation.restore(this.#snapshots[0]);
-    for (const part of parts) this.#simulation.runScriptedEvent(part);
-    return this.#simulation.advance(this.#setup.model.warmUp + this.#setup.duration);
+    const healthy = this.#simulation.beginHealthy(this.#setup.seed, replication, this.#setup.model.warmUp);
+    this.#snapshots.splice(0, this.#snapshots.length, healthy);
   }
 
   /**

@@ -5,6 +5,7 @@ import type { Model } from "../model/model.ts";
 import { needsByPart } from "../model/needs.ts";
 import { Parts } from "../model/parts.ts";
 import type { Part } from "../model/services.ts";
+import { majority } from "../model/terms.ts";
 import { reach } from "../scenario/compile/reach.ts";
 import type { Resolved } from "../scenario/index.ts";
 import { isMap, type KeyPath, pathText, type RawMap, valueAt } from "../scenario/paths.ts";
@@ -108,7 +109,9 @@ export function newSinglePoints(before: Model, now: Model, exempt?: ReadonlySet<
           members.flatMap((member) => points.of(member, placement, false)),
           (point) => point,
         ).flatMap(([point, lost]) =>
-          2 * lost.length >= members.length ? [model.domains[point]?.level ?? "host"] : [],
+          members.length - lost.length < majority(members.length)
+            ? [model.domains[point]?.level ?? "host"]
+            : [],
         ),
       );
     return new Map(model.quorums.map(({ name, members }) => [name, [...new Set(kindsOf(members))]]));

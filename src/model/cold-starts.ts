@@ -3,6 +3,7 @@ import { mean } from "../kernel/distributions.ts";
 import type { FailureProcess } from "./failures.ts";
 import type { Model } from "./model.ts";
 import type { Part } from "./services.ts";
+import { partsUnder } from "./terms.ts";
 
 /**
  * Returns whether `process` keeps a service or domain from finishing a start that takes time. Importance
@@ -20,14 +21,9 @@ export function isFailedColdStart({ domains }: Model, { owner, subject, atStart 
  * machine, whose own failure modes cover its start.
  */
 export function coldStartMachines(model: Model, service: number): Part[] {
-  const { services, quorums, clusters, hosts, groups, instances } = model;
-  const reached = new Map<string, Part>([["", { kind: "service", index: service }]]);
-  for (const { kind, index } of reached.values()) {
-    const terms = kind === "service" ? services[index].terms : [];
-    const needed = kind === "quorum" ? quorums[index].members : terms.flatMap(({ parts }) => parts);
-    for (const part of needed) reached.set(`${part.kind} ${part.index}`, part);
-  }
-  const machines = [...reached.values()].filter(({ kind }) => kind === "host" || kind === "instance");
+  const { clusters, hosts, groups, instances } = model;
+  const reached = partsUnder(model, { kind: "service", index: service });
+  const machines = reached.filter(({ kind }) => kind === "host" || kind === "instance");
   if (machines.length !== 1) return machines;
   const [{ kind, index }] = machines;
   const around = clusters[(kind === "host" ? hosts[index] : groups[instances[index].group]).cluster].hosts;

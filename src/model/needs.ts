@@ -7,8 +7,9 @@ import { partOfSide } from "./arbitration.ts";
 import type { Requirement } from "./domains.ts";
 import type { Model } from "./model.ts";
 import type { Parts } from "./parts.ts";
-import type { Part } from "./services.ts";
+import type { Part, Term } from "./services.ts";
 import { tiebreakersOf } from "./sites.ts";
+import { majority, termsOf } from "./terms.ts";
 
 /** A k-of-n requirement: at least `need` of the components in `parts` must be up. */
 export interface Need {
@@ -48,11 +49,11 @@ export function needsByPart(model: Model, parts: Parts): Need[][] {
   for (const { requirements } of model.hosts) addRequirements(NONE, requirements);
   for (const [domain, { requirements }] of model.domains.entries())
     addRequirements(parts.firstDomain + domain, requirements);
-  const addMajority = (dependent: number, voters: readonly Part[]) =>
+  const addTerm = (dependent: number, term: Term) =>
     add(
       dependent,
-      (voters.length >> 1) + 1,
-      voters.map((voter) => parts.of(voter)),
+      term.need,
+      term.parts.map((part) => parts.of(part)),
     );
   for (const store of model.stores) {
     if (store.kind === "external") add(NONE, 1, asParts([store.domain]));
@@ -63,28 +64,16 @@ export function needsByPart(model: Model, parts: Parts): Need[][] {
           ? store.arrays.map((index): Part => ({ kind: "domain", index }))
           : sides.map(partOfSide);
       const tiebreakers = tiebreakersOf(store.arbitration);
-      if (tiebreakers.length === 0)
-        add(
-          NONE,
-          1,
-          voters.map((voter) => parts.of(voter)),
-        );
-      else addMajority(NONE, [...voters, ...tiebreakers]);
+      const all = [...voters, ...tiebreakers];
+      addTerm(NONE, { need: tiebreakers.length === 0 ? 1 : majority(all.length), parts: all });
     }
   }
   for (const links of parallelLinks(model)) add(NONE, 1, asParts(links));
   for (const { service, failover } of model.data ?? [])
     for (const lock of failover.needs) add(parts.firstService + service, 1, [parts.of(lock)]);
-  for (const [quorum, { members }] of model.quorums.entries())
-    addMajority(parts.firstQuorum + quorum, members);
-  for (const [service, { terms }] of model.services.entries()) {
-    for (const term of terms)
-      add(
-        parts.firstService + service,
-        term.need,
-        term.parts.map((part) => parts.of(part)),
-      );
-  }
+  for (const kind of ["quorum", "service"] as const)
+    for (const index of model[`${kind}s`].keys())
+      for (const term of termsOf(model, { kind, index })) addTerm(parts.of({ kind, index }), term);
   return byPart;
 }
 

@@ -2,6 +2,7 @@
 import type { InstanceGroup } from "./instances.ts";
 import type { Model } from "./model.ts";
 import type { Part } from "./services.ts";
+import { partsOfTerms } from "./terms.ts";
 
 /** The resources that an instance can lack. */
 export const RESOURCES = ["cpu", "memory"] as const;
@@ -28,9 +29,8 @@ export function selfManagingInstances(model: Model): Set<number> {
     const visit = ({ kind, index }: Part): void => {
       if (seen.has(`${kind} ${index}`)) return;
       seen.add(`${kind} ${index}`);
-      if (kind === "service") for (const { parts } of model.services[index].terms) parts.forEach(visit);
-      else if (kind === "quorum") model.quorums[index].members.forEach(visit);
-      else if (kind === "host") {
+      partsOfTerms(model, { kind, index }).forEach(visit);
+      if (kind === "host") {
         const { nestedIn } = model.hosts[index];
         if (nestedIn !== undefined) visit({ kind: "instance", index: nestedIn });
       } else if (kind === "instance") {

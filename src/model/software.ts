@@ -3,6 +3,7 @@ import { isSoftwareStage, softwareCauses } from "./infrastructure.ts";
 import type { Model } from "./model.ts";
 import { Parts } from "./parts.ts";
 import type { Part } from "./services.ts";
+import { termsOf } from "./terms.ts";
 
 /** The software failures, rollouts and operator errors that can reach one service. */
 export interface SoftwareExposure {
@@ -111,12 +112,9 @@ export function dependenciesOf(model: Model, parts: Parts, root: Part): Map<numb
     if (known === true || known === isCritical) return;
     found.set(parts.of(part), isCritical);
     const { kind, index } = part;
-    if (kind === "service") {
-      for (const term of model.services[index].terms)
+    if (kind === "service" || kind === "quorum") {
+      for (const term of termsOf(model, part))
         visitAll(term.parts, isCritical && term.need >= term.parts.length);
-    } else if (kind === "quorum") {
-      const { members } = model.quorums[index];
-      visitAll(members, isCritical && members.length < 3);
     } else if (kind === "instance") {
       const { cluster } = model.groups[model.instances[index].group];
       if (clusters.has(cluster)) return;

@@ -4,6 +4,7 @@ import type { Model } from "../model/model.ts";
 import { isInService, type Moment } from "../model/moment.ts";
 import type { Failover } from "../model/service-data.ts";
 import type { Part } from "../model/services.ts";
+import { partsOfTerms, termsOf } from "../model/terms.ts";
 import type { SitePlan } from "../report/topology/plan.ts";
 
 /**
@@ -32,8 +33,8 @@ export function needsOf(plan: SitePlan, service: number): KOfN[] {
   const isMadeOfOthers = ({ kind }: Part) => kind === "service" || kind === "quorum";
   const behind = ({ kind, index }: Part): KOfN[] => {
     if (kind === "service") return needsOf(plan, index);
-    const { members, name } = model.quorums[index];
-    return atLeast(Math.floor(members.length / 2) + 1, members, `${name} members`);
+    const [{ need, parts: members }] = termsOf(model, { kind, index });
+    return atLeast(need, members, `${model.quorums[index].name} members`);
   };
   const failover = failoverOf(model, service);
   const leased = failover !== undefined && Number.isFinite(mean(failover.lease)) ? failover.needs : [];
@@ -67,14 +68,7 @@ export function marginOf(needs: readonly KOfN[], moment: Moment): (KOfN & { have
  * needs.
  */
 export function partsBehind(plan: SitePlan, part: Part): number[] {
-  const { services, quorums } = plan.model;
-  const members = part.kind === "quorum" ? quorums[part.index].members : [];
-  const needed =
-    part.kind === "service"
-      ? [
-          ...services[part.index].terms.flatMap(({ parts }) => parts),
-          ...(failoverOf(plan.model, part.index)?.needs ?? []),
-        ]
-      : members;
+  const locks = (part.kind === "service" && failoverOf(plan.model, part.index)?.needs) || [];
+  const needed = [...partsOfTerms(plan.model, part), ...locks];
   return [plan.parts.of(part), ...needed.flatMap((inner) => partsBehind(plan, inner))];
 }

@@ -6,6 +6,7 @@
 import { type SampledPlacement, sampledPlacements, sampleSize } from "../engine/trials/sampled-placements.ts";
 import type { Model } from "../model/model.ts";
 import { hasObjective, type Part, type Term } from "../model/services.ts";
+import { majority } from "../model/terms.ts";
 import { grouped } from "../text/format/grouped.ts";
 import type { PlacementShare } from "./placement-share.ts";
 import type { FailurePoint, SinglePoints } from "./single-points.ts";
@@ -119,7 +120,7 @@ export function redundantIn({ quorums, services }: Model): RedundantGroup[] {
   const quorumGroups = quorums.map(({ name, members: parts }) => ({
     name,
     parts,
-    need: Math.floor(parts.length / 2) + 1,
+    need: majority(parts.length),
     isQuorum: true,
   }));
   const needed = services
@@ -132,7 +133,7 @@ export function redundantIn({ quorums, services }: Model): RedundantGroup[] {
 function monitorsIn({ stores }: Model): RedundantGroup[] {
   return stores.flatMap((store): RedundantGroup[] => {
     const parts = (store.kind === "replicated" && store.arbitration?.monitors) || [];
-    const need = Math.floor(parts.length / 2) + 1;
+    const need = majority(parts.length);
     return parts.length === 0
       ? []
       : [{ name: store.name, parts, need, isQuorum: true, memberKind: "monitor" }];

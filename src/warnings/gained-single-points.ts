@@ -3,6 +3,7 @@
 import { type SampledPlacement, sampledPlacements } from "../engine/trials/sampled-placements.ts";
 import type { Model } from "../model/model.ts";
 import type { Part } from "../model/services.ts";
+import { breakingPoints, termsOf } from "../model/terms.ts";
 import { grouped } from "../text/format/grouped.ts";
 import { type FailurePoint, SinglePoints } from "./single-points.ts";
 
@@ -69,22 +70,16 @@ function pointsByService(model: Model): Map<string, ServicePoints> {
 
 /** Returns a function that lists what takes a component down alone. Instance i is the point `~i`. */
 function fatalPoints(
-  { quorums, services }: Model,
+  model: Model,
   points: SinglePoints,
   placement: SampledPlacement,
 ): (part: Part) => readonly FailurePoint[] {
   const ofService: FailurePoint[][] = [];
-  const beyond = (parts: readonly Part[], spare: number): FailurePoint[] =>
-    grouped(parts.flatMap(of), (point) => point).flatMap(([point, { length }]) =>
-      length > spare ? point : [],
-    );
   const of = (part: Part): readonly FailurePoint[] => {
     const { kind, index } = part;
-    if (kind === "quorum") return beyond(quorums[index].members, (quorums[index].members.length - 1) / 2);
+    if (kind === "quorum") return breakingPoints(termsOf(model, part), of);
     if (kind !== "service") return [...(kind === "instance" ? [~index] : []), ...points.of(part, placement)];
-    ofService[index] ??= [
-      ...new Set(services[index].terms.flatMap(({ parts, need }) => beyond(parts, parts.length - need))),
-    ];
+    ofService[index] ??= breakingPoints(termsOf(model, part), of);
     return ofService[index];
   };
   return of;

@@ -5,14 +5,10 @@
 
 import type { SampledPlacement } from "../engine/trials/sampled-placements.ts";
 import type { Requirement } from "../model/domains.ts";
-import type { Effect } from "../model/effects.ts";
 import type { Model } from "../model/model.ts";
 import type { Part } from "../model/services.ts";
+import { breakingPoints, vitalTerms } from "../model/terms.ts";
 import { KINDS } from "../scenario/schema/kinds.ts";
-import { grouped } from "../text/format/grouped.ts";
-
-/** The effects of a domain failure that do not stop running instances. */
-const HARMLESS: readonly Effect[] = ["isolate", "slow", "unmanage"];
 
 /**
  * A host or domain as one number: the index of a domain, or the index of a host plus the number of domains.
@@ -108,15 +104,8 @@ export class SinglePoints {
     return this.#ofDomains[domain];
   }
 
-  #unmetBy(requirements: readonly Requirement[], disks: boolean): Set<FailurePoint> {
-    const points = requirements
-      .filter(({ effect }) => !HARMLESS.includes(effect) && (disks || effect !== "stall"))
-      .flatMap(({ need, domains }) =>
-        grouped(
-          domains.flatMap((domain) => this.ofDomain(domain)),
-          (point) => point,
-        ).flatMap(([point, lost]) => (domains.length - lost.length < need ? [point] : [])),
-      );
-    return new Set(points);
+  #unmetBy(requirements: readonly Requirement[], disks: boolean): FailurePoint[] {
+    const terms = vitalTerms(requirements.filter(({ effect }) => disks || effect !== "stall"));
+    return breakingPoints(terms, ({ index }) => this.ofDomain(index));
   }
 }

@@ -7,6 +7,7 @@ import { hostsForInstances } from "../../model/host-roles.ts";
 import type { InstanceGroup } from "../../model/instances.ts";
 import type { Model } from "../../model/model.ts";
 import type { Part } from "../../model/services.ts";
+import { majority } from "../../model/terms.ts";
 import { ScenarioError } from "../../scenario/load/problems.ts";
 import { formatCount, pluralize } from "../../text/format/format.ts";
 import { designFailures } from "../../warnings/overload/design-failures.ts";
@@ -155,7 +156,7 @@ function failedQuorum(model: Model, cluster: Cluster, failures: number): FailedC
   for (const { name, members } of model.quorums) {
     const areAll = (wanted: Part["kind"], own: readonly number[]): boolean =>
       members.every(({ kind, index }) => kind === wanted && own.includes(index));
-    const tolerated = Math.floor((members.length - 1) / 2);
+    const tolerated = members.length - majority(members.length);
     const isShort = areAll("host", cluster.hosts)
       ? members.length === cluster.hosts.length && tolerated < failures
       : areAll("instance", cluster.instances) &&

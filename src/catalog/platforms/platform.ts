@@ -109,11 +109,6 @@ export interface PlatformDatastore extends Pick<Policies, "store" | "recovery"> 
   readonly mayLag?: true;
 }
 
-/** Returns the smallest majority of a volume's replicas and witnesses. */
-export function majority(copies: number, witnesses: number): number {
-  return Math.floor((copies + witnesses) / 2) + 1;
-}
-
 /**
  * A platform's built-in management plane. It is added to every cluster that does not specify `management`.
  */

@@ -7,9 +7,11 @@
  * docs/resources/compute_cluster.md in hashicorp/terraform-provider-vsphere, and "vSphere API" means
  * vim25/types in vmware/govmomi.
  */
+
+import { majority } from "../../model/terms.ts";
 import { assumed, sourced } from "../sourced-default.ts";
 import { DISK_TIMEOUT } from "./disk-timeout.ts";
-import { type Choices, majority, option, type Platform, type PlatformDatastore } from "./platform.ts";
+import { type Choices, option, type Platform, type PlatformDatastore } from "./platform.ts";
 import {
   FROM_BACKUP,
   HYPERVISOR,
@@ -123,7 +125,7 @@ const VSAN_STORE: PlatformDatastore = {
   witnesses: (copies) => copies - 1,
   // A vSAN object, such as a virtual disk, stays available while more than half of its votes and one full
   // replica are accessible (vSAN 7.0 GUID-F4E7760E).
-  need: majority,
+  need: (copies, witnesses) => majority(copies + witnesses),
   stretch: VSAN_STRETCH,
   recovery: {
     locksExpire: sourced(

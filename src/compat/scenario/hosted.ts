@@ -1,5 +1,6 @@
 /** Expands the hosted control planes of 0.1.0 into instances, rules, quorums and services. */
 
+import { majority } from "../../model/terms.ts";
 import { type KeyPath, pathText, type RawMap, valueAt } from "../../scenario/paths.ts";
 import type { Diagnostic } from "../../scenario/schema/config-node.ts";
 import { suggestion } from "../../text/nearest.ts";
@@ -79,7 +80,7 @@ export function expandHosted(old: Old): Expansion {
     if (spec.to !== undefined)
       add(["clusters", cluster, "rules", `${name}-hosts`], { pin, to: spec.to }, from);
     if (names.length === 1) continue;
-    const atLeast = Math.floor(names.length / 2) + 1;
+    const atLeast = majority(names.length);
     add(["services", `${name}-all`], { requires: [{ services: names }] }, from);
     add(["services", `${name}-most`], { requires: [{ services: names, atLeast }] }, from);
   }

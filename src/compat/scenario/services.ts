@@ -2,6 +2,8 @@
  * Translates services and quorums from the 0.1.0 scenario format to the current one, in which a quorum is
  * defined on the first service that needs it.
  */
+
+import { majority } from "../../model/terms.ts";
 import { timeOf } from "./failures.ts";
 import { NameTranslator } from "./names.ts";
 import { compact, entriesOf, isMap, isSame, mapOf, type Old, oneOrList } from "./old.ts";
@@ -104,7 +106,7 @@ export function foldTenants(scenario: Old, name: string, { count, cluster }: Old
   for (const key of [...tenants, `${name}-all`, `${name}-most`]) delete services[key];
   services[name] = compact({ count, quorum: { etcd: "etcd" }, needs: "1 of api", objective, downtime });
   services[`${name}-all`] = { ...all, needs: name };
-  services[`${name}-most`] = { ...most, needs: `${Math.floor(tenants.length / 2) + 1} of ${name}` };
+  services[`${name}-most`] = { ...most, needs: `${majority(tenants.length)} of ${name}` };
 }
 
 const ROLES = ["etcd", "api"];

@@ -12,6 +12,7 @@ import { flatten, type Lists } from "../../model/lists.ts";
 import type { Model } from "../../model/model.ts";
 import type { Parts } from "../../model/parts.ts";
 import { votersAndLinks } from "../../model/sites.ts";
+import { majority } from "../../model/terms.ts";
 import type { Context } from "../mechanisms/context.ts";
 import type { ClusterState } from "../state/state.ts";
 import { DirtyParts } from "./dirty-parts.ts";
@@ -237,7 +238,7 @@ export class Reasons {
     let members = 0;
     for (let member = this.firstMember[quorum]; member < this.firstMember[quorum + 1]; member++)
       members += this.isInGroup[member];
-    return Math.floor(members / 2) + 1;
+    return majority(members);
   }
 
   /** Returns whether a quorum member can vote: it belongs to its group, has its disk and is available. */

@@ -10,7 +10,8 @@ import { DAY } from "../../text/units.ts";
 import type { Mechanisms } from "../mechanisms/all.ts";
 import type { Context } from "../mechanisms/context.ts";
 import { Listener } from "../mechanisms/dispatcher.ts";
-import { Simulation, type SimulationOptions, type SimulationSnapshot } from "../simulation.ts";
+import type { SimulationOptions } from "../simulation.ts";
+import { FailureProbe } from "./failure-probe.ts";
 
 /** The time after which a service that is still down counts as not recovering, in seconds. */
 export const RECOVERY_MAX = 30 * DAY;
@@ -44,13 +45,14 @@ export interface LossTrial {
 }
 
 export class DisasterTrials {
-  private readonly simulation: Simulation;
+  private readonly simulation: FailureProbe;
   private readonly eventOf: DisasterModel["eventOf"];
   private readonly times: DisasterTimes;
   /** The time for which services are observed after a repair, which covers a refill and a failback. */
   private readonly afterRepair: number;
   private watch!: RecoveryWatch;
-  private healthy!: SimulationSnapshot;
+  /** The placement, the time and the services of the healthy system. */
+  private healthy!: { readonly hostOf: Int32Array; readonly now: number; readonly areUp: boolean[] };
 
   constructor(
     model: Model,
@@ -64,7 +66,7 @@ export class DisasterTrials {
     this.times = times;
     this.afterRepair = failbacks.length === 0 ? DAY : WEEK + Math.max(...failbacks);
     const horizon = times.at + WEEK + times.duration + this.afterRepair + RECOVERY_MAX + DAY;
-    this.simulation = new Simulation(
+    this.simulation = new FailureProbe(
       { ...prepared.model, warmUp: times.at, horizon },
       {
         hostOrder: options.hostOrder,
@@ -80,23 +82,28 @@ export class DisasterTrials {
   begin(seed: string, replication: number): boolean[] {
     const { simulation } = this;
     const { at, isSpread } = this.times;
-    simulation.begin(seed, replication);
-    simulation.advance(at + (isSpread ? ((replication * GOLDEN_STEP) % 1) * WEEK : 0));
-    this.healthy = simulation.snapshot();
-    return simulation.context.model.services.map((_, service) =>
-      simulation.mechanisms.services.isUp(service),
+    simulation.beginHealthy(
+      seed,
+      replication,
+      at + (isSpread ? ((replication * GOLDEN_STEP) % 1) * WEEK : 0),
     );
+    this.healthy = {
+      hostOf: simulation.context.state.hostOf.slice(),
+      now: this.now,
+      areUp: this.watch.areUp(),
+    };
+    return this.healthy.areUp;
   }
 
   /** Simulates a loss from the healthy state, with the disks destroyed if `isDestroyed` is set. */
-  lose(disaster: Disaster, isDestroyed: boolean): LossTrial {
+  lose({ parts, hostOf }: Disaster, isDestroyed: boolean): LossTrial {
     const { simulation, watch, healthy } = this;
-    let processes: number[] = [];
+    const lost = hostOf === undefined ? parts : parts.filter(({ index }) => index === healthy.hostOf[hostOf]);
+    const events = lost.map((part) => this.eventOf(part, isDestroyed));
+    const processes = events.flatMap((event) => simulation.context.model.script[event].processes);
     const fail = (): void => {
-      simulation.restore(healthy);
-      watch.reset();
-      processes = this.fail(disaster, isDestroyed);
-      simulation.advance(this.now + this.times.duration);
+      watch.reset(healthy.now, healthy.areUp);
+      simulation.tryFailure(events, this.times.duration);
     };
     const repair = (): void =>
       simulation.intervene(({ failures }) => {
@@ -120,15 +127,6 @@ export class DisasterTrials {
       });
     };
     return { trials, hasFailedOver, repair: afterRepair };
-  }
-
-  /** Fails the components of `disaster`, and returns the failure processes that keep them down. */
-  private fail({ parts, hostOf }: Disaster, isDestroyed: boolean): number[] {
-    const { model, state } = this.simulation.context;
-    const lost = hostOf === undefined ? parts : parts.filter(({ index }) => index === state.hostOf[hostOf]);
-    const events = lost.map((part) => this.eventOf(part, isDestroyed));
-    for (const event of events) this.simulation.runScriptedEvent(event);
-    return events.flatMap((event) => model.script[event].processes);
   }
 
   /**
@@ -196,10 +194,12 @@ class RecoveryWatch extends Listener {
     };
   }
 
-  reset(): void {
-    const { now } = this.context.engine.queue;
-    for (const service of this.downSince.keys())
-      this.downSince[service] = this.mechanisms.services.isUp(service) ? Number.NaN : now;
+  areUp(): boolean[] {
+    return this.context.model.services.map((_, service) => this.mechanisms.services.isUp(service));
+  }
+
+  reset(now = this.context.engine.queue.now, areUp = this.areUp()): void {
+    this.downSince.set(areUp.map((isUp) => (isUp ? Number.NaN : now)));
     for (const values of [this.longest, this.dataLoss, this.isManual]) values.fill(0);
     this.lastRecovery = now;
     this.switchedAt = Number.NaN;

@@ -7,8 +7,8 @@ import type { Model } from "../../model/model.ts";
 import type { ScriptedEvent } from "../../model/script.ts";
 import { cosineOfTurns } from "../../statistics/numerics/elementary.ts";
 import { DAY, HOUR } from "../../text/units.ts";
-import { Simulation, type SimulationSnapshot } from "../simulation.ts";
 import type { ClusterState } from "../state/state.ts";
+import { FailureProbe } from "./failure-probe.ts";
 import type { SampledPlacement } from "./sampled-placements.ts";
 
 /** The seed is constant, so that the outcome depends only on the scenario. */
@@ -73,12 +73,11 @@ export interface TrialFailure {
 }
 
 export class PeakTrial {
-  readonly #simulation: Simulation;
+  readonly #simulation: FailureProbe;
   /** The index of the event that fails each host or domain, keyed by kind and index. */
   readonly #eventOf: ReadonlyMap<string, number>;
   /** The index of the first event that comes from the scenario's own script. */
   readonly #firstScripted: number;
-  #healthy: SimulationSnapshot | undefined;
 
   /** Prepares trials of `model`, which must come from `atPeak`. */
   constructor(model: Model) {
@@ -93,7 +92,7 @@ export class PeakTrial {
     );
     this.#eventOf = new Map(quiet.script.map(({ part }, event) => [`${part.kind} ${part.index}`, event]));
     this.#firstScripted = quiet.script.length;
-    this.#simulation = new Simulation({
+    this.#simulation = new FailureProbe({
       ...quiet,
       script: [...quiet.script, ...lasting],
       processes: quiet.processes.map((process, i) =>
@@ -113,9 +112,7 @@ export class PeakTrial {
 
   /** Starts the healthy site of `replication`, and returns the placement in which failures will find it. */
   begin(replication: number): SampledPlacement {
-    this.#simulation.begin(SEED, replication);
-    this.#simulation.advance(TIMES.at);
-    this.#healthy = this.#simulation.snapshot();
+    this.#simulation.beginHealthy(SEED, replication, TIMES.at);
     return Int32Array.from(this.state.hostOf);
   }
 
@@ -124,14 +121,11 @@ export class PeakTrial {
    */
   run({ points, events }: TrialFailure, services: readonly number[]): LoadCondition[] {
     const simulation = this.#simulation;
-    if (this.#healthy === undefined) throw new Error("the trial has not begun");
-    simulation.restore(this.#healthy);
     const all = [
       ...points.flatMap(({ kind, index }) => this.#eventOf.get(`${kind} ${index}`) ?? []),
       ...events.map((event) => this.#firstScripted + event),
     ];
-    for (const event of all) simulation.runScriptedEvent(event);
-    simulation.advance(TIMES.at + TIMES.duration);
+    simulation.tryFailure(all, TIMES.duration);
     const { mechanisms, context } = simulation;
     return services.map((service) => {
       if (!mechanisms.services.isUp(service)) return "down";

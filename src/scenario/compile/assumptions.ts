@@ -15,6 +15,7 @@ import type { Model } from "../../model/model.ts";
 import { Parts } from "../../model/parts.ts";
 import type { ServiceData } from "../../model/service-data.ts";
 import type { Part } from "../../model/services.ts";
+import { partsOfTerms } from "../../model/terms.ts";
 import type { Resolved } from "../load/load.ts";
 import { taskResponsePath } from "../load/task-response.ts";
 import type { KeyPath } from "../paths.ts";
@@ -197,13 +198,11 @@ class AssumptionCompiler {
 
   /** Returns the cluster of the first host or instance that `part` is made of. */
   #clusterOf({ kind, index }: Part): number | undefined {
-    const { hosts, groups, instances, services, quorums } = this.#model;
+    const { hosts, groups, instances } = this.#model;
     if (kind === "host") return hosts[index].cluster;
     if (kind === "instance") return groups[instances[index].group].cluster;
     if (kind === "domain") return undefined;
-    const needed =
-      kind === "quorum" ? quorums[index].members : services[index].terms.flatMap(({ parts }) => parts);
-    const first = needed.find((part) => part.kind !== "domain");
+    const first = partsOfTerms(this.#model, { kind, index }).find((part) => part.kind !== "domain");
     return first && this.#clusterOf(first);
   }
 

@@ -3,6 +3,8 @@
  * of component and its own syntax (only `needs` accepts a count, as in `1 of switch`), so a suggestion uses
  * only what is valid for the key where the name appears.
  */
+
+import { majority } from "../../model/terms.ts";
 import { listed, nearest } from "../../text/nearest.ts";
 import { parseUnit } from "../../text/units.ts";
 import type { KeyPath } from "../paths.ts";
@@ -136,7 +138,7 @@ function rephrased(phrase: Phrase, path: KeyPath, candidates: Candidates): strin
   if (key === "needs" && amount !== undefined) {
     if (amount === "majority" && path[0] === "services" && names.every(candidates.canVote))
       return `to require a majority, specify a quorum on the service: quorum: {voters: ${names.join(" + ")}}`;
-    const need = amount === "majority" ? String(Math.floor(members.length / 2) + 1) : amount;
+    const need = amount === "majority" ? String(majority(members.length)) : amount;
     if (!candidates.accepts(names, true)) return undefined;
     const isValid = isAmount(need) && !(Number(need) > members.length);
     if (isValid) return `write ${need} of ${names.join(" + ")}`;

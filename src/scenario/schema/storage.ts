@@ -1,10 +1,5 @@
 /** The schema of `storage`: an array's name, mirrored arrays, or a datastore that is replicated on hosts. */
-import {
-  type EnginePolicies,
-  majority,
-  type PlatformDatastore,
-  type StretchRules,
-} from "../../catalog/platforms/platform.ts";
+import type { EnginePolicies, PlatformDatastore, StretchRules } from "../../catalog/platforms/platform.ts";
 import { MIRRORED_ARRAYS, VOTES_MOVE_AFTER } from "../../catalog/platforms/stretched.ts";
 import {
   assumed,
@@ -15,6 +10,7 @@ import {
 } from "../../catalog/sourced-default.ts";
 import { type Distribution, fixed } from "../../kernel/distributions.ts";
 import type { Replication } from "../../model/service-data.ts";
+import { majority } from "../../model/terms.ts";
 import { isMap, type KeyPath, mapValues } from "../paths.ts";
 import { chosenIn, schemaOf } from "./choices.ts";
 import { type ConfigNode, InvalidValueError } from "./config-node.ts";
@@ -173,7 +169,7 @@ const REPLICATED: PlatformDatastore = {
   does: "each volume is replicated on several hosts",
   copies: assumed(2, "tolerates the loss of one replica"),
   witnesses: (copies) => (copies === 2 ? 1 : 0),
-  need: majority,
+  need: (copies, witnesses) => majority(copies + witnesses),
   mayLag: true,
   store: {
     maintenance: assumed("while-available", "a host enters maintenance only if all volumes stay available"),

@@ -1,6 +1,7 @@
 /** Finds the instances and clusters on which services run. */
 import type { Model } from "../../model/model.ts";
 import type { Part } from "../../model/services.ts";
+import { partsOfTerms } from "../../model/terms.ts";
 
 export interface NeededParts {
   readonly instances: ReadonlySet<number>;
@@ -21,8 +22,7 @@ export function neededParts(model: Model, services: readonly number[]): NeededPa
   const visit = ({ kind, index }: Part): void => {
     if (seen.has(`${kind} ${index}`)) return;
     seen.add(`${kind} ${index}`);
-    if (kind === "service") for (const { parts } of model.services[index].terms) parts.forEach(visit);
-    if (kind === "quorum") model.quorums[index].members.forEach(visit);
+    partsOfTerms(model, { kind, index }).forEach(visit);
     if (kind === "host") {
       const { nestedIn } = model.hosts[index];
       if (nestedIn !== undefined) visit({ kind: "instance", index: nestedIn });

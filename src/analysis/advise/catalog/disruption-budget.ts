@@ -1,4 +1,6 @@
 /** Adds a PodDisruptionBudget that keeps drains from evicting the replicas that a service needs. */
+
+import { majority } from "../../../model/terms.ts";
 import { patchAt } from "../patch.ts";
 import type { CatalogEntry } from "./entry.ts";
 import { create, patch, selectorOf, workloadTarget } from "./kubectl.ts";
@@ -16,7 +18,7 @@ export const disruptionBudget: CatalogEntry = {
     workloads.filter(isRedundant).flatMap((group) => {
       const { path, label, workload, instances, need, votes, imported } = group;
       if (imported !== undefined && imported.budget === undefined) return [];
-      const minAvailable = Math.max(need, votes ? Math.floor(instances.length / 2) + 1 : 1);
+      const minAvailable = Math.max(need, votes ? majority(instances.length) : 1);
       if ((workload?.budget?.minAvailable ?? 0) >= minAvailable || minAvailable >= instances.length)
         return [];
       return {

@@ -1,6 +1,7 @@
 /** Finds the hosts, instances and domains that hold a service's data, and tracks which have lost it. */
 import { NONE } from "../../../kernel/none.ts";
 import type { Part } from "../../../model/services.ts";
+import { partsUnder } from "../../../model/terms.ts";
 import type { Context } from "../context.ts";
 import type { IsUp } from "../is-up.ts";
 
@@ -26,13 +27,7 @@ export class Holders {
   /** Returns the component indices of `part` and of everything that it consists of, outermost first. */
   partsOf(part: Part): number[] {
     const { model, parts } = this.context;
-    const found = new Map([[parts.of(part), part]]);
-    for (const { kind, index } of found.values()) {
-      const terms = kind === "service" ? model.services[index].terms : [];
-      const inner = kind === "quorum" ? model.quorums[index].members : terms.flatMap((term) => term.parts);
-      for (const each of inner) found.set(parts.of(each), each);
-    }
-    return [...found.keys()];
+    return partsUnder(model, part).map((each) => parts.of(each));
   }
 
   /** Records that `part` has lost its data. `isRestoring` is true if it restores that data by itself. */

@@ -1,6 +1,7 @@
 /** The members of all quorum groups, and whether each is enrolled, is up and has its disk. */
 import { NONE } from "../../../kernel/none.ts";
 import { flatten, type Lists } from "../../../model/lists.ts";
+import { majority } from "../../../model/terms.ts";
 import { HOST_UP, RUNNING } from "../../state/phases.ts";
 import type { Context } from "../context.ts";
 
@@ -111,7 +112,7 @@ export class QuorumMembers {
   }
 
   majority(group: number): number {
-    return Math.floor(this.memberCount(group) / 2) + 1;
+    return majority(this.memberCount(group));
   }
 
   /** Returns whether `member` still runs and has its disk, even if it is paused, stalled or unreachable. */

@@ -10,6 +10,7 @@
 
 import { type Distribution, sample } from "../../../kernel/distributions.ts";
 import { NONE } from "../../../kernel/none.ts";
+import { majority } from "../../../model/terms.ts";
 import type { Context } from "../context.ts";
 import type { Responders } from "../responders/responders.ts";
 import { tryRestore } from "../storage/backups.ts";
@@ -231,7 +232,7 @@ export class QuorumRebuilds {
   }
 
   private majority(group: number): number {
-    return Math.floor(this.members.size(group) / 2) + 1;
+    return majority(this.members.size(group));
   }
 
   private schedule(timers: number, group: number, delay: Distribution): void {

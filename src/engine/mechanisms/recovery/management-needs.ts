@@ -6,6 +6,7 @@
 
 import type { Model } from "../../../model/model.ts";
 import type { Part } from "../../../model/services.ts";
+import { partsOfTerms } from "../../../model/terms.ts";
 
 /**
  * Returns, for each instance, 1 if it is among the direct or indirect dependencies of its own cluster's
@@ -44,9 +45,8 @@ function instancesUnder(model: Model, service: number): Set<number> {
 function neededBy(model: Model, { kind, index }: Part): readonly Part[] {
   switch (kind) {
     case "service":
-      return model.services[index].terms.flatMap(({ parts }) => parts);
     case "quorum":
-      return model.quorums[index].members;
+      return partsOfTerms(model, { kind, index });
     case "host":
       return instanceOf(model, index);
     case "instance": {

@@ -3,49 +3,28 @@
  */
 
 import type { StateArrays } from "../../../kernel/arrays.ts";
-import type { Journal } from "../../../kernel/journal.ts";
 import { NONE } from "../../../kernel/none.ts";
+import { QueueSet } from "../../../kernel/queue-set.ts";
 import { RESTART_PRIORITIES } from "../../state/phases.ts";
 
 export class WaitingList {
-  private readonly first: Int32Array;
-  private readonly last: Int32Array;
-  private readonly next: Int32Array;
-  private readonly isWaiting: Uint8Array;
-  /** The undo log of `next` and `isWaiting`. */
-  private readonly journal: Journal;
+  private readonly queues: QueueSet;
 
   constructor(arrays: StateArrays, clusters: number, instances: number) {
-    this.first = arrays.int32(clusters * RESTART_PRIORITIES).fill(NONE);
-    this.last = arrays.int32(clusters * RESTART_PRIORITIES).fill(NONE);
-    this.journal = arrays.journal(instances);
-    this.next = this.journal.int32().fill(NONE);
-    this.isWaiting = this.journal.uint8();
+    this.queues = new QueueSet(arrays, clusters * RESTART_PRIORITIES, instances);
   }
 
   has(instance: number): boolean {
-    return this.isWaiting[instance] === 1;
+    return this.queues.has(instance);
   }
 
   isEmpty(cluster: number): boolean {
-    for (let priority = 0; priority < RESTART_PRIORITIES; priority++) {
-      if (this.first[cluster * RESTART_PRIORITIES + priority] !== NONE) return false;
-    }
-    return true;
+    return this.queues.owners.next(cluster * RESTART_PRIORITIES, (cluster + 1) * RESTART_PRIORITIES) === NONE;
   }
 
   /** Appends `instance`, which must not be queued already. `priority` must be below `RESTART_PRIORITIES`. */
   add(instance: number, cluster: number, priority: number): void {
-    const list = cluster * RESTART_PRIORITIES + priority;
-    this.journal.changing(instance);
-    this.isWaiting[instance] = 1;
-    this.next[instance] = NONE;
-    if (this.first[list] === NONE) this.first[list] = instance;
-    else {
-      this.journal.changing(this.last[list]);
-      this.next[this.last[list]] = instance;
-    }
-    this.last[list] = instance;
+    this.queues.add(instance, cluster * RESTART_PRIORITIES + priority);
   }
 
   /**
@@ -54,23 +33,12 @@ export class WaitingList {
    */
   visit(cluster: number, leaves: (instance: number) => boolean, isDone?: () => boolean): void {
     for (let list = cluster * RESTART_PRIORITIES; list < (cluster + 1) * RESTART_PRIORITIES; list++) {
-      let previous = NONE;
-      let instance = this.first[list];
-      while (instance !== NONE) {
+      for (let instance = this.queues.first[list]; instance !== NONE; ) {
         if (isDone?.()) return;
-        const next = this.next[instance];
-        if (leaves(instance)) {
-          this.journal.changing(instance);
-          this.isWaiting[instance] = 0;
-          if (previous === NONE) this.first[list] = next;
-          else {
-            this.journal.changing(previous);
-            this.next[previous] = next;
-          }
-        } else previous = instance;
+        const next = this.queues.next[instance];
+        if (leaves(instance)) this.queues.remove(instance);
         instance = next;
       }
-      this.last[list] = previous;
     }
   }
 }

@@ -6,6 +6,7 @@
 import { sample } from "../../../kernel/distributions.ts";
 import { NONE } from "../../../kernel/none.ts";
 import { type Arbitration, partOfSide } from "../../../model/arbitration.ts";
+import { majority } from "../../../model/terms.ts";
 import type { Context } from "../context.ts";
 import { EVERYWHERE, type SiteMap } from "./site-map.ts";
 
@@ -146,7 +147,7 @@ export class Arbiter {
       const present = monitors.filter((monitor) =>
         this.map.isPresentOn(within, this.context.parts.of(monitor)),
       );
-      return 2 * present.length > monitors.length;
+      return present.length >= majority(monitors.length);
     }
     const owner = this.state.owner[this.store];
     if (owner !== NONE && (sides & (1 << owner)) === 0) return false;

@@ -1,5 +1,6 @@
 /** Chooses the side of a partition on which a cluster or a quorum group continues. */
 import { NONE } from "../../../kernel/none.ts";
+import { majority } from "../../../model/terms.ts";
 import type { Context } from "../context.ts";
 import type { QuorumGroups } from "../quorums/groups.ts";
 import type { Arbiter } from "./arbiter.ts";
@@ -106,7 +107,7 @@ export class SideRanking {
 
   private hasMajority(group: number, side: number): boolean {
     const members = this.members[group];
-    return 2 * members.filter((part) => this.map.isPresentOn(side, part)).length > members.length;
+    return members.filter((part) => this.map.isPresentOn(side, part)).length >= majority(members.length);
   }
 
   /** Returns whether `part` is a host of `cluster`, or runs on one at any depth of nesting. */

@@ -1,5 +1,6 @@
 /** Reads the Elasticsearch clusters of Elastic Cloud on Kubernetes (ECK). */
 import { z } from "zod";
+import { majority } from "../../../../model/terms.ts";
 import { sum } from "../../../inventory.ts";
 import { optionalList } from "../../kubernetes.ts";
 import { HOSTNAME_LABEL } from "../../kubernetes-selectors.ts";
@@ -68,7 +69,7 @@ export const elastic: Operator = {
             Object.keys(labels).some((key) => key.startsWith(role) && labels[key] === "true"),
           );
           const total = sum(nodes, ({ count }) => count);
-          const needed = role === MASTER ? Math.floor(total / 2) + 1 : Math.max(1, total - 1);
+          const needed = role === MASTER ? majority(total) : Math.max(1, total - 1);
           return total === 0 ? [] : `${needed} of ${podsOf(nodes.map(({ id }) => id))}`;
         });
         return {

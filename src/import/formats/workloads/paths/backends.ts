@@ -3,6 +3,7 @@
  * Service.
  */
 
+import { majority } from "../../../../model/terms.ts";
 import { grouped } from "../../../../text/format/grouped.ts";
 import type { InventoryService } from "../../../applications.ts";
 import { sum } from "../../../inventory.ts";
@@ -150,7 +151,7 @@ export class Backends {
         (subject) =>
           `Assumed that one replica suffices for ${subject}. If the replicas vote or hold shards, set "needs".`,
       );
-    const needed = votes ? Math.floor(count / 2) + 1 : 1;
+    const needed = votes ? majority(count) : 1;
     return this.add(object, ids, {
       needsAny: !votes,
       define: ({ podsOf }) => ({ needs: `${needed} of ${podsOf(ids)}` }),
