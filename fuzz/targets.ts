@@ -60,7 +60,7 @@ const RESULTS = [
   "run scenarios/trace-bootstrap.yaml -q -w 1 -n 3 --method plain",
   "run scenarios/textbook-two-of-three.yaml -q -w 1 -n 3 --horizon 1y --method plain",
   "compare scenarios/standby-power.yaml -q -w 1 -n 3 --method plain",
-  "run scenarios/textbook-two-of-three.yaml -q -w 1 -n 4 --horizon 1y --method plain --part 1/2",
+  "run scenarios/textbook-two-of-three.yaml -q -w 1 -n 4 --horizon 1y --method plain --shard 1/2",
   "sweep scenarios/textbook-two-of-three.yaml -q -w 1 -n 3 --horizon 1y --method plain --set warmUp=0d,1d",
 ];
 

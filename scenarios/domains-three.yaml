@@ -43,7 +43,7 @@ clusters:
   # immediately if another up-to-date replica is available.
   storage:
     platform: plain
-    storage: {replicated: {copies: 3, rebuild: 1d}}
+    storage: {replicated: {copies: 3, restore: 1d}}
     hosts: {at-1: {in: hall-1}, at-2: {in: hall-2}, at-3: {in: hall-3}}
     instances: {data: {count: 3, apart: host}}
 services:

@@ -51,7 +51,7 @@ clusters:
   # immediately if another up-to-date replica is available.
   storage:
     platform: plain
-    storage: {replicated: {copies: 2, witness: small-site, rebuild: 1d}}
+    storage: {replicated: {copies: 2, witness: small-site, restore: 1d}}
     hosts: {at-1: {in: hall-1}, at-2: {in: hall-2}}
     instances: {data: {count: 2, apart: host}}
 services:

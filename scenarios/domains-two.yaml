@@ -49,7 +49,7 @@ clusters:
   # immediately if another up-to-date replica is available.
   storage:
     platform: plain
-    storage: {replicated: {copies: 2, witness: arbiter, rebuild: 1d}}
+    storage: {replicated: {copies: 2, witness: arbiter, restore: 1d}}
     hosts: {at-1: {in: hall-1}, at-2: {in: hall-2}, arbiter: {in: hall-1}}
     instances: {data: {count: 2, apart: host}}
 services:

@@ -42,7 +42,7 @@ export function register(program: Command): void {
       new Option(
         "--against <revision>",
         "check one scenario against its version at a Git revision, and print Markdown",
-      ).conflicts("part"),
+      ).conflicts("shard"),
     )
     .option(
       "--tolerate <duration>",
@@ -69,7 +69,7 @@ async function compare(files: string[], options: GateArguments): Promise<void> {
   if (options.tolerate !== undefined) throw new UsageError("--tolerate requires --against");
   const variants = await readVariants(files, options);
   checkRunOptions(options, [variants.map(({ model }) => model)]);
-  if (options.part !== undefined) return executeRunShard(variants, options.part, options);
+  if (options.shard !== undefined) return executeRunShard(variants, options.shard, options);
   return compareAndReport(variants, options.out ?? defaultFolder(variants, files, options), options);
 }
 

@@ -97,7 +97,7 @@ const EXAMPLES: Readonly<Record<string, string>> = {
   quorate report results/trace-1 --out availability.html`,
   resume: `
   quorate init repair.yaml --example textbook-machine-repair
-  quorate run repair.yaml --replications 40 --part 1/2 --out repair
+  quorate run repair.yaml --replications 40 --shard 1/2 --out repair
   quorate resume repair
   quorate resume repair --replications 60
   quorate resume repair --precision 2%`,

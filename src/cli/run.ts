@@ -52,7 +52,7 @@ async function run(
   paths: string[],
   options: RunArguments & { readonly set?: readonly string[] },
 ): Promise<void> {
-  const { out, part, seed, variant } = options;
+  const { out, shard, seed, variant } = options;
   const found = await scenarioFilesIn(paths);
   const scenarios = (
     await readScenarios(found.files, { ...(await settingsOf(options)), ...overridesOf(options) }, { variant })
@@ -62,7 +62,7 @@ async function run(
     scenarios.map(({ model }) => [model]),
   );
   if (found.hasFolder || paths.length > 1) return startBatch(scenarios, paths, found, options);
-  if (part !== undefined) return executeRunShard(scenarios, part, options);
+  if (shard !== undefined) return executeRunShard(scenarios, shard, options);
   const [{ model }] = scenarios;
   const folder = out ?? claimDefaultFolder(`${model.name}-${seed}`, paths, variant, [model]);
   return runAndReport({ ...scenarios[0], folder }, options);

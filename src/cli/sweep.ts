@@ -45,7 +45,7 @@ interface SweepArguments {
   readonly seed: string;
   readonly workers?: number;
   readonly out?: string;
-  readonly part?: Shard;
+  readonly shard?: Shard;
   readonly resumes?: boolean;
   readonly report: boolean;
   readonly json?: boolean;
@@ -151,7 +151,7 @@ export async function sweepAndReport(
   const { readDesigns } = await import("./input/designs.ts");
   const { planSweep } = await import("../analysis/sweep/plan.ts");
   const { runSweep, sweepShard } = await import("../analysis/sweep/run-sweep.ts");
-  const { seed, method, replications, confidence, workers = defaultWorkers(), part, resumes } = options;
+  const { seed, method, replications, confidence, workers = defaultWorkers(), shard, resumes } = options;
   const sweep = planSweep(base, {
     ...(table === undefined
       ? { parameters: parseParameters(set) }
@@ -176,8 +176,10 @@ export async function sweepAndReport(
     version: version(),
     onProgress: (now: Progress) => show(now, label),
   });
-  if (part !== undefined)
-    return executeShard(part, options, (...args) => sweepShard(sweep, { ...sweepOptions(...args), part }));
+  if (shard !== undefined)
+    return executeShard(shard, options, (...args) =>
+      sweepShard(sweep, { ...sweepOptions(...args), part: shard }),
+    );
   const folder = folderOf();
   const interrupt = onInterrupt(options);
   const outcome = await withProgress(options.quiet, (show) =>

@@ -90,7 +90,7 @@ provedTest("a scenario has the same tables in a batch as by itself", async () =>
 provedTest("shards and extensions give the bytes of one run", async () => {
   const { run, resume, checksums } = workspace("shards");
   await run("in -n 30 --out whole");
-  for (const part of ["3/3", "1/3"]) expect((await run(`in -n 30 --part ${part} --out parts`)).code).toBe(0);
+  for (const part of ["3/3", "1/3"]) expect((await run(`in -n 30 --shard ${part} --out parts`)).code).toBe(0);
   expect((await resume("parts")).code).toBe(99);
   expect(checksums("parts")).toBe(checksums("whole"));
 

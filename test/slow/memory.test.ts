@@ -37,7 +37,7 @@ test("run, join, report and export stay under 500 MB", async () => {
   ];
   const quietly = ["-q", "-w", "2", "--no-report"];
   const peaks = {
-    part: await megabytes(...runArgs, ...quietly, "--part", "1/2"),
+    part: await megabytes(...runArgs, ...quietly, "--shard", "1/2"),
     "the rest and join": await megabytes("resume", "out", ...quietly),
     larger: await megabytes("resume", "out", "-n", "10100", ...quietly),
     report: await megabytes("report", "out"),

@@ -18,7 +18,7 @@ export async function startBatch(
   options: RunArguments,
 ): Promise<void> {
   checkNames(scenarios);
-  const { out, part, seed, variant } = options;
+  const { out, shard, seed, variant } = options;
   const members = scenarios.map(
     (scenario): BatchMember => ({
       ...scenario,
@@ -26,11 +26,11 @@ export async function startBatch(
       options: runOptionsOf(options, [scenario.model]),
     }),
   );
-  if (part !== undefined) {
+  if (shard !== undefined) {
     for (const member of members) shardedReplications(member.options);
     const { executeBatchShard } = await import("../../analysis/batch/run-batch.ts");
-    return executeShard(part, options, (folder, signal, show) =>
-      executeBatchShard(members, part, {
+    return executeShard(shard, options, (folder, signal, show) =>
+      executeBatchShard(members, shard, {
         folder,
         signal,
         onProgress: (now, i) => show(now, progressLabel(members, i)),

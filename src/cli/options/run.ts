@@ -69,7 +69,7 @@ export interface RunArguments extends ResumableArguments {
   readonly horizon?: string;
   readonly seed: string;
   readonly out?: string;
-  readonly part?: Shard;
+  readonly shard?: Shard;
   readonly metricsOnly?: boolean;
   readonly tables?: readonly string[];
   readonly variant?: string;
@@ -149,7 +149,7 @@ export function withSimulationOptions(command: Command, outHelp: string): Comman
     .option("-o, --out <folder>", outHelp)
     .addOption(
       new Option(
-        "--part <3/16>",
+        "--shard <3/16>",
         "simulate one shard, here the 3rd of 16; merge the shards with quorate resume",
       )
         .argParser(parseShard)

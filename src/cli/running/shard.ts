@@ -1,5 +1,5 @@
 /**
- * Implements `--part 3/16`: simulates one shard of a run into a folder, without reporting any results yet.
+ * Implements `--shard 3/16`: simulates one shard of a run into a folder, without reporting any results yet.
  */
 
 import type { Shard } from "../../runner/checkpoints/job.ts";
@@ -26,7 +26,7 @@ export async function executeShard(
   work: (folder: string, signal: AbortSignal, show: ShowProgress) => Promise<boolean>,
 ): Promise<void> {
   if (folder === undefined)
-    throw new UsageError("--part requires --out; specify the same folder for all shards");
+    throw new UsageError("--shard requires --out; specify the same folder for all shards");
   const interrupt = onInterrupt({ timeLimit });
   const isComplete = await withProgress(quiet, (show) => work(folder, interrupt.signal, show));
   process.stdout.write(
@@ -41,7 +41,7 @@ export async function executeShard(
 export function shardedReplications({ replications }: Pick<RunnerOptions, "replications">): number {
   if (typeof replications === "number") return replications;
   throw new UsageError(
-    "--part requires --replications; specify the total for all shards. To reach a target precision, run quorate resume --precision afterward",
+    "--shard requires --replications; specify the total for all shards. To reach a target precision, run quorate resume --precision afterward",
   );
 }
 

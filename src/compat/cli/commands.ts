@@ -1,13 +1,14 @@
-/** Adds the hidden command and flags of release 0.1.0 to the CLI, and the notice about 0.1.0 files. */
+/** Adds the hidden command and flags of earlier releases, and the notice about 0.1.0 files. */
 import { type Command, Option } from "commander";
 import { registerDraw } from "./draw/command.ts";
 
-/**
- * For each command, the flag of release 0.1.0 that `--part` replaced and that is still accepted as an alias.
- */
-const PART_ALIASES: Readonly<Record<string, string>> = {
-  replay: "--entity <name>",
-  fit: "--component <column>",
+/** For each command, a deprecated flag and the name of the option that replaces it. */
+const ALIASES: Readonly<Record<string, readonly [flags: string, replacement: string]>> = {
+  replay: ["--entity <name>", "part"],
+  fit: ["--component <column>", "part"],
+  run: ["--part <3/16>", "shard"],
+  compare: ["--part <3/16>", "shard"],
+  sweep: ["--part <3/16>", "shard"],
 };
 
 /**
@@ -23,8 +24,8 @@ const WITHOUT_NOTE = ["convert", "complete"];
 export async function withLegacyCommands(program: Command, parse: () => Promise<unknown>): Promise<void> {
   registerDraw(program);
   for (const command of program.commands) {
-    const flags = PART_ALIASES[command.name()];
-    if (flags !== undefined) addPartAlias(command, flags);
+    const alias = ALIASES[command.name()];
+    if (alias !== undefined) addAlias(command, ...alias);
   }
   let stopNotes: (() => void) | undefined;
   program.hook("preAction", async (_, command) => {
@@ -37,7 +38,12 @@ export async function withLegacyCommands(program: Command, parse: () => Promise<
   }
 }
 
-function addPartAlias(command: Command, flags: string): void {
+function addAlias(command: Command, flags: string, replacement: string): void {
   const option = new Option(flags).hideHelp();
-  command.addOption(option).on(`option:${option.name()}`, (value) => command.setOptionValue("part", value));
+  option.parseArg = command.options.find((each) => each.name() === replacement)?.parseArg;
+  command
+    .addOption(option)
+    .on(`option:${option.name()}`, () =>
+      command.setOptionValue(replacement, command.getOptionValue(option.name())),
+    );
 }

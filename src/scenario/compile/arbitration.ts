@@ -27,7 +27,7 @@ const PAIR_RULES = {
 export function compileMirror(
   compilation: Compilation,
   scope: RuleScope,
-  { arrays: listed, preferred, pause, resync, takeover, rebuild }: MirrorSpec,
+  { arrays: listed, preferred, pause, resync, takeover, restore }: MirrorSpec,
   witness: Part | undefined,
 ): MirrorFields {
   const { domains, hosts, names } = compilation;
@@ -57,7 +57,7 @@ export function compileMirror(
     pause,
     resync,
     takeover,
-    restore: rebuild,
+    restore,
   };
 }
 

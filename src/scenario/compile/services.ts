@@ -88,7 +88,7 @@ export function addServices(compilation: Compilation): void {
     const quorumTerms = declaredQuorums.flatMap(({ service }, i): Term[] =>
       service === current ? [{ need: 1, parts: [{ kind: "quorum", index: i }] }] : [],
     );
-    const { needs = [], quorum, primary, count, standby, role } = current.spec;
+    const { needs = [], quorum, primary, count, coldStandby, role } = current.spec;
     const partsNamed: PartsNamed = ({ name, path }, kinds, kindsText) =>
       names.parts(
         scopedToService(names, current, { names: [name], path }),
@@ -120,7 +120,7 @@ export function addServices(compilation: Compilation): void {
       name: current.name,
       ...compileObjectives(compilation, current.key, current.spec.objective),
       ...(count !== undefined && { oneOf: current.key }),
-      ...(standby && { isStandby: true }),
+      ...(coldStandby && { isStandby: true }),
       ...(role && { role }),
       ...(calls.length > 0 && { calls }),
       terms,
@@ -149,12 +149,12 @@ export function addServices(compilation: Compilation): void {
   compilation.services.push(
     ...services.map((service, i): Service => (hasData(i) ? { ...service, hasData: true } : service)),
   );
-  expanded.forEach(({ key, spec: { failures = {}, standby } }, service) => {
+  expanded.forEach(({ key, spec: { failures = {}, coldStandby } }, service) => {
     for (const [name, { tested }] of Object.entries(failures))
-      if (tested !== undefined && !standby)
+      if (tested !== undefined && !coldStandby)
         compilation.report(
           ["services", key, "failures", name, "tested"],
-          '"tested" applies only to a standby service; specify standby: true, or use "noticed" instead',
+          '"tested" applies only to a standby service; specify coldStandby: true, or use "noticed" instead',
           true,
         );
     addProcesses(compilation, "service", service, key, { failures }, ["services", key]);

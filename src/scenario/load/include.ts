@@ -4,6 +4,7 @@
  */
 
 import { isMap, type KeyPath, type RawMap, valueAt } from "../paths.ts";
+import { otherSpelling } from "../renamed-keys.ts";
 import { scenario } from "../schema/scenario.ts";
 import { locateAll, ScenarioError, type Source, scenarioError } from "./problems.ts";
 import { withResizedHosts } from "./resized-hosts.ts";
@@ -127,7 +128,8 @@ function merge(base: unknown, overlay: unknown, path: KeyPath): unknown {
     typeof value === "number" && isEntry(path) ? { count: value } : value,
   );
   if (!isMap(lower) || !isMap(upper) || !isMergeable(path, lower, upper)) return overlay;
-  const keys = new Set([...Object.keys(lower), ...Object.keys(upper)]);
+  const kept = Object.keys(lower).filter((key) => upper[otherSpelling(path, key) ?? ""] === undefined);
+  const keys = new Set([...kept, ...Object.keys(upper)]);
   return Object.fromEntries(
     [...keys].map((key) => [key, merge(valueAt(lower, [key]), valueAt(upper, [key]), [...path, key])]),
   );

@@ -1,5 +1,6 @@
 /** Applies changes to a scenario by path, for variants, sweeps and command-line options. */
 import { FORBIDDEN_KEYS, isMap, parsePath, type RawMap } from "../paths.ts";
+import { otherSpelling } from "../renamed-keys.ts";
 import { NESTING_MAX, SCALAR_LENGTH_MAX } from "./yaml.ts";
 
 /**
@@ -20,6 +21,8 @@ export function applyOverrides(written: RawMap, overrides: Readonly<Record<strin
     });
     if (typeof parent !== "object" || parent === null)
       throw new SyntaxError(`${text} cannot be set, because one of its parents is not a map`);
+    const other = otherSpelling(path, key);
+    if (other !== undefined) delete (parent as RawMap)[other];
     if (value === null) delete (parent as RawMap)[key];
     else (parent as RawMap)[key] = copyTree(value);
   }

@@ -27,8 +27,9 @@ export function map<S extends Settings>(settings: S, besides?: Type<unknown>["be
       rejectSingleValue(node, type);
       checkMap(node, words);
       reportUnknown(node, settings);
-      const entries = Object.entries(settings).map(([key, { type, meaning, otherwise, isOptional }]) => {
-        const child = node.at(key, meaning, otherwise);
+      const entries = Object.entries(settings).map(([key, setting]) => {
+        const { type, meaning, otherwise, isOptional } = setting;
+        const child = node.at(spellingOf(node, key, setting.formerly), meaning, otherwise);
         if (child.isAbsent && isOptional) return [key, undefined];
         if (!child.isAbsent) return [key, child.read(type)];
         node.report(`${JSON.stringify(key)} is missing (${meaning})`, [key]);
@@ -38,6 +39,19 @@ export function map<S extends Settings>(settings: S, besides?: Type<unknown>["be
     },
   };
   return type;
+}
+
+/** Returns the spelling of `key` in the map `node`. A default keeps the path that `explain` has released. */
+function spellingOf(node: ConfigNode, key: string, formerly: string | undefined): string {
+  if (formerly === undefined) return key;
+  if (node.at(key).written === undefined) return formerly;
+  if (node.at(formerly).written !== undefined)
+    node.report(
+      `this is the deprecated spelling of "${key}", which is also set; remove it`,
+      [formerly],
+      true,
+    );
+  return key;
 }
 
 /**
@@ -69,12 +83,16 @@ export function keysOf(number: number, properties: Readonly<Record<string, JsonS
 
 function mapSchema(settings: Settings): JsonSchema {
   const needed = Object.entries(settings).flatMap(([key, { isRequired }]) => (isRequired ? [key] : []));
+  const properties: Record<string, JsonSchema> = mapValues(settings, ({ type, meaning, otherwise }) => ({
+    ...type.schema,
+    description: otherwise === undefined ? meaning : `${meaning} (default: ${shortText(otherwise.value)})`,
+  }));
+  for (const [key, { type, formerly }] of Object.entries(settings))
+    if (formerly)
+      properties[formerly] = { ...type.schema, description: `deprecated; use ${key}`, deprecated: true };
   return {
     type: "object",
-    properties: mapValues(settings, ({ type, meaning, otherwise }) => ({
-      ...type.schema,
-      description: otherwise === undefined ? meaning : `${meaning} (default: ${shortText(otherwise.value)})`,
-    })),
+    properties,
     additionalProperties: false,
     ...(needed.length > 0 && { required: needed }),
   };
@@ -140,7 +158,8 @@ function checkMap({ written }: ConfigNode, words: string): void {
 
 function reportUnknown(node: ConfigNode, settings: Settings): void {
   for (const [key, value] of Object.entries((node.written as object | undefined) ?? {})) {
-    if (Object.hasOwn(settings, key)) continue;
+    if (Object.hasOwn(settings, key) || Object.values(settings).some(({ formerly }) => formerly === key))
+      continue;
     const old = oldKey(node, key, value, settings);
     const advice = () => (node.wantsSuggestion ? `; ${suggestKey(node, key, settings)}` : "");
     const blank = Object.hasOwn(settings, key.split(":")[0]) ? missingSpaceMessage([key]) : undefined;

@@ -1,4 +1,6 @@
 /** The schema of services: their dependencies, quorums and SLOs. */
+
+import { FORMERLY } from "../renamed-keys.ts";
 import { failuresOf } from "./failures.ts";
 import { map, named, rejectSingleValue } from "./maps.ts";
 import { money } from "./money.ts";
@@ -34,10 +36,10 @@ const keys = map({
   ...DATA_KEYS,
   rebuild: optional(time, "quorum restore time after the majority is permanently lost or abandoned"),
   failures: optional(failuresOf("service"), "failure modes of the service itself"),
-  standby: optional(
-    flag,
-    "cold standby: the service is not in use, so its outages do not reveal latent faults",
-  ),
+  coldStandby: {
+    ...optional(flag, "whether the service is not in use, so that its outages do not reveal latent faults"),
+    formerly: FORMERLY.coldStandby,
+  },
   objective: optional(
     objectives,
     "SLO: availability in the long run, per window or per year, and a limit on degraded time",

@@ -12,6 +12,7 @@ import { type Distribution, fixed } from "../../kernel/distributions.ts";
 import type { Replication } from "../../model/service-data.ts";
 import { majority } from "../../model/terms.ts";
 import { isMap, type KeyPath, mapValues } from "../paths.ts";
+import { FORMERLY } from "../renamed-keys.ts";
 import { chosenIn, schemaOf } from "./choices.ts";
 import { type ConfigNode, InvalidValueError } from "./config-node.ts";
 import { kindOfName } from "./kinds.ts";
@@ -44,12 +45,18 @@ const storeSettings = {
     "failure domain that separates replicas and witnesses: `host`, `rack`, `room`, ...",
     sourced("host", "each replica is on a different host"),
   ),
-  awaits: optional(durationOrNever, "repair delay: time before a lost replica is rebuilt elsewhere"),
+  rebuildDelay: {
+    ...optional(durationOrNever, "repair delay: time before a lost replica is rebuilt elsewhere"),
+    formerly: FORMERLY.rebuildDelay,
+  },
   rebuildSpeed: optional(
     quantity("bandwidth", { isPositive: true }),
     "bandwidth that a host devotes to rebuilding replicas",
   ),
-  rebuild: optional(time, "time to restore a volume from backup after all replicas are lost"),
+  restore: {
+    ...optional(time, "time to restore a volume from backup after all replicas are lost"),
+    formerly: FORMERLY.restore,
+  },
 };
 
 const preferred = optional(
@@ -116,7 +123,10 @@ const mirroredArrays = map({
     "time that responders take to force an array without a majority into service, or `never`",
     MIRRORED_ARRAYS.takeover,
   ),
-  rebuild: setting(time, "time to restore from backup after both arrays are lost", MIRRORED_ARRAYS.restore),
+  restore: {
+    ...setting(time, "time to restore from backup after both arrays are lost", MIRRORED_ARRAYS.restore),
+    formerly: FORMERLY.restore,
+  },
 });
 
 export type MirrorSpec = ValueOf<typeof mirroredArrays>;
@@ -295,9 +305,11 @@ function storePolicies(datastore: PlatformDatastore, values: StoreValues, writte
   const counts = { replicas, witnesses: votes, need: need(replicas, votes) };
   return [
     withSource({ store: counts }, copies === undefined ? fallback : { source: "copies, set by you" }),
-    userOverride("awaits", "rebuildAfter", "rebuildAfterDiskLoss"),
+    ...["rebuildDelay", FORMERLY.rebuildDelay].map((key) =>
+      userOverride(key, "rebuildAfter", "rebuildAfterDiskLoss"),
+    ),
     userOverride("minSize", "need"),
     userOverride("rebuildSpeed", "rebuildBandwidth"),
-    userOverride("rebuild", "restore"),
+    ...["restore", FORMERLY.restore].map((key) => userOverride(key, "restore")),
   ].reduce(mergeDefaults, { store, ...(recovery && { recovery }) } as DefaultTree);
 }

@@ -50,6 +50,8 @@ export interface Setting<T> {
   readonly isOptional?: true;
   /** True if the key has no default, so the user must set it. */
   readonly isRequired?: true;
+  /** The deprecated spelling of the key, which is still accepted. */
+  readonly formerly?: string;
 }
 
 export type Settings = Readonly<Record<string, Setting<unknown>>>;

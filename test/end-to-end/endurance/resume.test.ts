@@ -38,7 +38,7 @@ async function expectShardsToEqualOneRun([command, ...options]: string[], method
   const resume = (...more: string[]) => runCommand("resume", "joined", "--no-report", ...more);
   await run("-n", "11", "-o", "whole");
   for (const shard of ["3/3", "1/3", "1/3"]) {
-    const { code, stdout } = await run("-n", "7", "-o", "joined", "--part", shard);
+    const { code, stdout } = await run("-n", "7", "-o", "joined", "--shard", shard);
     expect([code, stdout]).toEqual([
       0,
       `Shard ${shard[0]} of 3 is complete. After the last shard, run: quorate resume joined\n`,
@@ -66,7 +66,7 @@ describe.each(Object.entries(COMMANDS))(
 provedTest(
   "resume does not simulate replications again that a shard or a finished run already has",
   async () => {
-    await plain("run", "-n", "10", "-o", "out", "--part", "1/2");
+    await plain("run", "-n", "10", "-o", "out", "--shard", "1/2");
     // Mark replication 0 with an impossible event count, which simulating it again would overwrite.
     for (const path of checkpointsIn("out")) {
       const stretches = readCheckpointBlocks(path).map((stretch) => ({
@@ -154,8 +154,8 @@ provedTest("a report is not written if the result is replaced while it is being 
 });
 
 test("the shards of one run are never joined to another run or discarded for it", async () => {
-  await plain("run", "-n", "4", "-o", "out", "--part", "1/2");
-  for (const other of [["run", "--seed", "2"], ["run", "--seed", "2", "--part", "2/2"], ["compare"]]) {
+  await plain("run", "-n", "4", "-o", "out", "--shard", "1/2");
+  for (const other of [["run", "--seed", "2"], ["run", "--seed", "2", "--shard", "2/2"], ["compare"]]) {
     const { code, stderr } = await plain(...other, "-n", "4", "-o", "out");
     expect([code, stderr]).toEqual([
       2,
@@ -166,11 +166,11 @@ test("the shards of one run are never joined to another run or discarded for it"
 });
 
 test.each([
-  [["run", "--part", "1/2", "-n", "4"], "--part requires --out"],
-  [["run", "--part", "1/2", "-o", "out"], "--part requires --replications"],
-  [["run", "--part", "0/2"], "K/N with K from 1 to N"],
-  [["run", "--part", "3/2"], "K/N with K from 1 to N"],
-  [["compare", "--part", "1/2", "--precision", "5%"], "cannot be used with"],
+  [["run", "--shard", "1/2", "-n", "4"], "--shard requires --out"],
+  [["run", "--shard", "1/2", "-o", "out"], "--shard requires --replications"],
+  [["run", "--shard", "0/2"], "K/N with K from 1 to N"],
+  [["run", "--shard", "3/2"], "K/N with K from 1 to N"],
+  [["compare", "--shard", "1/2", "--precision", "5%"], "cannot be used with"],
 ])("the arguments %j are rejected with the message: %s", async (args, message) => {
   expect(await plain(...args)).toMatchObject({ code: 2, stderr: expect.stringContaining(message) });
   expect(existsSync(inFolder("out"))).toBe(false);
@@ -201,7 +201,7 @@ describe("a damaged file is rejected by name", () => {
   test.each([0, 0.002, 0.5, 0.999])(
     "if a bit is flipped at the fraction %s of a checkpoint, and resume succeeds without that checkpoint",
     async (place) => {
-      await plain("run", "-n", "8", "-o", "out", "--part", "1/2");
+      await plain("run", "-n", "8", "-o", "out", "--shard", "1/2");
       const [checkpoint] = checkpointsIn("out");
       flipBit(checkpoint, place);
       await expectDamaged(["resume", "out"], ".part");
@@ -211,7 +211,7 @@ describe("a damaged file is rejected by name", () => {
   );
 
   test("if the request of an unfinished run is modified", async () => {
-    await plain("run", "-n", "8", "-o", "out", "--part", "1/2");
+    await plain("run", "-n", "8", "-o", "out", "--shard", "1/2");
     const path = inFolder("out", "unfinished", "request.json");
     writeFileSync(path, readFileSync(path, "utf8").replace("mttr: 20h", "mttr: 30h"));
     await expectDamaged(["resume", "out"], "request.json");

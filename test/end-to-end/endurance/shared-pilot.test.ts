@@ -45,12 +45,12 @@ function methodIn(folder: string, [command]: string[]): string | undefined {
 provedTest.each(Object.entries(COMMANDS))(
   "shards of %s use the pilot that the first one saved, and so do merging and extending",
   async (_, words) => {
-    await quorate(commandLine(words, "out", "--part", "1/3"), inFolder());
+    await quorate(commandLine(words, "out", "--shard", "1/3"), inFolder());
     const [path] = unfinished(".pilot");
     const { request: pilot } = JSON.parse(readFileSync(path, "utf8"));
     expect(pilot.choices[0].plan).toBeDefined();
     writeFileSync(path, JSON.stringify(withChecksum(asPlain(pilot))));
-    await quorate(commandLine(words, "out", "--part", "2/3"), inFolder());
+    await quorate(commandLine(words, "out", "--shard", "2/3"), inFolder());
     for (const more of [[], ["-n", "8"]]) {
       expect((await resume(...more)).code).toBe(0);
       expect(read("out", "request.json").pilot).toEqual(asPlain(pilot));
@@ -62,7 +62,7 @@ provedTest.each(Object.entries(COMMANDS))(
 
 provedTest("shards that start together equal one run, even if one is killed during the pilot", async () => {
   await quorate(commandLine(COMMANDS.run, "whole"), inFolder());
-  const shard = (part: string) => start(commandLine(COMMANDS.run, "out", "--part", part), inFolder());
+  const shard = (part: string) => start(commandLine(COMMANDS.run, "out", "--shard", part), inFolder());
   const victim = shard("1/3");
   const killed = finished(victim);
   await until(() => unfinished(".claim").length > 0, { interval: 5 });
@@ -80,12 +80,12 @@ provedTest("shards that start together equal one run, even if one is killed duri
 });
 
 provedTest("Ctrl-C stops a shard that waits for the pilot of another host", async () => {
-  await quorate(commandLine(COMMANDS.run, "out", "--part", "1/2"), inFolder());
+  await quorate(commandLine(COMMANDS.run, "out", "--shard", "1/2"), inFolder());
   const [path] = unfinished(".pilot");
   rmSync(path);
   const claim = path.replace(/pilot$/, "1.claim");
   writeFileSync(claim, "far-away 1 0\n");
-  const shard = start(commandLine(COMMANDS.run, "out", "--part", "2/2"), inFolder());
+  const shard = start(commandLine(COMMANDS.run, "out", "--shard", "2/2"), inFolder());
   const outcome = finished(shard);
   await until(() => unfinished(".lock").length > 0, { interval: 5 });
   shard.kill("SIGINT");
@@ -95,7 +95,7 @@ provedTest("Ctrl-C stops a shard that waits for the pilot of another host", asyn
 
 provedTest("a folder without a saved pilot, as earlier releases wrote it, resumes and extends", async () => {
   await quorate(commandLine(COMMANDS.run, "whole", "-n", "8"), inFolder());
-  await quorate(commandLine(COMMANDS.run, "out", "--part", "1/2"), inFolder());
+  await quorate(commandLine(COMMANDS.run, "out", "--shard", "1/2"), inFolder());
   rmSync(unfinished(".pilot")[0]);
   await resume();
   const { pilot: _pilot, ...request } = read("out", "request.json");
