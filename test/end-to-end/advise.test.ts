@@ -3,7 +3,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { tableFromIPC } from "apache-arrow";
 import { parseHTML } from "linkedom";
-import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from "vitest";
+import { DesignPool } from "../../src/analysis/designs/pool.ts";
 import { type Advice, advise, parseScenario, ScenarioError } from "../../src/index.ts";
 import { provedTest } from "../support/cases.ts";
 import { WEAK_SITES } from "../support/weak-sites.ts";
@@ -90,7 +91,7 @@ describe("advice on a site with one switch per rack", () => {
 
   provedTest("is the same from the library, with --json and with more workers", async () => {
     const { stdout } = await quorate(
-      ["advise", "site.yaml", "--json", "-q", "-w", "3", "-o", "again", "--no-report"],
+      ["advise", "site.yaml", "--json", "-q", "-w", "1", "-o", "again", "--no-report"],
       inFolder(),
     );
     const timing = expect.anything();
@@ -98,11 +99,15 @@ describe("advice on a site with one switch per rack", () => {
     expect(readFileSync(inFolder("again", "advice.arrow"))).toEqual(
       readFileSync(inFolder(FOLDER, "advice.arrow")),
     );
-    expect(await advise(parseScenario(SITE, "site.yaml"), { workers: 1 })).toEqual({
+    // This site is too small for the pool to start a second thread by itself.
+    const wanted = vi.spyOn(DesignPool.prototype, "threadsWanted").mockReturnValue(3);
+    onTestFinished(() => wanted.mockRestore());
+    expect(await advise(parseScenario(SITE, "site.yaml"), { workers: 3 })).toEqual({
       ...advice,
       tables: {},
       timing,
     });
+    expect(wanted.mock.contexts[0].threads).toBe(3);
   });
 
   provedTest("has each patch and command in its Markdown", async () => {

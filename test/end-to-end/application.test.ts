@@ -1,9 +1,9 @@
 /** Follows an application from its export to the summary and the report. */
 import { readFileSync, writeFileSync } from "node:fs";
 import { beforeEach, expect, test } from "vitest";
+import { list } from "../../bench/inputs/site.ts";
 import { useTemporaryFolder } from "../support/temporary-folder.ts";
 import { deployment, NODES, service, statefulSet, withEnv } from "../unit/import/manifests.ts";
-import { list } from "../unit/import/site.ts";
 import { quorate } from "./quorate.ts";
 
 const inFolder = useTemporaryFolder();

@@ -2,6 +2,7 @@
 import { readFileSync } from "node:fs";
 import { expect } from "vitest";
 import { stringify } from "yaml";
+import { list } from "../../bench/inputs/site.ts";
 import { compile, parseScenario } from "../../src/scenario/index.ts";
 import { provedTest } from "../support/cases.ts";
 import { useImport } from "../unit/import/imported.ts";
@@ -17,7 +18,6 @@ import {
   volume,
   ZONE,
 } from "../unit/import/manifests.ts";
-import { list } from "../unit/import/site.ts";
 import { disagreements, type Series } from "../validation/kubernetes/recordings.ts";
 import { quorate, REPOSITORY } from "./quorate.ts";
 

@@ -1,9 +1,9 @@
 /** Tests which files `quorate import` writes and keeps, and how it reports changes since the last import. */
 import { appendFileSync, existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { expect, test } from "vitest";
+import { CONTROL, list, node } from "../../bench/inputs/site.ts";
 import { provedTest } from "../support/cases.ts";
 import { useImport } from "../unit/import/imported.ts";
-import { CONTROL, list, node } from "../unit/import/site.ts";
 import { quorate } from "./quorate.ts";
 
 const { inFolder, write } = useImport();

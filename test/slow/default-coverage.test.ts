@@ -3,16 +3,19 @@
  * the precision, and the stopping rule. The true values are exact.
  */
 import { describe, expect, test } from "vitest";
+import { cases } from "../support/cases.ts";
 import { reportMeasurement } from "../support/measurements.ts";
 import { modelFor } from "../support/simulate.ts";
 import { tailUnavailability } from "../validation/oracles/k-of-n.ts";
 import { exactUnavailability, textbookEstate } from "../validation/rare-events/estates.ts";
 import { runToPrecision, tune } from "../validation/rare-events/unlucky-pair.ts";
 
-const PILOTS = 20;
+const PILOTS = cases(20);
 const RUNS_PER_PILOT = 5;
 
-/** Two of three instances on twenty hosts. The service's own short faults hide the pairs from a small pilot. */
+/**
+ * Two of three instances on twenty hosts. The service's own short faults hide the pairs from a small pilot.
+ */
 const HIDDEN_PAIRS = `
 horizon: 10y
 warmUp: 500h

@@ -5,13 +5,13 @@
 
 import { cpSync, readFileSync, writeFileSync } from "node:fs";
 import { expect, test } from "vitest";
+import { largeSheets, siteNodes, sitePlaces, siteSheets, siteVms } from "../../bench/inputs/site.ts";
+import { csv, workbook } from "../../bench/inputs/workbook.ts";
 import { PROGRAM, quorate, REPOSITORY } from "../end-to-end/quorate.ts";
 import { docsMode, expectGeneratedAtRelease } from "../support/generated-files.ts";
 import { reportMeasurement } from "../support/measurements.ts";
 import { spawnSync } from "../support/processes.ts";
 import { useTemporaryFolder } from "../support/temporary-folder.ts";
-import { largeSheets, siteNodes, sitePlaces, siteSheets, siteVms } from "../unit/import/site.ts";
-import { csv, workbook } from "../unit/import/workbook.ts";
 
 const inFolder = useTemporaryFolder();
 const PAGE = `${REPOSITORY}/docs/guides/import.md`;

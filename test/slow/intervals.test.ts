@@ -12,6 +12,7 @@ import { savedBy } from "../../src/metrics/estimates/importance.ts";
 import type { Model } from "../../src/model/model.ts";
 import { compile, loadScenario, parseScenario } from "../../src/scenario/index.ts";
 import type { Estimate } from "../../src/text/format/format.ts";
+import { cases } from "../support/cases.ts";
 import { reportMeasurement } from "../support/measurements.ts";
 import { runPilotInProcess } from "../support/pilot.ts";
 
@@ -90,7 +91,7 @@ test.each<[what: string, runs: number, part: number, least: number, models: () =
   ],
   [
     "one workload on vSphere and on Proxmox VE",
-    100,
+    cases(100),
     0.1,
     0.92,
     () => [modelOf("same-workload"), modelOf("same-workload", {}, "proxmox")],

@@ -1,4 +1,6 @@
 /** Ten sites in different styles, each with an evident weakness and the catalog entry that fixes it. */
+
+import { list } from "../../bench/inputs/site.ts";
 import {
   CLAIM_TEMPLATE,
   deployment,
@@ -8,7 +10,6 @@ import {
   statefulSet,
   withEnv,
 } from "../unit/import/manifests.ts";
-import { list } from "../unit/import/site.ts";
 import { exportOf, hostsOf } from "../unit/import/vsphere-export.ts";
 
 const room = (number: number, members: number) => `

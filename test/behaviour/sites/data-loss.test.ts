@@ -1,5 +1,6 @@
 /** Follows the age of data through link outages, destroyed copies and restores, with every time fixed. */
 import { describe, expect, test } from "vitest";
+import { eventsOf } from "../storage/events.ts";
 import { DAY, Drill, type DrillLoss, fail, HOUR, METRO, MINUTE } from "./drill.ts";
 
 const T = 3 * DAY;
@@ -81,6 +82,12 @@ describe("a destroyed copy", () => {
     const drill = new Drill(scenario, [fail("link", T - hours * HOUR, 3 * DAY), FIRE]);
     expect(drill.at(T + 5 * HOUR).isUp("db")).toBe(true);
     expectLoss(drill.losses("db"), recovery, least, most);
+  });
+
+  test("is replaced by an outdated standby if the newer backup is unavailable", () => {
+    const script = [fail("link", T - 40 * HOUR, 3 * DAY), fail("backup", T - MINUTE, 3 * DAY), FIRE];
+    const drill = new Drill(twoClusters(replicated("{lag: 2s}"), "local", ", backup: {}"), script);
+    expectLoss(drill.losses("db"), "failover", 40 * HOUR, 40 * HOUR + 2);
   });
 
   test("can take over again once it has been refilled, even if the primary has stalled meanwhile", () => {
@@ -238,4 +245,13 @@ services: {db: {needs: main}}`;
     const db = `db: {primary: [main, spare], replication: {lag: 2s}, failover: {takes: ${takes}}}`;
     expect(new Drill(lagging(db), [fail(host(), T, DAY)]).losses("db")).toMatchObject([loss]);
   });
+});
+
+test.each([
+  [60, 0],
+  [61, 1],
+])("a partition of %i s causes %i split brains if an unfenced failover takes 60 s", (seconds, splits) => {
+  const scenario = twoClusters(replicated("{lag: 2s}").replace("takes: 1m", "takes: 1m, fencing: false"));
+  const text = `${scenario}\nonly: script\nscript: [${fail("link", T, seconds)}]`;
+  expect(eventsOf(text, "split brain")).toHaveLength(splits);
 });

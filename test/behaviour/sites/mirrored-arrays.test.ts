@@ -256,3 +256,18 @@ describe("one array that both sites use", () => {
   test("is out of reach if the hosts on its side are down", () =>
     expectRow(single(2), ["b-01 and b-02 and b-03, then link", "none"]));
 });
+
+test.each([
+  [10, "S"],
+  [40, "none"],
+])(
+  "%i min into a resync of 30 min, losing the witness and that site again leaves: %s",
+  (minutes, outcome) => {
+    const script = [
+      fail("site-1", HOUR, HOUR),
+      fail("witness-site", 2 * HOUR + minutes * MINUTE, 9 * HOUR),
+      fail("site-1", 2 * HOUR + (minutes + 1) * MINUTE, 9 * HOUR),
+    ];
+    expect(outcomeOf(new Drill(stretched(mirror(WITNESS)), script).at(4 * HOUR))).toBe(outcome);
+  },
+);

@@ -1,11 +1,11 @@
 /** Tests the report of what has changed between two imports. */
 import { expect } from "vitest";
+import { siteNodes, sitePlaces, siteSheets, siteVms } from "../../../bench/inputs/site.ts";
+import { csv, type Rows, workbook } from "../../../bench/inputs/workbook.ts";
 import { changesBetween, newSinglePoints } from "../../../src/import/changes.ts";
 import { compile, parseScenario } from "../../../src/scenario/index.ts";
 import { provedTest } from "../../support/cases.ts";
 import { useImport } from "./imported.ts";
-import { siteNodes, sitePlaces, siteSheets, siteVms } from "./site.ts";
-import { csv, type Rows, workbook } from "./workbook.ts";
 
 const { textOf } = useImport();
 

@@ -1,6 +1,7 @@
 /** Checks that an import finds everything that runs, and how many replicas each part needs. */
 import { describe, expect, test } from "vitest";
 import { parse } from "yaml";
+import { list } from "../../../bench/inputs/site.ts";
 import { useImport } from "./imported.ts";
 import {
   budget,
@@ -17,7 +18,6 @@ import {
   statefulSet,
   ZONE,
 } from "./manifests.ts";
-import { list } from "./site.ts";
 
 const { imported, refusal } = useImport();
 

@@ -1,9 +1,9 @@
 /** Tests importing files that are invalid, unusual or malicious. */
 import { describe, expect, test } from "vitest";
+import { list, node } from "../../../bench/inputs/site.ts";
+import { partsOf, workbook, zip } from "../../../bench/inputs/workbook.ts";
 import { provedTest } from "../../support/cases.ts";
 import { totalsOf, useImport } from "./imported.ts";
-import { list, node } from "./site.ts";
-import { partsOf, workbook, zip } from "./workbook.ts";
 
 const { imported, refusal, inFolder, write } = useImport();
 

@@ -1,11 +1,14 @@
 /** Random estates with awkward names and sizes, and the files that each tool would export for them. */
 import fc from "fast-check";
+import { CONTROL, list, node } from "../../../bench/inputs/site.ts";
 import type { Files } from "./imported.ts";
-import { CONTROL, list, node } from "./site.ts";
 
 const GIB = 2 ** 30;
 
-/** Names that are long, that YAML or the scenario language reads as something else, or that collide with generated names. */
+/**
+ * Names that are long, that YAML or the scenario language reads as something else, or that collide with
+ * generated names.
+ */
 const ODD_NAMES = [
   ...[
     "prod",

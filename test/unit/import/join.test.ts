@@ -4,14 +4,23 @@
  */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
+import {
+  CONTROL,
+  list,
+  node,
+  siteNodes,
+  sitePlaces,
+  siteSheets,
+  siteVms,
+  uuidOf,
+} from "../../../bench/inputs/site.ts";
+import { csv, type Rows, workbook } from "../../../bench/inputs/workbook.ts";
 import { firstScenario } from "../../../src/import/write/scenario.ts";
 import { compile, parseScenario } from "../../../src/scenario/index.ts";
 import { singlePointWarnings } from "../../../src/warnings/single-point-warnings.ts";
 import { warningsOn } from "../../../src/warnings/warnings.ts";
 import { cases, provedTest } from "../../support/cases.ts";
 import { domainsOfHost, type Files, totalsOf, useImport } from "./imported.ts";
-import { CONTROL, list, node, siteNodes, sitePlaces, siteSheets, siteVms, uuidOf } from "./site.ts";
-import { csv, type Rows, workbook } from "./workbook.ts";
 
 const { imported, textOf, refusal } = useImport();
 const WORKBOOK = { "rv.xlsx": workbook(siteSheets()) };

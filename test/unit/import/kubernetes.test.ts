@@ -1,7 +1,7 @@
 /** Checks how Kubernetes objects are recognized, and how files of nodes are divided into clusters. */
 import { describe, expect, test } from "vitest";
+import { CONTROL, list, node } from "../../../bench/inputs/site.ts";
 import { type Files, useImport } from "./imported.ts";
-import { CONTROL, list, node } from "./site.ts";
 
 const { imported, textOf, refusal } = useImport();
 const NAMES = ["cp1", "cp2", "cp3", "w1", "w2"];

@@ -1,7 +1,7 @@
 /** Checks that each scheduling constraint of a KubeVirt VM is either modeled or named in estate.yaml. */
 import { describe, expect, test } from "vitest";
+import { CONTROL, list, node } from "../../../bench/inputs/site.ts";
 import { totalsOf, useImport } from "./imported.ts";
-import { CONTROL, list, node } from "./site.ts";
 
 const { imported } = useImport();
 const REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution";

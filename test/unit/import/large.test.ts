@@ -1,12 +1,23 @@
-/** Estates with more groups or longer names than a line of a scenario holds, and estates that are over a limit. */
+/**
+ * Estates with more groups or longer names than a line of a scenario holds, and estates that are over a
+ * limit.
+ */
 import { expect, test } from "vitest";
+import {
+  CONTROL,
+  hostName,
+  list,
+  node,
+  type SiteVm,
+  siteSheets,
+  uuidOf,
+} from "../../../bench/inputs/site.ts";
+import { workbook } from "../../../bench/inputs/workbook.ts";
 import type { Model } from "../../../src/model/model.ts";
 import { compile, parseScenario } from "../../../src/scenario/index.ts";
 import { provedTest } from "../../support/cases.ts";
 import { domainsOfHost, useImport } from "./imported.ts";
-import { CONTROL, hostName, list, node, type SiteVm, siteSheets, uuidOf } from "./site.ts";
 import { exportOf, hostsOf, table, vmsOn } from "./vsphere-export.ts";
-import { workbook } from "./workbook.ts";
 
 const { imported, refusal, textOf } = useImport();
 

@@ -1,5 +1,5 @@
 /** Builds Kubernetes manifests that name only the fields that a test needs. */
-import { node } from "./site.ts";
+import { node } from "../../../bench/inputs/site.ts";
 
 export const HOST = "kubernetes.io/hostname";
 export const ZONE = "topology.kubernetes.io/zone";

@@ -3,8 +3,8 @@
  * the files list.
  */
 import { describe, expect, test } from "vitest";
+import { CONTROL, list, node } from "../../../bench/inputs/site.ts";
 import { domainsOfHost, totalsOf, useImport } from "./imported.ts";
-import { CONTROL, list, node } from "./site.ts";
 
 const { imported, textOf, refusal } = useImport();
 const GIB = 2 ** 30;

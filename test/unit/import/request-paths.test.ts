@@ -3,6 +3,7 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { parse } from "yaml";
+import { list } from "../../../bench/inputs/site.ts";
 import { targetsOf } from "../../../src/analysis/designs/targets.ts";
 import { EXPORT_COMMAND } from "../../../src/import/formats/workloads/export-command.ts";
 import { hostsIn, readingsOf } from "../../../src/import/formats/workloads/paths/addresses.ts";
@@ -10,7 +11,6 @@ import { coldStartMachines } from "../../../src/model/cold-starts.ts";
 import { compile, loadScenario } from "../../../src/scenario/index.ts";
 import { useImport } from "./imported.ts";
 import { deployment, labeled, NODES, object, requesting, selecting, service, withEnv } from "./manifests.ts";
-import { list } from "./site.ts";
 
 const { imported, write, inFolder } = useImport();
 

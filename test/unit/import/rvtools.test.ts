@@ -3,11 +3,11 @@
  * the site that they describe.
  */
 import { describe, expect, test } from "vitest";
+import { hostName, type SiteVm, siteSheets, siteVms } from "../../../bench/inputs/site.ts";
+import { csv, type Rows, workbook } from "../../../bench/inputs/workbook.ts";
 import { mapValues } from "../../../src/scenario/paths.ts";
 import { provedTest } from "../../support/cases.ts";
 import { totalsOf, useImport } from "./imported.ts";
-import { hostName, type SiteVm, siteSheets, siteVms } from "./site.ts";
-import { csv, type Rows, workbook } from "./workbook.ts";
 
 const { imported, textOf, refusal } = useImport();
 const SHEETS = siteSheets();

@@ -1,12 +1,12 @@
 /** Imports clusters that span two sites, and simulates the loss of their sites, links and arrays. */
 import { describe, expect, test } from "vitest";
+import { CONTROL, list, node } from "../../../bench/inputs/site.ts";
 import type { Model } from "../../../src/model/model.ts";
 import { compile, parseScenario } from "../../../src/scenario/index.ts";
 import { warningsOn } from "../../../src/warnings/warnings.ts";
 import { simulate, totals } from "../../support/simulate.ts";
 import { type Files, useImport } from "./imported.ts";
 import { CLAIM_TEMPLATE, object, statefulSet, ZONE } from "./manifests.ts";
-import { CONTROL, list, node } from "./site.ts";
 import { type ExportRow, exportOf, hostsOf, table, vmsOn } from "./vsphere-export.ts";
 
 const { imported, textOf, refusal } = useImport();
@@ -30,7 +30,9 @@ function linksOf({ domains }: Model): string[] {
   );
 }
 
-/** Returns the minutes of downtime of the first service, if `domains` fail an hour apart for ten hours each. */
+/**
+ * Returns the minutes of downtime of the first service, if `domains` fail an hour apart for ten hours each.
+ */
 function minutesDown(estate: string, ...domains: string[]): number {
   const script = domains.map((fail, i) => ({ at: `${24 + i}h`, fail, for: "10h" }));
   const scenario = JSON.stringify({ include: "estate.yaml", horizon: "5d", only: "script", script });

@@ -1,12 +1,12 @@
 /** Tests that the import names the input that a format does not read, without the format's cooperation. */
 import { describe, expect, test } from "vitest";
 import { z } from "zod";
+import { workbook } from "../../../bench/inputs/workbook.ts";
 import { itemsOf } from "../../../src/import/files/listing.ts";
 import { rowReadersOf } from "../../../src/import/files/table.ts";
 import type { Format } from "../../../src/import/formats/format.ts";
 import { readFiles } from "../../../src/import/read-files.ts";
 import { type Files, useImport } from "./imported.ts";
-import { workbook } from "./workbook.ts";
 
 const { write, imported } = useImport();
 

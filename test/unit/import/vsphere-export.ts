@@ -1,6 +1,7 @@
 /** Builds small RVTools exports from rows that name only the columns that a test needs. */
+
+import { csv } from "../../../bench/inputs/workbook.ts";
 import type { Files } from "./imported.ts";
-import { csv } from "./workbook.ts";
 
 export type ExportRow = Readonly<Record<string, string | number | undefined>>;
 
@@ -11,7 +12,9 @@ export function table(rows: readonly ExportRow[]): string {
   return csv([header, ...rows.map((row) => header.map((heading) => row[heading]))]);
 }
 
-/** Returns one host per entry of `faultDomains`. The hosts are named after the cluster and numbered from 1. */
+/**
+ * Returns one host per entry of `faultDomains`. The hosts are named after the cluster and numbered from 1.
+ */
 export function hostsOf(
   cluster: string,
   faultDomains: readonly (string | undefined)[],

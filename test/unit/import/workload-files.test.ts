@@ -1,6 +1,7 @@
 /** Checks the forms in which workloads can be exported, and how they are joined with other exports. */
 import { describe, expect, test } from "vitest";
 import { stringify } from "yaml";
+import { CONTROL, list, node } from "../../../bench/inputs/site.ts";
 import { changesBetween } from "../../../src/import/changes.ts";
 import { importEstate } from "../../../src/import/import.ts";
 import type { Model } from "../../../src/model/model.ts";
@@ -18,7 +19,6 @@ import {
   statefulSet,
   ZONE,
 } from "./manifests.ts";
-import { CONTROL, list, node } from "./site.ts";
 import { exportOf, hostsOf } from "./vsphere-export.ts";
 
 const { textOf, refusal, write, inFolder } = useImport();

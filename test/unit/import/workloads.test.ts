@@ -1,6 +1,7 @@
 /** Checks that each setting of a Deployment or StatefulSet is either modeled or named in estate.yaml. */
 import { describe, expect, test } from "vitest";
 import { parse } from "yaml";
+import { CONTROL, list, node } from "../../../bench/inputs/site.ts";
 import { useImport } from "./imported.ts";
 import {
   budget,
@@ -18,7 +19,6 @@ import {
   volume,
   ZONE,
 } from "./manifests.ts";
-import { CONTROL, list, node } from "./site.ts";
 
 const { textOf } = useImport();
 

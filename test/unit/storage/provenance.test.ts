@@ -2,7 +2,7 @@
  * Checks that results in the current format record the engine version that produced them, independently of
  * the package version.
  */
-import { readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { readdirSync, readFileSync, statSync, utimesSync, writeFileSync } from "node:fs";
 import { parseHTML } from "linkedom";
 import { expect, test } from "vitest";
 import { executeRun } from "../../../src/runner/run.ts";
@@ -92,14 +92,19 @@ provedTest(
       migrations: false,
     } as const;
     const checkpoints = () =>
-      readdirSync(inFolder("run/unfinished")).filter((name) => name.endsWith(".part"));
+      readdirSync(inFolder("run/unfinished"))
+        .filter((name) => name.endsWith(".part"))
+        .map((name) => inFolder("run/unfinished", name));
     const share = (version: string) =>
       runShard("run", [design], { ...options, version, folder: inFolder("run"), part: { number: 1, of: 2 } });
     await share("0.3.0-earlier");
     const first = checkpoints();
+    // A checkpoint that is computed again has the same name and bytes, but a new modification time.
+    for (const path of first) utimesSync(path, 1, 1);
     await share("0.3.0-later");
     expect(first).not.toEqual([]);
     expect(checkpoints()).toEqual(first);
+    for (const path of first) expect(statSync(path).mtimeMs).toBe(1000);
     expect(await command("resume run -q --no-report")).toMatchObject({ stderr: "" });
     await executeRun(design.scenario, model, {
       ...options,

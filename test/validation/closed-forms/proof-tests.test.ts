@@ -92,11 +92,12 @@ services: {trip: {needs: ${k} of channel, standby: true}}
 `,
       {},
     );
-    const result = (isRare ? simulateBranches : simulate)(model, cases(isRare ? 40 : 20_000));
+    // Where diagnosed failures dominate, the branches vary little. The standard error is then honest only if
+    // the main simulation has their common cause too, which 1,000 replications show about eight times.
+    const branching = diagnosed > 0.9 ? 1000 : cases(40);
+    const result = isRare ? simulateBranches(model, branching) : simulate(model, cases(20_000));
     const estimate = mean(unavailability(result));
-    // A run lowers its interval by this share, for the natural failures that it is unlikely to have seen.
-    const unseen = isRare ? unseenShare(sourceClasses(model), model.horizon, result.count) : 0;
-    expectMean(unavailability(result), Math.min(Math.max(estimate, exact), exact * (1 + unseen)), 0.08);
+    expectMean(unavailability(result), exact, 0.08);
     reportMeasurement(
       `${k}oo${n}: table ${table}, exact ${exact.toPrecision(3)}, simulated ${estimate.toPrecision(3)}`,
     );

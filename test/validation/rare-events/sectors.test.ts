@@ -151,8 +151,8 @@ test("a branch in which other clusters are idle has the same outages when it is 
 });
 
 /**
- * Returns each replication's downtime of `service`, with no outage counted beyond `most` seconds. Without that
- * limit, the tail is so heavy that plain Monte Carlo understates its standard error.
+ * Returns each replication's downtime of `service`, with no outage counted beyond `most` seconds. Without
+ * that limit, the tail is so heavy that plain Monte Carlo understates its standard error.
  */
 function cappedDowntimes({ outages, count }: Simulated, service: number, most: number): number[] {
   const sums = new Array<number>(count).fill(0);
@@ -176,3 +176,21 @@ provedTest("patched vSphere clusters have the same outages as in plain Monte Car
     }
   }
 });
+
+// Plain Monte Carlo needs this many replications to see the tail, so only the nightly workflow runs the case.
+test.runIf(cases(1) > 1)(
+  "patched vSphere clusters have the same uncapped downtime as in plain Monte Carlo",
+  () => {
+    const options = { hostOrder: "random" } as const;
+    const results = [
+      simulate(patchedEstate(3), 24_000, options),
+      simulateBranches(patchedEstate(3), 60, options),
+    ];
+    for (let service = 0; service < 7; service++) {
+      const [a, b] = results.map((result) => cappedDowntimes(result, service, Infinity));
+      const error = Math.hypot(standardError(a), standardError(b));
+      expect(Math.abs(mean(a) - mean(b)), `service ${service}`).toBeLessThan(4 * error);
+      expect(error).toBeLessThan(0.5 * mean(b));
+    }
+  },
+);

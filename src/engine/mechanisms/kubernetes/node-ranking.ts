@@ -303,9 +303,8 @@ export class NodeRanking {
       least = Math.min(least, raw[i]);
       most = Math.max(most, raw[i]);
     }
-    if (most === least) return;
     for (let i = 0; i < count; i++)
-      this.scores[i] += TOPOLOGY_WEIGHT * (((MAX_SCORE * (most - raw[i])) / (most - least)) | 0);
+      this.scores[i] += TOPOLOGY_WEIGHT * (((MAX_SCORE * (most - raw[i])) / Math.max(1, most - least)) | 0);
   }
 
   /** Returns whether `workload` has a preferred constraint of the given `kind`, and if so clears `raw`. */

@@ -173,7 +173,6 @@ export class RollingUpdates implements StageRunner {
     }
     for (const replica of [...unready, ...ready.sort((a, b) => Number(hasSurge(a)) - Number(hasSurge(b)))]) {
       if (allowance-- <= 0) break;
-      if (isReady(replica) && pods.readyIn[group] <= replicas.length - maxUnavailable) break;
       this.replace(replica, this.workloads.desired[replica]);
     }
   }
