@@ -261,10 +261,10 @@ test.each([
   [10, "S"],
   [40, "none"],
 ])(
-  "%i min into a resync of 30 min, losing the witness and that site again leaves: %s",
+  "%i min into a resync of 30 min, losing the witness and that array's site leaves: %s",
   (minutes, outcome) => {
     const script = [
-      fail("site-1", HOUR, HOUR),
+      fail("array-1", HOUR, HOUR),
       fail("witness-site", 2 * HOUR + minutes * MINUTE, 9 * HOUR),
       fail("site-1", 2 * HOUR + (minutes + 1) * MINUTE, 9 * HOUR),
     ];
