@@ -40,7 +40,6 @@ const STAGES = [
     ["calibrate", "docs/guides/calibrate.md", "test/slow/backtest.test.ts"],
     ["disaster-recovery", "docs/guides/disaster-recovery.md", "test/slow/disaster-recovery-guide.test.ts"],
     ["import", "docs/guides/import.md", "test/slow/importing.test.ts"],
-    ["kubernetes", "docs/guides/kubernetes.md", "test/slow/kubernetes-guide.test.ts"],
     ["sweep", "docs/guides/sweep.md", "test/slow/sweeping.test.ts"],
     ["notebooks", "examples/notebooks", "test/slow/notebooks/notebooks.test.ts"],
   ],

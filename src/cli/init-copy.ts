@@ -60,7 +60,8 @@ export function copySample(sample: Sample, path: string | undefined, force: bool
   }
   const sources = SAMPLES[sample].map((file) => packagePath(`examples/${file}`));
   const copies = copyFiles(sources, ".", force);
-  print(text(`Copied ${copies.join(", ")}.`, `For usage examples, run: quorate ${sample} --help`));
+  const command = sample === "tutorial" ? "import" : sample;
+  print(text(`Copied ${copies.join(", ")}.`, `For usage examples, run: quorate ${command} --help`));
 }
 
 function print(blocks: Blocks): void {

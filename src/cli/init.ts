@@ -33,7 +33,10 @@ export function register(program: Command): void {
       ).conflicts("platform"),
     )
     .addOption(
-      new Option("--sample <command>", "copy sample input files for a command into the current folder")
+      new Option(
+        "--sample <command>",
+        "copy sample input files for a command, or the tutorial, into this folder",
+      )
         .choices(Object.keys(SAMPLES))
         .conflicts(["platform", "example"]),
     )

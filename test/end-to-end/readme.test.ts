@@ -8,8 +8,9 @@ import { quorate, REPOSITORY, writeScenario } from "./quorate.ts";
 const inFolder = useTemporaryFolder();
 const readme = readFileSync(`${REPOSITORY}/README.md`, "utf8");
 
-test("the scenario in the README runs", async () => {
-  const [, scenario] = /```yaml\n([\s\S]*?)```/.exec(readme) ?? [];
+test("the first scenario of the reference runs", async () => {
+  const [, scenario] =
+    /```yaml\n([\s\S]*?)```/.exec(readFileSync(`${REPOSITORY}/docs/reference/scenario.md`, "utf8")) ?? [];
   const file = writeScenario(inFolder("readme.yaml"), scenario);
   const { code, stdout, stderr } = await quorate(
     ["run", file, "-n", "3", "--method", "plain", "-q"],

@@ -1,45 +1,33 @@
 /**
- * Runs the tutorial's commands in order in one folder. If a number
- * follows `console`, the block shows only that many lines. Timings are omitted, because they vary.
- * `npm run docs:update tutorial` regenerates the blocks.
+ * Follows docs/tutorial.md from an empty folder. `npm run docs:update tutorial` rewrites the
+ * output in it.
  */
-import { readFileSync } from "node:fs";
+import { readFileSync, writeFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { quorate, REPOSITORY } from "../end-to-end/quorate.ts";
 import { expectGeneratedAtRelease } from "../support/generated-files.ts";
 import { useTemporaryFolder } from "../support/temporary-folder.ts";
 
 const inFolder = useTemporaryFolder();
-const PATH = `${REPOSITORY}/docs/tutorial.md`;
-const BLOCK = /```console ?(\d*)\n\$ quorate (.*)\n[\s\S]*?```\n/g;
-
-/** Returns whether an output line reports how long the run took. */
-const isTiming = (line: string) => /per second|simulated|^years\.$/.test(line);
+const PAGE = `${REPOSITORY}/docs/tutorial.md`;
+/** Matches the scenario, or a console block with the number of lines to show and the command. */
+const BLOCK = /```(?:yaml\n([\s\S]*?)|console (\d+)\n\$ quorate (.*)\n[\s\S]*?)```\n/g;
 
 test("the commands of docs/tutorial.md work as written", { tags: ["docs"] }, async () => {
-  const text = readFileSync(PATH, "utf8");
+  const text = readFileSync(PAGE, "utf8");
   const [, init] = /^ {4}quorate (init .*)$/m.exec(text) ?? [];
   expect((await quorate(init.split(" "), inFolder())).code).toBe(0);
   let shown = text;
-  for (const [block, maxLines, command] of text.matchAll(BLOCK)) {
-    const { stdout, stderr } = await quorate(command.split(" "), inFolder());
+  for (const [block, yaml, lines, command] of text.matchAll(BLOCK)) {
+    if (yaml !== undefined) {
+      writeFileSync(inFolder("scenario.yaml"), yaml);
+      continue;
+    }
+    const quiet = command.startsWith("import") ? [] : ["--quiet"];
+    const { stdout, stderr } = await quorate([...command.split(" "), ...quiet], inFolder());
     expect(stderr).toBe("");
-    const printed = stdout
-      .trimEnd()
-      .split("\n")
-      .filter((line) => !isTiming(line));
-    const lines = maxLines === "" ? printed : [...printed.slice(0, Number(maxLines)), "[...]"];
-    const head = `\`\`\`console${maxLines === "" ? "" : ` ${maxLines}`}\n$ quorate ${command}\n`;
-    shown = shown.replace(block, () => `${head}${lines.join("\n")}\n\`\`\`\n`);
+    const printed = [...block.split("\n", 2), ...stdout.split("\n", Number(lines)), "[...]", "```", ""];
+    shown = shown.replace(block, () => printed.join("\n"));
   }
-  expectGeneratedAtRelease(PATH, shown);
-});
-
-test("every scenario excerpt in the tutorial is in the example file", () => {
-  const scenario = readFileSync(`${REPOSITORY}/examples/tutorial/rooms.yaml`, "utf8");
-  const lines = new Set(scenario.split("\n"));
-  const parts = [...readFileSync(PATH, "utf8").matchAll(/```yaml\n([\s\S]*?)```/g)].map(([, part]) => part);
-  expect(parts.length).toBeGreaterThan(3);
-  const unknown = parts.flatMap((part) => part.split("\n")).filter((line) => !lines.has(line));
-  expect(unknown).toEqual([]);
+  expectGeneratedAtRelease(PAGE, shown);
 });

@@ -1,6 +1,6 @@
 /**
- * The files that `quorate init --sample` copies, keyed by the command that reads them. Paths are relative to
- * examples/.
+ * The files that `quorate init --sample` copies, keyed by the command or page that uses them. Paths are
+ * relative to examples/.
  */
 export const SAMPLES = {
   import: [
@@ -12,6 +12,10 @@ export const SAMPLES = {
   fit: ["synthetic-outages.csv", "fit/disks.csv"],
   backtest: ["backtest/site.yaml", "backtest/tickets.csv"],
   convert: ["convert/old.yaml"],
+  tutorial: [
+    ...["Cluster", "Datastore", "Host", "Info"].map((sheet) => `kubernetes/RVTools_tabv${sheet}.csv`),
+    ...["nodes.json", "places.csv", "workloads.yaml"].map((file) => `kubernetes/${file}`),
+  ],
 } as const;
 
 export type Sample = keyof typeof SAMPLES;

@@ -10,7 +10,6 @@ const OTHER_YAML = ["# Kubernetes Job", "# .github/workflows/availability.yml", 
 /** Code that looks like current scenario syntax but is not, by file. */
 const EXEMPT: Readonly<Record<string, readonly string[]>> = {
   // These snippets are JavaScript.
-  "CHANGELOG.md": ["{variants: null}"],
   "docs/reference/api.md": [
     '{"clusters.prod.hosts.esx.count": 16}',
     "{precision: 0.1, maximum: 20000}",

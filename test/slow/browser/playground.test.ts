@@ -5,7 +5,7 @@
 import { readFileSync } from "node:fs";
 import type { Browser } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { REPOSITORY } from "../../end-to-end/quorate.ts";
+import { quorate, REPOSITORY } from "../../end-to-end/quorate.ts";
 import { docsMode, expectGeneratedAtRelease } from "../../support/generated-files.ts";
 import { useTemporaryFolder } from "../../support/temporary-folder.ts";
 import { browserIsMissing, startBrowser } from "./browsers.ts";
@@ -75,9 +75,10 @@ describe.skipIf(browserIsMissing("chromium"))("the playground", () => {
       await press("Inject and stay paused");
       await sees(".service.down", "down");
       await picture("play", /Starting: \d\d/);
-      await select("Compare with", "platform kubevirt");
-      await sees(".whole", "Full timeline");
-      await picture("play-beside", /5 hosts\n.*Waiting for an operator/);
+      await quorate(["run", scenarioFile(SITES[0]), "--quiet", "--out", "run"], inFolder());
+      const report = await browser.newPage(DESK);
+      await report.goto(`file://${inFolder("run", "report.html")}`);
+      await report.screenshot({ path: `${DOCS}/images/report.png` });
     },
   );
 });

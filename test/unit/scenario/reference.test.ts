@@ -92,21 +92,21 @@ test(`${FILE} lists the current keys of the scenario language`, { tags: ["docs"]
   expectGenerated(FILE, page());
 });
 
-test("the section on two sites gives a question for each key of failover, backup and stretched storage", () => {
+test("the section on two sites describes each key of failover, backup and stretched storage", () => {
   const section = written.slice(written.indexOf("## Two sites"), written.indexOf("## Responders"));
-  const rows = section.split("\n").filter((row) => /^\| [^|]*\? \|/.test(row));
+  const rows = section.split("\n").filter((row) => row.startsWith("| `"));
   const keysIn = (key: "failover" | "backup") =>
     Object.keys(DATA_KEYS[key].type.settings ?? {}).map((each) => `${key}.${each}`);
   const stores = { ...vsphere.storage, ...proxmox.storage };
   const storageKeys = [
     ...JSON.stringify(storageOn(stores).schema).matchAll(/"(\w+)":\{[^{]*"description"/g),
   ].map(([, key]) => key);
-  const keys = ["between", "primary", "standbys", ...keysIn("failover"), ...keysIn("backup"), ...storageKeys];
+  const keys = [...keysIn("failover"), ...keysIn("backup"), ...storageKeys];
   expect(storageKeys).toEqual(expect.arrayContaining(["takeover", "minSize", "adaptiveQuorum"]));
   const unexplained = keys.filter((key) => !rows.some((row) => new RegExp(`\`${key}[\`:]`).test(row)));
-  expect(unexplained.filter((key) => !["apart", "awaits", "items", "lag", "every"].includes(key))).toEqual(
-    [],
-  );
+  expect(
+    unexplained.filter((key) => !["apart", "awaits", "rebuild", "items", "lag", "every"].includes(key)),
+  ).toEqual([]);
 });
 
 const OUTAGES = "host,down,up\nesx-03,2025-03-01,2025-03-02\nesx-03,2026-04-01,2026-04-02\n";

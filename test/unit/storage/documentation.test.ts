@@ -60,7 +60,8 @@ function tableSection(table: Table): string {
     ...table.columns.filter((column) => !COMMON.includes(column)),
     ...(table === OUTAGES ? [DOWNTIME_PER_YEAR] : []),
   ];
-  return `${table.description}\n\nCommon columns: ${nameList(common)}.\n\n${columnsTable(specific)}`;
+  const shares = common.length === 0 ? "" : `Common columns: ${nameList(common)}.\n\n`;
+  return `${table.description}\n\n${shares}${columnsTable(specific)}`;
 }
 
 /**
