@@ -55,7 +55,7 @@ export function readReferencedText(
   name: string,
   source: Source,
   path: KeyPath,
-  read = readReferencedFile,
+  read: (name: string, scenario: string, maxBytes: number) => Uint8Array = readReferencedFile,
 ): string {
   try {
     return decodeText(read(name, source.fileName, TABLE_MAX));

@@ -18,7 +18,7 @@ test.each([
   [{ "people.team": { onCall: "30m" } }, "specify them, as in hours: Mon..Fri"],
   [{ "people.team": { hours: "Mon..Fri" } }, "response: 10m"],
   [{ "changes.work.to": "vm", "changes.work.blocked": "wait" }, "applies only to changes to hosts"],
-  [{ [SHOP]: { bug: { mtbf: "1y", tested: "30d", repair: "1h" } } }, "specify standby: true"],
+  [{ [SHOP]: { bug: { mtbf: "1y", tested: "30d", repair: "1h" } } }, "specify coldStandby: true"],
   [{ [HOST]: { "no-start": { count: 2 } } }, "requires a constant failure rate"],
   [{ "changes.work.window": "Sat" }, "write `hours: Sat`"],
   [{ "changes.work.pause": "1h" }, "applies between stages"],

@@ -1,4 +1,6 @@
-/** The commands, flags and JSON fields of both releases still exist, and those of 0.1.0 have the right values. */
+/**
+ * The commands, flags and JSON fields of both releases still exist, and those of 0.1.0 have the right values.
+ */
 
 import { describe, expect, it } from "vitest";
 import { compile, parseScenario } from "../../../../src/scenario/index.ts";
@@ -18,7 +20,13 @@ describe.each(RELEASES)("a script written for %s", (release) => {
     expect(help).toContain(`Usage: quorate ${command} `);
     const hidden = flags[command].filter((flag: string) => !help.includes(`  ${flag} `));
     const aliases = { replay: ["--entity <name>"], fit: ["--component <column>"] };
-    expect(hidden).toEqual((release === "0.1.0" && aliases[command]) || []);
+    // A deprecated flag is hidden from the help, but its value is still parsed.
+    const shard = flags[command].filter((flag: string) => flag === "--part <3/16>");
+    if (shard.length > 0)
+      expect((await quorate([command, "a.yaml", "--part", "3/2"], inFolder())).stderr).toContain(
+        "K/N with K",
+      );
+    expect(hidden).toEqual((release === "0.1.0" && aliases[command]) || shard);
   });
 
   it.each(Object.keys(calls))("still gets the exit code and JSON fields of %s", async (line) => {

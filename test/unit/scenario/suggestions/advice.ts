@@ -234,7 +234,7 @@ export const ERRORS: readonly Advice[] = [
     "services.shop.failures: {x: {chance: 5%, repair: 1h}}",
     "PROD.instances.primary: 1, services.shop.failures.x: «{chance: 5%, when: primary, repair: 1h}»",
   ],
-  ["services.shop.failures: {x: {mtbf: 1y, repair: 1h, tested: 30d}}", "services.shop.«standby: true»"],
+  ["services.shop.failures: {x: {mtbf: 1y, repair: 1h, tested: 30d}}", "services.shop.«coldStandby: true»"],
   ["WEB.failures: {x: {mtbf: 1y, repair: 1h, hits: {20%: rack}}}", "WEB.failures.x.hits: «{20%: all}»"],
   [
     "people: null, domains.room: {}, clusters.inner.instances.web.failures: {x: {mtbf: 1y}}",

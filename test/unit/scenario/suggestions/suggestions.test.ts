@@ -119,7 +119,7 @@ describe("a suggestion keeps the meaning of what was written", () => {
       "expected one of: shared, local, empty, vsan, replicated, array-a, array-b, array",
     ],
     ["services.shop: 4h", "write {rebuild: 4h}"],
-    ["services.shop: true", "write {standby: true}"],
+    ["services.shop: true", "write {coldStandby: true}"],
     ["ESX.network: 10Gb/s", "did you mean 10Gbit/s?"],
     ["FAILURES.crash.mtbf: 5", "did you mean 5y?"],
     ["FAILURES.crash.mtbf: 50000", "did you mean 50000h?"],
