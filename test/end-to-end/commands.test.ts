@@ -48,7 +48,7 @@ const CALLS: [line: string, output: RegExp, code?: number][] = [
 
 test("every command in the help has a call in this file", async () => {
   const { stdout } = await quorate(["--help"], REPOSITORY);
-  expect(CALLS.map(([line]) => line.split(" ")[0])).toEqual(commandsIn(stdout));
+  expect(CALLS.map(([line]) => line.split(" ")[0]).sort()).toEqual(commandsIn(stdout).sort());
 });
 
 provedTest.for(CALLS)("quorate %s works as a process", async ([line, output, code = 0]) => {

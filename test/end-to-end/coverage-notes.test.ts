@@ -29,14 +29,14 @@ test.each([
     hasDigits,
     !hasDigits,
   ]);
-  expect(text).toContain("leave out software faults, failed changes, and site and uplink outages.");
+  expect(text).toContain("omits software faults, failed changes, and site and uplink outages.");
 });
 
 test("a cause counts as modeled only if it reaches the service", async () => {
   const site = `domains: {site: {}, uplink: {}, rack: {in: site}}
 clusters: {c: {platform: plain, hosts: {h: {in: rack}}}}
 services: {api: {needs: h, failures: software-default}}`;
-  expect(await output("run -n 5", site)).toContain("leave out failed changes and uplink outages.");
+  expect(await output("run -n 5", site)).toContain("omits failed changes and uplink outages.");
 });
 
 test.each([

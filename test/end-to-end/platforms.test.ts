@@ -29,7 +29,8 @@ test("prints a platform's choices, options and defaults with their sources, in 8
     "- isolation: leave. What a host does with its VMs when it is isolated from the management network. Values: leave, power-off, shut-down. Source: Terraform",
   );
   expect(stdout).toMatch(/\nHost defaults\n( .*\n)* {2}- start: 8m\.\.12m\. Assumption: /);
-  expect(stdout).toMatch(
+  expect(stdout).not.toContain("Internal parameters");
+  expect((await platforms("vsphere", "--full")).stdout).toMatch(
     /\n {2}ha \(default\)\n( .*\n|\n)* {4}Internal parameters\n {6}- recovery\.detection: /,
   );
   const [{ recovery, rebalancing, storage, options }] = ALL_PLATFORMS;

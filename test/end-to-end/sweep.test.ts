@@ -211,7 +211,7 @@ describe("a selection", () => {
     // and 0.8 %. These designs cost 18, 11, 28 and 21 kEUR.
     const { code, stdout } = await sweep("--select", ...designs);
     expect(code).toBe(0);
-    expect(stdout).toContain("Selected: design 0 (host.count=1, failure.mttr=5h+4 kEUR/y)");
+    expect(stdout).toContain("Selected: design 0 (host.count=1, failure.mttr + site.cost=5h+4 kEUR/y)");
     expect(stdout).toContain("18 kEUR");
     expect(Math.max(...stdout.split("\n").map(({ length }) => length))).toBeLessThanOrEqual(80);
     const { selection, replications } = runFile();

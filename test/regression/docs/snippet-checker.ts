@@ -33,7 +33,7 @@ const FILES = {
 
 const CLUSTER = "clusters.prod";
 const HOSTS = `${CLUSTER}.hosts.esx`;
-const KUBERNETES = "clusters.k8s";
+const KUBERNETES = "clusters.kubernetes";
 const FAILURE = `${HOSTS}.failures.fault`;
 
 /** A path in the base scenario, and the keys that a fragment may leave out there. */
@@ -174,7 +174,8 @@ function scenarioWith(fragment: unknown, [path, context = {}]: Place): unknown {
     hosts: { node: { instances: "prod/worker" } },
     instances: { web: { count: 3 } },
   };
-  const kubernetes = path.startsWith(KUBERNETES) ? nested(KUBERNETES, pods) : {};
+  const hasPods = path.startsWith(KUBERNETES) || fragment?.clusters?.kubernetes !== undefined;
+  const kubernetes = hasPods ? nested(KUBERNETES, pods) : {};
   const database = path.startsWith("services.database.") ? nested("services.database.primary", "worker") : {};
   const sites = path === "domains.link" ? { domains: { site: { count: 2 }, witness: {} } } : {};
   const isMirror = isMap(fragment) && fragment.storage === "mirrored";

@@ -30,7 +30,7 @@ describe("the summary", () => {
   test("gives the share, the range and the value to measure, and warns if the range crosses the SLO", async () => {
     const line = plausibleRangeLine(await resultOf(site("99.97%")));
     expect(line?.text).toMatch(
-      /^api uses \d+ % of its error budget, but 100 % .* [\d.]+ (s|min) to [23]\d h a year.*may miss its SLO.*"feed outage mtbf" first, or calibrate\.$/,
+      /^api uses \d+ % of its error budget, but 100 % .* [\d.]+ (s|min) to [23]\d h a year.*may miss its SLO.*"feed outage mtbf", or calibrate\.$/,
     );
     expect(line?.tone).toBe("warn");
   });

@@ -43,7 +43,7 @@ export function plausibleRangeLine(result: Result): Line | undefined {
       ? `Assumed values, which the CI omits, account for ${share} of the ${counted.isUnplanned ? "unplanned " : ""}downtime of ${name}.`
       : `${name} uses ${used} of its error budget, but ${share} of that rests on assumed values, which the CI omits.`,
     `They allow ${downtime}${used === undefined && !isFloored ? ` (${availability})` : ""}${sloClause(service)}.`,
-    `Measure "${parameterName(each.assumed_share[0].of)}" first${result.run.unknowns ? "" : ", or calibrate"}.`,
+    `Measure "${parameterName(each.assumed_share[0].of)}"${result.run.unknowns ? " first" : ", or calibrate"}.`,
     ...(others.length === 0 ? [] : [`The range also crosses the SLO of ${namesOf(others)}.`]),
   ];
   return { text: sentences.join(" "), ...(crossing.length > 0 && { tone: "warn" }) };
