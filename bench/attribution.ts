@@ -23,6 +23,11 @@ export async function siteLossAttribution(hosts: number): Promise<number> {
     elapsed = performance.now() - start;
   };
   work();
-  const [share] = await profileFractions(work, [/outage-attribution\.js/]);
-  return (share * elapsed) / count;
+  // One profile has only a few hundred samples, so take the median of five.
+  const times: number[] = [];
+  while (times.length < 5) {
+    const [share] = await profileFractions(work, [/outage-attribution\.js/]);
+    times.push((share * elapsed) / count);
+  }
+  return times.sort((a, b) => a - b)[2];
 }

@@ -45,6 +45,8 @@ export class DirtyParts {
     if (this.isAllDirty || this.isDirty[part] === 1) return;
     this.isDirty[part] = 1;
     this.parts[this.count++] = part;
+    // After this many changes, it is cheaper to rebuild only what is read again.
+    if (this.count > 64 + this.parts.length / 16) this.isAllDirty = true;
   }
 
   /**
