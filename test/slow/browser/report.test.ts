@@ -165,12 +165,16 @@ describe.skipIf(isMissing).each(["run", "comparison", "sweep"] as const)("the re
   test.each([
     [1280, 800],
     [390, 844],
-  ])("shows the answer and the start of a chart on the first screen at %d x %d", async (width, height) => {
-    await withPage(path, { viewport: { width, height } }, async ({ page }) => {
-      for (const selector of ["#answer", ".chart"])
-        expect((await page.locator(selector).first().boundingBox())?.y, selector).toBeLessThan(height);
-    });
-  });
+  ])(
+    "shows the answer and the start of its evidence on the first screen at %d x %d",
+    async (width, height) => {
+      await withPage(path, { viewport: { width, height } }, async ({ page }) => {
+        // A run opens with its single points of failure and its topology instead of a chart.
+        for (const selector of ["#answer", kind === "run" ? "#site" : ".chart"])
+          expect((await page.locator(selector).first().boundingBox())?.y, selector).toBeLessThan(height);
+      });
+    },
+  );
 
   test("reveals a collapsed section from the navigation and from a link to its id", async () => {
     const id = kind === "comparison" ? "again" : "reproduce";

@@ -26,14 +26,13 @@ export function briefGaps(advice: Advice): string[] {
     ...gapSentences(
       advice,
       gaps.filter((gap) => !removable.includes(gap)),
+      true,
     ),
-    ...(names.length > 0
-      ? [`Changes outside the plan remove these single points of failure: ${joined(names)}.`]
-      : []),
+    ...(names.length > 0 ? [`Removable single points of failure: ${joined(names)}.`] : []),
   ];
 }
 
-function gapSentences(advice: Advice, gaps: readonly AdviceGap[]): string[] {
+function gapSentences(advice: Advice, gaps: readonly AdviceGap[], isBrief = false): string[] {
   const nothing = `The catalog has nothing ${advice.plan.length > 0 ? "more " : ""}for`;
   return grouped(gaps, ({ change, consider }) => change ?? consider).map(([, alike]) => {
     const causes = alike.flatMap(({ subjects, share }) =>
@@ -47,6 +46,7 @@ function gapSentences(advice: Advice, gaps: readonly AdviceGap[]): string[] {
     const change = allChanges(advice).find(({ id }) => id === alike[0].change);
     if (change !== undefined)
       return `${facts} You could ${inSentence(change.title)}, but ${objectionTo(change)}.`;
+    if (isBrief && points.length > 0) return `${facts} The catalog has no remedy.`;
     return `${points.length > 0 ? `${facts} ${nothing} this` : `${nothing} ${joined(causes)}`}. ${alike[0].consider}`;
   });
 }
