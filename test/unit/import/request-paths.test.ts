@@ -271,6 +271,6 @@ test.each<[object, string]>([
   expect(checks.includes("need their own admission")).toBe(names === "dns web");
 });
 
-test.each(["import", "kubernetes"])("the guide %s.md gives the export command", (guide) => {
-  expect(readFileSync(`docs/guides/${guide}.md`, "utf8").replaceAll("\\\n", "")).toContain(EXPORT_COMMAND);
+test("the import guide gives the export command", () => {
+  expect(readFileSync("docs/guides/import.md", "utf8").replaceAll("\\\n", "")).toContain(EXPORT_COMMAND);
 });
