@@ -42,6 +42,13 @@ test("each row of a table is one design, which a resumed sweep keeps", async () 
   );
 });
 
+test.each([3, 12])("a table gives no sensitivity measures with %i replications", async (count) => {
+  writeScenario(inFolder("d.csv"), `${MODE}.mtbf,${MODE}.repair\n1y,1h\n2y,3h\n3y,9h\n`);
+  const { code, stdout } = await run(`sweep site.yaml --designs d.csv -n ${count} -o out -q --json`);
+  expect(code).toBe(0);
+  expect(stdout).not.toMatch(/main_effect|sweep-without-sensitivity/);
+});
+
 test.each([
   [`,${MODE}.mtbf\n0,1y`, /d.csv:1:1 .*index=False/],
   [`${MODE}.mtbf\n1y\n2y\n1y`, /d.csv:4:1 .*repeats line 2/],

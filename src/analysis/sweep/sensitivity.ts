@@ -71,8 +71,8 @@ export function sensitivityOf(
   };
   switch (design.plan.kind) {
     case "latin":
-      return [];
     case "table":
+      return [];
     case "grid":
       return mainEffects(gridLevels(parameters), outputs, counts, confidence, uniform).map((interval, i) =>
         measureRow(i, "main_effect", interval),

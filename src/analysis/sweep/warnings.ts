@@ -36,7 +36,7 @@ export function sweepWarnings(
     const figures = { designs: design.points, ...(selection === undefined && { complete, partial }) };
     warnings.unshift(toWarning({ code: "sweep-interrupted", parts: [], figures }));
   }
-  const hasSensitivity = selection === undefined && design.kind !== "latin";
+  const hasSensitivity = selection === undefined && design.kind !== "latin" && design.kind !== "table";
   if (hasSensitivity && replications.per_point < SENSITIVITY_REPLICATIONS_MIN) {
     const figures = { replications: replications.per_point, minimum: SENSITIVITY_REPLICATIONS_MIN };
     warnings.push(toWarning({ code: "sweep-without-sensitivity", parts: [], figures }));

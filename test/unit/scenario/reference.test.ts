@@ -101,6 +101,7 @@ test("the section on two sites describes each key of failover, backup and stretc
   const storageKeys = [
     ...JSON.stringify(storageOn(stores).schema).matchAll(/"(\w+)":\{[^{]*"description"/g),
   ].map(([, key]) => key);
+  for (const key of ["between", "primary", "standbys"]) expect(section).toContain(`\`${key}\``);
   const keys = [...keysIn("failover"), ...keysIn("backup"), ...storageKeys];
   expect(storageKeys).toEqual(expect.arrayContaining(["takeover", "minSize", "adaptiveQuorum"]));
   const unexplained = keys.filter((key) => !rows.some((row) => new RegExp(`\`${key}[\`:]`).test(row)));
