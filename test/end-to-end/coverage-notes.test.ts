@@ -1,4 +1,5 @@
 /** Tests what summaries say about the limits of their figures. */
+import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { useTemporaryFolder } from "../support/temporary-folder.ts";
 import { quorate, writeScenario } from "./quorate.ts";
@@ -30,6 +31,25 @@ test.each([
     !hasDigits,
   ]);
   expect(text).toContain("omits software faults, failed changes, and site and uplink outages.");
+});
+
+const SWEEP = "sweep --set clusters.c.hosts.h.failures.f.repair=1h,2h";
+
+test.each([
+  ["run", "99.9%", false],
+  ["run", "99.9999999%", true],
+  ["run --precision 10%", "99.9%", true],
+  [SWEEP, "99.9%", false],
+  [SWEEP, "99.9999999%", true],
+])("the report of %s with an SLO of %s keeps those digits: %s", async (command, objective, hasDigits) => {
+  const text = await output(`${command} --out out`, pair(objective));
+  await quorate(["report", "out"], inFolder());
+  const page = readFileSync(inFolder("out", "report.html"), "utf8").replaceAll(/\s/g, " ");
+  for (const shown of [text, page]) {
+    expect(/0\.004\d* s/.test(shown)).toBe(hasDigits);
+    expect(/(<|&lt;) 1 s/.test(shown)).toBe(!hasDigits);
+  }
+  expect(/99\.99999998|>9\.[89]\d</.test(page)).toBe(hasDigits);
 });
 
 test("a cause counts as modeled only if it reaches the service", async () => {

@@ -142,7 +142,7 @@ function drawBar(row: IntervalRow, y: number, place: PositionOf, left: number, r
   const color = verdict === undefined ? "var(--accent)" : COLORS[verdict];
   const line = { stroke: color, "stroke-width": 2 };
   const dot = { cx: estimate, cy: y, r: 5, fill: verdict === "undecided" ? "var(--paper)" : color, ...line };
-  const title = [label, value, detail].filter((part) => part !== undefined).join(" · ");
+  const title = [label, value, detail].filter(Boolean).join(" · ");
   return [
     horizontal(lower ?? left, upper ?? right, y, line),
     lower === undefined ? drawArrow(left, y, -1, color) : vertical(lower, y - CAP, y + CAP, line),

@@ -6,8 +6,8 @@
 import type { Result, ServiceEstimates } from "../../metrics/estimates/result.ts";
 import { DOWNTIME_FLOOR } from "../../statistics/nines.ts";
 import type { Estimate } from "../../text/format/estimate.ts";
-import { formatAvailability } from "../../text/format/format.ts";
-import { rough, roughEstimate, TIME } from "../../text/format/rough.ts";
+import { formatAvailability, formatDurationInterval } from "../../text/format/format.ts";
+import { fromTo, rough, roughEstimate, TIME } from "../../text/format/rough.ts";
 import { YEAR } from "../../text/units.ts";
 import { type Blocks, type Cell, withExactCells } from "../document/document.ts";
 
@@ -23,9 +23,22 @@ export function flooredTime({ estimate, lower, upper }: Estimate, exact: Cell, k
   return { estimate: BELOW_FLOOR, interval, exact };
 }
 
+/** Formats a downtime per year with its interval. */
+export function yearlyTime(downtime: Estimate, keepsDigits: boolean): Cell {
+  return flooredTime(downtime, formatDurationInterval(downtime), keepsDigits);
+}
+
 /** Formats a downtime per year without its interval. */
 export function briefTime(downtime: Estimate, keepsDigits = false): Cell {
   return flooredTime(downtime, { estimate: roughEstimate(downtime, TIME), interval: "" }, keepsDigits);
+}
+
+/** Formats a range of downtime per year. */
+export function flooredRange(range: Estimate, keepsDigits: boolean): Cell {
+  const exact = { estimate: fromTo(range, TIME), interval: "" };
+  if (keepsDigits || range.lower >= DOWNTIME_FLOOR) return exact;
+  const estimate = range.upper < DOWNTIME_FLOOR ? BELOW_FLOOR : `up to ${rough(range.upper, TIME)}`;
+  return { estimate, interval: "", exact };
 }
 
 /** Returns `exact`, the text of an availability, unless its downtime is below the floor. */
@@ -39,6 +52,13 @@ export function flooredAvailability(
   return keepsDigits || !isBelow ? exact : { estimate: ABOVE_FLOOR, interval: "", exact };
 }
 
+/** Returns `exact`, the text of a number of nines, unless its downtime is below the floor. */
+export function flooredNines({ estimate, lower }: Estimate, exact: Cell): Cell {
+  const most = Math.log10(YEAR / DOWNTIME_FLOOR);
+  const isAbove = (Number.isFinite(estimate) ? estimate : lower) > most;
+  return isAbove ? { estimate: `> ${Math.floor(100 * most) / 100}`, interval: "", exact } : exact;
+}
+
 /** Returns whether an SLO of the service allows less downtime than the floor. */
 export function needsDigits({ thresholds }: Pick<ServiceEstimates, "thresholds">): boolean {
   return thresholds.some(({ availability }) => isBelowFloor(availability));
@@ -50,8 +70,10 @@ export function isBelowFloor(availability: number | undefined): boolean {
 
 /** Restores the digits below the floor, if the user asked for everything or for a precision. */
 export function withAskedDigits(blocks: Blocks, runs: readonly Result[], isFull = false): Blocks {
-  const isAsked = runs.some(
-    ({ run: { method } }) => method.kind === "precision" && method.events === undefined,
-  );
-  return isFull || isAsked ? withExactCells(blocks) : blocks;
+  return isFull || runs.some(({ run }) => asksForDigits(run)) ? withExactCells(blocks) : blocks;
+}
+
+/** Returns whether the user gave `--precision`. */
+export function asksForDigits({ method }: Result["run"]): boolean {
+  return method.kind === "precision" && method.events === undefined;
 }

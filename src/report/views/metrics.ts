@@ -4,6 +4,7 @@ import { SERVICE_METRICS } from "../../metrics/definitions/service/index.ts";
 import type { ServiceEstimates } from "../../metrics/estimates/result.ts";
 import type { Interval } from "../../statistics/interval.ts";
 import { type Cell, type ColumnOf, numeric } from "../document/document.ts";
+import { flooredAvailability, flooredNines, flooredTime, needsDigits } from "./floor.ts";
 
 export interface LabeledCell {
   readonly label: string;
@@ -12,13 +13,35 @@ export interface LabeledCell {
 
 export interface HasMetrics {
   readonly metrics: Readonly<Partial<Record<string, Interval>>>;
+  readonly thresholds?: ServiceEstimates["thresholds"];
+}
+
+/** Applies the floor to `exact`, the text of the metric `name`, if that is an availability or a downtime. */
+function floored(name: string, value: Interval, exact: Cell, { thresholds = [] }: HasMetrics): Cell {
+  if (needsDigits({ thresholds })) return exact;
+  switch (name) {
+    case "availability":
+    case "availability_infrastructure":
+    case "mean_availability":
+      return flooredAvailability(value, false, exact);
+    case "downtime_per_year":
+    case "mean_downtime_per_year":
+      return flooredTime(value, exact);
+    case "nines":
+      return flooredNines(value, exact);
+    default:
+      return exact;
+  }
 }
 
 /** Returns a table column for each labeled metric in `catalogue`. */
 export function metricColumns(catalogue: MetricCatalog<never>): ColumnOf<HasMetrics>[] {
   return labeledMetrics(catalogue, "page").map(({ name, label, format, unit }) => [
     numeric(label),
-    ({ metrics: { [name]: value } }) => value && format(value, unit),
+    (row) => {
+      const value = row.metrics[name];
+      return value && floored(name, value, format(value, unit), row);
+    },
   ]);
 }
 
@@ -28,7 +51,7 @@ export function metricColumns(catalogue: MetricCatalog<never>): ColumnOf<HasMetr
 export function serviceMetrics(service: ServiceEstimates, where: "alone" | "page"): LabeledCell[] {
   return labeledMetrics(SERVICE_METRICS, where).flatMap(({ name, label, labelOf, format, unit }) => {
     const value = service.metrics[name];
-    const cell = value && format(value, unit);
+    const cell = value && floored(name, value, format(value, unit), service);
     return cell?.estimate ? { label: labelOf?.(service) ?? label, cell } : [];
   });
 }

@@ -17,7 +17,7 @@ import {
   formatExactPercent,
 } from "../../text/format/format.ts";
 import { joined } from "../../text/format/joined.ts";
-import { rough, roughly, TIME } from "../../text/format/rough.ts";
+import { inBrackets, rough, roughly, TIME } from "../../text/format/rough.ts";
 import { YEAR } from "../../text/units.ts";
 import { drawIntervals } from "../charts/index.ts";
 import { type Cell, type Figure, figure, type Line, quiet } from "../document/document.ts";
@@ -181,12 +181,16 @@ export interface AvailabilityRow extends Pick<ServiceEstimates, "objective"> {
 /** The most rows in an availability chart. With more, a table is easier to read. */
 const CHART_ROWS_MAX = 30;
 
-export function availabilityFigure(id: string, rows: readonly AvailabilityRow[]): Figure | false {
+export function availabilityFigure(
+  id: string,
+  rows: readonly AvailabilityRow[],
+  keepsDigits: boolean,
+): Figure | false {
   const title = "Availability against the SLO (log scale)";
   const marks = rows.map(({ label, group, availability, objective }) => {
     const { estimate: value, interval: detail } = flooredAvailability(
       availability,
-      isBelowFloor(objective?.availability),
+      keepsDigits || isBelowFloor(objective?.availability),
     );
     const verdict = objective && CHART_VERDICTS[objective.verdict];
     return { ...availability, label, group, value, detail, reference: objective?.availability, verdict };
@@ -194,7 +198,7 @@ export function availabilityFigure(id: string, rows: readonly AvailabilityRow[])
   const description = marks
     .map(({ label, group, value, detail, reference }) => {
       const slo = reference === undefined ? "" : `, SLO ${formatExactPercent(reference)}`;
-      return `${group === undefined ? "" : `${group}, `}${label}: ${value} (${detail})${slo}.`;
+      return `${group === undefined ? "" : `${group}, `}${label}: ${inBrackets({ estimate: value, interval: detail })}${slo}.`;
     })
     .join(" ");
   const axes = { scale: "availability", axis: "availability", reference: "SLO" } as const;

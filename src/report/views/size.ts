@@ -210,7 +210,7 @@ function costFigure(sizing: Sizing): Blocks {
         downtime_s_per_year: { estimate, lower, upper },
       }): CostPoint => ({
         mark: platform,
-        label: `${platform}: ${pluralize(hosts, "host")}, ${rough(estimate, TIME)}`,
+        label: `${platform}: ${pluralize(hosts, "host")}, ${downtimeText({ estimate, lower, upper }, rough(estimate, TIME))}`,
         cost: cost?.total ?? hosts,
         downtime: estimate,
         range: [lower ?? estimate, upper ?? estimate],

@@ -4,11 +4,11 @@
  */
 import { objectiveOf } from "../../../metrics/definitions/service/objective.ts";
 import { undecidedLabel } from "../../../metrics/estimates/verdict-reason.ts";
-import { flooredAvailability } from "../../../report/views/floor.ts";
+import { flooredAvailability, isBelowFloor, yearlyTime } from "../../../report/views/floor.ts";
 import { VERDICTS } from "../../../report/views/verdict.ts";
 import { type Interval, scaleInterval } from "../../../statistics/interval.ts";
 import { complementInterval } from "../../../statistics/nines.ts";
-import { formatCount, formatDurationInterval, formatExactPercent } from "../../../text/format/format.ts";
+import { formatCount, formatExactPercent } from "../../../text/format/format.ts";
 import { YEAR } from "../../../text/units.ts";
 import type { LongRun } from "../state/long-run.ts";
 import { session } from "../state/session.ts";
@@ -98,14 +98,14 @@ interface DowntimeProps {
 }
 
 function Downtime({ name, share, scaleMax, objective }: DowntimeProps) {
-  const { estimate, interval } = formatDurationInterval(scaleInterval(share, YEAR));
+  const { estimate, interval } = yearlyTime(scaleInterval(share, YEAR), isBelowFloor(objective));
   const verdict = objectiveOf(objective, complementInterval(share))?.verdict;
   const reason = undecidedLabel(share.observations);
   return (
     <p class="downtime">
       <span>{name}</span>
       <span>
-        <b>{estimate}</b> <span class="quiet">({interval})</span>{" "}
+        <b>{estimate}</b> {interval && <span class="quiet">({interval})</span>}{" "}
         {verdict && (
           <span class={verdict}>
             SLO {VERDICTS[verdict].estimate}

@@ -19,6 +19,7 @@ import {
   table,
   text,
 } from "../../document/document.ts";
+import { asksForDigits } from "../floor.ts";
 import { serviceMetrics } from "../metrics.ts";
 import { totalCell } from "../run/all-metrics.ts";
 import { availabilityFigure, withCi } from "../services.ts";
@@ -51,7 +52,7 @@ export function sideBySideSection(runs: readonly Result[]): Section | undefined 
       summary: withCi("All metrics", runs[0].run),
       fold: "screen",
     },
-    availabilityFigure("side-by-side-chart", chartRows),
+    availabilityFigure("side-by-side-chart", chartRows, asksForDigits(runs[0].run)),
     names.map((name) => byRun(name, runs, (result) => serviceRows(serviceIn(result, name)))),
     byRun("platform activity", runs, (result) => activityRows(result, runs)),
     cost && [

@@ -11,9 +11,10 @@ import type { RunManifest } from "../../../metrics/estimates/manifest.ts";
 import type { Result, ServiceResult } from "../../../metrics/estimates/result.ts";
 import { complementInterval } from "../../../statistics/nines.ts";
 import { formatRareChance } from "../../../text/format/chance.ts";
-import { formatAvailability, formatMoney, formatShare } from "../../../text/format/format.ts";
+import { formatMoney, formatShare } from "../../../text/format/format.ts";
 import { formatSpan } from "../../../text/format/span.ts";
 import { type Cell, groupedTable, type Section, section, table } from "../../document/document.ts";
+import { asksForDigits, flooredAvailability, needsDigits } from "../floor.ts";
 import { type LabeledCell, labeledColumns, metricColumns, serviceMetrics } from "../metrics.ts";
 import { availabilityFigure, withCi } from "../services.ts";
 import { VERDICTS, verdictCell } from "../verdict.ts";
@@ -32,6 +33,7 @@ export function servicesSection({ services, sets, run }: Result, prefix = ""): S
       objective: undefined,
     })),
   ];
+  const setRows = sets.map((set) => ({ ...set, thresholds: set.services[0].thresholds }));
   const groups = single.map((service) => ({
     title: service.name,
     rows: [...serviceMetrics(service, "page"), ...sloRows(service)],
@@ -43,9 +45,9 @@ export function servicesSection({ services, sets, run }: Result, prefix = ""): S
       summary: "Every estimate for every service",
       fold: "screen",
     },
-    chartRows.length > 0 && availabilityFigure(`${prefix}services-chart`, chartRows),
+    chartRows.length > 0 && availabilityFigure(`${prefix}services-chart`, chartRows, asksForDigits(run)),
     groupedTable("All metrics of each service", groups, labeledColumns("metric", withCi("estimate", run))),
-    table("Means over identical services", sets, [
+    table("Means over identical services", setRows, [
       ["identical services", ({ name, services: members }) => `${name} (${members.length})`],
       [
         "SLO",
@@ -76,7 +78,10 @@ function sloRows({ thresholds }: ServiceResult): LabeledCell[] {
     if (recovery !== undefined)
       return { label: `chance of a breach of ${slo}`, cell: formatRareChance(complementInterval(reached)) };
     if (measure === "downtime")
-      return { label: `availability for ${slo}`, cell: formatAvailability(reached) };
+      return {
+        label: `availability for ${slo}`,
+        cell: flooredAvailability(reached, needsDigits({ thresholds })),
+      };
     const label =
       measure === "degraded" ? `time not degraded for ${slo}` : `${measure} that comply with ${slo}`;
     return { label, cell: formatShare(reached) };

@@ -24,7 +24,7 @@ import {
   table,
   text,
 } from "../../document/document.ts";
-import { briefTime, needsDigits } from "../floor.ts";
+import { asksForDigits, briefTime, needsDigits } from "../floor.ts";
 import { leadingServices, withCi } from "../services.ts";
 import { MINOR_SHARE, withMinorFolded } from "./minor-causes.ts";
 
@@ -84,7 +84,7 @@ function sharesFigure({ run }: Result, services: readonly ServiceResult[], break
       share: { ...value, upper: Math.min(1, value.upper) },
       downtime: briefTime(
         scaleInterval(value, metrics.downtime_per_year.estimate),
-        needsDigits({ thresholds }),
+        asksForDigits(run) || needsDigits({ thresholds }),
       ),
     })),
   }));

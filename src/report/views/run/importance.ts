@@ -3,7 +3,6 @@ import { type Importance, measureOf, savedBy } from "../../../metrics/estimates/
 import type { Result } from "../../../metrics/estimates/result.ts";
 import {
   type Estimate,
-  formatDurationInterval,
   formatExpected,
   formatShare,
   formatShareOfTotal,
@@ -17,6 +16,7 @@ import {
   section,
   text,
 } from "../../document/document.ts";
+import { needsDigits, yearlyTime } from "../floor.ts";
 import { leadingServices } from "../services.ts";
 
 /** The most rows per service in each table. */
@@ -42,7 +42,10 @@ export function importanceSection(result: Result, most: number, prefix = ""): Se
     ),
     groupedTable<Importance>("Importance of components", components, [
       ["component", ({ part }) => part ?? "unknown"],
-      [numeric("downtime saved per year if it never failed"), (row) => formatDurationInterval(savedBy(row))],
+      [
+        numeric("downtime saved per year if it never failed"),
+        (row) => yearlyTime(savedBy(row), services.some(needsDigits)),
+      ],
       [numeric("Fussell-Vesely"), (row) => formatShareOfTotal(measureOf(row, "fussell_vesely"))],
       [numeric("Birnbaum"), (row) => birnbaumCell(measureOf(row, "birnbaum"))],
     ]),

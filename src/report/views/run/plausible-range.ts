@@ -7,10 +7,9 @@ import { type Interval, scaleInterval } from "../../../statistics/interval.ts";
 import { complementInterval, DOWNTIME_FLOOR } from "../../../statistics/nines.ts";
 import { formatExactPercent, formatWholePercent } from "../../../text/format/format.ts";
 import { joined } from "../../../text/format/joined.ts";
-import { fromTo, rough, TIME } from "../../../text/format/rough.ts";
 import { YEAR } from "../../../text/units.ts";
 import { groupedTable, type Line, numeric, type Section, section, text } from "../../document/document.ts";
-import { needsDigits } from "../floor.ts";
+import { flooredRange, needsDigits } from "../floor.ts";
 import { leadingServices } from "../services.ts";
 import { budgetCell } from "../verdict.ts";
 import { parameterName } from "./parameter-name.ts";
@@ -35,7 +34,7 @@ export function plausibleRangeLine(result: Result): Line | undefined {
   const counted = countedRangeOf(service);
   const isFloored = counted.downtime.lower < DOWNTIME_FLOOR && !needsDigits(service);
   const share = shareText(counted.share);
-  const downtime = `${isFloored ? `up to ${rough(counted.downtime.upper, TIME)}` : fromTo(counted.downtime, TIME)} a year`;
+  const downtime = `${flooredRange(counted.downtime, !isFloored).estimate} a year`;
   const availability = percentRange(complementInterval(scaleInterval(counted.downtime, 1 / YEAR)));
   const used = onlyBudgetUsed(result);
   const sentences = [
@@ -111,7 +110,7 @@ export function plausibleRangeSection(
         numeric("share of downtime"),
         ({ share }) => ({ estimate: shareText(share), interval: "", bar: share.estimate }),
       ],
-      [numeric("downtime per year"), ({ range }) => fromTo(range, TIME)],
+      [numeric("downtime per year"), ({ range }) => flooredRange(range, services.some(needsDigits))],
     ]),
   );
 }

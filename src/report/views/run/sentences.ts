@@ -18,6 +18,7 @@ import { joined } from "../../../text/format/joined.ts";
 import { inBrackets } from "../../../text/format/rough.ts";
 import { formatSpan } from "../../../text/format/span.ts";
 import { quiet, type Section, section, text } from "../../document/document.ts";
+import { asksForDigits, needsDigits, yearlyTime } from "../floor.ts";
 import { leadingServices } from "../services.ts";
 
 const SERVICES_MAX = 6;
@@ -36,18 +37,22 @@ export function sentencesSection(result: Result, prefix: string): Section | unde
   return section(
     { id: `${prefix}words`, title: "Summary", summary: "The results in sentences", fold: "screen" },
     text(
-      ...single.slice(0, SERVICES_MAX).map((service) => serviceSentences(service, run)),
-      ...sets.map(setSentences),
+      ...single.slice(0, SERVICES_MAX).map((service) => serviceSentences(service, run, asksForDigits(run))),
+      ...sets.map((set) => setSentences(set, asksForDigits(run))),
       quiet(`Ranges in parentheses are ${confidence} confidence intervals from ${replicationsText(run)}.`),
     ),
   );
 }
 
-export function serviceSentences({ name, metrics, shares }: ServiceResult, run: RunManifest): string {
-  const downtime = formatDurationInterval(metrics.downtime_per_year);
+export function serviceSentences(
+  { name, metrics, shares, thresholds }: ServiceResult,
+  run: RunManifest,
+  keepsDigits = false,
+): string {
+  const downtime = yearlyTime(metrics.downtime_per_year, keepsDigits || needsDigits({ thresholds }));
   if (metrics.availability.estimate === 1) {
     const confidence = formatExactPercent(run.confidence);
-    return `${name} had no outage in ${replicationsText(run)}. With ${confidence} confidence, its expected downtime is ${downtime.interval} per year.`;
+    return `${name} had no outage in ${replicationsText(run)}. With ${confidence} confidence, its expected downtime is ${downtime.interval || downtime.estimate} per year.`;
   }
   const [median, p95] = [metrics.outage_duration_median, metrics.outage_duration_p95].map(
     (duration) => duration && Number.isFinite(duration.estimate) && formatDurationInterval(duration).estimate,
@@ -73,8 +78,10 @@ function lossSentence({
     : `Its chance of losing data in a year is ${inBrackets(cell)}, and a loss discards ${formatDurationInterval(mean).estimate} of writes on average.`;
 }
 
-export function setSentences({ name, services, metrics }: SetResult): string {
-  const downtime = inBrackets(formatDurationInterval(metrics.mean_downtime_per_year));
+export function setSentences({ name, services, metrics }: SetResult, keepsDigits = false): string {
+  const downtime = inBrackets(
+    yearlyTime(metrics.mean_downtime_per_year, keepsDigits || needsDigits(services[0])),
+  );
   const { thresholds } = services[0];
   const met = services.filter((service) => overallVerdict(service.thresholds) === "met").length;
   const [only] = thresholds;

@@ -4,7 +4,7 @@
 import type { Result, ServiceResult } from "../../../metrics/estimates/result.ts";
 import { hasParameterUncertainty } from "../../../metrics/estimates/verdict-reason.ts";
 import type { ExplainedValue } from "../../../scenario/index.ts";
-import { formatDurationInterval, formatWholePercent } from "../../../text/format/format.ts";
+import { formatWholePercent } from "../../../text/format/format.ts";
 import { grouped } from "../../../text/format/grouped.ts";
 import { inBrackets } from "../../../text/format/rough.ts";
 import {
@@ -15,6 +15,7 @@ import {
   type Section,
   section,
 } from "../../document/document.ts";
+import { asksForDigits, needsDigits, yearlyTime } from "../floor.ts";
 import { intervalNote, leadingServices, withCi } from "../services.ts";
 import { parameterName } from "./parameter-name.ts";
 import { plausibleRangeLine, plausibleRangeSection } from "./plausible-range.ts";
@@ -36,9 +37,10 @@ export function coverageNote(result: Result, services: readonly ServiceResult[])
 /** Advises measuring each uncertain parameter that is the main source of a service's uncertainty. */
 function uncertainParameterLines({ run }: Result, services: readonly ServiceResult[]): string[] {
   const byParameter = grouped(services.filter(hasParameterUncertainty), ({ each }) => each.doubt_share[0].of);
-  return byParameter.map(([path, [{ name, each }]]) => {
+  return byParameter.map(([path, [{ name, each, thresholds }]]) => {
     const median = run.unknowns?.find((unknown) => unknown.name === path)?.middle;
-    const downtime = inBrackets(formatDurationInterval(each.downtime_per_year_given[0].value));
+    const keepsDigits = asksForDigits(run) || needsDigits({ thresholds });
+    const downtime = inBrackets(yearlyTime(each.downtime_per_year_given[0].value, keepsDigits));
     return `Measuring "${parameterName(path)}" would narrow the CI most. If that parameter is ${median}, ${name} has ${downtime} of downtime per year.`;
   });
 }
@@ -54,10 +56,11 @@ export function uncertaintySection(
 }
 
 function parameterSection(result: Result, most: number, prefix: string): Section | undefined {
-  const groups = leadingServices(result, most).map(({ name, each }) => ({
+  const groups = leadingServices(result, most).map(({ name, each, thresholds }) => ({
     title: name,
     rows: each.downtime_per_year_given.map((conditional, i) => ({
       ...conditional,
+      thresholds,
       share: each.doubt_share[i].value.estimate,
     })),
   }));
@@ -71,7 +74,7 @@ function parameterSection(result: Result, most: number, prefix: string): Section
       ],
       [
         numeric(withCi("downtime per year if it is at its median", result.run)),
-        ({ value }) => formatDurationInterval(value),
+        (row) => yearlyTime(row.value, needsDigits(row)),
       ],
     ]),
   );

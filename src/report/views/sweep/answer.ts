@@ -3,10 +3,10 @@
 import type { StoredSelection } from "../../../analysis/sweep/manifest.ts";
 import { TOLERANCE_SHARE } from "../../../analysis/sweep/selector.ts";
 import type { SloVerdict } from "../../../metrics/definitions/service/objective.ts";
+import { DOWNTIME_FLOOR } from "../../../statistics/nines.ts";
 import {
   formatCount,
   formatDuration,
-  formatDurationInterval,
   formatExactPercent,
   formatMoney,
   pluralize,
@@ -15,7 +15,8 @@ import { nameList } from "../../../text/format/name-list.ts";
 import { inBrackets } from "../../../text/format/rough.ts";
 import { formatSpan } from "../../../text/format/span.ts";
 import type { Tone } from "../../document/document.ts";
-import type { DesignResult, SweepData } from "../../read/sweep.ts";
+import type { DesignResult, DesignService, SweepData } from "../../read/sweep.ts";
+import { isBelowFloor, yearlyTime } from "../floor.ts";
 import { designName } from "./names.ts";
 
 export interface SweepAnswer {
@@ -79,6 +80,16 @@ export function rankedService({ designs: [design], run }: SweepData): number {
 
 export function hasSlo({ services }: DesignResult): boolean {
   return services.some(({ verdict }) => verdict !== undefined);
+}
+
+/** Returns whether an SLO of the service or the indifference zone needs digits below the floor. */
+export function keepsDigits({ run }: SweepData, { target, slos }: DesignService): boolean {
+  const zones = run.selection?.indifference_s_per_year ?? [];
+  return (
+    isBelowFloor(target) ||
+    slos.some(({ measure, limit }) => measure === "downtime" && isBelowFloor(1 - limit)) ||
+    zones.some((seconds) => seconds !== null && seconds < DOWNTIME_FLOOR)
+  );
 }
 
 export function costsDiffer(designs: readonly DesignResult[]): boolean {
@@ -228,8 +239,9 @@ function verdictOf({ services }: DesignResult): SloVerdict {
 }
 
 function downtimeSentence(data: SweepData, { services }: DesignResult): string {
-  const { name, downtime } = services[rankedService(data)];
-  const formatted = formatDurationInterval(downtime);
+  const service = services[rankedService(data)];
+  const { name, downtime } = service;
+  const formatted = yearlyTime(downtime, keepsDigits(data, service));
   if (downtime.estimate !== 0)
     return `The expected downtime of ${name} is ${inBrackets(formatted)} per year.`;
   const bound = formatted.interval === "" ? "" : ` (downtime ${formatted.interval} per year)`;

@@ -5,7 +5,6 @@ import { undecidedLabel } from "../../../metrics/estimates/verdict-reason.ts";
 import { SWEEP_FILE } from "../../../storage/run-folder.ts";
 import { formatRareChance } from "../../../text/format/chance.ts";
 import {
-  formatAvailability,
   formatCount,
   formatDuration,
   formatDurationInterval,
@@ -32,10 +31,11 @@ import {
   text,
 } from "../../document/document.ts";
 import type { DesignResult, DesignService, SweepData } from "../../read/sweep.ts";
+import { flooredAvailability, yearlyTime } from "../floor.ts";
 import { shortDuration } from "../run/recovery.ts";
 import { withCi } from "../services.ts";
 import { CHART_VERDICTS, VERDICTS } from "../verdict.ts";
-import { costsDiffer, ranked, type SweepAnswer } from "./answer.ts";
+import { costsDiffer, keepsDigits, ranked, type SweepAnswer } from "./answer.ts";
 import { parameterNames } from "./names.ts";
 import { hasOtherSlos, sloTables } from "./slos.ts";
 
@@ -118,8 +118,8 @@ export function serviceTable(data: SweepData, design: DesignResult, limit: numbe
       ["service", ({ name }) => name],
       [numeric("SLO"), sloText],
       ["SLO verdict", (service) => verdictCell(data, design, service)],
-      [numeric(withCi("availability", data.run)), ({ availability }) => formatAvailability(availability)],
-      [numeric(withCi("downtime per year", data.run)), ({ downtime }) => formatDurationInterval(downtime)],
+      [numeric(withCi("availability", data.run)), (service) => availabilityCell(data, service)],
+      [numeric(withCi("downtime per year", data.run)), (service) => downtimeCell(data, service)],
       [
         numeric(withCi("degraded per year", data.run)),
         ({ degraded }) => degraded && formatDurationInterval(degraded),
@@ -171,10 +171,7 @@ function designTable(
         !hasOneSlo && !hasOtherSlos(design.services[service].slos) && sloText(design.services[service]),
     ],
     ["SLO verdict", (design) => verdictCell(data, design, design.services[service])],
-    [
-      numeric(withCi("downtime per year", data.run)),
-      ({ services }) => formatDurationInterval(services[service].downtime),
-    ],
+    [numeric(withCi("downtime per year", data.run)), ({ services }) => downtimeCell(data, services[service])],
     [
       numeric(withCi("degraded per year", data.run)),
       ({
@@ -185,7 +182,7 @@ function designTable(
     ],
     [
       { ...numeric("availability"), isOptional: true },
-      ({ services }) => formatAvailability(services[service].availability).estimate,
+      ({ services }) => availabilityCell(data, services[service]).estimate,
     ],
     [
       { ...numeric("replications"), isOptional: true },
@@ -240,6 +237,14 @@ function selectionCell(
   return selection.decided ? { estimate: "selected", interval: "", tone: "good" } : "best so far";
 }
 
+function downtimeCell(data: SweepData, service: DesignService): Cell {
+  return yearlyTime(service.downtime, keepsDigits(data, service));
+}
+
+function availabilityCell(data: SweepData, service: DesignService): Cell {
+  return flooredAvailability(service.availability, keepsDigits(data, service));
+}
+
 function costCell({ currency }: SweepData, { cost }: DesignResult): string | undefined {
   return cost === undefined ? undefined : formatMoney(cost, currency);
 }
@@ -268,7 +273,7 @@ function drawDesigns(
       ...(isLog ? availability : downtime),
       group,
       label: `Design ${design.number}${design === best ? " (best)" : ""}: ${design.values.map((value) => value ?? "unchanged").join(", ")}`,
-      value: formatDurationInterval(downtime).estimate,
+      value: downtimeCell(data, results[i]).estimate,
       detail: details.filter(Boolean).join(", ") || undefined,
       verdict: verdict && CHART_VERDICTS[verdict],
       reference: isLog || target === undefined ? target : budgetOf(target),
@@ -279,7 +284,7 @@ function drawDesigns(
     id: `downtime-${service}`,
     title,
     description: designs
-      .map(({ number }, i) => `Design ${number}: ${inBrackets(formatDurationInterval(results[i].downtime))}.`)
+      .map(({ number }, i) => `Design ${number}: ${inBrackets(downtimeCell(data, results[i]))}.`)
       .join(" "),
     rows,
     scale: isLog ? "availability" : "duration",
