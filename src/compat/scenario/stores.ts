@@ -57,7 +57,7 @@ export function disksOf(cluster: Old, places: DomainTranslator): Disks {
 
 function replicatedOf(platform: string, name: string, store: Old, places: DomainTranslator): Old {
   const { kind, hasWitnesses, copies: byDefault } = storeKindOf(platform, name);
-  const { replicas: copies, witnesses, over, rebuildAfter: awaits, restore } = store;
+  const { replicas: copies, witnesses, over, rebuildAfter, restore } = store;
   const witness = witnesses ?? (PLATFORMS[platform].hasPlainStores ? 0 : undefined);
   return {
     [kind]: compact({
@@ -66,8 +66,8 @@ function replicatedOf(platform: string, name: string, store: Old, places: Domain
       copies: copies === byDefault ? undefined : copies,
       witness: hasWitnesses ? witness : undefined,
       apart: over === undefined ? undefined : places.called(over),
-      awaits,
-      rebuild: timeOf(restore),
+      rebuildDelay: rebuildAfter,
+      restore: timeOf(restore),
     }),
   };
 }

@@ -7,8 +7,8 @@ domains: {site: 2, array: {count: 2, in: site}}
 clusters: {c: {platform: vsphere, storage: {${storage}}, hosts: {esx: {count: 4, in: site}}, instances: {vm: 1}}}
 services: {app: {needs: vm, ${service}}}`;
 
-function modelOf(text, overrides = {}) {
-  const { clusters, services, stores } = compile(parseScenario(text, "site.yaml", overrides));
+function modelOf(text, overrides = {}, files = {}) {
+  const { clusters, services, stores } = compile(parseScenario(text, "site.yaml", overrides, files));
   return { clusters, services, stores };
 }
 
@@ -28,6 +28,14 @@ describe.each([
   test("override each other", () => {
     expect(modelOf(textOf(`${key}: ${other}`), { [`${path}.${old}`]: value })).toEqual(expected());
     expect(modelOf(textOf(`${old}: ${other}`), { [`${path}.${key}`]: value })).toEqual(expected());
+  });
+
+  test.each([
+    [key, old],
+    [old, key],
+  ])("%s overrides an included %s", (upper, lower) => {
+    const text = `include: estate.yaml${textOf(`${upper}: ${value}`)}`;
+    expect(modelOf(text, {}, { "estate.yaml": textOf(`${lower}: ${other}`) })).toEqual(expected());
   });
 
   test("cannot both be set", () => {
