@@ -359,6 +359,7 @@ export class ClusterState extends HostState {
       this.previousOn[first] = instance;
     }
     this.hostJournal.changing(host);
+    // The newest instance goes first, so among equally good moves, DRS takes the last arrival.
     this.firstOn[host] = instance;
     this.countOn[host]++;
   }

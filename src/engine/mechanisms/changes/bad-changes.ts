@@ -164,6 +164,7 @@ export class BadChanges implements Mechanism {
       else if (dormantFor < Infinity) {
         this.isCarrier[victim] = 1;
         const timer = this.triggerTimer + badChange;
+        // Two rollouts with the same dormant defect share the trigger of the first.
         if (!queue.isPending(timer)) queue.schedule(timer, queue.now + dormantFor);
       }
     }

@@ -36,6 +36,10 @@ import type { Context } from "../context.ts";
 const PER_CORE = 1e6;
 const ROUNDING = 1e-12;
 
+/**
+ * Nova's disk, PCI, hypervisor version, metrics and build failure weighers are omitted, because they are
+ * equal for all simulated hosts. Its I/O weigher is not modeled either.
+ */
 export class Weighers {
   private readonly context: Context;
   private readonly search: HostSearch;

@@ -38,6 +38,7 @@ interface Controller {
   readonly moves: MoveFinder;
 }
 
+/** Under constant demand, every strategy comes to rest, except for eviction loops (evictions.ts). */
 export class Rebalancing implements Mechanism {
   readonly hasUnfinishedWork = false;
   private readonly context: Context;
