@@ -93,6 +93,6 @@ export function statusOf(saving: Saving, threshold: number, dataLoss: number): C
   if (isWorthwhile(saving, threshold)) return "unplanned";
   if (data !== undefined && data.lower > 0 && data.estimate >= DATA_SHARE * dataLoss) return "protects-data";
   if (isInconclusive(saving, threshold)) return "inconclusive";
-  if (weighted.lower > 0) return "too-small";
+  if (weighted.lower > 0 || saving.isBound) return "too-small";
   return weighted.upper < 0 && -weighted.estimate >= threshold ? "harmful" : "no-gain";
 }

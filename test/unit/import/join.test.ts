@@ -320,7 +320,8 @@ provedTest.each<[string, Files, string[]]>([
     const scenario = firstScenario(estate);
     const over = (text: string) => parseScenario(text, "scenario.yaml", {}, { "estate.yaml": estate.text });
     expect(estate.missing.kinds).toEqual(kinds);
-    expect(compile(over(scenario)).domains).toEqual(estate.model.domains);
+    const withSoftware = compile(over("include: estate.yaml\nplatformSoftware: true"));
+    expect(compile(over(scenario)).domains).toEqual(withSoftware.domains);
     const filled = over(scenario.replace(/^# /gm, ""));
     const model = compile(filled);
     expect(warningsOn(filled, model)).toEqual([]);

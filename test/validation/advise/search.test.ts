@@ -67,14 +67,27 @@ provedTest("a saving below 1 % of the downtime is measured, but not recommended"
   expect(advice.rejected).toMatchObject([{ entry: "second-switch" }]);
 });
 
+/** The switch is down for 7.2 s a year, of which a second one saves 6.5 s. */
+const QUIET = {
+  "services.shop.failures": null,
+  "clusters.site.instances.web.failures": "none",
+  "domains.core.failures.outage.mtbf": "1000y",
+};
+
+test("a change is only bounded if all downtime is below 10 s a year", async () => {
+  const { plan, rejected } = await adviceFor(pool, TEXTBOOK, QUIET, only("second-switch"));
+  expect(plan).toEqual([]);
+  expect(rejected).toMatchObject([{ status: "too-small", bounded: true }]);
+  expect(rejected[0].saving_s_per_year.upper).toBeGreaterThan(6.5);
+  expect(rejected[0].saving_s_per_year.upper).toBeLessThan(10);
+});
+
 provedTest("a saving below 10 s a year is not recommended, even if it is most of the downtime", async () => {
-  const quiet = { "services.shop.failures": null, "clusters.site.instances.web.failures": "none" };
-  const advice = await adviceFor(
-    pool,
-    TEXTBOOK,
-    { ...quiet, "domains.core.failures.outage.mtbf": "1000y" },
-    only("second-switch"),
-  );
+  const feed = {
+    "domains.feed": { failures: { outage: { mtbf: "1500y", mttr: "2h" } } },
+    "clusters.site.hosts.host.needs": ["core", "feed"],
+  };
+  const advice = await adviceFor(pool, TEXTBOOK, { ...QUIET, ...feed }, only("second-switch"));
   expect(advice.plan).toEqual([]);
   expect(advice.rejected).toMatchObject([
     { status: "too-small", saving_s_per_year: { estimate: expect.closeTo(6.5, 0) } },
