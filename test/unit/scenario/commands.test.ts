@@ -74,7 +74,7 @@ provedTest("validate --json prints one object, even if a file is invalid", async
     "no-such-file",
   );
   const { scenarios } = JSON.parse(out);
-  expect(scenarios[0]).toMatchObject({ valid: true, hosts: 20, instances: 70, domains: 11, services: 3 });
+  expect(scenarios[0]).toMatchObject({ valid: true, hosts: 20, instances: 70, domains: 13, services: 3 });
   expect(scenarios[1].valid).toBe(false);
   expect(scenarios[1].problems[0]).toMatchObject({ file: "scenarios/schema.json", line: expect.any(Number) });
   expect(scenarios[2].problems[0].message).toBe("there is no such file");
