@@ -51,7 +51,7 @@ export function addBars(model: Model, nesting: BoxNesting, boxes: ReadonlyMap<nu
 function place(needed: BarDependency, hosts: ReadonlySet<number>, box: Box): void {
   const depends = (host: number) => hosts.has(host);
   const inner = box.boxes.filter(({ allHosts: members }) => members.some(depends));
-  const isAcross = inner.length === box.boxes.length && (inner.length > 1 || box.hosts.length === 0);
+  const isAcross = inner.length === box.boxes.length && (inner.length > 1 || box.allHosts.every(depends));
   if (isAcross || box.hosts.some(depends)) box.bars.push({ ...needed, hosts: box.allHosts.filter(depends) });
   else for (const innerBox of inner) place(needed, hosts, innerBox);
 }

@@ -152,7 +152,7 @@ describe.each(BROWSERS)("in %s", (name) => {
     await type("5y");
     writeFileSync(
       inFolder("changed.yaml"),
-      readFileSync(REFERENCE, "utf8").replace("array: {}", "array: {failures: {outage: {mtbf: 5y}}}"),
+      readFileSync(REFERENCE, "utf8").replace("array: {", "array: {failures: {outage: {mtbf: 5y}}, "),
     );
     const { services } = await run(loadScenario(inFolder("changed.yaml")));
     await sees(".progress", /edited: \d+ replications, same result as quorate run/);
@@ -193,7 +193,7 @@ describe.each(BROWSERS)("in %s", (name) => {
       for (const key of sequence) await page.keyboard.press(key);
     };
     await page.locator(".service").last().focus();
-    await keys("Tab", "ArrowDown", "ArrowDown", "ArrowDown", "ArrowRight", "Enter");
+    await keys("Tab", "ArrowDown", "ArrowDown", "ArrowDown", "ArrowDown", "ArrowRight", "Enter");
     await sees("dialog h2", "rack-2");
     await keys("Escape");
     await sees(":focus", /^rack-2/);

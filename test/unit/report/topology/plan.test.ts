@@ -36,6 +36,11 @@ test.each([
     "in: rack, needs: [1 of feed, switch, array]",
     "~feed-1|feed-2 =array rack-1(=switch-1 2) rack-2(=switch-2 2)",
   ],
+  [
+    "room: {}, rack: {count: 2, in: room}, switch: {count: 2, in: rack}, array: {}",
+    "in: rack, needs: [switch, array]",
+    "=array room(rack-1(=switch-1 2) rack-2(=switch-2 2))",
+  ],
   ["feed: 2, rack: 2", "in: [feed, rack]", "rack-1(=feed-1 2) rack-2(=feed-2 2)"],
   [
     "feed: 2, rack: 4",
