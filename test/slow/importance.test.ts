@@ -14,12 +14,27 @@ const REPLICATIONS = 60;
 const YEAR = 8760 * 3600;
 
 /**
+ * Importance removes the incidents that a component starts, and keeps the rest of the sample path. The second
+ * simulation does the same only if no stall restarts a guest on another host, and if the array does not fail
+ * within an incident of the site.
+ */
+const SAME_PATH = {
+  "domains.array.failures": { "no-start": "none" },
+  ...Object.fromEntries(
+    ["control-plane", "worker", "infrastructure", "vcenter"].map((group) => [
+      `clusters.prod.instances.${group}.diskTimeout`,
+      "never",
+    ]),
+  ),
+};
+
+/**
  * Simulates only the infrastructure failures. Response times are drawn call by call, so removing one call
  * would change the response to every later software failure.
  */
 function simulated(overrides: Record<string, unknown> = {}): RunAccumulator {
   const model = compile(
-    parseScenario(readFileSync(FILE, "utf8"), FILE, { only: "infrastructure", ...overrides }),
+    parseScenario(readFileSync(FILE, "utf8"), FILE, { only: "infrastructure", ...SAME_PATH, ...overrides }),
   );
   const record = new RunAccumulator(summarizeModel(model));
   const simulation = new Simulation(model);

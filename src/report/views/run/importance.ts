@@ -38,7 +38,7 @@ export function importanceSection(result: Result, most: number, prefix = ""): Se
       fold: "screen",
     },
     text(
-      "Fussell-Vesely importance is the share of the downtime that involves the component. Birnbaum importance is the share of the component's own downtime during which it takes the service down.",
+      "Fussell-Vesely importance is the share of the downtime that involves the component. Birnbaum importance is the share of the component's own downtime during which it takes the service down. A failed start counts toward the power loss before it.",
     ),
     groupedTable<Importance>("Importance of components", components, [
       ["component", ({ part }) => part ?? "unknown"],
