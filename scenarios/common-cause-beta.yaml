@@ -19,13 +19,13 @@
 # do not help: 1 of 8 reaches 99.95050 %. Only a lower beta does.
 #
 # Answer (95 % intervals of quorate run):
-#   single-machine: available 99.0112 % (99.0094 to 99.0130 %)
-#   two-of-three-beta-0: available 99.9705 % (99.9699 to 99.9710 %)
-#   two-of-three-beta-5: available 99.9233 % (99.9225 to 99.9241 %)
-#   two-of-three-beta-10: available 99.8777 % (99.8766 to 99.8788 %)
-#   one-of-three-beta-0: available 99.9999015 % (99.9998974 to 99.9999057 %)
-#   one-of-three-beta-5: available 99.9498 % (99.9492 to 99.9505 %)
-#   one-of-three-beta-10: available 99.9015 % (99.9006 to 99.9025 %)
+#   single-machine: available 99.0123 % (99.0074 to 99.0162 %)
+#   two-of-three-beta-0: available 99.9712 % (99.9698 to 99.9724 %)
+#   two-of-three-beta-5: available 99.9236 % (99.9215 to 99.9258 %)
+#   two-of-three-beta-10: available 99.8783 % (99.8756 to 99.8807 %)
+#   one-of-three-beta-0: available 99.999907 % (99.999897 to 99.999918 %)
+#   one-of-three-beta-5: available 99.9499 % (99.9481 to 99.9517 %)
+#   one-of-three-beta-10: available 99.9021 % (99.8987 to 99.9043 %)
 title: Redundancy with a beta factor of 0, 5 and 10 %
 horizon: 10y
 warmUp: 1000h

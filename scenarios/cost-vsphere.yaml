@@ -10,9 +10,9 @@
 # comparison.
 #
 # Answer (95 % intervals of quorate run):
-#   kubernetes-api: available 99.99805 % (99.99797 to 99.99814 %)
-#   worker-capacity: available 99.99429 % (99.99418 to 99.99442 %)
-#   management-plane: available 99.99703 % (99.99693 to 99.99714 %)
+#   kubernetes-api: available 99.99803 % (99.99797 to 99.99809 %)
+#   worker-capacity: available 99.99427 % (99.99419 to 99.99435 %)
+#   management-plane: available 99.99697 % (99.99686 to 99.99707 %)
 title: Three-year cost of 20 hosts on VMware vSphere
 horizon: 3y
 domains:

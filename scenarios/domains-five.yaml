@@ -14,9 +14,9 @@
 #   storage: 15.2 ms
 #
 # Answer (95 % intervals of quorate run):
-#   three-members: available 99.9999827 % (99.9999821 to 99.9999832 %)
-#   five-members: available 99.9999999852 % (99.9999999841 to 99.9999999862 %)
-#   storage: available 99.9999999513 % (99.9999999493 to 99.9999999533 %)
+#   three-members: available 99.9999826 % (99.9999819 to 99.9999834 %)
+#   five-members: available 99.9999999851 % (99.9999999838 to 99.9999999863 %)
+#   storage: available 99.9999999513 % (99.9999999487 to 99.9999999539 %)
 title: Quorums across five failure domains
 horizon: 50y
 domains:

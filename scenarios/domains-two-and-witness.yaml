@@ -20,9 +20,9 @@
 #   storage: 112 ms
 #
 # Answer (95 % intervals of quorate run):
-#   three-members: available 99.99997669 % (99.99997627 to 99.99997709 %)
-#   five-members: available 99.99999794 % (99.99999785 to 99.99999802 %)
-#   storage: available 99.999999638 % (99.999999620 to 99.999999653 %)
+#   three-members: available 99.9999766 % (99.9999756 to 99.9999776 %)
+#   five-members: available 99.99999806 % (99.99999782 to 99.99999826 %)
+#   storage: available 99.999999633 % (99.999999608 to 99.999999657 %)
 title: Quorums across two failure domains and a witness site
 horizon: 50y
 domains:

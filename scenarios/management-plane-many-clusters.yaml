@@ -15,13 +15,13 @@
 # management plane is a failure domain that spans every cluster, yet it has the availability of a single VM.
 #
 # Answer (95 % intervals of quorate run):
-#   vcenter: available 99.9727 % (99.9720 to 99.9734 %)
-#     infrastructure only 99.99790 % (99.99769 to 99.99807 %)
-#   provisioning: available 99.9725 % (99.9717 to 99.9732 %)
-#     infrastructure only 99.99765 % (99.99743 to 99.99783 %)
-#   guest-api: available 99.99857 % (99.99849 to 99.99863 %)
-#   guest-workload: available 99.99826 % (99.99818 to 99.99833 %)
-#   work-b-vms: available 99.99730 % (99.99722 to 99.99738 %)
+#   vcenter: available 99.9732 % (99.9725 to 99.9739 %)
+#     infrastructure only 99.99794 % (99.99774 to 99.99810 %)
+#   provisioning: available 99.9730 % (99.9723 to 99.9737 %)
+#     infrastructure only 99.99771 % (99.99751 to 99.99788 %)
+#   guest-api: available 99.99852 % (99.99845 to 99.99858 %)
+#   guest-workload: available 99.99825 % (99.99818 to 99.99832 %)
+#   work-b-vms: available 99.99726 % (99.99717 to 99.99734 %)
 title: One vCenter and Supervisor that manage three clusters
 domains:
   array: {count: 3}

@@ -18,10 +18,10 @@
 # pods, lasts about 3 min when the layer below recovers in 2 min.
 #
 # Answer (95 % intervals of quorate run):
-#   servers: available 99.9999945 % (99.9999920 to 99.9999950 %)
-#   platform-etcd: available 99.99839 % (99.99832 to 99.99846 %)
-#   tenant-etcd: available 99.99790 % (99.99780 to 99.99800 %)
-#   application: available 99.99744 % (99.99733 to 99.99754 %)
+#   servers: available 99.9999946 % (99.9999930 to 99.9999949 %)
+#   platform-etcd: available 99.99840 % (99.99833 to 99.99846 %)
+#   tenant-etcd: available 99.99793 % (99.99783 to 99.99802 %)
+#   application: available 99.99745 % (99.99735 to 99.99755 %)
 title: Three nested clusters, from servers to pods
 domains:
   rack: {count: 3}

@@ -9,9 +9,9 @@
 # Result: The databases stall during every log flood, which adds up to hours per year.
 #
 # Answer (95 % intervals of quorate run):
-#   database: available 99.9560 % (99.9536 to 99.9579 %)
-#   worker-capacity: available 99.9303 % (99.9277 to 99.9329 %)
-#   logging: available 99.9582 % (99.9564 to 99.9599 %)
+#   database: available 99.9564 % (99.9542 to 99.9584 %)
+#   worker-capacity: available 99.9304 % (99.9277 to 99.9329 %)
+#   logging: available 99.9582 % (99.9565 to 99.9599 %)
 title: No storage tiering
 domains:
   datastore:

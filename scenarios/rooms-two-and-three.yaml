@@ -9,12 +9,11 @@
 # Result: With two rooms, the quorum is lost whenever the room with two members fails. Operators do not know
 # how long the outage will last, so they wait for 1 to 4 h and then rebuild etcd from the remaining member. A
 # ten-day disaster therefore causes only hours of downtime, and most downtime comes from ordinary outages that
-# are too short for a rebuild. With three rooms, no room holds a majority. Manual recovery does not change the
-# conclusion of docs/tutorial.md.
+# are too short for a rebuild. With three rooms, no room holds a majority.
 #
 # Answer (95 % intervals of quorate run):
-#   api-in-two-rooms: available 99.99133 % (99.99097 to 99.99167 %)
-#   api-in-three-rooms: available 99.9998708 % (99.9998652 to 99.9998747 %)
+#   api-in-two-rooms: available 99.99129 % (99.99104 to 99.99153 %)
+#   api-in-three-rooms: available 99.999875 % (99.999869 to 99.999881 %)
 title: A Kubernetes API in two rooms or three, with manual quorum recovery
 domains:
   room:

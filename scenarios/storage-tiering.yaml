@@ -10,9 +10,9 @@
 # the logging service is about the same.
 #
 # Answer (95 % intervals of quorate run):
-#   database: available 99.99860 % (99.99853 to 99.99866 %)
-#   worker-capacity: available 99.99784 % (99.99775 to 99.99792 %)
-#   logging: available 99.9555 % (99.9532 to 99.9578 %)
+#   database: available 99.99862 % (99.99855 to 99.99868 %)
+#   worker-capacity: available 99.99788 % (99.99780 to 99.99795 %)
+#   logging: available 99.9556 % (99.9532 to 99.9579 %)
 title: Storage tiering
 # The databases are on NVMe and the logs are on bulk disks. The logs can still fill their own datastore.
 domains:

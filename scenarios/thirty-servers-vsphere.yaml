@@ -11,16 +11,16 @@
 # otherwise because of switch failures. Patching and rebalancing are automatic.
 #
 # Answer (95 % intervals of quorate run):
-#   dev-api: available 99.99728 % (99.99715 to 99.99740 %)
-#   staging-api: available 99.99794 % (99.99785 to 99.99803 %)
-#   prod-api: available 99.99786 % (99.99775 to 99.99795 %)
-#   ml-api: available 99.99797 % (99.99788 to 99.99806 %)
-#   data-api: available 99.99789 % (99.99776 to 99.99801 %)
-#   prod-workers: available 99.99610 % (99.99597 to 99.99623 %)
-#   ml-workers: available 99.99531 % (99.99517 to 99.99546 %)
-#   data-workers: available 99.99537 % (99.99524 to 99.99549 %)
-#   supervisor: available 99.99624 % (99.99610 to 99.99639 %)
-#   management-plane: available 99.99696 % (99.99683 to 99.99708 %)
+#   dev-api: available 99.99731 % (99.99721 to 99.99742 %)
+#   staging-api: available 99.99785 % (99.99774 to 99.99797 %)
+#   prod-api: available 99.99783 % (99.99773 to 99.99792 %)
+#   ml-api: available 99.99781 % (99.99769 to 99.99792 %)
+#   data-api: available 99.99781 % (99.99766 to 99.99794 %)
+#   prod-workers: available 99.99596 % (99.99582 to 99.99610 %)
+#   ml-workers: available 99.99528 % (99.99515 to 99.99540 %)
+#   data-workers: available 99.99526 % (99.99513 to 99.99539 %)
+#   supervisor: available 99.99617 % (99.99604 to 99.99631 %)
+#   management-plane: available 99.99698 % (99.99685 to 99.99712 %)
 title: Five clusters on 30 servers with vSphere
 domains:
   feed: {count: 2}
