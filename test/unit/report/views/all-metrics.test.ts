@@ -27,7 +27,7 @@ function section(hours: readonly number[], objective: number, { width = 80, hori
     horizon,
   });
   record.add(simulator.take());
-  const result = { ...estimate(record, 0.95), run: { confidence: 0.95 } };
+  const result = { ...estimate(record, 0.95), run: { confidence: 0.95, method: { kind: "fixed" } } };
   return renderBlocks(servicesSection(result), { colors: pc.createColors(false), width }).split("\n");
 }
 
