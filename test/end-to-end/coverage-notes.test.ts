@@ -41,16 +41,19 @@ test.each([
   ["run --precision 10%", "99.9%", true],
   [SWEEP, "99.9%", false],
   [SWEEP, "99.9999999%", true],
-])("the report of %s with an SLO of %s keeps those digits: %s", async (command, objective, hasDigits) => {
-  const text = await output(`${command} --out out`, pair(objective));
-  await quorate(["report", "out"], inFolder());
-  const page = readFileSync(inFolder("out", "report.html"), "utf8").replaceAll(/\s/g, " ");
-  for (const shown of [text, page]) {
-    expect(/0\.004\d* s/.test(shown)).toBe(hasDigits);
-    expect(/(<|&lt;) 1 s/.test(shown)).toBe(!hasDigits);
-  }
-  expect(/99\.99999998|>9\.[89]\d</.test(page)).toBe(hasDigits);
-});
+])(
+  "the report of %s with an SLO of %s keeps the digits below a second: %s",
+  async (command, objective, hasDigits) => {
+    const text = await output(`${command} --out out`, pair(objective));
+    await quorate(["report", "out"], inFolder());
+    const page = readFileSync(inFolder("out", "report.html"), "utf8").replaceAll(/\s/g, " ");
+    for (const shown of [text, page]) {
+      expect(/0\.004\d* s/.test(shown)).toBe(hasDigits);
+      expect(/(<|&lt;) 1 s/.test(shown)).toBe(!hasDigits);
+    }
+    expect(/99\.99999998|>9\.[89]\d</.test(page)).toBe(hasDigits);
+  },
+);
 
 test("a cause counts as modeled only if it reaches the service", async () => {
   const site = `domains: {site: {}, uplink: {}, rack: {in: site}}

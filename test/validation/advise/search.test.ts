@@ -74,7 +74,7 @@ const QUIET = {
   "domains.core.failures.outage.mtbf": "1000y",
 };
 
-test("a change is only bounded if all downtime is below 10 s a year", async () => {
+test("if all downtime is below 10 s a year, a change is skipped and its saving is bounded", async () => {
   const { plan, rejected } = await adviceFor(pool, TEXTBOOK, QUIET, only("second-switch"));
   expect(plan).toEqual([]);
   expect(rejected).toMatchObject([{ status: "too-small", bounded: true }]);

@@ -25,7 +25,7 @@ import {
   patchText,
 } from "./details.ts";
 import { gapsSection } from "./gaps.ts";
-import { moneyOf } from "./phrases.ts";
+import { downtimeText, moneyOf } from "./phrases.ts";
 import { adviceTitle, fewerHostsSentence, intervalNote, overview, sloLines } from "./summary.ts";
 
 export function adviceReport(advice: Advice): Document {
@@ -124,7 +124,7 @@ function costFigure(advice: Advice): Blocks {
   const axis = isPriced ? "added cost per year" : "most expensive kind of change";
   const title = "Downtime against cost";
   const description = points
-    .map(({ label, cost, downtime }) => `${label}: ${rough(downtime, TIME)}, ${costText(cost)}`)
+    .map(({ label, cost, downtime }) => `${label}: ${totalText(downtime)}, ${costText(cost)}`)
     .join("; ");
   const chart = {
     id: "costs",
@@ -154,11 +154,15 @@ function costFigure(advice: Advice): Blocks {
       [
         "downtime per year",
         (point) =>
-          point === start ? rough(point.downtime, TIME) : changeText(point.downtime - start.downtime),
+          point === start ? totalText(point.downtime) : changeText(point.downtime - start.downtime),
       ],
       [isPriced ? axis : "kind", ({ cost }) => costText(cost)],
     ]),
   ];
+}
+
+function totalText(seconds: number): string {
+  return downtimeText({ estimate: seconds, lower: null, upper: null }, rough(seconds, TIME));
 }
 
 function changeText(seconds: number): string {

@@ -38,7 +38,7 @@ export function importanceSection(result: Result, most: number, prefix = ""): Se
       fold: "screen",
     },
     text(
-      "Fussell-Vesely importance is the share of the downtime that involves the component. Birnbaum importance is the share of the component's own downtime during which it takes the service down. A failed start counts toward the power loss before it.",
+      "Fussell-Vesely importance is the share of the downtime that involves the component. Birnbaum importance is the share of the component's own downtime during which it takes the service down. A failure to start after a power loss is attributed to the component that caused the power loss.",
     ),
     groupedTable<Importance>("Importance of components", components, [
       ["component", ({ part }) => part ?? "unknown"],
