@@ -25,6 +25,9 @@ export interface ImportSnapshot {
 
 const NAMES_MAX = 3;
 
+/** The key of a workload that only advice reads, and that therefore cannot change the downtime. */
+const SOFTWARE_KEY = "runs";
+
 /**
  * Compares a scenario before and after its inventory was imported again, and returns one sentence per
  * difference, after the `known` ones. An imported value that the scenario overrides does not count as
@@ -37,7 +40,10 @@ export function changesBetween(
 ): string[] {
   // The names, folders and tags of VMs matter only through the services that select by them.
   const [old, current] = [before, now].map(({ resolved, model }) =>
-    JSON.stringify([{ ...resolved.written, vms: undefined }, model.services, model.quorums, model.data]),
+    JSON.stringify(
+      [{ ...resolved.written, vms: undefined }, model.services, model.quorums, model.data],
+      (key, value) => (key === SOFTWARE_KEY && typeof value === "string" ? undefined : value),
+    ),
   );
   if (old === current) return [...known];
   const sentences = [
@@ -235,7 +241,7 @@ function clusterChanges(before: RawMap, now: RawMap): string[] {
         [old, current].map(({ instances }) => entriesOf(instances).map(([name]) => `${cluster}/${name}`)),
       ),
       ...inBoth(old.instances, current.instances).flatMap(([name, a, b]) =>
-        changedKeys(`${cluster}/${name}`, withoutCurrentHosts(a), withoutCurrentHosts(b), []),
+        changedKeys(`${cluster}/${name}`, withoutCurrentHosts(a), withoutCurrentHosts(b), [SOFTWARE_KEY]),
       ),
     ]);
   const groupChanges = withVms.flatMap(([cluster, old, current]) => {

@@ -2,14 +2,16 @@
  * Defines and reads estate-names.json, which maps the names in an imported estate to the real objects. Only
  * advice reads it, so it counts neither toward the size limit of a scenario nor toward its hash.
  */
+
 import { createHash } from "node:crypto";
 import { existsSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { z } from "zod";
 import { readInputFile } from "./input-files.ts";
-import type { Resolved } from "./load/load.ts";
+import { parseRaw, type Resolved } from "./load/load.ts";
 import { ScenarioError } from "./load/problems.ts";
 import { MB } from "./load/read-file.ts";
+import type { RawMap } from "./paths.ts";
 
 export const NAMES_FILE = "estate-names.json";
 export const NAMES_MAX_BYTES = 500 * MB;
@@ -81,15 +83,28 @@ export function isNamesText(content: string): boolean {
   return /^\{\s*"estate_sha256"/.test(content);
 }
 
+/** Returns the file name and text of the estate that a scenario is or includes, or else an empty list. */
+function estateOf({ asWritten, files }: Resolved): string[] {
+  const texts = [...Object.entries(files), ["", asWritten.text]];
+  return texts.find(([, content]) => content.includes(ESTATE_MARK)) ?? [];
+}
+
+/**
+ * Returns the keys that the imported estate of a scenario has by itself. They are empty without an estate.
+ */
+export function importedKeys(resolved: Resolved): RawMap {
+  const [name, estate] = estateOf(resolved);
+  return estate === undefined ? {} : parseRaw(estate, name).data;
+}
+
 /**
  * Returns the real names of the estate that a scenario is or includes, or undefined if it has no estate. They
  * are empty if the file is missing or belongs to another estate. Throws a ScenarioError if it is damaged.
  */
-export function readRealNames({ asWritten, files }: Resolved): RealNames | undefined {
-  const texts = [...Object.entries(files), ["", asWritten.text]];
-  const [included, estate] = texts.find(([, content]) => content.includes(ESTATE_MARK)) ?? [];
+export function readRealNames(resolved: Resolved): RealNames | undefined {
+  const [included, estate] = estateOf(resolved);
   if (estate === undefined) return undefined;
-  const file = join(dirname(asWritten.fileName), dirname(included), NAMES_FILE);
+  const file = join(dirname(resolved.asWritten.fileName), dirname(included), NAMES_FILE);
   if (!existsSync(file)) return {};
   const content = readInputFile(file, NAMES_MAX_BYTES).toString();
   try {

@@ -83,6 +83,27 @@ const GAP = z.object({
   consider: z.string(),
 });
 
+/** A workload that gets no further replica, because nothing shows that it can have one. */
+const UNREPLICATED = z.object({
+  workload: z.string(),
+  reason: z.enum([
+    "store",
+    "singleton",
+    "stateful-set",
+    "volume",
+    "strategy",
+    "no-service",
+    "declared",
+    "old-estate",
+  ]),
+  /** Whether the services can already do without one of its pods. */
+  redundant: z.boolean(),
+  /** The advised services that need it. */
+  affects: z.array(z.string()),
+  /** The time per year in which it has too few pods today, or null if that was not measured. */
+  downtime_s_per_year: AMOUNT.nullable(),
+});
+
 const VERDICT = z.enum(["met", "missed", "undecided"]);
 
 const SLO_SET = SAVING.extend({
@@ -130,6 +151,8 @@ export const ADVICE_MANIFEST = z.object({
   ),
   /** Advice that 0.3.0 stored has no gaps. */
   gaps: z.array(GAP).optional(),
+  /** Advice that 0.4.0 or an earlier release stored lacks this list. */
+  unreplicated: z.array(UNREPLICATED).optional(),
   /** The ways to meet all SLOs. Null unless one is missed. Both sets are null if no set suffices. */
   to_meet_slos: z
     .object({
@@ -153,6 +176,8 @@ export type AdvisedChange = z.infer<typeof CHANGE>;
 export type AdvisedAmount = z.infer<typeof AMOUNT>;
 export type AdvisedSaving = z.infer<typeof SAVING>;
 export type AdviceGap = z.infer<typeof GAP>;
+export type UnreplicatedWorkload = z.infer<typeof UNREPLICATED>;
+export type ReplicaObstacle = UnreplicatedWorkload["reason"];
 export type AdvisedSet = z.infer<typeof SLO_SET>;
 export type RealSetting = z.infer<typeof SETTING>;
 export type ChangeKind = AdvisedChange["kind"];

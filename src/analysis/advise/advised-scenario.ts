@@ -23,9 +23,10 @@ export function advisedFiles(
   const variants = distinct.flatMap(([name, design]) =>
     design ? [[name, patchBetween(advised.resolved.written, design.resolved.written)]] : [],
   );
-  const steps = plan.flatMap(({ candidate: { title, setting } }, i) => [
+  const steps = plan.flatMap(({ candidate: { title, setting, precondition } }, i) => [
     "",
     `${i + 1}. ${title}`,
+    ...(precondition ? [`   ${precondition}`] : []),
     ...setting.text.split("\n").map((line) => `     ${line}`),
   ]);
   const header = [

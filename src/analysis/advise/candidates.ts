@@ -11,11 +11,15 @@ import { stoppedWork } from "./stopped-work.ts";
 /** Above this many subjects, an entry is tried on all of them at once, so that estates stay affordable. */
 const SEPARATE_MAX = 3;
 
-export interface ChangeCandidate extends Omit<Proposal, "subject"> {
+const STATE_NOTE = "# First confirm that this workload keeps no local state.\n";
+
+export interface ChangeCandidate extends Omit<Proposal, "subject" | "assumesNoState"> {
   readonly id: string;
   readonly entry: CatalogEntry;
   readonly kind: ChangeKind;
   readonly subjects: readonly string[];
+  /** What the change needs in order to be safe for these subjects. */
+  readonly precondition?: string;
 }
 
 /** A candidate, with the designs before and after it. */
@@ -45,10 +49,21 @@ export function changesTo(
 
 /** Proposes `candidate` again for `design`. Returns undefined if it no longer applies. */
 export function reapplied(candidate: ChangeCandidate, design: SiteDesign): AppliedChange | undefined {
-  const { entry, id } = candidate;
-  const proposals = entry.propose(siteOf(design)).filter((proposal) => covers(candidate, entry, proposal));
-  const change = proposals.length === 0 ? undefined : applied(design, entry, proposals);
+  const { id } = candidate;
+  const change = withoutSubjects({ candidate, before: design }, []);
   return change && { ...change, candidate: { ...change.candidate, id } };
+}
+
+/** Returns a change without the subjects `omitted`, or undefined if nothing valid remains. */
+export function withoutSubjects(
+  { candidate, before }: Omit<AppliedChange, "after">,
+  omitted: readonly string[],
+): AppliedChange | undefined {
+  const { entry } = candidate;
+  const proposals = entry
+    .propose(siteOf(before))
+    .filter((proposal) => covers(candidate, entry, proposal) && !omitted.includes(proposal.subject));
+  return proposals.length === 0 ? undefined : applied(before, entry, proposals);
 }
 
 /** Applies `candidates` to `design` in order, and skips those that no longer apply. */
@@ -95,7 +110,9 @@ function merged(entry: CatalogEntry, proposals: readonly Proposal[]): ChangeCand
   const hazards = proposals.flatMap(({ hazard }) => hazard ?? []);
   const kinds = proposals.map(({ kind = entry.kind }) => rankOf({ kind }));
   const isOneLanguage = proposals.every((each) => each.setting.language === setting.language);
-  const texts = new Set(proposals.map((each) => each.setting.text));
+  const texts = new Set(
+    proposals.map((each) => `${each.assumesNoState ? STATE_NOTE : ""}${each.setting.text}`),
+  );
   return {
     id: [entry.id, option ?? [], subjects.length > 1 ? `${subjects[0]}+${subjects.length - 1}` : subjects]
       .flat()
@@ -103,6 +120,7 @@ function merged(entry: CatalogEntry, proposals: readonly Proposal[]): ChangeCand
     entry,
     option,
     subjects,
+    precondition: entry.precondition ?? statelessnessCheck(proposals),
     kind: CHANGE_KINDS[Math.max(...kinds)],
     title:
       subjects.length > 1 ? `${entry.title}${option ? ` (${option})` : ""}: ${nameList(subjects, 2)}` : title,
@@ -114,4 +132,12 @@ function merged(entry: CatalogEntry, proposals: readonly Proposal[]): ChangeCand
     },
     hazard: hazards[0] && { ...hazards[0], lines: hazards.flatMap(({ lines }) => lines) },
   };
+}
+
+function statelessnessCheck(proposals: readonly Proposal[]): string | undefined {
+  const names = [
+    ...new Set(proposals.flatMap(({ subject, assumesNoState }) => (assumesNoState ? subject : []))),
+  ];
+  if (names.length === 0) return undefined;
+  return `First confirm that ${nameList(names, 2, " and ")} ${names.length > 1 ? "keep" : "keeps"} no local state, such as sessions or files.`;
 }

@@ -4,7 +4,7 @@ import { compile, type Resolved, ScenarioError } from "../../scenario/index.ts";
 import { readScenario } from "../../scenario/load/load.ts";
 import { applyOverrides } from "../../scenario/load/overrides.ts";
 import type { RawMap } from "../../scenario/paths.ts";
-import { type RealNames, readRealNames } from "../../scenario/real-names.ts";
+import { importedKeys, type RealNames, readRealNames } from "../../scenario/real-names.ts";
 import { type Patch, patchBetween } from "./patch.ts";
 
 export class SiteDesign {
@@ -17,6 +17,8 @@ export class SiteDesign {
   readonly baseline: SiteDesign;
   /** The real objects of the scenario's imported estate, or undefined if it has none. */
   readonly realNames: RealNames | undefined;
+  /** The keys of that estate, without those that the scenario adds. */
+  readonly estate: RawMap;
   /** The designs of the baseline by their patch, so that equal designs are one object. */
   readonly #known: Map<string, SiteDesign | undefined>;
 
@@ -24,6 +26,7 @@ export class SiteDesign {
     this.baseline = baseline ?? this;
     this.#known = baseline ? baseline.#known : new Map();
     this.realNames = baseline ? baseline.realNames : readRealNames(resolved);
+    this.estate = baseline ? baseline.estate : importedKeys(resolved);
     this.resolved = resolved;
     this.model = compile(resolved);
     this.patch = patchBetween(this.baseline.resolved.written, resolved.written);

@@ -2,7 +2,7 @@
 
 import type { SloStandings } from "../designs/standing.ts";
 import type { Trial } from "../designs/trial.ts";
-import type { ChangeStatus } from "./advice.ts";
+import type { ChangeStatus, UnreplicatedWorkload } from "./advice.ts";
 import type { AppliedChange, ChangeCandidate } from "./candidates.ts";
 import type { SiteDesign } from "./design.ts";
 import { isInconclusive, isWorthwhile, type Saving } from "./savings.ts";
@@ -54,6 +54,7 @@ export class Findings {
   /** The standings that a default run has settled. They replace those of the trials. */
   readonly verdicts = new Map<SiteDesign, SloStandings>();
   sloSets: SloSets | undefined;
+  unreplicated: UnreplicatedWorkload[] | undefined;
   fewerHosts: HostReduction | undefined;
   /** The downtime that each event of a candidate's hazard adds, by the candidate's id. */
   readonly hazards = new Map<string, Pick<Saving, "seconds" | "weighted">>();
@@ -62,6 +63,13 @@ export class Findings {
   record(change: MeasuredChange, status: ChangeStatus): void {
     const judged = !change.saving.isBound && stopsWork(change) ? "harmful" : status;
     this.others.set(change.candidate.id, { ...change, status: judged, afterSteps: this.plan.length });
+  }
+
+  /** Forgets the measurement of `whole`, for which `part` stands from now on. Its subjects stay known. */
+  replace(whole: ChangeCandidate, part: ChangeCandidate): void {
+    const position = this.candidates.findIndex(({ id }) => id === whole.id);
+    this.candidates[position] = { ...this.candidates[position], id: part.id };
+    this.others.delete(whole.id);
   }
 
   /** Changes the status of a change that is not in the plan. */

@@ -12,6 +12,7 @@ import { gapsOf } from "./gaps.ts";
 import { patchBetween } from "./patch.ts";
 import { addedCostOf, type Saving, yearlyCostOf } from "./savings.ts";
 import { stoppedWork } from "./stopped-work.ts";
+import { unreplicatedIn } from "./unreplicated.ts";
 
 /** The fields of `Advice` that do not describe how the command ran. */
 export type AdviceBody = Omit<Advice, keyof SearchHead | "command">;
@@ -71,6 +72,7 @@ export function summarize(findings: Findings, baseline: SiteDesign, confidence: 
       }),
     ),
     gaps: gapsOf(findings, baseline, targets),
+    unreplicated: findings.unreplicated ?? unreplicatedIn(baseline),
     to_meet_slos: sloSets
       ? {
           cheapest: setOf(sloSets.cheapest),
@@ -94,7 +96,7 @@ export function summarize(findings: Findings, baseline: SiteDesign, confidence: 
 
 function describeChange(change: OtherChange, { plan, hazards }: Findings, targets: Targets): AdvisedChange {
   const { candidate, saving, status, afterSteps, overlaps = [] } = change;
-  const { id, entry, title, kind, patch, setting, hazard } = candidate;
+  const { id, entry, title, kind, patch, setting, hazard, precondition } = candidate;
   const [stopped] = saving.isBound ? [] : stoppedWork(change.after);
   const added = hazards.get(id);
   const isHarmful = added !== undefined && added.weighted.estimate > 0;
@@ -123,7 +125,7 @@ function describeChange(change: OtherChange, { plan, hazards }: Findings, target
     patch,
     setting,
     side_effects: entry.sideEffects,
-    ...(entry.precondition && { precondition: entry.precondition }),
+    ...(precondition && { precondition }),
     ...(stopped && { stops_work: stopped.reason }),
   };
 }

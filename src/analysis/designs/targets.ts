@@ -37,3 +37,9 @@ export function targetsOf(model: Model): Targets {
   const services = chosen.length > 0 ? chosen : all;
   return { services, weights: services.map(() => 1), price: undefined };
 }
+
+/** Returns the services that a search must estimate well: the targets, and all others that have an SLO. */
+export function focusOf(model: Model): number[] {
+  const targets = new Set(targetsOf(model).services);
+  return [...model.services.keys()].filter((i) => targets.has(i) || hasObjective(model.services[i]));
+}

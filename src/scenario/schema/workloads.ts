@@ -1,6 +1,8 @@
 /** The schema of the instance groups of a Kubernetes cluster, which are its workloads. */
+
 import type { Platform } from "../../catalog/platforms/platform.ts";
 import { assumed, type DefaultTree, mergeDefaults, sourced } from "../../catalog/sourced-default.ts";
+import { SOFTWARE_KINDS } from "../../catalog/stateful-software.ts";
 import { isMap } from "../paths.ts";
 import { type ConfigNode, InvalidValueError } from "./config-node.ts";
 import { failuresOf } from "./failures.ts";
@@ -227,6 +229,14 @@ const settingsOn = ({ storage }: Platform) =>
     maxUnavailable: optional(
       podAmount,
       "unavailable replicas in a Deployment's rolling update; by default 25%, rounded down",
+    ),
+    runs: optional(
+      word(...SOFTWARE_KINDS),
+      "the kind of software, which an import records for `advise`: `runs: store`",
+    ),
+    replicable: optional(
+      flag,
+      "whether `advise` may run another copy of the pods, whatever the other keys suggest: `replicable: false`",
     ),
   });
 

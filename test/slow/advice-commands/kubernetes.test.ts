@@ -56,6 +56,8 @@ async function imported(listing: string, keepsNames = true): Promise<SiteDesign>
   return design.with({
     "services.everything": { needs: names.map((name) => `3 of ${name}`) },
     changes: { releases: { to: names, every: "7d" } },
+    // Its strategy is Recreate, so it gets commands only on its owner's word.
+    "clusters.metal.instances.pay.replicable": true,
   })!;
 }
 

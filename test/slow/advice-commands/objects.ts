@@ -95,6 +95,12 @@ export const OBJECTS = [
     { role: "on" },
     {
       kind: "StatefulSet",
+      volumeClaimTemplates: [
+        {
+          metadata: { name: "data" },
+          spec: { accessModes: ["ReadWriteOnce"], resources: { requests: { storage: "1Gi" } } },
+        },
+      ],
       selector: { matchExpressions: [{ key: "role", operator: "In", values: ["on"] }] },
     },
   ),

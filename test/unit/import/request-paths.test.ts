@@ -212,7 +212,7 @@ test("a call is written with its variable but not its value, and with neither if
   expect(named.text).toMatch(/db: required +# DATABASE/);
   expect(JSON.stringify([named.text, named.graph, named.realNames])).not.toMatch(/hunter2|orders|ann:/);
   expect(JSON.stringify([anonymous.text, anonymous.graph])).not.toMatch(
-    /DATABASE|store|web|proxy|coredns|shop/,
+    /DATABASE|(?<!runs: ephemeral-)store|web|proxy|coredns|shop/,
   );
 });
 

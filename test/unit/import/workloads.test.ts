@@ -75,7 +75,7 @@ describe("the requests of a pod", () => {
 describe("the settings of a workload", () => {
   const UNREACHABLE = { key: "node.kubernetes.io/unreachable", operator: "Exists", effect: "NoExecute" };
   const term = (topologyKey: string) => ({ topologyKey, labelSelector: selecting("web") });
-  const BASE = { count: 2, cpu: 0.5, memory: "1GiB" };
+  const BASE = { runs: "worker", count: 2, cpu: 0.5, memory: "1GiB" };
 
   test.each<[object, object]>([
     [{ tolerations: [{ ...UNREACHABLE, tolerationSeconds: 30 }] }, { tolerationSeconds: 30 }],
@@ -365,7 +365,7 @@ describe("the volumes of a StatefulSet", () => {
       memory,
       ...others
     } = await webOf(statefulSet("web", {}, CLAIM_TEMPLATE), ...items);
-    expect(others).toEqual(keys);
+    expect(others).toEqual({ ...keys, runs: "writer" });
   });
 });
 

@@ -4,7 +4,7 @@ import type { CatalogEntry, Proposal } from "./entry.ts";
 import { vmAntiAffinity, vmSpread } from "./kubevirt.ts";
 import { lookUp, powerCli, powerShellWord } from "./powercli.ts";
 import { proxmoxResource } from "./real-objects.ts";
-import { SOURCES, serverCreate, sh, shell, wordList } from "./settings.ts";
+import { NEW_SERVER_NOTE, SOURCES, serverCreate, sh, shell, wordList } from "./settings.ts";
 import { isRedundant, type SiteGroup } from "./site.ts";
 
 const NOVA_GROUPS = "https://github.com/openstack/nova/blob/master/doc/source/user/server-groups.rst";
@@ -62,6 +62,7 @@ function ruleFor(group: SiteGroup): Pick<Proposal, "patch" | "setting" | "kind">
         ...(vms.length > GROUP_MEMBERS_QUOTA ? quota : []),
         sh`group=$(openstack --os-compute-api-version 2.64 server group create \\\n  -f value -c id --policy ${policy} -- ${name})`,
         "# Each new server replaces the old one of the same name.",
+        NEW_SERVER_NOTE,
         ...vms.map((vm) => serverCreate('--hint "group=$group"', vm.name)),
       ];
       return {

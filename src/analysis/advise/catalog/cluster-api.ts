@@ -9,8 +9,8 @@ import type { SiteGroup } from "./site.ts";
 
 export const MANAGEMENT_KUBECTL = "kubectl --context MANAGEMENT_CLUSTER -n NAMESPACE";
 
-export function clusterApi(summary: string, command: string): RealSetting {
-  const steps = ["# This applies only if Cluster API manages these nodes.", command];
+export function clusterApi(summary: string, ...lines: readonly string[]): RealSetting {
+  const steps = ["# This applies only if Cluster API manages these nodes.", ...lines];
   return shell(`${summary} (only with Cluster API)`, steps, SOURCES.clusterApi);
 }
 

@@ -13,6 +13,7 @@ export const disruptionBudget: CatalogEntry = {
   id: "disruption-budget",
   title: "Add disruption budgets to workloads",
   kind: "setting",
+  isPerWorkload: true,
   sideEffects: "Drains wait for replacement pods, and stall while a replica is unready.",
   propose: ({ workloads }) =>
     workloads.filter(isRedundant).flatMap((group) => {

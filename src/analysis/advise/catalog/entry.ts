@@ -14,6 +14,8 @@ export interface CatalogEntry {
   readonly dependsOnPlacement?: true;
   /** Set if the change is one practice, which is tried on all its subjects at once. */
   readonly isJoint?: true;
+  /** Set if each subject is a Kubernetes workload, so that a combined change can be trimmed. */
+  readonly isPerWorkload?: true;
   /** What the change needs in order to be safe. Every form of the advice shows it. */
   readonly precondition?: string;
   /** The preconditions and costs that the simulation does not capture, in complete sentences. */
@@ -33,6 +35,8 @@ export interface Proposal {
   readonly kind?: ChangeKind;
   readonly patch: Patch;
   readonly setting: RealSetting;
+  /** Set if the change is safe only if the subject keeps no local state, which its owner must confirm. */
+  readonly assumesNoState?: boolean;
   /** A way in which the change can do harm, if the scenario does not model it. */
   readonly hazard?: HazardScript;
 }

@@ -8,6 +8,7 @@ import type { CatalogEntry } from "./entry.ts";
 import { kubectlIn, workloadTarget } from "./kubectl.ts";
 import { procedure, shell } from "./settings.ts";
 import type { SiteGroup } from "./site.ts";
+import { isRestartable } from "./workload-safety.ts";
 
 /** The assumed time of a rehearsed rollback, as written and as its mean in seconds. */
 const ROLLBACK = { written: "5m..15m", mean: 600 };
@@ -28,7 +29,10 @@ export const fastRollback: CatalogEntry = {
       const isOwn = site.at(["changes", name]) !== undefined && stages.every(isSoftwareStage);
       if (!isOwn || mean(bad.rollback) <= 1.25 * ROLLBACK.mean) return [];
       const targets = new Set(stages.flatMap(({ kind, subjects }) => (kind === "instance" ? subjects : [])));
-      const workloads = site.workloads.filter(({ instances }) => instances.some((pod) => targets.has(pod)));
+      const released = site.groups.filter(({ instances }) => instances.some((pod) => targets.has(pod)));
+      const isOnlyToPods = stages.every(({ kind }) => kind === "instance") && released.length > 0;
+      if (isOnlyToPods && released.every(({ workload, matters }) => workload && !matters)) return [];
+      const workloads = site.workloads.filter((group) => released.includes(group));
       return {
         subject: name,
         title: `Roll back a bad rollout of ${name} in an assumed 5 to 15 min`,
@@ -41,7 +45,7 @@ export const fastRollback: CatalogEntry = {
 };
 
 function settingFor([first, ...others]: readonly SiteGroup[]): RealSetting {
-  if (first === undefined)
+  if (first === undefined || ![first, ...others].every(isRestartable))
     return procedure("Keep the previous version ready, and rehearse the return to it.");
   const { kubectl, object } =
     others.length === 0

@@ -7,7 +7,7 @@ import { setIfAbsent, TEMPLATE_SPEC } from "./kubectl.ts";
 import { forEachVm } from "./kubevirt.ts";
 import { haReconfiguration, powerCli } from "./powercli.ts";
 import { proxmoxResource } from "./real-objects.ts";
-import { SOURCES, sh, shell } from "./settings.ts";
+import { SOURCES, sh, shell, VM_RESTART_NOTE } from "./settings.ts";
 import type { SiteCluster, SiteGroup } from "./site.ts";
 
 const NOVA_SPECS = "https://github.com/openstack/nova/blob/master/nova/api/validation/extra_specs/hw.py";
@@ -68,6 +68,7 @@ function changeFor(
     const lines = [
       "openstack flavor set --property hw:watchdog_action=reset NEW_FLAVOR",
       "# Existing servers get the property only by a resize, which restarts them.",
+      VM_RESTART_NOTE,
       "openstack server resize --flavor NEW_FLAVOR --wait SERVER",
       "openstack server resize confirm SERVER",
     ];
@@ -82,6 +83,7 @@ function changeFor(
     if (ids.length === 0) return undefined;
     const lines = [
       "# Run each command on the node of its VM. Then power the VM off and on.",
+      VM_RESTART_NOTE,
       ids.map((id) => sh`qm set ${id.slice("vm:".length)} --watchdog model=i6300esb,action=reset`).join("\n"),
     ];
     return {

@@ -1,4 +1,5 @@
 /** The closed catalog of changes that `quorate advise` tries. No entry changes a failure rate. */
+
 import { antiAffinity } from "./anti-affinity.ts";
 import { automaticFailover } from "./automatic-failover.ts";
 import { bakeTime } from "./bake-time.ts";
@@ -26,6 +27,7 @@ import { rollingUpdate } from "./rolling-update.ts";
 import { rolloutBatch } from "./rollout-batch.ts";
 import { secondArray } from "./second-array.ts";
 import { secondSwitch } from "./second-switch.ts";
+import { secondUplink } from "./second-uplink.ts";
 import { spareHosts } from "./spare-hosts.ts";
 import { spreadMembers } from "./spread-members.ts";
 import { spreadWorkers } from "./spread-workers.ts";
@@ -52,6 +54,7 @@ export const CATALOG: readonly CatalogEntry[] = [
   quorumSize,
   spareHosts,
   secondSwitch,
+  secondUplink,
   quorumWitness,
   onCall,
   rolloutBatch,

@@ -10,7 +10,7 @@ import {
   TEMPLATE_SPEC,
 } from "./kubectl.ts";
 import { HOSTNAME_KEY, labelCommands, topologyKeyIn } from "./node-labels.ts";
-import { chained, indented, SOURCES, shell, wordList } from "./settings.ts";
+import { chained, indented, SOURCES, shell, VM_RESTART_NOTE, wordList } from "./settings.ts";
 import type { SiteGroup } from "./site.ts";
 
 /** The longest name of a label. */
@@ -38,7 +38,11 @@ export function forEachVm(
     return `${loop}; do\n${indented(body)} ||\n  { echo "The change of $vm failed." >&2; code=1; }\ndone; exit $code)`;
   });
   const restart = "# This takes effect when a VM restarts. Restart them one at a time.";
-  return shell(`${summary}, and a restart of each VM`, [...first, ...loops, restart], SOURCES.kubevirt);
+  return shell(
+    `${summary}, and a restart of each VM`,
+    [...first, ...loops, restart, VM_RESTART_NOTE],
+    SOURCES.kubevirt,
+  );
 }
 
 /** Returns a new label for the VMs of a group. Their existing labels may also match other VMs. */

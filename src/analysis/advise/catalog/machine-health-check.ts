@@ -1,6 +1,7 @@
 /**
  * Fences a lost Kubernetes node and releases its pods: with Cluster API on VMs, and with medik8s on servers.
  */
+
 import { patchAt } from "../patch.ts";
 import { clusterApi, MANAGEMENT_KUBECTL } from "./cluster-api.ts";
 import type { CatalogEntry, Proposal } from "./entry.ts";
@@ -9,6 +10,7 @@ import { create } from "./kubectl.ts";
 import { OFF_FIRST, strandedIn } from "./lost-nodes.ts";
 import { nodeHealthCheck, REMEDIATIONS } from "./medik8s.ts";
 import { placeholderFor } from "./real-objects.ts";
+import type { SiteGroup } from "./site.ts";
 
 function healthCheck(clusterName: string): object {
   const unhealthyNodeConditions = ["Unknown", "False"].map((status) => ({
@@ -29,6 +31,11 @@ function healthCheck(clusterName: string): object {
 /** medik8s needs a healthy majority and ignores disruption budgets. Its 30 s to power off are assumed. */
 const MEDIK8S = { "health-check": { maxUnhealthy: "49%", nodeDrainTimeout: "30s" } };
 
+/** Returns whether deleting a node's VM would destroy data of `group` that no other member has. */
+function hasOnlyCopyOnNode({ workload, storage, areMembers, instances }: SiteGroup): boolean {
+  return storage === "local" && !workload?.isDaemon && !(areMembers && instances.length > 1);
+}
+
 export const machineHealthCheck: CatalogEntry = {
   id: "machine-health-check",
   title: "Fence lost Kubernetes nodes automatically",
@@ -42,13 +49,18 @@ export const machineHealthCheck: CatalogEntry = {
       if (kubernetes === undefined || kubernetes.healthCheck) return [];
       const shared = { subject: name, hazard: managementOutage(site, cluster) };
       if (below !== undefined) {
+        if (site.groups.some((group) => group.cluster === cluster && hasOnlyCopyOnNode(group))) return [];
         const command = create(MANAGEMENT_KUBECTL, healthCheck(placeholderFor(name)));
         return [
           {
             ...shared,
             title: `Replace lost nodes of ${name} automatically`,
             patch: patchAt(path, { recovery: "health-check" }),
-            setting: clusterApi("a MachineHealthCheck", command),
+            setting: clusterApi(
+              "a MachineHealthCheck",
+              "# Replacing a node deletes its disks, with all host paths and local volumes.",
+              command,
+            ),
           },
         ];
       }

@@ -1,4 +1,4 @@
-/** Edits the dependencies of hosts and domains. */
+/** Edits the dependencies of hosts, domains and services. */
 
 import { pathText } from "../../../scenario/paths.ts";
 import type { Patch } from "../patch.ts";
@@ -9,7 +9,10 @@ export function replacedNeeds(site: SiteView, replace: (need: string) => string 
   const hosts = site.clusters.flatMap(({ path }) =>
     site.keysAt(...path, "hosts").map((key) => [...path, "hosts", key]),
   );
-  const owners = [...site.keysAt("domains").map((key) => ["domains", key]), ...hosts];
+  const owners = [
+    ...["domains", "services"].flatMap((section) => site.keysAt(section).map((key) => [section, key])),
+    ...hosts,
+  ];
   const entries = owners.flatMap((owner) => {
     const needs = site.at(owner, "needs");
     return [needs].flat().flatMap((need, index) => {

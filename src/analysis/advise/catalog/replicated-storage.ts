@@ -27,6 +27,7 @@ export const replicatedStorage: CatalogEntry = {
         PRODUCTS[cluster.platform === "openshift" ? "openstack" : cluster.product] ?? [];
       // The members of a quorum or database replicate their own data.
       const isExposed = areMembers ? instances.length === 1 : need > 0 && !workload?.isDaemon;
+      if (workload && !group.matters) return [];
       if (!isExposed || !storage || cluster.hosts.length < 3 || site.storageOf(group).name !== "local")
         return [];
       const isStranded = cluster.kubernetes !== undefined && !cluster.kubernetes.healthCheck;

@@ -53,6 +53,10 @@ export function procedure(text: string): RealSetting {
   return { language: "text", summary: text, text, source: null };
 }
 
+export const VM_RESTART_NOTE = "# A restart erases data in memory and on ephemeral disks. Move it first.";
+
+export const NEW_SERVER_NOTE = "# A new server is empty. Keep the old one until its data has been moved.";
+
 /** Returns the command that creates a replacement for an OpenStack server, with the quoted `option`. */
 export function serverCreate(option: string, name: string): string {
   return `openstack server create ${option} \\\n${sh`  --flavor FLAVOR --image IMAGE --network NETWORK -- ${name}`}`;

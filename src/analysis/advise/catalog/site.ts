@@ -1,4 +1,6 @@
 /** Describes a design in the terms that the catalog needs: its clusters, groups and locations. */
+
+import type { SoftwareKind } from "../../../catalog/stateful-software.ts";
 import type { Cluster } from "../../../model/clusters.ts";
 import type { InstanceGroup } from "../../../model/instances.ts";
 import type { Model } from "../../../model/model.ts";
@@ -6,6 +8,9 @@ import type { Part } from "../../../model/services.ts";
 import { siteAround } from "../../../model/sites.ts";
 import { isMap, type KeyPath, type RawMap, valueAt } from "../../../scenario/paths.ts";
 import type { RealVm, RealWorkload } from "../../../scenario/real-names.ts";
+import type { GroupSpec } from "../../../scenario/schema/workloads.ts";
+import { focusOf } from "../../designs/targets.ts";
+import { groupsAffecting } from "../dependents.ts";
 import type { SiteDesign } from "../design.ts";
 import { RealObjects } from "./real-objects.ts";
 
@@ -40,6 +45,8 @@ export interface SiteCluster extends Cluster {
 }
 
 export interface SiteGroup extends Omit<InstanceGroup, "cluster"> {
+  /** The position in the model's groups. */
+  readonly index: number;
   readonly cluster: SiteCluster;
   readonly path: KeyPath;
   /** The name without the cluster's prefix. */
@@ -68,6 +75,13 @@ export interface SiteGroup extends Omit<InstanceGroup, "cluster"> {
   readonly areNodes: boolean;
   /** The most instances that a service needs directly, or 0 if no service names the group. */
   readonly need: number;
+  /** Whether the group can affect a service that gets advice or has an SLO. */
+  readonly matters: boolean;
+  /** Whether an import wrote the group. Unlike `imported`, this does not need the file of real names. */
+  readonly isInEstate: boolean;
+  /** The workload's keys of the same names. */
+  readonly runs: SoftwareKind | undefined;
+  readonly replicable: boolean | undefined;
 }
 
 export class SiteView {
@@ -87,7 +101,7 @@ export class SiteView {
     this.effective = resolved.raw;
     const clusters = model.clusters.map((_, index) => clusterOf(design, index));
     this.clusters = clusters.filter(({ path }) => this.at(path) !== undefined);
-    this.groups = groupsOf(model, clusters, resolved.written);
+    this.groups = groupsOf(design, clusters);
   }
 
   /** The clusters that run VMs. */
@@ -99,11 +113,16 @@ export class SiteView {
     return this.groups.filter(({ workload }) => workload === undefined);
   }
 
+  /** Those of `allWorkloads` whose change could save downtime. */
+  get workloads(): SiteGroup[] {
+    return this.allWorkloads.filter(({ matters }) => matters);
+  }
+
   /**
    * The Deployments and StatefulSets that a service needs. Static pods and those that an operator manages are
    * left out.
    */
-  get workloads(): SiteGroup[] {
+  get allWorkloads(): SiteGroup[] {
     return this.groups.filter(
       ({ workload, imported, need, areMembers }) =>
         workload?.isStatic === false &&
@@ -191,7 +210,9 @@ function clusterOf(design: SiteDesign, index: number): SiteCluster {
   };
 }
 
-function groupsOf(model: Model, clusters: readonly SiteCluster[], written: RawMap): SiteGroup[] {
+function groupsOf({ model, resolved, estate }: SiteDesign, clusters: readonly SiteCluster[]): SiteGroup[] {
+  const { written, scenario } = resolved;
+  const affecting = groupsAffecting(model, focusOf(model));
   const { groups, instances, quorums, data = [], services, hosts } = model;
   const groupsIn = (parts: readonly Part[]): number[] =>
     parts.flatMap(({ kind, index }) => (kind === "instance" ? instances[index].group : []));
@@ -215,6 +236,8 @@ function groupsOf(model: Model, clusters: readonly SiteCluster[], written: RawMa
     const key = keys.includes(localName) ? localName : keys.find(isCopyOf);
     if (key === undefined) return [];
     const per = valueAt(written, [...path, key, "per"]);
+    const { runs, replicable } =
+      (scenario.clusters[cluster.name].instances?.[key] as GroupSpec | undefined)?.workload ?? {};
     const places = [valueAt(written, [...path, key, "in"]) ?? []].flat();
     const instanceNames = members[index].map((instance) => withoutCluster(instances[instance].name));
     const ownLabel =
@@ -222,6 +245,7 @@ function groupsOf(model: Model, clusters: readonly SiteCluster[], written: RawMa
     return [
       {
         ...group,
+        index,
         cluster,
         path: [...path, key],
         localName,
@@ -236,6 +260,10 @@ function groupsOf(model: Model, clusters: readonly SiteCluster[], written: RawMa
         areMembers: voting.has(index) || holding.has(index),
         areNodes: nodes.has(index),
         need: needs[index],
+        matters: affecting.has(index),
+        isInEstate: valueAt(estate, [...path, key]) !== undefined,
+        runs,
+        replicable,
       },
     ];
   });

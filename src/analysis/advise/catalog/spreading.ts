@@ -4,7 +4,7 @@ import { patchAt } from "../patch.ts";
 import type { Proposal } from "./entry.ts";
 import { vmSpread } from "./kubevirt.ts";
 import { lookUp, powerCli, powerShellWord } from "./powercli.ts";
-import { serverCreate, sh, shell } from "./settings.ts";
+import { NEW_SERVER_NOTE, serverCreate, sh, shell } from "./settings.ts";
 import type { Locations, SiteGroup, SiteView } from "./site.ts";
 
 const NOVA_ZONES = "https://github.com/openstack/nova/blob/master/doc/source/admin/availability-zones.rst";
@@ -80,6 +80,7 @@ function spreadOver(
   const lines = [
     ...(aggregates.length > 0 ? [...EMPTY_HOSTS_NOTE, ...aggregates] : []),
     "# Each new server replaces the old one. Keep any --hint of a server group.",
+    NEW_SERVER_NOTE,
     ...zones.map(({ name }, i) => serverCreate(sh`--availability-zone=${existing[i] ?? name}`, vms[i].name)),
   ];
   return {

@@ -1,10 +1,12 @@
 /** Shortens the time for which the pods of a Deployment stay on a lost node. */
+
 import { patchAt } from "../patch.ts";
 import type { CatalogEntry } from "./entry.ts";
 import { managementOutage } from "./hazards.ts";
 import { createOrInsert, patch, restartNote, setIfAbsent, TEMPLATE_SPEC, workloadTarget } from "./kubectl.ts";
 import { SOURCES, shell } from "./settings.ts";
 import type { SiteGroup } from "./site.ts";
+import { isReplicable, isRestartable, mayKeepState } from "./workload-safety.ts";
 
 const SECONDS = 30;
 
@@ -19,14 +21,18 @@ export const tolerations: CatalogEntry = {
   id: "tolerations",
   title: `Replace the pods of lost nodes after ${SECONDS} s`,
   kind: "setting",
+  isPerWorkload: true,
   sideEffects:
     "Every pod restarts once. Healthy pods are evicted when their node briefly loses contact with the API.",
   propose: (site) =>
     site.workloads
       .filter(({ workload }) => workload?.kind === "Deployment" && workload.toleration > 2 * SECONDS)
+      // The pod on a node that has only lost contact keeps running beside its replacement.
+      .filter((group) => isReplicable(group) && isRestartable(group))
       .map((group) => ({
         subject: group.label,
         title: `Replace pods of ${group.label} ${SECONDS} s after their node is lost`,
+        assumesNoState: mayKeepState(group),
         patch: patchAt(group.path, { tolerationSeconds: SECONDS }),
         setting: shell(
           `tolerationSeconds: ${SECONDS} for lost nodes, which restarts the pods`,

@@ -1,4 +1,5 @@
 /** Converts the objects of one cluster to the workloads and services of the inventory. */
+
 import { MODEL_LIMITS } from "../../../scenario/compile/limits.ts";
 import type { RawMap } from "../../../scenario/paths.ts";
 import { pluralize } from "../../../text/format/format.ts";
@@ -17,6 +18,7 @@ import { podsOfReplicas } from "./pods.ts";
 import { realWorkloads } from "./real-workloads.ts";
 import { requestOf } from "./requests.ts";
 import type { PodTemplateSpec, PriorityClassManifest, WorkloadManifest } from "./schemas.ts";
+import { servicesByWorkload, softwareOf } from "./software.ts";
 import { ClusterVolumes, type WorkloadStorage } from "./volumes.ts";
 import { WorkloadIndex } from "./workload-index.ts";
 
@@ -55,6 +57,7 @@ export function applicationsOf(
   checkSize(index.workloads);
   const budgets = budgetsByWorkload(manifests.budgets, index, notes);
   const realOf = realWorkloads(manifests, index);
+  const servicesOf = servicesByWorkload(manifests.services, index);
   const volumes = new ClusterVolumes(manifests, nodes, notes);
   const nodesByName = new Map<string | undefined, KubernetesNode>(nodes.map((node) => [node.name, node]));
   const workloads = running.map(({ workload, pods, places }, id): InventoryWorkload => {
@@ -108,7 +111,11 @@ export function applicationsOf(
       volume: storage?.volume,
       budget: budgets.get(id),
       real: realOf(workload),
-      settings: { ...timesOf(template, specs[0]), ...updateSettingsOf(workload, notes) },
+      settings: {
+        ...timesOf(template, specs[0]),
+        ...updateSettingsOf(workload, notes),
+        runs: workload.kind === "DaemonSet" ? undefined : softwareOf(workload, servicesOf[id]),
+      },
     };
   });
   return { workloads, ...requestPaths(manifests, running, index, notes) };

@@ -2,7 +2,7 @@
 import { z } from "zod";
 import { LENIENT_LABELS, optionalList } from "../kubernetes.ts";
 import { LABEL_SELECTOR } from "../kubernetes-selectors.ts";
-import { anyText, IDENTITY, METADATA, maybe, text } from "./schemas.ts";
+import { anyPort, anyText, IDENTITY, METADATA, maybe, text } from "./schemas.ts";
 
 export const SERVICE = z.object({
   metadata: METADATA,
@@ -10,7 +10,9 @@ export const SERVICE = z.object({
     z.object({
       type: text,
       selector: LENIENT_LABELS,
-      ports: optionalList(z.object({ targetPort: anyText })).catch([]),
+      ports: optionalList(
+        z.object({ name: anyText, port: anyPort, targetPort: z.union([z.number(), anyText]) }),
+      ).catch([]),
       externalName: anyText,
     }),
   ),

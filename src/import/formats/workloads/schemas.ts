@@ -1,6 +1,6 @@
 /**
  * The schemas of workloads and the objects that accompany them. A container's environment and arguments
- * can hold secrets, so their schemas never fail and only addresses.ts looks at their values.
+ * can hold secrets, so their schemas never fail and their values are never copied.
  */
 import { z } from "zod";
 import { AMOUNT, LENIENT_LABELS, optionalList } from "../kubernetes.ts";
@@ -34,6 +34,9 @@ const PROBE = maybe(z.object({ initialDelaySeconds: seconds }));
 
 /** A string, which is empty if the field has any other value. */
 export const anyText = z.string().catch("");
+/** A port number, which is 0 if the field has any other value. */
+export const anyPort = z.coerce.number().catch(0);
+const READ_ONLY = z.boolean().catch(false);
 const REFERENCE = maybe(z.object({ name: anyText, key: anyText, optional: flag })).catch(undefined);
 const MOUNTED_MAP = maybe(
   z.object({ name: anyText, optional: flag, items: optionalList(z.object({ key: anyText })) }),
@@ -62,8 +65,33 @@ const CONTAINER = z.object({
   readinessProbe: PROBE,
   startupProbe: PROBE,
   lifecycle: maybe(z.object({ preStop: maybe(z.object({})) })).catch(undefined),
-  ports: optionalList(z.object({ name: anyText, hostPort: whole })),
+  ports: optionalList(z.object({ name: anyText, hostPort: whole, containerPort: anyPort })),
+  volumeMounts: optionalList(z.object({ name: anyText, mountPath: anyText, readOnly: READ_ONLY })).catch([]),
 });
+
+/** The kinds of volume, other than claims and host paths, whose data outlives a pod. */
+export const PERSISTENT_SOURCES = [
+  "nfs",
+  "csi",
+  "iscsi",
+  "fc",
+  "rbd",
+  "cephfs",
+  "glusterfs",
+  "cinder",
+  "vsphereVolume",
+  "flexVolume",
+  "portworxVolume",
+  "awsElasticBlockStore",
+  "azureDisk",
+  "azureFile",
+  "gcePersistentDisk",
+] as const;
+const VOLUME_SOURCE = maybe(z.object({ readOnly: READ_ONLY }).catch({ readOnly: false }));
+const INLINE_VOLUMES = Object.fromEntries(PERSISTENT_SOURCES.map((key) => [key, VOLUME_SOURCE])) as Record<
+  (typeof PERSISTENT_SOURCES)[number],
+  typeof VOLUME_SOURCE
+>;
 
 const TOLERATION = z.object({
   key: text,
@@ -132,7 +160,10 @@ export const POD_SPEC = z.object({
   ),
   volumes: optionalList(
     z.object({
-      persistentVolumeClaim: maybe(z.object({ claimName: z.string() })),
+      name: anyText,
+      persistentVolumeClaim: maybe(z.object({ claimName: z.string(), readOnly: READ_ONLY })),
+      hostPath: VOLUME_SOURCE,
+      ...INLINE_VOLUMES,
       configMap: MOUNTED_MAP,
       secret: maybe(z.object({ secretName: anyText })).catch(undefined),
       projected: maybe(z.object({ sources: optionalList(z.object({ configMap: MOUNTED_MAP })) })).catch(

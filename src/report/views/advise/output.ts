@@ -1,4 +1,5 @@
 /** The output of `quorate advise`: one screen by default, and everything with `--full` or `--markdown`. */
+
 import { join } from "node:path";
 import type { Advice, AdvisedChange } from "../../../analysis/advise/advice.ts";
 import { ADVISED_FILE } from "../../../storage/run-folder.ts";
@@ -19,6 +20,7 @@ import {
   statusText,
 } from "./phrases.ts";
 import { adviceTitle, fewerHostsSentence, intervalNote, overview, sloLines } from "./summary.ts";
+import { briefUnreplicated, unreplicatedSection } from "./unreplicated.ts";
 
 /** The longest plan whose `settings` fit the screen, and the most of each kind of other change listed. */
 const SHOWN = { settings: 2, alternatives: 3, entries: 8, stopping: 2 };
@@ -48,13 +50,22 @@ export function adviceOutput(
     );
     return {
       title,
-      blocks: [overview(advice), conclusions, gapsSection(advice), changes, allChangesTable(advice), notes],
+      blocks: [
+        overview(advice),
+        conclusions,
+        gapsSection(advice),
+        unreplicatedSection(advice),
+        changes,
+        allChangesTable(advice),
+        notes,
+      ],
     };
   }
   const hasCommands = describedChanges(advice).length > 0;
   // A long plan leaves no room on the screen for the changes outside it.
   const isLong = advice.plan.length > SHOWN.settings;
   const closing = text(
+    briefUnreplicated(advice),
     ...(isLong ? briefGaps(advice) : []),
     ...sloLines(advice),
     fewerHostsSentence(advice),

@@ -1,4 +1,5 @@
 /** The HTML report of `quorate advise`. */
+
 import type { Advice, AdvisedChange } from "../../../analysis/advise/advice.ts";
 import { ADVISED_FILE, SCENARIO_FILE } from "../../../storage/run-folder.ts";
 import { CHANGE_KINDS } from "../../../tables/schemas/advice.ts";
@@ -27,6 +28,7 @@ import {
 import { gapsSection } from "./gaps.ts";
 import { downtimeText, moneyOf } from "./phrases.ts";
 import { adviceTitle, fewerHostsSentence, intervalNote, overview, sloLines } from "./summary.ts";
+import { unreplicatedSection } from "./unreplicated.ts";
 
 export function adviceReport(advice: Advice): Document {
   const { plan, fewer_hosts: fewer, scenario, seed, quorate, engine } = advice;
@@ -46,6 +48,7 @@ export function adviceReport(advice: Advice): Document {
       ),
       section({ id: "plan", title: "Plan" }, plan.length > 0 && text(NAMES_NOTE), sections(plan)),
       gapsSection(advice),
+      unreplicatedSection(advice),
       section(
         { id: "alternatives", title: "Alternatives" },
         plan.length === 0 && others.length > 0 && text(NAMES_NOTE),

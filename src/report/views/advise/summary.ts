@@ -1,4 +1,5 @@
 /** The parts of the advice that the first screen and the report share. */
+
 import type { Advice, AdvisedChange, AdvisedSet } from "../../../analysis/advise/advice.ts";
 import { pluralize } from "../../../text/format/format.ts";
 import { grouped } from "../../../text/format/grouped.ts";
@@ -19,6 +20,7 @@ import {
   savingSentence,
   savingText,
 } from "./phrases.ts";
+import { missingEvidenceLine } from "./unreplicated.ts";
 
 export function adviceTitle(advice: Advice): string {
   return `${advice.scenario.title}: ${pluralize(allChanges(advice).length, "change")} tried`;
@@ -38,6 +40,7 @@ export function overview(advice: Advice): Blocks {
           ? "The search was interrupted, so some hazards and alternatives are unchecked."
           : `The search was interrupted${untried.length > 0 ? `, with ${pluralize(untried.length, "change")} untried` : ""}. The savings are not confirmed, and may be too high.`,
       ),
+    missingEvidenceLine(advice),
     now !== null && `Downtime per year of ${names}: ${downtimeText(now)}.`,
     ...objectiveLines(advice),
     total !== null &&
@@ -49,6 +52,7 @@ export function overview(advice: Advice): Blocks {
     plan.length === 0 &&
       !interrupted &&
       advice.gaps?.length === 0 &&
+      !advice.unreplicated?.length &&
       "No single point of failure was found, and no cause has a tenth of the downtime.",
   );
 }

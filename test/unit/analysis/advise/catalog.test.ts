@@ -62,6 +62,7 @@ const VARIANTS = [
     "clusters.shop.instances.web.storage": "longhorn",
     "services.orders.failover": { needs: "api" },
   },
+  { "domains.uplink": { failures: "network-2011" }, "services.api.needs": "uplink" },
 ];
 const CHANGES = VARIANTS.flatMap((variant) => changesOf(designOf(LAX, variant)));
 
@@ -78,6 +79,21 @@ test("docs/reference/advice.md lists every entry with its kind", () => {
   expect(
     CATALOG.filter(({ id, kind }) => !page.includes(`| \`${id}\` | ${kind}`)).map(({ id }) => id),
   ).toEqual([]);
+});
+
+test("docs/reference/advice.md gives the worst case of every entry", () => {
+  const [section] = /## The worst case.*?\n## /s.exec(readFileSync("docs/reference/advice.md", "utf8"));
+  expect(CATALOG.map(({ id }) => id).filter((id) => !section.includes(`\n| \`${id}\` |`))).toEqual([]);
+});
+
+test.each([
+  [{ "domains.uplink": 1, "services.api.needs": "uplink" }, 1],
+  [{ "domains.uplink": {}, "domains.rack.needs": ["tor", "uplink"] }, 1],
+  [{ "domains.wan": { kind: "network" }, "clusters.prod.hosts.host.needs": "wan" }, 1],
+  [{ "domains.uplink": { per: "rack" }, "services.api.needs": "1 of uplink" }, 0],
+  [{ "domains.uplink": 2, "services.api.needs": "1 of uplink" }, 0],
+])("a second uplink is proposed only where there is a single one: %j", (changes, count) => {
+  expect(changesOf(designOf(LAX, changes), "second-uplink")).toHaveLength(count);
 });
 
 test("the planted weaknesses cover at least ten entries and three platforms", () => {

@@ -113,7 +113,8 @@ export class Backends {
       index.selectedBy(service, { matchLabels: {}, matchExpressions });
     const exact = selector.length > 0 ? select(selector) : [];
     // A pod without the named target port gets no traffic.
-    const ports = service.spec?.ports.map(({ targetPort }) => targetPort) ?? [];
+    const ports =
+      service.spec?.ports.map(({ targetPort }) => (typeof targetPort === "string" ? targetPort : "")) ?? [];
     const hasPort = (id: number): boolean =>
       index.workloads[id].spec.template.spec.containers.some((each) =>
         each.ports.some(({ name }) => ports.includes(name)),

@@ -1,0 +1,28 @@
+/** Measures the downtime of single workloads. A monitor is an added service that needs only one workload. */
+import { majority } from "../../model/terms.ts";
+import type { SiteGroup } from "./catalog/site.ts";
+import { unusedName } from "./catalog/third-location.ts";
+import type { SiteDesign } from "./design.ts";
+import { patchAt } from "./patch.ts";
+
+export interface MonitoredDesign {
+  readonly design: SiteDesign;
+  /** The index of each group's monitor among the services. */
+  readonly monitors: readonly number[];
+}
+
+/** Returns `base` with a monitor for each of `groups`, or undefined if that exceeds a scenario's limits. */
+export function withMonitors(base: SiteDesign, groups: readonly SiteGroup[]): MonitoredDesign | undefined {
+  const taken = base.model.services.map(({ name }) => name);
+  const names = groups.map((_, i) => unusedName(`quorate-${i}-monitor`, taken));
+  const services = groups.map(({ name, need, votes, instances }, i) => {
+    const needed = Math.min(instances.length, Math.max(need, votes ? majority(instances.length) : 1));
+    return [names[i], { needs: `${needed} of ${name}`, role: "internal" }];
+  });
+  const design = base.with(patchAt(["services"], Object.fromEntries(services)));
+  return design && { design, monitors: names.map((name) => serviceIndex(design, name)) };
+}
+
+function serviceIndex({ model }: SiteDesign, name: string): number {
+  return model.services.findIndex((service) => service.name === name);
+}

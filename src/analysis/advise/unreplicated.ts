@@ -1,0 +1,63 @@
+/** Lists the workloads that get no further replica, and measures their downtime. */
+
+import { downtimeOf } from "../designs/figures.ts";
+import { targetsOf } from "../designs/targets.ts";
+import type { Trial } from "../designs/trial.ts";
+import type { UnreplicatedWorkload } from "./advice.ts";
+import { isRedundant, type SiteGroup, siteOf } from "./catalog/site.ts";
+import { replicaObstacle } from "./catalog/workload-safety.ts";
+import { groupsVitalTo } from "./dependents.ts";
+import type { SiteDesign } from "./design.ts";
+import { withMonitors } from "./monitors.ts";
+import type { Screening } from "./screening.ts";
+
+/** The most workloads whose downtime is measured. */
+const MEASURED_MAX = 200;
+
+/** Returns the workloads without their downtime. Those that most services need come first. */
+function withheldIn(design: SiteDesign): { group: SiteGroup; entry: UnreplicatedWorkload }[] {
+  const { model } = design;
+  const served = targetsOf(model).services.map((service) => ({
+    name: model.services[service].name,
+    groups: groupsVitalTo(model, service),
+  }));
+  return siteOf(design)
+    .allWorkloads.flatMap((group) => {
+      const [reason, redundant] = [replicaObstacle(group), isRedundant(group)];
+      const isReplicated = redundant && (group.areMembers || group.workload?.kind !== "Deployment");
+      if (reason === undefined || isReplicated) return [];
+      const affects = served.flatMap(({ name, groups }) => (groups.has(group.index) ? name : []));
+      // The copies of a group with `per` share a label.
+      const workload = group.label === group.localName ? group.label : group.name;
+      return { group, entry: { workload, reason, redundant, affects, downtime_s_per_year: null } };
+    })
+    .sort((a, b) => b.entry.affects.length - a.entry.affects.length);
+}
+
+/** Returns the workloads without simulating, as an interrupted search needs them. */
+export function unreplicatedIn(design: SiteDesign): UnreplicatedWorkload[] {
+  return withheldIn(design).map(({ entry }) => entry);
+}
+
+/** Returns the workloads with their downtime, the most harmful first. */
+export async function measureUnreplicated(
+  { baseline, confidence }: Screening,
+  simulate: (design: SiteDesign) => Promise<Trial[]>,
+): Promise<UnreplicatedWorkload[]> {
+  const withheld = withheldIn(baseline);
+  const groups = withheld.slice(0, MEASURED_MAX).map(({ group }) => group);
+  const monitored = groups.length > 0 && withMonitors(baseline, groups);
+  if (!monitored) return withheld.map(({ entry }) => entry);
+  const [trial] = await simulate(monitored.design);
+  const downtimes = monitored.monitors.map((monitor) =>
+    downtimeOf(trial, { services: [monitor] }, confidence),
+  );
+  const secondsOf = ({ downtime_s_per_year: downtime }: UnreplicatedWorkload): number =>
+    downtime?.estimate ?? 0;
+  return withheld
+    .map(({ entry }, i) => ({ ...entry, downtime_s_per_year: downtimes[i] ?? null }))
+    .sort(
+      (a, b) =>
+        b.affects.length * secondsOf(b) - a.affects.length * secondsOf(a) || secondsOf(b) - secondsOf(a),
+    );
+}

@@ -1,0 +1,74 @@
+/** Recognizes software of which a second copy does harm. The lists are assumptions, and never complete. */
+
+/**
+ * What the pods of a workload run:
+ * - "server": unrecognized software behind a Service.
+ * - "worker": unrecognized software without a Service.
+ * - "writer": unrecognized software with a writable persistent volume or host path.
+ * - "singleton": a scheduler of jobs, each of which a second copy would run again.
+ * - "store": a database, cache or broker.
+ * - "ephemeral-store": a store whose data is not on a persistent volume, so that a restart erases it.
+ */
+export const SOFTWARE_KINDS = [
+  "server",
+  "worker",
+  "writer",
+  "singleton",
+  "store",
+  "ephemeral-store",
+] as const;
+export type SoftwareKind = (typeof SOFTWARE_KINDS)[number];
+
+/** Returns a pattern for any of the space-separated `words`, which may end in a version number. */
+function anyOf(words: string): RegExp {
+  return new RegExp(`(?<![a-z])(${words.trim().split(/\s+/).join("|")})(?![a-z])`, "i");
+}
+
+const STORE = anyOf(`
+  [a-z]{0,20}db database datastore cache broker [a-z]{0,20}mq postgres(ql)? pg pgsql postgis pgvector pgvecto spilo
+  patroni mysqld? mariadbd percona galera mssql sqlserver sqlservr oracle-(xe|free) firebird mongod? cockroach yugabyte
+  tikv cassandra scylla couchbase clickhouse neo4j memgraph dgraph hbase aerospike tarantool eventstore influxd
+  redis valkey dragonfly garnet kvrocks memcached? hazelcast infinispan ignite varnishd?
+  elasticsearch opensearch solr meilisearch typesense manticore qdrant weaviate milvus chroma
+  kafka redpanda pulsar nats nsqd artemis mosquitto emqx beanstalkd gearmand
+  etcd zookeeper consul vault openbao minio seaweedfs prometheus victoria-?metrics loki`);
+
+const SINGLETON = anyOf(
+  "[a-z]{0,20}scheduler (celery)?beat crond? cronjobs? supercronic clockwork singleton",
+);
+
+/** Matches the clients, proxies and tools that are named after the software that they serve. */
+const COMPANION = anyOf(`
+  operator exporter agent injector adapter proxy haproxy router pooler pgbouncer pgpool client cli ui admin dashboards?
+  mongo-express commander csi api web frontend gateway rest consumer producer`);
+
+/**
+ * The default client ports of stores. Ports that web servers also use, such as 8080 and 9000, are left out.
+ */
+const STORE_PORTS: ReadonlySet<number> = new Set([
+  ...[1433, 1521, 3050, 3306, 5432, 5433, 26257], // SQL databases
+  ...[5984, 7687, 8123, 8529, 9042, 11210, 27017, 27018, 28015], // Other databases
+  ...[5701, 6379, 6380, 11211, 11222, 26379], // Caches
+  ...[6333, 7700, 8108, 8983, 9200, 9300, 19530], // Search engines
+  ...[1883, 4150, 4222, 5671, 5672, 6650, 8883, 9092, 11300, 61613, 61616], // Brokers
+  ...[2181, 2379], // ZooKeeper and etcd
+]);
+
+export function isStorePort(port: number): boolean {
+  return STORE_PORTS.has(port);
+}
+
+/** Returns whether `image` listens on the port of a store only to forward connections. */
+export function isProxy(image: string): boolean {
+  return /proxy|pgbouncer|pgpool|pgcat|envoy|ingress|traefik/.test(image);
+}
+
+/**
+ * Returns what the `name` of an image, program or workload reveals. The later word decides, so `api-db` is a
+ * store and `db-api` is not.
+ */
+export function softwareNamed(name: string): "store" | "singleton" | undefined {
+  const rest = name.split(COMPANION).at(-1) as string;
+  if (STORE.test(rest)) return "store";
+  return SINGLETON.test(rest) ? "singleton" : undefined;
+}

@@ -1,0 +1,150 @@
+/** Classifies what a workload runs, so that advice can tell whether a second copy or a restart is safe. */
+
+import {
+  isProxy,
+  isStorePort,
+  type SoftwareKind,
+  softwareNamed,
+} from "../../../catalog/stateful-software.ts";
+import { narrowed } from "../narrowed.ts";
+import type { ServiceManifest } from "./network-schemas.ts";
+import { PERSISTENT_SOURCES, type PodTemplateSpec, type WorkloadManifest } from "./schemas.ts";
+import type { WorkloadIndex } from "./workload-index.ts";
+
+type PodContainer = PodTemplateSpec["containers"][number];
+
+/** Matches the server programs of stores. Unlike `postgres` or `redis`, these are hardly ever host names. */
+const STORE_PROGRAM =
+  /^((redis|valkey|keydb|rabbitmq|nats|clickhouse)-server|mongod|mysqld(_safe)?|mariadbd|postmaster|pg_ctl|zkServer\.sh)$/;
+/** Matches the words that can precede a program: wrappers, their options, and assignments of variables. */
+const WRAPPER = /^((ba|da|a)?sh|exec|env|tini|dumb-init|gosu|su-exec|.*entrypoint.*|-.*|\w+=.*)$/;
+/** Matches the programs with which a script waits for a store or prepares it. */
+const CLIENT_PROGRAM = /^(mysql|mariadb|mongo)$|wait|ready|check|migrat|init|setup|create/;
+const SCHEDULER_ARGUMENT = /^(--beat|--(with|enable)-scheduler|schedule:(work|run))$/;
+const DATA_PATH = /data|^\/(var\/lib|bitnami)\/|\/(db|storage)\/?$/;
+const AUXILIARY_PATH = /backup|dump|initdb|\/(logs?|conf(ig)?|etc|certs?|tmp)(\/|$)/;
+
+/** Returns the Services that select each workload of `index`. */
+export function servicesByWorkload(
+  services: readonly ServiceManifest[],
+  index: WorkloadIndex,
+): ServiceManifest[][] {
+  const selecting = index.workloads.map((): ServiceManifest[] => []);
+  for (const service of services) {
+    const matchLabels = service.spec?.selector ?? {};
+    if (Object.keys(matchLabels).length === 0) continue;
+    for (const id of index.selectedBy(service, { matchLabels, matchExpressions: [] }))
+      selecting[id].push(service);
+  }
+  return selecting;
+}
+
+/** `services` are those that select the pods of `workload`. */
+export function softwareOf(workload: WorkloadManifest, services: readonly ServiceManifest[]): SoftwareKind {
+  const { containers, initContainers } = workload.spec.template.spec;
+  const running = [
+    ...containers,
+    ...initContainers.filter(({ restartPolicy }) => restartPolicy === "Always"),
+  ];
+  const named = softwareNamed(workload.metadata.name);
+  const ports = services.flatMap(({ spec }) => spec?.ports ?? []);
+  const isServedAsStore =
+    containers.some((container) => !isProxy(imageNameOf(container))) &&
+    ports.some(({ port, targetPort }) => [port, Number(targetPort)].some(isStorePort));
+  const stores = running.filter(runsStore);
+  if (stores.length === 0 && (named === "store" || isServedAsStore)) stores.push(...containers.slice(0, 1));
+  if (stores.length > 0)
+    return stores.some((store) => keepsData(workload, store)) ? "store" : "ephemeral-store";
+  if (named === "singleton" || running.some(runsScheduler)) return "singleton";
+  if (hasWritableVolume(workload)) return "writer";
+  return services.some(carriesRequests) ? "server" : "worker";
+}
+
+/** A Service that only exposes metrics does not show that requests may go to any of several pods. */
+function carriesRequests({ metadata, spec }: ServiceManifest): boolean {
+  const ports = spec?.ports ?? [];
+  const isForMetrics = (name: string): boolean => /(^|-)(metrics|prometheus|monitoring)$/.test(name);
+  return !isForMetrics(metadata.name) && !(ports.length > 0 && ports.every(({ name }) => isForMetrics(name)));
+}
+
+/** Returns the image without its registry and tag. A generic name keeps its folder, as in mssql/server. */
+function imageNameOf({ image }: PodContainer): string {
+  const path = image.split("@")[0].split("/");
+  const [name] = path[path.length - 1].split(":");
+  return /^(server|core|community|enterprise|express|free)$/.test(name) ? `${path.at(-2)}/${name}` : name;
+}
+
+/** Returns the words of each command that a container runs, without the folders of paths. */
+function commandsOf({ command, args }: PodContainer): string[][] {
+  return [...command, ...args]
+    .join(" ")
+    .split(/[;&|\n]/)
+    .map((line) => line.split(/[\s"']+/).filter(Boolean))
+    .map((words) => words.map((word) => (/[=:]/.test(word) ? word : word.slice(word.lastIndexOf("/") + 1))));
+}
+
+function runsStore(container: PodContainer): boolean {
+  const image = imageNameOf(container);
+  // Arguments that begin with an option belong to the image's own program.
+  const hasProgram = container.command.length > 0 || !container.args[0]?.startsWith("-");
+  const startsStore = (words: readonly string[]): boolean => {
+    const program = words.find((word) => !WRAPPER.test(word)) ?? "";
+    return (
+      words.some((word) => STORE_PROGRAM.test(word)) ||
+      (hasProgram && softwareNamed(program) === "store" && !CLIENT_PROGRAM.test(program))
+    );
+  };
+  return (
+    softwareNamed(image) === "store" ||
+    commandsOf(container).some(startsStore) ||
+    (!isProxy(image) && container.ports.some(({ containerPort }) => isStorePort(containerPort)))
+  );
+}
+
+function runsScheduler(container: PodContainer): boolean {
+  const words = commandsOf(container).flat();
+  // An option or an address can name a scheduler that runs elsewhere.
+  const names = [imageNameOf(container), ...words.filter((word) => !/^-|=|:[/\d]/.test(word))];
+  return (
+    names.some((name) => softwareNamed(name) === "singleton") ||
+    words.some((word) => SCHEDULER_ARGUMENT.test(word)) ||
+    (words.includes("worker") && words.includes("-B"))
+  );
+}
+
+/** Returns the names of the writable volumes that follow a pod to another node, or tie it to its own. */
+function persistentVolumesOf({ spec }: WorkloadManifest): string[] {
+  const inline = spec.template.spec.volumes.filter((volume) =>
+    [volume.persistentVolumeClaim, ...PERSISTENT_SOURCES.map((key) => volume[key])].some(
+      (source) => source && !source.readOnly,
+    ),
+  );
+  return [...inline, ...spec.volumeClaimTemplates.map(({ metadata }) => metadata)].map(({ name }) => name);
+}
+
+function hasWritableVolume(workload: WorkloadManifest): boolean {
+  const { containers, initContainers, volumes } = workload.spec.template.spec;
+  const mounts = [...containers, ...initContainers].flatMap(({ volumeMounts }) => volumeMounts);
+  const hostPaths = volumes.flatMap(({ name, hostPath }) => (hostPath ? name : []));
+  const isWritable = (volume: string): boolean => {
+    const uses = mounts.filter(({ name }) => name === volume);
+    // A volume without a mount can be a raw block device.
+    return uses.length === 0 || uses.some(({ readOnly }) => !readOnly);
+  };
+  return hasDerivedClaims(workload) || [...persistentVolumesOf(workload), ...hostPaths].some(isWritable);
+}
+
+/** The mounts of a workload that is derived from an operator's resource or from live pods are not known. */
+function hasDerivedClaims({ isDerived, claimsOfReplicas = [], spec }: WorkloadManifest): boolean {
+  return isDerived === true && claimsOfReplicas.flat().length + spec.volumeClaimTemplates.length > 0;
+}
+
+/** Returns whether the data of `store` outlives its pod. A volume for backups or logs does not suffice. */
+function keepsData(workload: WorkloadManifest, store: PodContainer): boolean {
+  const persistent = persistentVolumesOf(workload);
+  const mounts = store.volumeMounts.filter(
+    ({ readOnly, mountPath }) => !readOnly && !AUXILIARY_PATH.test(mountPath),
+  );
+  const forData = narrowed(mounts, [({ mountPath }) => DATA_PATH.test(mountPath)]);
+  return hasDerivedClaims(workload) || forData.some(({ name }) => persistent.includes(name));
+}

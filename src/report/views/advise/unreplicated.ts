@@ -1,0 +1,82 @@
+/** Words the workloads that get no further replica. */
+import type { Advice, ReplicaObstacle, UnreplicatedWorkload } from "../../../analysis/advise/advice.ts";
+import { nameList } from "../../../text/format/name-list.ts";
+import { type Blocks, type Line, quiet, section, text, warn } from "../../document/document.ts";
+import { allChanges, downtimeText } from "./phrases.ts";
+
+const REASONS: Readonly<Record<ReplicaObstacle, string>> = {
+  store: "it seems to be a database, cache or broker",
+  singleton: "it seems to be a scheduler that must run only once",
+  "stateful-set": "it is a StatefulSet",
+  volume: "it has a persistent volume or a host path",
+  strategy: "its update strategy stops the old pods first",
+  "no-service": "it has one replica, and no Service sends it requests",
+  declared: 'the scenario says "replicable: false"',
+  "old-estate": "the estate does not say what it runs",
+};
+
+/** The entries that earlier releases proposed without checking what a workload runs. */
+const UNCHECKED_ENTRIES = ["pod-replicas", "rolling-update", "tolerations", "pod-spread"];
+
+/** Returns a warning if the advice, or the estate behind it, predates the checks of workloads. */
+export function missingEvidenceLine(advice: Advice): Line | false {
+  if (advice.unreplicated === undefined)
+    return (
+      allChanges(advice).some(({ entry }) => UNCHECKED_ENTRIES.includes(entry)) &&
+      warn(
+        "This advice predates 0.5.0, and its commands can damage the data of stateful workloads. Import again, and repeat the search.",
+      )
+    );
+  const unknown = advice.unreplicated.filter(({ reason }) => reason === "old-estate");
+  return (
+    unknown.length > 0 &&
+    warn(
+      `The estate predates 0.5.0, so no replica or restart is advised for ${namesOf(unknown)}. Run quorate import again.`,
+    )
+  );
+}
+
+export function unreplicatedSection({ unreplicated = [] }: Advice): Blocks {
+  const note =
+    'These downtimes are without the plan, and they overlap. If a workload can safely run twice, give it "replicable: true" in the scenario.';
+  return section(
+    { id: "unreplicated", title: "Workloads that get no further replica" },
+    unreplicated.length > 0 && text(...unreplicated.map(sentencesFor), quiet(note)),
+  );
+}
+
+/** Describes the most harmful workload that has no spare pod, and names the others. */
+export function briefUnreplicated({ unreplicated = [] }: Advice): string | undefined {
+  const [first, ...others] = unreplicated.filter(needsReplication);
+  if (first === undefined) return undefined;
+  const rest =
+    others.length === 0
+      ? ""
+      : ` ${namesOf(others)} also ${others.length > 1 ? "need" : "needs"} replication.`;
+  return `${sentencesFor(first)}${rest}`;
+}
+
+/** A store counts even if no service is known to need it, because an export can hide the call. */
+function needsReplication({ redundant, reason, affects }: UnreplicatedWorkload): boolean {
+  return !redundant && reason !== "old-estate" && (affects.length > 0 || reason === "store");
+}
+
+function namesOf(workloads: readonly UnreplicatedWorkload[]): string {
+  return nameList(
+    workloads.map(({ workload }) => workload),
+    2,
+    " and ",
+  );
+}
+
+function sentencesFor(entry: UnreplicatedWorkload): string {
+  const { workload, reason, affects, downtime_s_per_year: downtime } = entry;
+  const need = needsReplication(entry)
+    ? "needs replication, not just another pod"
+    : "gets no further replica";
+  const verdict = `${workload} ${need}, because ${REASONS[reason]}.`;
+  if (downtime === null) return verdict;
+  if (affects.length === 0)
+    return `${verdict} It is down for ${downtimeText(downtime)} a year, but no advised service is known to fail with it.`;
+  return `${verdict} It causes ${downtimeText(downtime)} of downtime a year for ${nameList(affects, 2, " and ")}.`;
+}
