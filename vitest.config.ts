@@ -1,4 +1,6 @@
-/** `npm test`: all tests but the `provedTest` cases and test/slow/, which `npm run prove` adds. */
+/**
+ * `npm test`: all tests but the `ciTest` and `provedTest` cases and test/slow/, which `npm run prove` adds.
+ */
 import { fileURLToPath } from "node:url";
 import { defineConfig } from "vitest/config";
 
@@ -10,15 +12,17 @@ export default defineConfig({
     exclude: ["test/slow/**"],
     tags: [
       { name: "docs", description: "Generates a committed file (test/support/generated-files.ts)." },
-      { name: "ci", description: "Runs in CI, although the rest of its file does not (.ci/run)." },
+      { name: "ci", description: "Runs in a step of CI after `npm test` (.ci/run)." },
     ],
+    reporters: ["default", "test/support/file-times.ts"],
     testTimeout: 120_000,
     hookTimeout: 120_000,
     // All cores: by default one is left idle, half of a small machine.
     maxWorkers: "100%",
     // The source is loaded once for all files of a worker, not anew for each.
     isolate: false,
-    // What tests import of the source is taken as built, and loaded by Node itself as it would be without tests: Vitest makes a call of
+    // What tests import of the source is taken as built, and loaded by Node itself as it would be without
+    // tests: Vitest makes a call of
     // each use of an import, which slows simulations down.
     globalSetup: ["test/support/build.ts"],
     alias: [{ find: /^(?:\.\.\/)+((?:src|workers|fuzz)\/.*)\.tsx?$/, replacement: `${BUILT}/$1.js` }],

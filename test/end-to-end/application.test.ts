@@ -1,7 +1,9 @@
 /** Follows an application from its export to the summary and the report. */
+
 import { readFileSync, writeFileSync } from "node:fs";
 import { beforeEach, expect, test } from "vitest";
 import { list } from "../../bench/inputs/site.ts";
+import { ciTest } from "../support/cases.ts";
 import { useTemporaryFolder } from "../support/temporary-folder.ts";
 import { deployment, NODES, service, statefulSet, withEnv } from "../unit/import/manifests.ts";
 import { quorate } from "./quorate.ts";
@@ -34,7 +36,7 @@ test("the entry point leads the results, followed by the services with most down
   expect(readFileSync(inFolder("run/report.html"), "utf8")).toMatch(/web: [\d.]+.(h|min), calls users-db\./);
 });
 
-test.each([
+ciTest.each([
   [
     "# - A workload's service needs the replicas that its disruption budget requires, or else one replica.",
     0,

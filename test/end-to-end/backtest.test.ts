@@ -1,6 +1,6 @@
 import { writeFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { provedTest } from "../support/cases.ts";
+import { ciTest } from "../support/cases.ts";
 import { useTemporaryFolder } from "../support/temporary-folder.ts";
 import { plainSite } from "../unit/analysis/backtest/logs.ts";
 import { range, rangeResponse, series } from "../unit/scenario/logs/prometheus.ts";
@@ -9,7 +9,7 @@ import { quorate, REPOSITORY, writeScenario } from "./quorate.ts";
 const inFolder = useTemporaryFolder();
 const EXAMPLE = ["examples/backtest/site.yaml", "examples/backtest/tickets.csv"];
 
-provedTest("the example prints one screen with the verdict first, and exits with 99", async () => {
+ciTest("the example prints one screen with the verdict first, and exits with 99", async () => {
   const year = ["--from", "2025-01-01", "--until", "2026-01-01"];
   const { code, stdout, stderr } = await quorate(
     ["backtest", ...EXAMPLE, ...year, "-n", "400", "-q"],
@@ -37,29 +37,23 @@ services: {api: {needs: 1 of esx, failures: {outage: {${mtbf}, mttr: 1h}}}}
   expect(await quorate(["validate", "advised.yaml"], inFolder())).toMatchObject({ code: 0, stderr: "" });
 });
 
-provedTest(
-  "the JSON is the same for any number of threads, and its mtbf is valid in a scenario",
-  async () => {
-    writeScenario(inFolder("site.yaml"), plainSite("4d"));
-    writeFileSync(
-      inFolder("up.json"),
-      range({ "ESX01.example.com:9100": `1100${"1".repeat(90)}0011` }, 3600),
-    );
-    const run = (workers: string) =>
-      quorate(["backtest", "site.yaml", "up.json", "--json", "-q", "-n", "200", "-w", workers], inFolder());
-    const { code, stdout } = await run("1");
-    expect((await run("2")).stdout).toBe(stdout);
-    const { alarm, subjects } = JSON.parse(stdout);
-    expect([code, alarm]).toEqual([0, false]);
-    expect(subjects).toMatchObject([
-      { name: "hosts", parts: 1, figures: { failures: { had: 2 }, down_s: { had: 14_400 } } },
-    ]);
-    writeScenario(inFolder("fitted.yaml"), plainSite(subjects[0].mtbf));
-    expect((await quorate(["validate", "fitted.yaml"], inFolder())).code).toBe(0);
-  },
-);
+ciTest("the JSON is the same for any number of threads, and its mtbf is valid in a scenario", async () => {
+  writeScenario(inFolder("site.yaml"), plainSite("4d"));
+  writeFileSync(inFolder("up.json"), range({ "ESX01.example.com:9100": `1100${"1".repeat(90)}0011` }, 3600));
+  const run = (workers: string) =>
+    quorate(["backtest", "site.yaml", "up.json", "--json", "-q", "-n", "200", "-w", workers], inFolder());
+  const { code, stdout } = await run("1");
+  expect((await run("2")).stdout).toBe(stdout);
+  const { alarm, subjects } = JSON.parse(stdout);
+  expect([code, alarm]).toEqual([0, false]);
+  expect(subjects).toMatchObject([
+    { name: "hosts", parts: 1, figures: { failures: { had: 2 }, down_s: { had: 14_400 } } },
+  ]);
+  writeScenario(inFolder("fitted.yaml"), plainSite(subjects[0].mtbf));
+  expect((await quorate(["validate", "fitted.yaml"], inFolder())).code).toBe(0);
+});
 
-provedTest(
+ciTest(
   "with many subjects, one screen shows those with an alarm and suggests only a lower bound for an MTBF without failures",
   async () => {
     const services = Array.from({ length: 6 }, (_, i) => `  one-${i + 1}: {needs: esx-0${i + 1}}\n`).join("");
@@ -97,7 +91,7 @@ test.each<[string[], RegExp]>([
   expect(stderr).toMatch(message);
 });
 
-provedTest("a runaway simulation is an input error", async () => {
+ciTest("a runaway simulation is an input error", async () => {
   const hosts = "{esx: {count: 2, failures: {failure: {mtbf: 0.0001s, mttr: 0.0001s}}}}";
   writeScenario(inFolder("site.yaml"), `horizon: 1s\nclusters: {site: {platform: plain, hosts: ${hosts}}}\n`);
   writeFileSync(inFolder("log.csv"), "host,start,end\nesx-01,2025-03-01 10:00,2025-03-01 11:00\n");
@@ -106,7 +100,7 @@ provedTest("a runaway simulation is an input error", async () => {
   expect([code, stderr]).toEqual([2, expect.stringMatching(/million events/)]);
 });
 
-provedTest("a script takes the step of alerts from the scenario, and warns of gaps in samples", async () => {
+ciTest("a script takes the step of alerts from the scenario, and warns of gaps in samples", async () => {
   const validate = (log: string, keys: string) => {
     writeFileSync(inFolder("log.json"), log);
     writeScenario(inFolder("site.yaml"), plainSite("1y", `horizon: 1h\nscript: {file: log.json${keys}}\n`));

@@ -4,7 +4,7 @@ import { dirname, join } from "node:path";
 import { expect } from "vitest";
 import { readRows } from "../../src/storage/read-rows.ts";
 import { BATCH_METRICS, METRICS, VERDICTS } from "../../src/tables/tables.ts";
-import { provedTest } from "../support/cases.ts";
+import { ciTest } from "../support/cases.ts";
 import { useTemporaryFolder } from "../support/temporary-folder.ts";
 import {
   checkpointWritten,
@@ -41,7 +41,7 @@ function workspace(name: string, files: Readonly<Record<string, string>> = SCENA
   };
 }
 
-provedTest("a folder gives combined tables, exports and a report", async () => {
+ciTest("a folder gives combined tables, exports and a report", async () => {
   const { path, run, call, verdicts } = workspace("folder");
   const { code, stdout } = await run("in -n 200 --json");
   expect(code).toBe(99);
@@ -76,7 +76,7 @@ provedTest("a folder gives combined tables, exports and a report", async () => {
   expect((await run(batch)).stderr).toContain("contains results, not scenarios");
 });
 
-provedTest("a scenario has the same tables in a batch as by itself", async () => {
+ciTest("a scenario has the same tables in a batch as by itself", async () => {
   const { path, call } = workspace("alone", {
     "in/a.yaml": twoOfThree().replace("2y", "10d"),
     "in/b.yml": twoOfThree().replace("2y", "20d").replace("20h", "5h"),
@@ -87,7 +87,7 @@ provedTest("a scenario has the same tables in a batch as by itself", async () =>
     expect(readFileSync(path("all/b", table)).equals(readFileSync(path("one", table)))).toBe(true);
 });
 
-provedTest("shards and extensions give the bytes of one run", async () => {
+ciTest("shards and extensions give the bytes of one run", async () => {
   const { run, resume, checksums } = workspace("shards");
   await run("in -n 30 --out whole");
   for (const part of ["3/3", "1/3"]) expect((await run(`in -n 30 --shard ${part} --out parts`)).code).toBe(0);
@@ -103,7 +103,7 @@ provedTest("shards and extensions give the bytes of one run", async () => {
 });
 
 for (const signal of ["SIGINT", "SIGKILL"] as const) {
-  provedTest(`after ${signal}, resume finishes a moved batch without its source files`, async () => {
+  ciTest(`after ${signal}, resume finishes a moved batch without its source files`, async () => {
     const slow = twoOfThree().replace("count: 3", "count: 12").replace("2y", "30y");
     const { path, run, resume, checksums } = workspace(signal, { ...SCENARIOS, "in/ab.yaml": slow });
     const child = start(["run", "in", "-n", "400", "--out", "cut", "-w", "1", ...FAST], path());
@@ -122,7 +122,7 @@ for (const signal of ["SIGINT", "SIGKILL"] as const) {
   });
 }
 
-provedTest("several files keep their default folders, and the batch follows their changes", async () => {
+ciTest("several files keep their default folders, and the batch follows their changes", async () => {
   const { path, run, resume, call, verdicts } = workspace("default");
   const { runs, batch_folder: folder } = JSON.parse((await run("in/b.yml in/a.yaml -n 5 --json")).stdout);
   expect([...runs.map((each: { folder: string }) => each.folder), folder]).toEqual(
@@ -139,7 +139,7 @@ provedTest("several files keep their default folders, and the batch follows thei
   expect(existsSync(path("moved/a/run.json"))).toBe(true);
 });
 
-provedTest("a smaller batch leaves no stale rows and keeps other files", async () => {
+ciTest("a smaller batch leaves no stale rows and keeps other files", async () => {
   const mine = { "out/scenario.yaml": "mine", "out/csv/notes.csv": "mine" };
   const { path, run, call, verdicts } = workspace("smaller", { ...SCENARIOS, ...mine });
   await run("in -n 5 --out out");
@@ -151,7 +151,7 @@ provedTest("a smaller batch leaves no stale rows and keeps other files", async (
   for (const file of Object.keys(mine)) expect(readFileSync(path(file), "utf8")).toBe("mine");
 });
 
-provedTest("batches and other results never overwrite each other", async () => {
+ciTest("batches and other results never overwrite each other", async () => {
   const { path, run, call } = workspace("clash", { ...SCENARIOS, "mine/report.html": "mine" });
   await run("in/a.yaml -n 2 --out single");
   await call("compare in/a.yaml in/b.yml -n 2 --out nested/a --method plain --no-report");
@@ -167,7 +167,7 @@ provedTest("batches and other results never overwrite each other", async () => {
   expect(existsSync(path("nested/b"))).toBe(false);
 });
 
-provedTest("scenarios may be named like the files of a batch, and have annual SLOs", async () => {
+ciTest("scenarios may be named like the files of a batch, and have annual SLOs", async () => {
   const text = twoOfThree("{availability: 90%, years: 50%}");
   const names = ["metrics.arrow", "unfinished", "verdicts.arrow"];
   const files = Object.fromEntries(names.map((name) => [`in/${name}.yaml`, text]));
@@ -178,7 +178,7 @@ provedTest("scenarios may be named like the files of a batch, and have annual SL
   );
 });
 
-provedTest("resume turns a folder of separate runs into a batch", async () => {
+ciTest("resume turns a folder of separate runs into a batch", async () => {
   const { run, resume, checksums } = workspace("separate");
   await run("in -n 6 --out whole");
   await run("in/a.yaml -n 3 --out old/a");
@@ -187,7 +187,7 @@ provedTest("resume turns a folder of separate runs into a batch", async () => {
   expect(checksums("old")).toBe(checksums("whole"));
 });
 
-provedTest("every entry of a folder is used or named", async () => {
+ciTest("every entry of a folder is used or named", async () => {
   const { call } = workspace("entries", {
     "in/site.yaml": "include: ./estate.yaml\n",
     "in/estate.yaml": twoOfThree(),
@@ -217,7 +217,7 @@ provedTest("every entry of a folder is used or named", async () => {
   expect(mixed.scenarios.map(({ name }: { name: string }) => name)).toEqual(["a", "estate", "site"]);
 });
 
-provedTest("broken scenarios and empty folders are reported before anything runs", async () => {
+ciTest("broken scenarios and empty folders are reported before anything runs", async () => {
   const { path, run } = workspace("broken", {
     ...SCENARIOS,
     "in/syntax.yaml": "a: [1\n",
@@ -234,7 +234,7 @@ provedTest("broken scenarios and empty folders are reported before anything runs
   expect(existsSync(path("results"))).toBe(false);
 });
 
-provedTest("the notice about the 0.1.0 format is not repeated for every file", async () => {
+ciTest("the notice about the 0.1.0 format is not repeated for every file", async () => {
   const old = readFileSync(join(REPOSITORY, "examples/convert/old.yaml"), "utf8");
   const { call } = workspace("notice", { "in/a.yaml": old, "in/b.yaml": old, "in/c.yaml": old });
   const { stderr } = await call("validate in --json");

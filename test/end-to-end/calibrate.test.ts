@@ -1,6 +1,8 @@
 /** Tests `quorate calibrate`, its nested includes, and the log options that it shares. */
+
 import { existsSync, mkdirSync, writeFileSync } from "node:fs";
 import { beforeEach, expect, test } from "vitest";
+import { ciTest } from "../support/cases.ts";
 import { useTemporaryFolder } from "../support/temporary-folder.ts";
 import { quorate } from "./quorate.ts";
 
@@ -32,35 +34,43 @@ beforeEach(() => {
   write("log.csv", ["service,start,end,severity", ...rows.flat()].join("\n"));
 });
 
-test("counts each incident once, and writes a scenario that has the log's downtime and the original's variants", async () => {
-  const { outages, factors, services } = await calibrated("");
-  expect(outages).toMatchObject({ observed: 48, timed: 47 });
-  expect(services[0].before.mean_s / 36_000).toBeCloseTo(1, 1);
-  expect(services[0].after.mean_s / (96 * 3600)).toBeCloseTo(1, 1);
-  expect([services[0].before.breach_chance, services[0].after.breach_chance]).toEqual([
-    0,
-    expect.closeTo(1, 1),
-  ]);
-  expect((await run("run site-calibrated.yaml --variant longer -n 200 -q --no-report")).stdout).toMatch(
-    /^api +(3\.[89]|4(\.0)?) d /m,
-  );
-  expect((await calibrated("", "site-calibrated.yaml")).factors).toEqual(factors);
-}, 120_000);
+ciTest(
+  "counts each incident once, and writes a scenario that has the log's downtime and the original's variants",
+  async () => {
+    const { outages, factors, services } = await calibrated("");
+    expect(outages).toMatchObject({ observed: 48, timed: 47 });
+    expect(services[0].before.mean_s / 36_000).toBeCloseTo(1, 1);
+    expect(services[0].after.mean_s / (96 * 3600)).toBeCloseTo(1, 1);
+    expect([services[0].before.breach_chance, services[0].after.breach_chance]).toEqual([
+      0,
+      expect.closeTo(1, 1),
+    ]);
+    expect((await run("run site-calibrated.yaml --variant longer -n 200 -q --no-report")).stdout).toMatch(
+      /^api +(3\.[89]|4(\.0)?) d /m,
+    );
+    expect((await calibrated("", "site-calibrated.yaml")).factors).toEqual(factors);
+  },
+  120_000,
+);
 
-test("--where filters rows, and an empty log is evidence only for a stated period", async () => {
-  expect((await calibrated("--where severity!=minor")).outages.observed).toBe(12);
-  const { factors, notes } = await calibrated("--where severity=fatal");
-  expect(factors.rates[1]).toBeLessThan(0.4);
-  expect(notes.join()).toContain('No row has "fatal"');
-  write("log.csv", "service,start,end\n");
-  expect(await run("calibrate site.yaml log.csv --force")).toMatchObject({
-    code: 2,
-    stderr: expect.stringContaining("--from"),
-  });
-  expect((await run(`backtest site.yaml log.csv ${PERIOD} --of api -n 200 -q`)).code).toBe(99);
-  // The one-sided 95 % bound is a year divided by ln 20.
-  expect((await run(`fit log.csv ${PERIOD} --population 1`)).stdout).toMatch(/121\sd/);
-}, 120_000);
+ciTest(
+  "--where filters rows, and an empty log is evidence only for a stated period",
+  async () => {
+    expect((await calibrated("--where severity!=minor")).outages.observed).toBe(12);
+    const { factors, notes } = await calibrated("--where severity=fatal");
+    expect(factors.rates[1]).toBeLessThan(0.4);
+    expect(notes.join()).toContain('No row has "fatal"');
+    write("log.csv", "service,start,end\n");
+    expect(await run("calibrate site.yaml log.csv --force")).toMatchObject({
+      code: 2,
+      stderr: expect.stringContaining("--from"),
+    });
+    expect((await run(`backtest site.yaml log.csv ${PERIOD} --of api -n 200 -q`)).code).toBe(99);
+    // The one-sided 95 % bound is a year divided by ln 20.
+    expect((await run(`fit log.csv ${PERIOD} --population 1`)).stdout).toMatch(/121\sd/);
+  },
+  120_000,
+);
 
 test("fit censors an ongoing repair, but leaves out an unknown one", async () => {
   const fitted = async (meaning) =>

@@ -2,7 +2,7 @@ import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { readTable } from "../../src/storage/read-table.ts";
 import { DIFFERENCES, METRICS, REPLICATIONS } from "../../src/tables/tables.ts";
-import { provedTest } from "../support/cases.ts";
+import { ciTest } from "../support/cases.ts";
 import { useTemporaryFolder } from "../support/temporary-folder.ts";
 import { quorate, twoOfThree, writeScenario } from "./quorate.ts";
 
@@ -34,7 +34,7 @@ const run = (...args: string[]) =>
   );
 
 describe("quorate compare", () => {
-  provedTest("compares a scenario with its variants and reports which is best", async () => {
+  ciTest("compares a scenario with its variants and reports which is best", async () => {
     const { code, stdout, stderr } = await compare(file(), "--out", "out", "-n", "200", "--full");
     expect(stderr).toBe("");
     expect(code).toBe(0);
@@ -69,7 +69,7 @@ describe("quorate compare", () => {
     expect(columns.replications[matchingRows[0]]).toBe(REPLICATIONS_PER_RUN);
   });
 
-  provedTest("stores each variant as a run that equals a standalone run and can be replayed", async () => {
+  ciTest("stores each variant as a run that equals a standalone run and can be replayed", async () => {
     const path = file();
     await compare(path, "--out", "out");
     await run(path, "--out", "alone");
@@ -95,7 +95,7 @@ describe("quorate compare", () => {
     }
   });
 
-  provedTest("compares several files and prints the whole result as JSON", async () => {
+  ciTest("compares several files and prints the whole result as JSON", async () => {
     const a = file(twoOfThree());
     const b = writeScenario(inFolder("b.yaml"), twoOfThree().replace("20h", "10h"));
     const { stdout, code } = await compare(a, b, "--json");
@@ -112,7 +112,7 @@ describe("quorate compare", () => {
     expect((await compare(file(text), "--out", "out")).code).toBe(99);
   });
 
-  provedTest("replaces an earlier comparison and removes variants that no longer exist", async () => {
+  ciTest("replaces an earlier comparison and removes variants that no longer exist", async () => {
     await compare(file(), "--out", "out", "-n", "3");
     const { stdout, code } = await compare(
       file(VARIANTS.replace("  same: {}\n", "")),
@@ -128,7 +128,7 @@ describe("quorate compare", () => {
     expect(existsSync(inFolder("out", "five", "run.json"))).toBe(true);
   });
 
-  provedTest("keeps files that it did not write", async () => {
+  ciTest("keeps files that it did not write", async () => {
     await compare(file(), "--out", "out", "-n", "3");
     writeFileSync(inFolder("out", "same", "notes.txt"), "mine");
     await compare(file(VARIANTS.replace("  same: {}\n", "")), "--out", "out", "-n", "3");
@@ -157,23 +157,20 @@ describe("quorate compare", () => {
     expect(existsSync(inFolder("results"))).toBe(false);
   });
 
-  provedTest(
-    "gives the same metrics for a variant as run --variant, which explain also accepts",
-    async () => {
-      const path = file();
-      const { stdout } = await quorate(["explain", path, "--variant", "five"], inFolder());
-      expect(stdout).toMatch(/count +5 +set by you/);
-      await run(path, "--variant", "five", "-o", "five");
-      await compare(path, "--out", "out");
-      const metrics = (folder: string) => readFileSync(inFolder(folder, METRICS.file));
-      expect(metrics("five").equals(metrics("out/five"))).toBe(true);
-      const wrong = await run(path, "--variant", "six");
-      expect(wrong.code).toBe(2);
-      expect(wrong.stderr).toContain('no variant "six"; its variants are five, same');
-    },
-  );
+  ciTest("gives the same metrics for a variant as run --variant, which explain also accepts", async () => {
+    const path = file();
+    const { stdout } = await quorate(["explain", path, "--variant", "five"], inFolder());
+    expect(stdout).toMatch(/count +5 +set by you/);
+    await run(path, "--variant", "five", "-o", "five");
+    await compare(path, "--out", "out");
+    const metrics = (folder: string) => readFileSync(inFolder(folder, METRICS.file));
+    expect(metrics("five").equals(metrics("out/five"))).toBe(true);
+    const wrong = await run(path, "--variant", "six");
+    expect(wrong.code).toBe(2);
+    expect(wrong.stderr).toContain('no variant "six"; its variants are five, same');
+  });
 
-  provedTest("writes a folder for which replay lists the variants to choose from", async () => {
+  ciTest("writes a folder for which replay lists the variants to choose from", async () => {
     await compare(file(), "--out", "out", "-n", "2");
     const { code, stderr } = await quorate(["replay", "out", "--worst", "any"], inFolder());
     expect(code).toBe(2);
@@ -188,24 +185,21 @@ describe("quorate compare", () => {
     expect(stderr).toMatch(/small\.yaml:\d+:\d+ variants\.five\./);
   });
 
-  provedTest(
-    "forces the same failures in all variants, so that their common downtime cancels out",
-    async () => {
-      const { stdout } = await compare(file(), "--method", "forced", "--out", "out", "-n", "8", "--json");
-      const { differences } = JSON.parse(stdout);
-      const differenceOf = (variant: string) =>
-        differences.find(
-          (row: Record<string, unknown>) =>
-            row.service === "two-of-three" &&
-            row.metric === "downtime_per_year" &&
-            row.variant === variant &&
-            row.than === "small",
-        );
-      expect(differenceOf("same")).toMatchObject({ estimate: 0, variance_saved: 1 });
-      // Two of three hosts are down for 9 h 55 min a year, three of five for 26 min.
-      const { estimate, lower, upper } = differenceOf("five");
-      expect(Math.abs(estimate / 3600 + 9.48)).toBeLessThan((2 * (upper - lower)) / 3600);
-      expect((upper - lower) / 3600).toBeLessThan(1.5);
-    },
-  );
+  ciTest("forces the same failures in all variants, so that their common downtime cancels out", async () => {
+    const { stdout } = await compare(file(), "--method", "forced", "--out", "out", "-n", "8", "--json");
+    const { differences } = JSON.parse(stdout);
+    const differenceOf = (variant: string) =>
+      differences.find(
+        (row: Record<string, unknown>) =>
+          row.service === "two-of-three" &&
+          row.metric === "downtime_per_year" &&
+          row.variant === variant &&
+          row.than === "small",
+      );
+    expect(differenceOf("same")).toMatchObject({ estimate: 0, variance_saved: 1 });
+    // Two of three hosts are down for 9 h 55 min a year, three of five for 26 min.
+    const { estimate, lower, upper } = differenceOf("five");
+    expect(Math.abs(estimate / 3600 + 9.48)).toBeLessThan((2 * (upper - lower)) / 3600);
+    expect((upper - lower) / 3600).toBeLessThan(1.5);
+  });
 });

@@ -1,6 +1,8 @@
 /** Tests what summaries say about the limits of their figures. */
+
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
+import { ciTest } from "../support/cases.ts";
 import { useTemporaryFolder } from "../support/temporary-folder.ts";
 import { quorate, writeScenario } from "./quorate.ts";
 
@@ -18,7 +20,7 @@ const pair = (
 ) => `clusters: {c: {platform: plain, hosts: {h: {count: 2, failures: {f: {mtbf: 10y, repair: 1h}}}}}}
 services: {api: {needs: 1 of h, objective: ${objective}}}`;
 
-test.each([
+ciTest.each([
   ["run", "99.9%", false],
   ["run", "99.9999999%", true],
   ["run --full", "99.9%", true],
@@ -35,7 +37,7 @@ test.each([
 
 const SWEEP = "sweep --set clusters.c.hosts.h.failures.f.repair=1h,2h";
 
-test.each([
+ciTest.each([
   ["run", "99.9%", false],
   ["run", "99.9999999%", true],
   ["run --precision 10%", "99.9%", true],
@@ -59,10 +61,10 @@ test("a cause counts as modeled only if it reaches the service", async () => {
   const site = `domains: {site: {}, uplink: {}, rack: {in: site}}
 clusters: {c: {platform: plain, hosts: {h: {in: rack}}}}
 services: {api: {needs: h, failures: software-default}}`;
-  expect(await output("run -n 5", site)).toContain("omits failed changes and uplink outages.");
+  expect(await output("run -n 5 --method plain", site)).toContain("omits failed changes and uplink outages.");
 });
 
-test.each([
+ciTest.each([
   ["[feed, rack]", "The order holds across the plausible range"],
   ["feed", "Assumed values could reverse the order of other and site for api"],
 ])("compare judges a rack against %s", async (needs, sentence) => {

@@ -1,7 +1,9 @@
 /** Tests what a new user sees first in the terminal and in reports. */
+
 import { readFileSync } from "node:fs";
 import { parseHTML } from "linkedom";
 import { expect, test } from "vitest";
+import { ciTest } from "../support/cases.ts";
 import { useTemporaryFolder } from "../support/temporary-folder.ts";
 import { quorate, writeScenario } from "./quorate.ts";
 
@@ -22,7 +24,7 @@ domains:
 clusters: {c: {platform: plain, hosts: {h: {count: 2, in: room}}}}
 services: {api: {needs: 1 of h, objective: 99.9%}}`;
 
-test("a report opens with the verdict, the single points of failure and the topology", async () => {
+ciTest("a report opens with the verdict, the single points of failure and the topology", async () => {
   expect(await printed("run s.yaml -n 40 -q -o out", ONE_ROOM)).toContain("room: packet loss");
   const document = page();
   expect([...document.querySelectorAll("h2")].slice(0, 3).map(({ id }) => id)).toEqual([
@@ -62,12 +64,12 @@ clusters: {c: {platform: plain, hosts: {db: 2, store: 1}}}
 services:
   lock: {needs: store, failures: software-default}
   pg: {primary: db, failover: {needs: lock}, objective: 99%}`;
-  const text = await printed("run s.yaml -n 40 -q --no-report", site);
+  const text = await printed("run s.yaml -n 2000 --method plain -q --no-report", site);
   expect(text).toContain("mean p90 p99 median");
   expect(text).toContain("The model of pg omits failed changes");
 });
 
-test("the chart of advice shows the SLO", async () => {
+ciTest("the chart of advice shows the SLO", async () => {
   const site = `
 clusters: {c: {platform: openstack, hosts: {h: {count: 3, cpu: 8, memory: 64GiB}}, instances: {vm: {count: 1, cpu: 1, memory: 1GiB}}}}
 services: {api: {needs: vm, objective: 99.999%}}`;
@@ -77,7 +79,10 @@ services: {api: {needs: vm, objective: 99.999%}}`;
 
 test("a sweep names all linked values", async () => {
   const paths = ["a.mtbf", "b.mtbf"].map((path) => `domains.room.failures.${path}`);
-  const text = await printed(`sweep s.yaml -n 2 -q --no-report --set ${paths.join("+")}=1y,2y`, ONE_ROOM);
+  const text = await printed(
+    `sweep s.yaml -n 2 --method plain -q --no-report --set ${paths.join("+")}=1y,2y`,
+    ONE_ROOM,
+  );
   expect(text).toMatch(/a.mtbf \+.* b.mtbf/);
 });
 

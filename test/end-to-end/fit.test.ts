@@ -1,7 +1,7 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { parse } from "yaml";
-import { provedTest } from "../support/cases.ts";
+import { ciTest } from "../support/cases.ts";
 import { useTemporaryFolder } from "../support/temporary-folder.ts";
 import { quorate, REPOSITORY, writeScenario } from "./quorate.ts";
 
@@ -16,7 +16,7 @@ interface Bounds {
   readonly upper: number;
 }
 
-provedTest(
+ciTest(
   "the intervals for the example log contain the true parameters, and the fitted fragment runs",
   async () => {
     const args = ["fit", EXAMPLE, ...WINDOW, "--json", "--fragment", "fragment.yaml"];
@@ -101,7 +101,7 @@ test("reads a UTF-16 export from PowerShell and matches it to the hosts of a sce
   );
 });
 
-provedTest("the same seed gives the same bytes", async () => {
+ciTest("the same seed gives the same bytes", async () => {
   const run = async (seed: string) =>
     (await quorate(["fit", EXAMPLE, "--seed", seed, "--simulations", "19", "--json"], inFolder())).stdout;
   const first = await run("7");
@@ -153,7 +153,7 @@ describe("exits with 2 and explains the problem", () => {
   });
 });
 
-provedTest("fits 20,000 rows of which a third are censored", async () => {
+ciTest("fits 20,000 rows of which a third are censored", async () => {
   const rows = Array.from(
     { length: 20_000 },
     (_, i) => `${(-Math.log((i + 0.5) / 20_000) * 100).toFixed(6)},${i % 3 === 0}`,

@@ -3,7 +3,7 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { parse } from "yaml";
-import { provedTest } from "../support/cases.ts";
+import { ciTest } from "../support/cases.ts";
 import { spawnSync } from "../support/processes.ts";
 import { useTemporaryFolder } from "../support/temporary-folder.ts";
 import { PROGRAM, quorate, REPOSITORY, writeScenario } from "./quorate.ts";
@@ -37,7 +37,7 @@ const THRESHOLDS = [
   ["{availability: 99.99%, longest: 45m, years: 57%}", "{availability: 99.99%, longest: 45m, years: 63%}"],
 ];
 
-provedTest.each([[["-n", "20"]], [["-n", "8000", "--method", "plain"]]])(
+ciTest.each([[["-n", "20"]], [["-n", "8000", "--method", "plain"]]])(
   "every kind of threshold is met just below its exact value and missed just above, with %o",
   async (options) => {
     for (const [side, verdict, exit] of [
@@ -84,7 +84,7 @@ test.each([
   });
 });
 
-provedTest(
+ciTest(
   "the jobs in docs/guides/ci.md pass, and fail with an explanation when two quorum members share a rack",
   () => {
     const page = readFileSync(`${REPOSITORY}/docs/guides/ci.md`, "utf8");

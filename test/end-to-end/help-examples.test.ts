@@ -4,7 +4,7 @@
  */
 import { existsSync, mkdirSync } from "node:fs";
 import { expect, test } from "vitest";
-import { provedTest } from "../support/cases.ts";
+import { ciTest } from "../support/cases.ts";
 import { useTemporaryFolder } from "../support/temporary-folder.ts";
 import { commandsIn, examplesIn } from "./help-examples.ts";
 import { quorate, REPOSITORY } from "./quorate.ts";
@@ -13,7 +13,7 @@ const inFolder = useTemporaryFolder();
 const helpOf = async (...command: string[]) => (await quorate([...command, "--help"], REPOSITORY)).stdout;
 const COMMANDS = [[], ...commandsIn(await helpOf()).map((name) => [name])];
 
-provedTest.each(COMMANDS.map((command) => [command]))(
+ciTest.each(COMMANDS.map((command) => [command]))(
   "the examples of %j name existing options and files",
   async (command) => {
     const examples = examplesIn(await helpOf(...command));

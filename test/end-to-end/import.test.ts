@@ -2,7 +2,7 @@
 import { appendFileSync, existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { CONTROL, list, node } from "../../bench/inputs/site.ts";
-import { provedTest } from "../support/cases.ts";
+import { ciTest } from "../support/cases.ts";
 import { useImport } from "../unit/import/imported.ts";
 import { quorate } from "./quorate.ts";
 
@@ -40,7 +40,7 @@ test("the first import writes three files and ends with the next command to run"
   expect((await run("validate", "site/mine.yaml")).code).toBe(0);
 });
 
-provedTest(
+ciTest(
   "moving two quorum members into one rack adds its downtime at the scenario's rates, and the scenario file is unchanged",
   async () => {
     site("a1", "b1", "c1");
@@ -115,7 +115,7 @@ test("files that import did not write are never replaced, and an invalid import 
   expect(readdirSync(inFolder())).toEqual(["nodes.json", "places.csv"]);
 });
 
-provedTest("a scenario that refers to a removed host gets an error at that line", async () => {
+ciTest("a scenario that refers to a removed host gets an error at that line", async () => {
   site("a1", "b1", "c1");
   await runImport();
   writeFileSync(inFolder("scenario.yaml"), "include: ./estate.yaml\nservices: {last: {needs: m3}}\n");
@@ -125,7 +125,7 @@ provedTest("a scenario that refers to a removed host gets an error at that line"
   expect([code, stderr]).toEqual([2, expect.stringMatching(/^scenario.yaml:2:26 services.last.needs: /)]);
 });
 
-provedTest(
+ciTest(
   "the estate is used by explain, sweep and run, and is stored in the run for replay, report and play",
   async () => {
     site("a1", "a1", "b1");

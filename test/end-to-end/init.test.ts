@@ -2,7 +2,7 @@ import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { ALL_PLATFORMS } from "../../src/catalog/platforms/index.ts";
 import { listed } from "../../src/text/nearest.ts";
-import { provedTest } from "../support/cases.ts";
+import { ciTest } from "../support/cases.ts";
 import { useTemporaryFolder } from "../support/temporary-folder.ts";
 import { quorate } from "./quorate.ts";
 
@@ -11,7 +11,7 @@ const PLATFORM_NAMES = ALL_PLATFORMS.map(({ name }) => name);
 const inFolder = useTemporaryFolder();
 const init = (...args: string[]) => quorate(["init", ...args], inFolder());
 
-provedTest("writes a scenario and suggests commands for it that work", async () => {
+ciTest("writes a scenario and suggests commands for it that work", async () => {
   const { code, stdout, stderr } = await init("berlin site.yaml", "--platform", "kind");
   expect([code, stderr]).toEqual([0, ""]);
   const commands = [...stdout.matchAll(/^ {2}quorate (.*)$/gm)].map(([, words]) => words);

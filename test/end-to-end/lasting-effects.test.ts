@@ -1,8 +1,8 @@
 /** Tests that every command keeps what the pilot found out about lasting effects. */
 import { readdirSync, readFileSync } from "node:fs";
 import { tableFromIPC } from "apache-arrow";
-import { expect, test } from "vitest";
-import { provedTest } from "../support/cases.ts";
+import { expect } from "vitest";
+import { ciTest } from "../support/cases.ts";
 import { useTemporaryFolder } from "../support/temporary-folder.ts";
 import { modelText } from "../validation/rare-events/beyond-the-branch/run.ts";
 import { quorate, writeScenario } from "./quorate.ts";
@@ -29,24 +29,27 @@ function exactDowntime(years: number): number {
   return ((1 - moved) * 300) / years + moved * 36.5 * 60;
 }
 
-test("a plan with a lasting class gives the same bytes on one and two threads, and after a resume", async () => {
-  await command(`run s.yaml -o one --workers 1 ${FLAGS} 8`, modelText("crowded-host"));
-  await command(`run s.yaml -o two --workers 2 ${FLAGS} 8`);
-  await command(`run s.yaml -o resumed ${FLAGS} 3`);
-  await command("resume resumed --no-report --replications 8");
-  expect(json("one/branches.json").lasting).toHaveLength(1);
-  const files = readdirSync(inFolder("one")).filter((file) =>
-    /\.arrow$|^(branches|request)\.json$/.test(file),
-  );
-  for (const folder of ["two", "resumed"])
-    for (const file of files)
-      expect(
-        readFileSync(inFolder(`${folder}/${file}`)).equals(readFileSync(inFolder(`one/${file}`))),
-        file,
-      ).toBe(true);
-});
+ciTest(
+  "a plan with a lasting class gives the same bytes on one and two threads, and after a resume",
+  async () => {
+    await command(`run s.yaml -o one --workers 1 ${FLAGS} 8`, modelText("crowded-host"));
+    await command(`run s.yaml -o two --workers 2 ${FLAGS} 8`);
+    await command(`run s.yaml -o resumed ${FLAGS} 3`);
+    await command("resume resumed --no-report --replications 8");
+    expect(json("one/branches.json").lasting).toHaveLength(1);
+    const files = readdirSync(inFolder("one")).filter((file) =>
+      /\.arrow$|^(branches|request)\.json$/.test(file),
+    );
+    for (const folder of ["two", "resumed"])
+      for (const file of files)
+        expect(
+          readFileSync(inFolder(`${folder}/${file}`)).equals(readFileSync(inFolder(`one/${file}`))),
+          file,
+        ).toBe(true);
+  },
+);
 
-provedTest("compare follows a class that only a later variant needs, in all variants", async () => {
+ciTest("compare follows a class that only a later variant needs, in all variants", async () => {
   writeScenario(inFolder("relieved.yaml"), modelText("crowded-host").replace("never", "2h"));
   await command(`compare relieved.yaml s.yaml -o out ${FLAGS} 20`, modelText("crowded-host"));
   for (const { folder } of json("out/run.json").variants)
@@ -55,7 +58,7 @@ provedTest("compare follows a class that only a later variant needs, in all vari
   expect(estimate / 157_156).toBeCloseTo(1, 1);
 });
 
-provedTest("compare does not prefer a variant whose lasting effect it has missed", async () => {
+ciTest("compare does not prefer a variant whose lasting effect it has missed", async () => {
   const flaky = modelText("role-on-flaky-25y");
   // This design is down for 24 s a year. The other seems to have 12 s, but has 55 s.
   writeScenario(inFolder("steady.yaml"), flaky.replace("10d", "25y").replace("5m", "10m"));
@@ -65,7 +68,7 @@ provedTest("compare does not prefer a variant whose lasting effect it has missed
   expect(verdict).toBe("undecided");
 });
 
-provedTest(
+ciTest(
   "sweep follows a lasting class in designs without a pilot, and warns where it is too frequent",
   async () => {
     const years = [2000, 1000, 500, 15, 1];
@@ -82,7 +85,7 @@ provedTest(
   },
 );
 
-provedTest("advise sees that lasting crowding breaks the SLO", async () => {
+ciTest("advise sees that lasting crowding breaks the SLO", async () => {
   const { stdout } = await command(
     "advise s.yaml -o out --seed 2 --no-report --json",
     modelText("crowded-host"),
@@ -90,7 +93,7 @@ provedTest("advise sees that lasting crowding breaks the SLO", async () => {
   expect(JSON.parse(stdout).objectives).toMatchObject([{ verdict: "missed" }]);
 });
 
-provedTest("the results and the report say if a model is too large to be probed", async () => {
+ciTest("the results and the report say if a model is too large to be probed", async () => {
   const rare = [..."abcdefghijklmnopqrst"].map((name) => `${name}: {mtbf: 100y, repair: 1h}`);
   await command(
     "run s.yaml -o out --replications 2",

@@ -5,7 +5,7 @@ import { beforeEach, expect, test, vi } from "vitest";
 import type { Contents } from "../../src/playground/contents.ts";
 import { PlaygroundSimulator } from "../../src/playground/simulator.ts";
 import { IncidentNarrative } from "../../src/report/narrative/incident-narrative.ts";
-import { provedTest } from "../support/cases.ts";
+import { ciTest } from "../support/cases.ts";
 import { useTemporaryFolder } from "../support/temporary-folder.ts";
 import { quorate } from "./quorate.ts";
 
@@ -45,7 +45,7 @@ test("--at shows the state at the given time", async () => {
   expect(document.querySelectorAll(".dark .host.down, .service.down")).toHaveLength(3);
 });
 
-provedTest(
+ciTest(
   "a run opens just before the outage that replay --worst reports, even if that is in a forced branch",
   async () => {
     await quorate(["run", "site.yaml", "--replications", "30", "--out", "run"], inFolder());
@@ -72,7 +72,7 @@ test("without --out, the page is opened in the browser", async () => {
   );
 });
 
-provedTest.each([
+ciTest.each([
   [[], "missing required argument"],
   [["site.yaml", "nowhere.yaml"], "nowhere.yaml:1:1"],
   [["site.yaml", "--at", "3y"], "ends after 365 d"],

@@ -2,7 +2,7 @@
 import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { dirname } from "node:path";
 import { expect, test } from "vitest";
-import { provedTest } from "../support/cases.ts";
+import { ciTest } from "../support/cases.ts";
 import { spawnSync } from "../support/processes.ts";
 import { useTemporaryFolder } from "../support/temporary-folder.ts";
 import { PROGRAM, quorate, REPOSITORY } from "./quorate.ts";
@@ -41,7 +41,7 @@ function propose(from, to) {
   write("estate.yaml", ESTATE.replace(from, to));
 }
 
-test.each([
+ciTest.each([
   ["1h}", "2h}", "", 99, /rose by more than 60.s.*repair changed from 1h to 2h/s],
   ["1h}", "2h}", " --tolerate 2h", 0, /passes/],
   ["1h}", "6h}", " --tolerate 1d", 99, /shop now misses its SLO/],
@@ -66,7 +66,7 @@ test("the old revision reaches outside the folder only with --allow-folder, also
   expect((await gate(" --against nowhere", "model/site.yaml")).stderr).toContain("there is no revision");
 });
 
-provedTest("the recipe for a scenario fails a single ingress", () => {
+ciTest("the recipe for a scenario fails a single ingress", () => {
   propose("count: 2", "count: 1");
   expect(shell(RECIPES[0])).toMatchObject({
     status: 99,
@@ -74,7 +74,7 @@ provedTest("the recipe for a scenario fails a single ingress", () => {
   });
 });
 
-provedTest("the recipe for manifests fails a single replica", () => {
+ciTest("the recipe for manifests fails a single replica", () => {
   const size = { cpu: "8", memory: "32Gi", pods: "110" };
   const items = [1, 2, 3].map((i) => ({
     apiVersion: "v1",

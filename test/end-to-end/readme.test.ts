@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { provedTest } from "../support/cases.ts";
+import { ciTest } from "../support/cases.ts";
 import { expectGenerated } from "../support/generated-files.ts";
 import { useTemporaryFolder } from "../support/temporary-folder.ts";
 import { quorate, REPOSITORY, writeScenario } from "./quorate.ts";
@@ -21,7 +21,7 @@ test("the first scenario of the reference runs", async () => {
   expect([0, 99]).toContain(code);
 });
 
-provedTest(
+ciTest(
   "the sample output is what `npm start` prints, on one screen (docs:update readme-sample)",
   { tags: ["docs"] },
   async () => {

@@ -1,10 +1,12 @@
 /** Tests that the commands of advice name the objects of an import, or else evident placeholders. */
+
 import { appendFileSync, cpSync, existsSync, readFileSync, writeFileSync } from "node:fs";
 import { beforeEach, expect, test } from "vitest";
 import { CATALOG } from "../../src/analysis/advise/catalog/index.ts";
 import { siteOf } from "../../src/analysis/advise/catalog/site.ts";
 import { SiteDesign } from "../../src/analysis/advise/design.ts";
 import { loadScenario } from "../../src/scenario/index.ts";
+import { ciTest } from "../support/cases.ts";
 import { useTemporaryFolder } from "../support/temporary-folder.ts";
 import { quorate } from "./quorate.ts";
 
@@ -34,7 +36,7 @@ test("commands have the names of the exports, and do not assume Cluster API", as
   expect((await importAll()).stdout).not.toContain(NAMES);
 });
 
-test("an anonymous import removes the names", async () => {
+ciTest("an anonymous import removes the names", async () => {
   await importAll("--anonymous");
   expect(existsSync(inFolder(NAMES))).toBe(false);
   expect(commands()).toContain("'NAME_OF_cluster-1'");

@@ -5,7 +5,7 @@ import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { readTable } from "../../src/storage/read-table.ts";
 import { OUTAGES, REPLICATIONS, TIMELINE } from "../../src/tables/tables.ts";
-import { provedTest } from "../support/cases.ts";
+import { ciTest } from "../support/cases.ts";
 import { expectGenerated } from "../support/generated-files.ts";
 import { useTemporaryFolder } from "../support/temporary-folder.ts";
 import { hasPolars, readWithPolars } from "../unit/storage/polars.ts";
@@ -48,7 +48,7 @@ async function run(...args: string[]): Promise<string> {
 }
 
 describe("replaying a run", () => {
-  provedTest.each([[[]], [["--horizon", "300d"]]])(
+  ciTest.each([[[]], [["--horizon", "300d"]]])(
     "reproduces the outages in its tables, for the run options %j",
     async (args) => {
       const folder = await run(...args);
@@ -93,31 +93,28 @@ describe("replaying a run", () => {
     expect(fromRun.stdout).toBe(fromFile.stdout);
   });
 
-  provedTest(
-    "fails with one message if the seed, the scenario or run.json does not match the run",
-    async () => {
-      const folder = await run();
-      const seed = await replay(folder, "-k", "1", "--seed", "b");
-      expect(seed.stderr).toContain("was run with seed a seed");
-      writeFileSync(`${folder}/scenario.yaml`, `${readFileSync(`${folder}/scenario.yaml`, "utf8")}\n`);
-      const changed = await replay(folder, "-k", "1");
-      expect(changed.stderr).toContain("scenario.yaml does not match the scenario hash");
-      writeFileSync(`${folder}/run.json`, '{"version": 1}');
-      const damaged = await replay(folder, "-k", "1");
-      expect(damaged.stderr).toContain("run.json is damaged");
-      const none = await replay(inFolder(), "-k", "1");
-      expect(none.stderr).toContain("contains several runs; specify one, such as");
-      for (const { code, stdout, stderr } of [seed, changed, damaged, none]) {
-        expect(code).toBe(2);
-        expect(stdout).toBe("");
-        expect(stderr.trim().split("\n").length).toBe(1);
-      }
-    },
-  );
+  ciTest("fails with one message if the seed, the scenario or run.json does not match the run", async () => {
+    const folder = await run();
+    const seed = await replay(folder, "-k", "1", "--seed", "b");
+    expect(seed.stderr).toContain("was run with seed a seed");
+    writeFileSync(`${folder}/scenario.yaml`, `${readFileSync(`${folder}/scenario.yaml`, "utf8")}\n`);
+    const changed = await replay(folder, "-k", "1");
+    expect(changed.stderr).toContain("scenario.yaml does not match the scenario hash");
+    writeFileSync(`${folder}/run.json`, '{"version": 1}');
+    const damaged = await replay(folder, "-k", "1");
+    expect(damaged.stderr).toContain("run.json is damaged");
+    const none = await replay(inFolder(), "-k", "1");
+    expect(none.stderr).toContain("contains several runs; specify one, such as");
+    for (const { code, stdout, stderr } of [seed, changed, damaged, none]) {
+      expect(code).toBe(2);
+      expect(stdout).toBe("");
+      expect(stderr.trim().split("\n").length).toBe(1);
+    }
+  });
 });
 
 describe("--worst", () => {
-  provedTest(
+  ciTest(
     "selects the replication with the most downtime, whether from a run or from the scenario file",
     async () => {
       const folder = await run("-n", "200", "--seed", "1");
@@ -141,7 +138,7 @@ describe("--worst", () => {
     },
   );
 
-  provedTest("exits with 2 for a service that was never down", async () => {
+  ciTest("exits with 2 for a service that was never down", async () => {
     const file = writeScenario(inFolder("small.yaml"), twoOfThree().replace("1000h", "100000y"));
     const { code, stderr } = await replay(file, "--worst", "any", "-q");
     expect(stderr).toContain("any had no outage in 200 replications");
@@ -150,7 +147,7 @@ describe("--worst", () => {
 });
 
 describe("replaying a run that used importance sampling", () => {
-  provedTest("reproduces the outages that its tables list for a branch", async () => {
+  ciTest("reproduces the outages that its tables list for a branch", async () => {
     const folder = await run("--method", "forced");
     const worst = await asJson(folder, "--worst", "any");
     expect(worst.branch).toBeGreaterThanOrEqual(0);
@@ -183,7 +180,7 @@ describe("replay", () => {
     );
   });
 
-  provedTest("fits 80 columns, has no colors in a pipe, and honors FORCE_COLOR and NO_COLOR", async () => {
+  ciTest("fits 80 columns, has no colors in a pipe, and honors FORCE_COLOR and NO_COLOR", async () => {
     const file = `${REPOSITORY}/scenarios/harvester-two-nodes.yaml`;
     const { stdout } = await replay(file, "-k", "3");
     expect(Math.max(...stdout.split("\n").map((line) => line.length))).toBeLessThanOrEqual(80);
@@ -195,7 +192,7 @@ describe("replay", () => {
     expect(refused.stdout).toBe(stdout);
   });
 
-  provedTest("filters the timeline by incident, component, time and service", async () => {
+  ciTest("filters the timeline by incident, component, time and service", async () => {
     const file = `${REPOSITORY}/scenarios/same-workload.yaml`;
     const all = await asJson(file, "-k", "0", "--all");
     const events = (replayed: { timeline: unknown[] }) => replayed.timeline;

@@ -5,7 +5,7 @@ import { runScenario } from "../../src/runner/stored/scenario.ts";
 import { compile, parseScenario } from "../../src/scenario/index.ts";
 import { readTable } from "../../src/storage/read-table.ts";
 import { REPLICATIONS } from "../../src/tables/tables.ts";
-import { provedTest } from "../support/cases.ts";
+import { ciTest } from "../support/cases.ts";
 import { useTemporaryFolder } from "../support/temporary-folder.ts";
 import { hasPolars, readWithPolars } from "../unit/storage/polars.ts";
 import { resultIn } from "./endurance/folders.ts";
@@ -29,7 +29,7 @@ const hashes = (folder: string) => {
 };
 
 describe("the result files are byte-identical", () => {
-  provedTest("for any number of workers", async () => {
+  ciTest("for any number of workers", async () => {
     const file = `${REPOSITORY}/scenarios/vcenter-with-ha.yaml`;
     const runs = [1, 3].map((workers) => inFolder(`workers-${workers}`));
     for (const folder of runs) {
@@ -65,7 +65,7 @@ describe("the result files are byte-identical", () => {
     expect(secondRun).toEqual(firstRun);
   });
 
-  provedTest("for any batch size", async () => {
+  ciTest("for any batch size", async () => {
     const resolved = parseScenario(twoOfThree(), "small.yaml");
     const model = compile(resolved);
     const scenario = runScenario(resolved, model);
@@ -87,7 +87,7 @@ describe("the result files are byte-identical", () => {
     expect(hashes(folders[1])).toEqual(hashes(folders[0]));
   });
 
-  provedTest("for --precision and for --replications with the resulting number", async () => {
+  ciTest("for --precision and for --replications with the resulting number", async () => {
     const file = writeScenario(inFolder("small.yaml"));
     const run = ["run", file, "--method", "plain", "--no-report"];
     await quorate([...run, "--precision", "40%", "-o", inFolder("precise")], inFolder());
@@ -100,7 +100,7 @@ describe("the result files are byte-identical", () => {
 });
 
 describe("the exit code", () => {
-  provedTest("is 99 if an objective is missed, and 0 if it is met or undecided", async () => {
+  ciTest("is 99 if an objective is missed, and 0 if it is met or undecided", async () => {
     const run = (objective: string) =>
       quorate(
         [
@@ -168,7 +168,7 @@ describe("the exit code", () => {
 });
 
 describe("an interrupted run", () => {
-  provedTest("keeps its finished replications as a valid run", async () => {
+  ciTest("keeps its finished replications as a valid run", async () => {
     const file = writeScenario(inFolder("small.yaml"));
     const child = start(
       ["run", file, "-n", "100000000", "--method", "plain", "--no-report", "-w", "1", "-o", inFolder("cut")],
@@ -231,7 +231,7 @@ describe("quorate run", () => {
     expect(new Set(table.values.variant)).toEqual(new Set(["small"]));
   });
 
-  provedTest("prints text that fits 80 columns and has no colors in a pipe", async () => {
+  ciTest("prints text that fits 80 columns and has no colors in a pipe", async () => {
     const file = writeScenario(inFolder("small.yaml"));
     const { stdout } = await quorate(["run", file, "-n", "3", "-q"], inFolder());
     expect(Math.max(...stdout.split("\n").map((line) => line.length))).toBeLessThanOrEqual(80);
@@ -241,7 +241,7 @@ describe("quorate run", () => {
     }
   });
 
-  provedTest("honors FORCE_COLOR and NO_COLOR", async () => {
+  ciTest("honors FORCE_COLOR and NO_COLOR", async () => {
     const args = [
       "run",
       writeScenario(inFolder("small.yaml")),
@@ -258,7 +258,7 @@ describe("quorate run", () => {
     expect(refused.stdout).not.toContain("\u001b");
   });
 
-  provedTest("reports a lower bound instead of 100 % if a short horizon has no outage", async () => {
+  ciTest("reports a lower bound instead of 100 % if a short horizon has no outage", async () => {
     const text = twoOfThree().replace("mtbf: 1000h", "mtbf: 100000y");
     const args = [
       "run",
@@ -275,7 +275,7 @@ describe("quorate run", () => {
     expect(runFile(inFolder("results", "small-1")).horizon_s).toBe(30 * 86_400);
   });
 
-  provedTest(
+  ciTest(
     "replaces an earlier run in its folder, and removes tables that only the earlier run had",
     async () => {
       const args = [
@@ -316,7 +316,7 @@ describe("running several scenarios", () => {
   const OPENSTACK = "{staff: 520 kUSD/y, training: 50 kUSD}";
   const HARVESTER = "{staff: 195 kUSD/y, suse-support: 0..24 kUSD/y}";
 
-  provedTest(
+  ciTest(
     "prints one table in 80 columns, writes a folder for each, and exits with 99 if any misses its objective",
     async () => {
       const files = [
@@ -352,7 +352,7 @@ describe("running several scenarios", () => {
     },
   );
 
-  provedTest("gives each scenario the same result as running it alone", async () => {
+  ciTest("gives each scenario the same result as running it alone", async () => {
     const files = [write("a", "1000h", VSPHERE), write("b", "700h")];
     await quorate(
       ["run", ...files, "-o", inFolder("out"), "--seed", "7", "-n", "20", "--method", "plain"],
@@ -366,7 +366,7 @@ describe("running several scenarios", () => {
     expect(hashes(inFolder("out", "b"))).toEqual(hashes(inFolder("alone")));
   });
 
-  provedTest("fits nine scenarios with different services in 80 columns", async () => {
+  ciTest("fits nine scenarios with different services in 80 columns", async () => {
     const files = Array.from({ length: 9 }, (_, i) =>
       write(`same-workload-variant-${i}`, `${500 + 100 * i}h`),
     );
@@ -381,7 +381,7 @@ describe("running several scenarios", () => {
       expect(stdout).toContain(name);
   });
 
-  provedTest("prints with --json an array of runs with their costs, and the cost per nine", async () => {
+  ciTest("prints with --json an array of runs with their costs, and the cost per nine", async () => {
     const files = [write("vsphere", "3000h", VSPHERE), write("harvester", "300h", HARVESTER)];
     const { stdout } = await quorate(
       ["run", ...files, "--json", "-n", "200", "--method", "plain", "--no-report"],
@@ -416,7 +416,7 @@ describe("running several scenarios", () => {
     expect(rows[0].upper).toBeGreaterThan(rows[0].estimate);
   });
 
-  provedTest("compares costs only within one currency and period, which compare requires", async () => {
+  ciTest("compares costs only within one currency and period, which compare requires", async () => {
     const [usd, euro, long] = ["usd", "euro", "long"].map((name) => write(name, "1000h", VSPHERE));
     writeScenario(euro, readFileSync(euro, "utf8").replaceAll("USD", "EUR"));
     writeScenario(long, readFileSync(long, "utf8").replace("horizon: 2y", "horizon: 5y"));
@@ -482,7 +482,7 @@ describe("running several scenarios", () => {
   });
 });
 
-provedTest("the full output of one scenario lists its costs item by item", async () => {
+ciTest("the full output of one scenario lists its costs item by item", async () => {
   const text = priced(twoOfThree(), "{staff: 195 kUSD/y, suse-support: 0..24 kUSD/y}");
   const { stdout } = await quorate(
     ["run", writeScenario(inFolder("small.yaml"), text), "--full", "--method", "plain", "-q"],

@@ -1,7 +1,7 @@
 /** Tests that a run that stops short of its precision says for which services, and how to continue. */
 import { readFileSync } from "node:fs";
 import { expect } from "vitest";
-import { provedTest } from "../support/cases.ts";
+import { ciTest } from "../support/cases.ts";
 import { useTemporaryFolder } from "../support/temporary-folder.ts";
 import { quorate, writeScenario } from "./quorate.ts";
 
@@ -23,7 +23,7 @@ const LIMITED = ["--method", "plain", "--precision", "5%", "--max-replications",
 const command = async (...args: string[]) => (await quorate([...args, "-q"], inFolder())).stdout;
 const unwrapped = (text: string) => text.replaceAll("\\", "").replace(/\s+/g, " ");
 
-provedTest("160 imprecise services take one warning, which gives the need and the command", async () => {
+ciTest("160 imprecise services take one warning, which gives the need and the command", async () => {
   writeScenario(inFolder("s.yaml"), scenario(160));
   const stdout = await command("run", "s.yaml", ...LIMITED, "--no-report");
   const lines = stdout.trimEnd().split("\n");
@@ -38,7 +38,7 @@ provedTest("160 imprecise services take one warning, which gives the need and th
   expect(Number(needed)).toBeLessThan(379 * 1.5);
 });
 
-provedTest("JSON, Markdown and the report agree, and the report does not depend on timing", async () => {
+ciTest("JSON, Markdown and the report agree, and the report does not depend on timing", async () => {
   writeScenario(inFolder("s.yaml"), scenario(1));
   const { shortfall, timing } = JSON.parse(await command("run", "s.yaml", ...LIMITED, "--json"));
   const report = readFileSync(inFolder("out/report.html"), "utf8");
@@ -62,18 +62,15 @@ provedTest("JSON, Markdown and the report agree, and the report does not depend 
   expect(JSON.parse(resumed.stdout)).not.toHaveProperty("shortfall");
 });
 
-provedTest.each(["compare", "run"])(
-  "%s with two files gives one command for the whole folder",
-  async (name) => {
-    writeScenario(inFolder("a.yaml"), scenario(1));
-    writeScenario(inFolder("b.yaml"), scenario(1, "500h"));
-    const stdout = await command(name, "a.yaml", "b.yaml", ...LIMITED, "--no-report");
-    expect(stdout.match(/quorate resume .*/g)).toEqual(["quorate resume out --precision 5%"]);
-    expect(await command("resume", "out", "--precision", "5%", "--no-report")).not.toContain("imprecise");
-  },
-);
+ciTest.each(["compare", "run"])("%s with two files gives one command for the whole folder", async (name) => {
+  writeScenario(inFolder("a.yaml"), scenario(1));
+  writeScenario(inFolder("b.yaml"), scenario(1, "500h"));
+  const stdout = await command(name, "a.yaml", "b.yaml", ...LIMITED, "--no-report");
+  expect(stdout.match(/quorate resume .*/g)).toEqual(["quorate resume out --precision 5%"]);
+  expect(await command("resume", "out", "--precision", "5%", "--no-report")).not.toContain("imprecise");
+});
 
-provedTest(
+ciTest(
   "a need above the default maximum is given as a size, and a service without outages has none",
   async () => {
     writeScenario(inFolder("s.yaml"), scenario(1));

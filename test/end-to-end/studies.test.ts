@@ -1,7 +1,9 @@
 /** Tests `--set`, `--allow-folder` and `sweep --designs`. */
+
 import { mkdirSync, readFileSync, symlinkSync } from "node:fs";
 import { tableFromIPC } from "apache-arrow";
 import { beforeEach, expect, test } from "vitest";
+import { ciTest } from "../support/cases.ts";
 import { useTemporaryFolder } from "../support/temporary-folder.ts";
 import { quorate, writeScenario } from "./quorate.ts";
 
@@ -16,7 +18,7 @@ beforeEach(() => {
   );
 });
 
-test.each(["run -q --no-report", "advise -q --no-report", "validate", "explain"])(
+test.each(["run -n 2 --method plain -q --no-report", "advise -q --no-report", "validate", "explain"])(
   "%s applies and records --set",
   async (command) => {
     const json = JSON.parse(
@@ -32,7 +34,7 @@ test.each(["run -q --no-report", "advise -q --no-report", "validate", "explain"]
   },
 );
 
-test("each row of a table is one design, which a resumed sweep keeps", async () => {
+ciTest("each row of a table is one design, which a resumed sweep keeps", async () => {
   writeScenario(inFolder("d.csv"), `${MODE}.mtbf,${MODE}.repair\n0.5y,3h\n,2h\n2y,\n`);
   await run("sweep site.yaml --designs d.csv -o out -q");
   expect((await run("resume out -n 200 -q")).code).toBe(0);
@@ -44,7 +46,9 @@ test("each row of a table is one design, which a resumed sweep keeps", async () 
 
 test.each([3, 12])("a table gives no sensitivity measures with %i replications", async (count) => {
   writeScenario(inFolder("d.csv"), `${MODE}.mtbf,${MODE}.repair\n1y,1h\n2y,3h\n3y,9h\n`);
-  const { code, stdout } = await run(`sweep site.yaml --designs d.csv -n ${count} -o out -q --json`);
+  const { code, stdout } = await run(
+    `sweep site.yaml --designs d.csv -n ${count} --method plain -o out -q --json`,
+  );
   expect(code).toBe(0);
   expect(stdout).not.toMatch(/main_effect|sweep-without-sensitivity/);
 });
@@ -66,7 +70,7 @@ test("--allow-folder applies after links are resolved, and to one command only",
   for (const folder of ["study", "open"]) mkdirSync(inFolder(folder));
   symlinkSync("../site.yaml", inFolder("open/link.yaml"));
   writeScenario(inFolder("study/a.yaml"), "include: ../open/link.yaml");
-  expect((await run("run study/a.yaml -n 2 -q -o out --allow-folder .")).code).toBe(0);
+  expect((await run("run study/a.yaml -n 2 --method plain -q -o out --allow-folder .")).code).toBe(0);
   expect((await run("resume out -n 3 -q")).code).toBe(0);
   for (const flags of ["", " --allow-folder open"])
     expect(await run(`validate study/a.yaml${flags}`)).toMatchObject({

@@ -4,7 +4,7 @@ import { parseHTML } from "linkedom";
 import { expect, test } from "vitest";
 import { readRows } from "../../src/storage/read-rows.ts";
 import { INPUTS, OUTAGES } from "../../src/tables/tables.ts";
-import { provedTest } from "../support/cases.ts";
+import { ciTest } from "../support/cases.ts";
 import { useTemporaryFolder } from "../support/temporary-folder.ts";
 import { quorate, writeScenario } from "./quorate.ts";
 
@@ -41,7 +41,7 @@ async function printed(command: string, text: string, ...options: string[]) {
 
 const unwrapped = (text: string) => text.replace(/\s+/g, " ");
 
-provedTest(
+ciTest(
   "run prints one screen with the years, the root causes by cost and the single points of failure",
   async () => {
     const text = await printed("run", SITE, "-n", "20");
@@ -74,7 +74,7 @@ test("services with an SLO come first, starting with one that misses it", async 
   expect(text.match(/^(free|lax|strict)\b/gm)?.slice(0, 3)).toEqual(["strict", "lax", "free"]);
 });
 
-provedTest(
+ciTest(
   "an SLO that is undecided for lack of replications says so beside the verdict, and in JSON",
   async () => {
     const few = ["-n", "10", "--no-report"];
@@ -88,7 +88,7 @@ provedTest(
   },
 );
 
-provedTest.each(["run", "compare"])(
+ciTest.each(["run", "compare"])(
   "%s shows the same warnings in the terminal, Markdown, JSON and the report",
   async (command) => {
     const site = SITE.replace("domains: {", "domains: {unused: {kind: rack}, ");
@@ -112,7 +112,7 @@ provedTest.each(["run", "compare"])(
   },
 );
 
-provedTest("compare gives the change in cost, and the break-even price of a design", async () => {
+ciTest("compare gives the change in cost, and the break-even price of a design", async () => {
   const text = unwrapped(await printed("compare", SITE, "-n", "8", "--no-report"));
   expect(text).toMatch(
     /apart costs 4 kEUR more, and its break-even price \(.*?\) is (9.9\d?|10(.0)?) kEUR( \([^)]*\))?\. It pays off/,
@@ -121,7 +121,7 @@ provedTest("compare gives the change in cost, and the break-even price of a desi
   expect(text).toMatch(/golden 40 kEUR 45(.0)? kEUR[^+]*\+30(.0)? kEUR/);
 });
 
-provedTest(
+ciTest(
   "without a downtime cost, compare gives the break-even cost per hour, and --variant omits the other variants",
   async () => {
     const text = unwrapped(
@@ -140,7 +140,7 @@ provedTest(
   },
 );
 
-provedTest.each([["run"], ["run", "--full"], ["compare"], ["compare", "--full"]])(
+ciTest.each([["run"], ["run", "--full"], ["compare"], ["compare", "--full"]])(
   "%s prints no yearly rates for a scenario that is only a script (%#)",
   async (command, ...options) => {
     const script = `only: script\nhorizon: 30d\nscript: [{at: 3d, fail: room-1, for: 10h}]${SITE}`;
@@ -151,7 +151,7 @@ provedTest.each([["run"], ["run", "--full"], ["compare"], ["compare", "--full"]]
   },
 );
 
-provedTest(
+ciTest(
   "with uncertain parameters, run suggests what to measure, and any thread count and replay use the same parameter samples",
   async () => {
     const site = SITE.replace("repair: 5h", "repair: {unknown: 2h..8h}");
@@ -182,7 +182,7 @@ test("names are escaped in Markdown", async () => {
   expect(text).toContain("| \\<b\\>@\u200ball \\[x\\](y) |");
 });
 
-provedTest("--variant changes the result of contingency, replay, sweep and validate", async () => {
+ciTest("--variant changes the result of contingency, replay, sweep and validate", async () => {
   const site = `only: script\nscript: [{at: 3d, fail: room-1, for: 10h}]${SITE}`;
   for (const [command, ...options] of [
     ["contingency", "--size", "1"],
@@ -200,7 +200,7 @@ provedTest("--variant changes the result of contingency, replay, sweep and valid
   );
 });
 
-provedTest("different scenarios and variants with the same name get separate results folders", async () => {
+ciTest("different scenarios and variants with the same name get separate results folders", async () => {
   mkdirSync(inFolder("other"));
   for (const file of ["apart.yaml", "other/apart.yaml"])
     writeScenario(inFolder(file), SITE.split("variants")[0]);

@@ -8,7 +8,7 @@ import {
   formatDurationInterval,
 } from "../../src/text/format/format.ts";
 import { jsonIn, RELEASES, rowsIn, unpack } from "../regression/compat/storage/released.ts";
-import { provedTest } from "../support/cases.ts";
+import { ciTest } from "../support/cases.ts";
 import { useTemporaryFolder } from "../support/temporary-folder.ts";
 import { type Finished, quorate, writeScenario } from "./quorate.ts";
 
@@ -65,39 +65,36 @@ function expectStoredEstimates(folder: string): void {
   expect(tableIn(pageIn(folder), "#designs-content")).toMatchObject(expected);
 }
 
-provedTest(
-  "a grid's report names the cheapest design first and shows the estimates of sweep.arrow",
-  async () => {
-    const { stdout } = await sweep(`--set ${COUNT}=3,2,1 -n 30`);
-    expect(stdout).toMatch(/\nHTML report: out\/report\.html\n$/);
-    const page = pageIn("out");
-    expect([...page.querySelectorAll("h2")].map(({ id }) => id)).toEqual([
-      "answer",
-      "designs",
-      "sensitivity",
-      "reproduce",
-    ]);
-    const sentence =
-      "The cheapest that meets every SLO is design 1 (host.count=2). It costs 10 kEUR over 1 year.";
-    expect(textsOf(page, "#answer ~ p")).toContain(sentence);
-    expect(spaced(stdout)).toContain(sentence);
-    expectStoredEstimates("out");
-    expect(tableIn(page, "#designs-content")).toMatchObject([
-      { "host.count": "3", cost: "15 kEUR", "SLO verdict": "met" },
-      { "host.count": "2", cost: "10 kEUR", "SLO verdict": "met" },
-      { "host.count": "1", cost: "5,000 EUR", "SLO verdict": "not met" },
-    ]);
-    const labels = textsOf(page, "#answer ~ figure svg:first-of-type text");
-    expect(labels.filter((label) => label.startsWith("Design "))).toEqual([
-      "Design 2: 1",
-      "Design 1 (best): 2",
-      "Design 0: 3",
-    ]);
-    expect(labels).toContain("error budget 3 d 16 h");
-  },
-);
+ciTest("a grid's report names the cheapest design first and shows the estimates of sweep.arrow", async () => {
+  const { stdout } = await sweep(`--set ${COUNT}=3,2,1 -n 30`);
+  expect(stdout).toMatch(/\nHTML report: out\/report\.html\n$/);
+  const page = pageIn("out");
+  expect([...page.querySelectorAll("h2")].map(({ id }) => id)).toEqual([
+    "answer",
+    "designs",
+    "sensitivity",
+    "reproduce",
+  ]);
+  const sentence =
+    "The cheapest that meets every SLO is design 1 (host.count=2). It costs 10 kEUR over 1 year.";
+  expect(textsOf(page, "#answer ~ p")).toContain(sentence);
+  expect(spaced(stdout)).toContain(sentence);
+  expectStoredEstimates("out");
+  expect(tableIn(page, "#designs-content")).toMatchObject([
+    { "host.count": "3", cost: "15 kEUR", "SLO verdict": "met" },
+    { "host.count": "2", cost: "10 kEUR", "SLO verdict": "met" },
+    { "host.count": "1", cost: "5,000 EUR", "SLO verdict": "not met" },
+  ]);
+  const labels = textsOf(page, "#answer ~ figure svg:first-of-type text");
+  expect(labels.filter((label) => label.startsWith("Design "))).toEqual([
+    "Design 2: 1",
+    "Design 1 (best): 2",
+    "Design 0: 3",
+  ]);
+  expect(labels).toContain("error budget 3 d 16 h");
+});
 
-provedTest("a one-at-a-time sweep charts the changes of sensitivity.arrow, largest first", async () => {
+ciTest("a one-at-a-time sweep charts the changes of sensitivity.arrow, largest first", async () => {
   await sweep(`--one-at-a-time --set ${MTTR}=15h,60h -n 20`);
   const page = pageIn("out");
   expect(textsOf(page, "#answer ~ p")[0]).toMatch(/^failure\.mttr=60h has the largest estimated effect/);
@@ -109,7 +106,7 @@ provedTest("a one-at-a-time sweep charts the changes of sensitivity.arrow, large
   );
 });
 
-provedTest("the report limits the number of designs, and its chart keeps the best one", async () => {
+ciTest("the report limits the number of designs, and its chart keeps the best one", async () => {
   const values = Array.from({ length: 201 }, (_, i) => `${201 - i}m`);
   const { stdout } = await sweep(`--set ${MTTR}=${values} -n 1 --horizon 60d`);
   expect(spaced(stdout)).toContain("the 12 designs with the lowest downtime and the 4 with the highest");
@@ -120,7 +117,7 @@ provedTest("the report limits the number of designs, and its chart keeps the bes
   expect(textsOf(page, "figure svg text")).toContain("Design 200 (best): 1m");
 });
 
-provedTest("the command in the report reproduces a selection", async () => {
+ciTest("the command in the report reproduces a selection", async () => {
   const scenario = `${SCENARIO}variants: {slow: {${MTTR}: 25h}}\n`;
   const options = "--select --indifference 30h --variant slow --horizon 200d --seed 7 --confidence 90%";
   await sweep(`--set ${COUNT}=1,2,3 ${options}`, scenario);
@@ -135,7 +132,7 @@ provedTest("the command in the report reproduces a selection", async () => {
   expect(rowsIn(inFolder("again", "sweep.arrow"))).toEqual(rowsIn(inFolder("out", "sweep.arrow")));
 });
 
-provedTest("the terminal, JSON and the report show the same warnings", async () => {
+ciTest("the terminal, JSON and the report show the same warnings", async () => {
   const scenario = SCENARIO.replace("400h", "{unknown: 300h..500h}").replace(
     "99%",
     "[99%, {availability: 98%, years: 90%}]",
@@ -153,7 +150,7 @@ provedTest("the terminal, JSON and the report show the same warnings", async () 
   expect(tableIn(pageIn("out"), "#designs-content")[0]["SLO verdict"]).toBe("undecided too few replications");
 });
 
-provedTest("the report is rebuilt, replaced and skipped like that of a run", async () => {
+ciTest("the report is rebuilt, replaced and skipped like that of a run", async () => {
   await sweep(`--set ${COUNT}=1,2 -n 2`);
   const original = htmlIn("out");
   await command("export out -f csv -q");

@@ -2,7 +2,7 @@
 import { existsSync, readFileSync } from "node:fs";
 import { type Table, tableFromIPC } from "apache-arrow";
 import { describe, expect, test } from "vitest";
-import { provedTest } from "../support/cases.ts";
+import { ciTest } from "../support/cases.ts";
 import { useTemporaryFolder } from "../support/temporary-folder.ts";
 import { hasPolars, readWithPolars } from "../unit/storage/polars.ts";
 import { resultIn } from "./endurance/folders.ts";
@@ -59,7 +59,7 @@ function zScore(estimate: number, lower: number, upper: number, truth: number): 
 }
 
 describe("in a grid", () => {
-  provedTest("every design matches its closed form, and the table records its parameter values", async () => {
+  ciTest("every design matches its closed form, and the table records its parameter values", async () => {
     const { code, stdout } = await sweep(
       "--set",
       `${FAILURE}.mttr=5h,20h,40h`,
@@ -101,7 +101,7 @@ describe("in a grid", () => {
     });
   });
 
-  provedTest(
+  ciTest(
     "a parameter whose values are names has a single column, and the JSON equals the tables",
     async () => {
       const { stdout } = await sweep(
@@ -129,7 +129,7 @@ describe("in a grid", () => {
 });
 
 describe("in a sensitivity analysis", () => {
-  provedTest(
+  ciTest(
     "one-at-a-time differences match their closed form, with a narrower interval than an unpaired estimate",
     async () => {
       await sweep(
@@ -159,7 +159,7 @@ describe("in a sensitivity analysis", () => {
     },
   );
 
-  provedTest("Sobol indices match those of the closed form within four standard errors", async () => {
+  ciTest("Sobol indices match those of the closed form within four standard errors", async () => {
     await sweep(
       "--sobol",
       "12",
@@ -228,7 +228,7 @@ describe("a selection", () => {
     expect(rowsOf(arrow("sweep.arrow")).map(({ point }) => point)).toEqual([0, 1]);
   });
 
-  provedTest(
+  ciTest(
     "exits with 99 if no design meets the objective, and picks the least downtime if there are no costs",
     async () => {
       const none = await sweep("--select", "--set", `${FAILURE}.mttr=60h,80h`);
@@ -249,7 +249,7 @@ describe("a selection", () => {
 describe("with too few replications", () => {
   const rare = UNPRICED.replace("95%", "99.99%");
 
-  provedTest("an effect without an interval gets no bar", async () => {
+  ciTest("an effect without an interval gets no bar", async () => {
     writeScenario(inFolder("small.yaml"), rare);
     const { stdout } = await sweep("-n", "20", "--set", `${FAILURE}.mtbf=300000h,100000h`);
     expect(stdout).toMatch(/failure\.mtbf +100 % \(too few outages for a CI\)\n/);
@@ -257,7 +257,7 @@ describe("with too few replications", () => {
     expect(stdout).toContain("undecided (CI includes the SLO)");
   });
 
-  provedTest("the selection is reported as undecided, in sentences and in JSON fields", async () => {
+  ciTest("the selection is reported as undecided, in sentences and in JSON fields", async () => {
     writeScenario(inFolder("small.yaml"), rare);
     const designs = ["--select", "-n", "20", "--set", `${FAILURE}.mtbf=200000000h,100000000h`];
     const { version, seed, confidence, conclusion, points } = JSON.parse(
@@ -277,7 +277,7 @@ describe("with too few replications", () => {
   });
 });
 
-provedTest("the result files are byte-identical for any number of workers", async () => {
+ciTest("the result files are byte-identical for any number of workers", async () => {
   const hashes = async (...args: string[]) => {
     await sweep("--set", `${FAILURE}.mttr=5h..40h`, "--set", `${HOST}.count=1,2`, "-n", "12", ...args);
     return resultIn(inFolder("out"));

@@ -12,7 +12,7 @@ import {
 } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { provedTest } from "../support/cases.ts";
+import { ciTest } from "../support/cases.ts";
 import { execFileSync, spawnSync } from "../support/processes.ts";
 import { useTemporaryFolder } from "../support/temporary-folder.ts";
 import { PROGRAM, quorate, twoOfThree } from "./quorate.ts";
@@ -149,7 +149,7 @@ describe("a file on the command line", () => {
     }
   });
 
-  provedTest("can be a pipe, even a slow one, but not an endless pipe or one without a writer", () => {
+  ciTest("can be a pipe, even a slow one, but not an endless pipe or one without a writer", () => {
     const lines = [
       "(sleep 1; cat site.yaml) | quorate validate /dev/stdin <(cat site.yaml) <(yes) pipe",
       "echo exit $?",
@@ -179,7 +179,7 @@ describe("an output file", () => {
     expect(readdirSync(inFolder()).sort()).toEqual(["private.csv", "received"]);
   });
 
-  provedTest(
+  ciTest(
     "is left unchanged if the write fails for lack of space, and keeps its permissions when it is replaced",
     async () => {
       writeFileSync(inFolder("kind.yaml"), "mine", { mode: 0o600 });

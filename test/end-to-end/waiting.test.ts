@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { expect, test, vi } from "vitest";
 import { ProgressPrinter } from "../../src/cli/running/progress.ts";
 import { forTerminal } from "../../src/report/terminal/trusted-codes.ts";
-import { provedTest } from "../support/cases.ts";
+import { ciTest } from "../support/cases.ts";
 import { useTemporaryFolder } from "../support/temporary-folder.ts";
 import { checkpointWritten, finished, quorate, start, writeScenario } from "./quorate.ts";
 
@@ -11,7 +11,7 @@ const inFolder = useTemporaryFolder();
 const run = (command) => quorate(`${command} -q --no-report`.split(" "), inFolder());
 const manifestOf = (folder) => JSON.parse(readFileSync(inFolder(folder, "run.json"), "utf8"));
 
-test("a time limit interrupts a run, which then passes no gate", async () => {
+ciTest("a time limit interrupts a run, which then passes no gate", async () => {
   writeScenario(inFolder("site.yaml"));
   const { code, stderr } = await finished(
     start(
@@ -20,11 +20,11 @@ test("a time limit interrupts a run, which then passes no gate", async () => {
     ),
   );
   expect([code, stderr]).toEqual([130, expect.stringContaining("The time limit is reached")]);
-  expect((await run("run site.yaml -n 2 -o short --time-limit 1y")).stderr).toBe("");
+  expect((await run("run site.yaml -n 2 --method plain -o short --time-limit 1y")).stderr).toBe("");
   expect(manifestOf("short").interrupted).toBe(false);
 });
 
-provedTest.for([
+ciTest.for([
   ["advise", "advice"],
   ["size --growth 20% --platform proxmox", "sizes"],
 ])("a killed %s resumes to the same table, with less work", async ([command, table]) => {
@@ -72,7 +72,7 @@ test("a terminal shows the provisional result, and a time left that survives a n
   expect(shown).toMatch(/30 s left.*\nProvisional result.*\na saving\r.\[2A$/);
 });
 
-test("a default run does not refine milliseconds, unless an SLO needs them", async () => {
+ciTest("a default run does not refine milliseconds, unless an SLO needs them", async () => {
   const needOf = async (objective) => {
     writeScenario(
       inFolder("site.yaml"),
@@ -86,7 +86,7 @@ services: {api: {needs: 4 of h, objective: ${objective}}}`,
   expect(await needOf("99.9999999%")).toBeGreaterThan(30);
 });
 
-test.for([
+ciTest.for([
   ["forced", "99.9%"],
   ["plain", "99.9%"],
   ["forced", "{availability: 99.9%, window: 30d}"],

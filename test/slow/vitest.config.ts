@@ -1,5 +1,5 @@
 /**
- * The configuration of `npm run prove`, the complete suite: `npm test`, the `provedTest` cases and test/slow/.
+ * The configuration of `npm run prove`, the complete suite: `npm test`, the cases that it skips and test/slow/.
  * `--shard=1/8` runs an eighth of the files, and QUORATE_TENFOLD=1 runs ten times as many random cases.
  */
 import { defineConfig } from "vitest/config";
@@ -52,6 +52,6 @@ export default defineConfig({
       project("frame-rate", 3, [FRAMES], []),
     ],
     sequence: { sequencer: LongestFirst },
-    reporters: ["default", "test/slow/findings.ts"],
+    reporters: ["default", "test/slow/findings.ts", "test/support/file-times.ts"],
   },
 });

@@ -1,5 +1,5 @@
 /** Lets `npm run prove` test more thoroughly than `npm test`, with extra tests and more random cases. */
-import { inject, test } from "vitest";
+import { inject, TestRunner, test } from "vitest";
 
 declare module "vitest" {
   interface ProvidedContext {
@@ -18,7 +18,14 @@ export function cases(count: number): number {
 }
 
 /**
- * Declares a test that runs only in `npm run prove`. Use it for a test that takes more than about half a second,
- * provided that `npm test` keeps a check of the same kind. CI runs those in test/end-to-end/.
+ * Declares a test that runs only in `npm run prove`, and so not in CI. Use it for a long test, provided that
+ * CI keeps a check of the same kind.
  */
 export const provedTest = test.runIf(inject("isProving"));
+
+/** Declares a test that is too slow for `npm test`. It has the tag "ci", by which a later step of CI runs it. */
+export const ciTest = TestRunner.createTaskCollector(function (name, second, third) {
+  const [options, body] =
+    typeof second === "function" ? [third && { timeout: third }, second] : [second, third];
+  provedTest.skipIf(this.skip)(name, { ...options, tags: [options?.tags ?? [], "ci"].flat() }, body);
+});

@@ -1,6 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { parseScenario } from "../../../src/scenario/index.ts";
 import { defaultRates } from "../../../src/scenario/load/default-rates.ts";
+import { ciTest } from "../../support/cases.ts";
 import { modelFor, simulate, totals } from "../../support/simulate.ts";
 import { simulateBranches } from "../../support/simulate-branches.ts";
 
@@ -105,7 +106,7 @@ describe("importance sampling forces a tail that plain sampling would miss", () 
   const OUTAGE = "{failures: {outage: {mtbf: 10y, repair: 10m}}}";
   const RARE = "{chance: 0.01%, repair: 20h}";
   const cluster = (keys) => `clusters: {c: {platform: vsphere, spare: 0, rebalancing: none, ${keys}}}`;
-  test.each([
+  ciTest.each([
     [
       "array",
       `domains: {room: ${OUTAGE}, array: {in: room, failures: {outage: none, no-start: ${RARE}}}}

@@ -1,5 +1,7 @@
 /** A cut link stops only the VMs that something fences, and a slow link stalls the writes that cross it. */
+
 import { expect, test } from "vitest";
+import { ciTest } from "../../support/cases.ts";
 import { Drill, fail, HOUR } from "./drill.ts";
 
 test.each([
@@ -59,7 +61,7 @@ services: {near: {needs: a}, far: {needs: b}}`,
 }
 
 // Writes need 5 % of the link, so they stall for 1 - speed / 5 % of the time.
-test.each([
+ciTest.each([
   ["vsphere", VSAN],
   ["openstack", "{ceph: {apart: site, witness: witness-site}}"],
   ["vsphere", "{mirrored: {arrays: array, witness: witness-site}}"],

@@ -8,7 +8,7 @@ import { cpSync, existsSync, readdirSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import { expect } from "vitest";
-import { cases, provedTest } from "../../support/cases.ts";
+import { cases, ciTest } from "../../support/cases.ts";
 import { reportMeasurement } from "../../support/measurements.ts";
 import { useTemporaryFolder } from "../../support/temporary-folder.ts";
 import { uniforms } from "../../unit/statistics/random.ts";
@@ -86,7 +86,7 @@ async function expectSound(out: string, old: Files, fresh: Files, moment: string
   expect(resultFiles(resultIn(out)), `resumed, ${moment}`).toEqual(resultFiles(fresh));
 }
 
-provedTest.each(Object.keys(COMMANDS))(
+ciTest.each(Object.keys(COMMANDS))(
   "%s leaves a consistent or resumable folder if it is killed or a write fails",
   async (name) => {
     writeScenario(inFolder("pair.yaml"), PAIR);

@@ -7,7 +7,7 @@ import { existsSync, readFileSync, rmSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
 import { expect } from "vitest";
 import { shellWord } from "../../../src/text/shell-word.ts";
-import { cases, provedTest } from "../../support/cases.ts";
+import { cases, ciTest } from "../../support/cases.ts";
 import { reportMeasurement } from "../../support/measurements.ts";
 import { type ChildProcess, spawn, until } from "../../support/processes.ts";
 import { useTemporaryFolder } from "../../support/temporary-folder.ts";
@@ -44,7 +44,7 @@ const shell = (line: string, args: string[]) =>
   });
 const runFile = () => JSON.parse(readFileSync(inFolder("out", "run.json"), "utf8"));
 
-provedTest(
+ciTest(
   "a run that is killed with SIGKILL at random moments, even while resuming, ends with the uninterrupted result",
   async () => {
     const began = performance.now();
@@ -95,7 +95,7 @@ async function expectKept(line: string, stop: (child: ChildProcess) => unknown, 
   expect(resultIn(inFolder("out"))).toEqual(resultIn(inFolder("whole")));
 }
 
-provedTest(
+ciTest(
   "Ctrl-C keeps the finished work, even if the pipe's reader exits first and the signal is repeated as npm does",
   () =>
     expectKept(
@@ -109,20 +109,20 @@ provedTest(
     ),
 );
 
-provedTest.each([
+ciTest.each([
   ["SIGHUP", 129],
   ["SIGTERM", 143],
 ] as const)("%s keeps the finished work, and the run can be resumed", (signal, code) =>
   expectKept('"$@" 2>&1 | cat', signalPipeline(signal), code),
 );
 
-provedTest("a pipe whose reader has exited changes neither the result nor the exit code", async () => {
+ciTest("a pipe whose reader has exited changes neither the result nor the exit code", async () => {
   const args = runOf(200, "out", "99.99%").filter((word) => word !== "--no-report");
   expect((await finished(shell(`"$@" 2>&1 | true; exit \${PIPESTATUS[0]}`, args))).code).toBe(99);
   expect(existsSync(inFolder("out", "report.html"))).toBe(true);
 });
 
-provedTest.runIf(process.platform === "linux" && hasProgram("script"))(
+ciTest.runIf(process.platform === "linux" && hasProgram("script"))(
   "closing the terminal does not change the exit code",
   async () => {
     const words = [
@@ -144,7 +144,7 @@ provedTest.runIf(process.platform === "linux" && hasProgram("script"))(
 
 const hasFullDevice = hasTool("/dev/full", existsSync("/dev/full"), "Linux has this device.");
 
-provedTest.runIf(hasFullDevice)(
+ciTest.runIf(hasFullDevice)(
   "a run that cannot write to standard output exits with 2 but keeps its result",
   async () => {
     const { code, stderr } = await finished(shell('"$@" > /dev/full', runOf(200, "out")));

@@ -3,7 +3,7 @@ import { describe, expect, test } from "vitest";
 import { writeReport } from "../../../src/report/write.ts";
 import { readCheckpointBlocks, writeCheckpoint } from "../../../src/storage/folder/checkpoint-file.ts";
 import { completeFolder } from "../../../src/storage/folder/checksums.ts";
-import { provedTest } from "../../support/cases.ts";
+import { ciTest } from "../../support/cases.ts";
 import { useTemporaryFolder } from "../../support/temporary-folder.ts";
 import { quorate, twoOfThree, writeScenario } from "../quorate.ts";
 import { COMMANDS, resultIn, SITE } from "./folders.ts";
@@ -56,35 +56,32 @@ async function expectShardsToEqualOneRun([command, ...options]: string[], method
 describe.each(Object.entries(COMMANDS))(
   "shards of %s, with one missing and one repeated, that are joined and extended",
   (_, words) => {
-    provedTest("equal a run on one machine", () => expectShardsToEqualOneRun(words, "plain"));
-    provedTest("equal a run on one machine under importance sampling", () =>
+    ciTest("equal a run on one machine", () => expectShardsToEqualOneRun(words, "plain"));
+    ciTest("equal a run on one machine under importance sampling", () =>
       expectShardsToEqualOneRun(words, "forced"),
     );
   },
 );
 
-provedTest(
-  "resume does not simulate replications again that a shard or a finished run already has",
-  async () => {
-    await plain("run", "-n", "10", "-o", "out", "--shard", "1/2");
-    // Mark replication 0 with an impossible event count, which simulating it again would overwrite.
-    for (const path of checkpointsIn("out")) {
-      const stretches = readCheckpointBlocks(path).map((stretch) => ({
-        ...stretch,
-        batches: stretch.read(),
-      }));
-      if (stretches[0].from === 0) stretches[0].batches[1].columns[2][0] = 1e9;
-      rmSync(path);
-      writeCheckpoint(inFolder("out", "unfinished"), path.split(/[/-]/).at(-2) ?? "", stretches);
-    }
-    for (const more of [[], ["-n", "20"]]) {
-      const { stdout } = await runCommand("resume", "out", "--json", "--no-report", ...more);
-      expect(JSON.parse(stdout).timing.events).toBeGreaterThan(1e9);
-    }
-  },
-);
+ciTest("resume does not simulate replications again that a shard or a finished run already has", async () => {
+  await plain("run", "-n", "10", "-o", "out", "--shard", "1/2");
+  // Mark replication 0 with an impossible event count, which simulating it again would overwrite.
+  for (const path of checkpointsIn("out")) {
+    const stretches = readCheckpointBlocks(path).map((stretch) => ({
+      ...stretch,
+      batches: stretch.read(),
+    }));
+    if (stretches[0].from === 0) stretches[0].batches[1].columns[2][0] = 1e9;
+    rmSync(path);
+    writeCheckpoint(inFolder("out", "unfinished"), path.split(/[/-]/).at(-2) ?? "", stretches);
+  }
+  for (const more of [[], ["-n", "20"]]) {
+    const { stdout } = await runCommand("resume", "out", "--json", "--no-report", ...more);
+    expect(JSON.parse(stdout).timing.events).toBeGreaterThan(1e9);
+  }
+});
 
-provedTest(
+ciTest(
   "resume gives the same result as a new run even if two failing components share a name, which the tables cannot distinguish",
   async () => {
     const fails = "{failures: {outage: {mtbf: 100d, repair: 1h}}}";
@@ -102,7 +99,7 @@ provedTest(
   },
 );
 
-provedTest(
+ciTest(
   "resume --precision stops where a new run would, but never with fewer replications than it already has",
   async () => {
     await plain("run", "--precision", "60%", "-o", "whole");
@@ -118,7 +115,7 @@ provedTest(
   },
 );
 
-provedTest(
+ciTest(
   "resume keeps the run's branches, uncertain parameters, variant, horizon and extra tables",
   async () => {
     writeScenario(inFolder("site.yaml"), SITE.replace("mtbf: 2y", "mtbf: {unknown: 1y..3y}"));
@@ -141,7 +138,7 @@ provedTest(
   },
 );
 
-provedTest("a report is not written if the result is replaced while it is being read", async () => {
+ciTest("a report is not written if the result is replaced while it is being read", async () => {
   await plain("run", "-n", "4", "-o", "out");
   const page = writeReport(inFolder("out"));
   // Only run.json changes, so the tables can still be read.
@@ -217,7 +214,7 @@ describe("a damaged file is rejected by name", () => {
     await expectDamaged(["resume", "out"], "request.json");
   });
 
-  provedTest(
+  ciTest(
     "if a table or variant comes from another run, or the replication count does not match the tables",
     async () => {
       await plain("compare", "-n", "4", "-o", "out");

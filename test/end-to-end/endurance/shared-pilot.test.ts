@@ -3,7 +3,7 @@ import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from "no
 import { expect } from "vitest";
 import { withChecksum } from "../../../src/runner/checkpoints/request.ts";
 import { completeFolder } from "../../../src/storage/folder/checksums.ts";
-import { provedTest } from "../../support/cases.ts";
+import { ciTest } from "../../support/cases.ts";
 import { until } from "../../support/processes.ts";
 import { useTemporaryFolder } from "../../support/temporary-folder.ts";
 import { finished, quorate, start, writeScenario } from "../quorate.ts";
@@ -42,7 +42,7 @@ function methodIn(folder: string, [command]: string[]): string | undefined {
   return read(folder, command === "compare" ? "five" : "", "run.json").failures;
 }
 
-provedTest.each(Object.entries(COMMANDS))(
+ciTest.each(Object.entries(COMMANDS))(
   "shards of %s use the pilot that the first one saved, and so do merging and extending",
   async (_, words) => {
     await quorate(commandLine(words, "out", "--shard", "1/3"), inFolder());
@@ -60,7 +60,7 @@ provedTest.each(Object.entries(COMMANDS))(
   },
 );
 
-provedTest("shards that start together equal one run, even if one is killed during the pilot", async () => {
+ciTest("shards that start together equal one run, even if one is killed during the pilot", async () => {
   await quorate(commandLine(COMMANDS.run, "whole"), inFolder());
   const shard = (part: string) => start(commandLine(COMMANDS.run, "out", "--shard", part), inFolder());
   const victim = shard("1/3");
@@ -79,7 +79,7 @@ provedTest("shards that start together equal one run, even if one is killed duri
   expect(methodIn("out", COMMANDS.run)).toBe("forced");
 });
 
-provedTest("Ctrl-C stops a shard that waits for the pilot of another host", async () => {
+ciTest("Ctrl-C stops a shard that waits for the pilot of another host", async () => {
   await quorate(commandLine(COMMANDS.run, "out", "--shard", "1/2"), inFolder());
   const [path] = unfinished(".pilot");
   rmSync(path);
@@ -93,7 +93,7 @@ provedTest("Ctrl-C stops a shard that waits for the pilot of another host", asyn
   expect([unfinished(".claim"), unfinished(".pilot"), unfinished(".lock")]).toEqual([[claim], [], []]);
 });
 
-provedTest("a folder without a saved pilot, as earlier releases wrote it, resumes and extends", async () => {
+ciTest("a folder without a saved pilot, as earlier releases wrote it, resumes and extends", async () => {
   await quorate(commandLine(COMMANDS.run, "whole", "-n", "8"), inFolder());
   await quorate(commandLine(COMMANDS.run, "out", "--shard", "1/2"), inFolder());
   rmSync(unfinished(".pilot")[0]);

@@ -4,13 +4,13 @@
  */
 import { expect, test } from "vitest";
 import { violationOf } from "../../../fuzz/violations.ts";
-import { provedTest } from "../../support/cases.ts";
+import { ciTest } from "../../support/cases.ts";
 import { runFuzzCases } from "../../support/fuzz-cases.ts";
 import { useTemporaryFolder } from "../../support/temporary-folder.ts";
 
 const inFolder = useTemporaryFolder();
 
-provedTest("mutated files are either accepted or cleanly rejected", async () => {
+ciTest("mutated files are either accepted or cleanly rejected", async () => {
   const { finds, accepted } = await runFuzzCases(0, 100, inFolder());
   expect(finds).toEqual([]);
   // If too few inputs were accepted, the fuzzer would test only the parser.

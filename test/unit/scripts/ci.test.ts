@@ -21,19 +21,31 @@ function ci(npmTest: string, ...args: string[]) {
     env,
     encoding: "utf8",
   });
-  return { status, stderr, passed: String(stdout).match(/(?<=^== )\S+(?= passed)/gm) ?? [] };
+  return { status, stdout, stderr, passed: String(stdout).match(/(?<=^== )\S+(?= passed)/gm) ?? [] };
 }
 
-test("the paths that CI selects exist, and include every file with the tag ci", () => {
+test("the paths that CI selects exist", () => {
   expect(SCRIPT.match(/test\/[\w./-]+/g)?.filter((path) => !existsSync(path))).toEqual([]);
-  const tagged = filesIn("test/slow", /\.test\.ts$/).filter(({ text }) => text.includes('["ci"]'));
-  expect(/--tagsFilter=ci (.*)"/.exec(SCRIPT)?.[1].split(" ").sort()).toEqual(tagged.map(({ path }) => path));
+});
+
+test("no end-to-end test is left to the nightly run", () => {
+  const nightly = filesIn("test/end-to-end", /\.ts$/).filter(({ text }) => text.includes("provedTest"));
+  expect(nightly.map(({ path }) => path)).toEqual([]);
 });
 
 describe.runIf(hasProgram("timeout") && hasProgram("git"))(".ci/run", () => {
   beforeEach(() => {
     mkdirSync(inFolder("bin"));
     cpSync(".ci/run", inFolder(".ci/run"));
+    for (const [path, text] of [
+      ["unit/slow", "ciTest()"],
+      ["unit/fast", "test()"],
+      ["slow/tagged", '{ tags: ["docs", "ci"] }'],
+      ["end-to-end/slow", "ciTest()"],
+    ]) {
+      mkdirSync(inFolder("test", path.split("/")[0]), { recursive: true });
+      writeFileSync(inFolder(`test/${path}.test.ts`), text);
+    }
     stub(".ci/debian");
     stub(".ci/notebooks");
     writeFileSync(inFolder("page.md"), "committed");
@@ -47,7 +59,19 @@ describe.runIf(hasProgram("timeout") && hasProgram("git"))(".ci/run", () => {
 
   test("runs every step, and accepts edits from before the run", () => {
     const passed = ["install", "lint", "typecheck", "test", "end-to-end", "integration", "tagged"];
-    expect(ci("true")).toEqual({ status: 0, stderr: "", passed });
+    expect(ci("true")).toMatchObject({ status: 0, stderr: "", passed });
+  });
+
+  test("gives the last step every tagged file that is not an end-to-end test", () => {
+    expect(ci("true").stdout).toContain("--tagsFilter=ci test/slow/tagged.test.ts test/unit/slow.test.ts\n");
+  });
+
+  test("prints the twenty slowest files, also after a failure", () => {
+    const { stdout } = ci(
+      'for i in $(seq 25) 20; do echo "$i file-$i"; done > "$QUORATE_TEST_TIMES"; exit 1',
+    );
+    const lines = stdout.match(/\d+ s {2}file-\d+/g);
+    expect([lines.length, lines[0], lines[19]]).toEqual([20, "40 s  file-20", "6 s  file-6"]);
   });
 
   test("stops at a step that fails", () => {

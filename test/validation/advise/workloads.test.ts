@@ -1,8 +1,10 @@
 /** Checks the advice for workloads and uplinks against the closed forms of independent components. */
-import { afterAll, expect, test } from "vitest";
+
+import { afterAll, expect } from "vitest";
 import { CATALOG } from "../../../src/analysis/advise/catalog/index.ts";
 import { DesignPool } from "../../../src/analysis/designs/pool.ts";
 import { briefUnreplicated } from "../../../src/report/views/advise/unreplicated.ts";
+import { ciTest } from "../../support/cases.ts";
 import { adviceFor } from "./textbook.ts";
 
 const pool = new DesignPool({ workers: 1 });
@@ -17,10 +19,12 @@ function expectNear({ estimate, lower, upper }, exact: number) {
   expect(upper - lower).toBeLessThan(0.3 * exact);
 }
 
-test("a combined change has only the workloads that gain, and a store gets its exact downtime", async () => {
-  const crashes = (mttr = "2h") =>
-    `start: 0s, failures: {from: none, crash: {mtbf: 1000h, mttr: ${mttr}, by: nobody}}`;
-  const site = `clusters:
+ciTest(
+  "a combined change has only the workloads that gain, and a store gets its exact downtime",
+  async () => {
+    const crashes = (mttr = "2h") =>
+      `start: 0s, failures: {from: none, crash: {mtbf: 1000h, mttr: ${mttr}, by: nobody}}`;
+    const site = `clusters:
   k:
     platform: kubernetes
     hosts: {node: {count: 4, failures: none}}
@@ -35,23 +39,24 @@ services:
   shop: {role: entry, needs: [1 of already, cart, pay, ledger]}
   admission: {needs: hook}
   reports: {needs: unused}`;
-  const advice = await adviceFor(pool, site, {}, only("pod-replicas"));
-  expect(advice.plan.map(({ setting }) => setting.text.match(/(?<=deployment\/)\w+/g))).toEqual([
-    ["cart", "pay"],
-  ]);
-  const q = down(1000, 2);
-  expectNear(
-    advice.plan[0].saving_s_per_year,
-    YEAR * (1 - down(1000, 4)) * ((1 - q * q) ** 2 - (1 - q) ** 2),
-  );
-  expect(advice.unreplicated).toMatchObject([{ workload: "ledger", affects: ["shop"] }]);
-  expectNear(advice.unreplicated[0].downtime_s_per_year, YEAR * down(1000, 4));
-  expect(briefUnreplicated(advice)).toMatch(
-    /^ledger needs replication.* causes .* of downtime a year for shop\.$/,
-  );
-});
+    const advice = await adviceFor(pool, site, {}, only("pod-replicas"));
+    expect(advice.plan.map(({ setting }) => setting.text.match(/(?<=deployment\/)\w+/g))).toEqual([
+      ["cart", "pay"],
+    ]);
+    const q = down(1000, 2);
+    expectNear(
+      advice.plan[0].saving_s_per_year,
+      YEAR * (1 - down(1000, 4)) * ((1 - q * q) ** 2 - (1 - q) ** 2),
+    );
+    expect(advice.unreplicated).toMatchObject([{ workload: "ledger", affects: ["shop"] }]);
+    expectNear(advice.unreplicated[0].downtime_s_per_year, YEAR * down(1000, 4));
+    expect(briefUnreplicated(advice)).toMatch(
+      /^ledger needs replication.* causes .* of downtime a year for shop\.$/,
+    );
+  },
+);
 
-test.each([1000, 4000])(
+ciTest.each([1000, 4000])(
   "a second uplink with an MTBF of %i h saves all but the common failures",
   async (mtbf) => {
     const site = `domains: {uplink: {failures: {outage: {mtbf: ${mtbf}h, mttr: 2h}}}}

@@ -1,10 +1,11 @@
 /** Checks importance sampling in estates whose clusters are forced and weighted separately. */
+
 import { describe, expect, test } from "vitest";
 import { beginBranchReplay } from "../../../src/engine/rare-events/branch-path.ts";
 import { firstPlan, scalePlan } from "../../../src/engine/rare-events/branch-plan.ts";
 import { BranchingSimulation } from "../../../src/engine/rare-events/branching-simulation.ts";
 import { sectorsOf } from "../../../src/engine/rare-events/sectors.ts";
-import { cases, provedTest } from "../../support/cases.ts";
+import { cases, ciTest, provedTest } from "../../support/cases.ts";
 import {
   mean,
   modelFor,
@@ -76,7 +77,7 @@ services: {x: {needs: 2 of inner}}`;
     expect(sectorsOf(modelFor(text, {})).influences).toEqual([[0, 2], [1]]);
   });
 
-  test("not for a common rollout or service, but then neither is idle in the other's branches", () => {
+  ciTest("not for a common rollout or service, but then neither is idle in the other's branches", () => {
     const services = "services: {x: {needs: 2 of a}}";
     expect(sectors(`${services}\nchanges: {patches: {to: [b, c], every: 30d}}`).influences).toEqual([
       [0],

@@ -1,6 +1,7 @@
 /** Compares forced warnings and forced stuck starts with exact values that plain Monte Carlo would not see. */
+
 import { test } from "vitest";
-import { cases, provedTest } from "../../support/cases.ts";
+import { cases, ciTest, provedTest } from "../../support/cases.ts";
 import { type Simulated, totals, unavailability } from "../../support/simulate.ts";
 import { simulateBranches } from "../../support/simulate-branches.ts";
 import { expectMean } from "../closed-forms/expect-exact.ts";
@@ -54,7 +55,7 @@ function outagesLasting({ outages, count }: Simulated, least: number, most: numb
   return sums;
 }
 
-test("one start in 10,000 gets stuck, in each of two ways as often as its chance says", () => {
+ciTest("one start in 10,000 gets stuck, in each of two ways as often as its chance says", () => {
   const modes = "stuck: {chance: 0.008%, repair: 500h}, corrupt: {chance: 0.002%, repair: 1000h}";
   const policies = { recovery: { operator: "0s" } };
   const result = simulateBranches(`horizon: 100y\n${restarted("", modes)}`, cases(10), { policies });

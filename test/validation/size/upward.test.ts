@@ -1,7 +1,8 @@
 /** Compares the hosts that `size` adds with a binomial law: each host is down for 5 % of the time. */
-import { expect, test } from "vitest";
+
+import { expect } from "vitest";
 import { parseScenario, size } from "../../../src/index.ts";
-import { provedTest } from "../../support/cases.ts";
+import { ciTest, provedTest } from "../../support/cases.ts";
 
 const SITE = `
 people: {team: 20}
@@ -15,7 +16,7 @@ services: {app: {needs: 1 of host}}`;
 const sized = async (changes) =>
   (await size(parseScenario(SITE, "site.yaml", changes), { workers: 1 })).designs[0];
 
-test("an SLO of 99.95 % needs three hosts, because two are down together for 0.25 %", async () => {
+ciTest("an SLO of 99.95 % needs three hosts, because two are down together for 0.25 %", async () => {
   const design = await sized({ "services.app.objective": "99.95%" });
   expect(design).toMatchObject({ hosts: 3, verdict: "met", clusters: [{ limit: { check: "SLO" } }] });
   expect(design.downtime_s_per_year.estimate / (0.05 ** 3 * 8760 * 3600)).toBeCloseTo(1, 0.6);

@@ -1,4 +1,5 @@
 /** Checks which changes count as stopping work, against what Kubernetes and vSphere would do. */
+
 import { expect, test } from "vitest";
 import { changesTo } from "../../../../src/analysis/advise/candidates.ts";
 import { podReplicas } from "../../../../src/analysis/advise/catalog/pod-replicas.ts";
@@ -6,6 +7,7 @@ import { SiteDesign } from "../../../../src/analysis/advise/design.ts";
 import { stoppedWork } from "../../../../src/analysis/advise/stopped-work.ts";
 import { advise, parseScenario as load } from "../../../../src/index.ts";
 import { parseScenario } from "../../../../src/scenario/index.ts";
+import { ciTest } from "../../../support/cases.ts";
 
 const designOf = (text: string) => SiteDesign.baseline(parseScenario(text, "site.yaml"));
 
@@ -62,7 +64,7 @@ services: {shop: {needs: [1 of a, 1 of b, 1 of d, 1 of web]}}`);
   ]);
 });
 
-test("neither the plan nor a set for an SLO wins by delivering no release", async () => {
+ciTest("neither the plan nor a set for an SLO wins by delivering no release", async () => {
   const text = pods(3, `${RECREATED}, failures: {crash: {mtbf: 1y}}`, RELEASES);
   const advice = await advise(load(text).with({ "services.shop.objective": "99.999%" }), { workers: 1 });
   expect(advice).toMatchObject({

@@ -1,10 +1,11 @@
 /**
  * Whatever an error or a warning suggests is accepted where it belongs, and differs from what the user wrote.
  */
+
 import { describe, expect, test } from "vitest";
 import { compile, type Problem, parseScenario } from "../../../../src/scenario/index.ts";
 import type { RawMap } from "../../../../src/scenario/paths.ts";
-import { cases, provedTest } from "../../../support/cases.ts";
+import { cases, ciTest, provedTest } from "../../../support/cases.ts";
 import { type Advice, ERRORS, WARNINGS as VM_WARNINGS } from "./advice.ts";
 import { faultsOf, followed } from "./follow.ts";
 import { mistakesIn } from "./mistakes.ts";
@@ -20,17 +21,21 @@ const messagesOf = (problems: readonly Problem[]): string[] =>
 const quotesIn = (correction: string): string[] =>
   [...correction.matchAll(/«(.*?)»/g)].map(([, text]) => text);
 
+const known = new Map<Advice, Problem[]>();
+
 /** Returns the problems of a case's mistake whose suggestions the case exercises. */
-function covered(
-  [mistake, correction]: Advice,
-  problemsOf: (scenario: RawMap) => readonly Problem[],
-): Problem[] {
+function covered(advice: Advice, problemsOf: (scenario: RawMap) => readonly Problem[]): Problem[] {
+  const [mistake, correction] = advice;
   const scenario = changed(SITE, mistake);
-  return problemsOf(scenario).filter((problem) =>
-    correction === undefined
-      ? followed(scenario, problem).length > 0
-      : quotesIn(correction).some((text) => problem.message.includes(text)),
-  );
+  const problems =
+    known.get(advice) ??
+    problemsOf(scenario).filter((problem) =>
+      correction === undefined
+        ? followed(scenario, problem).length > 0
+        : quotesIn(correction).some((text) => problem.message.includes(text)),
+    );
+  known.set(advice, problems);
+  return problems;
 }
 
 /** Checks that `correction` is quoted from the messages and is valid, and returns the corrected scenario. */
@@ -46,7 +51,7 @@ test("the base scenario of the mistakes is valid", () => {
   expect(errorsOf(SITE)).toEqual([]);
 });
 
-test.each(ERRORS.map((advice) => [advice[0], advice] as const))(
+ciTest.each(ERRORS.map((advice) => [advice[0], advice] as const))(
   "the error about %s suggests a valid correction",
   (_, advice) => {
     const [mistake, correction] = advice;
@@ -57,7 +62,7 @@ test.each(ERRORS.map((advice) => [advice[0], advice] as const))(
   },
 );
 
-test.each(WARNINGS.map((advice) => [advice[0], advice] as const))(
+ciTest.each(WARNINGS.map((advice) => [advice[0], advice] as const))(
   "the warning about %s suggests a correction that removes it",
   (_, advice) => {
     const [mistake, correction = ""] = advice;
@@ -68,7 +73,7 @@ test.each(WARNINGS.map((advice) => [advice[0], advice] as const))(
   },
 );
 
-test("every message in the source that suggests something has a case in advice.ts", () => {
+ciTest("every message in the source that suggests something has a case in advice.ts", () => {
   const problems = [
     ...ERRORS.flatMap((advice) => covered(advice, errorsOf)),
     ...WARNINGS.flatMap((advice) => covered(advice, warningsOf)),
