@@ -1,6 +1,6 @@
 /** `quorate compare`: simulates variants with common random numbers and tests which is better. */
 import { join } from "node:path";
-import { type Command, Option } from "commander";
+import { type Command, InvalidArgumentError, Option } from "commander";
 import type { CompareOutcome } from "../analysis/compare/compare.ts";
 import { jsonText } from "../report/json/text.ts";
 import { variantFolder } from "../storage/folder/variant-folder.ts";
@@ -48,8 +48,22 @@ export function register(program: Command): void {
       "--tolerate <duration>",
       "with --against, the allowed increase in a service's downtime per year (default: 1min)",
       parseDuration,
-    );
+    )
+    .option(
+      "--renamed <old=new>",
+      "with --against, compare a service with its former name (repeatable)",
+      addRename,
+    )
+    .option("--accept-unmatched", "with --against, pass although services disappear and others appear")
+    .option("--accept-data-loss", "with --against, pass although a service loses more data");
   withRunOptions(command, OUT).addHelpText("after", HELP).action(compare);
+}
+
+function addRename(text: string, earlier: readonly string[][] = []): string[][] {
+  const names = text.split("=").map((name) => name.trim());
+  if (names.length !== 2 || names.includes(""))
+    throw new InvalidArgumentError("Use OLD=NEW, such as shop=store.");
+  return [...earlier, names];
 }
 
 const OUT = "results folder, with a subfolder for each variant (default: results/<names>-<seed>)";
@@ -66,7 +80,15 @@ async function compare(files: string[], options: GateArguments): Promise<void> {
     if (files.length > 1) throw new UsageError("--against takes a single file; check each by itself");
     return (await import("./gate.ts")).gate(files[0], options.against, options);
   }
-  if (options.tolerate !== undefined) throw new UsageError("--tolerate requires --against");
+  const { tolerate, renamed, acceptUnmatched, acceptDataLoss } = options;
+  const ofGate = {
+    tolerate,
+    renamed,
+    "accept-unmatched": acceptUnmatched,
+    "accept-data-loss": acceptDataLoss,
+  };
+  for (const [flag, value] of Object.entries(ofGate))
+    if (value !== undefined) throw new UsageError(`--${flag} requires --against`);
   const variants = await readVariants(files, options);
   checkRunOptions(options, [variants.map(({ model }) => model)]);
   if (options.shard !== undefined) return executeRunShard(variants, options.shard, options);

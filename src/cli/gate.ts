@@ -1,16 +1,17 @@
 /** `quorate compare --against`: fails a change that makes a scenario worse than at a Git revision. */
 
+import { isAbsolute, relative } from "node:path";
+import { expectedChanges } from "../analysis/compare/expected-changes.ts";
+import { matchServices } from "../analysis/gate/matching.ts";
+import { gateFailures, inconclusiveServices } from "../analysis/gate/verdict.ts";
 import { editsBetween } from "../import/changes.ts";
 import { manifestHead } from "../metrics/estimates/manifest.ts";
-import type { Result } from "../metrics/estimates/result.ts";
 import { jsonText } from "../report/json/text.ts";
 import { gateView } from "../report/views/gate.ts";
-import { grouped } from "../text/format/grouped.ts";
-import { nameList } from "../text/format/name-list.ts";
+import type { GateRequest } from "../runner/checkpoints/request.ts";
 import { version } from "../version.ts";
-import { gainedSinglePoints } from "../warnings/gained-single-points.ts";
 import { scenarioAtRevision } from "./input/revision.ts";
-import { compileForRun, readScenarios, withMetricsOnly } from "./input/scenarios.ts";
+import { compileForRun, type ReadScenario, readScenarios, withMetricsOnly } from "./input/scenarios.ts";
 import {
   checkRunOptions,
   OBJECTIVE_MISSED,
@@ -20,66 +21,80 @@ import {
 } from "./options/run.ts";
 import { writePages } from "./running/pages.ts";
 import { render } from "./running/render.ts";
-import { regressions, simulateVersions } from "./running/versions.ts";
+import { simulateVersions } from "./running/versions.ts";
 
 export interface GateArguments extends RunArguments {
   readonly against?: string;
   /** The allowed increase in a service's expected downtime, in seconds per year. */
   readonly tolerate?: number;
+  readonly renamed?: GateRequest["renamed"];
+  readonly acceptUnmatched?: boolean;
+  readonly acceptDataLoss?: boolean;
 }
 
-const TOLERANCE = 60;
+export const GATE_TOLERANCE = 60;
 
-export async function gate(file: string, revision: string, options: GateArguments): Promise<void> {
-  const { variant, out: folder, tolerate = TOLERANCE } = options;
+export async function gate(file: string, against: string, options: GateArguments): Promise<void> {
+  const { variant, tolerate = GATE_TOLERANCE, renamed } = options;
   const [current] = await readScenarios([file], { ...overridesOf(options), name: "after" }, { variant });
-  const old = scenarioAtRevision(revision, {
+  const { old, isAhead } = scenarioAtRevision(against, {
     ...current.resolved.asWritten,
     overrides: { ...overridesOf(options), name: "before" },
   });
-  const versions = [await compileForRun(old.source.fileName, old), current].map((each) =>
+  const versions = [...(old ? [await compileForRun(old.source.fileName, old)] : []), current].map((each) =>
     withMetricsOnly(each, options.metricsOnly),
   );
-  const [before, now] = versions;
+  checkRunOptions(options, [versions.map(({ model }) => model)]);
+  const request = {
+    file: isAbsolute(file) ? relative(".", file) : file,
+    against,
+    is_ahead: isAhead,
+    tolerate_s: tolerate,
+    renamed,
+    accepts_unmatched: options.acceptUnmatched,
+    accepts_data_loss: options.acceptDataLoss,
+  };
+  return gateAndReport(versions, request, options.out, options);
+}
+
+/** Judges the last of `versions`, prints the result and sets the exit code. A new scenario has only one. */
+export async function gateAndReport(
+  versions: readonly ReadScenario[],
+  request: GateRequest,
+  folder: string | undefined,
+  options: RunArguments,
+): Promise<void> {
+  const [before, now = before] = versions;
   const models = versions.map(({ model }) => model);
-  checkRunOptions(options, [models]);
-  const isSame =
-    new Set(
-      versions.map(({ resolved }) =>
-        JSON.stringify([resolved.written, resolved.files[resolved.scenario.script?.record?.file ?? ""]]),
-      ),
-    ).size === 1;
+  const isNew = versions.length === 1;
+  const isSame = !isNew && contentOf(before) === contentOf(now);
+  const match = matchServices(before, now, request.renamed ?? []);
+  const { formerNames, ...services } = match;
   const outcome = isSame
     ? undefined
-    : await simulateVersions(versions, { ...runOptionsOf(options, models), folder }, options);
+    : await simulateVersions(versions, { ...runOptionsOf(options, models), folder, formerNames }, options);
   const { runs = [], differences = [], interrupted = false } = outcome ?? {};
+  const expected = interrupted ? [] : expectedChanges(differences, models);
   const failures = interrupted
     ? ["the comparison was interrupted"]
     : isSame
       ? []
-      : [
-          ...newlyMissed(runs, options),
-          ...grouped(gainedSinglePoints(before.model, now.model), ({ point }) => point).map(
-            ([point, all]) =>
-              `${point} is now a single point of failure for ${nameList(
-                all.map(({ service }) => service),
-                3,
-                " and ",
-              )}`,
-          ),
-          ...regressions(differences, tolerate),
-        ];
+      : gateFailures({ models, runs, match, expected }, request, options.failOn);
   const result = {
-    against: revision,
+    against: request.against,
     changes: editsBetween(before, now),
     failures,
     interrupted,
     differences,
+    is_new: isNew,
+    services,
+    expected_changes: expected,
+    inconclusive: inconclusiveServices(expected, request.tolerate_s),
   };
   process.stdout.write(
     options.json
       ? jsonText({ ...manifestHead(version()), command: "compare", ...result })
-      : render(gateView(file, { ...result, runs: interrupted ? [] : runs }, options.full), {
+      : render(gateView(request, { ...result, match, runs: interrupted ? [] : runs }, options.full), {
           markdown: true,
         }),
   );
@@ -88,25 +103,6 @@ export async function gate(file: string, revision: string, options: GateArgument
   process.exitCode = failures.length > 0 ? OBJECTIVE_MISSED : 0;
 }
 
-function newlyMissed([before, now]: readonly Result[], { failOn }: RunArguments): string[] {
-  const verdictsOf = (name: string, { services }: Result) =>
-    services.find((service) => service.name === name)?.thresholds ?? [];
-  return now.services.flatMap(({ name, thresholds }) =>
-    thresholds.flatMap(({ words, verdict, measure }) => {
-      const earlier = verdictsOf(name, before);
-      // An SLO whose target was edited takes the place of the one that it replaces.
-      const was =
-        earlier.find((slo) => slo.words === words) ??
-        earlier.find(
-          (slo) => slo.measure === measure && thresholds.every((kept) => kept.words !== slo.words),
-        );
-      if (
-        (verdict !== "missed" && verdict !== failOn) ||
-        was?.verdict === "missed" ||
-        was?.verdict === verdict
-      )
-        return [];
-      return `${name} ${verdict === "missed" ? "now misses" : "is no longer shown to meet"} its SLO (${words})`;
-    }),
-  );
+function contentOf({ resolved: { written, files, scenario } }: ReadScenario): string {
+  return JSON.stringify([written, files[scenario.script?.record?.file ?? ""]]);
 }

@@ -22,10 +22,14 @@ interface ServicePoints {
 /**
  * Returns a new single point of failure, such as "one rack", for each service of both models that has one.
  */
-export function gainedSinglePoints(before: Model, now: Model): { service: string; point: string }[] {
+export function gainedSinglePoints(
+  before: Model,
+  now: Model,
+  formerNames?: ReadonlyMap<string, string>,
+): { service: string; point: string }[] {
   const [old, current] = [before, now].map(pointsByService);
   return [...current].flatMap(([service, { kinds, named }]) => {
-    const earlier = old.get(service);
+    const earlier = old.get(formerNames?.get(service) ?? service);
     if (earlier === undefined) return [];
     // A point that has only been renamed is not new.
     const added =

@@ -1,26 +1,28 @@
 /** Runs the recipes of docs/guides/ci.md for `compare --against` in a temporary repository. */
+
 import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { dirname } from "node:path";
 import { expect, test } from "vitest";
+import { installHelm } from "../recording/install.ts";
 import { ciTest } from "../support/cases.ts";
 import { spawnSync } from "../support/processes.ts";
 import { useTemporaryFolder } from "../support/temporary-folder.ts";
+import { hasProgram } from "../support/tools.ts";
 import { PROGRAM, quorate, REPOSITORY } from "./quorate.ts";
 
 const inFolder = useTemporaryFolder();
 const RECIPES = [
   ...readFileSync(`${REPOSITORY}/docs/guides/ci.md`, "utf8").matchAll(/```sh\n(.*?)```/gs),
 ].map(([, text]) => text);
+const GIT = "git -c user.name=test -c user.email=test@example.com -c protocol.file.allow=always";
 const shell = (script) =>
   spawnSync(
     "bash",
     ["-ec", script.replaceAll("npx quorate", `node "${PROGRAM}"`).replace("--quiet", "--quiet -n 20")],
-    { cwd: inFolder(), encoding: "utf8" },
+    { cwd: inFolder(), encoding: "utf8", env: { ...process.env, TMPDIR: inFolder(".git") } },
   );
 const commit = () =>
-  shell(
-    "git init -q; git add -A; git -c user.name=test -c user.email=test@example.com commit -qm base; git update-ref refs/remotes/origin/main HEAD",
-  );
+  shell(`git init -q; git add -A; ${GIT} commit -qm base; git update-ref refs/remotes/origin/main HEAD`);
 const gate = (flags = "", file = "site.yaml") =>
   quorate(`compare ${file} --against origin/main -q -n 20${flags}`.split(" "), inFolder());
 
@@ -74,25 +76,154 @@ ciTest("the recipe for a scenario fails a single ingress", () => {
   });
 });
 
-ciTest("the recipe for manifests fails a single replica", () => {
-  const size = { cpu: "8", memory: "32Gi", pods: "110" };
-  const items = [1, 2, 3].map((i) => ({
-    apiVersion: "v1",
-    kind: "Node",
-    metadata: { name: `n${i}` },
-    status: { capacity: size, allocatable: size },
-  }));
-  const ingress = (replicas) => `apiVersion: apps/v1
+ciTest.runIf(hasProgram("micromamba"))(
+  "the recipe for Helm accepts a new workload, and fails a single replica",
+  async () => {
+    const size = { cpu: "8", memory: "32Gi", pods: "110" };
+    const items = [1, 2, 3].map((i) => ({
+      apiVersion: "v1",
+      kind: "Node",
+      metadata: { name: `n${i}` },
+      status: { capacity: size, allocatable: size },
+    }));
+    const deployment = (name) => `apiVersion: apps/v1
 kind: Deployment
-metadata: {name: ingress, namespace: edge}
-spec: {replicas: ${replicas}, selector: {matchLabels: {app: i}}, template: {metadata: {labels: {app: i}}, spec: {containers: [{name: c, image: i}]}}}`;
-  write("nodes.json", JSON.stringify({ apiVersion: "v1", kind: "List", items }));
-  write("model/scenario.yaml", "include: estate.yaml\n");
-  write("chart/templates/ingress.yaml", ingress(3));
+metadata: {name: ${name}, namespace: edge}
+spec: {replicas: {{ .Values.replicas }}, selector: {matchLabels: {app: ${name}}}, template: {metadata: {labels: {app: ${name}}}, spec: {containers: [{name: c, image: i}]}}}`;
+    write("nodes.json", JSON.stringify({ apiVersion: "v1", kind: "List", items }));
+    write("model/scenario.yaml", "include: estate.yaml\n");
+    write("chart/Chart.yaml", "apiVersion: v2\nname: shop\nversion: 1.0.0");
+    write("chart/values.yaml", "replicas: 3");
+    write("chart/templates/ingress.yaml", deployment("ingress"));
+    commit();
+    const recipe = `PATH="${await installHelm(process.env)}:$PATH"\n${RECIPES[1]}`;
+    write("chart/templates/cart.yaml", deployment("cart"));
+    write("model/scenario.yaml", "include: estate.yaml\nservices: {orders: {needs: cart}}");
+    const index = shell("git add -A; git write-tree").stdout;
+    expect(shell(recipe)).toMatchObject({ status: 0, stdout: expect.stringMatching(/New.*cart and orders/) });
+    expect(shell("git write-tree").stdout).toBe(index);
+    write("chart/values.yaml", "replicas: 1");
+    const { status, stdout, stderr } = shell(recipe);
+    expect(status, stderr).toBe(99);
+    expect(stdout).toMatch(/single point of failure for ingress.*count changed from 3/s);
+  },
+);
+
+const PLAIN = " --method plain -n 200";
+const WORSE = ESTATE.replace("1h}", "3h}");
+const outcome = (code, pattern) => ({ code, stdout: expect.stringMatching(pattern) });
+const site = (services, mttr = "4h") => `clusters:
+  c: {platform: plain, hosts: {a: {count: 2, failures: {f: {mtbf: 60d, mttr: ${mttr}}}}, b: 1}}
+services: {kept: {needs: b}, ${services}}`;
+const SHOP = "shop: {needs: 1 of a}";
+const database = (replication) => site(`db: {primary: a, replication: ${replication}}`);
+const UNCERTAIN = "\nsiteFactors: {rates: {unknown: 0.4x..2.5x}, times: {unknown: 0.5x..2x}}";
+
+ciTest.each([
+  [
+    "a renamed and worse service",
+    site(SHOP),
+    site("store: {needs: 2 of a}"),
+    " -o out",
+    99,
+    /failure for store.*store rose/s,
+  ],
+  ["a pure rename", site(SHOP), site("store: {needs: 1 of a}"), "", 0, /former name, shop/],
+  [
+    "a renamed set",
+    site("x: {count: 2, needs: a}"),
+    site("y: {count: 3, needs: a}", "8h"),
+    " -o out",
+    99,
+    /^(?!.*disappeared).*y-1 rose/s,
+  ],
+  ["a removal", site(SHOP), site(""), "", 0, /Removed.*shop/],
+  ["an unmatched service", site(SHOP), site("mail: {needs: b}"), "", 99, /--renamed.*--accept-unmatched/],
+  ["an accepted one", site(SHOP), site("mail: {needs: b}"), " --accept-unmatched", 0, /Removed.*New/s],
+  ["a mapped one", site(SHOP), site("mail: {needs: b}"), " --renamed shop=mail", 99, /failure for mail/],
+  ["more data loss", database("synchronous"), database("{every: 1d}"), "", 99, /data loss of db rose/],
+  [
+    "accepted data loss",
+    database("synchronous"),
+    database("{every: 1d}"),
+    " --accept-data-loss",
+    0,
+    /lost writes/,
+  ],
+  [
+    "data that is no longer modeled",
+    database("synchronous"),
+    site("db: {needs: 1 of a}"),
+    "",
+    99,
+    /no longer simulated/,
+  ],
+  [
+    "fourfold downtime at uncertain rates",
+    site(SHOP) + UNCERTAIN,
+    site(SHOP, "8h") + UNCERTAIN,
+    " -n 1000",
+    99,
+    /shop rose/,
+  ],
+  [
+    "a run that is too short",
+    site("s: {needs: a}"),
+    site("s: {needs: a}", "8h"),
+    " -n 3",
+    0,
+    /may have risen/,
+  ],
+])("the gate judges %s", async (_, before, after, flags, code, pattern) => {
+  write("site.yaml", before);
   commit();
-  write("chart/templates/ingress.yaml", ingress(1));
-  // The chart has no template expressions, so printing it stands in for Helm.
-  const { status, stdout, stderr } = shell(`helm() { cat "$2"/templates/*; }\n${RECIPES[1]}`);
-  expect(status, stderr).toBe(99);
-  expect(stdout).toMatch(/single point of failure for ingress.*count changed from 3/s);
+  write("site.yaml", after);
+  expect(await gate(PLAIN + flags)).toMatchObject(outcome(code, pattern));
 });
+
+ciTest(
+  "a new scenario must meet its SLO, a moved one is compared, and an ignored one is refused",
+  async () => {
+    write("site.yaml", ESTATE);
+    write(".gitignore", "ignored.yaml");
+    commit();
+    for (const name of ["new.yaml", "ignored.yaml"]) write(name, WORSE);
+    expect(await gate(`${PLAIN} -o out`, "new.yaml")).toMatchObject(outcome(0, /only its SLOs/));
+    write("new.yaml", ESTATE.replace("1h}", "9h}"));
+    expect(await gate(PLAIN, "new.yaml")).toMatchObject(outcome(99, /misses its SLO/));
+    expect((await gate(PLAIN, "ignored.yaml")).stderr).toContain("Git ignores");
+    shell("git mv site.yaml moved.yaml");
+    write("moved.yaml", WORSE);
+    expect(await gate(PLAIN, "moved.yaml")).toMatchObject(outcome(99, /shop rose/));
+  },
+);
+
+ciTest("the recipe ignores later commits on main, also in a hook of a linked worktree", async () => {
+  write("model/site.yaml", WORSE);
+  write(".gitignore", "work");
+  commit();
+  shell("git worktree add -q work");
+  write("model/site.yaml", ESTATE);
+  commit();
+  const hook = `#!/bin/sh\n${RECIPES[0].replace("site.yaml", "model/site.yaml").replace("npx quorate", `node "${PROGRAM}"`)}`;
+  writeFileSync(inFolder(".git/hooks/pre-commit"), hook, { mode: 0o755 });
+  expect(shell(`${GIT} -C work commit --allow-empty -m nothing`)).toMatchObject({
+    status: 0,
+    stderr: expect.stringContaining("has not changed"),
+  });
+  expect(await gate(PLAIN, "work/model/site.yaml")).toMatchObject(outcome(99, /git merge-base/));
+});
+
+ciTest.each(["site.yaml", "shared/estate.yaml"])(
+  "%s is compared with the submodule's earlier commit",
+  async (file) => {
+    write("shared/estate.yaml", ESTATE);
+    write("site.yaml", "include: shared/estate.yaml");
+    const commitInside = `(cd shared; git init -q; git add -A; ${GIT} commit -qm estate; git update-ref refs/remotes/origin/main HEAD)`;
+    expect(shell(`git init -q; ${commitInside}; ${GIT} submodule add ./shared shared`).status).toBe(0);
+    commit();
+    write("shared/estate.yaml", WORSE);
+    shell(commitInside);
+    expect(await gate(PLAIN, file)).toMatchObject(outcome(99, /shop rose/));
+  },
+);

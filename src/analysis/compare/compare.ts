@@ -27,6 +27,11 @@ import { writeRows } from "../../storage/write-rows.ts";
 import { DIFFERENCES } from "../../tables/tables.ts";
 import { compareVariants, type Difference } from "./comparison.ts";
 
+export interface ComparisonSetup extends MultiRunOptions {
+  /** The baseline's name for each service that the other variants have renamed. */
+  readonly formerNames?: ReadonlyMap<string, string>;
+}
+
 export interface CompareOutcome {
   /** The result of each variant, in input order. Some are missing if the comparison was interrupted. */
   readonly runs: readonly Result[];
@@ -45,7 +50,7 @@ export interface CompareOutcome {
  */
 export async function compareExperiment(
   variants: readonly CompiledScenario[],
-  options: MultiRunOptions,
+  options: ComparisonSetup,
 ): Promise<CompareOutcome> {
   const start = performance.now();
   const session = await RunSession.open("compare", variants, options);
@@ -132,12 +137,12 @@ function variantOptions({ model }: CompiledScenario, index: number, options: Mul
 function differencesOf(
   finished: readonly FinishedRun[],
   models: readonly Model[],
-  { seed, confidence }: MultiRunOptions,
+  { seed, confidence, formerNames }: ComparisonSetup,
 ): Difference[] {
   const records = finished
     .map(({ accumulator }) => accumulator)
     .filter(({ replications }) => replications > 0);
-  return compareVariants(records, confidence, uncertaintyOf(seed, ...models), models);
+  return compareVariants(records, confidence, uncertaintyOf(seed, ...models), models, formerNames);
 }
 
 /** Returns the number of replications that every variant finished. */

@@ -65,22 +65,28 @@ interface ComparedQuantity extends Pick<Difference, "service" | "metric" | "unit
  * Compares every pair of variants, the later against the earlier, for each service that both have. A set of
  * identical services is represented by its aggregate only. For one service and metric, the confidence
  * intervals of all pairs hold simultaneously at the level `confidence`. The variants' `models` determine
- * whether their infrastructure downtime and their rebalancing are compared too.
+ * whether their infrastructure downtime and their rebalancing are compared too. With `formerNames`, every
+ * service of the last variant is compared, including the members of sets.
  */
 export function compareVariants(
   variants: readonly RunAccumulator[],
   confidence: number,
   uncertainty = NO_UNCERTAINTY,
   models: readonly Model[] = [],
+  formerNames?: ReadonlyMap<string, string>,
 ): Difference[] {
+  const namesOf = (service: string): ServiceNames => [service, formerNames?.get(service) ?? service];
   const intervalOptions = { confidence, uncertainty };
   const changes = variantChanges(models);
-  const services = comparedServices(variants).map((service) =>
-    serviceDifferences(variants, service, changes, intervalOptions),
+  const compared = formerNames
+    ? (variants.at(-1)?.model.services ?? []).map(({ name }) => name)
+    : comparedServices(variants);
+  const services = compared.map((service) =>
+    serviceDifferences(variants, namesOf(service), changes, intervalOptions),
   );
   const order = new PlausibleOrder(sampledSiteErrors);
   for (const pair of services.flatMap(({ downtime, infrastructure }) => [...downtime, ...infrastructure]))
-    Object.assign(pair, { order_chance: orderChance(pair, variants, order) });
+    Object.assign(pair, { order_chance: orderChance(pair, namesOf(pair.service), variants, order) });
   // Scripts may find the rows of earlier releases by position, so those come first.
   return [
     ...services.flatMap(({ downtime, outages }) => [...downtime, ...outages]),
@@ -91,19 +97,26 @@ export function compareVariants(
       ...breaches,
     ]),
     ...rebalancingDifferences(variants, changes, intervalOptions),
-    ...comparedServices(variants).flatMap((service) => lossDifferences(variants, service, intervalOptions)),
+    ...compared.flatMap((service) => lossDifferences(variants, namesOf(service), intervalOptions)),
   ];
 }
 
+type ServiceNames = readonly [present: string, former: string];
+
+function indexIn({ model }: RunAccumulator, names: ServiceNames): number {
+  return model.services.findIndex(({ name }) => names.includes(name));
+}
+
 function orderChance(
-  { service, variant, than, verdict, estimate }: Difference,
+  { variant, than, verdict, estimate }: Difference,
+  names: ServiceNames,
   variants: readonly RunAccumulator[],
   order: PlausibleOrder,
 ): number {
   if (verdict === "undecided" || Math.abs(estimate) < DOWNTIME_FLOOR) return Number.NaN;
   const [better, worse] = (verdict === "better" ? [variant, than] : [than, variant]).map((name) => {
     const run = variants.find(({ model }) => model.name === name)!;
-    return run.responseOf([run.model.services.findIndex((each) => each.name === service)]);
+    return run.responseOf([indexIn(run, names)]);
   });
   return order.chance(better, worse);
 }
@@ -111,11 +124,12 @@ function orderChance(
 /** Compares the data loss of a service in the variants that simulate it, if any of them lost data. */
 function lossDifferences(
   variants: readonly RunAccumulator[],
-  service: string,
+  names: ServiceNames,
   intervalOptions: IntervalOptions,
 ): Difference[] {
+  const [service] = names;
   const found = variants.flatMap((run) => {
-    const losses = run.services[run.model.services.findIndex(({ name }) => name === service)]?.losses;
+    const losses = run.services[indexIn(run, names)]?.losses;
     return losses === undefined ? [] : { run, losses };
   });
   if (!found.some(({ losses }) => losses.largest > 0)) return [];
@@ -135,12 +149,13 @@ function lossDifferences(
  */
 function serviceDifferences(
   variants: readonly RunAccumulator[],
-  service: string,
+  names: ServiceNames,
   changes: VariantChanges,
   intervalOptions: IntervalOptions,
 ): Record<"downtime" | "outages" | "infrastructure" | "degraded" | "breaches", Difference[]> {
+  const [service] = names;
   const found = variants
-    .map((run) => ({ run, index: run.model.services.findIndex(({ name }) => name === service) }))
+    .map((run) => ({ run, index: indexIn(run, names) }))
     .filter(({ index }) => index >= 0);
   const samplesOf = (metric: ComparedMetric): VariantSample[] =>
     found.map(({ run, index }) => ({
@@ -161,7 +176,7 @@ function serviceDifferences(
   const totals = samplesOf("downtime_per_year");
   const downtime = pairs("downtime_per_year", totals);
   const isDiluted =
-    found.some(({ run, index }) => hasSoftwareDowntime(run, index)) && changes.hasSameSoftware(service);
+    found.some(({ run, index }) => hasSoftwareDowntime(run, index)) && changes.hasSameSoftware(...names);
   const infrastructure = isDiluted ? pairsIfSeen("infrastructure_downtime_per_year") : [];
   const least = YEAR * Math.min(...totals.map(({ values }) => momentsOf(values).mean));
   const breaches = found.flatMap(({ run, index }) => {
@@ -258,9 +273,10 @@ function pairsOf(
       const paired = pairedDifference(first, second, confidence, comparisons);
       const differences = second.map((value, replication) => value - first[replication]);
       const [subtracted, added] = [earlier, later].map(({ margins = NO_MARGINS }) => margins);
+      const margins = { below: added.below + subtracted.above, above: added.above + subtracted.below };
       const difference = widened(
         uncertainty.fromHalves(paired.difference, byHalf(differences)),
-        { below: added.below + subtracted.above, above: added.above + subtracted.below },
+        margins,
         Infinity,
         -Infinity,
       );
@@ -290,20 +306,43 @@ function pairsOf(
         method: difference.method,
         order_chance: Number.NaN,
       });
-      DIFFERING.set(row, paired.differing);
+      PAIRINGS.set(row, {
+        differing: paired.differing,
+        samples: [first, second],
+        over,
+        margins,
+        uncertainty,
+      });
       return row;
     }),
   );
 }
 
-function verdictOf(lower: number, upper: number, otherwise: Difference["verdict"]): Difference["verdict"] {
+export function verdictOf(
+  lower: number,
+  upper: number,
+  otherwise: Difference["verdict"],
+): Difference["verdict"] {
   if (upper < 0) return "better";
   return lower > 0 ? "worse" : otherwise;
 }
 
-const DIFFERING = new WeakMap<Difference, number>();
+/** The data behind a row. `over` scales the values of the two variants to its unit. */
+interface Pairing extends Pick<IntervalOptions, "uncertainty"> {
+  readonly differing: number;
+  readonly samples: readonly [Float64Array, Float64Array];
+  readonly over: number;
+  readonly margins: LastingMargins;
+}
+
+const PAIRINGS = new WeakMap<Difference, Pairing>();
+
+/** `row` must come from `compareVariants`. */
+export function pairingOf(row: Difference): Pairing {
+  return PAIRINGS.get(row) as Pairing;
+}
 
 /** Returns the number of replications in which the variants differ, for a row from `compareVariants`. */
 export function differingReplications(row: Difference): number {
-  return DIFFERING.get(row) ?? Number.NaN;
+  return PAIRINGS.get(row)?.differing ?? Number.NaN;
 }

@@ -4,8 +4,11 @@ import type { Model } from "../../model/model.ts";
 import { isSameSoftware, softwareExposures } from "../../model/software.ts";
 
 export interface VariantChanges {
-  /** Returns whether every variant that has the named service exposes it to the same software faults. */
-  hasSameSoftware(service: string): boolean;
+  /**
+   * Returns whether every variant that has a service with one of `names` exposes it to the same software
+   * faults.
+   */
+  hasSameSoftware(...names: readonly string[]): boolean;
   /** Whether two variants rebalance the same cluster, on the same platform, in different ways. */
   readonly changesRebalancing: boolean;
   /** Returns whether the two named variants simulate the same site, apart from its rebalancing. */
@@ -25,9 +28,9 @@ export function variantChanges(models: readonly Model[]): VariantChanges {
     });
   const sites = new Map(changesRebalancing ? models.map((model) => [model.name, siteOf(model)]) : []);
   return {
-    hasSameSoftware: (service) => {
+    hasSameSoftware: (...names) => {
       const software = models.flatMap(({ services }, i) => {
-        const index = services.findIndex(({ name }) => name === service);
+        const index = services.findIndex(({ name }) => names.includes(name));
         return index < 0 ? [] : exposures[i](index);
       });
       return software.length > 0 && software.every((other) => isSameSoftware(software[0], other));

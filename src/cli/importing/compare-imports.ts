@@ -3,6 +3,7 @@
  * scenario with both inventories under common random numbers.
  */
 
+import { expectedChanges, regressions } from "../../analysis/compare/expected-changes.ts";
 import {
   changesBetween,
   dependentsOfPods,
@@ -14,7 +15,7 @@ import type { ImportComparison } from "../../report/views/import.ts";
 import type { Method } from "../../runner/method.ts";
 import { defaultWorkers } from "../../runner/pool/default-workers.ts";
 import { version } from "../../version.ts";
-import { regressions, simulateVersions } from "../running/versions.ts";
+import { simulateVersions } from "../running/versions.ts";
 
 export interface CompareArguments {
   /** The allowed increase in a service's expected downtime, in seconds per year. */
@@ -53,7 +54,10 @@ export async function compareImports(
     options,
   );
   if (outcome.interrupted) return undefined;
-  const differences = outcome.differences.filter(({ metric }) => metric === "downtime_per_year");
+  const differences = expectedChanges(
+    outcome.differences.filter(({ metric }) => metric === "downtime_per_year"),
+    [before.model, now.model],
+  );
   const exempt = areReinterpreted ? dependentsOfPods(now.model) : new Set<string>();
   const losses = regressions(
     differences.filter(({ service }) => !exempt.has(service)),

@@ -1,9 +1,9 @@
 /** Reads a scenario, and the files that it names, as they were at a Git revision. */
-import { spawnSync } from "node:child_process";
+
 import { realpathSync } from "node:fs";
 import { basename, dirname, join, relative, resolve, sep } from "node:path";
 import type { WrittenScenario } from "../../model/uncertain-parameters.ts";
-import { SCENARIO_MAX, TABLE_MAX } from "../../scenario/input-files.ts";
+import { SCENARIO_MAX } from "../../scenario/input-files.ts";
 import { readReferencedText } from "../../scenario/load/files.ts";
 import { type Resolved, readScenario } from "../../scenario/load/load.ts";
 import {
@@ -14,76 +14,125 @@ import {
   UnreadableFileError,
 } from "../../scenario/load/read-file.ts";
 import { quoted } from "../../scenario/logs/problems.ts";
-import { codeOf } from "../../storage/results-error.ts";
 import { decodeText } from "../../text/decode.ts";
 import { UsageError } from "../../usage-error.ts";
+import { Repository } from "./git.ts";
 
 const LINKS_MAX = 40;
 const LINK_MODE = "120000";
 
-function git(folder: string, ...args: string[]): Buffer | undefined {
-  const { status, stdout, error } = spawnSync("git", ["--literal-pathspecs", "-C", folder, ...args], {
-    maxBuffer: TABLE_MAX,
-  });
-  if (error !== undefined && codeOf(error) === "ENOENT")
-    throw new UsageError("--against needs git; install it");
-  return status === 0 ? stdout : undefined;
+/** The files of a repository at one revision. `id` names a Git tree or commit. */
+interface RevisionTree {
+  readonly repository: Repository;
+  readonly id: string;
 }
 
 /**
- * Throws a UsageError if there is no such revision or file, and a ScenarioError if that version is invalid.
+ * Returns the `old` version, unless the scenario is new, and whether `revision` has commits that HEAD lacks.
+ * Throws a UsageError if there is no such revision, and a ScenarioError if that version is invalid.
  */
-export function scenarioAtRevision(revision: string, written: WrittenScenario): Resolved {
+export function scenarioAtRevision(
+  revision: string,
+  written: WrittenScenario,
+): { readonly old?: Resolved; readonly isAhead: boolean } {
   const { fileName: file } = written;
-  const folder = realpathSync(dirname(file));
-  const root = git(folder, "rev-parse", "--show-toplevel")?.toString().trimEnd();
-  if (root === undefined)
+  const present = join(realpathSync(dirname(file)), basename(file));
+  const repository = Repository.around(dirname(present));
+  if (repository === undefined)
     throw new UsageError(`${file} is not in a Git repository that git can read; compare two files instead`);
-  const tree = revision.startsWith("-")
+  const id = revision.startsWith("-")
     ? undefined
-    : git(root, "rev-parse", "--verify", `${revision}^{tree}`)?.toString().trim();
-  if (tree === undefined)
+    : repository.text("rev-parse", "--verify", `${revision}^{tree}`);
+  if (id === undefined)
     throw new UsageError(
       `--against: there is no revision ${quoted(revision)}; in a shallow clone, fetch it first`,
     );
+  const tree = { repository, id };
+  const isAhead = Boolean(repository.text("rev-list", "-1", `HEAD..${revision}^{commit}`));
 
   /** Follows the revision's own links, and calls `check` on every path that they lead to. */
-  const read = (path: string, maxBytes: number, check: (path: string) => void, links = 0): Buffer => {
-    check(path);
-    // A file outside the repository has only one version.
-    if (!isInFolder(root, path)) return readReferencedFile(path, file, maxBytes);
-    const steps = relative(root, path).split(sep);
-    for (let depth = 1; depth <= steps.length && links < LINKS_MAX; depth++) {
-      const entry = git(root, "ls-tree", "--long", tree, "--", steps.slice(0, depth).join("/"));
-      const [mode, type, id, size] = String(entry).split(/\s+/);
-      if (type === "tree") continue;
-      if (Number(size) > maxBytes)
-        throw new UnreadableFileError(`the file is too large; the maximum is ${maxBytes / MB} MB`);
-      const bytes = type === "blob" ? git(root, "cat-file", "blob", id) : undefined;
-      if (bytes !== undefined && mode === LINK_MODE)
-        return read(
-          resolve(root, ...steps.slice(0, depth - 1), bytes.toString(), ...steps.slice(depth)),
-          maxBytes,
-          check,
-          links + 1,
-        );
-      if (bytes !== undefined && depth === steps.length) return bytes;
-      break;
+  const read = (start: string, maxBytes: number, check?: (path: string) => void): Buffer | undefined => {
+    for (let links = 0, path = start; links < LINKS_MAX; links++) {
+      check?.(path);
+      // A file outside the repository has only one version.
+      if (!isInFolder(repository.root, path)) return readReferencedFile(path, file, maxBytes);
+      const entry = entryAt(tree, path, maxBytes);
+      if (typeof entry !== "string") return entry;
+      path = entry;
     }
-    throw new UnreadableFileError(
-      `there is no such file at ${revision}; commit it, or check it with quorate run`,
-    );
+    throw new UnreadableFileError("the path contains a symbolic link loop");
   };
 
-  const readNamed = (name: string, _scenario: string, maxBytes: number): Buffer =>
-    read(resolve(folder, name), maxBytes, (path) => requireAllowed(folder, path));
   try {
-    const text = decodeText(read(join(folder, basename(file)), SCENARIO_MAX, () => {}));
-    return readScenario(
-      { ...written, text, fileName: `${revision}:${dirname(file)}/${basename(file)}`, files: {} },
+    const path = read(present, SCENARIO_MAX) ? present : formerPathOf(tree, present);
+    const bytes = path && read(path, SCENARIO_MAX);
+    if (!bytes) return { isAhead };
+    const folder = dirname(path);
+    const readNamed = (name: string, _scenario: string, maxBytes: number): Buffer => {
+      const named = read(resolve(folder, name), maxBytes, (each) => requireAllowed(folder, each));
+      if (named !== undefined) return named;
+      throw new UnreadableFileError(
+        `there is no such file at ${revision}; commit it, or check it with quorate run`,
+      );
+    };
+    const shown = path === present ? file : relative(".", path);
+    const old = readScenario(
+      {
+        ...written,
+        text: decodeText(bytes),
+        fileName: `${revision}:${dirname(shown)}/${basename(shown)}`,
+        files: {},
+      },
       { textOf: (...where) => readReferencedText(...where, readNamed) },
     );
+    return { old, isAhead };
   } catch (error) {
     throw error instanceof UnreadableFileError ? new UsageError(`${file}: ${error.message}`) : error;
   }
+}
+
+/**
+ * Returns the content of `path`, or the path to which a link on the way leads, or undefined if it is absent.
+ */
+function entryAt(
+  { repository, id }: RevisionTree,
+  path: string,
+  maxBytes: number,
+): Buffer | string | undefined {
+  const steps = relative(repository.root, path).split(sep);
+  const lacking = (): Error =>
+    new UnreadableFileError(
+      'git lacks its earlier version; fetch the history, and run "git submodule update --init" for a submodule',
+    );
+  for (let depth = 1; depth <= steps.length; depth++) {
+    const entry = repository.text("ls-tree", "--long", id, "--", steps.slice(0, depth).join("/"));
+    if (entry === undefined) throw lacking();
+    const [mode, type, object, size] = entry.split(/\s+/);
+    const reached = join(repository.root, ...steps.slice(0, depth));
+    if (type === "tree") continue;
+    if (type === "commit")
+      return entryAt({ repository: new Repository(reached), id: object }, path, maxBytes);
+    if (type !== "blob") break;
+    if (Number(size) > maxBytes)
+      throw new UnreadableFileError(`the file is too large; the maximum is ${maxBytes / MB} MB`);
+    const bytes = repository.bytes("cat-file", "blob", object);
+    if (bytes === undefined) throw lacking();
+    if (mode === LINK_MODE) return resolve(dirname(reached), bytes.toString(), ...steps.slice(depth));
+    return depth === steps.length ? bytes : undefined;
+  }
+  return undefined;
+}
+
+/** Returns the path from which Git takes the file to have moved, or undefined if it is new. */
+function formerPathOf({ repository, id }: RevisionTree, path: string): string | undefined {
+  const name = relative(repository.root, path).split(sep).join("/");
+  // An ignored file would count as new, and so go uncompared, in every pull request.
+  if (repository.text("ls-files", "--others", "--ignored", "--exclude-standard", "--", name))
+    throw new UnreadableFileError(
+      "Git ignores this file, so it has no earlier version; commit it, or check it with quorate run",
+    );
+  const moves =
+    repository.text("diff-index", "--find-renames=30%", "--diff-filter=R", "--name-status", "-z", id) ?? "";
+  const move = [...moves.matchAll(/R\d+\0([^\0]+)\0([^\0]+)/g)].find(([, , to]) => to === name);
+  return move && join(repository.root, move[1]);
 }

@@ -1,8 +1,24 @@
 /** The output of `quorate compare --against`. */
 
+import type { Difference } from "../../analysis/compare/comparison.ts";
+import type { ServiceMatch } from "../../analysis/gate/matching.ts";
+import type { Result } from "../../metrics/estimates/result.ts";
+import type { GateRequest } from "../../runner/checkpoints/request.ts";
 import { pluralize } from "../../text/format/format.ts";
+import { nameList } from "../../text/format/name-list.ts";
 import { TIME } from "../../text/format/rough.ts";
-import { type Document, list, numeric, quiet, section, table, text } from "../document/document.ts";
+import { shellWord } from "../../text/shell-word.ts";
+import {
+  type Blocks,
+  type Document,
+  list,
+  numeric,
+  quiet,
+  section,
+  table,
+  text,
+  warn,
+} from "../document/document.ts";
 import { changeCell } from "./compare/change.ts";
 import { costTable } from "./compare/costs.ts";
 import { type Compared, leadingMetric, pairsIn } from "./compare/variant-pairs.ts";
@@ -12,18 +28,18 @@ import { briefDowntimeCell, leadingServices, omittedServices, withCi } from "./s
 import { verdictCell } from "./verdict.ts";
 
 interface GateResult extends Compared {
-  readonly against: string;
+  readonly match: ServiceMatch;
+  readonly expected_changes: readonly Difference[];
+  readonly inconclusive: readonly string[];
   readonly changes: readonly string[];
   readonly failures: readonly string[];
 }
 
 const ROWS_MAX = 15;
 
-export function gateView(
-  file: string,
-  { against, changes, failures, runs, differences }: GateResult,
-  isFull = false,
-): Document {
+export function gateView(request: GateRequest, result: GateResult, isFull = false): Document {
+  const { file, against } = request;
+  const { changes, failures, runs, differences, match, expected_changes: expected } = result;
   const title = `${file} ${failures.length > 0 ? "fails" : "passes"} the check against ${against}`;
   const most = isFull ? Infinity : ROWS_MAX;
   const reasons = text(
@@ -35,13 +51,14 @@ export function gateView(
   );
   const edits = section({ title: "What changed" }, list(truncated(changes, most, "changes")));
   if (runs.length === 0) return { title, blocks: [reasons ?? text("The scenario has not changed."), edits] };
-  const [before, after] = runs;
+  const [after, before] = runs.toReversed();
   const rows = leadingServices(after)
     .map((service) => {
-      const pairs = pairsIn(differences, service.name, leadingMetric(differences, service.name));
+      const pairs = pairsIn(expected, service.name, leadingMetric(expected, service.name));
       const size =
         pairs[0]?.verdict === "worse" || pairs[0]?.verdict === "better" ? Math.abs(pairs[0].estimate) : 0;
-      return { service, old: before.services.find(({ name }) => name === service.name), pairs, size };
+      const formerName = match.formerNames.get(service.name) ?? service.name;
+      return { service, old: before?.services.find(({ name }) => name === formerName), pairs, size };
     })
     .sort((a, b) => b.size - a.size);
   const effects = table("Downtime per year", rows.slice(0, most), [
@@ -62,20 +79,58 @@ export function gateView(
     new Set(runs.map(({ run: { cost } }) => `${cost?.currency} ${cost?.period_s}`)).size === 1;
   const notes = text(
     omittedServices(rows.length - most, "listed by --full"),
-    quiet(
-      `Both versions had the same failures in ${pluralize(after.run.replications.finished, "replication")}.`,
-    ),
+    before &&
+      quiet(
+        `Each version ran ${pluralize(after.run.replications.finished, "replication")}. The intervals cover sampling error, and hold for all services together.`,
+      ),
   );
   return {
     title,
     blocks: withAskedDigits(
       [
         reasons,
+        remarks(request, result, most),
         edits,
         section({ title: "Downtime per year" }, effects, hasSameCosts && costTable(runs, differences), notes),
+        section({ title: "Data lost per year" }, lossTable(expected, after, most)),
       ],
       runs,
       isFull,
     ),
   };
+}
+
+/** Says what the gate did not compare or could not decide. */
+function remarks({ against, is_ahead }: GateRequest, result: GateResult, most: number): Blocks {
+  const { match, runs, inconclusive, failures } = result;
+  const listed = (names: readonly string[]): string => nameList(names, most, " and ");
+  return text(
+    runs.length === 1 && warn(`The scenario is not in ${against}, so only its SLOs were checked.`),
+    ...truncated(
+      match.renamed.map(({ from, to }) => `${to} is compared with its former name, ${from}.`),
+      most,
+      "renames",
+    ),
+    match.removed.length > 0 && `Removed, and not compared: ${listed(match.removed)}.`,
+    match.added.length > 0 && `New, and checked only against any SLO: ${listed(match.added)}.`,
+    inconclusive.length > 0 &&
+      warn(
+        `The downtime of ${listed(inconclusive)} may have risen by more than the tolerance. Raise --replications to decide that.`,
+      ),
+    is_ahead &&
+      failures.length > 0 &&
+      warn(
+        `${against} has commits that this branch lacks. To judge the branch alone, compare with the output of: git merge-base ${shellWord(against)} HEAD`,
+      ),
+  );
+}
+
+function lossTable(expected: readonly Difference[], { run }: Result, most: number): Blocks {
+  const rows = expected
+    .filter(({ metric, verdict }) => metric === "data_lost_per_year" && verdict !== "alike")
+    .sort((a, b) => b.estimate - a.estimate);
+  return table("Data lost per year", rows.slice(0, most), [
+    ["service", ({ service }) => service],
+    [numeric(withCi("change in lost writes", run)), (row) => changeCell([row], row.variant, TIME)],
+  ]);
 }

@@ -43,6 +43,18 @@ const SIZING = z.object({
   priceSheet: z.string().optional(),
 });
 
+/** The options of `compare --against`. `file` is the scenario's name in the output. */
+const GATE = z.object({
+  file: z.string(),
+  against: z.string(),
+  /** Set if the revision has commits that HEAD lacks. */
+  is_ahead: z.boolean().optional(),
+  tolerate_s: z.number().nonnegative(),
+  renamed: z.array(z.tuple([z.string(), z.string()])).optional(),
+  accepts_unmatched: z.boolean().optional(),
+  accepts_data_loss: z.boolean().optional(),
+});
+
 const REQUESTED_SCENARIO = SCENARIO.extend({
   /** The original file name, for the locations of warnings. Releases before 0.3.0 did not store it. */
   file: z.string().optional(),
@@ -64,6 +76,7 @@ export const REQUEST = PROVENANCE.extend({
 });
 
 export type Request = z.infer<typeof REQUEST>;
+export type GateRequest = z.infer<typeof GATE>;
 export type StoredSweepRequest = z.infer<typeof SWEEP>;
 
 /** Returns the first fields of request.json: the quorate version, the command and the scenarios. */

@@ -1,0 +1,143 @@
+/** Matches the services of two versions of a scenario, also if they were renamed. */
+import type { Model } from "../../model/model.ts";
+import type { Part, Service } from "../../model/services.ts";
+import { partsOfTerms } from "../../model/terms.ts";
+import type { Resolved } from "../../scenario/load/load.ts";
+import { asMap, valueAt } from "../../scenario/paths.ts";
+import { grouped } from "../../text/format/grouped.ts";
+import { suggestion } from "../../text/nearest.ts";
+import { UsageError } from "../../usage-error.ts";
+
+export interface ScenarioVersion {
+  readonly resolved: Resolved;
+  readonly model: Model;
+}
+
+/** Of a set of identical services, the lists have only the set itself. */
+export interface ServiceMatch {
+  /** The former name of each renamed service, by its present name. */
+  readonly formerNames: ReadonlyMap<string, string>;
+  readonly renamed: readonly { readonly from: string; readonly to: string }[];
+  readonly removed: readonly string[];
+  readonly added: readonly string[];
+}
+
+/** One of the two versions during the matching. */
+interface Side extends ScenarioVersion {
+  readonly other: ScenarioVersion;
+  /** The indexes of the services that have no match yet, by name. */
+  readonly unmatched: Map<string, number>;
+  /** The present names of this version's services, where they differ. */
+  readonly presentNames: Map<string, string>;
+}
+
+/** Describes a service without its name. An empty list matches nothing. */
+type Signature = (side: Side, service: number) => readonly unknown[];
+
+const definition: Signature = ({ resolved, model }, service) =>
+  sortedEntries(valueAt(resolved.written, ["services", keyOf(model.services[service])]));
+
+const dependencies: Signature = (side, index) =>
+  [
+    ...new Set(partsOfTerms(side.model, { kind: "service", index }).flatMap((part) => describe(side, part))),
+  ].sort();
+
+const dependents: Signature = ({ model, presentNames }, service) => {
+  const needsIt = ({ terms }: Service): boolean =>
+    terms.some(({ parts }) => parts.some(({ kind, index }) => kind === "service" && index === service));
+  return model.services
+    .filter(needsIt)
+    .map(keyOf)
+    .map((name) => presentNames.get(name) ?? name)
+    .sort();
+};
+
+const isAlone: Signature = ({ resolved, model }, service) =>
+  String(Object.keys(asMap(resolved.written.services))) === keyOf(model.services[service]) ? [true] : [];
+
+/** The evidence of a rename, the strongest first. */
+const SIGNATURES = [definition, dependencies, dependents, isAlone];
+
+/** `stated` has the old and new names of `--renamed`. Throws a UsageError if one does not fit. */
+export function matchServices(
+  before: ScenarioVersion,
+  now: ScenarioVersion,
+  stated: readonly (readonly [string, string])[],
+): ServiceMatch {
+  const [old, current] = [sideOf(before, now), sideOf(now, before)];
+  const match = (from: string, to: string): void => {
+    old.presentNames.set(from, to);
+    old.unmatched.delete(from);
+    current.unmatched.delete(to);
+  };
+  for (const [from, to] of stated) {
+    for (const [name, { unmatched }, verb] of [
+      [from, old, "disappeared"],
+      [to, current, "appeared"],
+    ] as const)
+      if (!unmatched.has(name))
+        throw new UsageError(
+          `--renamed: no service ${JSON.stringify(name)} has ${verb}; ${unmatched.size > 0 ? suggestion(name, [...unmatched.keys()]) : "remove the option"}`,
+        );
+    match(from, to);
+  }
+  // One match can reveal another, because services refer to each other by name.
+  for (let level = 0; level < SIGNATURES.length; ) {
+    const [froms, tos] = [old, current].map((side) => uniquelyDescribed(side, SIGNATURES[level]));
+    const shared = [...froms].filter(([signature]) => tos.has(signature));
+    for (const [signature, from] of shared) match(from, tos.get(signature) as string);
+    level = shared.length > 0 ? 0 : level + 1;
+  }
+  const renamed = [...old.presentNames].map(([from, to]) => ({ from, to }));
+  const present = new Map(grouped(now.model.services, keyOf));
+  const pairs = grouped(before.model.services, keyOf).flatMap(([key, members]) =>
+    members.map(
+      ({ name }, i) => [present.get(old.presentNames.get(key) ?? key)?.[i]?.name ?? name, name] as const,
+    ),
+  );
+  const formerNames = new Map(pairs.filter(([to, from]) => to !== from));
+  return { formerNames, renamed, removed: [...old.unmatched.keys()], added: [...current.unmatched.keys()] };
+}
+
+/** Returns the key under which the scenario defines a service, which the members of a set share. */
+function keyOf({ name, oneOf = name }: Pick<Service, "name" | "oneOf">): string {
+  return oneOf;
+}
+
+function sideOf(version: ScenarioVersion, other: ScenarioVersion): Side {
+  const kept = new Set(other.model.services.map(keyOf));
+  const unmatched = version.model.services
+    .map((service, index) => [keyOf(service), index] as const)
+    .filter(([key]) => !kept.has(key));
+  return { ...version, other, unmatched: new Map(unmatched), presentNames: new Map() };
+}
+
+/** Returns the names of the unmatched services by their signature, except where several share one. */
+function uniquelyDescribed(side: Side, signature: Signature): Map<string, string> {
+  const alike = grouped([...side.unmatched], ([, index]) => JSON.stringify(signature(side, index)));
+  return new Map(
+    alike.flatMap(([key, same]) => (key !== "[]" && same.length === 1 ? [[key, same[0][0]]] : [])),
+  );
+}
+
+/** Describes a component by the name of its group. If the other version lacks that, its keys stand for it. */
+function describe(side: Side, part: Part): string[] {
+  const { model, resolved, other, presentNames } = side;
+  if (part.kind === "quorum") return partsOfTerms(model, part).flatMap((member) => describe(side, member));
+  const name = keyOf(model[`${part.kind}s`][part.index]);
+  if (part.kind === "service") return [presentNames.get(name) ?? name];
+  const [cluster, group] = name.replace(/-\d+$/, "").split("/");
+  const section = `${part.kind}s`;
+  const keys = valueAt(resolved.written, ["clusters", cluster, section, group]);
+  if (keys === undefined) return [name.slice(name.indexOf("/") + 1)];
+  const clusters = asMap(other.resolved.written.clusters);
+  if (valueAt(clusters, [cluster, section, group]) !== undefined) return [`${cluster}/${group}`];
+  const hasMoved = Object.values(clusters).some((each) => valueAt(each, [section, group]) !== undefined);
+  return [hasMoved ? group : JSON.stringify(sortedEntries(keys))];
+}
+
+function sortedEntries(keys: unknown): [string, unknown][] {
+  return Object.entries(typeof keys === "number" ? { count: keys } : asMap(keys)).sort(([a], [b]) =>
+    a < b ? -1 : 1,
+  );
+}

@@ -1,0 +1,92 @@
+/** Decides why a change fails the gate of `quorate compare --against`. */
+import type { Result } from "../../metrics/estimates/result.ts";
+import type { Model } from "../../model/model.ts";
+import type { GateRequest } from "../../runner/checkpoints/request.ts";
+import { grouped } from "../../text/format/grouped.ts";
+import { nameList } from "../../text/format/name-list.ts";
+import { gainedSinglePoints } from "../../warnings/gained-single-points.ts";
+import type { Difference } from "../compare/comparison.ts";
+import { regressions } from "../compare/expected-changes.ts";
+import type { ServiceMatch } from "./matching.ts";
+
+/** `models` and `runs` have the earlier version first. For a new scenario, they have only the present one. */
+export interface GateEvidence {
+  readonly models: readonly Model[];
+  readonly runs: readonly Result[];
+  readonly match: ServiceMatch;
+  readonly expected: readonly Difference[];
+}
+
+const listed = (names: readonly string[]): string => nameList(names, 3, " and ");
+
+/** Returns a clause for each failure. `failOn` is the mildest SLO verdict that counts as one. */
+export function gateFailures(evidence: GateEvidence, request: GateRequest, failOn: string): string[] {
+  const { models, match, expected } = evidence;
+  if (models.length === 1) return newlyMissed(evidence, failOn);
+  const { removed, added, formerNames } = match;
+  const isUnmatched = removed.length > 0 && added.length > 0 && !request.accepts_unmatched;
+  const unmatched = `${listed(removed)} disappeared and ${listed(added)} appeared, so they were not compared; map them with --renamed OLD=NEW, or pass --accept-unmatched`;
+  return [
+    ...(isUnmatched ? [unmatched] : []),
+    ...newlyMissed(evidence, failOn),
+    ...grouped(gainedSinglePoints(models[0], models[1], formerNames), ({ point }) => point).map(
+      ([point, all]) =>
+        `${point} is now a single point of failure for ${listed(all.map(({ service }) => service))}`,
+    ),
+    ...regressions(expected, request.tolerate_s),
+    ...(request.accepts_data_loss ? [] : dataRegressions(evidence)),
+  ];
+}
+
+/** Returns the services whose downtime seems to rise by more than `tolerate`, although that is not shown. */
+export function inconclusiveServices(expected: readonly Difference[], tolerate: number): string[] {
+  const downtimes = expected.filter(({ metric }) => metric.endsWith("downtime_per_year"));
+  return grouped(downtimes, ({ service }) => service).flatMap(([service, rows]) =>
+    rows.every(({ estimate, lower }) => estimate > tolerate && lower <= tolerate) ? service : [],
+  );
+}
+
+function dataRegressions({ models: [before, now], match, expected }: GateEvidence): string[] {
+  // More frequent losses are no regression if they add up to less, as when a standby joins a backup.
+  const worse = expected.flatMap(({ service, metric, estimate, verdict }) => {
+    if (metric !== "data_lost_per_year" || estimate <= 0) return [];
+    const chance = expected.find((row) => row.service === service && row.metric === "chance_of_data_loss");
+    return verdict === "worse" || chance?.verdict === "worse" ? service : [];
+  });
+  const hadData = new Set(before.data?.map(({ service }) => before.services[service].name));
+  const dropped = now.services.flatMap(({ name, hasData }) =>
+    !hasData && hadData.has(match.formerNames.get(name) ?? name) ? name : [],
+  );
+  return [
+    worse.length > 0 && `the expected data loss of ${listed(worse)} rose`,
+    dropped.length > 0 && `the data loss of ${listed(dropped)} is no longer simulated`,
+  ].flatMap((clause) => (clause ? `${clause}; if that is intended, pass --accept-data-loss` : []));
+}
+
+function newlyMissed({ runs, match, expected }: GateEvidence, failOn: string): string[] {
+  const [now, before] = runs.toReversed();
+  return now.services.flatMap(({ name, thresholds }) => {
+    const formerName = match.formerNames.get(name) ?? name;
+    const earlier = before?.services.find((service) => service.name === formerName)?.thresholds ?? [];
+    const changes = expected.filter(({ service, verdict }) => service === name && verdict !== "alike");
+    const isNoise = changes.length > 0 && changes.every(({ verdict }) => verdict === "undecided");
+    return thresholds.flatMap(({ words, verdict, measure }) => {
+      const same = earlier.find((slo) => slo.words === words);
+      // An SLO whose target was edited takes the place of the one that it replaces.
+      const was =
+        same ??
+        earlier.find(
+          (slo) => slo.measure === measure && thresholds.every((kept) => kept.words !== slo.words),
+        );
+      if (
+        (verdict !== "missed" && verdict !== failOn) ||
+        was?.verdict === "missed" ||
+        was?.verdict === verdict
+      )
+        return [];
+      // Near its target, an SLO moves into or out of "undecided" by chance alone.
+      if (isNoise && same !== undefined && [same.verdict, verdict].includes("undecided")) return [];
+      return `${name} ${verdict === "missed" ? "now misses" : "is no longer shown to meet"} its SLO (${words})`;
+    });
+  });
+}

@@ -1,0 +1,55 @@
+/** Runs git in the repository that a scenario belongs to. */
+import { spawnSync } from "node:child_process";
+import { TABLE_MAX } from "../../scenario/input-files.ts";
+import { codeOf } from "../../storage/results-error.ts";
+import { UsageError } from "../../usage-error.ts";
+
+/** A hook inherits these variables, which are right only in the folder in which Git started it. */
+const LOCATION = /^GIT_(DIR|WORK_TREE|COMMON_DIR|INDEX_FILE|PREFIX)$/;
+
+export class Repository {
+  readonly root: string;
+  readonly #env: NodeJS.ProcessEnv;
+
+  constructor(root: string, inheritsLocation = false) {
+    this.root = root;
+    this.#env = Object.fromEntries(
+      Object.entries(process.env).filter(([name]) => inheritsLocation || !LOCATION.test(name)),
+    );
+  }
+
+  /**
+   * Returns the repository of `folder`. If that is a submodule of the working folder's repository, it returns
+   * the latter, to which the user's revision refers.
+   */
+  static around(folder: string): Repository | undefined {
+    const rootOf = (path: string, inherits = false): string | undefined =>
+      new Repository(path, inherits).text("rev-parse", "--show-toplevel");
+    const [own, working] = [rootOf(folder), rootOf(".")];
+    for (
+      let root = own;
+      root;
+      root = new Repository(root).text("rev-parse", "--show-superproject-working-tree")
+    )
+      if (root === working) return new Repository(root);
+    const root = own ?? rootOf(folder, true);
+    return root === undefined ? undefined : new Repository(root, own === undefined);
+  }
+
+  /** Returns the output of a git command, or undefined if it fails. */
+  bytes(...args: string[]): Buffer | undefined {
+    const { status, stdout, error } = spawnSync("git", ["--literal-pathspecs", "-C", this.root, ...args], {
+      maxBuffer: TABLE_MAX,
+      env: this.#env,
+    });
+    if (error !== undefined && codeOf(error) === "ENOENT")
+      throw new UsageError("--against needs git; install it");
+    return status === 0 ? stdout : undefined;
+  }
+
+  text(...args: string[]): string | undefined {
+    return this.bytes(...args)
+      ?.toString()
+      .trimEnd();
+  }
+}
