@@ -31,16 +31,16 @@ const STORE = anyOf(`
   redis valkey dragonfly garnet kvrocks memcached? hazelcast infinispan ignite varnishd?
   elasticsearch opensearch solr meilisearch typesense manticore qdrant weaviate milvus chroma
   kafka redpanda pulsar nats nsqd artemis mosquitto emqx beanstalkd gearmand
-  etcd zookeeper consul vault openbao minio seaweedfs prometheus victoria-?metrics loki`);
+  etcd zookeeper consul vault openbao minio seaweedfs prometheus victoria-?metrics loki jaeger(tracing)? zipkin sqlite`);
 
 const SINGLETON = anyOf(
-  "[a-z]{0,20}scheduler (celery)?beat crond? cronjobs? supercronic clockwork singleton",
+  "[a-z]{0,20}scheduler (celery)?beat crond? cronjobs? supercronic clockwork singleton jobmanager",
 );
 
 /** Matches the clients, proxies and tools that are named after the software that they serve. */
 const COMPANION = anyOf(`
   operator exporter agent injector adapter proxy haproxy router pooler pgbouncer pgpool client cli ui admin dashboards?
-  mongo-express commander csi api web frontend gateway rest consumer producer`);
+  mongo-express commander csi api web frontend gateway rest consumer producer collector query`);
 
 /**
  * The default client ports of stores. Ports that web servers also use, such as 8080 and 9000, are left out.

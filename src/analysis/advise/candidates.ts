@@ -11,6 +11,9 @@ import { stoppedWork } from "./stopped-work.ts";
 /** Above this many subjects, an entry is tried on all of them at once, so that estates stay affordable. */
 const SEPARATE_MAX = 3;
 
+/** The most workloads that a precondition names. Each command also has its own comment. */
+const CONFIRMED_NAMES_MAX = 12;
+
 const STATE_NOTE = "# First confirm that this workload keeps no local state.\n";
 
 export interface ChangeCandidate extends Omit<Proposal, "subject" | "assumesNoState"> {
@@ -18,8 +21,6 @@ export interface ChangeCandidate extends Omit<Proposal, "subject" | "assumesNoSt
   readonly entry: CatalogEntry;
   readonly kind: ChangeKind;
   readonly subjects: readonly string[];
-  /** What the change needs in order to be safe for these subjects. */
-  readonly precondition?: string;
 }
 
 /** A candidate, with the designs before and after it. */
@@ -109,6 +110,11 @@ function merged(entry: CatalogEntry, proposals: readonly Proposal[]): ChangeCand
   const subjects = [...new Set(proposals.map(({ subject }) => subject))];
   const hazards = proposals.flatMap(({ hazard }) => hazard ?? []);
   const kinds = proposals.map(({ kind = entry.kind }) => rankOf({ kind }));
+  const conditions = new Set([
+    entry.precondition,
+    statelessnessCheck(proposals),
+    ...proposals.map(({ precondition }) => precondition),
+  ]);
   const isOneLanguage = proposals.every((each) => each.setting.language === setting.language);
   const texts = new Set(
     proposals.map((each) => `${each.assumesNoState ? STATE_NOTE : ""}${each.setting.text}`),
@@ -120,7 +126,7 @@ function merged(entry: CatalogEntry, proposals: readonly Proposal[]): ChangeCand
     entry,
     option,
     subjects,
-    precondition: entry.precondition ?? statelessnessCheck(proposals),
+    precondition: [...conditions].filter(Boolean).join(" ") || undefined,
     kind: CHANGE_KINDS[Math.max(...kinds)],
     title:
       subjects.length > 1 ? `${entry.title}${option ? ` (${option})` : ""}: ${nameList(subjects, 2)}` : title,
@@ -139,5 +145,5 @@ function statelessnessCheck(proposals: readonly Proposal[]): string | undefined 
     ...new Set(proposals.flatMap(({ subject, assumesNoState }) => (assumesNoState ? subject : []))),
   ];
   if (names.length === 0) return undefined;
-  return `First confirm that ${nameList(names, 2, " and ")} ${names.length > 1 ? "keep" : "keeps"} no local state, such as sessions or files.`;
+  return `First confirm that ${nameList(names, CONFIRMED_NAMES_MAX, " and ")} ${names.length > 1 ? "keep" : "keeps"} no local state, such as sessions or files.`;
 }

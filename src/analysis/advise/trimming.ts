@@ -1,10 +1,10 @@
 /** Trims a combined change to the workloads on which its saving depends. */
 
 import { focusOf } from "../designs/targets.ts";
+import type { Trial } from "../designs/trial.ts";
 import { withoutSubjects } from "./candidates.ts";
 import { type SiteGroup, siteOf } from "./catalog/site.ts";
 import { groupsServing } from "./dependents.ts";
-import type { SiteDesign } from "./design.ts";
 import { stopsWork } from "./findings.ts";
 import { withMonitors } from "./monitors.ts";
 import { isWorthwhile } from "./savings.ts";
@@ -13,10 +13,13 @@ import type { MeasuredChange, Screening } from "./screening.ts";
 /** The omitted workloads may together gain this `share` of a service's saving, or these `seconds` a year. */
 const NEGLIGIBLE = { share: 0.05, seconds: 1 };
 
-/** Returns `change` itself if it needs all its workloads. */
+/**
+ * Returns `change` with only the workloads that it needs. If even all of them gain too little, the measured
+ * saving comes from where other pods happen to land, and the result has only a bound on the true one.
+ */
 export async function trimmed(screening: Screening, change: MeasuredChange): Promise<MeasuredChange> {
-  const { candidate, before } = change;
-  if (!candidate.entry.isPerWorkload || candidate.subjects.length < 2) return change;
+  const { candidate, before, saving } = change;
+  if (!candidate.entry.isPerWorkload) return change;
   const groups = siteOf(before).workloads.filter(({ label }) => candidate.subjects.includes(label));
   const serving = new Map(
     focusOf(before.model).map((service) => [service, groupsServing(before.model, service)]),
@@ -24,48 +27,71 @@ export async function trimmed(screening: Screening, change: MeasuredChange): Pro
   const direct = groups.filter(({ index }) => [...serving.values()].some((each) => each.has(index)));
   // The own downtime of a webhook or a management plane says little about its effect on a service.
   const indirect = candidate.subjects.filter((subject) => !direct.some(({ label }) => label === subject));
+  const gains = direct.length > 0 && (await ownGains(screening, change, direct));
+  if (!gains) return change;
+  const bound = screening.targets.services
+    .flatMap((service) => gains.filter(({ group }) => serving.get(service)?.has(group.index)))
+    .reduce((sum, { gain }) => sum + gain, 0);
+  // A monitor sees neither elections nor failovers.
+  const isBounded = indirect.length === 0 && !groups.some(({ areMembers }) => areMembers);
+  if (isBounded && bound < Math.min(screening.threshold, saving.weightedAtLeast / 2)) {
+    const seconds = { ...saving.seconds, estimate: 0, lower: -Infinity, upper: bound };
+    return {
+      ...change,
+      saving: { ...saving, seconds, weighted: seconds, weightedAtLeast: 0, risks: [], isBound: true },
+    };
+  }
   let kept = change;
-  for (const omitted of [await negligibleSubjects(screening, change, direct, serving), indirect])
+  for (const omitted of [negligibleSubjects(screening, change, gains, serving), indirect])
     kept = (await equivalentWithout(screening, kept, omitted)) ?? kept;
   return kept;
 }
 
 /**
- * Returns the subjects whose own downtime hardly falls. That fall bounds what each saves a service, so two
- * simulations replace one for each subject. `serving` has the groups that each service needs.
+ * The fall in a workload's own downtime, in seconds per year. It bounds what the workload saves a service.
  */
-async function negligibleSubjects(
+interface OwnGain {
+  readonly group: SiteGroup;
+  readonly gain: number;
+}
+
+/** Returns the gains of all `groups` from two simulations, the smallest first. */
+async function ownGains(
   screening: Screening,
   { candidate, before, after, saving: { replications } }: MeasuredChange,
   groups: readonly SiteGroup[],
-  serving: ReadonlyMap<number, ReadonlySet<number>>,
-): Promise<string[]> {
+): Promise<OwnGain[] | undefined> {
   const [from, to] = [before, after].map((design) => withMonitors(design, groups));
-  if (from === undefined || to === undefined) return [];
-  const { experiment } = screening.layerFor(candidate);
-  const fallsBetween = async (...designs: SiteDesign[]): Promise<(service: number) => number> => {
-    const [old, now] = await experiment.run(designs, replications);
-    return (service) =>
-      Math.max(0, old.downtimeOf(service, replications) - now.downtimeOf(service, replications));
-  };
-  const [ofService, ofMonitor] = [
-    await fallsBetween(before, after),
-    await fallsBetween(from.design, to.design),
-  ];
+  if (from === undefined || to === undefined) return undefined;
+  const trials = await screening.layerFor(candidate).experiment.run([from.design, to.design], replications);
+  return groups
+    .map((group, i) => ({ group, gain: fallIn(trials, from.monitors[i], replications) }))
+    .sort((a, b) => a.gain - b.gain);
+}
+
+function fallIn([old, now]: readonly Trial[], service: number, replications: number): number {
+  return Math.max(0, old.downtimeOf(service, replications) - now.downtimeOf(service, replications));
+}
+
+/** Returns the subjects that hardly gain. `serving` has the groups that each service needs. */
+function negligibleSubjects(
+  screening: Screening,
+  { candidate, before, after, saving }: MeasuredChange,
+  gains: readonly OwnGain[],
+  serving: ReadonlyMap<number, ReadonlySet<number>>,
+): string[] {
+  const trials = [before, after].map((design) => screening.layerFor(candidate).experiment.trialOf(design));
   const allowances = [...serving].map(([service, needed]) => ({
     needed,
-    seconds: Math.max(NEGLIGIBLE.seconds, NEGLIGIBLE.share * ofService(service)),
+    seconds: Math.max(NEGLIGIBLE.seconds, NEGLIGIBLE.share * fallIn(trials, service, saving.replications)),
   }));
-  const gains = groups
-    .map((group, i) => ({ group, gain: ofMonitor(from.monitors[i]) }))
-    .sort((a, b) => a.gain - b.gain);
   const essential = new Set<string>();
   for (const { group, gain } of gains) {
     const affected = allowances.filter(({ needed }) => needed.has(group.index));
     if (affected.some(({ seconds }) => gain > seconds)) essential.add(group.label);
     else for (const allowance of affected) allowance.seconds -= gain;
   }
-  return groups.flatMap(({ label }) => (essential.has(label) ? [] : label));
+  return gains.flatMap(({ group: { label } }) => (essential.has(label) ? [] : label));
 }
 
 /** Returns `whole` without the subjects `omitted`, unless adding them back would be worthwhile. */

@@ -37,6 +37,8 @@ export interface Proposal {
   readonly setting: RealSetting;
   /** Set if the change is safe only if the subject keeps no local state, which its owner must confirm. */
   readonly assumesNoState?: boolean;
+  /** What else the change needs for this subject. */
+  readonly precondition?: string;
   /** A way in which the change can do harm, if the scenario does not model it. */
   readonly hazard?: HazardScript;
 }

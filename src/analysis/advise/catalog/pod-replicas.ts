@@ -4,6 +4,7 @@ import type { CatalogEntry } from "./entry.ts";
 import { scale, workloadTarget } from "./kubectl.ts";
 import { resized } from "./resizing.ts";
 import { SOURCES, shell } from "./settings.ts";
+import type { SiteGroup } from "./site.ts";
 import { isReplicable, mayKeepState } from "./workload-safety.ts";
 
 export const podReplicas: CatalogEntry = {
@@ -12,8 +13,7 @@ export const podReplicas: CatalogEntry = {
   kind: "setting",
   isPerWorkload: true,
   dependsOnPlacement: true,
-  sideEffects:
-    "Another replica uses capacity, and must be able to mount any claim of the others. An autoscaler needs a higher minimum instead.",
+  sideEffects: "Another replica uses capacity. An autoscaler needs a higher minimum instead.",
   propose: (site) =>
     site.workloads
       .filter((group) => isReplicable(group) && !group.areMembers)
@@ -24,8 +24,16 @@ export const podReplicas: CatalogEntry = {
           subject: group.label,
           title: `Run ${count} replicas of ${group.label} instead of ${count - 1}`,
           assumesNoState: mayKeepState(group),
+          ...(sharesTiedClaim(group) && {
+            precondition: `The claim of ${group.label} is tied to one node or zone, so the saving needs a volume for each replica, or a ReadWriteMany one.`,
+          }),
           patch: resized(site, group, count),
           setting: shell("kubectl scale", [command], SOURCES.kubernetesApps),
         };
       }),
 };
+
+/** The pods of a Deployment share their claim, whereas each simulated replica has a volume of its own. */
+function sharesTiedClaim({ workload }: SiteGroup): boolean {
+  return workload?.kind === "Deployment" && (workload.attachesVolume || workload.boundTo !== undefined);
+}

@@ -20,7 +20,9 @@ const STORE_PROGRAM =
 const WRAPPER = /^((ba|da|a)?sh|exec|env|tini|dumb-init|gosu|su-exec|.*entrypoint.*|-.*|\w+=.*)$/;
 /** Matches the programs with which a script waits for a store or prepares it. */
 const CLIENT_PROGRAM = /^(mysql|mariadb|mongo)$|wait|ready|check|migrat|init|setup|create/;
-const SCHEDULER_ARGUMENT = /^(--beat|--(with|enable)-scheduler|schedule:(work|run))$/;
+const SCHEDULER_ARGUMENT = /^(--beat|--head|--(with|enable)-scheduler|schedule:(work|run))$/;
+/** Matches the address or the driver of a database that runs inside the program. */
+const EMBEDDED_STORE = /(^|=)(sqlite3?|duckdb|jdbc:(sqlite|h2|hsqldb|derby))([:+]|$)|\.(sqlite3?|duckdb)$/i;
 const DATA_PATH = /data|^\/(var\/lib|bitnami)\/|\/(db|storage)\/?$/;
 const AUXILIARY_PATH = /backup|dump|initdb|\/(logs?|conf(ig)?|etc|certs?|tmp)(\/|$)/;
 
@@ -71,7 +73,9 @@ function carriesRequests({ metadata, spec }: ServiceManifest): boolean {
 function imageNameOf({ image }: PodContainer): string {
   const path = image.split("@")[0].split("/");
   const [name] = path[path.length - 1].split(":");
-  return /^(server|core|community|enterprise|express|free)$/.test(name) ? `${path.at(-2)}/${name}` : name;
+  return /^(all-in-one|server|core|community|enterprise|express|free)$/.test(name)
+    ? `${path.at(-2)}/${name}`
+    : name;
 }
 
 /** Returns the words of each command that a container runs, without the folders of paths. */
@@ -97,6 +101,9 @@ function runsStore(container: PodContainer): boolean {
   return (
     softwareNamed(image) === "store" ||
     commandsOf(container).some(startsStore) ||
+    [...commandsOf(container).flat(), ...container.env.map(({ value }) => value)].some((word) =>
+      EMBEDDED_STORE.test(word),
+    ) ||
     (!isProxy(image) && container.ports.some(({ containerPort }) => isStorePort(containerPort)))
   );
 }

@@ -5,7 +5,7 @@ import { type Blocks, type Line, quiet, section, text, warn } from "../../docume
 import { allChanges, downtimeText } from "./phrases.ts";
 
 const REASONS: Readonly<Record<ReplicaObstacle, string>> = {
-  store: "it seems to be a database, cache or broker",
+  store: "it seems to contain a database, cache or broker",
   singleton: "it seems to be a scheduler that must run only once",
   "stateful-set": "it is a StatefulSet",
   volume: "it has a persistent volume or a host path",
@@ -38,7 +38,7 @@ export function missingEvidenceLine(advice: Advice): Line | false {
 
 export function unreplicatedSection({ unreplicated = [] }: Advice): Blocks {
   const note =
-    'These downtimes are without the plan, and they overlap. If a workload can safely run twice, give it "replicable: true" in the scenario.';
+    'These downtimes are without the plan, and they overlap. The key "replicable" of a workload overrides the evidence.';
   return section(
     { id: "unreplicated", title: "Workloads that get no further replica" },
     unreplicated.length > 0 && text(...unreplicated.map(sentencesFor), quiet(note)),
@@ -72,11 +72,11 @@ function namesOf(workloads: readonly UnreplicatedWorkload[]): string {
 function sentencesFor(entry: UnreplicatedWorkload): string {
   const { workload, reason, affects, downtime_s_per_year: downtime } = entry;
   const need = needsReplication(entry)
-    ? "needs replication, not just another pod"
+    ? `needs replication${reason === "singleton" ? " with leader election" : ""}, not just another pod`
     : "gets no further replica";
   const verdict = `${workload} ${need}, because ${REASONS[reason]}.`;
   if (downtime === null) return verdict;
   if (affects.length === 0)
-    return `${verdict} It is down for ${downtimeText(downtime)} a year, but no advised service is known to fail with it.`;
-  return `${verdict} It causes ${downtimeText(downtime)} of downtime a year for ${nameList(affects, 2, " and ")}.`;
+    return `${verdict} It is down for ${downtimeText(downtime)} a year, but none of the services above is known to fail with it.`;
+  return `${verdict} It causes ${downtimeText(downtime)} of downtime a year for ${affects.length > 1 ? "each of " : ""}${nameList(affects, 2, " and ")}.`;
 }

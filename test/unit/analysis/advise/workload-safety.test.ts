@@ -79,6 +79,10 @@ describe("an imported workload", () => {
     ["singleton", { container: { args: ["celery", "-A", "shop", "beat"] } }],
     ["singleton", { container: { command: ["sh", "-c", "celery worker -B"] } }],
     ["singleton", { container: { args: ["php", "artisan", "schedule:work"] } }],
+    ["store", { container: { args: ["mlflow", "server", "--backend-store-uri", "sqlite:///runs.db"] } }],
+    ["store", { container: { env: [{ name: "DB_TYPE", value: "sqlite3" }] } }],
+    ["store", { container: { image: "jaegertracing/all-in-one" } }],
+    ["singleton", { container: { args: ["ray", "start", "--head"] } }],
     ["volume", mounting(CLAIM)],
     ["volume", { ...mounting(CLAIM), replicas: 4 }],
     ["volume", mounting({ hostPath: { path: "/srv" } })],
@@ -187,6 +191,13 @@ test.each([
   const design = byHand(keys, name);
   expect(reasonOf(design)).toBe(reason);
   expect(touching(design).includes("pod-replicas")).toBe(reason === undefined);
+});
+
+test("an overridden workload with a ReadWriteOnce claim is told what its saving needs", () => {
+  const replica = candidatesOf(byHand("storage: shared, replicable: true")).find(
+    ({ id }) => id === "pod-replicas:app",
+  );
+  expect(replica.precondition).toContain("The claim of app is tied to one node");
 });
 
 test("Cluster API is not told to delete a node that has the only copy of a volume", () => {
