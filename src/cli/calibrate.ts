@@ -21,6 +21,8 @@ import { withProgress } from "./running/progress.ts";
 import { writeNamedFile } from "./running/write-file.ts";
 
 interface CalibrateArguments extends LogArguments, CoverageArguments {
+  readonly planned?: boolean;
+  readonly allowFolder?: readonly string[];
   readonly out?: string;
   readonly force?: boolean;
   readonly seed: string;
@@ -37,6 +39,8 @@ export function register(program: Command): void {
     .argument("<log>", "outages of services, in any format that backtest reads");
   addLogOptions(command, "start of the observation period (default: first time in the log)", "unknown");
   addCoverageOptions(command, "services that the log covers (default: those that appear in it)")
+    .option("--planned", "the log includes the scenario's planned work (default: inferred)")
+    .option("--no-planned", "every outage in the log is unplanned")
     .option("-o, --out <file>", "scenario to write (default: NAME-calibrated.yaml beside the original)")
     .option("--force", "overwrite that file")
     .option("-s, --seed <text>", "random seed", parseSeed, "1")
@@ -91,6 +95,7 @@ async function run(file: string, logFile: string, options: CalibrateArguments): 
       ...periodOf(options),
       of,
       names,
+      planned: options.planned,
       shortest,
       missingEnd,
       seed,
@@ -110,6 +115,9 @@ async function run(file: string, logFile: string, options: CalibrateArguments): 
           file: out,
           ...result,
         })
-      : renderTerminal(calibrationView(resolved.name, out, result), appearanceOf(process.stdout)),
+      : renderTerminal(
+          calibrationView(resolved.name, out, result, options.allowFolder),
+          appearanceOf(process.stdout),
+        ),
   );
 }

@@ -97,3 +97,83 @@ test.each([
   });
   expect(existsSync(inFolder("site-calibrated.yaml"))).toBe(false);
 });
+
+const host = (mode, more = "services: {api: {needs: h, objective: 99.9%}}") =>
+  write("site.yaml", `clusters: {c: {platform: plain, hosts: {h: {failures: {f: {${mode}}}}}}}\n${more}`);
+/** Writes a log with outages of these `minutes`, evenly spaced over 2025. */
+const logOf = (minutes) =>
+  write(
+    "log.csv",
+    [
+      "service,start,duration",
+      ...minutes.map(
+        (each, i) =>
+          `api,${new Date(Date.UTC(2025, 0, 2 + Math.floor((360 * i) / minutes.length), 11, 7)).toISOString()},${each}m`,
+      ),
+    ].join("\n"),
+  );
+const SIX = [45, 200, 90, 30, 130, 75];
+const PATCHED = `changes: {patch: {to: api, every: 730h, takes: 30m}}
+services: {api: {needs: h, objective: {availability: 99.9%, window: month}}}`;
+
+ciTest("many short outages do not hide a few long ones", async () => {
+  host("mtbf: 73h, mttr: 2h");
+  logOf(Array(30).fill([5, 10, 15, 450]).flat());
+  const [{ log, after, reproduces_log }] = (await calibrated("")).services;
+  expect([log, reproduces_log]).toEqual([{ outages_per_year: 120, mean_s: 240 * 3600 }, true]);
+  expect(Math.abs(after.mean_s / log.mean_s - 1)).toBeLessThan(0.1);
+});
+
+ciTest("planned work keeps its calendar, and is recognized in the log unless the user objects", async () => {
+  host("mtbf: 10y, repair: 2h", PATCHED);
+  logOf(Array(12).fill(30));
+  const {
+    planned,
+    outages,
+    services: [{ before, after }],
+  } = await calibrated("");
+  expect([planned, outages.observed]).toEqual([{ in_log: true, expected: 12, found: 12 }, 0]);
+  // Only a failure breaches a month.
+  expect(Math.abs(before.breach_chance - (1 - Math.exp(-0.1)))).toBeLessThan(0.005);
+  for (const { lower_s } of [before, after]) expect(lower_s).toBeCloseTo(6 * 3600, 0);
+  expect((await calibrated("--no-planned")).outages.observed).toBe(12);
+});
+
+ciTest("a log of incidents alone is not explained by planned work", async () => {
+  host("mtbf: 6 months, repair: {median: 1h, p95: 4h}", PATCHED);
+  logOf(SIX);
+  const { planned, factors } = await calibrated("");
+  expect(planned.in_log).toBe(false);
+  // These are the percentiles of the prior times a Poisson likelihood, by numerical integration.
+  expect([factors.rates[0] / 1.22, factors.rates[1] / 4.85]).toEqual(
+    [1, 1].map((one) => expect.closeTo(one, 1)),
+  );
+});
+
+ciTest("wear gets corrected factors, and a run of the written file agrees with them", async () => {
+  host("lifetime: {weibull: {shape: 3, mean: 2y}}, repair: {median: 1h, p95: 4h}");
+  logOf(SIX);
+  const {
+    corrections,
+    services: [{ after }],
+  } = await calibrated("");
+  expect([1, 2]).toContain(corrections);
+  expect(Math.abs(after.outages_per_year - 6)).toBeLessThan(Math.sqrt(6));
+  const { metrics } = JSON.parse(
+    (await run("run site-calibrated.yaml --method plain -n 4000 --json -q --no-report")).stdout,
+  );
+  expect(metrics.find(({ metric }) => metric === "downtime_per_year").estimate / after.mean_s).toBeCloseTo(
+    1,
+    1,
+  );
+});
+
+ciTest(
+  "a log that no factor can reproduce gets a warning, as does a period that ends in the future",
+  async () => {
+    logOf(Array(40).fill(60));
+    const { services, notes } = await calibrated("--of api,web --until 2120-01-01");
+    expect(services.map(({ reproduces_log }) => reproduces_log)).toEqual([true, false]);
+    expect(notes.join()).toMatch(/Scaling cannot explain this log.* web\..*ends in the future/);
+  },
+);

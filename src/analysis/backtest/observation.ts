@@ -4,7 +4,13 @@
 
 import type { Model } from "../../model/model.ts";
 import type { Log, LogOptions, Period } from "../../scenario/logs/log.ts";
-import { namesIn, type Outages, outagesByPart, unobservedNotes } from "../../scenario/logs/outages.ts";
+import {
+  futureNotes,
+  namesIn,
+  type Outages,
+  outagesByPart,
+  unobservedNotes,
+} from "../../scenario/logs/outages.ts";
 import { partFinder, renaming } from "../../scenario/logs/part-names.ts";
 import { clippedTo } from "../../scenario/logs/periods.ts";
 import { someQuoted } from "../../scenario/logs/problems.ts";
@@ -140,6 +146,7 @@ export function observe(model: Model, log: Log, coverage: Coverage): Observation
       return name === undefined ? [] : [{ name, from, until: end === Infinity ? from : end - period.from }];
     }),
     notes: [
+      ...futureNotes(period.until),
       ...log.notes,
       ...outages.notes,
       ...unobservedNotes(log, outages, period),

@@ -6,23 +6,24 @@ import { Parts } from "../../model/parts.ts";
 import { hasObjective } from "../../model/services.ts";
 import type { SiteFactors } from "../../model/site-factors.ts";
 import { compile } from "../../scenario/compile/compile.ts";
-import { type Resolved, readScenario } from "../../scenario/load/load.ts";
+import { type Resolved, readScenario, readWithOverrides } from "../../scenario/load/load.ts";
 import type { Log, Period } from "../../scenario/logs/log.ts";
 import { namesIn } from "../../scenario/logs/outages.ts";
-import { failuresAmong } from "../../scenario/logs/statistics.ts";
 import { isManagementPlaneName } from "../../scenario/schema/management.ts";
-import { momentsOf, variance } from "../../statistics/moments.ts";
-import { log } from "../../statistics/numerics/elementary.ts";
-import { grouped } from "../../text/format/grouped.ts";
+import { normalQuantile } from "../../statistics/distributions.ts";
 import { nameList } from "../../text/format/name-list.ts";
-import { DAY } from "../../text/units.ts";
+import { YEAR } from "../../text/units.ts";
 import { UsageError } from "../../usage-error.ts";
-import { exposureOf } from "../backtest/backtest.ts";
-import { type Coverage, type Observation, observe } from "../backtest/observation.ts";
+import { type Coverage, observe } from "../backtest/observation.ts";
 import { DesignPool } from "../designs/pool.ts";
 import { type SearchControls, TrialRunner } from "../designs/trial-runner.ts";
-import { durationAt, type ScalableOutage, sampleOutages } from "./outage-sample.ts";
-import { type FactorRange, factorAt, type LogEvidence, posteriorFactors } from "./posterior.ts";
+import { correctionFrom } from "./correction.ts";
+import { contradicts, expectedLog, type LogEvidence } from "./expectation.ts";
+import { FACTOR_MAX, fitFactors } from "./fitting.ts";
+import { evidenceOf, type LoggedYear, loggedYear, plannedWorkIn } from "./logged-outages.ts";
+import { asLogged, type ScalableOutage, sampleOutages } from "./outage-sample.ts";
+import { type PlainRun, PlainRuns } from "./plain-runs.ts";
+import { type FactorRange, factorsAt } from "./posterior.ts";
 import { predictYear, type YearPrediction } from "./prediction.ts";
 
 export interface CalibrationOptions extends Coverage, SearchControls {
@@ -33,21 +34,30 @@ export interface CalibrationOptions extends Coverage, SearchControls {
 export interface Calibration {
   readonly period: Period;
   /**
-   * The incidents in the log, those among them with a known duration, and the number that the scenario
-   * expects.
+   * The unplanned incidents in the log, those among them with a known duration, and the number that the
+   * scenario expects.
    */
   readonly outages: { readonly observed: number; readonly timed: number; readonly expected: number };
   readonly factors: SiteFactors<FactorRange>;
-  readonly services: readonly {
-    readonly name: string;
-    readonly before: YearPrediction;
-    readonly after: YearPrediction;
-  }[];
+  /** The number of times that a simulation made the factors change. */
+  readonly corrections: number;
+  /** Whether the log is taken to contain planned work, with the outages `expected` and `found` in it. */
+  readonly planned: { readonly in_log: boolean; readonly expected: number; readonly found: number };
+  readonly services: readonly CalibratedService[];
   readonly notes: readonly string[];
 }
 
-/** A log that needs more than this factor has causes that the scenario lacks. */
-const FACTOR_MAX = 100;
+interface CalibratedService {
+  readonly name: string;
+  readonly log: LoggedYear;
+  readonly before: YearPrediction;
+  readonly after: YearPrediction;
+  /** False if the simulation of the calibrated scenario contradicts the log. */
+  readonly reproduces_log: boolean;
+}
+
+/** The chance that a log from the calibrated scenario itself is called a contradiction. */
+const FALSE_CONTRADICTION = 0.005;
 
 const ADD_CAUSES = 'add the missing causes, such as "failures: software-default" on the service';
 
@@ -59,57 +69,81 @@ export async function calibrate(
   outageLog: Log,
   options: CalibrationOptions,
 ): Promise<Calibration> {
-  // Earlier factors are replaced, because the same outages may be behind them.
-  const model = compile({ ...resolved, scenario: { ...resolved.scenario, siteFactors: undefined } });
+  const pool = new DesignPool(options);
+  return calibrateOn(new TrialRunner(pool, options), resolved, outageLog, options).finally(() =>
+    pool.close(),
+  );
+}
+
+async function calibrateOn(
+  runner: TrialRunner,
+  resolved: Resolved,
+  outageLog: Log,
+  options: CalibrationOptions,
+): Promise<Calibration> {
+  const model = unscaledModel(resolved);
   const observation = observe(model, outageLog, {
     ...options,
     of: options.of ?? impliedServices(model, outageLog),
   });
   const { subjects, outages, coversAll, period } = observation;
+  const { firstService } = new Parts(model);
   const logged = [...subjects.keys()].filter((i) => coversAll || outages[i].length > 0);
-  const covered = logged.filter((i) => subjects[i].kind === "service");
+  const ignored = logged.flatMap((i) => (subjects[i].kind === "service" ? [] : subjects[i].name));
+  const covered = logged
+    .filter((i) => subjects[i].kind === "service")
+    .map((subject) => ({ subject, services: subjects[subject].parts.map((part) => part - firstService) }));
   if (covered.length === 0)
     throw new UsageError(
       "the log has no outages of a service; name the service with --of, or use quorate fit for hosts and devices",
     );
-  const { firstService } = new Parts(model);
-  const services = covered.flatMap((i) => subjects[i].parts.map((part) => part - firstService));
-  const evidence = {
-    ...evidenceOf(observation, covered),
-    shortest: options.shortest,
-    step: outageLog.isSampled ? outageLog.resolution : 0,
-  };
-  const pool = new DesignPool(options);
-  const sample = await sampleOutages(new TrialRunner(pool, options), model, services, options.seed).finally(
-    () => pool.close(),
+  const all = covered.flatMap(({ services }) => services);
+  const resolution = { shortest: options.shortest, step: outageLog.isSampled ? outageLog.resolution : 0 };
+  const sample = await sampleOutages(runner, model, all, options.seed);
+  const runs = new PlainRuns(runner, model, all, options.seed);
+  const before = await runs.run(statedFactors(resolved));
+  const work = plannedWorkIn(
+    observation,
+    covered,
+    before,
+    resolution,
+    options.planned ?? outageLog.isSampled,
   );
+  const hasWork = options.planned ?? (outageLog.isSampled || work.isEvident);
+  const planned = new Set(hasWork ? work.incidents.flat() : []);
+  const evidence = evidenceOf(observation, covered, resolution, planned);
   const incidents = asLogged(sample);
-  const factors = posteriorFactors(incidents, evidence);
-  const [rates, times] = [factors.rates, factors.times].map((range) => factorAt(range, 0.5));
-  if (!sample.some(({ order }) => order > 0) || !(Math.max(rates, times) <= FACTOR_MAX))
+  const fit = sample.some(({ order }) => order > 0) && (await fitFactors(runs, all, incidents, evidence));
+  if (!fit)
     throw new UsageError(
       `${resolved.source.fileName} cannot explain the log with failures up to ${FACTOR_MAX} times as frequent or as long; ${ADD_CAUSES}, or filter the log with --where`,
     );
-  const stated = statedFactors(resolved);
-  const ignored = logged.filter((i) => !covered.includes(i)).map((i) => subjects[i].name);
-  const frequency = incidents.reduce(
-    (sum, outage) => sum + (durationAt(outage, 1) < options.shortest ? 0 : outage.frequency),
-    0,
-  );
+  // Each service has two figures, and each can err in two directions.
+  const errors = -normalQuantile(FALSE_CONTRADICTION / 4 / covered.length);
+  const services = covered.map((each) => ({
+    name: model.services[each.services[0]].name,
+    log: loggedYear(observation, each),
+    ...assess(
+      each.services,
+      sample,
+      [before, fit.run],
+      evidenceOf(observation, [each], resolution, planned),
+      errors,
+    ),
+  }));
+  const unexplained = services.flatMap(({ name, reproduces_log }) => (reproduces_log ? [] : name));
+  const expected = expectedLog(incidents, resolution, 1)(1).frequency * evidence.exposure;
   return {
     period,
-    outages: { observed: evidence.outages, timed: evidence.timed, expected: frequency * evidence.exposure },
-    factors,
-    services: covered.map((i) => {
-      const index = subjects[i].parts[0] - firstService;
-      const own = sample.filter(({ service }) => service === index);
-      const [before, after] = [stated, factors].map((ranges) =>
-        predictYear(own, ranges, model.services[index]),
-      );
-      return { name: model.services[index].name, before, after };
-    }),
+    outages: { observed: evidence.outages, timed: evidence.timed, expected },
+    factors: fit.run.ranges,
+    corrections: fit.corrections,
+    planned: { in_log: hasWork, expected: work.expected, found: hasWork ? work.incidents.length : 0 },
+    services,
     notes: [
-      rates > SITE_FACTORS.rates &&
+      unexplained.length > 0 &&
+        `Scaling cannot explain this log: a simulation with these factors still contradicts the outages of ${nameList(unexplained, 3, " and ")}. Do not rely on "after"; correct the scenario's causes first.`,
+      factorsAt(fit.run.ranges, 0.5).rates > SITE_FACTORS.rates &&
         `Few sites fail so much more often than their scenario; ${ADD_CAUSES}, if it lacks any.`,
       resolved.scenario.siteFactors &&
         "These factors replace those of the scenario, so the log should cover the earlier period too.",
@@ -118,6 +152,25 @@ export async function calibrate(
       ...observation.notes,
     ].flatMap((note) => note || []),
   };
+}
+
+/**
+ * Predicts the first of the identical `services`, and tests the run after the calibration against their log.
+ */
+function assess(
+  services: readonly number[],
+  sample: readonly ScalableOutage[],
+  runs: readonly [before: PlainRun, after: PlainRun],
+  evidence: LogEvidence,
+  errors: number,
+): Omit<CalibratedService, "name" | "log"> {
+  const incidents = asLogged(sample.filter(({ service }) => services.includes(service)));
+  const own = sample.filter(({ service }) => service === services[0]);
+  const corrections = runs.map((run) => correctionFrom(run, services, incidents, evidence));
+  const [before, after] = runs.map((run, i) => predictYear(run, services[0], own, evidence, corrections[i]));
+  const { rates, times } = factorsAt(runs[1].ranges, 0.5);
+  const simulated = expectedLog(incidents, evidence, times, corrections[1])(rates);
+  return { before, after, reproduces_log: !contradicts(evidence, simulated, errors) };
 }
 
 /** A log without names is about the scenario's only service with an SLO, or else its only service. */
@@ -130,37 +183,16 @@ function impliedServices({ services }: Model, outageLog: Log): string[] | undefi
   return choices.find(({ length }) => length === 1)?.map(({ name }) => name);
 }
 
-/** Counts outages that begin together as one incident, with the duration of the longest. */
-function evidenceOf(observation: Observation, covered: readonly number[]): Omit<LogEvidence, "shortest"> {
-  const { outages, given, subjects, view } = observation;
-  const [incidents, fixed] = [outages, given].map((spans) =>
-    failuresAmong(covered.flatMap((i) => spans[i]).sort((a, b) => a.start - b.start)),
+/**
+ * Returns the model without earlier factors, which may rest on the same outages, and with at least a year.
+ */
+function unscaledModel({ asWritten }: Resolved): Model {
+  const overrides = { ...asWritten.overrides, siteFactors: null };
+  const model = compile(readWithOverrides(asWritten, overrides));
+  if (model.horizon - model.warmUp >= YEAR) return model;
+  return compile(
+    readWithOverrides(asWritten, { ...overrides, horizon: `${Math.ceil(model.warmUp + YEAR)}s` }),
   );
-  const logs = incidents.flatMap((spans) => {
-    // A log with dates but no times of day has no durations.
-    const known = spans.filter(({ isEndGuessed }) => !isEndGuessed && view.resolution < DAY);
-    return known.length === 0 ? [] : log(Math.max(1, ...known.map(({ start, end }) => end - start)));
-  });
-  const moments = momentsOf(Float64Array.from(logs));
-  return {
-    exposure:
-      covered.reduce((sum, i) => sum + exposureOf(observation, i) / subjects[i].parts.length, 0) /
-      covered.length,
-    outages: incidents.length - fixed.length,
-    timed: logs.length,
-    logMean: moments.mean,
-    logVariance: logs.length > 1 ? variance(moments) : 0,
-  };
-}
-
-/** Groups simulated outages like those of the log. */
-export function asLogged(sample: readonly ScalableOutage[]): ScalableOutage[] {
-  return grouped(sample, ({ incident }) => incident).flatMap(([, outages]) => {
-    const spans = outages.map((cause) => ({ part: 0, start: cause.start, end: durationAt(cause, 1), cause }));
-    return failuresAmong(spans.sort((a, b) => a.start - b.start)).map(
-      (together) => together.sort((a, b) => b.end - a.end)[0].cause,
-    );
-  });
 }
 
 function statedFactors({ scenario, asWritten }: Resolved): SiteFactors<FactorRange> {

@@ -3,11 +3,14 @@ import { rowsOf } from "../../metrics/accumulators/columns.ts";
 import { isOfOutage } from "../../metrics/accumulators/run-accumulator.ts";
 import { softwareCauses } from "../../model/infrastructure.ts";
 import type { Model } from "../../model/model.ts";
+import { engineCause } from "../../model/parts.ts";
 import type { SiteFactors } from "../../model/site-factors.ts";
+import { failuresAmong } from "../../scenario/logs/statistics.ts";
 import { exp, log } from "../../statistics/numerics/elementary.ts";
 import { CHAINS } from "../../tables/schemas/chains.ts";
 import { OUTAGES } from "../../tables/schemas/outages.ts";
 import type { ColumnBatch } from "../../tables/table.ts";
+import { grouped } from "../../text/format/grouped.ts";
 import { Experiment } from "../designs/experiment.ts";
 import type { TrialRunner } from "../designs/trial-runner.ts";
 
@@ -21,6 +24,9 @@ export interface ScalableOutage {
   readonly frequency: number;
   /** The number of random failures that had to coincide. It is 0 for planned work. */
   readonly order: number;
+  /** Whether maintenance or a rollout alone caused it. */
+  readonly isPlanned: boolean;
+  readonly replication: number;
   /** The parts of the duration that the factor for times does and does not multiply. */
   readonly manual: number;
   readonly automatic: number;
@@ -40,7 +46,7 @@ export function durationAt({ manual, automatic }: ScalableOutage, times: number)
 /** The sample has at least `first` replications, and grows to `outages` per service within `work` events. */
 const SIZE = { first: 30, outages: 4000, work: 3_000_000 };
 
-/** Returns the outages of `services`, with uncertain parameters at their medians. */
+/** Returns the unplanned outages of `services`, with uncertain parameters at their medians. */
 export async function sampleOutages(
   runner: TrialRunner,
   model: Model,
@@ -55,7 +61,7 @@ export async function sampleOutages(
   const outages: ScalableOutage[] = [];
   trial.onBatch = (batches) => {
     for (const outage of outagesOf(batches, model))
-      if (services.includes(outage.service)) outages.push(outage);
+      if (services.includes(outage.service) && !outage.isPlanned) outages.push(outage);
   };
   await runner.extend([trial], SIZE.first);
   const wanted =
@@ -68,10 +74,11 @@ export async function sampleOutages(
   return outages.map((outage) => ({ ...outage, frequency: outage.frequency / observed }));
 }
 
-function outagesOf(batches: readonly ColumnBatch[], model: Model): ScalableOutage[] {
+export function outagesOf(batches: readonly ColumnBatch[], model: Model): ScalableOutage[] {
   const { rows, columns } = rowsOf(batches, OUTAGES);
   const chains = rowsOf(batches, CHAINS);
   const software = softwareCauses(model);
+  const planned = [engineCause(model, "maintenance"), engineCause(model, "rollout")];
   let chain = 0;
   return Array.from({ length: rows }, (_, row) => {
     const failures = new Set<number>();
@@ -87,8 +94,31 @@ function outagesOf(batches: readonly ColumnBatch[], model: Model): ScalableOutag
       start: columns.start_s[row],
       frequency: columns.weight[row],
       order: failures.size,
+      isPlanned: failures.size === 0 && planned.includes(columns.cause[row]),
+      replication: columns.replication[row],
       manual,
       automatic: Math.max(0, columns.duration_s[row] - manual),
     };
   });
+}
+
+/** Groups simulated outages like those of the log. */
+export function asLogged(sample: readonly ScalableOutage[]): ScalableOutage[] {
+  return grouped(sample, ({ incident }) => incident).flatMap(([, outages]) => {
+    const spans = outages.map((cause) => ({ part: 0, start: cause.start, end: durationAt(cause, 1), cause }));
+    return failuresAmong(spans.sort((a, b) => a.start - b.start)).map(
+      (together) => together.sort((a, b) => b.end - a.end)[0].cause,
+    );
+  });
+}
+
+/** Returns the position of the first number above `value`, or else the last position. */
+export function firstAbove(sorted: readonly number[], value: number): number {
+  let [low, high] = [0, sorted.length - 1];
+  while (low < high) {
+    const middle = (low + high) >>> 1;
+    if (sorted[middle] > value) high = middle;
+    else low = middle + 1;
+  }
+  return low;
 }

@@ -1,5 +1,6 @@
 /**
- * Predicts a period of one service by resampling its simulated outages, each time with other site factors.
+ * Predicts a year of one service from a plain run. If that has too few outages, it resamples those of the
+ * importance sampling, each time with other site factors.
  */
 
 import { StateArrays } from "../../kernel/arrays.ts";
@@ -12,18 +13,35 @@ import {
 import { shareOfTime } from "../../metrics/definitions/estimators.ts";
 import { estimateService } from "../../metrics/estimates/estimate.ts";
 import { WEEK } from "../../model/hours.ts";
-import type { Service } from "../../model/services.ts";
+import type { Model } from "../../model/model.ts";
 import type { SiteFactors } from "../../model/site-factors.ts";
 import { log } from "../../statistics/numerics/elementary.ts";
 import { shuffled } from "../../statistics/sensitivity/latin-hypercube.ts";
 import { NO_UNCERTAINTY } from "../../statistics/uncertainty/parameter-uncertainty.ts";
 import { grouped } from "../../text/format/grouped.ts";
 import { YEAR } from "../../text/units.ts";
-import { durationAt, frequencyFactor, type ScalableOutage } from "./outage-sample.ts";
+import {
+  asRecorded,
+  durationShapeOf,
+  expectedLog,
+  type LogResolution,
+  type ScalingCorrection,
+} from "./expectation.ts";
+import { durationAt, firstAbove, frequencyFactor, type ScalableOutage } from "./outage-sample.ts";
+import type { PlainRun } from "./plain-runs.ts";
 import { type FactorRange, factorAt } from "./posterior.ts";
 
 /** The number of resampled periods. It falls toward `least` if they would have more than `outages`. */
 const PERIODS = { most: 10_000, least: 500, outages: 2_000_000 };
+
+/** What a plain run contributes to resampled periods. */
+interface ResamplingBasis {
+  /** The parameter samples, which replace draws from the ranges. */
+  readonly factors?: readonly SiteFactors[];
+  /** The planned outages of each simulated period, which keep their times. */
+  readonly calendars?: readonly (readonly DrawnOutage[])[];
+  readonly correction?: ScalingCorrection;
+}
 
 /** Resamples periods of `seconds` as if they were plain replications. */
 export function resampledPeriods(
@@ -31,6 +49,7 @@ export function resampledPeriods(
   ranges: SiteFactors<FactorRange>,
   seconds: number,
   service: AccumulatedService = {},
+  { factors: samples = [], calendars = [[]], correction }: ResamplingBasis = {},
 ): ServiceAccumulator {
   const streams = new Streams(new StateArrays(), ["prediction"]);
   streams.reseed("", 0);
@@ -44,27 +63,34 @@ export function resampledPeriods(
   const high = { rates: ranges.rates[1], times: ranges.times[1] };
   const most = classes.reduce(
     (sum, { order, total }) => sum + total * seconds * frequencyFactor(order, high),
-    0,
+    calendars[0].length,
   );
   const count = Math.max(PERIODS.least, Math.min(PERIODS.most, Math.floor(PERIODS.outages / most)));
   const [rateLevels, timeLevels] = [0, 1].map(() => shuffled(count, uniform));
+  // Stratifying the first arrivals makes the chance of a period without outages exact.
+  const firstLevels = classes.map(() => shuffled(count, uniform));
   const periods = new ServiceAccumulator(0, seconds, undefined, service);
   for (let i = 0; i < count; i++) {
-    const factors = {
+    const factors = samples[i % samples.length] ?? {
       rates: factorAt(ranges.rates, (rateLevels[i] + 0.5) / count),
       times: factorAt(ranges.times, (timeLevels[i] + 0.5) / count),
     };
-    const drawn: DrawnOutage[] = [];
-    for (const { order, outages, cumulative, total } of classes) {
-      const expected = Math.min(seconds / 60, total * seconds * frequencyFactor(order, factors));
-      for (let arrival = gap(); arrival < expected; arrival += gap()) {
+    const { frequency = 1, duration = 1 } = correction?.(factors) ?? {};
+    const drawn = [...calendars[i % calendars.length]];
+    for (const [k, { order, outages, cumulative, total }] of classes.entries()) {
+      const expected = Math.min(seconds / 60, frequency * total * seconds * frequencyFactor(order, factors));
+      for (
+        let arrival = -log(1 - (firstLevels[k][i] + uniform()) / count);
+        arrival < expected;
+        arrival += gap()
+      ) {
         const outage = outages[firstAbove(cumulative, total * uniform())];
         // The time of the week stays, because an SLO may count only some hours.
         const start = (WEEK * Math.floor((uniform() * seconds) / WEEK) + (outage.start % WEEK)) % seconds;
         drawn.push({
           start,
-          end: Math.min(seconds, start + durationAt(outage, factors.times)),
-          isPlanned: order === 0,
+          end: Math.min(seconds, start + duration * durationAt(outage, factors.times)),
+          isPlanned: false,
         });
       }
     }
@@ -99,18 +125,10 @@ function addPeriod(periods: ServiceAccumulator, drawn: DrawnOutage[]): void {
     periods.addOutage(from, total, false, 1, NONE, NONE, isPlanned ? { total, atStart: total } : undefined);
 }
 
-function firstAbove(sorted: readonly number[], value: number): number {
-  let [low, high] = [0, sorted.length - 1];
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if (sorted[middle] > value) high = middle;
-    else low = middle + 1;
-  }
-  return low;
-}
-
 /** The downtime of next year in seconds, with its 90 % prediction interval. */
 export interface YearPrediction {
+  /** The mean number of outages that are long enough for the log. */
+  readonly outages_per_year: number;
   readonly mean_s: number;
   readonly median_s: number;
   readonly lower_s: number;
@@ -119,28 +137,87 @@ export interface YearPrediction {
   readonly breach_chance: number | null;
 }
 
+/** A plain run suffices with these `years`, and this relative standard `error` of its downtime. */
+const SUFFICIENT = { years: 1000, error: 0.03 };
+
+/** `sample` has the unplanned outages of the service `index`, and `correction` what `run` showed of them. */
 export function predictYear(
+  run: PlainRun,
+  index: number,
   sample: readonly ScalableOutage[],
-  ranges: SiteFactors<FactorRange>,
-  definition: Service,
+  resolution: LogResolution,
+  correction: ScalingCorrection | undefined,
 ): YearPrediction {
+  const definition = run.model.services[index];
   const service = {
     ...definition,
     hasData: undefined,
     recovery: definition.recovery?.filter(({ kind }) => kind === "rto"),
   };
-  const years = resampledPeriods(sample, ranges, YEAR, service);
-  const shares = years.downtimeShares.values().toSorted();
+  const own = run.samples.flat().filter((outage) => outage.service === index);
+  const years = byYear(own, run);
+  const random = own.filter(({ isPlanned }) => !isPlanned).map((outage) => durationAt(outage, 1));
+  const error = Math.sqrt((1 + durationShapeOf(random).relativeVariance) / random.length);
+  const isSufficient = years.length >= SUFFICIENT.years && error <= SUFFICIENT.error;
+  const calendars = years.map((outages, i) => calendarOf(outages, run.model, i));
+  const periods = isSufficient
+    ? run.accumulators.of(index)
+    : resampledPeriods(sample, run.ranges, YEAR, service, { factors: run.factors, calendars, correction });
+  const shares = periods.downtimeShares.values();
+  const downtimes = isSufficient
+    ? Float64Array.from(years, (outages) => outages.reduce((sum, { start, end }) => sum + end - start, 0))
+    : shares.map((share) => YEAR * share);
+  downtimes.sort();
   const [lower_s, median_s, upper_s] = [0.05, 0.5, 0.95].map(
-    (level) => YEAR * shares[Math.floor(level * shares.length)],
+    (level) => downtimes[Math.floor(level * downtimes.length)],
   );
   const mean = shareOfTime(shares, { confidence: 0.95, uncertainty: NO_UNCERTAINTY });
-  const met = estimateService(service, years, mean, 0.95).metrics.chance_of_meeting_objective;
+  const met = estimateService(service, periods, mean, 0.95).metrics.chance_of_meeting_objective;
+  const counted = own
+    .filter(({ isPlanned }) => isSufficient || isPlanned)
+    .reduce((sum, outage) => sum + asRecorded(durationAt(outage, 1), resolution).chance, 0);
+  const scaled = (isSufficient ? [] : run.factors).reduce(
+    (sum, { rates, times }) => sum + expectedLog(sample, resolution, times, correction)(rates).frequency,
+    0,
+  );
   return {
     mean_s: YEAR * mean.estimate,
     median_s,
     lower_s,
     upper_s,
     breach_chance: met ? 1 - met.estimate : null,
+    outages_per_year: YEAR * (counted / run.seconds / run.samples.length + scaled / run.factors.length),
   };
+}
+
+/** Returns the outages of each whole year of `run`, with times from the start of that year. */
+function byYear(outages: readonly ScalableOutage[], { model, replications }: PlainRun): DrawnOutage[][] {
+  const each = Math.floor((model.horizon - model.warmUp) / YEAR);
+  const years = Array.from({ length: each * replications }, (): DrawnOutage[] => []);
+  for (const outage of outages) {
+    const from = Math.max(0, outage.start - model.warmUp);
+    const until = Math.min(each * YEAR, from + durationAt(outage, 1));
+    for (let year = Math.floor(from / YEAR); year * YEAR < until; year++)
+      years[outage.replication * each + year].push({
+        start: Math.max(0, from - year * YEAR),
+        end: Math.min(YEAR, until - year * YEAR),
+        isPlanned: outage.isPlanned,
+      });
+  }
+  return years;
+}
+
+/**
+ * Returns the planned outages of a year, moved by less than a week so that each keeps its time of the week.
+ */
+function calendarOf(
+  outages: readonly DrawnOutage[],
+  { warmUp, horizon }: Model,
+  year: number,
+): DrawnOutage[] {
+  const shift = (warmUp + (year % Math.floor((horizon - warmUp) / YEAR)) * YEAR) % WEEK;
+  return outages.flatMap(({ start, end, isPlanned }) => {
+    const by = end + shift > YEAR ? shift - WEEK : shift;
+    return isPlanned ? { start: start + by, end: end + by, isPlanned } : [];
+  });
 }

@@ -3,7 +3,13 @@
 import type { Host } from "../../model/hosts.ts";
 import type { Log, Period } from "../../scenario/logs/log.ts";
 import { sampledPeriods } from "../../scenario/logs/monitoring.ts";
-import { namesIn, type Outage, outagesByPart, unobservedNotes } from "../../scenario/logs/outages.ts";
+import {
+  futureNotes,
+  namesIn,
+  type Outage,
+  outagesByPart,
+  unobservedNotes,
+} from "../../scenario/logs/outages.ts";
 import { partFinder } from "../../scenario/logs/part-names.ts";
 import { clippedTo } from "../../scenario/logs/periods.ts";
 import { someQuoted } from "../../scenario/logs/problems.ts";
@@ -79,6 +85,7 @@ export function readOutages(log: Log, fleet: Fleet): FitInput {
     summary: `${pluralize(count, "outage")} on ${population > failed ? `${formatCount(failed)} of ` : ""}${pluralize(population, "component")}, observed until ${formatMoment(until)}`,
     columns: log.columns.filter(({ role }) => role !== "cause"),
     notes: [
+      ...futureNotes(until),
       ...log.notes,
       ...namesNotes(log, byPart.size, unknown),
       ...notes,

@@ -2,6 +2,7 @@
 
 import type { Calibration } from "../../analysis/calibrate/calibrate.ts";
 import { type FactorRange, factorAt } from "../../analysis/calibrate/posterior.ts";
+import type { YearPrediction } from "../../analysis/calibrate/prediction.ts";
 import { DOWNTIME_FLOOR } from "../../statistics/nines.ts";
 import { pluralize } from "../../text/format/format.ts";
 import { formatMoment } from "../../text/format/moment.ts";
@@ -13,11 +14,26 @@ function periodText({ period }: Calibration): string {
   return [period.from, period.until].map((time) => formatMoment(time).slice(0, 10)).join(" to ");
 }
 
-export function calibrationView(scenario: string, file: string, calibration: Calibration): Document {
-  const { outages, factors, services, notes } = calibration;
-  const time = (seconds: number): string =>
-    seconds === 0 ? "none" : seconds < DOWNTIME_FLOOR ? "< 1 s" : rough(seconds, TIME);
-  const next = "downtime next year";
+export function calibrationView(
+  scenario: string,
+  file: string,
+  calibration: Calibration,
+  allowedFolders: readonly string[] = [],
+): Document {
+  const { outages, factors, services, notes, planned, corrections } = calibration;
+  const time = (seconds: number | null): string =>
+    seconds === null
+      ? "unknown"
+      : seconds === 0
+        ? "none"
+        : seconds < DOWNTIME_FLOOR
+          ? "< 1 s"
+          : rough(seconds, TIME);
+  const interval = ({ lower_s, upper_s }: YearPrediction): string =>
+    upper_s < DOWNTIME_FLOOR
+      ? time(upper_s)
+      : `${lower_s < DOWNTIME_FLOOR ? 0 : time(lower_s)} to ${time(upper_s)}`;
+  const next = "downtime per year";
   const rows = [
     { label: "failure rates", range: factors.rates },
     { label: "repair and response times", range: factors.times },
@@ -26,7 +42,8 @@ export function calibrationView(scenario: string, file: string, calibration: Cal
     title: `Calibration of ${scenario}, ${periodText(calibration)}`,
     blocks: [
       text(
-        `The log counts ${pluralize(outages.observed, "outage")}, where the scenario's causes give ${rough(outages.expected, PLAIN)} on average.`,
+        `The log counts ${pluralize(outages.observed, planned.expected > 0 ? "unplanned outage" : "outage")}, where the scenario's causes give ${rough(outages.expected, PLAIN)} on average.`,
+        plannedSentence(calibration),
       ),
       table("Site factors", rows, [
         ["site factor", ({ label }) => label],
@@ -34,47 +51,52 @@ export function calibrationView(scenario: string, file: string, calibration: Cal
         [numeric("90 % range"), ({ range }) => range.map((bound) => `${rough(bound, PLAIN)}x`).join(" to ")],
       ]),
       groupedTable(
-        "Next year, before and after the calibration",
-        services.map(({ name, before, after }) => ({
+        "The log, and next year before and after the calibration",
+        services.map(({ name, log, before, after }) => ({
           title: name,
           rows: [
-            { when: "before", ...before },
-            { when: "after", ...after },
+            { when: "log", ...log, year: undefined },
+            { when: "before", ...before, year: before },
+            { when: "after", ...after, year: after },
           ],
         })),
         [
           ["service", ({ when }) => when],
+          [numeric("per year", "outages"), ({ outages_per_year }) => rough(outages_per_year, PLAIN)],
           [numeric("mean", next), ({ mean_s }) => time(mean_s)],
-          [numeric("median", next), ({ median_s }) => time(median_s)],
-          [
-            numeric("90 % prediction interval", next),
-            ({ lower_s, upper_s }) =>
-              upper_s < DOWNTIME_FLOOR
-                ? time(upper_s)
-                : `${lower_s < DOWNTIME_FLOOR ? 0 : time(lower_s)} to ${time(upper_s)}`,
-          ],
+          [numeric("median", next), ({ year }) => year && time(year.median_s)],
+          [numeric("90 % prediction interval", next), ({ year }) => year && interval(year)],
           [
             numeric("chance of an SLO breach"),
-            ({ breach_chance }) => breach_chance !== null && roughChance(breach_chance),
+            ({ year }) => year && year.breach_chance !== null && roughChance(year.breach_chance),
           ],
         ],
       ),
       text(
         ...notes.map(warn),
         quiet(
-          `"Before" takes the scenario as written. "After" includes the uncertainty of the factors, which scale all causes alike${outages.timed === 0 ? "; the log says nothing about times" : ""}.`,
+          `"Before" takes the scenario as written. "After" is the new file, and includes the uncertainty of the factors, which scale all causes alike${outages.timed === 0 ? "; the log says nothing about times" : ""}.${corrections > 0 ? ` A simulation corrected the factors ${corrections > 1 ? "twice" : "once"}.` : ""}`,
         ),
-        `Wrote ${file}. Next: quorate run ${shellWord(file)}`,
+        `Wrote ${file}.`,
+        `Next: quorate run ${[file, ...allowedFolders.flatMap((folder) => ["--allow-folder", folder])].map(shellWord).join(" ")}`,
       ),
     ],
   };
+}
+
+function plannedSentence({ planned: { in_log, expected, found } }: Calibration): string | undefined {
+  if (expected === 0) return undefined;
+  const work = `the scenario's ${pluralize(expected, "planned outage")}`;
+  return in_log
+    ? `The log is taken to contain ${work}, and has ${found} of a fitting duration. If it omits them, pass --no-planned.`
+    : `The log is taken to omit ${work}, which "before" and "after" include. If it has them, pass --planned.`;
 }
 
 /** Returns the text of a scenario that includes the file `original`. */
 export function calibratedScenario(original: string, calibration: Calibration): string {
   const { factors, outages } = calibration;
   const rangeOf = (range: FactorRange): string =>
-    `{unknown: ${range.map((bound) => `${Number(bound.toPrecision(4))}x`).join("..")}}`;
+    `{unknown: ${range.map((bound) => `${bound}x`).join("..")}}`;
   return `# quorate calibrate estimated these 90 % ranges from ${pluralize(outages.observed, "outage")}, ${periodText(calibration)}.
 include: ${JSON.stringify(original)}
 siteFactors:

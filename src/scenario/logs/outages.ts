@@ -5,6 +5,7 @@
 
 import { formatDuration, pluralize } from "../../text/format/format.ts";
 import { grouped } from "../../text/format/grouped.ts";
+import { formatMoment } from "../../text/format/moment.ts";
 import type { Log, LogEntry, Period, UpAndDown } from "./log.ts";
 import { combined, gapNotes, outagesIn, watchedPeriods } from "./monitoring.ts";
 import { differenceOf, periodAt, totalLength } from "./periods.ts";
@@ -195,4 +196,12 @@ function notesOn(merged: number, forgotten: number): string[] {
       `${pluralize(forgotten, "ticket was", "tickets were")} still open when the same component failed again. The log's median duration is assumed instead.`,
     );
   return notes;
+}
+
+/** Warns if an observation period ends after the present. `until` is in seconds since the Unix epoch. */
+export function futureNotes(until: number): string[] {
+  if (!(until > Date.now() / 1000)) return [];
+  return [
+    `The observation period ends in the future, at ${formatMoment(until)}. Time that has not passed counts as uptime, so specify an earlier --until.`,
+  ];
 }

@@ -1,8 +1,8 @@
 /** Calibrates to logs that the engine generates with known site factors. */
 import seedrandom from "seedrandom";
 import { expect } from "vitest";
-import { asLogged } from "../../../src/analysis/calibrate/calibrate.ts";
-import { sampleOutages } from "../../../src/analysis/calibrate/outage-sample.ts";
+import { durationShapeOf } from "../../../src/analysis/calibrate/expectation.ts";
+import { asLogged, sampleOutages } from "../../../src/analysis/calibrate/outage-sample.ts";
 import { factorAt, posteriorFactors, SITE_PRIOR } from "../../../src/analysis/calibrate/posterior.ts";
 import { DesignPool } from "../../../src/analysis/designs/pool.ts";
 import { TrialRunner } from "../../../src/analysis/designs/trial-runner.ts";
@@ -11,7 +11,6 @@ import { rowsOf } from "../../../src/metrics/accumulators/columns.ts";
 import { withSiteFactors } from "../../../src/model/site-factors.ts";
 import { compile } from "../../../src/scenario/compile/compile.ts";
 import { parseScenario } from "../../../src/scenario/load/files.ts";
-import { momentsOf, variance } from "../../../src/statistics/moments.ts";
 import { OUTAGES } from "../../../src/tables/schemas/outages.ts";
 import { provedTest } from "../../support/cases.ts";
 
@@ -22,12 +21,31 @@ services: {api: {needs: h, failures: software-default}}`,
   "a redundant pair": `clusters: {c: {platform: plain, hosts: {h: {count: 2, failures: {f: {mtbf: 60d, repair: {exponential: 6h}}}}}}}
 services: {api: {needs: 1 of h}}`,
 };
+const single = (
+  repair,
+) => `clusters: {c: {platform: plain, hosts: {h: {failures: {f: {mtbf: 20d, repair: ${repair}}}}}}}
+services: {api: {needs: h}}`;
+
+/** Each case has the scenario, and the site that writes the logs. The repairs of both have a mean of 2 h. */
+const SHAPES = [
+  [
+    "lognormal repairs in a scenario with exponential ones",
+    single("{exponential: 2h}"),
+    single("{median: 0.9735h, p95: 7.007h}"),
+  ],
+  [
+    "many short and few long repairs",
+    single("{exponential: 2h}"),
+    single("{empirical: [15m, 15m, 15m, 435m]}"),
+  ],
+  ["exponential repairs in a scenario with fixed ones", single("2h"), single("{exponential: 2h}")],
+];
 const LOGS = 300;
 
-provedTest.each(Object.keys(SITES))(
+provedTest.each([...Object.entries(SITES).map(([name, site]) => [name, site, site]), ...SHAPES])(
   "nine in ten ranges hold the true factors of %s",
-  async (name) => {
-    const model = compile(parseScenario(`horizon: 2y\n${SITES[name]}`, "site.yaml"));
+  async (name, ...texts) => {
+    const [model, real] = texts.map((text) => compile(parseScenario(`horizon: 2y\n${text}`, "site.yaml")));
     const pool = new DesignPool({ workers: 1 });
     const sample = asLogged(
       await sampleOutages(new TrialRunner(pool, {}), model, [0], "1").finally(() => pool.close()),
@@ -39,20 +57,19 @@ provedTest.each(Object.keys(SITES))(
         rates: factorAt(SITE_PRIOR.rates, random()),
         times: factorAt(SITE_PRIOR.times, random()),
       };
-      const simulation = new Simulation(withSiteFactors(model, truth));
+      const simulation = new Simulation(withSiteFactors(real, truth));
       simulation.run("log", i);
       const durations = rowsOf(simulation.take(), OUTAGES).columns.duration_s.filter(
         (seconds) => seconds >= 60,
       );
-      const [{ length }, logs] = [durations, momentsOf(durations.map(Math.log))];
+      const { length } = durations;
       const exposure = durations.reduce((rest, seconds) => rest - seconds, model.horizon);
       const ranges = posteriorFactors(sample, {
         exposure,
         shortest: 60,
         outages: length,
         timed: length,
-        logMean: logs.mean,
-        logVariance: length > 1 ? variance(logs) : 0,
+        ...durationShapeOf(durations),
       });
       for (const key in held)
         held[key] += Number(ranges[key][0] < truth[key] && truth[key] < ranges[key][1]) / LOGS;

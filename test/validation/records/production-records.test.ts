@@ -1,7 +1,6 @@
 /** Checks the site factors and their calibration against operators' records, from one simulation. */
 import { expect } from "vitest";
-import { asLogged } from "../../../src/analysis/calibrate/calibrate.ts";
-import { sampleOutages } from "../../../src/analysis/calibrate/outage-sample.ts";
+import { asLogged, sampleOutages } from "../../../src/analysis/calibrate/outage-sample.ts";
 import { posteriorFactors, SITE_PRIOR } from "../../../src/analysis/calibrate/posterior.ts";
 import { resampledPeriods } from "../../../src/analysis/calibrate/prediction.ts";
 import { DesignPool } from "../../../src/analysis/designs/pool.ts";
@@ -53,8 +52,17 @@ provedTest(
       range: central(hoursIn(system.years, SITE_PRIOR), 0.95).map((hours) => hours / system.years),
     }));
     const scores = SYSTEMS.map(({ length, periods }) =>
-      periods.slice(0, -1).map(([outages, timed, logMean, logVariance], i) => {
-        const evidence = { exposure: length * YEAR, shortest: 60, outages, timed, logMean, logVariance };
+      periods.slice(0, -1).map(([outages, timed, , logVariance, hours], i) => {
+        // The summaries lack the variance of the durations, so that of the scenario applies.
+        const evidence = {
+          exposure: length * YEAR,
+          shortest: 60,
+          outages,
+          timed,
+          mean: (3600 * hours) / timed,
+          relativeVariance: 0,
+          logVariance,
+        };
         const [predicted, next] = [hoursIn(length, posteriorFactors(sample, evidence)), periods[i + 1][4]];
         return [
           Number(isInside(next, central(predicted, 0.9))),

@@ -1,0 +1,105 @@
+/**
+ * Learns by quasi-Poisson regression how a simulation differs from the scaled sample. Scaling is wrong where
+ * a factor crosses a threshold, as when parts wear out or a cut outlasts a battery.
+ */
+import type { SiteFactors } from "../../model/site-factors.ts";
+import { exp, log } from "../../statistics/numerics/elementary.ts";
+import {
+  asRecorded,
+  expectedLog,
+  LOG_VARIANCE_MIN,
+  type LogResolution,
+  type ScalingCorrection,
+} from "./expectation.ts";
+import { asLogged, durationAt, type ScalableOutage } from "./outage-sample.ts";
+import type { PlainRun } from "./plain-runs.ts";
+import { factorsAt } from "./posterior.ts";
+
+/** One parameter sample. `terms` has 1, and the logarithms of its factors relative to their medians. */
+interface RegressionPoint {
+  readonly terms: readonly number[];
+  readonly simulated: number;
+  readonly scaled: number;
+}
+
+/**
+ * A difference counts if it exceeds this `share`, and the 99.9th percentile of `chiSquare` for three terms.
+ */
+const MATERIAL = { share: 0.03, chiSquare: 16.27 };
+/** The weight that pulls each coefficient toward 0, in outages. */
+const RIDGE = 1;
+const SWEEPS = 60;
+/** The factor beyond the simulated ranges at which a correction stops growing. */
+const REACH = 3;
+
+/** Returns undefined if `run` agrees with `incidents`, the sample of the same `services`. */
+export function correctionFrom(
+  run: PlainRun,
+  services: readonly number[],
+  incidents: readonly ScalableOutage[],
+  resolution: LogResolution,
+): ScalingCorrection | undefined {
+  const medians = factorsAt(run.ranges, 0.5);
+  const termsOf = (factors: SiteFactors): number[] => [
+    1,
+    ...(["rates", "times"] as const).map((key) => {
+      const [lower, upper] = run.ranges[key];
+      return log(Math.min(upper * REACH, Math.max(lower / REACH, factors[key])) / medians[key]);
+    }),
+  ];
+  const [counts, durations]: RegressionPoint[][] = [[], []];
+  for (const [i, outages] of run.samples.entries()) {
+    const factors = run.factors[i];
+    const { frequency, mean } = expectedLog(incidents, resolution, factors.times)(factors.rates);
+    if (frequency === 0) continue;
+    let [count, total] = [0, 0];
+    for (const outage of asLogged(
+      outages.filter(({ service, isPlanned }) => !isPlanned && services.includes(service)),
+    )) {
+      const { chance, duration } = asRecorded(durationAt(outage, 1), resolution);
+      count += chance;
+      total += chance * duration;
+    }
+    const terms = termsOf(factors);
+    counts.push({ terms, simulated: count, scaled: frequency * run.seconds });
+    if (count > 0) durations.push({ terms, simulated: total / mean, scaled: count });
+  }
+  const { relativeVariance } = expectedLog(incidents, resolution, medians.times)(medians.rates);
+  const [ofCount, ofDuration] = [
+    regression(counts, 1),
+    regression(durations, Math.max(LOG_VARIANCE_MIN, relativeVariance)),
+  ];
+  if (ofCount.length + ofDuration.length === 0) return undefined;
+  return (factors) => ({
+    frequency: ratioAt(ofCount, termsOf(factors)),
+    duration: ratioAt(ofDuration, termsOf(factors)),
+  });
+}
+
+function ratioAt(coefficients: readonly number[], terms: readonly number[]): number {
+  return exp(coefficients.reduce((sum, coefficient, i) => sum + coefficient * terms[i], 0));
+}
+
+/** Returns the coefficients, or none if the difference is immaterial. Each gets Newton steps in turn. */
+function regression(points: readonly RegressionPoint[], leastDispersion: number): number[] {
+  const coefficients = [0, 0, 0];
+  const sumOf = (term: (point: RegressionPoint, fitted: number) => number): number =>
+    points.reduce((sum, point) => sum + term(point, point.scaled * ratioAt(coefficients, point.terms)), 0);
+  for (let sweep = 0; sweep < SWEEPS; sweep++)
+    for (const i of coefficients.keys()) {
+      const slope =
+        sumOf(({ terms, simulated }, fitted) => terms[i] * (simulated - fitted)) - RIDGE * coefficients[i];
+      const curvature = sumOf(({ terms }, fitted) => terms[i] * terms[i] * fitted) + RIDGE;
+      coefficients[i] += Math.max(-1, Math.min(1, slope / curvature));
+    }
+  const distance = (a: number, b: number): number => (2 * (a - b) * (a - b)) / (a + b);
+  const dispersion = Math.max(
+    leastDispersion,
+    sumOf(({ simulated }, fitted) => distance(simulated, fitted)) / points.length,
+  );
+  const isSignificant =
+    sumOf(({ scaled }, fitted) => distance(scaled, fitted)) > MATERIAL.chiSquare * dispersion;
+  const isLarge =
+    sumOf(({ scaled }, fitted) => Math.abs(fitted - scaled)) > MATERIAL.share * sumOf(({ scaled }) => scaled);
+  return isSignificant && isLarge ? coefficients : [];
+}

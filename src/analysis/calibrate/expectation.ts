@@ -1,0 +1,137 @@
+/** Computes what a log should show under given site factors, and how far a real log is from that. */
+import type { SiteFactors } from "../../model/site-factors.ts";
+import { log, log1p } from "../../statistics/numerics/elementary.ts";
+import { durationAt, frequencyFactor, type ScalableOutage } from "./outage-sample.ts";
+
+/** Describes which outages a log records. */
+export interface LogResolution {
+  /** The shortest outage that counts, in seconds. */
+  readonly shortest: number;
+  /** The seconds between the probes of a monitoring system, which miss or lengthen shorter outages. */
+  readonly step?: number;
+}
+
+export interface DurationShape {
+  /** The mean duration, in seconds. */
+  readonly mean: number;
+  /** The variance divided by the square of the mean. */
+  readonly relativeVariance: number;
+  /** The variance of the logarithms. */
+  readonly logVariance: number;
+}
+
+/** All that a calibration needs from a log. */
+export interface LogEvidence extends LogResolution, DurationShape {
+  /** The observed uptime, in seconds. */
+  readonly exposure: number;
+  readonly outages: number;
+  /** The number of known durations. */
+  readonly timed: number;
+}
+
+export interface ExpectedLog extends DurationShape {
+  /** The recorded outages per second. */
+  readonly frequency: number;
+}
+
+/** Returns the factors by which a simulation differs from the scaled sample. */
+export type ScalingCorrection = (factors: SiteFactors) => {
+  readonly frequency: number;
+  readonly duration: number;
+};
+
+/** The least variance of a log duration, for scenarios with fixed repair times. */
+export const LOG_VARIANCE_MIN = 0.05;
+
+/** Returns the chance that a log records an outage of `seconds`, and the duration that it then shows. */
+export function asRecorded(
+  seconds: number,
+  { shortest, step = 0 }: LogResolution,
+): { chance: number; duration: number } {
+  const duration = Math.max(seconds, step, Number.EPSILON);
+  return { chance: duration < shortest ? 0 : seconds / duration, duration };
+}
+
+/**
+ * Returns the expected log as a function of the factor for rates, so that a grid reads `sample` once a row.
+ */
+export function expectedLog(
+  sample: readonly ScalableOutage[],
+  resolution: LogResolution,
+  times: number,
+  correction?: ScalingCorrection,
+): (rates: number) => ExpectedLog {
+  const byOrder: number[][] = [];
+  for (const outage of sample) {
+    const { chance, duration } = asRecorded(durationAt(outage, times), resolution);
+    if (chance === 0) continue;
+    byOrder[outage.order] ??= noSums();
+    addDuration(byOrder[outage.order], duration, chance * outage.frequency);
+  }
+  return (rates) => {
+    const scales = byOrder.map((_, order) => frequencyFactor(order, { rates, times }));
+    const sums = noSums().map((_, i) => byOrder.reduce((sum, own, order) => sum + own[i] * scales[order], 0));
+    const { frequency = 1, duration = 1 } = correction?.({ rates, times }) ?? {};
+    const shape = shapeOfSums(sums);
+    return { ...shape, mean: shape.mean * duration, frequency: sums[0] * frequency };
+  };
+}
+
+export function durationShapeOf(durations: Iterable<number>): DurationShape {
+  const sums = noSums();
+  for (const duration of durations) addDuration(sums, duration, 1);
+  return shapeOfSums(sums);
+}
+
+/** The sums are those of the weights, and of two powers each of the durations and their logarithms. */
+function noSums(): number[] {
+  return [0, 0, 0, 0, 0];
+}
+
+function addDuration(sums: number[], duration: number, weight: number): void {
+  const x = log(Math.max(1, duration));
+  sums[0] += weight;
+  sums[1] += weight * duration;
+  sums[2] += weight * duration * duration;
+  sums[3] += weight * x;
+  sums[4] += weight * x * x;
+}
+
+function shapeOfSums([weight, ...sums]: readonly number[]): DurationShape {
+  if (weight === 0) return { mean: 0, relativeVariance: 0, logVariance: 0 };
+  const [mean, squares, logMean, logSquares] = sums.map((sum) => sum / weight);
+  return { mean, relativeVariance: squares / (mean * mean) - 1, logVariance: logSquares - logMean * logMean };
+}
+
+/**
+ * Compares the logarithms of the logged and the expected mean duration. A sum of durations is taken to be
+ * lognormal (Fenton-Wilkinson), with the spread of the scenario or of the log, whichever is wider.
+ */
+export function durationError(
+  evidence: LogEvidence,
+  expected: ExpectedLog,
+): { error: number; variance: number } {
+  const ofSum = log1p(Math.max(expected.relativeVariance, evidence.relativeVariance) / evidence.timed);
+  return {
+    error: log(evidence.mean / expected.mean) + ofSum / 2,
+    variance: Math.max(
+      ofSum,
+      Math.max(expected.logVariance, evidence.logVariance, LOG_VARIANCE_MIN) / evidence.timed,
+    ),
+  };
+}
+
+/** A figure within this factor of the log's never contradicts it, however long the log is. */
+const AGREEMENT = 1.25;
+
+/** Returns whether the count or the mean duration is more than `errors` standard errors off. */
+export function contradicts(evidence: LogEvidence, expected: ExpectedLog, errors: number): boolean {
+  const [observed, count] = [evidence.outages, expected.frequency * evidence.exposure];
+  if (count === 0) return observed > 0;
+  const isFar = (ratio: number): boolean => ratio > AGREEMENT || ratio < 1 / AGREEMENT;
+  const deviance = 2 * (count - observed + (observed > 0 ? observed * log(observed / count) : 0));
+  if (isFar(observed / count) && deviance > errors * errors) return true;
+  if (evidence.timed === 0) return false;
+  const { error, variance } = durationError(evidence, expected);
+  return isFar(evidence.mean / expected.mean) && error * error > errors * errors * variance;
+}

@@ -1,0 +1,163 @@
+/** Separates the planned work in a log from its failures, and summarizes both. */
+import { failuresAmong, type OutageSpan } from "../../scenario/logs/statistics.ts";
+import { DAY, YEAR } from "../../text/units.ts";
+import { exposureOf } from "../backtest/backtest.ts";
+import type { Observation } from "../backtest/observation.ts";
+import { asRecorded, durationShapeOf, type LogEvidence, type LogResolution } from "./expectation.ts";
+import { asLogged, durationAt, firstAbove } from "./outage-sample.ts";
+import type { PlainRun } from "./plain-runs.ts";
+
+/** A service that the log covers, or a set of identical ones. `subject` is its index in the observation. */
+export interface CoveredService {
+  readonly subject: number;
+  readonly services: readonly number[];
+}
+
+/** The outages of the log that begin together. */
+type LoggedIncident = readonly OutageSpan<string>[];
+
+/**
+ * A logged outage resembles planned work if their durations differ by at most these factors, which are
+ * assumptions. The wider one applies if the log is known to contain that work.
+ */
+const RESEMBLANCE = { inferred: 1.5, known: 4 };
+
+/**
+ * A log is taken to contain planned work if it shows this `share` of it, and at `least` this many outages.
+ */
+const FOUND = { share: 0.75, least: 3 };
+
+/** Returns the seconds of the longest outage, or NaN. A log without times of day has no durations. */
+function secondsOf(incident: LoggedIncident, { view }: Observation): number {
+  const known = incident.filter(({ isEndGuessed }) => !isEndGuessed && view.resolution < DAY);
+  return known.length === 0 ? Number.NaN : Math.max(1, ...known.map(({ start, end }) => end - start));
+}
+
+function watchedSeconds(observation: Observation, subject: number): number {
+  const down = observation.outages[subject].reduce((sum, { start, end }) => sum + end - start, 0);
+  return (exposureOf(observation, subject) + down) / observation.subjects[subject].parts.length;
+}
+
+export interface PlannedWorkInLog {
+  /** The planned outages that the scenario has in the period, and that the log could show. */
+  readonly expected: number;
+  /** The logged incidents that would be that work. */
+  readonly incidents: readonly LoggedIncident[];
+  /** Whether their durations show that the log contains the work. */
+  readonly isEvident: boolean;
+}
+
+/** Pairs each planned outage of `run` with the logged one of the nearest duration. */
+export function plannedWorkIn(
+  observation: Observation,
+  covered: readonly CoveredService[],
+  run: PlainRun,
+  resolution: LogResolution,
+  isKnown: boolean,
+): PlannedWorkInLog {
+  const factor = isKnown ? RESEMBLANCE.known : RESEMBLANCE.inferred;
+  const planned = run.samples.flat().filter(({ isPlanned }) => isPlanned);
+  const incidents: LoggedIncident[] = [];
+  let [expected, alike, nearby] = [0, 0, 0];
+  for (const { subject, services } of covered) {
+    const own = planned.flatMap((outage) =>
+      services.includes(outage.service) ? { ...outage, incident: String(outage.replication) } : [],
+    );
+    const recorded = asLogged(own)
+      .map((outage) => asRecorded(durationAt(outage, 1), resolution))
+      .sort((a, b) => a.duration - b.duration);
+    let total = 0;
+    const cumulative = recorded.map(({ chance }) => (total += chance));
+    const count = Math.round(
+      (total * watchedSeconds(observation, subject)) / (run.seconds * run.samples.length),
+    );
+    const wanted = Array.from(
+      { length: count },
+      (_, i) => recorded[firstAbove(cumulative, (total * (i + 0.5)) / count)].duration,
+    );
+    const logged = failuresAmong(observation.outages[subject]).map((incident) => ({
+      incident,
+      seconds: secondsOf(incident, observation),
+    }));
+    const timed = logged.filter(({ seconds }) => seconds > 0).sort((a, b) => a.seconds - b.seconds);
+    const paired = takeNearest(timed, wanted, factor);
+    const untimed = logged.filter(({ seconds }) => Number.isNaN(seconds)).slice(0, count - paired.length);
+    for (const { incident } of [...paired, ...untimed]) incidents.push(incident);
+    expected += count;
+    alike += paired.length;
+    // If as many similar outages remain, failures alone could have produced the pairs.
+    nearby += takeNearest(timed, wanted, factor * factor).length;
+  }
+  return {
+    expected,
+    incidents,
+    isEvident: alike >= Math.max(FOUND.least, FOUND.share * expected) && nearby < alike / 2,
+  };
+}
+
+/** Removes from `sorted` the nearest item within `factor` of each `wanted` duration, and returns those. */
+function takeNearest<T extends { readonly seconds: number }>(
+  sorted: T[],
+  wanted: readonly number[],
+  factor: number,
+): T[] {
+  const durations = sorted.map(({ seconds }) => seconds);
+  return wanted.flatMap((seconds) => {
+    const ratioAt = (i: number): number => Math.max(durations[i] / seconds, seconds / durations[i]);
+    const above = firstAbove(durations, seconds);
+    const nearest = ratioAt(above - 1) < ratioAt(above) ? above - 1 : above;
+    if (!(ratioAt(nearest) <= factor)) return [];
+    durations.splice(nearest, 1);
+    return sorted.splice(nearest, 1);
+  });
+}
+
+/** Summarizes the incidents of the `covered` services, except for the outages that are `planned`. */
+export function evidenceOf(
+  observation: Observation,
+  covered: readonly CoveredService[],
+  resolution: LogResolution,
+  planned: ReadonlySet<OutageSpan<string>>,
+): LogEvidence {
+  const { outages, given, subjects } = observation;
+  const [incidents, fixed] = [outages, given].map((spans) =>
+    failuresAmong(
+      covered
+        .flatMap(({ subject }) => spans[subject])
+        .filter((span) => !planned.has(span))
+        .sort((a, b) => a.start - b.start),
+    ),
+  );
+  const durations = incidents.flatMap((incident) => secondsOf(incident, observation) || []);
+  return {
+    ...resolution,
+    ...durationShapeOf(durations),
+    exposure:
+      covered.reduce(
+        (sum, { subject }) => sum + exposureOf(observation, subject) / subjects[subject].parts.length,
+        0,
+      ) / covered.length,
+    outages: incidents.length - fixed.length,
+    timed: durations.length,
+  };
+}
+
+/** The log's own yearly figures for one service. The downtime is null if no duration is known. */
+export interface LoggedYear {
+  readonly outages_per_year: number;
+  readonly mean_s: number | null;
+}
+
+/** An outage of unknown duration counts with the mean of the others. */
+export function loggedYear(observation: Observation, { subject, services }: CoveredService): LoggedYear {
+  const spans = observation.outages[subject];
+  const durations = spans.flatMap((span) => secondsOf([span], observation) || []);
+  const perYear =
+    ((spans.length - observation.given[subject].length) * YEAR) /
+    services.length /
+    watchedSeconds(observation, subject);
+  return {
+    outages_per_year: perYear,
+    mean_s: spans.length > 0 && durations.length === 0 ? null : perYear * durationShapeOf(durations).mean,
+  };
+}

@@ -1,0 +1,117 @@
+/**
+ * Simulates a scenario under ranges of site factors by plain Monte Carlo, with the parameter samples of a
+ * run.
+ */
+import type { ReplicationBatch } from "../../../workers/task.ts";
+import { summarizeModel } from "../../metrics/accumulators/run-accumulator.ts";
+import { ServiceAccumulators } from "../../metrics/accumulators/service-accumulators.ts";
+import type { Model } from "../../model/model.ts";
+import { type SiteFactors, withSiteFactors } from "../../model/site-factors.ts";
+import { quantileLevelsOf } from "../../model/uncertain-parameters.ts";
+import { secondsSince } from "../../runner/pool/progress.ts";
+import { sampledModel } from "../../scenario/uncertainty/sampled-model.ts";
+import { PARAMETER_SAMPLES } from "../../statistics/uncertainty/parameter-samples.ts";
+import { YEAR } from "../../text/units.ts";
+import { type DesignWork, simulateDesigns } from "../designs/simulate.ts";
+import type { TrialRunner } from "../designs/trial-runner.ts";
+import { outagesOf, type ScalableOutage } from "./outage-sample.ts";
+import { type FactorRange, factorAt, factorsAt } from "./posterior.ts";
+
+export interface PlainRun {
+  readonly model: Model;
+  readonly ranges: SiteFactors<FactorRange>;
+  /** The factors of all parameter samples. A costly model simulates only the first ones. */
+  readonly factors: readonly SiteFactors[];
+  /** The outages of each sample that was simulated. Their durations include the factor for times. */
+  readonly samples: readonly (readonly ScalableOutage[])[];
+  readonly replications: number;
+  /** The observed seconds of each sample. */
+  readonly seconds: number;
+  readonly accumulators: ServiceAccumulators;
+}
+
+/**
+ * A run has at most these `years` and at least these `samples`. Between them, it gets a `share` of the events
+ * of the importance sampling, or else the `least` work.
+ */
+const SIZE = { years: 10_000, samples: 20, share: 0.6, least: 600_000 };
+
+/** The cost of a replication and of one recorded outage, in events. */
+const OVERHEAD = { replication: 100, outage: 10 };
+
+export class PlainRuns {
+  readonly #runner: TrialRunner;
+  readonly #model: Model;
+  readonly #services: ReadonlySet<number>;
+  readonly #seed: string;
+  readonly #work: number;
+  /** The model of each parameter sample, before the factors apply. */
+  readonly #sampled: Model[] = [];
+
+  /** `model` has no site factors, and `runner` has done the importance sampling. */
+  constructor(runner: TrialRunner, model: Model, services: readonly number[], seed: string) {
+    this.#runner = runner;
+    this.#model = model;
+    this.#services = new Set(services);
+    this.#seed = seed;
+    this.#work = Math.max(SIZE.least, SIZE.share * runner.pool.events);
+  }
+
+  async run(ranges: SiteFactors<FactorRange>): Promise<PlainRun> {
+    const model = this.#model;
+    const observed = model.horizon - model.warmUp;
+    const [rates, times] = (["rates", "times"] as const).map((key) =>
+      [...quantileLevelsOf(this.#seed, `siteFactors.${key}`)].map((level) => factorAt(ranges[key], level)),
+    );
+    const factors = rates.map((rate, i) => ({ rates: rate, times: times[i] }));
+    // Samples with high factors cost most, so the cost is measured above the median.
+    const [[trial]] = await this.#simulate([factorsAt(ranges, 0.75)], 1);
+    const cost =
+      OVERHEAD.replication + trial.events + OVERHEAD.outage * outagesOf(trial.batches, model).length;
+    const affordable = Math.floor(Math.min(this.#work / cost, (SIZE.years * YEAR) / observed));
+    const each = Math.max(1, Math.floor(affordable / PARAMETER_SAMPLES));
+    const results = await this.#simulate(factors.slice(0, Math.max(SIZE.samples, affordable)), each);
+    const accumulators = new ServiceAccumulators(summarizeModel(model));
+    for (const { batches } of results.flat()) accumulators.add(batches);
+    const samples = results.map((ofSample) =>
+      ofSample
+        .flatMap(({ batches }) => outagesOf(batches, model))
+        .filter(({ service }) => this.#services.has(service)),
+    );
+    return {
+      model,
+      ranges,
+      factors,
+      samples,
+      replications: each * samples.length,
+      seconds: each * observed,
+      accumulators,
+    };
+  }
+
+  /** Returns the batches of `count` replications for each of `factors`. */
+  async #simulate(factors: readonly SiteFactors[], count: number): Promise<ReplicationBatch[][]> {
+    const [runner, seed, start] = [this.#runner, this.#seed, performance.now()];
+    const results = factors.map((): ReplicationBatch[] => []);
+    const workOf = (i: number): DesignWork => {
+      // In a run, sample i begins with replication 2i.
+      this.#sampled[i] ??= sampledModel(this.#model, seed, 2 * i);
+      return {
+        runner: runner.pool.runner(withSiteFactors(this.#sampled[i], factors[i])),
+        range: { seed, first: i * count, count },
+        record: { add: (batch) => results[i].push(batch) },
+      };
+    };
+    let done = 0;
+    await simulateDesigns(
+      [...factors.keys()],
+      workOf,
+      { workers: runner.pool.workers, batchSize: count },
+      (added) => {
+        done += added;
+        runner.report({ phase: "run", done, of: count * factors.length, elapsed: secondsSince(start) });
+      },
+    );
+    return results;
+  }
+}
