@@ -1,8 +1,10 @@
 /** `quorate advise`: tries a catalog of changes on a scenario, and prints those that save most downtime. */
+
 import type { Command } from "commander";
 import type { Resolved } from "../scenario/load/load.ts";
+import type { RealNames } from "../scenario/real-names.ts";
 import { readScenarios } from "./input/scenarios.ts";
-import { setOption, settingsOf } from "./options/scenario.ts";
+import { setOption, settingsOf, warnOfSettings } from "./options/scenario.ts";
 import { type SearchArguments, withSearchOptions } from "./options/search.ts";
 import { claimDefaultFolder } from "./running/default-folder.ts";
 import { searchAndReport } from "./running/search.ts";
@@ -31,6 +33,7 @@ async function advise(
 ): Promise<void> {
   const { variant, seed } = options;
   const [{ model, resolved }] = await readScenarios([file], await settingsOf(options), { variant });
+  await warnOfSettings(resolved, await settingsOf(options));
   return adviseAndReport(
     resolved,
     () => options.out ?? claimDefaultFolder(`${model.name}-advice-${seed}`, [file], variant, [model]),
@@ -43,10 +46,11 @@ export async function adviseAndReport(
   resolved: Resolved,
   folder: () => string,
   options: SearchArguments,
+  realNames?: RealNames,
 ): Promise<void> {
   const { advisableDesign, adviseOn } = await import("../analysis/advise/advise.ts");
   const { adviceOutput } = await import("../report/views/advise/output.ts");
-  const baseline = advisableDesign(resolved);
+  const baseline = advisableDesign(resolved, realNames);
   return searchAndReport(
     folder(),
     options,

@@ -76,8 +76,7 @@ async function run(file: string, logFile: string, options: CalibrateArguments): 
       `${file} has the format of 0.1.0, which cannot be included; upgrade it with quorate convert`,
     );
   const original = relative(dirname(out), file).split(sep).join("/");
-  // An outage log in a script is relative to the outermost file.
-  if (original.startsWith("../") || (resolved.record !== undefined && original.includes("/")))
+  if (original.startsWith("../"))
     throw new UsageError(`--out ${out} could not include ${file}; choose a file in the same folder`);
   const inputs = [
     resolve(file),

@@ -2,7 +2,7 @@
 import type { Command } from "commander";
 import { jsonText } from "../report/json/text.ts";
 import { appearanceOf } from "../report/terminal/appearance.ts";
-import { setOption, settingsOf } from "./options/scenario.ts";
+import { setOption, settingsOf, warnOfSettings } from "./options/scenario.ts";
 import { VARIANT_OPTION } from "./options/variant.ts";
 
 interface ExplainArguments {
@@ -38,6 +38,7 @@ async function explain(file: string, { json = false, variant, set }: ExplainArgu
   const { explainView } = await import("../report/views/explain.ts");
   const { renderBlocks } = await import("../report/document/terminal.ts");
   const resolved = parseVariant(scenarioText(file), file, variant, await settingsOf({ set }));
+  await warnOfSettings(resolved, resolved.overrides);
   // Resolving the names also compiles the scenario, so compiler errors are reported too.
   const names = resolveNames(resolved);
   const { name } = resolved;

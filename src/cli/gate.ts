@@ -70,9 +70,14 @@ export async function gateAndReport(
   const isSame = !isNew && contentOf(before) === contentOf(now);
   const match = matchServices(before, now, request.renamed ?? []);
   const { formerNames, ...services } = match;
+  const run = runOptionsOf(options, models);
   const outcome = isSame
     ? undefined
-    : await simulateVersions(versions, { ...runOptionsOf(options, models), folder, formerNames }, options);
+    : await simulateVersions(
+        versions,
+        { ...run, checks: { ...run.checks, gate: request }, folder, formerNames },
+        options,
+      );
   const { runs = [], differences = [], interrupted = false } = outcome ?? {};
   const expected = interrupted ? [] : expectedChanges(differences, models);
   const failures = interrupted

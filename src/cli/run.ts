@@ -15,7 +15,7 @@ import {
   runOptionsOf,
   withRunOptions,
 } from "./options/run.ts";
-import { setOption, settingsOf } from "./options/scenario.ts";
+import { setOption, settingsOf, warnOfSettings } from "./options/scenario.ts";
 import { VARIANT_OPTION } from "./options/variant.ts";
 import { claimDefaultFolder } from "./running/default-folder.ts";
 import { onInterrupt, printResumeHint, shouldPrintResult } from "./running/interrupt.ts";
@@ -54,9 +54,11 @@ async function run(
 ): Promise<void> {
   const { out, shard, seed, variant } = options;
   const found = await scenarioFilesIn(paths);
+  const settings = await settingsOf(options);
   const scenarios = (
-    await readScenarios(found.files, { ...(await settingsOf(options)), ...overridesOf(options) }, { variant })
+    await readScenarios(found.files, { ...settings, ...overridesOf(options) }, { variant })
   ).map((read) => withMetricsOnly(read, options.metricsOnly));
+  for (const { resolved } of scenarios) await warnOfSettings(resolved, settings);
   checkRunOptions(
     options,
     scenarios.map(({ model }) => [model]),

@@ -6,7 +6,7 @@ import type { ValidScenario } from "../report/views/validate.ts";
 import type { Problem } from "../scenario/index.ts";
 import type { ScenarioWarning } from "../warnings/warnings.ts";
 import { scenarioFilesIn } from "./input/scenario-files.ts";
-import { setOption, settingsOf } from "./options/scenario.ts";
+import { setOption, settingsOf, warnOfSettings } from "./options/scenario.ts";
 import { VARIANT_OPTION } from "./options/variant.ts";
 import { printError } from "./running/print-error.ts";
 
@@ -81,6 +81,7 @@ async function contentsOf(
   const [model, ...models] = collectOrThrow(
     [resolved, ...variants].map((scenario) => () => compile(scenario)),
   );
+  await warnOfSettings(resolved, changes);
   const warnings = warningsOn(resolved, model);
   // Ignore numbers when comparing warnings, so that a variant does not repeat a baseline warning with
   // different figures.

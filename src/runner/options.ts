@@ -1,3 +1,4 @@
+import type { Request } from "./checkpoints/request.ts";
 import type { Method } from "./method.ts";
 import type { Progress } from "./pool/progress.ts";
 import type { PooledRunner } from "./pool/replication-pool.ts";
@@ -38,6 +39,8 @@ export interface RunnerOptions {
    * many replications.
    */
   readonly resumes?: boolean;
+  /** The options that decide the exit code. The runner only stores them, for `resume`. */
+  readonly checks?: Pick<Request, "fail_on" | "gate">;
   readonly onProgress?: (progress: Progress) => void;
 }
 

@@ -159,6 +159,7 @@ export function requestOf(
     migrations,
     confidence,
     replications,
+    checks,
   }: Omit<RunnerOptions, "onProgress">,
 ): Request {
   const scenarios = designs.map(({ scenario }) => scenario);
@@ -169,6 +170,7 @@ export function requestOf(
     migrations,
     confidence,
     replications,
+    ...checks,
     ...(designs[0].model.isMetricsOnly && { metrics_only: true }),
   };
 }

@@ -7,10 +7,12 @@ import { createHash } from "node:crypto";
 import { existsSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { z } from "zod";
+import { REQUEST_FILE } from "../storage/run-folder.ts";
 import { readInputFile } from "./input-files.ts";
 import { parseRaw, type Resolved } from "./load/load.ts";
 import { ScenarioError } from "./load/problems.ts";
 import { MB } from "./load/read-file.ts";
+import { storedBeside } from "./load/stored-inputs.ts";
 import type { RawMap } from "./paths.ts";
 
 export const NAMES_FILE = "estate-names.json";
@@ -60,7 +62,10 @@ const CLUSTER = z.object({
   topologyKeys: z.array(z.string()).optional(),
 });
 
-const NAMES = z.object({ estate_sha256: z.string(), clusters: z.record(z.string(), CLUSTER) });
+export const REAL_NAMES = z.record(z.string(), CLUSTER);
+
+const NAMES = z.object({ estate_sha256: z.string(), clusters: REAL_NAMES });
+const STORED_NAMES = z.object({ real_names: REAL_NAMES.optional() });
 
 export type RealHost = z.infer<typeof HOST>;
 export type RealVm = z.infer<typeof VM>;
@@ -101,11 +106,19 @@ export function importedKeys(resolved: Resolved): RawMap {
  * Returns the real names of the estate that a scenario is or includes, or undefined if it has no estate. They
  * are empty if the file is missing or belongs to another estate. Throws a ScenarioError if it is damaged.
  */
-export function readRealNames(resolved: Resolved): RealNames | undefined {
+export function readRealNames(
+  resolved: Resolved,
+  scenarioFile = resolved.asWritten.fileName,
+): RealNames | undefined {
   const [included, estate] = estateOf(resolved);
   if (estate === undefined) return undefined;
-  const file = join(dirname(resolved.asWritten.fileName), dirname(included), NAMES_FILE);
-  if (!existsSync(file)) return {};
+  const file = join(dirname(scenarioFile), dirname(included), NAMES_FILE);
+  if (!existsSync(file))
+    return (
+      (scenarioFile === resolved.asWritten.fileName &&
+        storedBeside(scenarioFile, REQUEST_FILE, STORED_NAMES)?.real_names) ||
+      {}
+    );
   const content = readInputFile(file, NAMES_MAX_BYTES).toString();
   try {
     const { estate_sha256: hash, clusters } = NAMES.parse(JSON.parse(content));

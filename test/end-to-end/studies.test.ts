@@ -78,3 +78,44 @@ test("--allow-folder applies after links are resolved, and to one command only",
       stderr: expect.stringContaining("--allow-folder"),
     });
 });
+
+test.each([
+  ["validate", "clusters.c.hosts.hh.count=8", /adds "hh".*Did you mean "h"/],
+  ["explain", "services.apii=null", /removes nothing.*Did you mean "api"/],
+  ["run -n 2 --method plain -q --no-report", "domains.rack.count=2", /adds "rack" to domains/],
+  ["validate", "horizon=null", /removes nothing.*default/],
+  ["validate", "services.api.objective=99%", /^$/],
+  ["validate", "clusters.c.hosts.h.count=2", /^$/],
+])("%s --set %s warns with %s", async (command, setting, warning) => {
+  const { code, stderr } = await run(`${command} site.yaml --set ${setting}`);
+  expect([code, stderr.replaceAll("\n  ", " ")]).toEqual([0, expect.stringMatching(warning)]);
+});
+
+test.each([
+  [",\r\n", /d.csv:4:1 .* skipped/s],
+  ["\n\n", /^$/],
+])("a table that ends with %j warns with %s", async (end, warning) => {
+  writeScenario(inFolder("d.csv"), `${MODE}.mtbf,${MODE}.repair\n1y,2h\n2y,\n${end}`);
+  expect((await run("sweep site.yaml --designs d.csv -n 2 --method plain -q --no-report")).stderr).toMatch(
+    warning,
+  );
+});
+
+test.each(["script: {file: h.csv}", "script: h.csv", "variants: {replayed: {script: h.csv}}"])(
+  "the log of an included %s is found beside it, and stored",
+  async (script) => {
+    mkdirSync(inFolder("sub"));
+    writeScenario(inFolder("sub/inner.yaml"), `${readFileSync(inFolder("site.yaml"))}\n${script}`);
+    writeScenario(inFolder("outer.yaml"), "include: ./sub/inner.yaml");
+    const variant = script.startsWith("variants") ? " --variant replayed" : "";
+    expect((await run(`validate outer.yaml${variant}`)).stderr).toMatch(
+      /inner.yaml:3:.*there is no such file/,
+    );
+    writeScenario(inFolder("sub/h.csv"), "host,start,end\nc/h,2025-01-01 10:00,2026-01-02 12:00");
+    expect(await run(`run outer.yaml${variant} -n 2 --method plain -q --no-report -o out`)).toMatchObject({
+      code: 0,
+      stderr: "",
+    });
+    expect((await run(`explain out/scenario.yaml${variant}`)).code).toBe(0);
+  },
+);

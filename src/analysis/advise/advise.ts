@@ -2,6 +2,7 @@ import { isScriptOnly } from "../../model/without-random-faults.ts";
 import { runScenario } from "../../runner/stored/scenario.ts";
 import type { Resolved } from "../../scenario/index.ts";
 import { scenarioError } from "../../scenario/load/problems.ts";
+import type { RealNames } from "../../scenario/real-names.ts";
 import { ADVICE } from "../../tables/tables.ts";
 import { runSearch, type SearchRequest } from "../designs/store.ts";
 import type { Advice } from "./advice.ts";
@@ -12,7 +13,7 @@ import { type AdviceBody, summarize } from "./summary.ts";
 import { adviceRows } from "./table.ts";
 
 /** Returns the design to advise on. Throws a ScenarioError if the scenario cannot get advice. */
-export function advisableDesign(resolved: Resolved): SiteDesign {
+export function advisableDesign(resolved: Resolved, realNames?: RealNames): SiteDesign {
   const refusal = (key: string | undefined, message: string): Error =>
     scenarioError(resolved.source, [{ path: key ? [key] : [], message, atKey: true }]);
   if (resolved.legacy !== undefined)
@@ -20,7 +21,7 @@ export function advisableDesign(resolved: Resolved): SiteDesign {
       "name",
       `advice needs the current scenario format; upgrade the file with "quorate convert"`,
     );
-  const design = SiteDesign.baseline(resolved);
+  const design = SiteDesign.baseline(resolved, realNames);
   if (resolved.scenario.services === undefined || design.model.services.length === 0)
     throw refusal(undefined, 'the scenario has no services to advise on; add one under "services"');
   if (isScriptOnly(design.model))
@@ -40,15 +41,19 @@ export async function adviseOn(
   request: SearchRequest & SearchOptions,
 ): Promise<Advice> {
   const scenario = runScenario(baseline.resolved, baseline.model);
-  return runSearch({ command: "advise", table: ADVICE, scenario }, request, async (pool) => {
-    const findings = await search(pool, baseline, request);
-    const body = summarize(findings, baseline, request.confidence);
-    if (!hasFindings({ ...body, interrupted: request.signal?.aborted ?? false })) return { body };
-    return {
-      body,
-      stored: { rows: adviceRows(body, scenario.name), files: advisedFiles(findings, baseline) },
-    };
-  });
+  return runSearch(
+    { command: "advise", table: ADVICE, scenario, real_names: baseline.realNames },
+    request,
+    async (pool) => {
+      const findings = await search(pool, baseline, request);
+      const body = summarize(findings, baseline, request.confidence);
+      if (!hasFindings({ ...body, interrupted: request.signal?.aborted ?? false })) return { body };
+      return {
+        body,
+        stored: { rows: adviceRows(body, scenario.name), files: advisedFiles(findings, baseline) },
+      };
+    },
+  );
 }
 
 /** Returns whether the search finished, or at least measured a change before it was interrupted. */

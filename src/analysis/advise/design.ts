@@ -22,10 +22,10 @@ export class SiteDesign {
   /** The designs of the baseline by their patch, so that equal designs are one object. */
   readonly #known: Map<string, SiteDesign | undefined>;
 
-  private constructor(resolved: Resolved, baseline?: SiteDesign) {
+  private constructor(resolved: Resolved, realNames: RealNames | undefined, baseline?: SiteDesign) {
     this.baseline = baseline ?? this;
     this.#known = baseline ? baseline.#known : new Map();
-    this.realNames = baseline ? baseline.realNames : readRealNames(resolved);
+    this.realNames = realNames;
     this.estate = baseline ? baseline.estate : importedKeys(resolved);
     this.resolved = resolved;
     this.model = compile(resolved);
@@ -34,8 +34,8 @@ export class SiteDesign {
     this.#known.set(keyOf(this.patch), this);
   }
 
-  static baseline(resolved: Resolved): SiteDesign {
-    return new SiteDesign(resolved);
+  static baseline(resolved: Resolved, realNames = readRealNames(resolved)): SiteDesign {
+    return new SiteDesign(resolved, realNames);
   }
 
   /** Returns this design with `patch` applied, or undefined if that is not a valid scenario. */
@@ -49,7 +49,7 @@ export class SiteDesign {
     const kept = Object.entries(asWritten.overrides).filter(([path]) => !Object.hasOwn(whole, path));
     try {
       const resolved = readScenario({ ...asWritten, overrides: { ...Object.fromEntries(kept), ...whole } });
-      const design = new SiteDesign(resolved, this.baseline);
+      const design = new SiteDesign(resolved, this.realNames, this.baseline);
       this.#known.set(key, design);
       return design;
     } catch (error) {

@@ -48,13 +48,12 @@ export async function runSearch<Command extends "advise" | "size", T>(
     command,
     table,
     scenario,
-    size,
+    ...inputs
   }: {
     readonly command: Command;
     readonly table: Table;
     readonly scenario: RunScenario;
-    readonly size?: Request["size"];
-  },
+  } & Pick<Request, "size" | "real_names">,
   request: SearchRequest,
   search: (pool: DesignPool) => Promise<SearchOutcome<T>>,
 ): Promise<SearchHead & T & { command: Command }> {
@@ -87,7 +86,7 @@ export async function runSearch<Command extends "advise" | "size", T>(
   if (folder === undefined) return run();
   const asked = {
     ...requestHead(version, command, [scenario]),
-    size,
+    ...inputs,
     seed,
     method: "forced",
     migrations: false,

@@ -11,6 +11,7 @@ import { formatCount } from "../../text/format/format.ts";
 import { grouped } from "../../text/format/grouped.ts";
 import { UsageError } from "../../usage-error.ts";
 import { parsePathText, parseValue } from "../options/parameters.ts";
+import { printNote } from "../running/print-error.ts";
 
 /** An empty cell keeps the scenario's value. Throws a UsageError with the position of the first problem. */
 export function readDesigns(text: string, file: string): { parameters: Parameter[]; points: DesignPoint[] } {
@@ -58,6 +59,14 @@ export function readDesigns(text: string, file: string): { parameters: Parameter
     lines.set(key, line);
     return point;
   });
+  const last = rows[rows.length - 1].line;
+  const skipped = text
+    .split(/\r\n?|\n/)
+    .findIndex((row, i) => i >= last && /^[\s,;|"]*$/.test(row) && /[^ ]/.test(row));
+  if (skipped >= 0)
+    printNote(
+      `Warning: ${file}:${skipped + 1}:1 the rows from here on have no values, and are skipped. To simulate the baseline, fill in one of its values.`,
+    );
   const parameters = names.map((name, i) => {
     const values = grouped(
       points.flatMap((point) => point[i] ?? []),

@@ -206,6 +206,7 @@ export function runOptionsOf(
     migrations: options.tables?.includes("migrations") ?? false,
     version: version(),
     resumes: options.resumes,
+    ...(options.failOn === "undecided" && { checks: { fail_on: options.failOn } }),
     omitsReport: !options.report,
   };
 }
@@ -221,4 +222,9 @@ function replicationsOf({
 /** Returns the scenario keys that the command-line options override. */
 export function overridesOf({ horizon }: Pick<RunArguments, "horizon">): Record<string, unknown> {
   return horizon === undefined ? {} : { horizon };
+}
+
+/** Returns whether the options state the size of the run. */
+export function isResized({ replications, precision }: Partial<ResumableArguments>): boolean {
+  return replications !== undefined || precision !== undefined;
 }

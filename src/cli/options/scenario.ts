@@ -1,7 +1,10 @@
 /** The options that decide how scenario files are read. */
+
 import { statSync } from "node:fs";
 import { type Command, InvalidArgumentError, Option } from "commander";
+import type { Resolved } from "../../scenario/load/load.ts";
 import { allowFolders } from "../../scenario/load/read-file.ts";
+import { printNote } from "../running/print-error.ts";
 
 const READERS =
   "run compare advise size sweep validate explain contingency replay play backtest calibrate fit".split(" ");
@@ -40,4 +43,14 @@ export async function settingsOf({
   readonly set?: readonly string[];
 }): Promise<Record<string, unknown>> {
   return set === undefined ? {} : (await import("./parameters.ts")).parseSettings(set);
+}
+
+/** Warns on standard error of the `settings` of `--set` that seem misspelled for `resolved`. */
+export async function warnOfSettings(
+  resolved: Resolved,
+  settings: Readonly<Record<string, unknown>>,
+): Promise<void> {
+  if (Object.keys(settings).length === 0) return;
+  for (const note of (await import("../input/setting-notes.ts")).settingNotes(resolved, settings))
+    printNote(note);
 }

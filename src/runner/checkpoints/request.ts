@@ -1,7 +1,9 @@
 /** Defines request.json, which stores everything needed to repeat or resume a command. */
+
 import { join } from "node:path";
 import { z } from "zod";
 import { SCENARIO } from "../../metrics/estimates/manifest.ts";
+import { REAL_NAMES } from "../../scenario/real-names.ts";
 import { verifiedPath } from "../../storage/folder/checksums.ts";
 import { entryExists, isFolder } from "../../storage/folder/entries.ts";
 import {
@@ -67,6 +69,10 @@ export const REQUEST = PROVENANCE.extend({
   scenarios: z.array(REQUESTED_SCENARIO).min(1),
   sweep: SWEEP.optional(),
   size: SIZING.optional(),
+  gate: GATE.optional(),
+  /** The real names of an imported estate, for the commands of `advise`. */
+  real_names: REAL_NAMES.optional(),
+  fail_on: z.literal("undecided").optional(),
   seed: z.string().max(200),
   method: z.enum(["forced", "plain"]),
   migrations: z.boolean(),

@@ -2,8 +2,11 @@
  * Loads scenarios, and the files that they name, from the file system. Unlike the rest of the loader, this
  * needs Node.js.
  */
+
 import { createHash } from "node:crypto";
 import { basename } from "node:path";
+import { z } from "zod";
+import { FILES_FILE } from "../../storage/run-folder.ts";
 import { decodeText } from "../../text/decode.ts";
 import { scenarioText, TABLE_MAX } from "../input-files.ts";
 import type { KeyPath, RawMap } from "../paths.ts";
@@ -11,6 +14,7 @@ import { describeValue } from "../schema/type.ts";
 import { type FileTexts, parseRaw, type Resolved, readScenario, resolveInclude, variantsIn } from "./load.ts";
 import { collectOrThrow, type Source, scenarioError } from "./problems.ts";
 import { readReferencedFile, UnreadableFileError } from "./read-file.ts";
+import { storedBeside } from "./stored-inputs.ts";
 
 /** Reads a scenario file. Throws a ScenarioError if the file is unreadable or invalid. */
 export function loadScenario(path: string): Resolved {
@@ -49,7 +53,7 @@ export function scenarioNameOf(fileName: string): string {
 
 /**
  * Returns the text of the file `name`, which the scenario refers to at `path`. Throws a ScenarioError unless
- * it is a regular file in or below the scenario's folder.
+ * it is a regular file in or below the scenario's folder, or is stored with the scenario's results.
  */
 export function readReferencedText(
   name: string,
@@ -61,9 +65,11 @@ export function readReferencedText(
     return decodeText(read(name, source.fileName, TABLE_MAX));
   } catch (error) {
     if (!(error instanceof UnreadableFileError)) throw error;
-    throw scenarioError(source, [
-      { path, message: `${describeValue(name)} cannot be read: ${error.message}` },
-    ]);
+    const stored = storedBeside(source.fileName, FILES_FILE, z.record(z.string(), z.string())) ?? {};
+    if (Object.hasOwn(stored, name)) return stored[name];
+    // Errors hide the values of an included file.
+    const subject = source.includedAt?.(path)?.isIncluded ? "this file" : describeValue(name);
+    throw scenarioError(source, [{ path, message: `${subject} cannot be read: ${error.message}` }]);
   }
 }
 

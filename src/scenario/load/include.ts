@@ -71,6 +71,36 @@ export function withIncluded(
   return { file: { ...main.file, includedAt }, data: merge(included, overlay, []) as RawMap, included };
 }
 
+/**
+ * Reads the file `name`, which the key at `path` names, from beside the outermost scenario. If an included
+ * file has that key, the folders of the `includes` down to that file are tried next.
+ */
+export function namedText(
+  name: string,
+  source: Source,
+  path: KeyPath,
+  includes: readonly string[],
+  textOf: (name: string, source: Source, path: KeyPath) => string,
+): string {
+  const owner = source
+    .includedAt?.(source.writtenAt?.(path) ?? path)
+    ?.fileName.slice(folderOf(source.fileName).length);
+  const depth =
+    owner === undefined || name.startsWith("/") ? 0 : includes.map(simplified).indexOf(simplified(owner)) + 1;
+  let failure: unknown;
+  for (const candidate of [
+    name,
+    ...includes.slice(0, depth).map((each) => simplified(folderOf(each) + name)),
+  ])
+    try {
+      return textOf(candidate, source, path);
+    } catch (error) {
+      if (!(error instanceof ScenarioError)) throw error;
+      failure = error;
+    }
+  throw failure;
+}
+
 function folderOf(name: string): string {
   return name.replace(/[^/\\]*$/, "");
 }

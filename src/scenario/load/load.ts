@@ -18,7 +18,7 @@ import type { TranslationNote } from "../translation/draft.ts";
 import { translationHint, withTranslation } from "../translation/translate.ts";
 import { type LevelOf, substituteRanges, type WrittenRange } from "../uncertainty/ranges.ts";
 import { withoutReplacedRanges } from "../uncertainty/replaced-ranges.ts";
-import { type Parsed, withIncluded } from "./include.ts";
+import { namedText, type Parsed, withIncluded } from "./include.ts";
 import { type OutageRecord, readOutages } from "./outage-record.ts";
 import { applyOverrides } from "./overrides.ts";
 import { ScenarioError, type Source, scenarioError, syntaxError } from "./problems.ts";
@@ -174,7 +174,9 @@ export function readScenario(
   if (diagnostics.length > 0)
     throw validationError(source, [...diagnostics, ...unresolvedNamesIn(context, current)]);
   const recorded = scenario.script?.record;
-  const record = recorded && readOutages(recorded, textAt(recorded.file, source, ["script", "file"]));
+  if (recorded && !Object.hasOwn(files, recorded.file))
+    files[recorded.file] = namedText(recorded.file, source, ["script", "file"], Object.keys(files), textOf);
+  const record = recorded && readOutages(recorded, files[recorded.file]);
   if (Array.isArray(record)) throw scenarioError(source, record);
   const aboveRanges = new Set(
     ranges.flatMap(({ path }) => path.map((_, i) => pathText(path.slice(0, i + 1)))),

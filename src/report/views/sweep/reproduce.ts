@@ -3,15 +3,13 @@
 import type { StoredParameter } from "../../../analysis/sweep/manifest.ts";
 import type { Request } from "../../../runner/checkpoints/request.ts";
 import { provenanceOf } from "../../../storage/provenance.ts";
-import { FILES_FILE, SCENARIO_FILE } from "../../../storage/run-folder.ts";
-import { joined } from "../../../text/format/joined.ts";
+import { SCENARIO_FILE } from "../../../storage/run-folder.ts";
 import { shellWord } from "../../../text/shell-word.ts";
 import { type Blocks, code, list, section, table, text } from "../../document/document.ts";
 import type { StoredSweep } from "../../read/sweep.ts";
 
 export function reproduceBlocks({ run, request, scenario }: StoredSweep): Blocks {
   const { quorate, engine } = provenanceOf(run);
-  const files = Object.keys(scenario.files);
   const command = request && commandOf(request, run.replications.per_point);
   return [
     command === undefined
@@ -22,8 +20,6 @@ export function reproduceBlocks({ run, request, scenario }: StoredSweep): Blocks
         ],
     request?.sweep?.table !== undefined &&
       section({ title: "Save this as designs.csv first", fold: "screen" }, code(request.sweep.table)),
-    files.length > 0 &&
-      text(`The scenario reads ${joined(files)}. Restore these files from ${FILES_FILE} before you run it.`),
     table("Swept parameters", run.parameters, [
       ["scenario path", ({ paths }) => paths.join(" + ")],
       ["values", valuesText],

@@ -1,0 +1,66 @@
+/** Resumes advice. Release 0.4.0 stored no real names, so its commands may be their only copy. */
+import { join, relative, resolve } from "node:path";
+import { ADVICE_MANIFEST, type Advice } from "../../analysis/advise/advice.ts";
+import { jsonText } from "../../report/json/text.ts";
+import { readSearch } from "../../report/read/search.ts";
+import { adviceOutput } from "../../report/views/advise/output.ts";
+import { allChanges } from "../../report/views/advise/phrases.ts";
+import type { Request } from "../../runner/checkpoints/request.ts";
+import type { Resolved } from "../../scenario/index.ts";
+import { NAMES_FILE, type RealNames, readRealNames } from "../../scenario/real-names.ts";
+import { entryExists, textOfFile } from "../../storage/folder/entries.ts";
+import { RUN_FILE, SCENARIO_FILE, SOURCE_FILE } from "../../storage/run-folder.ts";
+import { adviseAndReport } from "../advise.ts";
+import type { RunArguments } from "../options/run.ts";
+import { printNote } from "../running/print-error.ts";
+import { render } from "../running/render.ts";
+
+export async function resumeAdvice(
+  folder: string,
+  request: Request,
+  resolved: Resolved,
+  options: RunArguments,
+): Promise<void> {
+  const names = isEmpty(request.real_names ?? {}) ? namesNear(folder, resolved) : request.real_names;
+  const areLost = request.real_names === undefined && names !== undefined && isEmpty(names);
+  const stored = areLost ? adviceWithNames(folder) : undefined;
+  if (areLost)
+    printNote(
+      `${folder} lacks the real names of its estate. To use them, run quorate resume in the folder of the original scenario and its ${NAMES_FILE}.`,
+    );
+  if (stored === undefined) return adviseAndReport(resolved, () => folder, options, names);
+  if (stored.interrupted) {
+    const other = relative(".", `${resolve(folder)}-resumed`);
+    printNote(`The stored advice is kept, and the search continues with placeholders in ${other}.`);
+    return adviseAndReport(resolved, () => other, options, names);
+  }
+  printNote("The stored advice is complete, and is kept instead of being recomputed.");
+  process.stdout.write(
+    options.json ? jsonText({ ...stored, folder }) : render(adviceOutput(stored, folder, options), options),
+  );
+}
+
+/** Looks where the original scenario is likely to be. A file counts only if it has the hash of the estate. */
+function namesNear(folder: string, resolved: Resolved): RealNames | undefined {
+  const source = join(folder, SOURCE_FILE);
+  const scenarios = [
+    ...[folder, ".", join(folder, ".."), join(folder, "../..")].map((each) => join(each, SCENARIO_FILE)),
+    ...(entryExists(source) ? textOfFile(source).split("\n", 1) : []),
+  ];
+  for (const scenario of scenarios) {
+    const names = readRealNames(resolved, scenario);
+    if (names === undefined || !isEmpty(names)) return names;
+  }
+  return {};
+}
+
+function isEmpty(names: RealNames): boolean {
+  return Object.keys(names).length === 0;
+}
+
+/** Returns the stored advice if any of its commands may have a real name. */
+function adviceWithNames(folder: string): Advice | undefined {
+  if (!entryExists(join(folder, RUN_FILE))) return undefined;
+  const advice = readSearch(folder, ADVICE_MANIFEST);
+  return allChanges(advice).some(({ setting }) => setting.source !== null) ? advice : undefined;
+}

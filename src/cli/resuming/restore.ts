@@ -1,0 +1,59 @@
+/** Restores the inputs of a command from its stored request. */
+import { join } from "node:path";
+import type { GateRequest, Request } from "../../runner/checkpoints/request.ts";
+import { parseScenario, type Resolved } from "../../scenario/index.ts";
+import { SCENARIO_FILE } from "../../storage/run-folder.ts";
+import { GATE_TOLERANCE } from "../gate.ts";
+import { compileForRun, type ReadScenario, withMetricsOnly } from "../input/scenarios.ts";
+import { isResized, type ResumableArguments, type RunArguments } from "../options/run.ts";
+import { printNote } from "../running/print-error.ts";
+
+/** The options of `resume`. Without `failOn`, that of the original command applies. */
+export type ResumeArguments = Omit<ResumableArguments, "failOn"> & Partial<ResumableArguments>;
+
+export interface RestoredCommand {
+  readonly options: RunArguments;
+  readonly parsed: readonly Resolved[];
+  /** Compiles the scenarios. A sweep does not, because only its designs must be valid. */
+  readonly compiled: () => Promise<ReadScenario[]>;
+  readonly gate: GateRequest | undefined;
+}
+
+/** A `--replications` or `--precision` in `given` replaces the original setting of either option. */
+export function restore(folder: string, request: Request, given: ResumeArguments): RestoredCommand {
+  const { seed, method, confidence, migrations, replications: size, scenarios } = request;
+  const file = join(folder, SCENARIO_FILE);
+  const parsed = scenarios.map(({ text, changes, name, files, variant }) =>
+    parseScenario(text, file, { ...changes, name }, files, variant),
+  );
+  const compile = async (resolved: Resolved, i: number): Promise<ReadScenario> =>
+    withMetricsOnly(await compileForRun(file, resolved, scenarios[i].file), request.metrics_only);
+  const asBefore =
+    typeof size === "object"
+      ? { precision: size.precision, maxReplications: size.maximum }
+      : { replications: size };
+  return {
+    options: {
+      ...given,
+      ...(!isResized(given) && asBefore),
+      failOn: given.failOn ?? request.fail_on ?? "missed",
+      seed,
+      method,
+      confidence,
+      tables: migrations ? ["migrations"] : [],
+      resumes: true,
+    },
+    parsed,
+    compiled: () => Promise.all(parsed.map(compile)),
+    gate: request.gate ?? unmarkedGate(request),
+  };
+}
+
+/** Release 0.4.0 stored a gate as a comparison of one file under the names "before" and "after". */
+function unmarkedGate({ quorate, scenarios: [before, after, third] }: Request): GateRequest | undefined {
+  const { file = SCENARIO_FILE, variant } = before;
+  if (quorate !== "0.4.0" || before.name !== "before" || after?.name !== "after" || third) return undefined;
+  if (after.file !== file || after.variant !== variant) return undefined;
+  printNote("quorate 0.4.0 did not store the options of this gate, so the default tolerance applies.");
+  return { file, against: "its earlier version", tolerate_s: GATE_TOLERANCE };
+}
