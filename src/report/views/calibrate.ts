@@ -78,10 +78,15 @@ export function calibrationView(
           `"Before" takes the scenario as written. "After" is the new file, and includes the uncertainty of the factors, which scale all causes alike${outages.timed === 0 ? "; the log says nothing about times" : ""}.${corrections > 0 ? ` A simulation corrected the factors ${corrections > 1 ? "twice" : "once"}.` : ""}`,
         ),
         `Wrote ${file}.`,
-        `Next: quorate run ${[file, ...allowedFolders.flatMap((folder) => ["--allow-folder", folder])].map(shellWord).join(" ")}`,
+        reproducesLog(calibration) &&
+          `Next: quorate run ${[file, ...allowedFolders.flatMap((folder) => ["--allow-folder", folder])].map(shellWord).join(" ")}`,
       ),
     ],
   };
+}
+
+function reproducesLog({ services }: Calibration): boolean {
+  return services.every(({ reproduces_log }) => reproduces_log);
 }
 
 function plannedSentence({ planned: { in_log, expected, found } }: Calibration): string | undefined {
@@ -97,9 +102,13 @@ export function calibratedScenario(original: string, calibration: Calibration): 
   const { factors, outages } = calibration;
   const rangeOf = (range: FactorRange): string =>
     `{unknown: ${range.map((bound) => `${bound}x`).join("..")}}`;
+  // The title heads every later result, which would otherwise look like a valid calibration.
+  const warning = reproducesLog(calibration)
+    ? ""
+    : "title: Unreliable calibration that does not reproduce the log\n";
   return `# quorate calibrate estimated these 90 % ranges from ${pluralize(outages.observed, "outage")}, ${periodText(calibration)}.
 include: ${JSON.stringify(original)}
-siteFactors:
+${warning}siteFactors:
   rates: ${rangeOf(factors.rates)}
   times: ${rangeOf(factors.times)}
 `;
