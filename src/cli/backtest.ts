@@ -77,7 +77,7 @@ async function run(file: string, logFile: string, options: BacktestArguments): P
   const { readLog } = await import("../scenario/logs/read.ts");
   const { cause, of, name: names = {}, shortest, planned, seed, zone = UTC, variant } = options;
   const period = periodOf(options);
-  const [{ model }] = await readScenarios([file], {}, { variant });
+  const [{ model, scenario }] = await readScenarios([file], {}, { variant });
   const log = await fromLogFile(logFile, (text) =>
     readLog(text, { ...logOptionsOf(options), cause, withServices: true }),
   );
@@ -96,13 +96,18 @@ async function run(file: string, logFile: string, options: BacktestArguments): P
     }),
   );
   if (result.isAlarm) process.exitCode = OBJECTIVE_MISSED;
+  const { diagnosticsField } = await import("../warnings/warning.ts");
+  const { withImportGaps } = await import("../report/views/import-gaps.ts");
+  const gaps = scenario.gaps?.();
   if (options.json) {
     const { backtestJson } = await import("../report/json/backtest.ts");
-    process.stdout.write(jsonText(backtestJson(model.name, logFile, seed, result)));
+    process.stdout.write(
+      jsonText({ ...backtestJson(model.name, logFile, seed, result), ...diagnosticsField(gaps) }),
+    );
     return;
   }
   const { backtestView } = await import("../report/views/backtest.ts");
   const { renderTerminal } = await import("../report/document/terminal.ts");
   const view = backtestView(model.name, logFile, result, options.full);
-  process.stdout.write(renderTerminal(view, appearanceOf(process.stdout)));
+  process.stdout.write(renderTerminal(withImportGaps(view, gaps), appearanceOf(process.stdout)));
 }

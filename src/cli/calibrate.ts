@@ -104,6 +104,11 @@ async function run(file: string, logFile: string, options: CalibrateArguments): 
   );
   writeNamedFile(out, calibratedScenario(original, result), force);
   const { manifestHead } = await import("../metrics/estimates/manifest.ts");
+  const { diagnosticsField } = await import("../warnings/warning.ts");
+  const { withImportGaps } = await import("../report/views/import-gaps.ts");
+  const { importGaps } = await import("../warnings/import-gaps.ts");
+  const { compile } = await import("../scenario/index.ts");
+  const gaps = importGaps(resolved, compile(resolved));
   process.stdout.write(
     options.json
       ? jsonText({
@@ -113,9 +118,10 @@ async function run(file: string, logFile: string, options: CalibrateArguments): 
           seed,
           file: out,
           ...result,
+          ...diagnosticsField(gaps),
         })
       : renderTerminal(
-          calibrationView(resolved.name, out, result, options.allowFolder),
+          withImportGaps(calibrationView(resolved.name, out, result, options.allowFolder), gaps),
           appearanceOf(process.stdout),
         ),
   );

@@ -32,7 +32,7 @@ Each value has one of these origins:
   assumption        it is an estimate without a verified source`;
 
 async function explain(file: string, { json = false, variant, set }: ExplainArguments): Promise<void> {
-  const { resolveNames } = await import("../scenario/index.ts");
+  const { compile, resolveNames } = await import("../scenario/index.ts");
   const { scenarioText } = await import("../scenario/input-files.ts");
   const { parseVariant } = await import("../scenario/load/single-variant.ts");
   const { explainView } = await import("../report/views/explain.ts");
@@ -46,9 +46,20 @@ async function explain(file: string, { json = false, variant, set }: ExplainArgu
     const standsFor = names.get(row.path);
     return standsFor === undefined || standsFor === row.value ? row : { ...row, standsFor };
   });
+  const { diagnosticsField } = await import("../warnings/warning.ts");
+  const { importGapsSection } = await import("../report/views/import-gaps.ts");
+  const { importGaps } = await import("../warnings/import-gaps.ts");
+  const gaps = resolved.scenario.gaps && importGaps(resolved, compile(resolved));
   process.stdout.write(
     json
-      ? jsonText({ version: 1, file, name, ...(set && { changes: resolved.overrides }), values })
-      : renderBlocks(explainView(values), appearanceOf(process.stdout)),
+      ? jsonText({
+          version: 1,
+          file,
+          name,
+          ...(set && { changes: resolved.overrides }),
+          values,
+          ...diagnosticsField(gaps),
+        })
+      : renderBlocks([explainView(values), importGapsSection(gaps)], appearanceOf(process.stdout)),
   );
 }

@@ -10,6 +10,7 @@ import { jsonText } from "../report/json/text.ts";
 import { gateView } from "../report/views/gate.ts";
 import type { GateRequest } from "../runner/checkpoints/request.ts";
 import { version } from "../version.ts";
+import { diagnosticsField } from "../warnings/warning.ts";
 import { scenarioAtRevision } from "./input/revision.ts";
 import { compileForRun, type ReadScenario, readScenarios, withMetricsOnly } from "./input/scenarios.ts";
 import {
@@ -87,7 +88,7 @@ export async function gateAndReport(
       : gateFailures({ models, runs, match, expected }, request, options.failOn);
   const result = {
     against: request.against,
-    changes: editsBetween(before, now),
+    changes: editsBetween(before, now, match.renamed),
     failures,
     interrupted,
     differences,
@@ -95,6 +96,7 @@ export async function gateAndReport(
     services,
     expected_changes: expected,
     inconclusive: inconclusiveServices(expected, request.tolerate_s),
+    ...diagnosticsField(now.scenario.gaps?.()),
   };
   process.stdout.write(
     options.json

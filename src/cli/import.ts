@@ -41,6 +41,8 @@ The format of each file is detected from its content, and the files are merged:
   workloads   kubectl get no,ns,deploy,sts,ds,po,hpa,pdb,pc,pvc,pv,sc,svc,ing,cm
               -A -o json (see docs/guides/import.md for webhooks and operators),
               or the output of helm template, together with the nodes
+  calls       a Prometheus query result from Tempo or Istio, Jaeger's
+              dependencies, or a CSV file with columns caller and callee
   KubeVirt    kubectl get vm,vmi -A -o json (also Harvester and OpenShift)
   OpenStack   hypervisor, server, flavor, server group and aggregate list
               --long -f json

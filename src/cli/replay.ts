@@ -98,14 +98,24 @@ async function replay(path: string, options: ReplayArguments): Promise<void> {
   };
   const limits = options.json ? JSON_LIMITS : TEXT_LIMITS;
   const selection = select(source.model, samplePath, overview, query, limits);
+  const { diagnosticsField } = await import("../warnings/warning.ts");
+  const { importGapsLine } = await import("../report/views/import-gaps.ts");
+  const gaps = source.scenario.gaps?.();
+  const gapsLine = importGapsLine(gaps, undefined, service === undefined ? undefined : [service]);
   const notes = [
     ...why,
+    ...(gapsLine ? [gapsLine.text] : []),
     ...(matches === false ? ["The outages that the run stored are in its outages.arrow."] : []),
     ...(options.arrow ? [`The full timeline was written to ${options.arrow}.`] : []),
   ];
   if (options.json) {
     const { replayJson } = await import("../report/json/replay.ts");
-    process.stdout.write(jsonText(replayJson(source, selection, version(), { matches, warning })));
+    process.stdout.write(
+      jsonText({
+        ...replayJson(source, selection, version(), { matches, warning }),
+        ...diagnosticsField(gaps),
+      }),
+    );
     return;
   }
   const { replayText } = await import("../report/views/replay.ts");

@@ -72,6 +72,7 @@ async function contentsOf(
     "../scenario/index.ts"
   );
   const { parseVariant } = await import("../scenario/load/single-variant.ts");
+  const { importGaps } = await import("../warnings/import-gaps.ts");
   const { inVariant } = await import("../warnings/warning.ts");
   const { singlePointWarnings } = await import("../warnings/single-point-warnings.ts");
   const [resolved, ...variants] =
@@ -118,6 +119,7 @@ async function contentsOf(
       ...warnings.map((warning) => plainWarning(warning)),
       ...variantWarnings.map((warning) => inVariant(plainWarning(warning), warning.variant)),
       ...singlePoints,
+      ...importGaps(resolved, model),
     ],
   };
 }

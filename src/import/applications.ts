@@ -20,18 +20,31 @@ export interface InventoryService {
   /** True if one pod of any member suffices. */
   readonly needsAny?: boolean;
   readonly define?: ServiceDefinition;
-  /** The services that it calls, each with the name of the variable or other evidence. */
-  readonly calls: Map<InventoryService, string>;
+  readonly calls: Map<InventoryService, InventoryCall>;
+  /** True if it is named after all others, so that the names that release 0.4.0 wrote stay valid. */
+  readonly namesLast?: boolean;
   role?: "entry" | "internal";
+}
+
+export interface InventoryCall {
+  /** The name of the variable, or other evidence. */
+  readonly source: string;
+  /** An assumed call counts as required, although nothing in the files shows it. */
+  readonly need: "required" | "optional" | "assumed";
+}
+
+export function isEntryPoint({ members }: InventoryService): boolean {
+  return members.length === 0;
 }
 
 /** Returns a service's keys in scenario syntax, given the names of its pods and of the Kubernetes API. */
 export type ServiceDefinition = (names: { podsOf(ids: readonly number[]): string; api?: string }) => RawMap;
 
-/** Returns `services` and all that they call, directly or indirectly. */
+/** Returns `services` and all that they require, directly or indirectly. */
 export function withCallees(services: readonly InventoryService[]): Set<InventoryService> {
   const reached = new Set(services);
-  for (const { calls } of reached) for (const called of calls.keys()) reached.add(called);
+  for (const { calls } of reached)
+    for (const [called, { need }] of calls) if (need !== "optional") reached.add(called);
   return reached;
 }
 
@@ -99,4 +112,17 @@ export interface InventoryBudget {
   readonly alwaysAllows?: boolean;
   /** The workloads that share the budget. */
   readonly among?: readonly number[];
+}
+
+/** A call that tracing or a service mesh has recorded. */
+export interface ObservedCall {
+  readonly caller: ObservedParty;
+  readonly callee: ObservedParty;
+}
+
+export interface ObservedParty {
+  readonly name: string;
+  readonly namespace?: string;
+  /** Set once a cluster is found to have a workload or Service of this name. */
+  isMatched?: boolean;
 }

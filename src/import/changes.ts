@@ -2,13 +2,10 @@
 
 import { SMALL_SAMPLE, sampledPlacements } from "../engine/trials/sampled-placements.ts";
 import type { Model } from "../model/model.ts";
-import { needsByPart } from "../model/needs.ts";
-import { Parts } from "../model/parts.ts";
 import type { Part } from "../model/services.ts";
 import { majority } from "../model/terms.ts";
-import { reach } from "../scenario/compile/reach.ts";
 import type { Resolved } from "../scenario/index.ts";
-import { isMap, type KeyPath, pathText, type RawMap, valueAt } from "../scenario/paths.ts";
+import { asMap, isMap, type KeyPath, pathText, type RawMap, valueAt } from "../scenario/paths.ts";
 import { formatCount, pluralize } from "../text/format/format.ts";
 import { grouped } from "../text/format/grouped.ts";
 import { nameList } from "../text/format/name-list.ts";
@@ -27,6 +24,8 @@ const NAMES_MAX = 3;
 
 /** The key of a workload that only advice reads, and that therefore cannot change the downtime. */
 const SOFTWARE_KEY = "runs";
+/** The sections of a scenario that hold no settings. */
+const DESCRIPTIVE_KEYS = ["vms", "gaps"];
 
 /**
  * Compares a scenario before and after its inventory was imported again, and returns one sentence per
@@ -41,7 +40,7 @@ export function changesBetween(
   // The names, folders and tags of VMs matter only through the services that select by them.
   const [old, current] = [before, now].map(({ resolved, model }) =>
     JSON.stringify(
-      [{ ...resolved.written, vms: undefined }, model.services, model.quorums, model.data],
+      [{ ...resolved.written, vms: undefined, gaps: undefined }, model.services, model.quorums, model.data],
       (key, value) => (key === SOFTWARE_KEY && typeof value === "string" ? undefined : value),
     ),
   );
@@ -63,6 +62,7 @@ export function changesBetween(
         ),
       ),
     ),
+    ...inBoth(before.resolved.written.services, now.resolved.written.services).flatMap(serviceChanges),
     ...moves(before.model, now.model),
     ...addedAndRemoved(
       "service",
@@ -73,9 +73,13 @@ export function changesBetween(
 }
 
 /** Describes every key that differs between two versions of a scenario, except where instances start. */
-export function editsBetween(before: ImportSnapshot, now: ImportSnapshot): string[] {
+export function editsBetween(
+  before: ImportSnapshot,
+  now: ImportSnapshot,
+  renamed: readonly { readonly from: string; readonly to: string }[] = [],
+): string[] {
   const within = (path: KeyPath, old: RawMap, current: RawMap): string[] => {
-    const nested = inBoth(old, current).filter(([key]) => path.length > 0 || key !== "vms");
+    const nested = inBoth(old, current).filter(([key]) => path.length > 0 || !DESCRIPTIVE_KEYS.includes(key));
     const [a, b] =
       path.length === 4 && path[2] === "instances" ? [old, current].map(withoutCurrentHosts) : [old, current];
     const isOfEntries =
@@ -91,14 +95,25 @@ export function editsBetween(before: ImportSnapshot, now: ImportSnapshot): strin
         ...nested.map(([key]) => key),
         ...added,
         ...removed,
-        ...(path.length === 0 ? ["vms"] : []),
+        ...(path.length === 0 ? DESCRIPTIVE_KEYS : []),
       ]),
       ...nested.flatMap(([key, x, y]) =>
         key === "in" && path[2] === "instances" ? [] : within([...path, key], x, y),
       ),
     ];
   };
-  return [...within([], before.resolved.written, now.resolved.written), ...moves(before.model, now.model)];
+  const ofRenamed = renamed.flatMap(({ from, to }) =>
+    within(
+      ["services", to],
+      asMap(valueAt(before.resolved.written, ["services", from])),
+      asMap(valueAt(now.resolved.written, ["services", to])),
+    ),
+  );
+  return [
+    ...within([], before.resolved.written, now.resolved.written),
+    ...ofRenamed,
+    ...moves(before.model, now.model),
+  ];
 }
 
 /**
@@ -130,19 +145,15 @@ export function newSinglePoints(before: Model, now: Model, exempt?: ReadonlySet<
   });
 }
 
-/** Returns the names of the services and quorums that need pods, directly or indirectly. */
-export function dependentsOfPods(model: Model): Set<string> {
-  const parts = new Parts(model);
-  const needs = needsByPart(model, parts);
-  const pods = model.instances.flatMap(({ group }, i) =>
-    model.groups[group].workload ? parts.firstInstance + i : [],
-  );
-  const reached = reach(pods, (part) => needs[part]?.map(({ dependent }) => dependent) ?? []);
-  return new Set(
-    [...model.quorums, ...model.services].flatMap(({ name }, i) =>
-      reached.has(parts.firstQuorum + i) ? name : [],
-    ),
-  );
+/** Describes the changes to a service's role, to the pods that it needs, and to the calls that it keeps. */
+function serviceChanges([name, before, now]: [string, RawMap, RawMap]): string[] {
+  const kept = Object.keys(asMap(now.calls)).filter((callee) => Object.hasOwn(asMap(before.calls), callee));
+  const [a, b] = [before, now].map(({ role, needs, calls }) => ({
+    role,
+    needs: /^\d+ of \S+$/.test(String(now.needs)) ? needs : undefined,
+    ...Object.fromEntries(kept.map((callee) => [`the call to ${callee}`, asMap(calls)[callee]])),
+  }));
+  return changedKeys(name, a, b, []);
 }
 
 function singlePointChanges(before: Model, now: Model): string[] {

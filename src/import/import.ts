@@ -9,6 +9,7 @@ import { MB } from "../scenario/load/read-file.ts";
 import { TOKENS_LIMIT } from "../scenario/load/yaml.ts";
 import { pluralize } from "../text/format/format.ts";
 import { UsageError } from "../usage-error.ts";
+import { noteUnmatchedCalls } from "./formats/observed-calls.ts";
 import { type InventoryCluster, sum } from "./inventory.ts";
 import { joinFaultDomains } from "./join/fault-domains.ts";
 import { fillGaps } from "./join/gaps.ts";
@@ -28,6 +29,7 @@ const IN_PARTS = "split the inventory and import each part separately";
  */
 export async function importEstate(files: readonly string[], isAnonymous = false): Promise<Estate> {
   const { inventory, titles } = await readFiles(files, isAnonymous);
+  noteUnmatchedCalls(inventory);
   joinNodes(inventory);
   joinWitnesses(inventory);
   const omitted = joinPlaces(inventory);

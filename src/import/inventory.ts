@@ -4,7 +4,7 @@
  */
 import type { RawMap } from "../scenario/paths.ts";
 import { UsageError } from "../usage-error.ts";
-import type { InventoryApplications } from "./applications.ts";
+import type { InventoryApplications, InventoryService, ObservedCall } from "./applications.ts";
 import type { KubernetesNode } from "./node.ts";
 
 export const MIB = 2 ** 20;
@@ -20,6 +20,7 @@ export interface Inventory {
    * spelled differently from that of the matching host, and some machines are not hosts.
    */
   readonly places: { readonly host: string; readonly place: Place }[];
+  observedCalls?: readonly ObservedCall[];
   readonly stretchModes: CephStretchMode[];
   readonly leftOut: { readonly vm: Vm; readonly why: ExclusionReason }[];
   readonly notes: Note[];
@@ -242,6 +243,24 @@ export interface Note {
   readonly names?: readonly string[];
   /** The number of names to show, if a few are not enough. */
   readonly namesMax?: number;
+  /** Every note becomes a gap in the estate, unless this is null because it cannot change an answer. */
+  readonly gap?: NoteGap | null;
+}
+
+/** What a note adds to its gap. Without services, the gap concerns what `word` and `names` denote. */
+export interface NoteGap {
+  /** The name of the gap, which is otherwise derived from its wording. */
+  readonly id: string;
+  /** The remedy, if the note's text has none. */
+  readonly remedy?: string;
+  /** The scenario key that closes the gap. */
+  readonly key?: string;
+  /** The services that the note names. */
+  readonly services?: readonly InventoryService[];
+  /** The services that the gap concerns, if the note names something else. */
+  readonly affects?: readonly InventoryService[];
+  /** The services that the note names because a call to them may be missing. */
+  readonly callees?: readonly InventoryService[];
 }
 
 /**
@@ -303,8 +322,9 @@ export function addNote(
   kind: Note["kind"],
   [items, word]: readonly [things: readonly { readonly name: string }[], word: string],
   text: Note["text"],
+  gap?: Note["gap"],
 ): void {
-  if (items.length > 0) notes.push({ kind, text, word, names: items.map(({ name }) => name) });
+  if (items.length > 0) notes.push({ kind, text, word, names: items.map(({ name }) => name), gap });
 }
 
 /** Returns a text that is equal for the clusters of one vCenter. */

@@ -114,7 +114,7 @@ export function notesNaming(lead: string, parts: readonly UnusedParts[], isAnony
   if (short === full || full.length <= NOTE_MAX) return [{ kind: "check", text: () => full }];
   return [
     { kind: "check", text: () => `${short} estate.yaml lists them under "Excluded".` },
-    { kind: "left out", text: () => full },
+    { kind: "left out", text: () => full, gap: null },
   ];
 }
 

@@ -13,6 +13,7 @@ import type { Model } from "../model/model.ts";
 import { omittedCauses } from "../model/omitted-causes.ts";
 import { isScriptOnly } from "../model/without-random-faults.ts";
 import { singlePointWarnings } from "../warnings/single-point-warnings.ts";
+import { uncertainCallWarnings } from "../warnings/uncertain-calls.ts";
 import { toWarning, type Warning } from "../warnings/warning.ts";
 import type { RunnerOptions } from "./options.ts";
 import { reportedServices } from "./pilot.ts";
@@ -84,10 +85,26 @@ export function runManifest(
       ...singlePoints,
       ...maintenanceWarnings(accumulator),
       ...(isScripted ? [] : defaultWarnings(scenario.defaultRates, services)),
+      ...(scenario.gaps?.() ?? []),
+      ...(isScripted ? [] : callWarnings(scenario, model, services)),
     ],
     tables,
     timing,
   };
+}
+
+/**
+ * Warns about the calls behind the entry points and the services with an SLO, or else behind the worst
+ * service.
+ */
+function callWarnings(scenario: RunScenario, model: Model, services: Estimates["services"]): Warning[] {
+  if (services.length === 0 || !model.services.some(({ calls }) => calls)) return [];
+  const downtimes = services.map(({ metrics }) => metrics.downtime_per_year.estimate);
+  const leading = services.flatMap(({ thresholds }, i) =>
+    thresholds.length > 0 || model.services[i].role === "entry" ? i : [],
+  );
+  const reported = leading.length > 0 ? leading : [downtimes.indexOf(Math.max(...downtimes))];
+  return uncertainCallWarnings(model, downtimes, reported, scenario.imported?.());
 }
 
 /**

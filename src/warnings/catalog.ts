@@ -3,9 +3,11 @@
  * and the values for the message), and `messageOf` formats it. The table in docs/reference/warnings.md
  * is generated from this file.
  */
+
 import { formatCount, formatDuration, formatWholePercent, pluralize } from "../text/format/format.ts";
 import { nameList } from "../text/format/name-list.ts";
 import { EFFECT_SETTINGS } from "./effect-catalog.ts";
+import { IMPORT_WARNINGS } from "./import-catalog.ts";
 import { OVERLOAD } from "./overload-catalog.ts";
 import { type PlacementShare, placementShareText } from "./placement-share.ts";
 import { noFailoverNodeText, POD_SETTINGS, POD_SINGLE_POINTS, pendingPodsText } from "./pod-catalog.ts";
@@ -378,6 +380,7 @@ export const CATALOG = {
   "single point of failure": SINGLE_POINTS,
   maintenance: MAINTENANCE,
   default: DEFAULTS,
+  import: IMPORT_WARNINGS,
   sweep: SWEEP,
   stored: STORED,
 };
@@ -389,6 +392,7 @@ const ENTRIES = {
   ...SINGLE_POINTS,
   ...MAINTENANCE,
   ...DEFAULTS,
+  ...IMPORT_WARNINGS,
   ...SWEEP,
   ...STORED,
 };

@@ -64,3 +64,8 @@ export function warningLine({ location, message }: Warning): string {
   const { file, line, column, path } = location;
   return `${file}:${line}:${column} ${path}: ${message}`;
 }
+
+/** Returns the JSON field `diagnostics`, for a command that has it only if there are warnings. */
+export function diagnosticsField(warnings: readonly Warning[] = []): { diagnostics?: Warning[] } {
+  return warnings.length > 0 ? { diagnostics: [...warnings] } : {};
+}

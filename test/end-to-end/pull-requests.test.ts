@@ -126,7 +126,7 @@ ciTest.each([
     site("store: {needs: 2 of a}"),
     " -o out",
     99,
-    /failure for store.*store rose/s,
+    /failure for store.*store rose.*store: needs changed from 1 of a to 2 of a/s,
   ],
   ["a pure rename", site(SHOP), site("store: {needs: 1 of a}"), "", 0, /former name, shop/],
   [

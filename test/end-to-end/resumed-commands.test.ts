@@ -97,6 +97,7 @@ ciTest.each([
       .replace(/ in \S+\sm?s on | \(replaced an earlier result\)/g, ""),
   ];
   expect(comparable(resumed)).toEqual(comparable(whole));
+  expect(resumed.stdout).toContain("Import gaps: ");
 
   const blocks = [...parseHTML(read("out/report.html")).document.querySelectorAll("pre")].map(
     ({ textContent }) => textContent,

@@ -2,6 +2,7 @@
  * Implements `quorate contingency` (N-k analysis): fails every small set of components in an otherwise
  * healthy site and records the effect on each service.
  */
+
 import { join } from "node:path";
 import type { ContingencyBatch, ContingencyTask } from "../../../workers/contingency-task.ts";
 import { manifestHead } from "../../metrics/estimates/manifest.ts";
@@ -24,6 +25,7 @@ import { writeScenario } from "../../storage/run-folder.ts";
 import { writeRows } from "../../storage/write-rows.ts";
 import { RECOVERIES } from "../../tables/schemas/recoveries.ts";
 import { CONTINGENCIES } from "../../tables/tables.ts";
+import { diagnosticsField } from "../../warnings/warning.ts";
 import { equivalenceClasses } from "./equivalent-hosts.ts";
 import { PooledSets, placementsBySize } from "./placements.ts";
 import { ContingencyError, ContingencyPool } from "./pool.ts";
@@ -278,6 +280,7 @@ function manifest(outcome: ContingencyOutcome): Record<string, unknown> {
     sets: { asked: outcome.asked, finished: outcome.finished },
     ...(outcome.placements && { placements: outcome.placements }),
     interrupted: outcome.interrupted,
+    ...diagnosticsField(scenario.gaps?.()),
     services: outcome.services.map(({ service, needsNoFailure, counts }) => ({
       service,
       needs_no_failure: needsNoFailure,

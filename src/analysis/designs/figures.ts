@@ -2,7 +2,7 @@
 
 import { z } from "zod";
 import { shareOfTime } from "../../metrics/definitions/estimators.ts";
-import { SCENARIO } from "../../metrics/estimates/manifest.ts";
+import { SCENARIO, WARNING } from "../../metrics/estimates/manifest.ts";
 import { orderHolds, PlausibleOrder } from "../../metrics/estimates/plausible-order.ts";
 import { sampledSiteErrors } from "../../scenario/uncertainty/assumed-errors.ts";
 import { type Interval, scaleInterval } from "../../statistics/interval.ts";
@@ -83,6 +83,8 @@ export const SEARCH_FIELDS = {
   seed: z.string(),
   confidence: z.number().gt(0).lt(1),
   interrupted: z.boolean(),
+  /** The open gaps of the import. */
+  diagnostics: z.array(WARNING).optional(),
   tables: z.record(z.string(), z.int().nonnegative()),
   timing: z.object({ workers: z.number(), wall_s: z.number(), events: z.number() }),
 };

@@ -12,6 +12,7 @@ import { completeFolder } from "../../storage/folder/checksums.ts";
 import { writeScenario } from "../../storage/run-folder.ts";
 import { type CellValue, writeRows } from "../../storage/write-rows.ts";
 import type { Table } from "../../tables/table.ts";
+import { diagnosticsField } from "../../warnings/warning.ts";
 import type { SEARCH_FIELDS } from "./figures.ts";
 import { DesignPool } from "./pool.ts";
 import type { SearchControls } from "./trial-runner.ts";
@@ -70,6 +71,7 @@ export async function runSearch<Command extends "advise" | "size", T>(
       confidence,
       interrupted: signal?.aborted ?? false,
       ...body,
+      ...diagnosticsField(scenario.gaps?.()),
       tables: job && stored ? { [table.file]: stored.rows.length } : {},
       timing: { workers: pool.threads, wall_s: secondsSince(start), events: pool.events },
     };

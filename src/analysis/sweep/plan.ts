@@ -5,6 +5,7 @@ import { runScenario } from "../../runner/stored/scenario.ts";
 import { compile, type Resolved } from "../../scenario/index.ts";
 import { formatCount } from "../../text/format/format.ts";
 import { UsageError } from "../../usage-error.ts";
+import { importGaps } from "../../warnings/import-gaps.ts";
 import { watchedNames } from "./candidates.ts";
 import { createDesign, type DesignPoint, rowsOfPlan, type SweepPlan } from "./design.ts";
 import type { Sweep } from "./outcome.ts";
@@ -66,7 +67,7 @@ export function planSweep(base: Resolved, request: SweepRequest): Sweep {
     baselineValues,
     candidates,
     modelOf,
-    warnings: scenarioWarnings(base),
+    warnings: [...scenarioWarnings(base), ...importGaps(base, model)],
     horizon,
     warmUp,
   };

@@ -4,12 +4,7 @@
  */
 
 import { expectedChanges, regressions } from "../../analysis/compare/expected-changes.ts";
-import {
-  changesBetween,
-  dependentsOfPods,
-  type ImportSnapshot,
-  newSinglePoints,
-} from "../../import/changes.ts";
+import { changesBetween, type ImportSnapshot, newSinglePoints } from "../../import/changes.ts";
 import { lostMembers } from "../../import/lost-members.ts";
 import type { ImportComparison } from "../../report/views/import.ts";
 import type { Method } from "../../runner/method.ts";
@@ -31,14 +26,14 @@ const CONFIDENCE = 0.95;
 
 /**
  * Compares the previous import with the new one. If interrupted, it sets the exit code and returns undefined.
- * If the workloads `areReinterpreted`, a change in what depends on pods is listed, but is not a failure.
+ * A change in the `exempt` services and quorums is listed, but is not a failure.
  */
 export async function compareImports(
   before: ImportSnapshot,
   now: ImportSnapshot,
   estate: ImportSnapshot,
   options: CompareArguments,
-  areReinterpreted = false,
+  exempt: ReadonlySet<string> = new Set(),
 ): Promise<ImportComparison | undefined> {
   const { seed, method, replications, workers = defaultWorkers(), tolerate } = options;
   const lost = lostMembers(before, now, estate);
@@ -58,7 +53,6 @@ export async function compareImports(
     outcome.differences.filter(({ metric }) => metric === "downtime_per_year"),
     [before.model, now.model],
   );
-  const exempt = areReinterpreted ? dependentsOfPods(now.model) : new Set<string>();
   const losses = regressions(
     differences.filter(({ service }) => !exempt.has(service)),
     tolerate,

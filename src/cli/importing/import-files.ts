@@ -2,6 +2,7 @@
 
 import type { ImportSnapshot } from "../../import/changes.ts";
 import { importEstate } from "../../import/import.ts";
+import { dependentsOfNewRules, dependentsOfPods } from "../../import/reinterpreted.ts";
 import { ESTATE_FILE, type Estate } from "../../import/write/estate.ts";
 import { firstScenario } from "../../import/write/scenario.ts";
 import { renderBlocks } from "../../report/document/terminal.ts";
@@ -17,8 +18,9 @@ import { OBJECTIVE_MISSED } from "../options/run.ts";
 import type { CompareArguments } from "./compare-imports.ts";
 import { ESTATE_ONLY, ImportFolder } from "./folder.ts";
 
-/** The words by which an estate with the workloads of quorate 0.3.0 is recognized. */
+/** The words by which an estate with the workloads of quorate 0.3.0 or 0.4.0 is recognized. */
 const RULE_OF_0_3 = "# - A workload's service needs the replicas that its disruption budget requires";
+const RULE_OF_0_4 = "# - A service needs one replica, unless it is a recognized quorum";
 
 interface ImportArguments extends CompareArguments {
   readonly out: string;
@@ -38,11 +40,17 @@ export async function importFiles(files: readonly string[], options: ImportArgum
     folder.scenario === undefined ? estateOnly : folder.tryCompile(folder.scenario, estate.text, "now");
   const pair = pairToCompare(folder, now, estateOnly);
   const areReinterpreted = folder.estate?.includes(RULE_OF_0_3) ?? false;
+  const exempt =
+    pair && areReinterpreted
+      ? dependentsOfPods(pair.states[1].model)
+      : pair && folder.estate?.includes(RULE_OF_0_4)
+        ? dependentsOfNewRules(...pair.states)
+        : new Set<string>();
   const comparison =
     pair &&
     (await (
       await import("./compare-imports.ts")
-    ).compareImports(...pair.states, estateOnly, options, areReinterpreted));
+    ).compareImports(...pair.states, estateOnly, options, exempt));
   if (pair !== undefined && comparison === undefined) {
     process.stderr.write("Interrupted. No files were written.\n");
     return;
@@ -58,6 +66,11 @@ export async function importFiles(files: readonly string[], options: ImportArgum
       : []),
     ...(areReinterpreted
       ? ["The last import read no calls, so the downtime of workloads does not fail this check."]
+      : []),
+    ...(!areReinterpreted && exempt.size > 0
+      ? [
+          "The last import had other rules for calls, quorums and host paths, so the services that they change do not fail this check.",
+        ]
       : []),
     ...(pair?.isAlone
       ? [

@@ -5,6 +5,7 @@ import { kubernetesNodes } from "./kubernetes-nodes.ts";
 import { kubevirt } from "./kubevirt.ts";
 import { netbox } from "./netbox.ts";
 import { nutanix } from "./nutanix.ts";
+import { observedCalls } from "./observed-calls.ts";
 import { openstack } from "./openstack.ts";
 import { places } from "./places.ts";
 import { proxmox } from "./proxmox.ts";
@@ -12,15 +13,16 @@ import { rvtools } from "./rvtools.ts";
 import { kubernetesWorkloads } from "./workloads/format.ts";
 
 /**
- * The import formats in reading order. The order matters: govc adds to the clusters from RVTools,
- * KubeVirt takes its hosts from the Kubernetes nodes, and workloads run on the remaining nodes. Of the
- * formats that give locations, a later one overrides an earlier one.
+ * The import formats in reading order. The order matters: govc adds to the clusters from RVTools, KubeVirt
+ * takes its hosts from the Kubernetes nodes, and workloads run on the remaining nodes and take the observed
+ * calls. Of the formats that give locations, a later one overrides an earlier one.
  */
 export const FORMATS: readonly Format[] = [
   rvtools,
   govc,
   kubernetesNodes,
   kubevirt,
+  observedCalls,
   kubernetesWorkloads,
   openstack,
   proxmox,

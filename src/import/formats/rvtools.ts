@@ -237,12 +237,14 @@ class RvtoolsExport {
       [[...withoutHaSetting], "cluster"],
       (subject) =>
         `The vCluster sheet has no HA setting for ${subject}. HA and DRS are enabled unless govc output overrides this.`,
+      { id: "missing-ha-settings", key: "recovery" },
     );
     if ([...this.#clusters.keys()].some(({ rules }) => rules.length > 0))
       this.#inventory.notes.push({
         kind: "assumed",
         text: () =>
           "RVTools does not record whether a rule is mandatory. Rules are soft unless govc output overrides this.",
+        gap: { id: "soft-rules", remedy: "Add the output of govc." },
       });
   }
 

@@ -38,6 +38,7 @@ export function fillGaps(inventory: Inventory): void {
       [vms, "VM"],
       (subject) =>
         `The exports do not give the size of ${subject}, so 2 vCPUs and 4 GiB are assumed.${formatAdvice(advice)}`,
+      { id: "missing-vm-sizes" },
     );
   }
   for (const [advice, sameAdvice] of grouped(clusters, ({ sizesIn }) => sizesIn?.hosts)) {
@@ -66,6 +67,7 @@ export function fillGaps(inventory: Inventory): void {
     [withManualRecovery, "cluster"],
     (subject) =>
       `In ${subject}, recovery from a host failure is manual. If you use Masakari or fencing, set "recovery" (see quorate platforms).`,
+    { id: "manual-recovery", key: "recovery" },
   );
 }
 

@@ -57,12 +57,14 @@ export function joinNodes(inventory: Inventory): void {
         "check",
         [unmatched.filter((node) => !ambiguous.includes(node)), "Kubernetes node"],
         (nodes) => `No VM matches the providerID or name of ${nodes}, so bare metal is assumed.`,
+        { id: "nodes-without-vms" },
       );
     else
       inventory.notes.push({
         kind: unmatched.some(({ isVm }) => isVm) ? "check" : "assumed",
         text: () =>
           "The Kubernetes nodes are treated as bare metal. If they are VMs, add the hypervisor's export.",
+        gap: { id: "bare-metal-nodes" },
       });
     addNote(
       inventory,

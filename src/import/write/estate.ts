@@ -5,9 +5,7 @@ import { ESTATE_MARK, type RealNames } from "../../scenario/real-names.ts";
 import { pluralize } from "../../text/format/format.ts";
 import { grouped } from "../../text/format/grouped.ts";
 import { joined } from "../../text/format/joined.ts";
-import { nameList } from "../../text/format/name-list.ts";
 import type { InventoryWorkload } from "../applications.ts";
-import { forDisplay } from "../files/table.ts";
 import {
   EXCLUSION_PLURALS,
   GIB,
@@ -20,9 +18,11 @@ import {
 } from "../inventory.ts";
 import { type WrittenCluster, writeCluster } from "./cluster.ts";
 import { EstateDomains } from "./domains.ts";
+import { gapLines } from "./gaps.ts";
 import { comment, entry } from "./lines.ts";
-import { type Missing, missingIn } from "./missing.ts";
+import { type Missing, missingIn, missingNotes } from "./missing.ts";
 import { EstateNames, sortByName, stemOf } from "./names.ts";
+import { sentencesOf } from "./notes.ts";
 import type { WrittenService } from "./pod-services.ts";
 import { realNamesOf } from "./real-names.ts";
 import { type ProposedService, proposedServices } from "./services.ts";
@@ -53,7 +53,6 @@ export interface Estate {
 
 const LINKS_ASSUMED =
   'The exports do not describe the network between sites, so each pair has one link. For redundant links, set "count" on the link.';
-const NAMES_MAX = 3;
 /** The number of services that the proposed ones leave free for the user. */
 const SERVICES_FREE = 100;
 
@@ -128,6 +127,8 @@ export function writeEstate(inventory: Inventory, titles: readonly string[], isA
     withPods.flatMap(({ workloads }) => workloads),
   );
   const vms = isAnonymous ? [] : vmLines(written, notes);
+  if (sites.hasLinks)
+    notes.unshift({ kind: "assumed", text: () => LINKS_ASSUMED, gap: { id: "single-links" } });
   const leftOut = leftOutOf(inventory);
   const sentences = (kind: Note["kind"]) => sentencesOf(notes, kind, isAnonymous);
   const lines = [
@@ -138,7 +139,6 @@ export function writeEstate(inventory: Inventory, titles: readonly string[], isA
     ...section("Approximations", [roundingOf(clusters, written), ...sentences("rounded")]),
     ...section("Assumptions", [
       "Failure rates and repair times are defaults. Run quorate explain to list them.",
-      ...(sites.hasLinks ? [LINKS_ASSUMED] : []),
       ...sentences("assumed"),
     ]),
     ...section(
@@ -162,6 +162,7 @@ export function writeEstate(inventory: Inventory, titles: readonly string[], isA
         services.flatMap(({ role, lines }) => (role === wanted ? lines : [])),
       ),
     ),
+    ...block("gaps", gapLines([...notes, ...missingNotes(missing)], written, withPods, isAnonymous)),
     ...block("vms", vms),
   ];
   return {
@@ -233,20 +234,6 @@ function roundingOf(clusters: readonly InventoryCluster[], written: readonly Wri
   const hostSentence = "Hosts of nearly the same size are grouped and given their mean size.";
   if (vms.length === 0) return hostSentence;
   return `${hostSentence} So are VMs: 2x8 means up to 2 vCPUs and 8 GiB. The VMs total ${cpu} vCPUs and ${memory} GiB in this file, and ${realCpu} vCPUs and ${realMemory} GiB in the exports.`;
-}
-
-/**
- * Formats the notes of one `kind`. Notes with the same wording, as from several clusters, become one
- * sentence.
- */
-function sentencesOf(notes: readonly Note[], kind: Note["kind"], isAnonymous: boolean): string[] {
-  const ofKind = notes.filter((note) => note.kind === kind);
-  return grouped(ofKind, (note) => note.text("N")).map(([, same]) => {
-    const [{ text, word, namesMax = NAMES_MAX }] = same;
-    const names = sortByName(same.flatMap((note) => note.names ?? []).map(forDisplay), String);
-    const nameSuffix = isAnonymous || names.length === 0 ? "" : ` (${nameList(names, namesMax)})`;
-    return text(word === undefined ? nameSuffix : pluralize(names.length, word) + nameSuffix);
-  });
 }
 
 function section(title: string, sentences: readonly string[]): string[] {

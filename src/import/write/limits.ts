@@ -53,6 +53,7 @@ export function limitsOf(
     [cluster.relaxations > 0 ? [cluster] : [], "cluster"],
     (subject) =>
       `Relaxed the overcommit or admission control limits of ${subject} so that all running VMs can be placed.`,
+    { id: "relaxed-limits", key: "overcommit" },
   );
   const raised = (["cpu", "memory"] as const).flatMap((kind) => {
     const usual = defaultsOf(cluster.platform).overcommit[kind];

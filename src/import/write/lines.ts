@@ -31,6 +31,21 @@ export function comment(depth: number, text: string, hanging = "", mark = "#"): 
   return wrapPieces([start, ...text.split(" ")], `${start} ${hanging}`).map((line) => line.trimEnd());
 }
 
+/** Formats a list of arbitrary texts, each in quotes. */
+export function textList(depth: number, key: string, texts: readonly string[]): string[] {
+  const indent = "  ".repeat(depth);
+  const items = texts.map(
+    (text, i) => `${i === 0 ? "[" : ""}${JSON.stringify(text)}${i < texts.length - 1 ? "," : "]"}`,
+  );
+  return wrapPieces([`${indent}${key}:`, ...items], `${indent}    `);
+}
+
+/** Formats an arbitrary text in quotes. YAML reads each line break in it as one space. */
+export function textEntry(depth: number, key: string, text: string): string[] {
+  const indent = "  ".repeat(depth);
+  return wrapPieces([`${indent}${key}:`, ...JSON.stringify(text).split(/(?<=\S) (?=\S)/)], `${indent}    `);
+}
+
 function wrapPieces([first, ...others]: readonly string[], indent: string): string[] {
   const lines = [first];
   for (const piece of others) {

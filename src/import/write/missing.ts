@@ -3,9 +3,11 @@
  * commented-out YAML that the user can enable to add those domains.
  */
 
+import { SITE_LINK } from "../../model/sites.ts";
 import { valueAt } from "../../scenario/paths.ts";
 import { NO_PLACE } from "../../scenario/schema/places.ts";
 import { namesBetween } from "../../scenario/schema/reference.ts";
+import type { Note } from "../inventory.ts";
 import type { WrittenCluster } from "./cluster.ts";
 import type { EstateDomains } from "./domains.ts";
 import { entry, scalarOrList } from "./lines.ts";
@@ -67,6 +69,22 @@ export function missingIn(
     kinds,
     lines: sections.flatMap(([key, lines]) => (lines.length === 0 ? [] : [...entry(0, key), ...lines])),
   };
+}
+
+const DOMAIN_KINDS: Readonly<Record<string, string>> = {
+  racks: "rack",
+  switches: "switch",
+  "power feeds": "feed",
+  "storage arrays": "array",
+};
+
+/** Returns a note for each missing kind, whose gap closes once the scenario has such a domain. */
+export function missingNotes({ kinds }: Missing): Note[] {
+  return kinds.map((kind) => ({
+    kind: "check",
+    text: () => `The exports describe no ${kind}, so these never fail. Add them under "domains".`,
+    gap: { id: `missing-${kind.replaceAll(" ", "-")}`, key: `domains.${DOMAIN_KINDS[kind] ?? SITE_LINK}` },
+  }));
 }
 
 function inTwoRacks(rows: unknown): object {

@@ -1,7 +1,7 @@
 /** Adjusts workloads to what a scenario accepts: each pod fits on an empty node. */
 
 import type { InventoryWorkload } from "../applications.ts";
-import { addNote, MIB, maxOf } from "../inventory.ts";
+import { addNote, MIB, maxOf, type NoteGap } from "../inventory.ts";
 import type { KubernetesWriteContext } from "./context.ts";
 import type { Size } from "./hosts.ts";
 import type { NodeGroup } from "./nodes.ts";
@@ -20,7 +20,8 @@ export function fittedWorkloads(
     kind: "check" | "rounded",
     { label }: InventoryWorkload,
     text: (subject: string) => string,
-  ): void => addNote(context, kind, [[{ name: label }], "workload"], text);
+    gap?: NoteGap,
+  ): void => addNote(context, kind, [[{ name: label }], "workload"], text, gap);
   const groupOf = new Map(groups.flatMap((group) => [...group.nodes.keys()].map((node) => [node, group])));
   return workloads.flatMap((workload) => {
     const eligible = workload.eligible.filter((node) => groupOf.has(node));
@@ -46,6 +47,7 @@ export function fittedWorkloads(
         "rounded",
         workload,
         (subject) => `A missing request counts as 0.001 cores or 1 MiB in ${subject}.`,
+        { id: "missing-requests", key: "memory", remedy: 'Set "cpu" and "memory".' },
       );
     const sizes = [...new Set(eligible.flatMap((node) => groupOf.get(node)?.size ?? []))];
     const share = (size: Size): number =>

@@ -3,7 +3,12 @@ import { componentsOf } from "../../kernel/cycles.ts";
 import { CHAIN_DEPTH_MAX, MODEL_LIMITS } from "../../scenario/compile/limits.ts";
 import type { RawMap } from "../../scenario/paths.ts";
 import { grouped } from "../../text/format/grouped.ts";
-import type { InventoryService, InventoryWorkload } from "../applications.ts";
+import {
+  type InventoryCall,
+  type InventoryService,
+  type InventoryWorkload,
+  isEntryPoint,
+} from "../applications.ts";
 import { forDisplay } from "../files/table.ts";
 import { addNote } from "../inventory.ts";
 import type { KubernetesWriteContext } from "./context.ts";
@@ -18,7 +23,7 @@ export interface WrittenService {
   readonly calls: readonly {
     readonly name: string;
     readonly source?: string;
-    readonly isOptional: boolean;
+    readonly need: InventoryCall["need"];
   }[];
   readonly lines: readonly string[];
 }
@@ -37,7 +42,9 @@ export class PodServices {
     this.#pods = pods;
     const { names, prefix, services } = context;
     const ofWorkload = new Map(
-      services.flatMap((service) => (service.members.length === 1 ? [[service.members[0], service]] : [])),
+      services.flatMap((service) =>
+        service.members.length === 1 && !service.namesLast ? [[service.members[0], service]] : [],
+      ),
     );
     const namesakes = new Map(grouped(first, ({ name }) => name));
     for (const { id, name } of first) {
@@ -67,24 +74,24 @@ export class PodServices {
     );
     const others = services.filter((service) => !this.#names.has(service) && isRunning(service));
     const namesakes = new Map(grouped(others, ({ name }) => name));
-    for (const service of sortByName(others, ({ name, namespace }) => `${namespace} ${name}`)) {
-      const { name, namespace, role, calls } = service;
+    const sorted = sortByName(
+      others,
+      ({ name, namespace, namesLast }) => `${namesLast ? 1 : 0} ${namespace} ${name}`,
+    );
+    for (const service of sorted) {
+      const { name, namespace, calls } = service;
       if (
-        role === "entry" &&
-        ![...calls].some(([called, source]) => source === "backend" && isRunning(called))
+        isEntryPoint(service) &&
+        ![...calls].some(([called, { source }]) => source === "backend" && isRunning(called))
       )
         continue;
       const own = namesakes.get(name)?.length === 1 ? name : `${namespace}-${name}`;
-      const wanted = prefix + names.verbatim(role === "entry" ? "entry" : "service", own);
+      const wanted = prefix + names.verbatim(isEntryPoint(service) ? "entry" : "service", own);
       this.#names.set(service, names.reserve(isAvoided(wanted) ? `${wanted}-service` : wanted));
     }
     const all = [...this.#names.keys()];
     const kept = new Set<InventoryService>();
-    for (const root of new Set([
-      ...[...webhooks.values()].flat(),
-      ...all.filter(({ role }) => role === "entry"),
-      ...all,
-    ])) {
+    for (const root of new Set([...[...webhooks.values()].flat(), ...all.filter(isEntryPoint), ...all])) {
       const needed = new Set(kept.has(root) || !this.#names.has(root) ? [] : [root]);
       for (const service of needed)
         for (const called of this.#calleesOf(service))
@@ -114,8 +121,10 @@ export class PodServices {
     return [...this.#names].map(([service, name]): WrittenService => {
       const calls = this.#calleesOf(service).map((called) => ({
         name: this.#names.get(called) as string,
-        source: this.#context.names.isAnonymous ? undefined : forDisplay(service.calls.get(called) ?? ""),
-        isOptional: tooDeep.has(service),
+        source: this.#context.names.isAnonymous
+          ? undefined
+          : forDisplay(service.calls.get(called)?.source ?? ""),
+        need: tooDeep.has(service) ? "optional" : (service.calls.get(called) as InventoryCall).need,
       }));
       const keys = { role: service.role, ...service.define?.({ podsOf, api }) };
       return { name, role: service.role, calls, lines: linesOf(name, keys, calls) };
@@ -138,7 +147,7 @@ export class PodServices {
       const below = members
         .flatMap((member) => edges[member])
         .reduce((most, called) => Math.max(most, depths[called]), 0);
-      const isCut = below >= DEPTH_MAX && all[members[0]].role !== "entry";
+      const isCut = below >= DEPTH_MAX && !isEntryPoint(all[members[0]]);
       for (const member of members) depths[member] = isCut ? 1 : below + Math.min(2, members.length);
       return isCut ? members.map((member) => all[member]) : [];
     });
@@ -158,6 +167,6 @@ function linesOf(name: string, keys: RawMap, calls: WrittenService["calls"]): st
     ...entry(1, name, undefined, "assumed"),
     ...Object.entries(keys).flatMap(([key, value]) => (value === undefined ? [] : entry(2, key, value))),
     ...entry(2, "calls"),
-    ...calls.flatMap((call) => entry(3, call.name, call.isOptional ? "optional" : "required", call.source)),
+    ...calls.flatMap((call) => entry(3, call.name, call.need, call.source)),
   ];
 }

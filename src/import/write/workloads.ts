@@ -3,7 +3,7 @@ import { pluralize } from "../../text/format/format.ts";
 import { grouped } from "../../text/format/grouped.ts";
 import type { InventoryPodRule, InventoryWorkload } from "../applications.ts";
 import { forDisplay } from "../files/table.ts";
-import { addNote, sum } from "../inventory.ts";
+import { addNote, type NoteGap, sum } from "../inventory.ts";
 import type { KubernetesNode } from "../node.ts";
 import { defaultsOf } from "../platform-defaults.ts";
 import type { WrittenCluster } from "./cluster.ts";
@@ -28,6 +28,7 @@ export interface WrittenKubernetes {
   readonly groupNames: readonly string[];
   readonly nodeNames: NodeGroup["nodes"];
   readonly services: readonly WrittenService[];
+  readonly proposals: Pick<PodServices, "nameOf">;
 }
 
 /**
@@ -112,7 +113,7 @@ export function writeKubernetes(
       const isRenamed = !names.isAnonymous && groupNames[i] !== workload.name;
       return entry(3, groupNames[i], keys, isRenamed ? forDisplay(workload.label) : undefined);
     });
-    return { name, lines: [...lines, ...instances], workloads, groupNames, nodeNames, services };
+    return { name, lines: [...lines, ...instances], workloads, groupNames, nodeNames, services, proposals };
   };
 }
 
@@ -136,6 +137,7 @@ function storageChooser(
         [users.map(({ label }) => ({ name: label })), "workload"],
         (subject) =>
           `The ${software} volumes of ${subject} all get ${pluralize(copies, "copy", "copies")}, on any of the nodes.`,
+        { id: `${software}-copies`, key: "storage" },
       );
       return [software, copies === DEFAULT_COPIES ? software : { [software]: { copies } }];
     }),
@@ -154,11 +156,23 @@ function noteAssumptions(
   workloads: readonly InventoryWorkload[],
   api: string | undefined,
 ): void {
-  const assume = (text: string): number => context.notes.push({ kind: "assumed", text: () => text });
-  assume(
-    "A service needs one replica, unless it is a recognized quorum or an operator's cluster. Every inferred call is required.",
+  const assume = (text: string, gap: NoteGap): number =>
+    context.notes.push({ kind: "assumed", text: () => text, gap });
+  const counts = new Map(context.workloads.map(({ id, count }) => [id, count]));
+  const replicated = context.services.filter(
+    ({ needsAny, members }) => needsAny && sum(members, (id) => counts.get(id)) > 1,
   );
-  if (api === undefined) assume("Without control plane nodes, the Kubernetes API never fails.");
+  if (replicated.length > 0)
+    assume(
+      `One replica suffices for a service, unless it is a recognized quorum or an operator's cluster. If the load takes more, set "needs".`,
+      { id: "one-replica-suffices", key: "needs", affects: replicated },
+    );
+  if (api === undefined)
+    assume("Without control plane nodes, the Kubernetes API never fails.", {
+      id: "missing-control-plane",
+      key: "clusters.*.management",
+      remedy: 'Export all nodes, or set "management".',
+    });
   addNote(
     context,
     "assumed",
@@ -169,7 +183,8 @@ function noteAssumptions(
       "workload",
     ],
     (subject) =>
-      `The volumes of ${subject} are on storage that never fails. Set "storage" to an array or datastore.`,
+      `The volumes of ${subject} are on storage whose hardware never fails. Set "storage" to an array or datastore.`,
+    { id: "volume-storage", key: "storage" },
   );
 }
 

@@ -67,7 +67,7 @@ const COST = z.object({
   items: z.array(z.object({ name: z.string(), total: z.number(), optional: z.boolean() })),
 });
 
-const WARNING: z.ZodType<Warning> = z.object({
+export const WARNING: z.ZodType<Warning> = z.object({
   /** The code of the warning. Any string is accepted, because a later release may add codes. */
   code: z.custom<WarningCode>((code) => typeof code === "string"),
   parts: z.array(z.string()),

@@ -1,8 +1,10 @@
 /** The output of `quorate contingency --json`. */
+
 import type { ContingencyOutcome } from "../../analysis/contingency/contingency.ts";
 import type { SetGroup } from "../../analysis/contingency/groups.ts";
 import type { WorstCase } from "../../analysis/contingency/record.ts";
 import { manifestHead } from "../../metrics/estimates/manifest.ts";
+import { diagnosticsField } from "../../warnings/warning.ts";
 import { cutSetText } from "../views/contingency.ts";
 
 export function contingencyJson(outcome: ContingencyOutcome, folder: string): Record<string, unknown> {
@@ -26,6 +28,7 @@ export function contingencyJson(outcome: ContingencyOutcome, folder: string): Re
     apart_s: outcome.apart,
     for_s: outcome.duration,
     interrupted: outcome.interrupted,
+    ...diagnosticsField(scenario.gaps?.()),
     sets: { asked: outcome.asked, finished: outcome.finished },
     ...(outcome.placements && { placements: outcome.placements }),
     parts: candidates.map(({ kind, name }) => ({ kind: kind.slice(0, -1), name })),

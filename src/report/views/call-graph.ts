@@ -23,7 +23,7 @@ export function callGraphSection(graph: readonly WrittenService[]): Section | un
     if (expanded.has(name) || !callers.has(name)) return;
     expanded.add(name);
     for (const call of callers.get(name)?.calls ?? [])
-      add(call.name, [call.source, call.isOptional && "optional"], `${indent}  `);
+      add(call.name, [call.source, call.need !== "required" && call.need], `${indent}  `);
   };
   const rank = ({ role, name }: WrittenService): number => (role === "entry" ? 0 : called.has(name) ? 2 : 1);
   for (const { name, role } of [...callers.values()].sort((a, b) => rank(a) - rank(b)))
@@ -33,7 +33,7 @@ export function callGraphSection(graph: readonly WrittenService[]): Section | un
     code(lines.slice(0, LINES_MAX).join("\n")),
     text(
       lines.length > LINES_MAX && "estate.yaml has the other calls.",
-      'Every inferred call counts as required. To make one optional, or to add one as "required", put such a line under "services" in your scenario:',
+      'Inferred and assumed calls count as required. To make one optional, or to add one as "required", put such a line under "services" in your scenario:',
     ),
     code("CALLER: {calls: {CALLEE: optional}}"),
   );

@@ -1,4 +1,5 @@
 /** The output of `quorate contingency`: a summary, then the minimal cut sets of each service. */
+
 import type { ContingencyOutcome } from "../../analysis/contingency/contingency.ts";
 import type { SetGroup } from "../../analysis/contingency/groups.ts";
 import type { ServiceContingencies, WorstCase } from "../../analysis/contingency/record.ts";
@@ -27,6 +28,7 @@ import {
   text,
   warn,
 } from "../document/document.ts";
+import { importGapsLine } from "./import-gaps.ts";
 import { recoverySection } from "./recoveries.ts";
 
 /** The row limit for each service and kind of outage. The Arrow file lists every cut set. */
@@ -55,6 +57,7 @@ export function contingencyView(
     recoveries && recoverySection(recoveries, outcome),
     text(
       quiet(setupOf(outcome)),
+      importGapsLine(scenario.gaps?.()),
       interrupted &&
         warn(
           `The analysis was interrupted after ${formatCount(finished)} of ${pluralize(asked, "set")}, so the results are incomplete.`,

@@ -24,7 +24,8 @@ import { costTable } from "./compare/costs.ts";
 import { type Compared, leadingMetric, pairsIn } from "./compare/variant-pairs.ts";
 import { flooredTime, needsDigits, withAskedDigits } from "./floor.ts";
 import { truncated } from "./import.ts";
-import { briefDowntimeCell, leadingServices, omittedServices, withCi } from "./services.ts";
+import { importGapsLine, importGapsSection } from "./import-gaps.ts";
+import { briefDowntimeCell, leadingServices, nameCell, omittedServices, withCi } from "./services.ts";
 import { verdictCell } from "./verdict.ts";
 
 interface GateResult extends Compared {
@@ -62,7 +63,7 @@ export function gateView(request: GateRequest, result: GateResult, isFull = fals
     })
     .sort((a, b) => b.size - a.size);
   const effects = table("Downtime per year", rows.slice(0, most), [
-    ["service", ({ service }) => service.name],
+    ["service", ({ service }) => nameCell(after, service)],
     [numeric("before"), ({ old }) => old && briefDowntimeCell(old)],
     [numeric("after"), ({ service }) => briefDowntimeCell(service)],
     [
@@ -93,6 +94,9 @@ export function gateView(request: GateRequest, result: GateResult, isFull = fals
         edits,
         section({ title: "Downtime per year" }, effects, hasSameCosts && costTable(runs, differences), notes),
         section({ title: "Data lost per year" }, lossTable(expected, after, most)),
+        isFull
+          ? importGapsSection(after.run.diagnostics)
+          : text(importGapsLine(after.run.diagnostics, "--full")),
       ],
       runs,
       isFull,
@@ -101,7 +105,11 @@ export function gateView(request: GateRequest, result: GateResult, isFull = fals
 }
 
 /** Says what the gate did not compare or could not decide. */
-function remarks({ against, is_ahead }: GateRequest, result: GateResult, most: number): Blocks {
+function remarks(
+  { against, is_ahead, accepts_data_loss }: GateRequest,
+  result: GateResult,
+  most: number,
+): Blocks {
   const { match, runs, inconclusive, failures } = result;
   const listed = (names: readonly string[]): string => nameList(names, most, " and ");
   return text(
@@ -111,6 +119,7 @@ function remarks({ against, is_ahead }: GateRequest, result: GateResult, most: n
       most,
       "renames",
     ),
+    accepts_data_loss && "More data loss does not fail this check, because of --accept-data-loss.",
     match.removed.length > 0 && `Removed, and not compared: ${listed(match.removed)}.`,
     match.added.length > 0 && `New, and checked only against any SLO: ${listed(match.added)}.`,
     inconclusive.length > 0 &&

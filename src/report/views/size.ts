@@ -30,6 +30,7 @@ import {
   warn,
 } from "../document/document.ts";
 import { downtimeText, moneyOf } from "./advise/phrases.ts";
+import { importGapsLine, importGapsSection } from "./import-gaps.ts";
 
 /** `folder` is undefined if nothing was written. */
 export function sizingOutput(sizing: Sizing, folder: string | undefined, isFull: boolean): Document {
@@ -39,13 +40,19 @@ export function sizingOutput(sizing: Sizing, folder: string | undefined, isFull:
       blocks: text("The sizing was interrupted before any platform was finished, so nothing was written."),
     };
   const closing = text(
+    !isFull && importGapsLine(sizing.diagnostics, "--full", sizing.services),
     !isFull && quiet("The report and --full list what was translated, dropped or assumed."),
     sizing.designs.length > 0 &&
       quiet(`To check the designs: quorate compare ${shellWord(join(folder, SIZED_FILES.scenario))}`),
   );
   return {
     title: conclusion(sizing),
-    blocks: [designTable(sizing), remarks(sizing), isFull && details(sizing), closing],
+    blocks: [
+      designTable(sizing),
+      remarks(sizing),
+      isFull && [importGapsSection(sizing.diagnostics), details(sizing)],
+      closing,
+    ],
   };
 }
 
@@ -55,6 +62,7 @@ export function sizingReport(sizing: Sizing): Document {
     title: conclusion(sizing),
     blocks: [
       section({ id: "summary", title: "Summary" }, designTable(sizing), costFigure(sizing), remarks(sizing)),
+      importGapsSection(sizing.diagnostics),
       details(sizing),
       section(
         { id: "reproduce", title: "Reproduce", fold: "screen" },

@@ -6,6 +6,7 @@ import { formatCount, pluralize } from "../../text/format/format.ts";
 import type { Capacity, HostLoss } from "../../warnings/capacity.ts";
 import { type Warning, warningLine } from "../../warnings/warning.ts";
 import { type Document, numeric, type TableBlock, table, text, warn } from "../document/document.ts";
+import { isAboutImport, withImportGaps } from "./import-gaps.ts";
 import { mergedWarning, similarWarnings } from "./merged-warnings.ts";
 
 /** The capacity of a cluster. `without` describes the effect of losing its largest host. */
@@ -30,15 +31,21 @@ export interface ValidScenario {
 
 /** Builds the output for several files. Warnings that files share are printed once, after the last file. */
 export function validateViews(valid: readonly ValidScenario[]): Document[] {
-  const scenarios = valid.map(({ file, diagnostics }) => ({ name: file, diagnostics }));
+  const scenarios = valid.map(({ file, diagnostics }) => ({
+    name: file,
+    diagnostics: diagnostics.filter((warning) => !isAboutImport(warning)),
+  }));
   const shared = similarWarnings(scenarios).filter((group) =>
     group.some(({ scenario }) => scenario !== group[0].scenario),
   );
   const moved = new Set(shared.flat().map(({ warning }) => warning));
-  const views = valid.map((scenario) =>
-    validateView(
-      { ...scenario, diagnostics: scenario.diagnostics.filter((warning) => !moved.has(warning)) },
-      shortClusters(scenario),
+  const views = valid.map((scenario, i) =>
+    withImportGaps(
+      validateView(
+        { ...scenario, diagnostics: scenarios[i].diagnostics.filter((warning) => !moved.has(warning)) },
+        shortClusters(scenario),
+      ),
+      scenario.diagnostics,
     ),
   );
   const lines = shared

@@ -1,10 +1,20 @@
 /** The warnings of one or several runs, as every output lists them. */
+
 import type { Result } from "../../metrics/estimates/result.ts";
 import { engineNotice, type StoredProvenance } from "../../storage/provenance.ts";
 import { pluralize } from "../../text/format/format.ts";
 import { grouped } from "../../text/format/grouped.ts";
 import type { Warning } from "../../warnings/warning.ts";
-import { type Line, type Section, section, type Text, text, warn } from "../document/document.ts";
+import {
+  type Blocks,
+  type Line,
+  type Section,
+  section,
+  type Text,
+  text,
+  warn,
+} from "../document/document.ts";
+import { importGapsSection, isAboutImport } from "./import-gaps.ts";
 import { mergedWarning, similarWarnings, type WarningOccurrence } from "./merged-warnings.ts";
 import { isImprecision, shortfallLines } from "./shortfall.ts";
 
@@ -15,7 +25,7 @@ import { isImprecision, shortfallLines } from "./shortfall.ts";
 export function warningLines(runs: readonly Result[], isVaried = false): Line[] {
   const scenarios = runs.map(({ run: { scenario, diagnostics } }) => ({
     ...scenario,
-    diagnostics: diagnostics.filter((warning) => !isImprecision(warning)),
+    diagnostics: diagnostics.filter((warning) => !isImprecision(warning) && !isAboutImport(warning)),
   }));
   const groups = similarWarnings(scenarios);
   // A single point of failure that a rule would prevent is a kind of its own.
@@ -31,6 +41,10 @@ export function warningLines(runs: readonly Result[], isVaried = false): Line[] 
   const areCommon = runs.length <= SIDE_BY_SIDE_MAX && lines.every(({ scope }) => scope === "all");
   const texts = lines.map(({ scope, text }) => (areCommon ? text : `In ${scope}: ${text}`));
   return [...new Set(texts)].map(warn);
+}
+
+export function diagnosticsOf(runs: readonly Result[]): Warning[] {
+  return runs.flatMap(({ run }) => run.diagnostics);
 }
 
 export function isSinglePoint({ code }: Warning): boolean {
@@ -77,12 +91,15 @@ export function warningsSection(
   runs: readonly Result[],
   prefix = "",
   resumed: "together" | "batch" | "none" = "together",
-): Section | undefined {
+): Blocks {
   const target = resumed === "none" ? undefined : { folder: ".", isBatch: resumed === "batch" };
   const lines = [...warningLines(runs), ...shortfallLines(runs, target, false)];
   const { length } = lines.filter(({ tone }) => tone === "warn");
   const fold = length > WARNINGS_MAX ? "screen" : undefined;
-  return section({ id: `${prefix}warnings`, title: `Warnings (${length})`, fold }, text(...lines));
+  return [
+    section({ id: `${prefix}warnings`, title: `Warnings (${length})`, fold }, text(...lines)),
+    importGapsSection(diagnosticsOf(runs), prefix),
+  ];
 }
 
 /** Returns a warning if another engine version made any of the `runs`, and otherwise undefined. */

@@ -1,4 +1,5 @@
 /** Describes the scenario of a run as it is stored with the results. */
+
 import { basename } from "node:path";
 import type { Model } from "../../model/model.ts";
 import {
@@ -9,6 +10,8 @@ import {
   type Resolved,
   scenarioHash,
 } from "../../scenario/index.ts";
+import { type ImportedValues, importedValues } from "../../scenario/load/imported-values.ts";
+import { importGaps } from "../../warnings/import-gaps.ts";
 import type { Warning } from "../../warnings/warning.ts";
 import { plainWarning, warningsOn } from "../../warnings/warnings.ts";
 
@@ -36,6 +39,9 @@ export interface RunScenario {
   readonly defaultRates: readonly DefaultRate[];
   /** Returns the warnings about the scenario's settings. The checks run once, on the first call. */
   readonly warnings: () => readonly Warning[];
+  /** Returns the open gaps of its import. */
+  readonly gaps?: () => readonly Warning[];
+  readonly imported?: () => ImportedValues | undefined;
 }
 
 /**
@@ -65,6 +71,8 @@ export function runScenario(
     values,
     defaultRates: defaultRates(resolved),
     warnings: () => (warnings ??= storedWarnings(resolved, model, file)),
+    gaps: () => importGaps(resolved, model),
+    imported: () => importedValues(resolved),
   };
 }
 

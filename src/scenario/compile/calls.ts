@@ -16,7 +16,13 @@ export function callsOf(
     const found = names.find({ name, path: ["services", key, "calls", name] }, ["service"], "other service", {
       referrer: key,
     });
-    return found?.indices.map((service) => ({ service, isOptional: need === "optional" })) ?? [];
+    return (
+      found?.indices.map((service) => ({
+        service,
+        isOptional: need === "optional",
+        ...(need === "assumed" && { isAssumed: true as const }),
+      })) ?? []
+    );
   });
 }
 

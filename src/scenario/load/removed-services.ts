@@ -17,6 +17,9 @@ export function withoutRemovedServices(written: RawMap, base: RawMap): RawMap {
   if (removed.size === 0) return written;
   // The service of several imported workloads goes when all of them do.
   const orphans = names.filter((name) => {
+    // The service of one pod goes with that of its workload.
+    const [whole, ...others] = Object.keys(asMap(asMap(services[name]).calls));
+    if (/-pod-\d+$/.test(name) && others.length === 0 && removed.has(whole)) return true;
     const [, cluster, tag] =
       /^\d+ of (\S+)\/(\S+-pods(?:_\d+)?)$/.exec(textOf(asMap(services[name]).needs)) ?? [];
     const groups = Object.entries(asMap(tag && valueAt(written, ["clusters", cluster, "instances"])));
@@ -31,7 +34,9 @@ export function withoutRemovedServices(written: RawMap, base: RawMap): RawMap {
     const calls = Object.entries(asMap(service.calls));
     const kept = calls.filter(([name]) => isKept(name));
     if (kept.length === calls.length) return service;
-    const isBare = service.role === "entry" && Object.keys(service).length === 2;
+    const isBare =
+      (service.role === "entry" || (service.role === "internal" && kept.length === 0)) &&
+      Object.keys(service).length === 2;
     const isIncomplete = !isKept(calls[calls.length - 1][0]);
     return isBare && isIncomplete ? "none" : { ...service, calls: Object.fromEntries(kept) };
   };

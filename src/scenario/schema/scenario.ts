@@ -1,10 +1,12 @@
 /** The top-level schema of a scenario, from which every key, description and default can be reached. */
+
 import { sourced } from "../../catalog/sourced-default.ts";
 import { YEAR } from "../../text/units.ts";
 import { change } from "./changes.ts";
 import { cluster, clusterSchema } from "./clusters.ts";
 import { InvalidValueError } from "./config-node.ts";
 import { domain } from "./domains.ts";
+import { gapsByName } from "./gaps.ts";
 import { counted, map, named } from "./maps.ts";
 import { people } from "./people.ts";
 import { quantity, UNKNOWN_SCHEMA } from "./quantities.ts";
@@ -94,6 +96,10 @@ export const scenario = map({
   ),
   script: optional(script, "fault injection (game day): scheduled events, or an outage log to replay"),
   vms: optional(vmsByGroup, "the real VMs of each instance group, in order, so that services can name them"),
+  gaps: optional(
+    gapsByName,
+    "what an import could not read or had to assume, which results show until you accept it: `gaps: {missing-dns: accepted}`",
+  ),
   variants: optional(
     named(anything),
     "alternatives to the baseline, each a map of paths to new values; null removes a key",

@@ -21,8 +21,8 @@ const keys = map({
     "dependencies, all of which are required; each can be k-of-n: `needs: 80% of worker`",
   ),
   calls: optional(
-    named(word("required", "optional"), "services", "{db: required}"),
-    "services that it calls, which may call it in turn: `calls: {db: required, ads: optional}`",
+    named(word("required", "optional", "assumed"), "services", "{db: required}"),
+    "services that it calls, which may call it in turn: `calls: {db: required, ads: optional}`; an `assumed` call counts as required, and results say how much rests on it",
   ),
   role: optional(
     word("entry", "internal"),

@@ -232,11 +232,11 @@ const settingsOn = ({ storage }: Platform) =>
     ),
     runs: optional(
       word(...SOFTWARE_KINDS),
-      "the kind of software, which an import records for `advise`: `runs: store`",
+      "the kind of software, which an import records for advice: `runs: store`",
     ),
     replicable: optional(
       flag,
-      "whether `advise` may run another copy of the pods, whatever the other keys suggest: `replicable: false`",
+      "whether advice may run another copy of the pods, whatever the other keys suggest: `replicable: false`",
     ),
   });
 

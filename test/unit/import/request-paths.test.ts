@@ -176,11 +176,11 @@ describe("an entry point", () => {
       "(Gateway gate)",
       "cluster DNS",
       "(shop/web) may be missing",
-      "1 database (shop/db)",
-      "1 service (ads)",
+      "Assumed calls from 1 entry point (x-route)",
     ])
       expect(checks).toContain(part);
     expect(services.web.calls).toBeUndefined();
+    expect(services["x-route"].calls).toEqual({ db: "assumed", ads: "assumed", web: "required" });
   });
 });
 

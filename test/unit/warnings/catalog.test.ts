@@ -91,6 +91,16 @@ const EXAMPLES: { [Code in WarningCode]: Omit<WarningFinding<Code>, "code"> } = 
   "drains-blocked": { parts: [], figures: { blocked_share: 0.25, abandoned_share: 1, blocked_s: 1200 } },
   "rollouts-wait": { parts: [], figures: { waiting_s: 7200, horizon_s: 86_400 } },
   "depends-on-default": { parts: ["array"], figures: { cause: "array outage", rate: "every 10y" } },
+  "import-gap": { parts: ["web"], figures: { gap: "missing-dns", text: "The files lack DNS.", objects: "" } },
+  "assumed-downtime": { parts: ["web"], figures: { share_min: 0.4, share_max: 0.5 } },
+  "costliest-call": {
+    parts: ["web", "db"],
+    figures: {
+      evidence: "assumed",
+      downtime_s_per_year: 60,
+      line: "services: {web: {calls: {db: optional}}}",
+    },
+  },
   "sweep-interrupted": { parts: [], figures: { designs: 3, complete: 1, partial: 1 } },
   "sweep-fixes-uncertain-parameters": { parts: [], figures: { parameters: 2 } },
   "sweep-ignores-yearly-slos": { parts: ["api"] },

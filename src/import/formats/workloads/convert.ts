@@ -4,7 +4,7 @@ import { MODEL_LIMITS } from "../../../scenario/compile/limits.ts";
 import type { RawMap } from "../../../scenario/paths.ts";
 import { pluralize } from "../../../text/format/format.ts";
 import { UsageError } from "../../../usage-error.ts";
-import type { InventoryApplications, InventoryWorkload } from "../../applications.ts";
+import type { InventoryApplications, InventoryWorkload, ObservedCall } from "../../applications.ts";
 import { addNote, maxOf, sum } from "../../inventory.ts";
 import type { KubernetesNode } from "../../node.ts";
 import { budgetsByWorkload, podAmountOf } from "./budgets.ts";
@@ -18,7 +18,7 @@ import { podsOfReplicas } from "./pods.ts";
 import { realWorkloads } from "./real-workloads.ts";
 import { requestOf } from "./requests.ts";
 import type { PodTemplateSpec, PriorityClassManifest, WorkloadManifest } from "./schemas.ts";
-import { servicesByWorkload, softwareOf } from "./software.ts";
+import { keepsDataOnHost, servicesByWorkload, softwareOf } from "./software.ts";
 import { ClusterVolumes, type WorkloadStorage } from "./volumes.ts";
 import { WorkloadIndex } from "./workload-index.ts";
 
@@ -38,6 +38,7 @@ const WORKLOADS_MAX = 5000;
 export function applicationsOf(
   manifests: Manifests,
   nodes: readonly KubernetesNode[],
+  observed: readonly ObservedCall[],
   notes: WorkloadNotes,
 ): InventoryApplications {
   const all = runningWorkloads(manifests, notes);
@@ -63,7 +64,7 @@ export function applicationsOf(
   const workloads = running.map(({ workload, pods, places }, id): InventoryWorkload => {
     const template = workload.spec.template.spec;
     const specs = pods.flatMap(({ spec }) => spec ?? []);
-    const storage = volumes.of(workload);
+    const storage = volumes.of(workload, keepsDataOnHost(workload, servicesOf[id]));
     const { eligible: schedulable, tainted } = places;
     const eligible = withinReach(schedulable, storage);
     const nodeNames = podsOfReplicas(workload, pods).map((pod) => pod?.spec?.nodeName);
@@ -87,6 +88,7 @@ export function applicationsOf(
       ],
       (subject) =>
         `The preStop hook or long terminationGracePeriodSeconds of ${subject} is not used. Set "stop" to the time that a pod takes to terminate.`,
+      { id: "stop-times", key: "stop" },
     );
     return {
       id,
@@ -118,7 +120,7 @@ export function applicationsOf(
       },
     };
   });
-  return { workloads, ...requestPaths(manifests, running, index, notes) };
+  return { workloads, ...requestPaths(manifests, running, index, observed, notes) };
 }
 
 function stopsSlowly({
@@ -192,6 +194,7 @@ function priorityOf(
     [name && priority === undefined ? [{ name: labelOf(workload) }] : [], "workload"],
     (subject) =>
       `The files lack the priority class of ${subject}, so 0 is assumed. Add the output of "kubectl get priorityclass -o json".`,
+    { id: "missing-priority-classes", key: "priority" },
   );
   const policy = found?.preemptionPolicy ?? template.preemptionPolicy ?? pod?.preemptionPolicy;
   return { priority: priority ?? 0, preempts: policy !== "Never" };

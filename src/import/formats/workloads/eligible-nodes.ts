@@ -93,6 +93,7 @@ export function eligibleNodes(
       [[{ name }], "workload"],
       (workloads) =>
         `No node satisfies the node selector, node affinity and tolerations of ${workloads}, so the unmet conditions are ignored.`,
+      { id: "unmet-node-selectors", key: "in" },
     );
   }
   for (const node of eligible)

@@ -65,7 +65,7 @@ export const kubernetesWorkloads: Format = {
       const releases = releasesIn(manifests);
       inventory.notes.push(...releases);
       if (cluster !== undefined) {
-        const found = applicationsOf(manifests, cluster.nodes, notes);
+        const found = applicationsOf(manifests, cluster.nodes, inventory.observedCalls ?? [], notes);
         if (found.workloads.length > 0) inventory.workloads.set(cluster, found);
         continue;
       }

@@ -20,6 +20,8 @@ export const RELEASE_KINDS = {
 };
 
 const GATEWAY_API = /^gateway\.networking\./;
+const TRAEFIK = /^traefik\.(io|containo\.us)\//;
+const ISTIO = /^networking\.istio\.io\//;
 
 /** The API groups of the kinds that are read. Operators reuse some of these kinds in their own groups. */
 const API_GROUPS: Readonly<Record<string, RegExp>> = {
@@ -39,6 +41,13 @@ const API_GROUPS: Readonly<Record<string, RegExp>> = {
   GRPCRoute: GATEWAY_API,
   Gateway: GATEWAY_API,
   GatewayClass: GATEWAY_API,
+  IngressRoute: TRAEFIK,
+  IngressRouteTCP: TRAEFIK,
+  Middleware: TRAEFIK,
+  TraefikService: TRAEFIK,
+  IstioGateway: ISTIO,
+  VirtualService: ISTIO,
+  AuthorizationPolicy: /^security\.istio\.io\//,
   Route: /^route\.openshift\.io\/|^v1$/,
   MutatingWebhookConfiguration: /^admissionregistration\./,
   ValidatingWebhookConfiguration: /^admissionregistration\./,
@@ -58,6 +67,7 @@ export function manifestKindOf(item: RawMap, { envelope }: Listing): string | un
   if (!Object.hasOwn(API_GROUPS, kind)) return undefined;
   const version =
     item.apiVersion || (item.kind ? undefined : envelope.kind !== "List" && envelope.apiVersion);
+  if (kind === "Gateway" && ISTIO.test(String(version))) return "IstioGateway";
   return !version || API_GROUPS[kind].test(String(version)) ? kind : undefined;
 }
 

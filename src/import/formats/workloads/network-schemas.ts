@@ -5,7 +5,7 @@ import { LABEL_SELECTOR } from "../kubernetes-selectors.ts";
 import { anyPort, anyText, IDENTITY, METADATA, maybe, text } from "./schemas.ts";
 
 export const SERVICE = z.object({
-  metadata: METADATA,
+  metadata: z.object({ ...IDENTITY, ownerReferences: z.array(z.unknown()).optional().catch(undefined) }),
   spec: maybe(
     z.object({
       type: text,
@@ -25,9 +25,7 @@ export const DEFAULT_INGRESS_KEY = "ingressclass.kubernetes.io/is-default-class"
 
 const ANNOTATED = z.object({
   ...IDENTITY,
-  annotations: maybe(
-    z.object({ [INGRESS_CLASS_KEY]: anyText, [DEFAULT_INGRESS_KEY]: maybe(z.coerce.string()) }),
-  ),
+  annotations: maybe(z.record(z.string(), z.union([z.boolean().transform(String), anyText]))),
 });
 const BACKEND = maybe(z.object({ service: maybe(z.object({ name: text })), serviceName: text }));
 
@@ -39,7 +37,10 @@ export const INGRESS = z.object({
       defaultBackend: BACKEND,
       backend: BACKEND,
       rules: optionalList(
-        z.object({ http: maybe(z.object({ paths: optionalList(z.object({ backend: BACKEND })) })) }),
+        z.object({
+          host: anyText.optional(),
+          http: maybe(z.object({ paths: optionalList(z.object({ backend: BACKEND })) })),
+        }),
       ),
     }),
   ),

@@ -24,8 +24,9 @@ export function noteOn(
   word: string,
   text: Note["text"],
   kind: Note["kind"] = "check",
+  gap?: Note["gap"],
 ): void {
-  addNote(notes, kind, [objects.map((object) => ({ name: labelOf(object) })), word], text);
+  addNote(notes, kind, [objects.map((object) => ({ name: labelOf(object) })), word], text, gap);
 }
 
 export function namespaceOf({ namespace }: Partial<ObjectIdentity>): string {
@@ -72,9 +73,14 @@ export function podLabelsOf({ spec }: WorkloadManifest): PodLabels {
   return spec.template.metadata?.labels ?? spec.selector?.matchLabels ?? {};
 }
 
-/** Returns the image of a workload's first container without its registry and tag, such as bitnami/etcd. */
+/** Matches the images that commonly accompany a pod's main container, and can be listed before it. */
+const SIDECAR =
+  /(exporter|fluent-?(d|bit)|filebeat|promtail|telegraf|statsd|\/vector|\/alloy|[-/]agent|otelcol|-collector|sidecar|reload(er)?|(rbac|sql)-proxy|proxyv2)(-contrib|-k8s)?([:@]|$)/;
+
+/** Returns the image of a workload's main container without its registry and tag, such as bitnami/etcd. */
 export function imageOf({ spec }: WorkloadManifest): string {
-  const [path] = (spec.template.spec.containers[0]?.image ?? "").split("@");
+  const images = spec.template.spec.containers.map(({ image }) => image);
+  const [path] = (images.find((image) => !SIDECAR.test(image)) ?? images[0] ?? "").split("@");
   return path
     .split("/")
     .slice(-2)

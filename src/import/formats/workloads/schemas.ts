@@ -239,6 +239,7 @@ export const VOLUME = z.object({
     claimRef: maybe(z.object({ name: text, namespace: text })),
     nodeAffinity: maybe(z.object({ required: NODE_SELECTOR })),
     csi: maybe(z.object({ driver: text })),
+    hostPath: maybe(z.object({})),
     local: present,
     nfs: present,
   }),

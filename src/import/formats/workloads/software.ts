@@ -24,6 +24,8 @@ const SCHEDULER_ARGUMENT = /^(--beat|--head|--(with|enable)-scheduler|schedule:(
 /** Matches the address or the driver of a database that runs inside the program. */
 const EMBEDDED_STORE = /(^|=)(sqlite3?|duckdb|jdbc:(sqlite|h2|hsqldb|derby))([:+]|$)|\.(sqlite3?|duckdb)$/i;
 const DATA_PATH = /data|^\/(var\/lib|bitnami)\/|\/(db|storage)\/?$/;
+const SYSTEM_PATH =
+  /^\/(host-?)?(sys|proc|dev|run|var\/run)\b|zoneinfo|\/(docker|containerd|kubelet)\b|\.sock$/;
 const AUXILIARY_PATH = /backup|dump|initdb|\/(logs?|conf(ig)?|etc|certs?|tmp)(\/|$)/;
 
 /** Returns the Services that select each workload of `index`. */
@@ -63,7 +65,7 @@ export function softwareOf(workload: WorkloadManifest, services: readonly Servic
 }
 
 /** A Service that only exposes metrics does not show that requests may go to any of several pods. */
-function carriesRequests({ metadata, spec }: ServiceManifest): boolean {
+export function carriesRequests({ metadata, spec }: ServiceManifest): boolean {
   const ports = spec?.ports ?? [];
   const isForMetrics = (name: string): boolean => /(^|-)(metrics|prometheus|monitoring)$/.test(name);
   return !isForMetrics(metadata.name) && !(ports.length > 0 && ports.every(({ name }) => isForMetrics(name)));
@@ -154,4 +156,26 @@ function keepsData(workload: WorkloadManifest, store: PodContainer): boolean {
   );
   const forData = narrowed(mounts, [({ mountPath }) => DATA_PATH.test(mountPath)]);
   return hasDerivedClaims(workload) || forData.some(({ name }) => persistent.includes(name));
+}
+
+/**
+ * Returns whether a store keeps its data in a directory of its node, so that its pods are of no use
+ * elsewhere.
+ */
+export function keepsDataOnHost(workload: WorkloadManifest, services: readonly ServiceManifest[]): boolean {
+  const { containers, volumes } = workload.spec.template.spec;
+  const onHost = volumes.flatMap(({ name, hostPath }) => (hostPath ? name : []));
+  if (onHost.length === 0 || workload.kind === "DaemonSet") return false;
+  const mounts = containers
+    .flatMap(({ volumeMounts }) => volumeMounts)
+    .filter(
+      ({ readOnly, mountPath }) =>
+        !readOnly && !AUXILIARY_PATH.test(mountPath) && !SYSTEM_PATH.test(mountPath),
+    );
+  const isForData = ({ mountPath }: (typeof mounts)[number]): boolean => DATA_PATH.test(mountPath);
+  // Unrecognized software counts as a store if the directory is named for data.
+  const forData = softwareOf(workload, services).endsWith("store")
+    ? narrowed(mounts, [isForData])
+    : mounts.filter(isForData);
+  return forData.some(({ name }) => onHost.includes(name));
 }

@@ -31,6 +31,14 @@ interface ClaimFacts {
   readonly nodes?: readonly KubernetesNode[];
 }
 
+const HOST_PATH: ClaimFacts = {
+  size: 0,
+  isExclusive: true,
+  isOnCeph: false,
+  onNodes: undefined,
+  scope: "node",
+};
+
 export interface WorkloadStorage {
   readonly volume: InventoryVolume;
   /** For each replica, the nodes that can attach all its volumes, if these restrict them. */
@@ -57,13 +65,14 @@ export class ClusterVolumes {
   }
 
   /** Returns the storage of `workload`, with all its claims combined into one volume per replica. */
-  of(workload: WorkloadManifest): WorkloadStorage | undefined {
+  of(workload: WorkloadManifest, isOnHost: boolean): WorkloadStorage | undefined {
     const { template, volumeClaimTemplates, ordinals } = workload.spec;
     const mounted = template.spec.volumes.flatMap(
       ({ persistentVolumeClaim: claim }) => claim?.claimName ?? [],
     );
     const { claimsOfReplicas = [] } = workload;
-    if (mounted.length + volumeClaimTemplates.length + claimsOfReplicas.flat().length === 0) return undefined;
+    if (!isOnHost && mounted.length + volumeClaimTemplates.length + claimsOfReplicas.flat().length === 0)
+      return undefined;
     const common = mounted.map((name) => {
       const key = `${namespaceOf(workload.metadata)}/${name}`;
       if (replicasOf(workload) > 1 || this.#mounted.has(key)) this.#notes.unused("shared claim", name);
@@ -72,6 +81,7 @@ export class ClusterVolumes {
     });
     const replicas = Array.from({ length: replicasOf(workload) }, (_, i) => [
       ...common,
+      ...(isOnHost ? [HOST_PATH] : []),
       ...(claimsOfReplicas[i] ?? []).map((name) => this.#factsOf(workload, name)),
       ...volumeClaimTemplates.map((claim) =>
         this.#factsOf(
@@ -94,6 +104,7 @@ export class ClusterVolumes {
       ],
       (workloads) =>
         `Every node can attach the volumes of ${workloads}. To detect zonal and local volumes, add the output of "kubectl get pv,storageclass -o json".`,
+      { id: "volume-reach", key: "storage" },
     );
     return {
       volume: {
@@ -124,6 +135,7 @@ export class ClusterVolumes {
       [claim || volume ? [] : [{ name }], "claim"],
       (claims) =>
         `The files lack ${claims}, so ReadWriteOnce is assumed. Add the output of "kubectl get pvc -A -o json".`,
+      { id: "missing-claims" },
     );
     const className = claim?.spec?.storageClassName;
     const storageClass = this.#manifests.storageClasses.find(({ metadata }) =>
@@ -169,6 +181,9 @@ export class ClusterVolumes {
     const matching = this.#nodes.filter((node) => matchesAnyTerm(terms, node.name, labelsOfNode(node)));
     const nodes = matching.length > 0 ? matching : this.#nodes.filter(({ zone = "" }) => zones.has(zone));
     const hosts = valuesOf((key) => key === HOSTNAME_LABEL || key === "metadata.name" || NODE_KEY.test(key));
-    return { nodes, scope: spec.local || hosts.size === 1 ? "node" : zones.size === 1 ? "zone" : "cluster" };
+    return {
+      nodes,
+      scope: spec.local || spec.hostPath || hosts.size === 1 ? "node" : zones.size === 1 ? "zone" : "cluster",
+    };
   }
 }

@@ -7,6 +7,7 @@ import { pluralize } from "../../../text/format/format.ts";
 import { rough, TIME } from "../../../text/format/rough.ts";
 import { shellWord } from "../../../text/shell-word.ts";
 import { type Blocks, type Document, quiet, section, text } from "../../document/document.ts";
+import { importGapsLine, importGapsSection } from "../import-gaps.ts";
 import { allChangesTable, changeSection, describedChanges, NAMES_NOTE, OVERLAP_NOTE } from "./details.ts";
 import { briefGaps, gapsSection } from "./gaps.ts";
 import {
@@ -53,6 +54,7 @@ export function adviceOutput(
       blocks: [
         overview(advice),
         conclusions,
+        importGapsSection(advice.diagnostics, "", advice.services),
         gapsSection(advice),
         unreplicatedSection(advice),
         changes,
@@ -65,6 +67,7 @@ export function adviceOutput(
   // A long plan leaves no room on the screen for the changes outside it.
   const isLong = advice.plan.length > SHOWN.settings;
   const closing = text(
+    importGapsLine(advice.diagnostics, "--full", advice.services),
     briefUnreplicated(advice),
     ...(isLong ? briefGaps(advice) : []),
     ...sloLines(advice),

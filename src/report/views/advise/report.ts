@@ -17,6 +17,7 @@ import {
   table,
   text,
 } from "../../document/document.ts";
+import { importGapsLine, importGapsSection } from "../import-gaps.ts";
 import {
   allChangesTable,
   changeSection,
@@ -42,13 +43,18 @@ export function adviceReport(advice: Advice): Document {
       section(
         { id: "summary", title: "Summary" },
         overview(advice),
-        text(...sloLines(advice), fewerHostsSentence(advice)),
+        text(
+          ...sloLines(advice),
+          fewerHostsSentence(advice),
+          importGapsLine(advice.diagnostics, "below", advice.services),
+        ),
         costFigure(advice),
         text(quiet(`${intervalNote(advice)} ${OVERLAP_NOTE}`)),
       ),
       section({ id: "plan", title: "Plan" }, plan.length > 0 && text(NAMES_NOTE), sections(plan)),
       gapsSection(advice),
       unreplicatedSection(advice),
+      importGapsSection(advice.diagnostics, "", advice.services),
       section(
         { id: "alternatives", title: "Alternatives" },
         plan.length === 0 && others.length > 0 && text(NAMES_NOTE),

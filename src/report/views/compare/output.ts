@@ -1,4 +1,5 @@
 /** The output of `quorate compare`, and of `quorate run` with several scenarios. */
+
 import { pluralize } from "../../../text/format/format.ts";
 import { type Blocks, type Document, list, quiet, section, text, warn } from "../../document/document.ts";
 import {
@@ -10,8 +11,10 @@ import {
   unfinishedLine,
 } from "../batch/summary.ts";
 import { withAskedDigits } from "../floor.ts";
+import { importGapsSection } from "../import-gaps.ts";
 import { type OutputOptions, type PrintableRun, shownWarnings } from "../run/output.ts";
 import { replicationsText } from "../run/sentences.ts";
+import { diagnosticsOf } from "../warnings.ts";
 import { differencesSection } from "./differences.ts";
 import { sideBySideSection } from "./side-by-side.ts";
 import { areScripts, comparisonSummary, SCREEN_ROWS } from "./summary.ts";
@@ -67,6 +70,7 @@ function flooredOutput(several: FinishedRuns, hints: readonly string[], options:
     title,
     blocks: [
       comparisonSummary(compared, { ...summary, rows: Infinity }),
+      importGapsSection(diagnosticsOf(runs)),
       !areScripts(runs) && [differencesSection(compared), sideBySideSection(runs)],
       runsSection(finished),
       text(...closing),
@@ -81,7 +85,7 @@ function batchBlocks({ finished, notRun, folder }: FinishedRuns, options: Output
     text(`${batchHeadline(runs)}.`, unfinishedLine(results, notRun)),
     batchSummary(runs, { rows: options.full ? Infinity : BATCH_ROWS, elsewhere: "listed by --full" }),
     text(...shownWarnings(runs, { folder, isBatch: true }, options)),
-    options.full && [metricsSection(runs), runsSection(finished)],
+    options.full && [importGapsSection(diagnosticsOf(runs)), metricsSection(runs), runsSection(finished)],
   ];
 }
 

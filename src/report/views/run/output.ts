@@ -6,10 +6,11 @@ import { formatCount, formatDuration, pluralize } from "../../../text/format/for
 import { shellWord } from "../../../text/shell-word.ts";
 import { type Document, type Line, quiet, section, text, withExactCells } from "../../document/document.ts";
 import { withAskedDigits } from "../floor.ts";
+import { importGapsLine, importGapsSection } from "../import-gaps.ts";
 import { nothingFinished } from "../nothing-finished.ts";
 import { leadingServices } from "../services.ts";
 import { type ResumeTarget, shortfallLines, shortfallOf, stoppedAtLimit } from "../shortfall.ts";
-import { firstWarnings, warningLines } from "../warnings.ts";
+import { diagnosticsOf, firstWarnings, warningLines } from "../warnings.ts";
 import { activitySection, costSection, rulesSection, servicesSection } from "./all-metrics.ts";
 import { downtimeSection } from "./downtime.ts";
 import { importanceSection } from "./importance.ts";
@@ -59,6 +60,7 @@ export function runOutput(run: PrintableRun, hints: readonly string[], options: 
     title,
     blocks: withExactCells([
       runSummary(result, NO_LIMITS, warnings),
+      importGapsSection(result.run.diagnostics),
       recoverySection(result),
       happened === undefined && [
         servicesSection(result),
@@ -82,12 +84,15 @@ export function shownWarnings(
   { full, markdown }: OutputOptions,
 ): readonly Line[] {
   const shortfall = shortfallLines(runs, target, true);
+  const reported =
+    runs.length === 1 ? leadingServices(runs[0], ONE_SCREEN.services).map(({ name }) => name) : undefined;
+  const gaps = full ? [] : [importGapsLine(diagnosticsOf(runs), "--full", reported) ?? []].flat();
   const following = [...shortfall, runs.length === 1 ? plausibleRangeLine(runs[0]) : undefined].filter(
     (line) => line?.tone === "warn",
   );
   const shown =
     full || markdown ? warningLines(runs) : firstWarnings(warningLines(runs, true), following.length);
-  return [...shown, ...shortfall];
+  return [...gaps, ...shown, ...shortfall];
 }
 
 /**

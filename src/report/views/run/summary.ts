@@ -21,6 +21,7 @@ import {
   withNote,
 } from "../../document/document.ts";
 import { flooredAvailability, needsDigits } from "../floor.ts";
+import { importGapsLine, uncertainCallsLine } from "../import-gaps.ts";
 import {
   availabilityCell,
   degradedCell,
@@ -105,6 +106,7 @@ export function runSummary(
       budgets.length > 0 && limits.budgets < Infinity && budgetCausesLine(budgets[0]),
       budgets.length > limits.budgets && quiet("--full lists all error budgets."),
       ...degradedCauseLines(services),
+      uncertainCallsLine(result.run.diagnostics, services[0]?.name),
       ...notes,
       ...uncertainty,
       ...measureFirstLines(result, services),
@@ -133,7 +135,11 @@ export function answerSection(result: Result, prefix: string): Section | undefin
       [numeric("degraded per year"), degradedCell],
       [numeric("error budget used"), budgetCell],
     ]),
-    text(omittedCausesLine([result], services[0]?.name)),
+    text(
+      omittedCausesLine([result], services[0]?.name),
+      uncertainCallsLine(run.diagnostics, services[0]?.name),
+      importGapsLine(run.diagnostics, "below"),
+    ),
     text(
       ...metWindowLines(services),
       ...openSloLines(services),

@@ -6,6 +6,7 @@ import { formatSpan } from "../../../text/format/span.ts";
 import { warningLine } from "../../../warnings/warning.ts";
 import { type Blocks, type Document, quiet, section, text, warn } from "../../document/document.ts";
 import type { StoredSweep, SweepData } from "../../read/sweep.ts";
+import { importGapsLine, importGapsSection, isAboutImport } from "../import-gaps.ts";
 import { engineBanner } from "../warnings.ts";
 import { answerOf, rankedService, type SweepAnswer } from "./answer.ts";
 import { designSections, downtimeFigure, moreServices, type SweepLimits, serviceTable } from "./designs.ts";
@@ -40,6 +41,7 @@ export function sweepSummary(data: SweepData, folder: string, replaced: boolean)
     overloadedSection(data, TERMINAL_OVERLOADED),
     sensitivitySections(data, TERMINAL_EFFECTS),
     warnings(data),
+    text(importGapsLine(data.run.diagnostics)),
     text(
       quiet(
         `Simulated ${pluralize(replications.finished, "replication")} (${formatExpected(timing.simulated_years)} years) in ${formatDuration(timing.wall_s)} on ${timing.workers > 1 ? "up to " : ""}${pluralize(timing.workers, "thread")}.`,
@@ -73,6 +75,7 @@ export function sweepReport(data: StoredSweep): Document {
       text(moreServices(data, CHARTS_MAX, `"All designs" or ${SWEEP_FILE}`), quiet(setupText(data))),
     ),
     section({ id: "warnings", title: "Warnings" }, warnings(data)),
+    importGapsSection(data.run.diagnostics),
     section(
       {
         id: "designs",
@@ -134,5 +137,10 @@ function setupText({ run }: SweepData): string {
 }
 
 function warnings({ run: { diagnostics = [] } }: SweepData): Blocks {
-  return text(...diagnostics.map(warningLine).map(warn));
+  return text(
+    ...diagnostics
+      .filter((warning) => !isAboutImport(warning))
+      .map(warningLine)
+      .map(warn),
+  );
 }

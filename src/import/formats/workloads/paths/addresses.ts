@@ -71,3 +71,13 @@ export function readingsOf(host: string): { name: string; namespace?: string; is
     .filter(({ length }) => length === 1 || length === 2)
     .map(([name, namespace]) => ({ name, namespace }));
 }
+
+const STORE_SETTING =
+  /(^|_)(db|database|datasource|pg|postgres(ql)?|mysql|mariadb|mongo(db)?|redis|valkey|cache|amqp|rabbit(mq)?|kafka|broker|elasticsearch|s3)_?(\w+_)?(host(name)?|server|addr(ess)?|ur[il]|endpoint|broker|dsn)s?$/;
+const STORE_URL = /^(jdbc:)?(postgres|mysql|mariadb|sqlserver|mongodb|redis|amqp|nats)[\w+]*:\/\//;
+
+/** Returns whether the setting `name` holds the address of a database, cache or broker outside its pod. */
+export function isStoreAddress(name: string, value: string): boolean {
+  const isLocal = /localhost|127\.0\.0\.1|0\.0\.0\.0|sqlite|^([/%:]|$)/.test(value);
+  return !isLocal && (STORE_SETTING.test(normalized(name)) || STORE_URL.test(value));
+}

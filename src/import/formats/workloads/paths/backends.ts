@@ -24,10 +24,13 @@ import {
 import { OPERATORS } from "../operators/index.ts";
 import { podsOfReplicas } from "../pods.ts";
 import type { WorkloadIndex } from "../workload-index.ts";
+import type { ServiceAddress } from "./calls.ts";
 import { isQuorum } from "./products.ts";
 
 /** Matches the labels that a controller sets on single pods, and that the template therefore lacks. */
 const POD_STATE = /role$|pod-name$|pod-index$|-active$|ismaster$|-hash$/i;
+const POD_NAME_LABEL = "statefulset.kubernetes.io/pod-name";
+const POD_INDEX_LABEL = "apps.kubernetes.io/pod-index";
 
 export class Backends {
   readonly services: InventoryService[] = [];
@@ -70,6 +73,7 @@ export class Backends {
           "service",
           (subject) => `The need of ${subject} is ${cluster?.needs}.`,
           "assumed",
+          { id: "operator-needs", services: [service], key: "needs" },
         );
       }
     }
@@ -133,16 +137,54 @@ export class Backends {
     );
   }
 
+  /** Returns the replica of `whole`, counted from 0, if `address` always leads to that one alone. */
+  replicaAt({ service, pod }: ServiceAddress, whole: InventoryService): number | undefined {
+    const { kind, metadata, spec } = this.#index.workloads[whole.members[0]];
+    if (whole.members.length > 1 || kind !== "StatefulSet") return undefined;
+    // An operator moves the selector of its Service when it fails over.
+    const isMoved = this.clusters.has(whole) || service.metadata.ownerReferences?.length;
+    const selector = (!isMoved && service.spec?.selector) || {};
+    const name = pod ?? selector[POD_NAME_LABEL] ?? `${metadata.name}-${selector[POD_INDEX_LABEL]}`;
+    const [, stem, ordinal] = /^(.*)-(\d+)$/.exec(name) ?? [];
+    const [replica, count] = [Number(ordinal) - (spec.ordinals?.start ?? 0), spec.replicas ?? 1];
+    return stem === metadata.name && count > 1 && replica >= 0 && replica < count ? replica : undefined;
+  }
+
+  /** Returns the service that needs one `replica` of `whole`, or `whole` itself if there is none. */
+  ofReplica(whole: InventoryService, replica: number | undefined): InventoryService {
+    if (replica === undefined) return whole;
+    const key = `${whole.members}/${replica}`;
+    const { metadata, spec } = this.#index.workloads[whole.members[0]];
+    const name = `${metadata.name}-pod-${replica + (spec.ordinals?.start ?? 0)}`;
+    const service =
+      this.#ofSet.get(key) ??
+      this.add({ metadata: { ...metadata, name } }, whole.members, {
+        namesLast: true,
+        define: ({ podsOf }) => ({ needs: `${podsOf(whole.members)}-${replica + 1}` }),
+        calls: new Map([[whole, { source: "its workload", need: "required" }]]),
+      });
+    this.#ofSet.set(key, service);
+    return service;
+  }
+
   #addReplicas(object: NamedObject, ids: readonly number[]): InventoryService {
     const workloads = ids.map((id) => this.#index.workloads[id]);
     const count = sum(workloads, replicasOf);
     const votes = count > 1 && workloads.every(isQuorum);
+    const needed = votes ? majority(count) : 1;
+    const service = this.add(object, ids, {
+      needsAny: !votes,
+      define: ({ podsOf }) => ({ needs: `${needed} of ${podsOf(ids)}` }),
+    });
+    const gap = { services: [service], key: "needs", remedy: 'If that is wrong, set "needs".' };
     if (votes)
       noteOn(
         this.#notes,
         [object],
         "recognized quorum",
         (subject) => `Assumed that a majority is needed in ${subject}.`,
+        "check",
+        { ...gap, id: "assumed-quorums" },
       );
     else if (count > 2 && workloads.every(({ kind, operated }) => kind === "StatefulSet" && !operated))
       noteOn(
@@ -151,11 +193,9 @@ export class Backends {
         "stateful service",
         (subject) =>
           `Assumed that one replica suffices for ${subject}. If the replicas vote or hold shards, set "needs".`,
+        "check",
+        { ...gap, id: "unknown-replication" },
       );
-    const needed = votes ? majority(count) : 1;
-    return this.add(object, ids, {
-      needsAny: !votes,
-      define: ({ podsOf }) => ({ needs: `${needed} of ${podsOf(ids)}` }),
-    });
+    return service;
   }
 }

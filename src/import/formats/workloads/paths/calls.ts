@@ -5,13 +5,25 @@ import { CONFIG_MAP, type ConfigMapManifest, type ServiceManifest } from "../net
 import { byName, namespaceOf, podLabelsOf } from "../objects.ts";
 import { OPERATORS } from "../operators/index.ts";
 import type { WorkloadManifest } from "../schemas.ts";
-import { hostsIn, readingsOf } from "./addresses.ts";
+import { hostsIn, isStoreAddress, readingsOf } from "./addresses.ts";
+import type { CallEvidence } from "./purposes.ts";
 
-/** Maps each Service that is called to the name of a variable or file that mentions it. */
-type Mentions = Map<ServiceManifest, string>;
+/** A Service, or the one of its pods that has the name `pod`. */
+export interface ServiceAddress {
+  readonly service: ServiceManifest;
+  readonly pod?: string;
+}
+
+/** The addresses in one setting. `source` names the setting in the estate. */
+export interface AddressMention extends CallEvidence {
+  readonly source: string;
+  readonly addresses: readonly ServiceAddress[];
+}
 
 export interface InferredCalls {
-  readonly calls: Mentions;
+  readonly mentions: readonly AddressMention[];
+  /** Whether a variable has the address of a store that is no Service in the files. */
+  readonly usesOutsideStore: boolean;
   /** Whether the workload takes settings other than credentials from a Secret. */
   readonly usesSecret: boolean;
   readonly lacksConfigMap: boolean;
@@ -28,7 +40,7 @@ export class CallFinder {
   readonly #services: (name: string, namespace?: string) => ServiceManifest[];
   readonly #configMaps: (name: string, namespace?: string) => ConfigMapManifest[];
   /** The Services in each key of each ConfigMap, because many workloads can share a large one. */
-  readonly #inFiles = new Map<string, ServiceManifest[]>();
+  readonly #inFiles = new Map<string, ServiceAddress[]>();
 
   constructor({ services, read }: Manifests) {
     this.#services = byName(services);
@@ -50,12 +62,19 @@ export class CallFinder {
   of(workload: WorkloadManifest): InferredCalls {
     const { namespace } = workload.metadata;
     const { containers, initContainers, volumes } = workload.spec.template.spec;
-    const calls: Mentions = new Map();
-    let lacksConfigMap = false;
-    const servicesIn = (name: string, value: string): ServiceManifest[] =>
-      hostsIn(name, value).flatMap((host) => this.resolve(host, namespace) ?? []);
-    const add = (source: string, services: readonly ServiceManifest[]): void => {
-      for (const service of services) if (!calls.has(service)) calls.set(service, source);
+    const mentions: AddressMention[] = [];
+    let [lacksConfigMap, usesOutsideStore] = [false, false];
+    const servicesIn = (name: string, value: string): ServiceAddress[] =>
+      hostsIn(name, value).flatMap((host) => {
+        const [service, [first]] = [this.resolve(host, namespace), host.toLowerCase().split(".")];
+        return service ? { service, pod: first === service.metadata.name ? undefined : first } : [];
+      });
+    const add = (
+      source: string,
+      addresses: readonly ServiceAddress[],
+      evidence?: Partial<CallEvidence>,
+    ): void => {
+      if (addresses.length > 0) mentions.push({ source, setting: source, addresses, ...evidence });
     };
     const dataOf = (reference: { name: string; optional?: boolean } | undefined): Map<string, string> => {
       if (reference === undefined || INJECTED.test(reference.name)) return new Map();
@@ -75,12 +94,20 @@ export class CallFinder {
         variables.set(name, dataOf(reference).get(reference?.key ?? "") ?? own);
       }
       const fields = new Set(env.flatMap(({ name, valueFrom }) => (valueFrom?.fieldRef ? name : [])));
-      for (const [name, value] of variables) if (!fields.has(name)) add(name, servicesIn(name, value));
+      const own = new Set(env.map(({ name }) => name));
+      for (const [name, value] of variables) {
+        if (fields.has(name)) continue;
+        const addresses = servicesIn(name, value);
+        add(name, addresses, { isWholesale: !own.has(name) });
+        usesOutsideStore ||= addresses.length === 0 && isStoreAddress(name, value);
+      }
       [...command, ...args].map(expanded).forEach((word, i, words) => {
         const [, flag = /^-[^=]+$/.exec(words[i - 1] ?? "")?.[0], value = word] =
           /^(-[\w.-]+)=(.*)$/s.exec(word) ?? [];
         // A bare word without a flag is a command, and a bare target selects a component of the program.
-        add("arguments", servicesIn(flag === undefined || /-target$/.test(flag) ? "mode" : flag, value));
+        add("arguments", servicesIn(flag === undefined || /-target$/.test(flag) ? "mode" : flag, value), {
+          setting: flag ?? "",
+        });
       });
     }
     for (const { configMap } of volumes.flatMap((volume) => volume.projected?.sources ?? volume))
@@ -89,7 +116,7 @@ export class CallFinder {
         const key = `${namespace}/${configMap?.name}/${file}`;
         const services = this.#inFiles.get(key) ?? servicesIn(file, text);
         this.#inFiles.set(key, services);
-        add(file, services);
+        add(file, services, { isWholesale: true });
       }
     for (const { callOf } of OPERATORS)
       add("operator", servicesIn("host", callOf?.(podLabelsOf(workload)) ?? ""));
@@ -102,6 +129,6 @@ export class CallFinder {
     const usesSecret =
       secrets.some((name) => !CREDENTIAL.test(name)) ||
       all.some(({ envFrom }) => envFrom.some(({ secretRef }) => secretRef));
-    return { calls, usesSecret, lacksConfigMap };
+    return { mentions, usesOutsideStore, usesSecret, lacksConfigMap };
   }
 }

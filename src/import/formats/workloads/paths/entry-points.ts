@@ -7,12 +7,15 @@ import {
   DEFAULT_INGRESS_KEY,
   GATEWAY_ROUTE,
   INGRESS_CLASS_KEY,
+  type IngressManifest,
   OPENSHIFT_ROUTE,
 } from "../network-schemas.ts";
 import { byName, type NamedObject, namespaceOf } from "../objects.ts";
 import type { ObjectIdentity, PodLabels } from "../schemas.ts";
 import { EVERYWHERE, type WorkloadIndex } from "../workload-index.ts";
+import { istioRoutes } from "./istio.ts";
 import { classesOf } from "./products.ts";
+import { type AuthServer, TraefikRouting } from "./traefik.ts";
 
 export interface EntryPoint extends NamedObject {
   /** The last word of the name of its service. */
@@ -20,6 +23,10 @@ export interface EntryPoint extends NamedObject {
   readonly backends: readonly ObjectIdentity[];
   /** The class or gateway that serves it, and those of its workloads that the files have. */
   readonly controller?: { readonly name: string; readonly workloads: readonly number[] };
+  /** The public names under which it is reached. */
+  readonly hosts?: readonly string[];
+  readonly authServers?: readonly AuthServer[];
+  readonly namesLast?: boolean;
 }
 
 const SUFFIXES = new Map<unknown, string>([
@@ -29,6 +36,8 @@ const SUFFIXES = new Map<unknown, string>([
 const GATEWAY_LABELS = ["gateway.networking.k8s.io/gateway-name", "istio.io/gateway-name"];
 const ENVOY_LABEL = "gateway.envoyproxy.io/owning-gateway";
 const ROUTER_LABEL = "ingresscontroller.operator.openshift.io/deployment-ingresscontroller";
+const AUTH_URL_KEY = /(ingress\.kubernetes\.io|haproxy-ingress\.github\.io)\/auth-url$/;
+const MIDDLEWARES_KEY = "traefik.ingress.kubernetes.io/router.middlewares";
 
 export function entryPointsOf({ services, ingresses, read }: Manifests, index: WorkloadIndex): EntryPoint[] {
   const [ingressClasses, gatewayClasses, gateways] = ["IngressClass", "GatewayClass", "Gateway"].map((kind) =>
@@ -67,6 +76,15 @@ export function entryPointsOf({ services, ingresses, read }: Manifests, index: W
     ];
     return own.length > 0 ? own : ofClass(gatewayNamed(name, namespace)[0]?.spec?.gatewayClassName ?? name);
   };
+  const traefik = new TraefikRouting(read);
+  const authServersOf = ({ annotations = {}, namespace }: IngressManifest["metadata"]): AuthServer[] => [
+    ...Object.entries(annotations).flatMap(([key, url]) =>
+      AUTH_URL_KEY.test(key) && url ? { url, namespace } : [],
+    ),
+    ...traefik.authServersOf(
+      (annotations[MIDDLEWARES_KEY]?.match(/[^\s,]+/g) ?? []).map((name) => ({ name, namespace })),
+    ),
+  ];
   return [
     ...ingresses.map(({ metadata, spec }) => {
       const name =
@@ -78,6 +96,8 @@ export function entryPointsOf({ services, ingresses, read }: Manifests, index: W
       return {
         metadata,
         suffix: "ingress",
+        hosts: spec?.rules.flatMap(({ host }) => host || []),
+        authServers: authServersOf(metadata),
         backends,
         controller: { name: name ? `class ${name}` : "default class", workloads: ofClass(name) },
       };
@@ -110,6 +130,18 @@ export function entryPointsOf({ services, ingresses, read }: Manifests, index: W
         controller: { name: `router ${router}`, workloads: own.length > 0 ? own : ofClass("openshift") },
       };
     }),
+    ...traefik.routes.map((route) => ({
+      ...route,
+      suffix: "ingressroute",
+      namesLast: true,
+      controller: { name: "Traefik", workloads: ofClass("traefik") },
+    })),
+    ...istioRoutes(read, index).map(({ gateway, proxies, ...route }) => ({
+      ...route,
+      suffix: "virtualservice",
+      namesLast: true,
+      controller: { name: `Gateway ${gateway}`, workloads: proxies ?? ofClass("istio") },
+    })),
     ...services.flatMap(({ metadata, spec }) => {
       const suffix = SUFFIXES.get(spec?.type);
       return suffix === undefined ? [] : { metadata, suffix, backends: [metadata] };

@@ -1,0 +1,114 @@
+/** Assumes the calls that an export can hide, as when an address is in an image, a registry or a Secret. */
+import { grouped } from "../../../../text/format/grouped.ts";
+import { type InventoryCall, type InventoryService, withCallees } from "../../../applications.ts";
+import { podLabelsOf } from "../objects.ts";
+import { carriesRequests } from "../software.ts";
+import { addEntryCalls, type ProposedEntry } from "./entries.ts";
+import { hasStoreImage } from "./products.ts";
+import { canStoreTelemetry, isTelemetry } from "./purposes.ts";
+import { CALLS_MAX, type GraphWorkload, type ServiceGraph } from "./service-graph.ts";
+
+/** The most assumed calls in one cluster. More could take an estate past the limits of a scenario file. */
+const ASSUMED_MAX = 5000;
+
+/** Returns the services behind Kubernetes Services that an application could need. */
+export function possibleCallees(graph: ServiceGraph): InventoryService[] {
+  return [...graph.targets(carriesRequests).keys()].filter((service) =>
+    ["application", "store"].includes(graph.workloadOf(service).purpose),
+  );
+}
+
+/**
+ * Returns whether an entry point leads to more than a store. That a store is exposed says nothing of its
+ * callers.
+ */
+export function leadsToCallers(graph: ServiceGraph, { backends }: ProposedEntry): boolean {
+  return backends.some((backend) => {
+    const { purpose, manifest } = graph.workloadOf(backend);
+    return (
+      purpose !== "store" ||
+      !(graph.backends.clusters.has(backend) || (hasStoreImage(manifest) && backend.calls.size === 0))
+    );
+  });
+}
+
+/** Returns a test for whether `callers` require a service, or all its workloads through other services. */
+export function requiredBy(callers: readonly InventoryService[]): (service: InventoryService) => boolean {
+  const reached = new Set([...withCallees(callers)].flatMap(({ members }) => members));
+  return ({ members }) => members.every((id) => reached.has(id));
+}
+
+/**
+ * Makes each entry point call the Services of its release, or else its namespace, that no entry point
+ * requires.
+ */
+export function addAssumedCalls(
+  graph: ServiceGraph,
+  entries: readonly ProposedEntry[],
+  webhooks: ReadonlySet<InventoryService>,
+): void {
+  const isReached = requiredBy(entries.map(({ service }) => service));
+  const ofTelemetry = new Set(
+    graph.backends.services.flatMap((caller) => {
+      const isMonitoring = caller.members.length > 0 && isTelemetry(graph.workloadOf(caller));
+      return [...caller.calls].flatMap(([callee, { need }]) =>
+        isMonitoring || need === "optional" ? callee : [],
+      );
+    }),
+  );
+  const candidates = possibleCallees(graph)
+    .map((service) => ({ service, workload: graph.workloadOf(service) }))
+    .filter(({ service }) => !isReached(service) && !webhooks.has(service))
+    .filter(
+      ({ service, workload }) =>
+        !ofTelemetry.has(service) || (workload.purpose === "store" && !canStoreTelemetry(workload)),
+    )
+    .sort((a, b) => Number(b.workload.purpose === "store") - Number(a.workload.purpose === "store"));
+  const inNamespace = new Map(grouped(candidates, ({ service }) => service.namespace));
+  const inRelease = new Map(grouped(candidates, ({ workload }) => releaseOf(workload)));
+  const published = new Set(
+    entries.flatMap(({ backends }) =>
+      backends.flatMap((backend) => releaseOf(graph.workloadOf(backend)) ?? []),
+    ),
+  );
+  const calleesOf = ({ backends }: ProposedEntry): [InventoryService, string][] => {
+    const sources = new Map<InventoryService, string>();
+    for (const caller of withCallees(backends)) {
+      const own = graph.workloadOf(caller);
+      const [release, isBackend] = [releaseOf(own), backends.includes(caller)];
+      const hidesSettings = own.purpose === "application" && (own.usesSecret || own.lacksConfigMap);
+      if (!isBackend && !hidesSettings) continue;
+      for (const { service, workload } of inNamespace.get(caller.namespace) ?? []) {
+        const other = releaseOf(workload);
+        // A database is often a release of its own, whose address reaches the application in a Secret.
+        const isHidden = hidesSettings && workload.purpose === "store" && !published.has(other ?? "");
+        if (isHidden || (isBackend && (release === undefined || other === undefined)))
+          sources.set(service, "same namespace");
+      }
+      for (const { service, workload } of (release && inRelease.get(release)) || []) {
+        // `helm template` writes the namespace into only some objects.
+        const [a, b] = [own, workload].map(({ manifest }) => manifest.metadata.namespace);
+        if (!a || !b || a === b) sources.set(service, "same release");
+      }
+    }
+    return [...sources].slice(0, CALLS_MAX);
+  };
+  const [found, narrowers] = [entries.map(calleesOf), graph.targets(carriesRequests)];
+  const most = found.flat().length > ASSUMED_MAX ? Math.ceil(ASSUMED_MAX / entries.length) : CALLS_MAX;
+  entries.forEach(({ service }, i) => {
+    const calls = found[i]
+      .slice(0, most)
+      .map(([callee, source]): [InventoryService, InventoryCall] => [
+        narrowers.get(callee)?.() ?? callee,
+        { source, need: "assumed" },
+      ]);
+    addEntryCalls(service, calls);
+  });
+}
+
+function releaseOf({ manifest }: GraphWorkload): string | undefined {
+  const labels = podLabelsOf(manifest);
+  // An operator labels its pods with the name of their resource, not with that of a Helm release.
+  if (manifest.operated || manifest.isDerived) return undefined;
+  return labels["app.kubernetes.io/instance"] || labels.release || undefined;
+}

@@ -1,0 +1,174 @@
+/** Proposes a service for each entry point, and decides which of them lead to applications. */
+import { grouped } from "../../../../text/format/grouped.ts";
+import { type InventoryCall, type InventoryService, withCallees } from "../../../applications.ts";
+import { addNote } from "../../../inventory.ts";
+import type { Manifests } from "../manifests.ts";
+import { type NamedObject, noteOn, type WorkloadNotes } from "../objects.ts";
+import type { WorkloadIndex } from "../workload-index.ts";
+import { type EntryPoint, entryPointsOf } from "./entry-points.ts";
+import { istioAuthServers } from "./istio.ts";
+import { isClusterDns, isController, programOf } from "./products.ts";
+import type { ServiceGraph } from "./service-graph.ts";
+import type { AuthServer } from "./traefik.ts";
+
+export interface ProposedEntry {
+  readonly point: EntryPoint;
+  readonly service: InventoryService;
+  readonly backends: readonly InventoryService[];
+  /** The ingress controller or gateway. */
+  readonly front?: InventoryService;
+}
+
+export function addEntries(
+  graph: ServiceGraph,
+  manifests: Manifests,
+  index: WorkloadIndex,
+  notes: WorkloadNotes,
+): ProposedEntry[] {
+  const { workloads } = index;
+  const called = (name: string): NamedObject => ({ metadata: { name, namespace: undefined } });
+  const dns = graph.backends.of(
+    [...workloads.keys()].filter((id) => isClusterDns(workloads[id])),
+    called("cluster-dns"),
+  );
+  const entries = entryPointsOf(manifests, index).flatMap((point) => {
+    const { metadata, suffix, controller, namesLast } = point;
+    const backends = point.backends.flatMap((backend) => graph.serviceOf(backend) ?? []);
+    if (backends.length < Math.max(1, point.backends.length))
+      noteOn(
+        notes,
+        [point],
+        "entry point",
+        (subject) =>
+          `The files lack a Service or the pods behind ${subject}, so those backends are left out.`,
+        "check",
+        { id: "missing-backends" },
+      );
+    if (backends.length === 0) return [];
+    const front = controller && graph.backends.of(controller.workloads, called("ingress-controller"));
+    const calls = new Map<InventoryService, InventoryCall>();
+    if (front) calls.set(front, { source: "controller", need: "required" });
+    if (dns) calls.set(dns, { source: "DNS", need: "required" });
+    for (const backend of backends) calls.set(backend, { source: "backend", need: "required" });
+    const name = metadata.name.endsWith(`-${suffix}`) ? metadata.name : `${metadata.name}-${suffix}`;
+    const service = graph.backends.add({ metadata: { ...metadata, name } }, [], {
+      role: "entry",
+      calls,
+      namesLast,
+    });
+    return { point, service, backends, front };
+  });
+  const lacking = entries.filter(({ point, front }) => point.controller && !front);
+  addNote(
+    notes,
+    "check",
+    [
+      [...new Set(lacking.flatMap(({ point }) => point.controller?.name ?? []))].map((name) => ({ name })),
+      "ingress controller",
+    ],
+    (subject) =>
+      `The files lack ${subject}, whose downtime is therefore left out. If it runs in the cluster, export all namespaces.`,
+    { id: "missing-controller", affects: lacking.map(({ service }) => service) },
+  );
+  if (entries.length > 0 && dns === undefined)
+    notes.notes.push({
+      kind: "check",
+      text: () =>
+        "The files lack cluster DNS (CoreDNS), whose downtime is therefore left out. Export all namespaces.",
+      gap: { id: "missing-dns", affects: entries.map(({ service }) => service) },
+    });
+  return entries;
+}
+
+/**
+ * Adds calls to an entry point. Its backends stay last, because a scenario removes it with its last callee.
+ */
+export function addEntryCalls(
+  { calls }: InventoryService,
+  added: readonly (readonly [InventoryService, InventoryCall])[],
+): void {
+  const backends = [...calls].filter(([, { source }]) => source === "backend");
+  for (const [callee, call] of added) if (!calls.has(callee)) calls.set(callee, call);
+  for (const [callee, call] of backends) {
+    calls.delete(callee);
+    calls.set(callee, call);
+  }
+}
+
+/** Makes each entry point call the servers that authenticate its requests. */
+export function addAuthentication(
+  graph: ServiceGraph,
+  entries: readonly ProposedEntry[],
+  { read }: Manifests,
+  index: WorkloadIndex,
+  notes: WorkloadNotes,
+): void {
+  const policies = istioAuthServers(read, index);
+  const published = new Map(
+    grouped(
+      entries.flatMap((entry) => (entry.point.hosts ?? []).map((host) => ({ host, entry }))),
+      ({ host }) => host,
+    ),
+  );
+  const serversAt = ({ url, namespace }: AuthServer, { point, front }: ProposedEntry): InventoryService[] => {
+    const [host] = url.replace(/^\w+:\/\/([^/]*@)?/, "").split(/[:/]/);
+    const inside = graph.targetOf(
+      graph.finder.resolve(host, namespace) ?? graph.finder.resolve(host, front?.namespace),
+    );
+    if (inside) return [inside];
+    // A public address leads back through a route that needs no authentication. $host is that of the request.
+    return (host.startsWith("$") ? (point.hosts ?? []) : [host])
+      .flatMap((each) => published.get(each) ?? [])
+      .flatMap(({ entry }) => (entry.point.authServers?.length ? [] : entry.backends));
+  };
+  const lacking = entries
+    .filter((entry) => {
+      const passed =
+        policies.length === 0 ? [] : [...withCallees([entry.service])].flatMap(({ members }) => members);
+      const guards = policies.filter(({ guarded }) => passed.some((id) => guarded.has(id)));
+      const found = [...(entry.point.authServers ?? []), ...guards].map((server) => serversAt(server, entry));
+      addEntryCalls(
+        entry.service,
+        found.flat().map((server) => [server, { source: "authentication", need: "required" }]),
+      );
+      return found.some(({ length }) => length === 0);
+    })
+    .map(({ service }) => service);
+  addNote(
+    notes,
+    "check",
+    [lacking, "entry point"],
+    (subject) =>
+      `The files lack a middleware or the authentication server of ${subject}, so it never fails. Export it, or add the call.`,
+    { id: "missing-authentication", services: lacking, key: "calls" },
+  );
+}
+
+/**
+ * Takes the entry role from the Services of ingress controllers. Telemetry and tools keep theirs only if
+ * there is nothing else. Returns the entry points that keep it.
+ */
+export function settleRoles(graph: ServiceGraph, entries: readonly ProposedEntry[]): ProposedEntry[] {
+  const fronts = new Set(entries.flatMap(({ front }) => front ?? []));
+  const isRouter = (backend: InventoryService): boolean => {
+    const { manifest, mentions } = graph.workloadOf(backend);
+    // An API gateway with its routes in a file is the front of an application.
+    const hasOwnRoutes =
+      /kong|apisix|traefik/.test(programOf(manifest)) &&
+      mentions.some(({ isWholesale }) => isWholesale) &&
+      [...withCallees([backend])].some((callee) => graph.workloadOf(callee).purpose === "application");
+    return fronts.has(backend) || (isController(manifest) && !hasOwnRoutes);
+  };
+  const routes = entries.filter(({ point, backends }) => point.controller || !backends.every(isRouter));
+  const applications = routes.filter(({ backends }) =>
+    backends
+      .map((backend) => graph.workloadOf(backend))
+      .some(
+        ({ purpose, manifest }) => purpose === "application" || purpose === "store" || isController(manifest),
+      ),
+  );
+  const kept = applications.length > 0 ? applications : routes;
+  for (const { service } of entries) service.role = "internal";
+  for (const { service } of kept) service.role = "entry";
+  return kept;
+}

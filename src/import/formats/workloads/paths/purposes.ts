@@ -1,0 +1,104 @@
+/**
+ * Tells an application's parts from its telemetry and tools. The lists are assumptions, and never complete.
+ */
+import type { InventoryCall } from "../../../applications.ts";
+import type { ServiceManifest } from "../network-schemas.ts";
+import { imageOf, podLabelsOf } from "../objects.ts";
+import type { WorkloadManifest } from "../schemas.ts";
+import { softwareOf } from "../software.ts";
+import { hasStoreImage, isClusterDns, isController, programOf } from "./products.ts";
+
+/**
+ * What a workload is for. A "collector" scrapes or forwards traces, metrics or logs, and a "monitor" stores
+ * or shows them. A "tool" serves operators, or the cluster itself. Whatever is not recognized is
+ * "application".
+ */
+export type WorkloadPurpose = "application" | "store" | "collector" | "monitor" | "tool";
+
+export interface ClassifiedWorkload {
+  readonly manifest: WorkloadManifest;
+  readonly purpose: WorkloadPurpose;
+}
+
+const COLLECTOR =
+  /(^|[-/])(otel-?col(lector)?|opentelemetry-collector|jaeger|zipkin|prometheus|vmagent|telegraf|statsd|fluent-?(d|bit)|promtail|logstash|(file|metric)beat|apm-server|kube-state-metrics|node-exporter)(-(agent|collector|contrib|k8s|query|server|slim))?$/;
+const COLLECTOR_IMAGE =
+  /^(jaegertracing\/(?!example)|timberio\/vector$|grafana\/(agent|alloy)$|datadog(hq)?\/|(prom\w*|prometheus-community)\/.*exporter$)|(node|redis|mysqld?|postgres|mongodb|kafka|rabbitmq|memcached|elasticsearch|blackbox|statsd|jmx|prometheus|metrics)[-_]exporter$/;
+const MONITOR =
+  /(^|[-/])(grafana|kibana|opensearch-dashboards|alertmanager(-main)?|thanos-quer(y|ier)|prometheus-adapter|telemeter-client|pushgateway|kiali|opamp-server)$/;
+const MONITOR_PROGRAM =
+  /^(grafana-(oss|enterprise)|loki(-canary)?|tempo|mimir|thanos|pyroscope|victoria-(metrics|logs)|vm(select|insert|storage|alert)|skywalking-.*|otel-lgtm|graylog)$/;
+const TOOL =
+  /(^|[-/])(adminer|pgadmin4?|phpmyadmin|pgweb|mongo-express|redis-commander|redisinsight|kafka-ui|kafdrop|akhq|mailhog|mailpit|maildev|swagger-ui|locust|k6|load-?gen(erator)?|load-?test|operator|controller-manager|cert-manager(-\w+)?|metrics-server|kubernetes-dashboard|istiod|default-?backend)$/;
+
+/** Matches the names of settings that say where traces, metrics or logs go. */
+const TELEMETRY_SETTING =
+  /(^|[-_.])(otel|otlp|opentelemetry|jaeger|zipkin|tracing|(dog)?statsd|apm|syslog|logstash|fluentd?|sentry_dsn|dd_agent)([-_.]|$)|^-*(traces?|metrics|logs?|logging|telemetry)[-_.](?!db|database|service|api)/i;
+/** Matches the stores in which telemetry is commonly kept. */
+const TELEMETRY_STORE = /(elastic|open)search|clickhouse|cassandra|influx/;
+/** Matches the stores that need no other product. */
+const SELF_CONTAINED =
+  /postg|pgvector|timescale|mysql|maria|mssql|mongo|couch|neo4j|redis|valkey|keydb|memcache|rabbitmq|nats|cassandra|search|influx|etcd|zookeeper|minio/;
+
+/**
+ * `services` are those that select the workload's pods. Its name counts only if its image is not recognized.
+ */
+export function purposeOf(workload: WorkloadManifest, services: readonly ServiceManifest[]): WorkloadPurpose {
+  const named = (name: string): WorkloadPurpose | undefined =>
+    COLLECTOR.test(name)
+      ? "collector"
+      : MONITOR.test(name)
+        ? "monitor"
+        : TOOL.test(name)
+          ? "tool"
+          : undefined;
+  if (COLLECTOR_IMAGE.test(imageOf(workload))) return "collector";
+  if (MONITOR_PROGRAM.test(programOf(workload))) return "monitor";
+  if (isController(workload) || isClusterDns(workload)) return "tool";
+  const shown =
+    named(programOf(workload)) ?? (hasStoreImage(workload) ? "store" : named(workload.metadata.name));
+  if (shown !== undefined) return shown;
+  if (MONITOR_PROGRAM.test(podLabelsOf(workload)["app.kubernetes.io/name"] ?? "") && isReverseProxy(workload))
+    return "monitor";
+  return softwareOf(workload, services).endsWith("store") ? "store" : "application";
+}
+
+export function isTelemetry({ purpose }: ClassifiedWorkload): boolean {
+  return purpose === "collector" || purpose === "monitor";
+}
+
+export function canStoreTelemetry({ manifest }: ClassifiedWorkload): boolean {
+  return TELEMETRY_STORE.test(programOf(manifest) || manifest.metadata.name);
+}
+
+export function isReverseProxy(workload: WorkloadManifest): boolean {
+  return /^(nginx|envoy|caddy)|proxy$/.test(programOf(workload));
+}
+
+/** The evidence for a call. */
+export interface CallEvidence {
+  /** The name of the variable, flag or file. */
+  readonly setting: string;
+  /** True if the caller takes in a whole ConfigMap, most of which may be meant for others. */
+  readonly isWholesale?: boolean;
+  /** True if the caller is a reverse proxy that forwards only to telemetry. */
+  readonly isFrontOfTelemetry?: boolean;
+}
+
+/** Returns how much `caller` needs `callee`, or undefined if the evidence shows no dependency. */
+export function needOf(
+  caller: ClassifiedWorkload,
+  callee: ClassifiedWorkload,
+  { setting, isWholesale, isFrontOfTelemetry }: CallEvidence,
+): InventoryCall["need"] | undefined {
+  const takesTelemetry = isTelemetry(callee) || canStoreTelemetry(callee);
+  // Whatever else a collector names is a scrape target.
+  if (caller.purpose === "collector") return takesTelemetry ? "optional" : undefined;
+  const program = programOf(caller.manifest);
+  if (isWholesale && caller.purpose === "store") {
+    const isBroker = /kafka|redpanda|pulsar|clickhouse|solr/.test(program) && callee.purpose !== "store";
+    if (hasStoreImage(caller.manifest) && (SELF_CONTAINED.test(program) || isBroker)) return undefined;
+  }
+  if (TELEMETRY_SETTING.test(setting) && (takesTelemetry || callee.purpose !== "store")) return "optional";
+  return isTelemetry(callee) && !isTelemetry(caller) && !isFrontOfTelemetry ? "optional" : "required";
+}

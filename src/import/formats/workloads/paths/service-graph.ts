@@ -1,0 +1,177 @@
+/** The services of one cluster, with the calls that the settings of their workloads show. */
+
+import { grouped } from "../../../../text/format/grouped.ts";
+import type { InventoryCall, InventoryService } from "../../../applications.ts";
+import type { RunningWorkload } from "../controllers.ts";
+import type { Manifests } from "../manifests.ts";
+import type { ServiceManifest } from "../network-schemas.ts";
+import { byName, type WorkloadNotes } from "../objects.ts";
+import type { ObjectIdentity } from "../schemas.ts";
+import { servicesByWorkload } from "../software.ts";
+import type { WorkloadIndex } from "../workload-index.ts";
+import { Backends } from "./backends.ts";
+import { CallFinder, type InferredCalls, type ServiceAddress } from "./calls.ts";
+import { programOf } from "./products.ts";
+import { type ClassifiedWorkload, isReverseProxy, isTelemetry, needOf, purposeOf } from "./purposes.ts";
+
+/** Matches the Services through which unlike workloads find each other or are monitored. */
+const DISCOVERY = /(memberlist|gossip(-ring)?|metrics|discovery)$/;
+/**
+ * The number of Services above which a workload's settings are taken for a directory. It is an assumption.
+ */
+export const CALLS_MAX = 100;
+const ALIASES_MAX = 5;
+
+export interface GraphWorkload extends ClassifiedWorkload, InferredCalls {
+  readonly isDirectory: boolean;
+}
+
+export class ServiceGraph {
+  readonly backends: Backends;
+  readonly finder: CallFinder;
+  readonly workloads: readonly GraphWorkload[];
+  /** The Services without pods that are called, each with its callers. */
+  readonly unserved = new Map<ServiceManifest, Set<InventoryService>>();
+  readonly #targets = new Map<ServiceManifest | undefined, InventoryService | undefined>();
+  readonly #named: (name: string, namespace?: string) => ServiceManifest[];
+
+  constructor(
+    manifests: Manifests,
+    running: readonly RunningWorkload[],
+    index: WorkloadIndex,
+    notes: WorkloadNotes,
+  ) {
+    this.backends = new Backends(running, index, notes);
+    this.finder = new CallFinder(manifests);
+    this.#named = byName(manifests.services);
+    const selecting = servicesByWorkload(manifests.services, index);
+    this.workloads = index.workloads.map((manifest, id) => {
+      const inferred = this.finder.of(manifest);
+      const named = new Set(
+        inferred.mentions.flatMap(({ addresses }) => addresses.map(({ service }) => service)),
+      );
+      return {
+        ...inferred,
+        manifest,
+        purpose: purposeOf(manifest, selecting[id]),
+        isDirectory: named.size > CALLS_MAX,
+      };
+    });
+    // The shortest name is usually that of the main Service, which names the alternatives behind it.
+    const regular = manifests.services.filter(({ metadata }) => !DISCOVERY.test(metadata.name));
+    for (const service of regular.sort((a, b) => a.metadata.name.length - b.metadata.name.length))
+      this.targetOf(service);
+  }
+
+  /** Returns the service of all workloads behind a Kubernetes Service. */
+  targetOf(service: ServiceManifest | undefined, depth = 0): InventoryService | undefined {
+    const targets = this.#targets;
+    if (service === undefined || depth > ALIASES_MAX || targets.has(service)) return targets.get(service);
+    const alias = service.spec?.externalName;
+    targets.set(
+      service,
+      alias
+        ? this.targetOf(this.finder.resolve(alias, service.metadata.namespace), depth + 1)
+        : this.backends.of(this.backends.behind(service), service),
+    );
+    return targets.get(service);
+  }
+
+  /** Returns what the callers of a Kubernetes Service need, which may be a single pod. */
+  serviceOf({ name, namespace }: ObjectIdentity): InventoryService | undefined {
+    const [service] = this.#named(name, namespace);
+    const whole = this.targetOf(service);
+    return whole && this.#narrowest(whole, [{ service }]);
+  }
+
+  /**
+   * Returns the workload that stands for `service`. A part of the application outweighs the other members.
+   */
+  workloadOf(service: InventoryService): GraphWorkload {
+    const members = service.members.map((id) => this.workloads[id]);
+    const [first] = members;
+    if (this.backends.clusters.has(service) && !isTelemetry(first)) return { ...first, purpose: "store" };
+    return members.find(({ purpose }) => purpose === "application" || purpose === "store") ?? first;
+  }
+
+  /** Returns whether the calls of the workloads of `service` are its own. */
+  isCaller(service: InventoryService): boolean {
+    // A database that names another service backs up to it or reports to it. One pod calls through its
+    // workload.
+    return !this.backends.clusters.has(service) && !service.namesLast;
+  }
+
+  addInferredCalls(): void {
+    for (const service of this.backends.services)
+      for (const id of this.isCaller(service) ? service.members : [])
+        if (!this.workloads[id].isDirectory) this.#addCallsOf(service, id);
+  }
+
+  #addCallsOf(caller: InventoryService, id: number): void {
+    const workload = this.workloads[id];
+    const mentions = workload.mentions.flatMap((mention) => {
+      // A workload that names its own Service is finding its peers.
+      const others = mention.addresses.filter(({ service }) => !this.backends.behind(service).includes(id));
+      return grouped(others, ({ service }) => this.targetOf(service)).map(([target, addresses]) => ({
+        ...mention,
+        target,
+        addresses,
+      }));
+    });
+    const isFrontOfTelemetry =
+      isReverseProxy(workload.manifest) &&
+      mentions.every(({ target }) => target && isTelemetry(this.workloadOf(target)));
+    // The configuration of a replica names only its primary.
+    const isReplica =
+      new Set(mentions.map(({ target }) => target)).size === 1 &&
+      mentions.every(
+        ({ target }) =>
+          target && programOf(this.workloadOf(target).manifest) === programOf(workload.manifest),
+      );
+    for (const { target, addresses, source, ...evidence } of mentions) {
+      if (target === undefined) {
+        for (const { service } of addresses)
+          if (service.metadata.name !== "kubernetes")
+            this.unserved.set(service, (this.unserved.get(service) ?? new Set()).add(caller));
+        continue;
+      }
+      const need = needOf(workload, this.workloadOf(target), {
+        ...evidence,
+        isWholesale: evidence.isWholesale && !isReplica,
+        isFrontOfTelemetry,
+      });
+      if (need && target !== caller) addCall(caller, this.#narrowest(target, addresses), { source, need });
+    }
+  }
+
+  /** Returns the service of a single pod if `addresses` name one. Several pods are a list of alternatives. */
+  #narrowest(whole: InventoryService, addresses: readonly ServiceAddress[]): InventoryService {
+    const [replica, another] = new Set(
+      addresses.flatMap((address) => this.backends.replicaAt(address, whole) ?? []),
+    );
+    return this.backends.ofReplica(whole, another === undefined ? replica : undefined);
+  }
+
+  /**
+   * Returns the services behind the Kubernetes Services that `isWanted` accepts, each with a way to narrow
+   * it.
+   */
+  targets(isWanted: (service: ServiceManifest) => boolean): Map<InventoryService, () => InventoryService> {
+    const served = [...this.#targets].flatMap(([service, whole]) =>
+      service && whole && isWanted(service) ? { service, whole } : [],
+    );
+    return new Map(
+      grouped(served, ({ whole }) => whole).map(([whole, addresses]) => [
+        whole,
+        () => this.#narrowest(whole, addresses),
+      ]),
+    );
+  }
+}
+
+/** Adds a call, unless `caller` already needs `callee` as much. */
+export function addCall(caller: InventoryService, callee: InventoryService, call: InventoryCall): void {
+  const known = caller.calls.get(callee)?.need;
+  if (known === undefined || (known !== "required" && call.need === "required"))
+    caller.calls.set(callee, call);
+}

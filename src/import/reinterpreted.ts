@@ -1,0 +1,56 @@
+/**
+ * Finds the services whose downtime can change only because an earlier release read the exports differently.
+ */
+import type { Model } from "../model/model.ts";
+import { needsByPart } from "../model/needs.ts";
+import { Parts } from "../model/parts.ts";
+import type { Part } from "../model/services.ts";
+import { reach } from "../scenario/compile/reach.ts";
+import { type KeyPath, valueAt } from "../scenario/paths.ts";
+import type { ImportSnapshot } from "./changes.ts";
+
+/** Returns the names of the services and quorums that need pods, directly or indirectly. */
+export function dependentsOfPods(model: Model): Set<string> {
+  return dependentsOf(
+    model,
+    podsOf(model, () => true),
+  );
+}
+
+/**
+ * Returns the names of the services and quorums that depend on changed calls, quorum sizes or local volumes.
+ */
+export function dependentsOfNewRules(before: ImportSnapshot, now: ImportSnapshot): Set<string> {
+  const { model } = now;
+  const differs = (path: KeyPath): boolean =>
+    new Set([before, now].map(({ resolved }) => JSON.stringify(valueAt(resolved.written, path)))).size > 1;
+  const ofPods = dependentsOfPods(model);
+  const services = model.services.flatMap(({ name, cycleLead }, index): Part[] =>
+    ofPods.has(name) && differs(["services", name]) ? [{ kind: "service", index: cycleLead ?? index }] : [],
+  );
+  const pods = podsOf(model, (group) => {
+    const [cluster, name] = group.split("/");
+    const path = ["clusters", cluster, "instances", name, "storage"];
+    return valueAt(now.resolved.written, path) === "local" && differs(path);
+  });
+  return dependentsOf(model, [...services, ...pods]);
+}
+
+function podsOf({ instances, groups }: Model, isWanted: (group: string) => boolean): Part[] {
+  const wanted = groups.map(({ name, workload }) => workload && isWanted(name));
+  return instances.flatMap(({ group }, index): Part[] =>
+    wanted[group] ? [{ kind: "instance", index }] : [],
+  );
+}
+
+function dependentsOf(model: Model, roots: readonly Part[]): Set<string> {
+  const parts = new Parts(model);
+  const needs = needsByPart(model, parts);
+  const starts = roots.map((root) => parts.of(root));
+  const reached = reach(starts, (part) => needs[part]?.map(({ dependent }) => dependent) ?? []);
+  return new Set(
+    [...model.quorums, ...model.services].flatMap(({ name }, i) =>
+      reached.has(parts.firstQuorum + i) ? name : [],
+    ),
+  );
+}

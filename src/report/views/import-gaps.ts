@@ -1,0 +1,76 @@
+/** Shows the gaps of an import beside an answer: in one line, or all of them. */
+import { kindOf, type Warning } from "../../warnings/warning.ts";
+import {
+  type Document,
+  type Line,
+  list,
+  quiet,
+  type Section,
+  section,
+  text,
+  warn,
+} from "../document/document.ts";
+
+/** The characters that fit a terminal of 80 columns beside the mark of a warning. */
+const LINE_MAX = 76;
+const HOW_TO_CLOSE =
+  "A gap closes once your scenario supplies the value, or accepts it with gaps: {NAME: accepted}.";
+
+export function isAboutImport(warning: Warning): boolean {
+  return kindOf(warning) === "import";
+}
+
+/** Returns the gaps that touch any of `services`, or all gaps. */
+function gapsAmong(warnings: readonly Warning[], services?: readonly string[]): Warning[] {
+  const wanted = services && new Set(services);
+  return warnings.filter(
+    ({ code, parts }) =>
+      code === "import-gap" && (!wanted || parts.length === 0 || parts.some((name) => wanted.has(name))),
+  );
+}
+
+/** Names as many gaps as fit one line. `where` says where to find them all. */
+export function importGapsLine(
+  warnings: readonly Warning[] = [],
+  where = "quorate explain",
+  services?: readonly string[],
+): Line | undefined {
+  const names = [...new Set(gapsAmong(warnings, services).map(({ figures }) => figures.gap))];
+  if (names.length === 0) return undefined;
+  const lineWith = (count: number): string =>
+    `Import gaps: ${names.slice(0, count).join(", ")}${count < names.length ? ` and ${names.length - count} more` : ""} (see ${where}).`;
+  return warn([3, 2].map(lineWith).find(({ length }) => length <= LINE_MAX) ?? lineWith(1));
+}
+
+/** Returns `document` with the line on the gaps above its other blocks. */
+export function withImportGaps(
+  { title, blocks }: Document,
+  warnings: readonly Warning[] | undefined,
+): Document {
+  return { title, blocks: [text(importGapsLine(warnings)), blocks] };
+}
+
+export function importGapsSection(
+  warnings: readonly Warning[] = [],
+  prefix = "",
+  services?: readonly string[],
+): Section | undefined {
+  const messages = [...new Set(gapsAmong(warnings, services).map(({ message }) => message))];
+  if (messages.length === 0) return undefined;
+  return section(
+    { id: `${prefix}import-gaps`, title: "Import gaps" },
+    list(messages),
+    text(quiet(HOW_TO_CLOSE)),
+  );
+}
+
+/** Says what inferred and assumed calls cost `service`. */
+export function uncertainCallsLine(
+  warnings: readonly Warning[],
+  service: string | undefined,
+): string | undefined {
+  const own = warnings.filter(
+    ({ code, parts }) => ["assumed-downtime", "costliest-call"].includes(code) && parts[0] === service,
+  );
+  return own.map(({ message }) => message).join(" ") || undefined;
+}

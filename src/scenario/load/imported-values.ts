@@ -1,0 +1,31 @@
+/** Tells the values that an import wrote from those that the user supplied. */
+import { asMap, type KeyPath, valueAt } from "../paths.ts";
+import type { Resolved } from "./load.ts";
+import type { Source } from "./problems.ts";
+
+export interface ImportedValues {
+  /** Returns the value at `path` in the estate alone. */
+  at(path: KeyPath): unknown;
+  /** Returns whether an overlay, a variant or an override gives the value at `path`. */
+  isSupplied(path: KeyPath): boolean;
+}
+
+/** The estate is the file that describes the gaps. Returns undefined if there is none. */
+export function importedValues({ source, written }: Resolved): ImportedValues | undefined {
+  const [first] = Object.keys(asMap(written.gaps));
+  if (first === undefined) return undefined;
+  const fileAt = (path: KeyPath): Source => source.includedAt?.(path) ?? source;
+  const estate = fileAt(["gaps", first, "text"]);
+  const data = estate.data ?? estate.document.toJS();
+  return {
+    at: (path) => valueAt(data, path),
+    isSupplied: (path) => {
+      const value = valueAt(written, path) ?? undefined;
+      if (value === undefined) return false;
+      return (
+        fileAt(path).fileName !== estate.fileName ||
+        JSON.stringify(value) !== JSON.stringify(valueAt(data, path))
+      );
+    },
+  };
+}

@@ -1,0 +1,58 @@
+/** The schema of `gaps`, in which an import records what it could not read or had to assume. */
+import { isMap, mapValues } from "../paths.ts";
+import { InvalidValueError } from "./config-node.ts";
+import type { Type } from "./type.ts";
+
+/**
+ * A gap is a place where the exports were silent or could not be modeled, so that an answer can be wrong. It
+ * touches whatever depends on its `services`, `groups` or `clusters`, or every service if it has none.
+ */
+export interface ImportGap {
+  /** `{}` stands for those of its callees, services, groups or clusters for which it is still open. */
+  readonly text: string;
+  readonly remedy?: string;
+  /**
+   * The key that closes the gap: a key of each service, group or cluster, or else a path with `*` for any
+   * name.
+   */
+  readonly key?: string;
+  /** The names in the exports, if they differ from those below. */
+  readonly objects?: readonly string[];
+  readonly services?: readonly string[];
+  /** Instance groups and workloads, each as cluster/group. */
+  readonly groups?: readonly string[];
+  readonly clusters?: readonly string[];
+  /** The services to which a call may be missing. Writing a call to each closes the gap. */
+  readonly callees?: readonly string[];
+}
+
+export const GAP_SUBJECT = "{}";
+/** The `key` of a gap that closes once none of the calls of its services is assumed. */
+export const ASSUMED_CALLS = "calls.*";
+const TEXTS = ["text", "remedy", "key"];
+const LISTS = ["objects", "services", "groups", "clusters", "callees"];
+
+/** The gaps by name. They are no settings, so `explain` does not list them as values. */
+export const gapsByName: Type<Readonly<Record<string, ImportGap | "accepted">>> = {
+  words: "a map from each gap to accepted, or to its description",
+  schema: { type: "object", additionalProperties: { anyOf: [{ const: "accepted" }, { type: "object" }] } },
+  read: (node) => {
+    if (!isMap(node.value))
+      throw new InvalidValueError("expected a map, as in gaps: {missing-dns: accepted}");
+    return mapValues(node.value, (gap, name) => {
+      if (gap === "accepted") return gap;
+      const remedy = "to accept a gap, write NAME: accepted";
+      if (!isMap(gap) || gap.text === undefined)
+        node.report(`expected accepted, or a map with a text; ${remedy}`, [name]);
+      else
+        for (const [key, value] of Object.entries(gap)) {
+          const isList = Array.isArray(value) && value.every((each) => typeof each === "string");
+          if (![...TEXTS, ...LISTS].includes(key))
+            node.report(`a gap has no such key; ${remedy}`, [name, key], true);
+          else if (LISTS.includes(key) ? !isList : typeof value !== "string")
+            node.report(`expected ${LISTS.includes(key) ? "a list of names" : "a text"}`, [name, key]);
+        }
+      return gap as ImportGap;
+    });
+  },
+};

@@ -1,0 +1,144 @@
+/** Finds the gaps of an import that are still open, and the services that each of them touches. */
+import type { Model } from "../model/model.ts";
+import { Parts } from "../model/parts.ts";
+import type { Part } from "../model/services.ts";
+import { dependenciesOf } from "../model/software.ts";
+import type { Resolved } from "../scenario/index.ts";
+import { type ImportedValues, importedValues } from "../scenario/load/imported-values.ts";
+import { asMap, type KeyPath, type RawMap, valueAt } from "../scenario/paths.ts";
+import { ASSUMED_CALLS, GAP_SUBJECT, type ImportGap } from "../scenario/schema/gaps.ts";
+import { nameList } from "../text/format/name-list.ts";
+import { toWarning, type Warning } from "./warning.ts";
+
+/** A service, group or cluster that a gap concerns. */
+interface GapTarget {
+  readonly name: string;
+  readonly path: KeyPath;
+  readonly parts: readonly Part[];
+}
+
+const NAMES_MAX = 8;
+
+/**
+ * Returns a warning for each open gap. Its `parts` are the services that it touches, or none if it touches
+ * all.
+ */
+export function importGaps(resolved: Resolved, model: Model): Warning[] {
+  const imported = importedValues(resolved);
+  if (imported === undefined) return [];
+  const { written, scenario } = resolved;
+  const parts = new Parts(model);
+  const known = targetsIn(model);
+  const called = new Set(
+    pathsOf(written, "services.*.calls.*")
+      .filter(imported.isSupplied)
+      .map((path) => path[3]),
+  );
+  const open = Object.entries(scenario.gaps ?? {}).flatMap(([name, gap]) => {
+    if (gap === "accepted") return [];
+    const { key } = gap;
+    const isScoped = SCOPES.some((scope) => gap[scope]);
+    const targets = SCOPES.flatMap((scope) =>
+      (gap[scope] ?? []).flatMap((each) => known[scope].get(each) ?? []),
+    ).filter(({ path }) => key === undefined || !isClosed([...path, key], written, imported));
+    const callees = gap.callees?.filter((callee) => known.services.has(callee) && !called.has(callee));
+    const isOpen = isScoped
+      ? targets.length > 0
+      : key === undefined || !isSuppliedAnywhere(key, resolved, imported);
+    if (!isOpen || callees?.length === 0) return [];
+    const numbers = targets.flatMap((target) => target.parts.map((part) => parts.of(part)));
+    return {
+      name,
+      gap,
+      isScoped,
+      numbers,
+      subjects: callees ?? targets.map((target) => target.name),
+      touched: [] as string[],
+    };
+  });
+  model.services.forEach(({ name }, index) => {
+    const needed = dependenciesOf(model, parts, { kind: "service", index });
+    for (const { numbers, touched } of open) if (numbers.some((part) => needed.has(part))) touched.push(name);
+  });
+  return open
+    .filter(({ isScoped, touched }) => !isScoped || touched.length > 0)
+    .map(({ name, gap, subjects, touched }) => {
+      const text = gap.objects
+        ? gap.text
+        : gap.text.replace(GAP_SUBJECT, () => nameList(subjects, NAMES_MAX, " and "));
+      const figures = { gap: name, text, remedy: gap.remedy, objects: (gap.objects ?? subjects).join(", ") };
+      return toWarning({ code: "import-gap", parts: touched, figures });
+    });
+}
+
+const SCOPES = ["services", "groups", "clusters"] as const satisfies readonly (keyof ImportGap)[];
+
+function targetsIn(model: Model): Record<(typeof SCOPES)[number], ReadonlyMap<string, GapTarget>> {
+  const byName = (targets: readonly GapTarget[]): Map<string, GapTarget> =>
+    new Map(targets.map((target) => [target.name, target]));
+  const members = model.groups.map((): Part[] => []);
+  for (const [index, { group }] of model.instances.entries())
+    members[group].push({ kind: "instance", index });
+  return {
+    services: byName(
+      model.services.map(({ name, cycleLead }, index) => ({
+        name,
+        path: ["services", name],
+        parts: [{ kind: "service", index: cycleLead ?? index }],
+      })),
+    ),
+    groups: byName(
+      model.groups.map(({ name }, group) => {
+        const [cluster, local] = name.split("/");
+        return { name, path: ["clusters", cluster, "instances", local], parts: members[group] };
+      }),
+    ),
+    clusters: byName(
+      model.clusters.map(({ name, hosts }) => ({
+        name,
+        path: ["clusters", name],
+        parts: hosts.map((index) => ({ kind: "host", index })),
+      })),
+    ),
+  };
+}
+
+function isClosed(path: KeyPath, written: RawMap, imported: ImportedValues): boolean {
+  if (path.at(-1) === ASSUMED_CALLS)
+    return !Object.values(asMap(valueAt(written, path.with(-1, "calls")))).includes("assumed");
+  if (path.at(-1) !== "calls") return imported.isSupplied(path);
+  const calls = Object.entries(asMap(valueAt(written, path)));
+  // Making a known call optional, or repeating it, says nothing about a missing one.
+  return calls.some(
+    ([callee, need]) =>
+      need === "required" && !["required", "assumed"].includes(String(imported.at([...path, callee]))),
+  );
+}
+
+function isSuppliedAnywhere(
+  pattern: string,
+  { written, scenario }: Resolved,
+  imported: ImportedValues,
+): boolean {
+  // A domain counts by its kind, whatever its name.
+  const domains = Object.entries(scenario.domains ?? {}).flatMap(([name, { kind }]) =>
+    pattern === `domains.${kind}` ? name : [],
+  );
+  return (
+    domains.some((name) => imported.at(["domains", name]) === undefined) ||
+    pathsOf(written, pattern).some(imported.isSupplied)
+  );
+}
+
+/** Expands each `*` in a dotted path to the keys that `written` has there. */
+function pathsOf(written: RawMap, pattern: string): KeyPath[] {
+  return pattern
+    .split(".")
+    .reduce<KeyPath[]>(
+      (paths, step) =>
+        paths.flatMap((path) =>
+          (step === "*" ? Object.keys(asMap(valueAt(written, path))) : [step]).map((key) => [...path, key]),
+        ),
+      [[]],
+    );
+}

@@ -1,0 +1,126 @@
+/** Says how much of an application's downtime rests on calls that an import inferred or assumed. */
+import type { Model } from "../model/model.ts";
+import type { Service } from "../model/services.ts";
+import { needsAllServices } from "../scenario/compile/calls.ts";
+import { reach } from "../scenario/compile/reach.ts";
+import type { ImportedValues } from "../scenario/load/imported-values.ts";
+import { grouped } from "../text/format/grouped.ts";
+import { toWarning, type Warning } from "./warning.ts";
+
+/** The least and the most downtime per year, in seconds. */
+type DowntimeBounds = readonly [least: number, most: number];
+
+/** The downtime per year, in seconds, below which a service is not worth naming. */
+const DOWNTIME_MIN = 1;
+
+/**
+ * `downtimes` has the mean of each service in seconds per year, and `reported` the services to warn about.
+ */
+export function uncertainCallWarnings(
+  { services }: Model,
+  downtimes: readonly number[],
+  reported: readonly number[],
+  imported: ImportedValues | undefined,
+): Warning[] {
+  const boundsOf = downtimeWithoutAssumed(services, downtimes);
+  // A callee is ranked by what it adds to its own callees, or else the first in a chain would always lead.
+  const added = services.map(
+    ({ cycleLead }, i) =>
+      downtimes[i] - sumOf(neededBy(services[cycleLead ?? i]).map((other) => downtimes[other])),
+  );
+  const uncertain = services.map(({ name, calls = [] }) =>
+    calls.flatMap(({ service: callee, isOptional, isAssumed }) => {
+      const path = ["services", name, "calls", services[callee].name];
+      // The other calls of an entry point, which has no pods, are stated by its route.
+      const isInferred =
+        imported?.at(["services", name, "needs"]) &&
+        imported.at(path) &&
+        !imported.isSupplied(path) &&
+        !/-pod-\d+$/.test(name);
+      return isAssumed || (isInferred && !isOptional) ? { caller: name, callee, isAssumed } : [];
+    }),
+  );
+  return reported
+    .filter((root) => downtimes[root] >= DOWNTIME_MIN)
+    .flatMap((root) => {
+      const calls = [...reach([root], (each) => requiredBy(services[each]))].flatMap(
+        (each) => uncertain[each],
+      );
+      // Making a callee optional saves nothing while a stated call still requires it.
+      const certain = reach([root], (each) =>
+        requiredBy(services[each]).filter((other) => !uncertain[each].some(({ callee }) => callee === other)),
+      );
+      const [[callee, same] = []] = grouped(calls, (call) => call.callee)
+        .filter(([each]) => !certain.has(each) && downtimes[each] >= DOWNTIME_MIN)
+        .sort(([a], [b]) => added[b] - added[a]);
+      const { name } = services[root];
+      const warnings: Warning[] = [];
+      if (calls.some(({ isAssumed }) => isAssumed)) {
+        const [share_max, share_min] = boundsOf(root).map((downtime) => 1 - downtime / downtimes[root]);
+        warnings.push(
+          toWarning({ code: "assumed-downtime", parts: [name], figures: { share_min, share_max } }),
+        );
+      }
+      if (callee === undefined || same === undefined) return warnings;
+      const figures = {
+        evidence: same.every(({ isAssumed }) => isAssumed) ? "assumed" : "inferred",
+        downtime_s_per_year: downtimes[callee],
+        line: `services: {${same.map(({ caller }) => `${caller}: {calls: {${services[callee].name}: optional}}`).join(", ")}}`,
+      };
+      return [
+        ...warnings,
+        toWarning({ code: "costliest-call", parts: [name, services[callee].name], figures }),
+      ];
+    });
+}
+
+/**
+ * Returns the bounds of the downtime that a service would have without assumed calls. Services in series are
+ * down for at least as long as the worst of them, and for at most the sum of their downtimes.
+ */
+function downtimeWithoutAssumed(
+  services: readonly Service[],
+  downtimes: readonly number[],
+): (service: number) => DowntimeBounds {
+  const known = new Map<number, DowntimeBounds>();
+  const boundsOf = (index: number): DowntimeBounds => {
+    const found = known.get(index);
+    if (found !== undefined) return found;
+    const [service, total] = [services[index], downtimes[index]];
+    const { terms, cycleLead, failsItself } = service;
+    const callers =
+      cycleLead === undefined ? [service] : services.filter((other) => other.cycleLead === cycleLead);
+    const assumed = callers.flatMap(({ calls = [] }) =>
+      calls.flatMap((call) => (call.isAssumed ? call.service : [])),
+    );
+    const needed = neededBy(service);
+    const kept = needed.map((other): DowntimeBounds => (assumed.includes(other) ? [0, 0] : boundsOf(other)));
+    const saved = sumOf(needed.map((other, i) => downtimes[other] - kept[i][0]));
+    const isSeries = terms.every(needsAllServices) && !failsItself && cycleLead === undefined;
+    const most = isSeries && saved > 0 ? Math.min(total, sumOf(kept.map(([, each]) => each))) : total;
+    const least = Math.max(0, total - saved, ...(isSeries ? kept.map(([each]) => each) : []));
+    const bounds = [
+      assumed.every((other) => needed.includes(other)) ? Math.min(least, most) : 0,
+      most,
+    ] as const;
+    known.set(index, bounds);
+    return bounds;
+  };
+  return boundsOf;
+}
+
+/** Returns the services among the terms of `service`, which form no cycle. */
+function neededBy({ terms }: Service): number[] {
+  return terms.flatMap(({ parts }) => parts.flatMap(({ kind, index }) => (kind === "service" ? index : [])));
+}
+
+function requiredBy(service: Service): number[] {
+  const { calls, cycleLead } = service;
+  return cycleLead === undefined || calls === undefined
+    ? neededBy(service)
+    : calls.flatMap((call) => (call.isOptional ? [] : call.service));
+}
+
+function sumOf(values: readonly number[]): number {
+  return values.reduce((total, value) => total + value, 0);
+}

@@ -1,0 +1,84 @@
+/** Checks that the gaps of an import reach the services that they touch, and close when they should. */
+import { expect, test } from "vitest";
+import { importedValues } from "../../../src/scenario/load/imported-values.ts";
+import { importGaps } from "../../../src/warnings/import-gaps.ts";
+import { uncertainCallWarnings } from "../../../src/warnings/uncertain-calls.ts";
+import { app, DB, front, SECRET, useApplications } from "./applications.ts";
+
+const estateOf = useApplications();
+const CLAIM = { pod: { volumes: [{ name: "v", persistentVolumeClaim: { claimName: "data" } }] } };
+const ITEMS = [
+  front(SECRET),
+  app("shop/db", CLAIM),
+  front({ ...CLAIM, env: { DB_HOST: "sql.example.org" } }, "wiki/pages"),
+  app("data/redis"),
+  app("data/api"),
+];
+
+test.each([
+  ["assumed-calls", "", "web-lb"],
+  ["assumed-calls", "services: {mine: {needs: web-lb}}", "web-lb mine"],
+  ["assumed-calls", "services: {web-lb: {calls: {db: optional}}}", undefined],
+  ["assumed-calls", "services: {web: none}", undefined],
+  ["settings-in-secrets", "gaps: {assumed-calls: accepted, long-gone: accepted}", "web-lb web"],
+  ["settings-in-secrets", "gaps: {settings-in-secrets: accepted}", undefined],
+  ["settings-in-secrets", "services: {web: {calls: {db: optional}}}", "web-lb web"],
+  ["settings-in-secrets", "services: {web: {calls: {db: required}}}", undefined],
+  ["hidden-calls", "services: {api: {role: entry}}", "api"],
+  ["outside-stores", "", "pages-lb pages"],
+  ["unreached-stores", "", "web-lb pages-lb"],
+  ["unreached-stores", "services: {web: {calls: {redis: optional}}}", undefined],
+  [
+    "volume-storage",
+    "clusters: {metal: {instances: {db: {storage: shared}, pages: {start: 9s}}}}",
+    "pages-lb pages",
+  ],
+  ["missing-switches", "", ""],
+  ["missing-switches", "domains: {core: {kind: switch}}", undefined],
+])("the gap %s with the overlay %j touches %j", async (gap, overlay, services) => {
+  const { resolved, model } = (await estateOf(ITEMS)).overlaid(overlay);
+  expect(
+    importGaps(resolved, model)
+      .find(({ figures }) => figures.gap === gap)
+      ?.parts.join(" "),
+  ).toBe(services);
+});
+
+test("every gap has a remedy, and an anonymous one has no real name", async () => {
+  const { gaps } = await estateOf(ITEMS, {}, true);
+  expect(Object.keys(gaps)).toEqual(Object.keys((await estateOf(ITEMS)).gaps));
+  expect(Object.values(gaps).filter(({ remedy }) => !remedy)).toEqual([]);
+  expect(JSON.stringify(gaps)).not.toMatch(/shop|wiki|redis|example/);
+});
+
+test.each(["yes", "{accepted: true}"])("a gap cannot be accepted with %s", async (value) => {
+  const { overlaid } = await estateOf(ITEMS);
+  expect(() => overlaid(`gaps: {missing-dns: ${value}}`)).toThrow(/scenario.yaml:2:\d+ .*NAME: accepted/);
+});
+
+test.each([
+  ["", "services: {cart: {calls: {db: optional}}}"],
+  ["services: {cart: {calls: {db: required}}}", "services: {web-lb: {calls: {ads: optional}}}"],
+])("with the overlay %j, the costliest call is lifted by %s", async (overlay, line) => {
+  const items = [
+    front({ env: { X: "cart:1" } }),
+    app("shop/cart", { env: { X: "db:1" } }),
+    DB,
+    app("shop/ads"),
+  ];
+  const { resolved, model } = (await estateOf(items)).overlaid(overlay);
+  const names = model.services.map(({ name }) => name);
+  const downtimes = names.map(
+    (name) => ({ db: 600, cart: 700, web: 750, ads: 250, "web-lb": 1000 })[name] ?? 0,
+  );
+  const warnings = uncertainCallWarnings(
+    model,
+    downtimes,
+    [names.indexOf("web-lb")],
+    importedValues(resolved),
+  );
+  expect(warnings.map(({ figures }) => figures)).toMatchObject([
+    { share_min: 0.25, share_max: 0.25 },
+    { line },
+  ]);
+});
