@@ -52,6 +52,7 @@ export async function readFiles(
     "check",
     [invalid, "file"],
     (files) => `Skipped ${files} that could not be read. Import such a file by name to see the error.`,
+    { id: "unreadable-files" },
   );
   const formats = allFormats.filter((format) => known.some((input) => input.format === format));
   const emptyPages = empty.flatMap(({ listing }) => listing.pages);

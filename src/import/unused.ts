@@ -83,7 +83,7 @@ export function notesOnUnused(format: Format, input: FormatInput, isAnonymous: b
     ).map(({ file, count, total }): Note => {
       const problem = total === undefined ? "is incomplete" : `has only ${count} of ${total} entries`;
       const text = (name: string) => `The ${format.title} export${name} ${problem}. Add the remaining pages.`;
-      return { kind: "check", text, names: [basename(file)] };
+      return { kind: "check", text, names: [basename(file)], gap: { id: "missing-pages" } };
     }),
     ...notesNaming(`Not used from ${source}`, parts, isAnonymous),
   ];

@@ -1,14 +1,17 @@
 /** Finds the gaps of an import that are still open, and the services that each of them touches. */
+
 import type { Model } from "../model/model.ts";
 import { Parts } from "../model/parts.ts";
 import type { Part } from "../model/services.ts";
 import { dependenciesOf } from "../model/software.ts";
+import { reach } from "../scenario/compile/reach.ts";
 import type { Resolved } from "../scenario/index.ts";
 import { type ImportedValues, importedValues } from "../scenario/load/imported-values.ts";
 import { asMap, type KeyPath, type RawMap, valueAt } from "../scenario/paths.ts";
 import { ASSUMED_CALLS, GAP_SUBJECT, type ImportGap } from "../scenario/schema/gaps.ts";
 import { nameList } from "../text/format/name-list.ts";
-import { toWarning, type Warning } from "./warning.ts";
+import { unusedDomains } from "./unused-domains.ts";
+import { type ScenarioFinding, toWarning, type Warning } from "./warning.ts";
 
 /** A service, group or cluster that a gap concerns. */
 interface GapTarget {
@@ -44,7 +47,7 @@ export function importGaps(resolved: Resolved, model: Model): Warning[] {
     const callees = gap.callees?.filter((callee) => known.services.has(callee) && !called.has(callee));
     const isOpen = isScoped
       ? targets.length > 0
-      : key === undefined || !isSuppliedAnywhere(key, resolved, imported);
+      : key === undefined || !isSuppliedAnywhere(key, resolved, model, imported);
     if (!isOpen || callees?.length === 0) return [];
     const numbers = targets.flatMap((target) => target.parts.map((part) => parts.of(part)));
     return {
@@ -104,8 +107,14 @@ function targetsIn(model: Model): Record<(typeof SCOPES)[number], ReadonlyMap<st
 }
 
 function isClosed(path: KeyPath, written: RawMap, imported: ImportedValues): boolean {
-  if (path.at(-1) === ASSUMED_CALLS)
-    return !Object.values(asMap(valueAt(written, path.with(-1, "calls")))).includes("assumed");
+  if (path.at(-1) === ASSUMED_CALLS) {
+    const calleesOf = (caller: string, wanted: string): string[] =>
+      Object.entries(asMap(valueAt(written, ["services", caller, "calls"]))).flatMap(([callee, need]) =>
+        need === wanted ? callee : [],
+      );
+    const required = reach([String(path[1])], (caller) => calleesOf(caller, "required"));
+    return calleesOf(String(path[1]), "assumed").every((callee) => required.has(callee));
+  }
   if (path.at(-1) !== "calls") return imported.isSupplied(path);
   const calls = Object.entries(asMap(valueAt(written, path)));
   // Making a known call optional, or repeating it, says nothing about a missing one.
@@ -117,17 +126,31 @@ function isClosed(path: KeyPath, written: RawMap, imported: ImportedValues): boo
 
 function isSuppliedAnywhere(
   pattern: string,
-  { written, scenario }: Resolved,
+  resolved: Resolved,
+  model: Model,
   imported: ImportedValues,
 ): boolean {
-  // A domain counts by its kind, whatever its name.
-  const domains = Object.entries(scenario.domains ?? {}).flatMap(([name, { kind }]) =>
-    pattern === `domains.${kind}` ? name : [],
+  if (!/^domains\.[^.]+$/.test(pattern)) return pathsOf(resolved.written, pattern).some(imported.isSupplied);
+  // A domain counts by its kind, whatever its name, and only if something depends on it.
+  const unused = new Set(unusedDomains(resolved, model).map(({ path }) => path[1]));
+  return Object.entries(resolved.scenario.domains ?? {}).some(
+    ([name, { kind }]) =>
+      pattern === `domains.${kind}` &&
+      !unused.has(name) &&
+      imported.at(["domains", name]) === undefined &&
+      imported.isSupplied(["domains", name]),
   );
-  return (
-    domains.some((name) => imported.at(["domains", name]) === undefined) ||
-    pathsOf(written, pattern).some(imported.isSupplied)
-  );
+}
+
+/** Warns of accepted gaps that the estate does not have, whose names may be misspelled. */
+export function unknownGaps(resolved: Resolved): ScenarioFinding[] {
+  const known = asMap(importedValues(resolved)?.at(["gaps"]));
+  return Object.entries(resolved.scenario.gaps ?? {}).flatMap(([name, gap]): ScenarioFinding[] => {
+    const text = `The estate has no gap named ${name}. Take the name from quorate explain, or remove this entry.`;
+    return gap !== "accepted" || Object.hasOwn(known, name)
+      ? []
+      : [{ code: "note", parts: [], figures: { text }, path: ["gaps", name], atKey: true }];
+  });
 }
 
 /** Expands each `*` in a dotted path to the keys that `written` has there. */

@@ -10,7 +10,7 @@ import type { ScenarioFinding } from "./warning.ts";
 export function unusedDomains({ scenario, raw }: Resolved, model: Model): ScenarioFinding[] {
   const needed = neededDomains(model);
   // A domain that only a script, a planned change or a link mentions still counts as unused.
-  const words = new Set(wordsIn({ ...raw, script: undefined, changes: undefined }));
+  const words = new Set(wordsIn({ ...raw, script: undefined, changes: undefined, gaps: undefined }));
   return Object.entries(scenario.domains ?? {}).flatMap(([name, { kind }]): ScenarioFinding[] => {
     const isMember = (candidate: string) => candidate === name || candidate.replace(/-\d+$/, "") === name;
     const members = model.domains.flatMap((domain, index) => (isMember(domain.name) ? [index] : []));

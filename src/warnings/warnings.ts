@@ -2,6 +2,7 @@
  * Runs the checks for scenario settings that are valid but probably not intended, and adds the position in
  * the scenario file to each warning.
  */
+
 import { mean } from "../kernel/distributions.ts";
 import type { Model } from "../model/model.ts";
 import type { Resolved } from "../scenario/index.ts";
@@ -16,6 +17,7 @@ import { convergingReplicas } from "./converging-replicas.ts";
 import { noFailoverMemory, selfHostedManagement } from "./failover.ts";
 import { guessedQuorums } from "./guessed-quorums.ts";
 import { noFailureDomains, noService, repairExceedsLifetime } from "./implausible.ts";
+import { unknownGaps } from "./import-gaps.ts";
 import { indirectReferences } from "./indirect-references.ts";
 import { ineffectiveFaults } from "./ineffective-faults.ts";
 import { lateFailures } from "./late-failures.ts";
@@ -104,6 +106,7 @@ function findingsIn(resolved: Resolved, model: Model): ScenarioFinding[] {
     ...lateFailures(resolved.scenario, model),
     ...indirectReferences(resolved.scenario, model),
     ...unpairedDependencies(resolved.scenario),
+    ...unknownGaps(resolved),
     ...ambiguousNeeds(resolved),
     ...replicasNotStretched(resolved, model),
     ...twoSiteWarnings(resolved, model),

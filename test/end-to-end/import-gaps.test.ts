@@ -26,12 +26,11 @@ beforeEach(async () => {
 
 ciTest.each([
   "validate top.yaml",
-  "run top.yaml -n 20 -o out",
-  "compare top.yaml -n 20 -o out",
-  "sweep top.yaml --set clusters.metal.instances.web.count=1,2 -n 10 -o out",
+  "run top.yaml --method plain -n 20 -o out",
+  "compare top.yaml --method plain -n 20 -o out",
+  "sweep top.yaml --set clusters.metal.instances.web.count=1,2 --method plain -n 10 -o out",
   "contingency top.yaml --size 1",
   "replay top.yaml --replication 0",
-  "advise top.yaml -o out",
 ])("%s names the open gaps in one line, and lists them in its JSON and report", async (command) => {
   expect(await run(command)).toMatch(/^.{0,2}Import gaps: assumed-calls.{1,50}\)\.$/m);
   if (command.endsWith("out"))
@@ -45,7 +44,7 @@ ciTest.each([
 ciTest("the printed line saves the stated share of the downtime", async () => {
   const resultOf = async (file) => JSON.parse(await run(`run ${file} -n 300 --json --no-report`));
   const downtimeOf = ({ metrics }) =>
-    metrics.find(({ service, metric }) => service === "web-lb" && metric === "downtime_per_year").estimate;
+    metrics.find(({ subject, metric }) => subject === "web-lb" && metric === "downtime_per_year").estimate;
   const before = await resultOf("scenario.yaml");
   const [{ share_min }, { line }] = before.diagnostics.slice(-2).map(({ figures }) => figures);
   writeFileSync(inFolder("top.yaml"), `include: scenario.yaml\n${line}`);

@@ -167,6 +167,7 @@ function noteIgnored(inventory: Inventory, config: Config, cluster: InventoryClu
     "check",
     [cluster.rules.filter(({ name }) => !rule.some((other) => other.name === name)), "rule"],
     (rules) => `Ignored ${rules} that RVTools lists but govc does not. Export both at the same time.`,
+    { id: "rules-missing-from-govc" },
   );
   const known = new Set([...cluster.vms, ...inventory.leftOut.map(({ vm }) => vm)].map(({ ids }) => ids[0]));
   const enabled = rule.filter((candidate) => !disabled.includes(candidate));
@@ -179,6 +180,7 @@ function noteIgnored(inventory: Inventory, config: Config, cluster: InventoryClu
     [incomplete, "rule"],
     (rules) =>
       `Some VMs of ${rules} are missing from the RVTools export, so the rules apply only to the others.`,
+    { id: "missing-rule-members" },
   );
   const vmsWith = (keys: readonly { key: string }[]) => {
     const ids = new Set(keys.map(({ key }) => key));
@@ -250,6 +252,7 @@ function clusterOf(
       [vcenters.size > 1 ? [{ name: basename(file) }] : [], "govc file"],
       (files) =>
         `The IDs in ${files} occur in several vCenters, so the cluster with the most matches was chosen. To be sure, use the file name VCENTER-CLUSTER.json.`,
+      { id: "ambiguous-govc-files" },
     );
     return found[0];
   }

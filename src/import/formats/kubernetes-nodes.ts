@@ -122,6 +122,7 @@ export function noteUnavailableNodes(nodes: readonly ListedNode[], inventory: In
     "left out",
     [nodes.filter(({ isUnavailable }) => isUnavailable), "node"],
     (subject) => `The cordoned or not-ready state of ${subject}. Every node starts out available.`,
+    { id: "cordoned-nodes" },
   );
 }
 
@@ -195,6 +196,7 @@ function singlesJoined(
       [files, "file"],
       (subject) =>
         `Node names repeat in ${subject}, so each file is treated as a cluster. Put each cluster's files in a folder of its own.`,
+      { id: "repeated-node-names" },
     );
     return separate;
   }
@@ -212,6 +214,7 @@ function singlesJoined(
       [nodes.map(({ metadata }) => metadata), "node"],
       (subject) =>
         `The files of ${subject} are treated as one Kubernetes cluster per folder. If they belong to several clusters, give each cluster its own folder.`,
+      { id: "one-cluster-per-folder" },
     );
   }
   return [{ name: nameOfFolder(folderOf(singles[0])), listings: singles }];
@@ -256,6 +259,7 @@ function noteFragments(clusters: readonly ListedCluster[], inventory: Inventory)
     [clusters.length > 1 ? fragments.flatMap(({ nodes }) => nodes) : [], "worker"],
     (subject) =>
       `No control plane is listed with ${subject}, so separate Kubernetes clusters are assumed. Save all nodes of a cluster in one file.`,
+    { id: "separate-node-lists" },
   );
 }
 

@@ -104,6 +104,7 @@ export function kubevirtRules(
       "node",
     ],
     (subject) => `The taints or kubevirt.io/schedulable=false label of ${subject}, so VMs may restart there.`,
+    { id: "unschedulable-hosts" },
   );
   return rules;
 }

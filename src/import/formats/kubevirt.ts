@@ -96,6 +96,7 @@ function addKubevirtCluster(source: HostingCluster, isOneOfSeveral: boolean, inv
     "check",
     [stuck.map((guest) => ({ name: keyOf(guest) })), "VM"],
     (vms) => `Counted ${vms} in a starting or failed state as powered off.`,
+    { id: "vms-not-running" },
   );
 }
 

@@ -110,6 +110,7 @@ export const netbox: Format = {
         kind: "assumed",
         text: () =>
           "Each host requires one of the power panels that feed its rack and one of the rack's top-of-rack switches.",
+        gap: { id: "rack-supplies" },
       });
     const hostRacks = new Set(placed.filter(isHost).flatMap(({ rack }) => rack?.id ?? []));
     const nearHosts = (items: readonly Pick<Device, "name" | "rack">[]) =>
@@ -127,6 +128,7 @@ export const netbox: Format = {
       [nearHosts(otherSwitches), "NetBox device"],
       (subject) =>
         `Ignored ${subject} in the racks of hosts. A switch is used only if it is active, has a name, and its role contains "ToR", "top of rack" or "leaf".`,
+      { id: "ignored-switches" },
     );
     addNote(
       inventory,

@@ -168,18 +168,21 @@ function noteUnusedSettings(
     "assumed",
     [inMaintenance.map(({ hostName }) => ({ name: hostName })), "node"],
     (subject) => `Nodes that are offline or in maintenance are modeled as running: ${subject}.`,
+    { id: "offline-hosts" },
   );
   addNote(
     inventory,
     "check",
     [vms.filter(({ powerState = "" }) => !/^(ON|OFF)$/.test(powerState)), "VM"],
     (subject) => `Counted ${subject} in a paused or unknown state as powered off.`,
+    { id: "vms-not-running" },
   );
   addNote(
     inventory,
     "left out",
     [running.filter((vm) => vm.gpus?.length || vm.pcieDevices?.length || vm.isVcpuHardPinningEnabled), "VM"],
     (subject) => `The GPUs, PCIe devices or pinned vCPUs of ${subject}.`,
+    { id: "host-devices" },
   );
   addNote(
     inventory,
@@ -187,11 +190,13 @@ function noteUnusedSettings(
     [running.filter(({ protectionType = "" }) => /^(PD|RULE)_PROTECTED$/.test(protectionType)), "VM"],
     (subject) =>
       `The exports do not say where the protection policies of ${subject} replicate to. For Metro Availability or disaster recovery, give a service a "primary" and "standbys".`,
+    { id: "protection-policies" },
   );
   addNote(
     inventory,
     "left out",
     [running.filter(({ categories }) => categories?.length), "VM"],
     (subject) => `The categories of ${subject}, and any affinity policies that select them.`,
+    { id: "affinity-policies" },
   );
 }

@@ -102,13 +102,13 @@ export const observedCalls: Format = {
 export function noteUnmatchedCalls({ observedCalls: calls = [], notes }: Inventory): void {
   const unmatched = calls
     .flatMap(({ caller, callee }) => [caller, callee])
-    .filter(({ isMatched }) => !isMatched);
+    .filter(({ name, isMatched }) => !isMatched && name !== UNKNOWN);
   const labelOf = ({ name, namespace }: ObservedParty): string => (namespace ? `${namespace}/${name}` : name);
   if (unmatched.length === 0) return;
   notes.push({
     kind: "check",
     text: (subject) =>
-      `No single workload or Service with pods matches ${subject} in the observed calls, so those calls are left out. Write NAMESPACE/NAME, or add the calls to your scenario.`,
+      `No single workload or Service with pods matches ${subject} in the observed calls, so those calls are left out. Write an ambiguous name as NAMESPACE/NAME. Add what runs elsewhere to your scenario, and then accept this gap.`,
     word: "name",
     names: [...new Set(unmatched.map(labelOf))],
     namesMax: NAMES_MAX,

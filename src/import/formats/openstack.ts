@@ -145,6 +145,7 @@ function addHosts(listings: readonly Listing[], cluster: InventoryCluster, inven
   inventory.notes.push({
     kind: "assumed",
     text: () => "Each hypervisor vCPU (a hardware thread) counts as one core.",
+    gap: { id: "threads-as-cores" },
   });
 }
 
@@ -165,12 +166,14 @@ function addServices({ listings, inventory, listed }: Cloud): void {
     "assumed",
     [hostsOf(states.filter(({ State }) => State === "down")), "host"],
     (hosts) => `Hosts that are currently down are modeled as running: ${hosts}.`,
+    { id: "offline-hosts" },
   );
   addNote(
     inventory,
     "left out",
     [hostsOf(states.filter(({ Status }) => Status === "disabled")), "host"],
     (hosts) => `The disabled state of ${hosts}, so VMs may restart there.`,
+    { id: "unschedulable-hosts" },
   );
   addNote(
     inventory,
@@ -197,6 +200,7 @@ function addAggregates({ listings, inventory, listed }: Cloud): void {
     [withoutHosts, "aggregate"],
     (subject) =>
       `The exports do not list the hosts of ${subject}. Add the output of "openstack aggregate list --long -f json".`,
+    { id: "missing-aggregate-hosts" },
   );
   addNote(
     inventory,
@@ -209,6 +213,7 @@ function addAggregates({ listings, inventory, listed }: Cloud): void {
     "left out",
     [filters, "host aggregate"],
     (subject) => `The scheduling restrictions of ${subject}. Only availability zones are modeled.`,
+    { id: "host-aggregates" },
   );
 }
 
@@ -247,6 +252,7 @@ function addServers({ listings, cluster, inventory, listed }: Cloud): Vm[] {
     "check",
     [unsettled, "server"],
     (servers) => `Counted ${servers} in a state such as ERROR, BUILD or PAUSED as powered off.`,
+    { id: "vms-not-running" },
   );
   addNote(
     inventory,
@@ -254,6 +260,7 @@ function addServers({ listings, cluster, inventory, listed }: Cloud): Vm[] {
     [restricted, "server"],
     (servers) =>
       `The flavor properties of ${servers} that require certain hosts, devices or pinned resources.`,
+    { id: "host-devices" },
   );
   return all;
 }
@@ -273,6 +280,7 @@ function checkUsedVcpus({ listings, inventory }: Cloud, servers: readonly Vm[]):
     kind: "check",
     text: () =>
       `The hypervisors report ${formatCount(used)} used vCPUs, but the listed servers have ${formatCount(listed)}. Unless the hosts reserve the rest, servers are missing. Use "server list --all-projects --long", and add "--limit -1" with a client up to version 6.0.`,
+    gap: { id: "missing-servers" },
   });
 }
 
@@ -305,6 +313,7 @@ function rulesOf({ listings, cluster, inventory }: Cloud): InventoryRule[] {
     [withoutMembers, "server group"],
     (subject) =>
       `The exports do not list the members of ${subject}. Add the output of "openstack server group list --all-projects --long -f json".`,
+    { id: "missing-rule-members" },
   );
   addNote(
     inventory,
@@ -312,6 +321,7 @@ function rulesOf({ listings, cluster, inventory }: Cloud): InventoryRule[] {
     [incomplete, "server group"],
     (subject) =>
       `Some members of ${subject} are not in the server list. Add the output of "openstack server list --all-projects --long -f json".`,
+    { id: "missing-group-servers" },
   );
   addNote(
     inventory,

@@ -53,6 +53,7 @@ export function haRules(
     "left out",
     [ranked.map(({ rule }) => ({ name: rule })), "HA rule"],
     (subject) => `The node priorities of ${subject}. Guests may run on any of the listed nodes.`,
+    { id: "node-priorities" },
   );
   return rules.map((rule) => ruleOf(rule, cluster));
 }

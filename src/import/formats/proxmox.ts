@@ -80,6 +80,7 @@ export const proxmox: Format = {
     inventory.notes.push({
       kind: "assumed",
       text: () => "Each CPU of a Proxmox node (a hardware thread) counts as one core.",
+      gap: { id: "threads-as-cores" },
     });
     noteRepeatedClusters(
       clusters.map(({ cluster }) => cluster),
@@ -160,6 +161,7 @@ function clusterOf(listings: readonly Listing[], name: string, inventory: Invent
     "assumed",
     [unavailable.map(({ node }) => ({ name: node })), "node"],
     (subject) => `Nodes that are offline or in maintenance are modeled as running: ${subject}.`,
+    { id: "offline-hosts" },
   );
   const storage = storageOf(listings, inventory);
   const unsettled: Vm[] = [];
@@ -197,6 +199,7 @@ function clusterOf(listings: readonly Listing[], name: string, inventory: Invent
     [unsettled, "guest"],
     (guests) =>
       `Counted ${guests} in a paused or unknown state as powered off. Guests of offline nodes have no known state.`,
+    { id: "vms-not-running" },
   );
   addNote(
     inventory,
@@ -207,6 +210,7 @@ function clusterOf(listings: readonly Listing[], name: string, inventory: Invent
     ],
     (guests) =>
       `The cluster of ${guests} has only local storage, and storage replication is not imported. Set "storage" if it is in use.`,
+    { id: "storage-replication", key: "clusters.*.storage" },
   );
   return cluster;
 }
@@ -223,6 +227,7 @@ function storageOf(listings: readonly Listing[], { notes }: Inventory): string |
     kind: "assumed",
     text: () =>
       "Proxmox guests keep their disks on shared storage. Ceph, if present, runs on the cluster's nodes.",
+    gap: { id: "proxmox-storage", key: "clusters.*.storage" },
   });
   return shared.some(({ plugintype }) => plugintype === "rbd") ? "ceph" : "shared";
 }

@@ -87,6 +87,7 @@ export function noteUnmodeled(
     "assumed",
     [grouped(unknown, ({ row }) => datastoreOf(row)).map(([name]) => ({ name })), "datastore"],
     (subject) => `The vDatastore sheet omits ${subject}, so the usual storage of the cluster is assumed.`,
+    { id: "missing-datastores", key: "clusters.*.storage" },
   );
   const merged = grouped(vms, ({ cluster }) => cluster).filter(([, own]) =>
     ["shared", "vsan"].some(
@@ -100,6 +101,7 @@ export function noteUnmodeled(
     "rounded",
     [merged.map(([cluster]) => cluster), "cluster"],
     (subject) => `In ${subject}, datastores of the same kind are modeled as one.`,
+    { id: "merged-datastores", key: "storage" },
   );
 }
 

@@ -298,6 +298,7 @@ class RvtoolsExport {
       [withUnknownHost, "VM"],
       (vms) =>
         `The hosts of ${vms} are missing from the vHost sheet, possibly because only some sheets were anonymized. VMs were matched to hosts by cluster.`,
+      { id: "missing-hosts" },
     );
     for (const [cluster, clusterMembers] of grouped(members, (member) => member.cluster))
       cluster.rules = grouped(clusterMembers, ({ name, kind }) => `${kind} ${name}`).map(

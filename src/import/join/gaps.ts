@@ -52,6 +52,7 @@ export function fillGaps(inventory: Inventory): void {
       [hosts, "host"],
       (subject) =>
         `The exports do not give the ${what} of ${subject}, so sufficient capacity is assumed.${formatAdvice(advice)}`,
+      { id: "missing-host-sizes" },
     );
   }
   for (const cluster of clusters) {
@@ -120,5 +121,6 @@ function addControllers({ hosts }: InventoryCluster, { notes }: Inventory): void
     kind: "assumed",
     text: () =>
       "OpenStack has three controllers in addition to its hypervisors, spread over the same locations.",
+    gap: { id: "assumed-controllers" },
   });
 }

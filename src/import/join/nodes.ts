@@ -44,6 +44,7 @@ export function joinNodes(inventory: Inventory): void {
       "assumed",
       [matchedByName, "Kubernetes node"],
       (nodes) => `No VM matches the providerID of ${nodes}, so VMs were matched by name.`,
+      { id: "nodes-matched-by-name" },
     );
     addNote(
       inventory,
@@ -88,6 +89,7 @@ function noteSchedulingState(kubernetes: Kubernetes, inventory: Inventory): void
     "left out",
     [kubernetes.nodes.filter(({ isTainted, role }) => isTainted && role === "worker"), "worker"],
     (workers) => `The taints of ${workers}. All workers count toward the same service.`,
+    { id: "worker-taints" },
   );
 }
 

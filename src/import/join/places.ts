@@ -60,6 +60,7 @@ export function joinPlaces(inventory: Inventory): InventoryHost[] {
     [omitted, "host"],
     (subject) =>
       `The location data omits ${subject} out of ${hosts.length}. Hosts without a location share no rack or room.`,
+    { id: "hosts-without-locations" },
   );
   return omitted;
 }
@@ -91,6 +92,7 @@ export function notePartialPlaces(
       [same[0].lacking.map((i) => hosts[i]), "host"],
       (subject) =>
         `The exports give no ${nouns} for ${subject} out of ${hosts.length}, so no such outage affects those hosts. Add them to a location table.`,
+      { id: "partial-locations" },
     );
   }
 }

@@ -66,6 +66,7 @@ function assumeVsan(inventory: Inventory, cluster: InventoryCluster): void {
     [unknown, "VM"],
     (vms) =>
       `The datastore of ${vms} is unknown. It is taken to be vSAN, because the cluster has fault domains.`,
+    { id: "assumed-vsan", key: "storage" },
   );
 }
 
@@ -148,6 +149,7 @@ function removeWitnessHosts(
     [[...removed], "host"],
     (hosts) =>
       `Treated ${hosts} as vSAN witness only. A witness runs no VMs and is modeled as a third site, unless the exports locate it.`,
+    { id: "witness-hosts" },
   );
 }
 

@@ -229,6 +229,7 @@ function settingsOf(context: ClusterWriteContext, members: readonly ClassifiedVm
     [others, "VM"],
     (subject) =>
       `Changed the storage, priority or HA settings of ${subject} to match the other VMs with the same rule or role.`,
+    { id: "merged-vm-settings" },
   );
   return usual;
 }

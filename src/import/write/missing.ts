@@ -82,7 +82,8 @@ const DOMAIN_KINDS: Readonly<Record<string, string>> = {
 export function missingNotes({ kinds }: Missing): Note[] {
   return kinds.map((kind) => ({
     kind: "check",
-    text: () => `The exports describe no ${kind}, so these never fail. Add them under "domains".`,
+    text: () =>
+      `The exports describe no ${kind}, so these never fail. Add them under "domains", and connect the hosts to them.`,
     gap: { id: `missing-${kind.replaceAll(" ", "-")}`, key: `domains.${DOMAIN_KINDS[kind] ?? SITE_LINK}` },
   }));
 }

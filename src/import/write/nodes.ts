@@ -91,6 +91,7 @@ function allocatableOf(
     "rounded",
     [nodes.filter((node) => differs(node, "cpu") || differs(node, "memory")), "node"],
     (subject) => `Changed the allocatable CPU or memory of ${subject} to the mean of a group.`,
+    { id: "averaged-nodes" },
   );
   return size;
 }

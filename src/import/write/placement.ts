@@ -71,6 +71,7 @@ export function placementOf(
     ],
     (subject) =>
       `Allowed ${subject} to restart in any zone, because VMs with the same rule or role span zones.`,
+    { id: "ignored-zones" },
   );
   const written = {
     ...(isOnePerZone
@@ -105,6 +106,7 @@ function apartBy(
     "rounded",
     [rule.must ? [rule] : [], "rule"],
     (subject) => `Treated ${subject} as soft anti-affinity because there are more VMs than hosts or zones.`,
+    { id: "softened-rules" },
   );
   return { spread: over };
 }

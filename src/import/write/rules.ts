@@ -46,12 +46,14 @@ export function constraintsOf(context: ClusterWriteContext): Map<Vm, VmConstrain
     "left out",
     [together, "VM-VM affinity rule"],
     (subject) => `${subject}. quorate does not model rules that keep VMs together.`,
+    { id: "affinity-rules" },
   );
   addNote(
     context,
     "left out",
     [softHostRules, "soft VM-host affinity rule"],
     (subject) => `${subject}. Only mandatory VM-host rules are modeled.`,
+    { id: "soft-host-rules" },
   );
   addNote(
     context,
@@ -78,11 +80,13 @@ export function noteSplitRules(
     "left out",
     [split.filter((rule) => !sizes.has(rule)), "anti-affinity rule"],
     (subject) => `${subject} whose VMs all have a stronger rule. Each VM keeps only one.`,
+    { id: "overlapping-rules" },
   );
   addNote(
     context,
     "rounded",
     [split.filter((rule) => sizes.has(rule)), "rule"],
     (subject) => `Applied ${subject} only partially, because some of the VMs have other rules or roles.`,
+    { id: "partial-rules" },
   );
 }

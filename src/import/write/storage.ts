@@ -39,6 +39,7 @@ export function storageOf(context: ClusterWriteContext): ClusterDiskStorage {
     [changed, "VM"],
     (subject) =>
       `The disks of ${subject} are modeled as ${instead} storage because the cluster has too few hosts for distributed storage.`,
+    { id: "replaced-storage", key: "storage" },
   );
   const usual = possible();
   const isUsed = (kind?: string): boolean => vms.some((vm) => possible(vm.settings.storage) === kind);

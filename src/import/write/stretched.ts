@@ -90,6 +90,7 @@ export function corosyncWithQuorumDevice(context: ClusterWriteContext): [string,
     [[cluster], "cluster"],
     (subject) =>
       `Assumed that ${subject} has a QDevice beside Ceph's tiebreaker. Without one, losing either site stops the other; in that case, remove it from the corosync quorum.`,
+    { id: "assumed-qdevice" },
   );
   const name = names.of(cluster);
   return [names.reserve(`${name}-corosync`), { quorum: { corosync: [name, names.of(witness)] } }];

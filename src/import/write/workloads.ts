@@ -201,6 +201,7 @@ function platformOf(context: KubernetesWriteContext, nodes: readonly KubernetesN
     "rounded",
     [workers.filter((node) => limitOf(node) !== maxPods), "node"],
     (subject) => `Changed the pod limit of ${subject} to that of the other nodes.`,
+    { id: "pod-limits" },
   );
   return maxPods === usual ? "kubernetes" : { kubernetes: { maxPods } };
 }

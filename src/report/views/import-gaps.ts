@@ -1,4 +1,5 @@
 /** Shows the gaps of an import beside an answer: in one line, or all of them. */
+import { shortened } from "../../text/visible.ts";
 import { kindOf, type Warning } from "../../warnings/warning.ts";
 import {
   type Document,
@@ -29,13 +30,18 @@ function gapsAmong(warnings: readonly Warning[], services?: readonly string[]): 
   );
 }
 
+/** A store that the answer leaves out is worth its name. */
+function labelOf({ figures: { gap, objects } }: Warning): string {
+  return gap === "unreached-stores" ? `${gap} (${shortened(String(objects), 18)})` : String(gap);
+}
+
 /** Names as many gaps as fit one line. `where` says where to find them all. */
 export function importGapsLine(
   warnings: readonly Warning[] = [],
   where = "quorate explain",
   services?: readonly string[],
 ): Line | undefined {
-  const names = [...new Set(gapsAmong(warnings, services).map(({ figures }) => figures.gap))];
+  const names = [...new Set(gapsAmong(warnings, services).map(labelOf))];
   if (names.length === 0) return undefined;
   const lineWith = (count: number): string =>
     `Import gaps: ${names.slice(0, count).join(", ")}${count < names.length ? ` and ${names.length - count} more` : ""} (see ${where}).`;

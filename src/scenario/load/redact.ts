@@ -53,16 +53,17 @@ export function redact(
 }
 
 /**
- * Returns the words in all values of `document` but its title, which no other setting's error repeats. Keys
- * inside a node with a YAML anchor are included, because an alias can reuse that node as a value.
+ * Returns the words in all values of `document` but its title and gaps, which no other setting's error
+ * repeats. Keys inside a node with a YAML anchor are included, because an alias can reuse that node as a
+ * value.
  */
 function valuesOf(document: Document): ReadonlySet<string> {
   const words = new Set<string>();
-  const title = document.get("title", true);
+  const prose = new Set<unknown>(["title", "gaps"].map((key) => document.get(key, true)));
   visit(document, {
     Scalar(role, scalar, above) {
       const isAnchored = [scalar, ...above].some((node) => isNode(node) && node.anchor !== undefined);
-      if (isAnchored || (role !== "key" && scalar !== title))
+      if (isAnchored || (role !== "key" && ![scalar, ...above].some((node) => prose.has(node))))
         for (const word of scalar.source?.match(WORD) ?? []) words.add(word);
     },
   });

@@ -27,7 +27,7 @@ export interface ImportGap {
 }
 
 export const GAP_SUBJECT = "{}";
-/** The `key` of a gap that closes once none of the calls of its services is assumed. */
+/** The `key` of a gap that closes once each assumed callee of its services is optional or required. */
 export const ASSUMED_CALLS = "calls.*";
 const TEXTS = ["text", "remedy", "key"];
 const LISTS = ["objects", "services", "groups", "clusters", "callees"];

@@ -1,7 +1,7 @@
 /** Checks that the gaps of an import reach the services that they touch, and close when they should. */
 import { expect, test } from "vitest";
 import { importedValues } from "../../../src/scenario/load/imported-values.ts";
-import { importGaps } from "../../../src/warnings/import-gaps.ts";
+import { importGaps, unknownGaps } from "../../../src/warnings/import-gaps.ts";
 import { uncertainCallWarnings } from "../../../src/warnings/uncertain-calls.ts";
 import { app, DB, front, SECRET, useApplications } from "./applications.ts";
 
@@ -34,7 +34,9 @@ test.each([
     "pages-lb pages",
   ],
   ["missing-switches", "", ""],
-  ["missing-switches", "domains: {core: {kind: switch}}", undefined],
+  ["missing-switches", "domains: {core: {kind: switch}}", ""],
+  ["missing-switches", "domains: {core: {kind: switch}}\nservices: {net: {needs: core}}", undefined],
+  ["assumed-calls", "services: {web: {calls: {db: required}}}", undefined],
 ])("the gap %s with the overlay %j touches %j", async (gap, overlay, services) => {
   const { resolved, model } = (await estateOf(ITEMS)).overlaid(overlay);
   expect(
@@ -42,6 +44,13 @@ test.each([
       .find(({ figures }) => figures.gap === gap)
       ?.parts.join(" "),
   ).toBe(services);
+});
+
+test("accepting a gap that the estate lacks gets a warning", async () => {
+  const { resolved } = (await estateOf(ITEMS)).overlaid(
+    "gaps: {missing-dns: accepted, missing-dsn: accepted}",
+  );
+  expect(unknownGaps(resolved).map(({ path }) => path)).toEqual([["gaps", "missing-dsn"]]);
 });
 
 test("every gap has a remedy, and an anonymous one has no real name", async () => {

@@ -76,6 +76,7 @@ export function applicationsOf(
         "workload",
       ],
       (subject) => `Some pods of ${subject} are on nodes that the files do not list, so quorate places them.`,
+      { id: "missing-nodes" },
     );
     if ((template.schedulerName ?? "default-scheduler") !== "default-scheduler")
       notes.unused("custom scheduler setting", labelOf(workload));

@@ -81,6 +81,7 @@ export const kubernetesWorkloads: Format = {
           "workload",
         ],
         (workloads) => `Excluded ${workloads} whose nodes are not listed or also host KubeVirt VMs.`,
+        { id: "excluded-workloads" },
       );
     }
   },
@@ -92,7 +93,16 @@ function releasesIn({ read, pods }: Manifests): Note[] {
   if (releases.length === 0 || pods.some(({ spec }) => spec?.nodeName)) return [];
   const text = (subject: string): string =>
     `Flux or Argo CD installs ${subject}, whose pods are not in the files. Import the output of "helm template", or of "${EXPORT_COMMAND}".`;
-  return [{ kind: "check", text, word: "release", names: releases.map(labelOf), namesMax: RELEASES_MAX }];
+  return [
+    {
+      kind: "check",
+      text,
+      word: "release",
+      names: releases.map(labelOf),
+      namesMax: RELEASES_MAX,
+      gap: { id: "unrendered-releases" },
+    },
+  ];
 }
 
 /** Groups `listings` by their cluster. Those that fit no cluster have the key undefined. */

@@ -60,6 +60,7 @@ export function manifestsIn(listings: readonly Listing[], notes: WorkloadNotes):
         [[{ name }], "object"],
         (subject) =>
           `Skipped ${subject} with an invalid or missing field. If it is a template or a patch, render it first.`,
+        { id: "invalid-objects" },
       );
       return false;
     };
@@ -73,6 +74,7 @@ export function manifestsIn(listings: readonly Listing[], notes: WorkloadNotes):
       "check",
       [differing.map(([name]) => ({ name })), "object"],
       (objects) => `The files have different versions of ${objects}, and the last is used. Import only one.`,
+      { id: "repeated-objects" },
     );
     return all.sort(([a], [b]) => (a < b ? -1 : 1)).map(([, same]) => same[same.length - 1]);
   };

@@ -100,7 +100,7 @@ export function noteMissingCalls(
   );
 }
 
-const CALL_REMEDY = 'Add each missing call under "calls", or import observed calls.';
+const CALL_REMEDY = 'Add each missing call under "calls", or import observed calls and then accept this gap.';
 const OUTSIDE_REMEDY = 'Describe the callee under "services", and add the call.';
 
 /** Notes the stores and services that an entry point does not require, although it might. */
@@ -143,7 +143,7 @@ function noteUncalled(graph: ServiceGraph, entries: readonly InventoryService[],
     "assumed",
     [[...uncalled], "service"],
     (subject) =>
-      `An entry point does not reach ${subject} in its namespace. If an image has the address built in, add the call.`,
+      `Not every entry point of the namespace reaches ${subject}. If an image has the address built in, add the call.`,
     { id: "unreached-neighbors", affects, callees: [...uncalled] },
   );
 }
