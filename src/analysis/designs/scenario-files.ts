@@ -1,7 +1,10 @@
 /** Writes a scenario with variants as a file that needs no other, except for an outage log. */
+
 import { Document, isScalar, isMap as isYamlMap, visit } from "yaml";
+import { compile } from "../../scenario/index.ts";
 import type { Resolved } from "../../scenario/load/load.ts";
 import { isMap, type KeyPath, type RawMap, valueAt } from "../../scenario/paths.ts";
+import { importGaps } from "../../warnings/import-gaps.ts";
 
 /** Returns the texts of the scenario, whose comment is `header`, and of its outage log, by their `names`. */
 export function scenarioFiles(
@@ -11,6 +14,11 @@ export function scenarioFiles(
   names: { readonly scenario: string; readonly log: string },
 ): Map<string, string> {
   const scenario: RawMap = { ...withSharedRanges(resolved), variants };
+  if (isMap(scenario.gaps)) {
+    // One file no longer shows which values the user supplied, so closed gaps would open again.
+    const open = new Set(importGaps(resolved, compile(resolved)).map(({ figures }) => figures.gap));
+    scenario.gaps = Object.fromEntries(Object.entries(scenario.gaps).filter(([name]) => open.has(name)));
+  }
   const files = new Map<string, string>();
   const log = resolved.scenario.script?.record?.file;
   if (log !== undefined) {

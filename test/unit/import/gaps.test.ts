@@ -1,5 +1,7 @@
 /** Checks that the gaps of an import reach the services that they touch, and close when they should. */
+
 import { expect, test } from "vitest";
+import { scenarioFiles } from "../../../src/analysis/designs/scenario-files.ts";
 import { importedValues } from "../../../src/scenario/load/imported-values.ts";
 import { importGaps, unknownGaps } from "../../../src/warnings/import-gaps.ts";
 import { uncertainCallWarnings } from "../../../src/warnings/uncertain-calls.ts";
@@ -51,6 +53,12 @@ test("accepting a gap that the estate lacks gets a warning", async () => {
     "gaps: {missing-dns: accepted, missing-dsn: accepted}",
   );
   expect(unknownGaps(resolved).map(({ path }) => path)).toEqual([["gaps", "missing-dsn"]]);
+});
+
+test("a scenario that is written as one file keeps only its open gaps", async () => {
+  const { resolved } = (await estateOf(ITEMS)).overlaid("services: {web: {calls: {db: required}}}");
+  const text = scenarioFiles(resolved, {}, [], { scenario: "one", log: "" }).get("one");
+  expect([text.includes("missing-dns:"), text.includes("settings-in-secrets:")]).toEqual([true, false]);
 });
 
 test("every gap has a remedy, and an anonymous one has no real name", async () => {
