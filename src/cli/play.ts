@@ -43,10 +43,11 @@ async function play(paths: string[], options: OpeningOptions & { readonly out?: 
   const { snapshotOf } = await import("../report/topology/snapshot.ts");
   const { playPage } = await import("../playground/document.tsx");
   const { playView } = await import("../report/views/play.ts");
+  const { importGapsLine } = await import("../report/views/import-gaps.ts");
   const { text, warn } = await import("../report/document/document.ts");
   const { renderBlocks } = await import("../report/document/terminal.ts");
   const inputs = await Promise.all(paths.map((path) => readOpening(path, options)));
-  const [{ model, opening }] = inputs;
+  const [{ model, opening, gaps }] = inputs;
   const still = snapshotOf(model, opening.history, opening.at);
   const page = playPage(
     inputs.map((input) => input.opening),
@@ -56,7 +57,7 @@ async function play(paths: string[], options: OpeningOptions & { readonly out?: 
   const file = options.out ?? inResults(`${fileName(model.name)}.html`);
   writeNamedFile(file, page);
   const warnings = new Set(inputs.flatMap((input) => input.opening.warning ?? []));
-  const blocks = [text(...[...warnings].map(warn)), playView(file, still, opening.at)];
+  const blocks = [text(...[...warnings].map(warn), importGapsLine(gaps)), playView(file, still, opening.at)];
   process.stdout.write(renderBlocks(blocks, appearanceOf(process.stdout)));
   if (options.out === undefined) openInBrowser(file);
 }

@@ -1,4 +1,5 @@
 /** Determines the initial state of the `quorate play` page from a scenario file or a results folder. */
+
 import { basename } from "node:path";
 import { fidelityWarning, matchesStoredOutages } from "../../analysis/replay/fidelity.ts";
 import { firstWithOutage } from "../../analysis/replay/first-with-outage.ts";
@@ -17,6 +18,8 @@ import { SCENARIO_FILE } from "../../storage/run-folder.ts";
 import { formatCount, formatDuration } from "../../text/format/format.ts";
 import { returnPeriodText } from "../../text/format/return-period.ts";
 import { UsageError } from "../../usage-error.ts";
+import { importGaps } from "../../warnings/import-gaps.ts";
+import type { Warning } from "../../warnings/warning.ts";
 
 export interface OpeningOptions {
   /** The simulated time at which the page opens, in seconds. */
@@ -33,7 +36,7 @@ export interface OpeningOptions {
 export async function readOpening(
   path: string,
   options: OpeningOptions,
-): Promise<{ model: Model; opening: InitialView }> {
+): Promise<{ model: Model; opening: InitialView; gaps: Warning[] }> {
   const { scenario, seed, run } = replaySource(path, options.seed);
   if (run !== undefined && options.variant !== undefined)
     throw new UsageError(
@@ -61,7 +64,7 @@ export async function readOpening(
     why: worst && whyWorst(worst),
     warning,
   };
-  return { model, opening };
+  return { model, opening, gaps: importGaps(resolved, model) };
 }
 
 /**
