@@ -259,7 +259,7 @@ function noteFragments(clusters: readonly ListedCluster[], inventory: Inventory)
     [clusters.length > 1 ? fragments.flatMap(({ nodes }) => nodes) : [], "worker"],
     (subject) =>
       `No control plane is listed with ${subject}, so separate Kubernetes clusters are assumed. Save all nodes of a cluster in one file.`,
-    { id: "separate-node-lists" },
+    { id: "separate-clusters" },
   );
 }
 

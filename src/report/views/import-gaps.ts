@@ -71,10 +71,7 @@ export function importGapsSection(
 }
 
 /** Says what inferred and assumed calls cost `service`. */
-export function uncertainCallsLine(
-  warnings: readonly Warning[],
-  service: string | undefined,
-): string | undefined {
+export function uncertainCallsLine(warnings: readonly Warning[] = [], service?: string): string | undefined {
   const own = warnings.filter(
     ({ code, parts }) => ["assumed-downtime", "costliest-call"].includes(code) && parts[0] === service,
   );
