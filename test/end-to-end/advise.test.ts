@@ -158,9 +158,8 @@ ciTest("Ctrl-C prints and stores what is known, after a progress line", async ()
   );
   const { code, stdout } = await done;
   expect(code).toBe(130);
-  expect(stdout.replace(/\s+/g, " ")).toMatch(
-    /interrupted.* not confirmed.*Power off the VMs of isolated hosts/,
-  );
+  expect(stdout.replace(/\s+/g, " ")).toMatch(/interrupted.* not confirmed.*Add a second uplink/);
+  expect(read("cut", "run.json")).toContain("Power off the VMs of isolated hosts");
   expect(JSON.parse(read("cut", "run.json"))).toMatchObject({ interrupted: true, total: null });
   expect(readdirSync(inFolder("cut"))).toEqual(
     expect.arrayContaining(["advice.arrow", "advised.yaml", "report.html"]),
