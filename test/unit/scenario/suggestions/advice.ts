@@ -17,6 +17,8 @@ const ceph = (keys: string): string => metro(`platform: proxmox, storage: {ceph:
 const STORAGE = "clusters.metro.storage";
 
 export const ERRORS: readonly Advice[] = [
+  ["gaps: accepted", "«gaps: {missing-dns: accepted}»"],
+  ["gaps: {NAME: true}", "gaps: {«NAME: accepted»}"],
   // These cases have mistakes in links, stretched storage, failover and recovery objectives.
   ["domains.site: 2, domains.link: {kind: site-link}", "domains.link.«between: site»"],
   ["domains.site: 2, domains.link: {between: site-1}", "domains.link.between: «[site-1, site-2]»"],
@@ -335,6 +337,7 @@ export const ERRORS: readonly Advice[] = [
 
 /** The cases for warnings. Each correction must be valid, and must also remove the warning. */
 export const WARNINGS: readonly Advice[] = [
+  ["services.front: {needs: api, calls: {shop: assumed}}", "services.front.«calls: {shop: optional}»"],
   ["services.sql: {quorum: {postgres: db}}", "services.sql: {«primary: db»}"],
   ["services.sql: {quorum: {postgres: [db-1, db-2, db-3]}}", "services.sql: {«primary: [db-1, db-2, db-3]»}"],
   ["services.lock: {quorum: {majority: node}}", "services.lock.«election-timeout»: 1s"],

@@ -2,6 +2,7 @@
  * A valid scenario that uses most keys of the language, and helpers that return the errors and warnings for
  * modified copies of it.
  */
+
 import { parse } from "yaml";
 import {
   collectOrThrow,
@@ -14,6 +15,7 @@ import {
 import { applyOverrides } from "../../../../src/scenario/load/overrides.ts";
 import type { RawMap } from "../../../../src/scenario/paths.ts";
 import { singlePointWarnings } from "../../../../src/warnings/single-point-warnings.ts";
+import { uncertainCallWarnings } from "../../../../src/warnings/uncertain-calls.ts";
 import { warningsOn } from "../../../../src/warnings/warnings.ts";
 
 export const SITE = parse(`
@@ -136,6 +138,10 @@ export function warningsOf(scenario: RawMap): readonly Problem[] {
   const resolved = parseScenario("{}", "s.yaml", scenario, FILES);
   const model = compile(resolved);
   const position = { file: "s.yaml", line: 1, column: 1, path: "" };
-  const singlePoints = singlePointWarnings(model).map(({ message }) => ({ ...position, message }));
-  return [...warningsOn(resolved, model), ...singlePoints];
+  const downtimes = model.services.map(() => 60);
+  const unlocated = [
+    ...singlePointWarnings(model),
+    ...uncertainCallWarnings(model, downtimes, [...downtimes.keys()], undefined),
+  ];
+  return [...warningsOn(resolved, model), ...unlocated.map(({ message }) => ({ ...position, message }))];
 }
