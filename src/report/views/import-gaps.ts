@@ -15,7 +15,7 @@ import {
 /** The characters that fit a terminal of 80 columns beside the mark of a warning. */
 const LINE_MAX = 76;
 const HOW_TO_CLOSE =
-  "A gap closes once your scenario supplies the value, or accepts it with gaps: {NAME: accepted}.";
+  "Follow the remedy of each gap. If the gap remains or does not matter, accept it with gaps: {NAME: accepted}.";
 
 export function isAboutImport(warning: Warning): boolean {
   return kindOf(warning) === "import";

@@ -193,14 +193,14 @@ test.each([
   expect(touching(design).includes("pod-replicas")).toBe(reason === undefined);
 });
 
-test("an overridden workload with a ReadWriteOnce claim is told what its saving needs", () => {
+test("replica advice for a replicable workload warns about its ReadWriteOnce claim", () => {
   const replica = candidatesOf(byHand("storage: shared, replicable: true")).find(
     ({ id }) => id === "pod-replicas:app",
   );
   expect(replica.precondition).toContain("The claim of app is tied to one node");
 });
 
-test("Cluster API is not told to delete a node that has the only copy of a volume", () => {
+test("no Cluster API health check is advised if a node has the only copy of a volume", () => {
   const entriesFor = (storage) =>
     candidatesOf(
       designOf(`clusters:
