@@ -255,6 +255,10 @@ export interface NoteGap {
   readonly remedy?: string;
   /** The scenario key that closes the gap. */
   readonly key?: string;
+  /** The keys that close the gap once the group of each machine has them all. `|` separates alternatives. */
+  readonly onGroups?: readonly [machines: readonly (Vm | InventoryHost)[], ...keys: string[]];
+  /** The dotted paths that close the gap once all are set. */
+  readonly settings?: readonly string[];
   /** The services that the note names. */
   readonly services?: readonly InventoryService[];
   /** The services that the gap concerns, if the note names something else. */

@@ -7,7 +7,7 @@ import { dependenciesOf } from "../model/software.ts";
 import { reach } from "../scenario/compile/reach.ts";
 import type { Resolved } from "../scenario/index.ts";
 import { type ImportedValues, importedValues } from "../scenario/load/imported-values.ts";
-import { asMap, type KeyPath, type RawMap, valueAt } from "../scenario/paths.ts";
+import { asMap, isMap, type KeyPath, type RawMap, valueAt } from "../scenario/paths.ts";
 import { ASSUMED_CALLS, GAP_SUBJECT, type ImportGap } from "../scenario/schema/gaps.ts";
 import { nameList } from "../text/format/name-list.ts";
 import { unusedDomains } from "./unused-domains.ts";
@@ -43,12 +43,13 @@ export function importGaps(resolved: Resolved, model: Model): Warning[] {
     const isScoped = SCOPES.some((scope) => gap[scope]);
     const targets = SCOPES.flatMap((scope) =>
       (gap[scope] ?? []).flatMap((each) => known[scope].get(each) ?? []),
-    ).filter(({ path }) => key === undefined || !isClosed([...path, key], written, imported));
+    ).filter(({ path }) => key === undefined || !isClosed(path, key, written, imported));
     const callees = gap.callees?.filter((callee) => known.services.has(callee) && !called.has(callee));
     const isOpen = isScoped
       ? targets.length > 0
       : key === undefined || !isSuppliedAnywhere(key, resolved, model, imported);
-    if (!isOpen || callees?.length === 0) return [];
+    if (!isOpen || callees?.length === 0 || gap.settings?.every((path) => isSettled(path, written, imported)))
+      return [];
     const numbers = targets.flatMap((target) => target.parts.map((part) => parts.of(part)));
     return {
       name,
@@ -106,8 +107,16 @@ function targetsIn(model: Model): Record<(typeof SCOPES)[number], ReadonlyMap<st
   };
 }
 
-function isClosed(path: KeyPath, written: RawMap, imported: ImportedValues): boolean {
-  if (path.at(-1) === ASSUMED_CALLS) {
+/** Returns whether the user has supplied a setting, or has removed what it belongs to. */
+function isSettled(pattern: string, written: RawMap, imported: ImportedValues): boolean {
+  const owner = pattern.split(".").slice(0, -1);
+  const isRemoved = isMap(imported.at(owner)) && (valueAt(written, owner) ?? "none") === "none";
+  return isRemoved || pathsOf(written, pattern).some(imported.isSupplied);
+}
+
+function isClosed(owner: KeyPath, key: string, written: RawMap, imported: ImportedValues): boolean {
+  const path = [...owner, key];
+  if (key === ASSUMED_CALLS) {
     const calleesOf = (caller: string, wanted: string): string[] =>
       Object.entries(asMap(valueAt(written, ["services", caller, "calls"]))).flatMap(([callee, need]) =>
         need === wanted ? callee : [],
@@ -115,7 +124,7 @@ function isClosed(path: KeyPath, written: RawMap, imported: ImportedValues): boo
     const required = reach([String(path[1])], (caller) => calleesOf(caller, "required"));
     return calleesOf(String(path[1]), "assumed").every((callee) => required.has(callee));
   }
-  if (path.at(-1) !== "calls") return imported.isSupplied(path);
+  if (key !== "calls") return pathsOf(written, key, owner).some(imported.isSupplied);
   const calls = Object.entries(asMap(valueAt(written, path)));
   // Making a known call optional, or repeating it, says nothing about a missing one.
   return calls.some(
@@ -153,15 +162,20 @@ export function unknownGaps(resolved: Resolved): ScenarioFinding[] {
   });
 }
 
-/** Expands each `*` in a dotted path to the keys that `written` has there. */
-function pathsOf(written: RawMap, pattern: string): KeyPath[] {
+/**
+ * Expands each `*` in a dotted path to the keys that `written` has there, and each `|` to its alternatives.
+ */
+function pathsOf(written: RawMap, pattern: string, from: KeyPath = []): KeyPath[] {
   return pattern
     .split(".")
     .reduce<KeyPath[]>(
       (paths, step) =>
         paths.flatMap((path) =>
-          (step === "*" ? Object.keys(asMap(valueAt(written, path))) : [step]).map((key) => [...path, key]),
+          (step === "*" ? Object.keys(asMap(valueAt(written, path))) : step.split("|")).map((key) => [
+            ...path,
+            key,
+          ]),
         ),
-      [[]],
+      [from],
     );
 }

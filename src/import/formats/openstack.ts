@@ -260,7 +260,7 @@ function addServers({ listings, cluster, inventory, listed }: Cloud): Vm[] {
     [restricted, "server"],
     (servers) =>
       `The flavor properties of ${servers} that require certain hosts, devices or pinned resources.`,
-    { id: "host-devices" },
+    { id: "host-devices", onGroups: [restricted, "in|migration"] },
   );
   return all;
 }

@@ -239,12 +239,17 @@ class RvtoolsExport {
         `The vCluster sheet has no HA setting for ${subject}. HA and DRS are enabled unless govc output overrides this.`,
       { id: "missing-ha-settings", key: "recovery" },
     );
-    if ([...this.#clusters.keys()].some(({ rules }) => rules.length > 0))
+    const rules = [...this.#clusters.keys()].flatMap((cluster) => cluster.rules);
+    if (rules.length > 0)
       this.#inventory.notes.push({
         kind: "assumed",
         text: () =>
           "RVTools does not record whether a rule is mandatory. Rules are soft unless govc output overrides this.",
-        gap: { id: "soft-rules", remedy: "Add the output of govc." },
+        gap: {
+          id: "soft-rules",
+          onGroups: [rules.flatMap(({ kind, vms }) => (kind === "apart" ? vms : [])), "apart|spread"],
+          remedy: 'Add the output of govc, or set "apart" or "spread" on each group.',
+        },
       });
   }
 

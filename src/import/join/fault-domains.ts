@@ -72,7 +72,7 @@ function faultDomainsOf(inventory: Inventory, cluster: InventoryCluster): VsanFa
     [alone, "host"],
     (hosts) =>
       `The exports give no vSAN fault domain for ${hosts}, unlike the rest of the cluster. Each such host is its own fault domain, as in vSAN.`,
-    { id: "missing-fault-domains" },
+    { id: "missing-fault-domains", onGroups: [alone, "in"] },
   );
   return [...named, ...alone.map((host) => ({ name: `fd-${host.name}`, cluster, hosts: [host] }))];
 }

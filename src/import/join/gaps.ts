@@ -38,7 +38,7 @@ export function fillGaps(inventory: Inventory): void {
       [vms, "VM"],
       (subject) =>
         `The exports do not give the size of ${subject}, so 2 vCPUs and 4 GiB are assumed.${formatAdvice(advice)}`,
-      { id: "missing-vm-sizes" },
+      { id: "missing-vm-sizes", onGroups: [vms, "cpu", "memory"] },
     );
   }
   for (const [advice, sameAdvice] of grouped(clusters, ({ sizesIn }) => sizesIn?.hosts)) {
@@ -52,7 +52,7 @@ export function fillGaps(inventory: Inventory): void {
       [hosts, "host"],
       (subject) =>
         `The exports do not give the ${what} of ${subject}, so sufficient capacity is assumed.${formatAdvice(advice)}`,
-      { id: "missing-host-sizes" },
+      { id: "missing-host-sizes", onGroups: [hosts, "memory", ...(what === "size" ? ["cpu"] : [])] },
     );
   }
   for (const cluster of clusters) {
@@ -121,6 +121,6 @@ function addControllers({ hosts }: InventoryCluster, { notes }: Inventory): void
     kind: "assumed",
     text: () =>
       "OpenStack has three controllers in addition to its hypervisors, spread over the same locations.",
-    gap: { id: "assumed-controllers" },
+    gap: { id: "assumed-controllers", onGroups: [controllers, "count|in"] },
   });
 }

@@ -60,7 +60,7 @@ export function joinPlaces(inventory: Inventory): InventoryHost[] {
     [omitted, "host"],
     (subject) =>
       `The location data omits ${subject} out of ${hosts.length}. Hosts without a location share no rack or room.`,
-    { id: "hosts-without-locations" },
+    { id: "hosts-without-locations", onGroups: [omitted, "in"] },
   );
   return omitted;
 }
@@ -92,7 +92,7 @@ export function notePartialPlaces(
       [same[0].lacking.map((i) => hosts[i]), "host"],
       (subject) =>
         `The exports give no ${nouns} for ${subject} out of ${hosts.length}, so no such outage affects those hosts. Add them to a location table.`,
-      { id: "partial-locations" },
+      { id: "partial-locations", onGroups: [same[0].lacking.map((i) => hosts[i]), "in|needs"] },
     );
   }
 }

@@ -34,7 +34,7 @@ function halvesOf(hosts: readonly InventoryHost[], level: Level): InventoryHost[
  */
 function joinMetroArrays(inventory: Inventory, cluster: InventoryCluster): void {
   const note = (text: (subject: string) => string): void =>
-    addNote(inventory, "check", [[cluster], "cluster"], text);
+    addNote(inventory, "check", [[cluster], "cluster"], text, { id: "site-storage", key: "storage" });
   const shared = cluster.vms.filter(({ settings }) => (settings.storage ?? "shared") === "shared");
   if (shared.length === 0) return;
   const halves = halvesOf(cluster.hosts, "site");

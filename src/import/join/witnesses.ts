@@ -176,7 +176,10 @@ function assignWitnesses(
     cluster.witness =
       left.length > 0 ? left[i % left.length] : { name: `${cluster.name}-witness`, hosts: [] };
   const note = (affected: readonly InventoryCluster[], text: (subject: string) => string) =>
-    addNote(inventory, "check", [affected, "cluster"], text);
+    addNote(inventory, "check", [affected, "cluster"], text, {
+      id: "vsan-witness",
+      key: "storage.vsan.witness",
+    });
   if (left.length === 0)
     note(
       others,

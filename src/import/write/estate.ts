@@ -127,8 +127,12 @@ export function writeEstate(inventory: Inventory, titles: readonly string[], isA
     withPods.flatMap(({ workloads }) => workloads),
   );
   const vms = isAnonymous ? [] : vmLines(written, notes);
-  if (sites.hasLinks)
-    notes.unshift({ kind: "assumed", text: () => LINKS_ASSUMED, gap: { id: "single-links" } });
+  if (sites.linkNames.length > 0)
+    notes.unshift({
+      kind: "assumed",
+      text: () => LINKS_ASSUMED,
+      gap: { id: "single-links", settings: sites.linkNames.map((name) => `domains.${name}.count`) },
+    });
   const leftOut = leftOutOf(inventory);
   const sentences = (kind: Note["kind"]) => sentencesOf(notes, kind, isAnonymous);
   const lines = [

@@ -6,7 +6,7 @@ import { grouped } from "../../text/format/grouped.ts";
 import { shortened } from "../../text/visible.ts";
 import type { InventoryService } from "../applications.ts";
 import { forDisplay } from "../files/table.ts";
-import type { Note } from "../inventory.ts";
+import type { InventoryHost, Note, Vm } from "../inventory.ts";
 import type { WrittenCluster } from "./cluster.ts";
 import { entry, textEntry, textList } from "./lines.ts";
 import { sortByName } from "./names.ts";
@@ -32,7 +32,6 @@ const LEADING = [
 const KINDS: readonly Note["kind"][] = ["check", "assumed", "left out", "rounded"];
 /** Matches the space before the first sentence that tells the user what to do. */
 const REMEDY = /(?<=\.) (?=(?:If|To|For|Add|Set|Put|Use|Check|Import|Export|Save|Give|Make|Write) )/;
-const KEY_IN_REMEDY = /(?:[Ss]et|under) "(storage|recovery)"/;
 const GENERAL_REMEDY =
   "If this matters at your site, correct the exports or override the estate in your scenario.";
 const FILLER =
@@ -52,6 +51,7 @@ export function gapLines(
   isAnonymous: boolean,
 ): string[] {
   const scopeOf = scopeFinder(clusters, withPods);
+  const settingsOf = settingsFinder(clusters);
   const rank = ({ kind, gap }: Note): number =>
     gap && LEADING.includes(gap.id)
       ? LEADING.indexOf(gap.id)
@@ -63,11 +63,7 @@ export function gapLines(
   const taken = new Set<string>();
   return grouped(kept, (note) => note.text("N")).flatMap(([, same]) => {
     const [{ text: textWith, gap }] = same;
-    const {
-      id = nameFor(textWith("")),
-      key = KEY_IN_REMEDY.exec(textWith(""))?.[1],
-      remedy: stated = GENERAL_REMEDY,
-    } = gap ?? {};
+    const { id = nameFor(textWith("")), key, remedy: stated = GENERAL_REMEDY } = gap ?? {};
     let name = id;
     for (let n = 2; taken.has(name); n++) name = `${id}-${n}`;
     taken.add(name);
@@ -83,9 +79,11 @@ export function gapLines(
       ...Object.entries({ text, remedy: remedy || stated, key }).flatMap(([field, value]) =>
         value === undefined ? [] : textEntry(2, field, shortened(value, TEXT_MAX)),
       ),
-      ...Object.entries({ objects: objects.slice(0, OBJECTS_MAX), ...scope }).flatMap(([field, names]) =>
-        names?.length ? textList(2, field, names) : [],
-      ),
+      ...Object.entries({
+        settings: settingsOf(same),
+        objects: objects.slice(0, OBJECTS_MAX),
+        ...scope,
+      }).flatMap(([field, names]) => (names?.length ? textList(2, field, names) : [])),
     ];
   });
 }
@@ -153,7 +151,7 @@ function scopeFinder(
     );
     if (services ?? affects ?? callees)
       return { services: services ?? affects, callees, isSubject: Boolean(services ?? callees) };
-    const [{ word }] = notes;
+    const word = notes[0].word?.split(" ").at(-1);
     const found = notes.flatMap(({ names = [] }) => names.map((name) => owners.get(`${word} ${name}`)));
     const names = found.includes(undefined)
       ? undefined
@@ -162,5 +160,24 @@ function scopeFinder(
     return word === "workload"
       ? { groups: names, isSubject: true }
       : { clusters: names, isSubject: word === "cluster" };
+  };
+}
+
+/** Returns a function that lists the paths that close the gap of some notes, or none if they are too many. */
+function settingsFinder(clusters: readonly WrittenCluster[]): (notes: readonly Note[]) => string[] {
+  const groupOf = new Map<Vm | InventoryHost, string>();
+  for (const { name, hosts, instances } of clusters) {
+    for (const group of hosts)
+      for (const host of group.hosts) groupOf.set(host, `clusters.${name}.hosts.${group.name}`);
+    for (const group of instances)
+      for (const vm of group.vms) groupOf.set(vm, `clusters.${name}.instances.${group.name}`);
+  }
+  return (notes) => {
+    const paths = notes.flatMap(({ gap }) => {
+      const [machines = [], ...keys] = gap?.onGroups ?? [];
+      const groups = distinct(machines.flatMap((machine) => groupOf.get(machine) ?? []));
+      return [...(gap?.settings ?? []), ...groups.flatMap((group) => keys.map((key) => `${group}.${key}`))];
+    });
+    return paths.length > SCOPE_MAX ? [] : distinct(paths);
   };
 }

@@ -196,6 +196,7 @@ function sizeOf(context: ClusterWriteContext, vms: readonly Vm[], hosts: readonl
     "rounded",
     [isCut ? vms : [], "VM"],
     (subject) => `Reduced the size of ${subject} to fit on a host.`,
+    { id: "reduced-vm-sizes", onGroups: [vms, "cpu|memory"] },
   );
   return size;
 }

@@ -71,7 +71,7 @@ export function placementOf(
     ],
     (subject) =>
       `Allowed ${subject} to restart in any zone, because VMs with the same rule or role span zones.`,
-    { id: "ignored-zones" },
+    { id: "ignored-zones", onGroups: [vms, "in"] },
   );
   const written = {
     ...(isOnePerZone
@@ -106,7 +106,7 @@ function apartBy(
     "rounded",
     [rule.must ? [rule] : [], "rule"],
     (subject) => `Treated ${subject} as soft anti-affinity because there are more VMs than hosts or zones.`,
-    { id: "softened-rules" },
+    { id: "softened-rules", onGroups: [rule.vms, "apart|spread"] },
   );
   return { spread: over };
 }

@@ -53,7 +53,7 @@ export function constraintsOf(context: ClusterWriteContext): Map<Vm, VmConstrain
     "left out",
     [softHostRules, "soft VM-host affinity rule"],
     (subject) => `${subject}. Only mandatory VM-host rules are modeled.`,
-    { id: "soft-host-rules" },
+    { id: "soft-host-rules", onGroups: [softHostRules.flatMap(({ vms }) => vms), "in"] },
   );
   addNote(
     context,

@@ -18,6 +18,7 @@ export class EstateSites {
   readonly #pairs = new Map<string, string>();
   /** The lines of each link, by the names of its two ends. */
   readonly #links = new Map<string, string[]>();
+  readonly linkNames: string[] = [];
   /** The locations that links join, including the proposed links. */
   readonly #ends = new Set<string>();
   readonly #used = new Set<StorageWitness | InventoryHost>();
@@ -37,10 +38,6 @@ export class EstateSites {
   /** The lines under the scenario key `domains`. */
   get lines(): string[] {
     return [...this.#entries.values(), ...this.#links.values()].flat();
-  }
-
-  get hasLinks(): boolean {
-    return this.#links.size > 0;
   }
 
   /** Returns true if the storage of a cluster refers to `witness`. */
@@ -74,8 +71,11 @@ export class EstateSites {
     const ends = isApart ? [...sites, third] : sites;
     if (!this.#canLink(ends)) return false;
     for (const [a, b] of pairsOf(ends))
-      if (!this.#links.has(keyOfLink(a, b)))
-        this.#links.set(keyOfLink(a, b), this.#linkEntry(a, b, "assumed"));
+      if (!this.#links.has(keyOfLink(a, b))) {
+        const name = this.#linkName(a, b);
+        this.linkNames.push(name);
+        this.#links.set(keyOfLink(a, b), entry(1, name, { between: [a, b] }, "assumed"));
+      }
     for (const end of ends) this.#ends.add(end);
     return true;
   }
@@ -101,7 +101,7 @@ export class EstateSites {
     });
     return grouped(pairs, ([a, b]) => keyOfLink(a, b))
       .filter(([key]) => !this.#links.has(key))
-      .flatMap(([, [[a, b]]]) => this.#linkEntry(a, b));
+      .flatMap(([, [[a, b]]]) => entry(1, this.#linkName(a, b), { between: [a, b] }));
   }
 
   /** Returns the name of a location or witness, followed by the names of the locations around it. */
@@ -118,8 +118,8 @@ export class EstateSites {
     return all.size <= LINKED_SITES_MAX && ![...all].some(isNested);
   }
 
-  #linkEntry(a: string, b: string, remark?: string): string[] {
-    return entry(1, this.#names.reserve(`${a}-${b}-link`), { between: [a, b] }, remark);
+  #linkName(a: string, b: string): string {
+    return this.#names.reserve(`${a}-${b}-link`);
   }
 }
 

@@ -23,7 +23,10 @@ export function stretchedStorage(context: StretchContext, cluster: InventoryClus
   if (cluster.stretched === undefined || !isInTwoPlaces(context, cluster.stretched)) return undefined;
   const { storage, level, halves, witness } = cluster.stretched;
   const note = (text: (subject: string) => string): void =>
-    addNote(context, "check", [[cluster], "cluster"], text);
+    addNote(context, "check", [[cluster], "cluster"], text, {
+      id: storage === "ceph" ? "stretched-ceph" : "mirrored-arrays",
+      key: "storage",
+    });
   const witnessName = context.sites.witness(
     witness,
     storage === "ceph" ? "Ceph tiebreaker" : "assumed witness",
@@ -90,7 +93,7 @@ export function corosyncWithQuorumDevice(context: ClusterWriteContext): [string,
     [[cluster], "cluster"],
     (subject) =>
       `Assumed that ${subject} has a QDevice beside Ceph's tiebreaker. Without one, losing either site stops the other; in that case, remove it from the corosync quorum.`,
-    { id: "assumed-qdevice" },
+    { id: "assumed-qdevice", key: "management" },
   );
   const name = names.of(cluster);
   return [names.reserve(`${name}-corosync`), { quorum: { corosync: [name, names.of(witness)] } }];
@@ -138,10 +141,15 @@ export function preferredSite(
     const name = faultDomain ?? place[level] ?? "";
     return SECONDARY_NAME.test(name) ? -1 : Number(PREFERRED_NAME.test(name));
   });
-  addNote(context, first === second ? "check" : "assumed", [[cluster], "cluster"], (subject) =>
-    first === second
-      ? `The exports do not give the preferred site of ${subject}, so the first in alphabetical order is assumed. Check "preferred" under "storage".`
-      : `The preferred site of ${subject} is inferred from the names. To change it, set "preferred" under "storage".`,
+  addNote(
+    context,
+    first === second ? "check" : "assumed",
+    [[cluster], "cluster"],
+    (subject) =>
+      first === second
+        ? `The exports do not give the preferred site of ${subject}, so the first in alphabetical order is assumed. Check "preferred" under "storage".`
+        : `The preferred site of ${subject} is inferred from the names. To change it, set "preferred" under "storage".`,
+    { id: "preferred-site", key: "storage.*.preferred" },
   );
   return sitesOf(context, first === second ? halves : [halves[first > second ? 0 : 1]], level)[0];
 }

@@ -61,10 +61,15 @@ function hasAdaptiveQuorum(context: ClusterWriteContext): boolean {
   });
   const isOld = releases.some((release) => release < 703);
   if (isOld || (releases.length === 0 && cluster.hosts.length > 2))
-    addNote(context, "assumed", [[cluster], "cluster"], (subject) =>
-      isOld
-        ? `Some hosts of ${subject} are older than ESXi 7.0 U3, so vSAN does not survive losing the witness after a fault domain ("adaptiveQuorum: false").`
-        : `The exports have no ESXi version for ${subject}, so 7.0 U3 or later is assumed. For earlier releases, set "adaptiveQuorum: false" under "storage".`,
+    addNote(
+      context,
+      "assumed",
+      [[cluster], "cluster"],
+      (subject) =>
+        isOld
+          ? `Some hosts of ${subject} are older than ESXi 7.0 U3, so vSAN does not survive losing the witness after a fault domain ("adaptiveQuorum: false").`
+          : `The exports have no ESXi version for ${subject}, so 7.0 U3 or later is assumed. For earlier releases, set "adaptiveQuorum: false" under "storage".`,
+      { id: "adaptive-quorum", key: "storage.vsan.adaptiveQuorum" },
     );
   return !isOld;
 }

@@ -12,10 +12,12 @@ export interface ImportGap {
   readonly text: string;
   readonly remedy?: string;
   /**
-   * The key that closes the gap: a key of each service, group or cluster, or else a path with `*` for any
-   * name.
+   * The key that closes the gap: a dotted path below each service, group or cluster, or else from the top.
+   * `*` stands for any name.
    */
   readonly key?: string;
+  /** The dotted paths that close the gap once all are set. `|` separates alternatives. */
+  readonly settings?: readonly string[];
   /** The names in the exports, if they differ from those below. */
   readonly objects?: readonly string[];
   readonly services?: readonly string[];
@@ -30,7 +32,7 @@ export const GAP_SUBJECT = "{}";
 /** The `key` of a gap that closes once each assumed callee of its services is optional or required. */
 export const ASSUMED_CALLS = "calls.*";
 const TEXTS = ["text", "remedy", "key"];
-const LISTS = ["objects", "services", "groups", "clusters", "callees"];
+const LISTS = ["settings", "objects", "services", "groups", "clusters", "callees"];
 
 /** The gaps by name. They are no settings, so `explain` does not list them as values. */
 export const gapsByName: Type<Readonly<Record<string, ImportGap | "accepted">>> = {

@@ -6,6 +6,7 @@ import { importedValues } from "../../../src/scenario/load/imported-values.ts";
 import { importGaps, unknownGaps } from "../../../src/warnings/import-gaps.ts";
 import { uncertainCallWarnings } from "../../../src/warnings/uncertain-calls.ts";
 import { app, DB, front, SECRET, useApplications } from "./applications.ts";
+import { exportOf, hostsOf, vmsOn } from "./vsphere-export.ts";
 
 const estateOf = useApplications();
 const CLAIM = { pod: { volumes: [{ name: "v", persistentVolumeClaim: { claimName: "data" } }] } };
@@ -39,6 +40,9 @@ test.each([
   ["missing-switches", "domains: {core: {kind: switch}}", ""],
   ["missing-switches", "domains: {core: {kind: switch}}\nservices: {net: {needs: core}}", undefined],
   ["assumed-calls", "services: {web: {calls: {db: required}}}", undefined],
+  ["missing-claims", "clusters: {metal: {instances: {db: {storage: shared}}}}", "pages-lb pages"],
+  ["missing-dns", "services: {web-lb: {calls: {redis: required}}}", "web-lb pages-lb"],
+  ["missing-dns", "services: {dns: {needs: api}, web-lb: {calls: {dns: required}}}", "pages-lb"],
 ])("the gap %s with the overlay %j touches %j", async (gap, overlay, services) => {
   const { resolved, model } = (await estateOf(ITEMS)).overlaid(overlay);
   expect(
@@ -46,6 +50,36 @@ test.each([
       .find(({ figures }) => figures.gap === gap)
       ?.parts.join(" "),
   ).toBe(services);
+});
+
+const HOSTS = hostsOf("prod", ["a", "a", "b", "b"], { "# Memory": undefined });
+const RULE = { "Cluster rule(s)": "Anti Affinity", "Cluster rule name(s)": "pair" };
+const inProd = (keys) => `clusters: {prod: {${keys}}}`;
+const links = (...names) => `domains: {${names.map((name) => `${name}-link: {count: 2}`)}}`;
+
+test.each([
+  [
+    "missing-host-sizes",
+    inProd("hosts: {host-24x512: {cpu: 32}}"),
+    inProd("hosts: {host-24x512: {memory: 1TiB}}"),
+  ],
+  ["soft-rules", inProd("instances: {pair: {cpu: 2}}"), inProd("instances: {pair: {spread: host}}")],
+  [
+    "single-links",
+    links("site-a-site-b"),
+    links("site-a-site-b", "site-a-prod-witness", "site-b-prod-witness"),
+  ],
+  [
+    "adaptive-quorum",
+    inProd("storage: {vsan: {preferred: site-b}}"),
+    inProd("storage: {vsan: {adaptiveQuorum: true}}"),
+  ],
+])("the gap %s stays open with %j, and closes with %j", async (gap, ...overlays) => {
+  const { overlaid } = await estateOf([], exportOf(HOSTS, { vInfo: vmsOn(HOSTS, RULE) }));
+  const areOpen = overlays
+    .map((overlay) => overlaid(overlay))
+    .map(({ resolved, model }) => importGaps(resolved, model).some(({ figures }) => figures.gap === gap));
+  expect(areOpen).toEqual([true, false]);
 });
 
 test("accepting a gap that the estate lacks gets a warning", async () => {

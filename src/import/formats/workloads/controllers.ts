@@ -97,6 +97,7 @@ function autoscaled(
     "autoscaled workload",
     (subject) => `The replicas of ${subject} stay as exported, but at least at the minimum.`,
     "assumed",
+    { id: "autoscalers", key: "count" },
   );
   return all.map(({ workload, pods }) => ({
     workload: withReplicas(workload, least.get(workload) ?? replicasOf(workload)),

@@ -132,10 +132,10 @@ export class ClusterVolumes {
     addNote(
       this.#notes,
       "check",
-      [claim || volume ? [] : [{ name }], "claim"],
-      (claims) =>
-        `The files lack ${claims}, so ReadWriteOnce is assumed. Add the output of "kubectl get pvc -A -o json".`,
-      { id: "missing-claims" },
+      [claim || volume ? [] : [{ name: labelOf(workload) }], "workload"],
+      (workloads) =>
+        `The files lack a claim of ${workloads}, so ReadWriteOnce is assumed. Add the output of "kubectl get pvc -A -o json".`,
+      { id: "missing-claims", key: "storage" },
     );
     const className = claim?.spec?.storageClassName;
     const storageClass = this.#manifests.storageClasses.find(({ metadata }) =>

@@ -67,15 +67,19 @@ export function addEntries(
       "ingress controller",
     ],
     (subject) =>
-      `The files lack ${subject}, whose downtime is therefore left out. If it runs in the cluster, export all namespaces.`,
-    { id: "missing-controller", affects: lacking.map(({ service }) => service) },
+      `The files lack ${subject}, whose downtime is therefore left out. If it runs in the cluster, export all namespaces. Otherwise, add a call to a service named ingress-controller.`,
+    {
+      id: "missing-controller",
+      key: "calls.ingress-controller",
+      affects: lacking.map(({ service }) => service),
+    },
   );
   if (entries.length > 0 && dns === undefined)
     notes.notes.push({
       kind: "check",
       text: () =>
-        "The files lack cluster DNS (CoreDNS), whose downtime is therefore left out. Export all namespaces.",
-      gap: { id: "missing-dns", affects: entries.map(({ service }) => service) },
+        "The files lack cluster DNS (CoreDNS), whose downtime is therefore left out. Export all namespaces, or add a call to a service named dns.",
+      gap: { id: "missing-dns", key: "calls.dns", affects: entries.map(({ service }) => service) },
     });
   return entries;
 }
