@@ -21,6 +21,9 @@ const OPTIONS = [
   "platforms",
   "host",
   "growth",
+  "vcpuRatio",
+  "headroom",
+  "storage",
   "prices",
 ] as const satisfies (keyof SizeOptions)[];
 
@@ -31,7 +34,7 @@ const OPTIONS = [
 export async function size(scenario: LoadedScenario, options: SizeOptions = {}): Promise<Sizing> {
   checkScenario(scenario);
   checkOptionNames(options, OPTIONS);
-  const { platforms, growth = 0, host = {} } = options;
+  const { platforms, growth = 0, host = {}, vcpuRatio = 1, headroom = 0, storage = "keep" } = options;
   checkOptionNames(host, ["cpu", "memory", "disk"]);
   const isKnown = (name: string): boolean => Object.hasOwn(PRODUCTION, name);
   if (
@@ -41,6 +44,10 @@ export async function size(scenario: LoadedScenario, options: SizeOptions = {}):
     throw new RangeError(`platforms must list some of ${Object.keys(PRODUCTION).join(", ")}`);
   if (!(growth >= 0 && growth <= 10))
     throw new RangeError("growth must be from 0 to 10, such as 0.2 for 20 %");
+  if (!(vcpuRatio >= 0.1 && vcpuRatio <= 100)) throw new RangeError("vcpuRatio must be from 0.1 to 100");
+  if (!(headroom >= 0 && headroom <= 0.9))
+    throw new RangeError("headroom must be from 0 to 0.9, such as 0.2 for 20 %");
+  if (storage !== "keep" && storage !== "own") throw new RangeError('storage must be "keep" or "own"');
   const { resolved, model } = scenario.compiled();
   return sizePlatforms(sizeQuestion(resolved, model, options), { ...options, ...commonOptions(options) });
 }

@@ -19,8 +19,17 @@ export interface ProductionSetup {
   readonly rebalancing: string;
   /** The platform options that reset a hung guest. */
   readonly watchdog?: Readonly<Record<string, unknown>>;
-  /** The most vCPUs per core, if the scenario default is not the product's. */
-  readonly cpuRatio?: number;
+  /**
+   * The default limit on vCPUs per thread, and the setting that changes it, which has `unit` for a ratio of
+   * 1.
+   */
+  readonly cpuLimit?: { readonly ratio: number; readonly setting: string; readonly unit?: number };
+  /** What the control plane takes of each host in a compact cluster, whose controllers run VMs too. */
+  readonly compact?: HostOverhead;
+  /** True if a QDevice can give a cluster of two hosts its third vote. */
+  readonly hasQdevice?: true;
+  /** True if the platform supports only a few arrays, so that a sizing moves data to its own storage. */
+  readonly prefersOwnStorage?: true;
   readonly hasAdmissionControl?: true;
   readonly hypervisor: HostOverhead;
   /** The distributed datastores, the recommended one first. Each host is assumed to have four data disks. */
@@ -41,6 +50,9 @@ const KUBEVIRT: ProductionSetup = {
   recovery: "fence-agent",
   rebalancing: "descheduler",
   watchdog: { livenessProbe: true },
+  cpuLimit: { ratio: 10, setting: "cpuAllocationRatio" },
+  // OpenShift's installation guide: a control plane node needs 4 threads and 16 GB.
+  compact: { cores: 2, gib: 16 },
   // OpenShift: 2 cores and 360 MiB for virtualization, and the formula of kubelet-auto-sizing.yaml.
   hypervisor: { cores: 2, coreShare: 0.012, gib: 5.7, memoryShare: 0.02 },
   datastores: { ceph: CEPH, longhorn: LONGHORN },
@@ -60,6 +72,7 @@ export const PRODUCTION: Readonly<Record<string, ProductionSetup>> = {
   openshift: {
     ...KUBEVIRT,
     title: "OpenShift",
+    cpuLimit: { ratio: 10, setting: "vmiCPUAllocationRatio" },
     datastores: { ceph: { cores: 8, gib: 39, fill: 0.75 }, longhorn: LONGHORN },
   },
   openstack: {
@@ -68,7 +81,7 @@ export const PRODUCTION: Readonly<Record<string, ProductionSetup>> = {
     rebalancing: "watcher",
     watchdog: { hw_watchdog_action: "reset" },
     // nova/conf/compute.py: initial_cpu_allocation_ratio.
-    cpuRatio: 4,
+    cpuLimit: { ratio: 4, setting: "cpu_allocation_ratio" },
     // TripleO reserves 4 GiB. The CPU is assumed.
     hypervisor: { cores: 1, gib: 4 },
     datastores: { ceph: CEPH },
@@ -78,6 +91,7 @@ export const PRODUCTION: Readonly<Record<string, ProductionSetup>> = {
     recovery: "ha-manager",
     rebalancing: "ha-auto-rebalance",
     watchdog: { watchdog: true },
+    hasQdevice: true,
     // pve-docs: 2 GB for the system, 8 GiB for each OSD, and a core for each OSD, monitor and manager.
     hypervisor: { cores: 1, gib: 2 },
     datastores: { ceph: { cores: 6, gib: 32, fill: 0.85 } },
@@ -89,6 +103,8 @@ export const PRODUCTION: Readonly<Record<string, ProductionSetup>> = {
     ...KUBEVIRT,
     title: "Harvester",
     recovery: "force-reset",
+    cpuLimit: { ratio: 16, setting: "overcommit-config.cpu", unit: 100 },
+    compact: undefined,
     hypervisor: { cores: 3, gib: 12 },
     datastores: { longhorn: LONGHORN },
   },
@@ -96,6 +112,7 @@ export const PRODUCTION: Readonly<Record<string, ProductionSetup>> = {
     title: "Nutanix",
     recovery: "ha",
     rebalancing: "ads",
+    prefersOwnStorage: true,
     hasAdmissionControl: true,
     // Nutanix Sizer: an all-flash Controller VM takes 4 cores and 32 GB. AHV's 1 core and 8 GiB are assumed.
     hypervisor: { cores: 5, gib: 40 },
@@ -110,15 +127,17 @@ export const CONTROLLER_HOSTS = { count: 3, cpu: 16, memory: "128GiB", disk: "0B
 export const GENERIC_FILL = 0.8;
 
 /**
- * Returns the cores and bytes that a platform and its `datastores` take of a host, but at most half of it.
+ * Returns the cores and bytes that a platform and its `datastores` take of a host.
  */
 export function platformOverhead(
-  { hypervisor, datastores: known }: ProductionSetup,
+  { hypervisor, compact, datastores: known }: ProductionSetup,
   datastores: readonly string[],
   host: { readonly cpu: number; readonly memory: number },
+  isCompact = false,
 ): { cpu: number; memory: number } {
   const parts = [
     hypervisor,
+    ...(isCompact && compact ? [compact] : []),
     ...Object.keys(known).flatMap((name) => (datastores.includes(name) ? known[name] : [])),
   ];
   const cpu = parts.reduce((sum, { cores = 0, coreShare = 0 }) => sum + cores + coreShare * host.cpu, 0);
@@ -126,5 +145,5 @@ export function platformOverhead(
     (sum, { gib = 0, memoryShare = 0 }) => sum + gib * 2 ** 30 + memoryShare * host.memory,
     0,
   );
-  return { cpu: Math.min(cpu, host.cpu / 2), memory: Math.min(memory, host.memory / 2) };
+  return { cpu, memory };
 }

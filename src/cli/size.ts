@@ -1,20 +1,18 @@
 /** `quorate size`: finds the smallest design that works on each platform. */
-import { type Command, InvalidArgumentError } from "commander";
-import type { SizeQuestion } from "../analysis/size/question.ts";
+import { type Command, InvalidArgumentError, Option } from "commander";
+import type { SizeInputs, SizeQuestion } from "../analysis/size/question.ts";
 import { PRODUCTION } from "../catalog/production.ts";
 import { readScenarios } from "./input/scenarios.ts";
 import { type SearchArguments, withSearchOptions } from "./options/search.ts";
-import { parseCores, parseGrowth, parseSizeText } from "./options/values.ts";
+import { parseCores, parseShareUpTo, parseSizeText } from "./options/values.ts";
 import { claimDefaultFolder } from "./running/default-folder.ts";
 import { searchAndReport } from "./running/search.ts";
 
-interface SizeArguments extends SearchArguments {
+interface SizeArguments extends SearchArguments, Omit<SizeInputs, "platforms" | "host"> {
   readonly platform?: readonly string[];
   readonly hostCpu?: number;
   readonly hostMemory?: string;
   readonly hostDisk?: string;
-  readonly growth?: number;
-  readonly prices?: string;
 }
 
 const NAMES = Object.keys(PRODUCTION);
@@ -28,9 +26,25 @@ export function register(program: Command): void {
     .option("--host-cpu <cores>", "cores of each target host (default: as today)", parseCores)
     .option("--host-memory <size>", "memory of each target host (default: as today)", parseSizeText)
     .option("--host-disk <size>", "raw disk capacity of each target host (default: as today)", parseSizeText)
-    .option("--growth <percentage>", "added load and data, such as 20%", parseGrowth)
+    .option("--growth <percentage>", "added load and data, such as 20%", (text) => parseShareUpTo(text, 1000))
+    .option(
+      "--vcpu-ratio <ratio>",
+      "most vCPUs per thread after a failure (default: 4, or today's if higher)",
+      parseRatio,
+    )
+    .option(
+      "--headroom <percentage>",
+      "CPU, memory and disk that stay free after a failure (default: 0%)",
+      (text) => parseShareUpTo(text, 90),
+    )
+    .addOption(
+      new Option(
+        "--storage <target>",
+        "keep arrays and local disks, or move to the platform's own storage; by default only Nutanix moves",
+      ).choices(["keep", "own"]),
+    )
     .option("--prices <file>", "price sheet for hosts and licenses");
-  withSearchOptions(command, "sizing", "each design's limits and translation")
+  withSearchOptions(command, "sizing", "each design's bill of materials, limits and translation")
     .addHelpText("after", HELP)
     .action(size);
 }
@@ -49,12 +63,19 @@ function parsePlatforms(text: string, earlier: readonly string[] = []): string[]
   return [...earlier, ...names];
 }
 
+function parseRatio(text: string): number {
+  const ratio = Number(text.replace(/:1$/, ""));
+  if (!(ratio >= 0.1 && ratio <= 100))
+    throw new InvalidArgumentError("It must be a number from 0.1 to 100, such as 3.");
+  return ratio;
+}
+
 async function size(file: string, options: SizeArguments): Promise<void> {
-  const { variant, seed, platform: platforms, growth, prices } = options;
+  const { variant, seed, platform: platforms } = options;
   const [{ model, resolved }] = await readScenarios([file], {}, { variant });
   const { sizeQuestion } = await import("../analysis/size/question.ts");
   const host = { cpu: options.hostCpu, memory: options.hostMemory, disk: options.hostDisk };
-  const question = sizeQuestion(resolved, model, { platforms, host, growth, prices });
+  const question = sizeQuestion(resolved, model, { ...options, platforms, host });
   const folder = options.out ?? claimDefaultFolder(`${model.name}-sizing-${seed}`, [file], variant, [model]);
   return sizeAndReport(question, folder, options);
 }
@@ -65,7 +86,7 @@ export async function sizeAndReport(
   options: SearchArguments,
 ): Promise<void> {
   const { sizePlatforms } = await import("../analysis/size/size.ts");
-  const { sizingOutput } = await import("../report/views/size.ts");
+  const { sizingOutput } = await import("../report/views/size/size.ts");
   return searchAndReport(
     folder,
     options,

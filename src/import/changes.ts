@@ -25,7 +25,7 @@ const NAMES_MAX = 3;
 /** The key of a workload that only advice reads, and that therefore cannot change the downtime. */
 const SOFTWARE_KEY = "runs";
 /** The sections of a scenario that hold no settings. */
-const DESCRIPTIVE_KEYS = ["vms", "gaps"];
+const DESCRIPTIVE_KEYS = ["vms", "gaps", "exported"];
 
 /**
  * Compares a scenario before and after its inventory was imported again, and returns one sentence per
@@ -40,8 +40,13 @@ export function changesBetween(
   // The names, folders and tags of VMs matter only through the services that select by them.
   const [old, current] = [before, now].map(({ resolved, model }) =>
     JSON.stringify(
-      [{ ...resolved.written, vms: undefined, gaps: undefined }, model.services, model.quorums, model.data],
-      (key, value) => (key === SOFTWARE_KEY && typeof value === "string" ? undefined : value),
+      [
+        { ...resolved.written, vms: undefined, gaps: undefined, exported: undefined },
+        model.services,
+        model.quorums,
+        model.data,
+      ],
+      significantValue,
     ),
   );
   if (old === current) return [...known];
@@ -70,6 +75,15 @@ export function changesBetween(
     ),
   ];
   return sentences.length > 0 ? sentences : ["Only the sizes or the order of groups changed."];
+}
+
+/** Drops what cannot change the downtime. Disks grow every day, so only two digits of their size count. */
+function significantValue(key: string, value: unknown): unknown {
+  if (typeof value !== "object" && [SOFTWARE_KEY, "sockets", "threadsPerCore"].includes(key))
+    return undefined;
+  return key === "disk" && typeof value === "string"
+    ? value.replace(/^[\d.]+/, (size) => Number(size).toPrecision(2))
+    : value;
 }
 
 /** Describes every key that differs between two versions of a scenario, except where instances start. */

@@ -22,7 +22,7 @@ export interface Inventory {
   readonly places: { readonly host: string; readonly place: Place }[];
   observedCalls?: readonly ObservedCall[];
   readonly stretchModes: CephStretchMode[];
-  readonly leftOut: { readonly vm: Vm; readonly why: ExclusionReason }[];
+  readonly leftOut: { readonly vm: Vm; readonly why: ExclusionReason; readonly cluster?: InventoryCluster }[];
   readonly notes: Note[];
 }
 
@@ -106,6 +106,8 @@ export interface InventoryHost {
   /** The ID by which other exports refer to the host. */
   readonly id?: string;
   cores?: number;
+  readonly sockets?: number;
+  readonly threadsPerCore?: number;
   memory?: number;
   /** The speed of the host's fastest network link, in Gb/s. */
   network?: number;
@@ -164,7 +166,9 @@ export interface Vm {
   readonly busy?: number;
   /** The cores and the memory that are reserved for the VM. */
   readonly reserved?: { readonly cpu: number; readonly memory: number };
-  readonly disk?: number;
+  /** The VM's data, and the space that its datastore uses for further copies of it. */
+  disk?: number;
+  copies?: number;
   /**
    * The VM's datastore, with its size in bytes and the hosts that mount it, as far as the export lists them.
    */
@@ -304,7 +308,7 @@ export function addVm(
   why?: ExclusionReason,
 ): void {
   if (why === undefined && cluster !== undefined) cluster.vms.push(vm);
-  else inventory.leftOut.push({ vm, why: why ?? "without a cluster" });
+  else inventory.leftOut.push({ vm, why: why ?? "without a cluster", cluster });
 }
 
 /**

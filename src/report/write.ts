@@ -26,7 +26,7 @@ import {
 } from "./views/commands.ts";
 import { comparisonDocument } from "./views/compare/page.ts";
 import { runSections } from "./views/run/page.ts";
-import { sizingReport } from "./views/size.ts";
+import { sizingReport } from "./views/size/size.ts";
 import { sweepReport } from "./views/sweep/sweep.ts";
 import { engineBanner } from "./views/warnings.ts";
 

@@ -52,6 +52,8 @@ const MIGRATIONS: Readonly<Record<number, Migration>> = {
   // Format 9 only adds sizes.arrow.
   8: (source) => source,
   9: (source, table) => (table === DIFFERENCES.name ? withConstantColumn(source, ORDER_CHANCE) : source),
+  // Format 11 only adds materials.arrow and optional fields.
+  10: (source) => source,
 };
 
 /**

@@ -16,6 +16,7 @@ import { IMPORTANCE } from "./schemas/importance.ts";
 import { INCIDENTS } from "./schemas/incidents.ts";
 import { INPUTS } from "./schemas/inputs.ts";
 import { LOSSES } from "./schemas/losses.ts";
+import { MATERIALS } from "./schemas/materials.ts";
 import { METRICS } from "./schemas/metrics.ts";
 import { MIGRATIONS } from "./schemas/migrations.ts";
 import { OUTAGES } from "./schemas/outages.ts";
@@ -82,4 +83,5 @@ export const TABLES: readonly Table[] = [
   SENSITIVITY,
   ADVICE,
   SIZES,
+  MATERIALS,
 ];

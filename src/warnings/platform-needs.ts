@@ -17,6 +17,8 @@ const DISK_MAX = 100e12;
 export interface DiskNeed {
   /** The hosts that hold data. */
   readonly holders: readonly number[];
+  /** The bytes of all copies. */
+  readonly used: number;
   /** The raw capacity that all copies need at the highest advised fill, in bytes. */
   readonly needed: number;
   /** The raw capacity without the largest hosts, or undefined if the scenario does not state it. */
@@ -26,19 +28,34 @@ export interface DiskNeed {
 }
 
 /**
- * Returns what the distributed datastores of `cluster` need in order to rebuild after `failures` of hosts.
+ * Returns what the distributed datastores of `cluster` need in order to rebuild after `failures` of hosts. A
+ * `plan` gives their data in all, and can lower their fill.
  */
-export function diskNeedOf(model: Model, cluster: Cluster, failures: number): DiskNeed {
+export function diskNeedOf(
+  model: Model,
+  cluster: Cluster,
+  failures: number,
+  plan?: { readonly data: number; readonly fillMax: number },
+): DiskNeed {
   const volumes = cluster.instances.flatMap((instance) => {
     const { store: index, disk } = model.groups[model.instances[instance].group];
     const store = model.stores[index];
-    if (store?.kind !== "replicated") return [];
-    const { fill = GENERIC_FILL } = PRODUCTION[cluster.platform]?.datastores[productOf(store)] ?? {};
-    return { store, raw: (disk * store.replicas) / fill };
+    return store?.kind === "replicated" ? { store, disk } : [];
   });
+  const first =
+    volumes[0]?.store ??
+    model.stores.find((store) => store.kind === "replicated" && model.clusters[store.cluster] === cluster);
+  if (first && plan?.data)
+    volumes.push({ store: first, disk: volumes.reduce((rest, { disk }) => rest - disk, plan.data) });
   const holders = cluster.hosts.filter((host) => volumes[0]?.store.placeOfHost[host] >= 0);
-  const needed = volumes.reduce((sum, { raw }) => sum + raw, 0);
-  if (volumes.length === 0) return { holders, needed, left: 0, perHost: 0 };
+  const fillOf = (store: Datastore): number =>
+    Math.min(
+      plan?.fillMax ?? 1,
+      PRODUCTION[cluster.platform]?.datastores[productOf(store)]?.fill ?? GENERIC_FILL,
+    );
+  const used = volumes.reduce((sum, { store, disk }) => sum + disk * store.replicas, 0);
+  const needed = volumes.reduce((sum, { store, disk }) => sum + (disk * store.replicas) / fillOf(store), 0);
+  if (volumes.length === 0) return { holders, used, needed, left: 0, perHost: 0 };
   const { replicas, places, copiesPerPlace = 1, placeOfHost } = volumes[0].store;
   // If every place has a full copy, each rebuilds on its own hosts, and the smallest decides.
   const isEverywhere = places * copiesPerPlace <= replicas;
@@ -49,10 +66,10 @@ export function diskNeedOf(model: Model, cluster: Cluster, failures: number): Di
   });
   const left = pools.length * Math.min(...pools.map((disks) => disks.reduce((sum, disk) => sum + disk, 0)));
   const perHost = needed / pools.length / Math.min(...pools.map(({ length }) => length));
-  return { holders, needed, left: Number.isFinite(left) ? left : undefined, perHost };
+  return { holders, used, needed, left: Number.isFinite(left) ? left : undefined, perHost };
 }
 
-function productOf({ name }: Datastore): string {
+export function productOf({ name }: Datastore): string {
   return name.slice(name.indexOf("/") + 1);
 }
 
@@ -88,8 +105,11 @@ function memoryShortfall({ written, scenario }: Resolved, model: Model, cluster:
   const stores = model.stores.filter((store) => model.clusters[store.cluster] === cluster).map(productOf);
   const counted = Object.values(scenario.clusters[cluster.name].hosts)[0].reserved?.memory ?? 0;
   const left = hosts.sort((a, b) => b.memory - a.memory).slice(1);
-  const used = left.map(
-    ({ cores, memory }) => platformOverhead(setup, stores, { cpu: cores, memory: memory + counted }).memory,
+  const used = left.map(({ cores, memory }) =>
+    Math.min(
+      (memory + counted) / 2,
+      platformOverhead(setup, stores, { cpu: cores, memory: memory + counted }).memory,
+    ),
   );
   const free = left.reduce((sum, { memory }) => sum + memory, -capacityOf(model, cluster).asked_memory_bytes);
   if (free < 0 || free >= used.reduce((sum, bytes) => sum + bytes - counted, 0)) return [];

@@ -46,6 +46,11 @@ ciTest("size writes designs that compare reads, with their prices", async () => 
     { hosts: 5, controllers: 3, cost_per_year: { hosts: 2 * 5000 + 3 * 2000, licenses: 5000 } },
   ]);
   expect([...tableFromIPC(readFileSync(inFolder("out/sizes.arrow"))).getChild("hosts")]).toEqual([4, 5]);
+  expect(
+    tableFromIPC(readFileSync(inFolder("out/materials.arrow")))
+      .toArray()
+      .map(({ item, quantity }) => `${quantity} ${item}`),
+  ).toEqual(expect.arrayContaining(["128 license", "2 hypervisor", "3 controller"]));
   expect(readFileSync(inFolder("out/report.html"), "utf8")).toMatch(
     /Downtime against cost.*appliance behind: ops/s,
   );

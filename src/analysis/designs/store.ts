@@ -34,6 +34,8 @@ export interface SearchOutcome<T> {
   /** The rows of the table and the texts of further files. If absent, an earlier result is kept. */
   readonly stored?: {
     readonly rows: readonly Record<string, CellValue>[];
+    /** Further tables with their rows. */
+    readonly more?: readonly (readonly [Table, readonly Record<string, CellValue>[]])[];
     readonly files: ReadonlyMap<string, string>;
   };
 }
@@ -63,6 +65,7 @@ export async function runSearch<Command extends "advise" | "size", T>(
     const start = performance.now();
     const pool = new DesignPool(request, job);
     const { body, stored } = await search(pool).finally(() => pool.close());
+    const tables = job && stored ? [[table, stored.rows] as const, ...(stored.more ?? [])] : [];
     const result = {
       ...manifestHead(version),
       command,
@@ -72,13 +75,13 @@ export async function runSearch<Command extends "advise" | "size", T>(
       interrupted: signal?.aborted ?? false,
       ...body,
       ...diagnosticsField(scenario.gaps?.()),
-      tables: job && stored ? { [table.file]: stored.rows.length } : {},
+      tables: Object.fromEntries(tables.map(([{ file }, rows]) => [file, rows.length])),
       timing: { workers: pool.threads, wall_s: secondsSince(start), events: pool.events },
     };
     if (job === undefined || stored === undefined) return result;
     const staged = job.stage();
     const metadata = { scenario: scenario.name, scenario_hash: scenario.sha256, seed, version };
-    await writeRows(join(staged, table.file), table, stored.rows, metadata);
+    for (const [each, rows] of tables) await writeRows(join(staged, each.file), each, rows, metadata);
     writeScenario(staged, scenario);
     for (const [name, text] of stored.files) writeAtomically(join(staged, name), [text]);
     completeFolder(staged, result);

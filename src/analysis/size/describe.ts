@@ -1,14 +1,9 @@
 /** Converts a design and its trial to plain data, and to the rows of sizes.arrow. */
 
-import type { Cluster } from "../../model/clusters.ts";
-import { hostsForInstances } from "../../model/host-roles.ts";
 import { DOWNTIME_FLOOR } from "../../statistics/nines.ts";
 import type { CellValue } from "../../storage/write-rows.ts";
 import type { SIZES } from "../../tables/schemas/sizes.ts";
-import { pluralize } from "../../text/format/format.ts";
-import { diskNeedOf } from "../../warnings/platform-needs.ts";
 import {
-  amountOf,
   dominantCauses,
   downtimeOf,
   isAlwaysBetter,
@@ -17,35 +12,26 @@ import {
 } from "../designs/figures.ts";
 import { isOverBudget, standingOf, worstVerdict } from "../designs/standing.ts";
 import type { Trial } from "../designs/trial.ts";
-import { fixedVms } from "./drills.ts";
-import { type HostDesign, hostGroupsOf, indexIn, type SizedCluster } from "./family.ts";
+import { averageVmIn } from "./average-vm.ts";
+import { comparedDowntime, differenceOf } from "./differences.ts";
+import { describeHardware, type HardwareBasis } from "./hardware.ts";
 import { type MeasurementOptions, servicesIn } from "./measurement.ts";
 import type { LimitedDesign } from "./minimum.ts";
-import { type PricedHost, type PriceSheet, priceOf } from "./prices.ts";
 import { limitsOf, type SizedDesign, type Sizing } from "./sizing.ts";
 
-export interface DescriptionBasis extends MeasurementOptions {
-  readonly clusters: readonly SizedCluster[];
+export interface DescriptionBasis extends MeasurementOptions, HardwareBasis {
   readonly today: Trial;
   /** The trials of the designs that have been described, by platform. */
   readonly earlier: ReadonlyMap<string, Trial>;
-  readonly prices: PriceSheet | undefined;
 }
 
 export function describeSized(
   platform: string,
-  { design, limits }: LimitedDesign,
+  found: LimitedDesign,
   trial: Trial,
   basis: DescriptionBasis,
 ): SizedDesign {
-  const { model, resolved } = design;
-  const { confidence, today, prices } = basis;
-  const clusters = basis.clusters.map((sized) => ({ ...sized, index: indexIn(model, sized) }));
-  const machines = clusters.map(({ index }) => machinesOf(design, model.clusters[index]));
-  const countsOf = (hosts: readonly PricedHost[]): Pick<SizedDesign, "hosts" | "controllers"> => ({
-    hosts: hosts.length,
-    controllers: hosts.filter(({ runsVms }) => !runsVms).length,
-  });
+  const { confidence, today } = basis;
   const services = servicesIn(trial, basis.services).sort(
     (a, b) => trial.downtimeOf(b) - trial.downtimeOf(a),
   );
@@ -53,14 +39,25 @@ export function describeSized(
   const [downtime, now] = [trial, today].map(
     (each) => downtimeOf(each, { services: servicesIn(each, basis.services) }, confidence) as StoredAmount,
   );
-  const fixed = clusters.flatMap(({ index }) => fixedVms(model, index)).length;
+  const hasAverage = [trial, today].every(({ model }) => averageVmIn(model).services.length > 0);
   return {
     platform,
-    ...countsOf(machines.flat()),
-    clusters: clusters.map(({ name, index, failures }, i) => {
-      const disk = diskNeedOf(model, model.clusters[index], failures).perHost || null;
-      return { name, ...countsOf(machines[i]), limit: limits.get(name) ?? null, disk_bytes_per_host: disk };
-    }),
+    ...describeHardware(found, basis),
+    average_vm: hasAverage
+      ? comparedDowntime(
+          [trial, today],
+          confidence,
+          ({ model }, cluster) => averageVmIn(model, cluster),
+          today.model.clusters.map(({ name }) => name),
+        )
+      : null,
+    services: basis.services.map((name) => ({
+      name,
+      ...comparedDowntime([trial, today], confidence, (each) => ({
+        services: servicesIn(each, [name]),
+        weights: [1],
+      })),
+    })),
     downtime_s_per_year: downtime,
     change_s_per_year: trial === today ? null : differenceOf(downtime, now),
     verdict: standing.length === 0 ? null : worstVerdict(standing),
@@ -71,20 +68,7 @@ export function describeSized(
     dominant: standing.some(isOverBudget)
       ? dominantCauses(trial, confidence)
       : largestCauses(trial, services.slice(0, 1)),
-    cost_per_year: prices ? priceOf(prices, machines.flat()) : null,
     replications: trial.replications,
-    notes: [
-      ...(resolved.translation ?? []),
-      ...(fixed > 0
-        ? [
-            {
-              kind: "assumed" as const,
-              text: `Patching may stop ${pluralize(fixed, "VM")} that cannot migrate.`,
-            },
-          ]
-        : []),
-    ],
-    patch: { ...resolved.overrides },
   };
 }
 
@@ -105,29 +89,6 @@ function orderOf(
     const holds = isAlwaysBetter(better, worse, confidence);
     return holds === undefined ? [] : { than, holds };
   });
-}
-
-/** Treats the estimates as independent, because each platform has its own sampling plan and run length. */
-function differenceOf(a: StoredAmount, b: StoredAmount): StoredAmount {
-  const estimate = a.estimate - b.estimate;
-  const margin = (own: number | null, other: number | null): number =>
-    Math.sqrt(((own ?? Infinity) - a.estimate) ** 2 + ((other ?? Infinity) - b.estimate) ** 2);
-  return amountOf({
-    estimate,
-    lower: estimate - margin(a.lower, b.upper),
-    upper: estimate + margin(a.upper, b.lower),
-  });
-}
-
-function machinesOf({ resolved, model }: HostDesign, cluster: Cluster): PricedHost[] {
-  const open = new Set(hostsForInstances(model, cluster));
-  return hostGroupsOf(resolved.scenario, cluster).flatMap(({ key, spec, members }) =>
-    members.map((host) => ({
-      platform: cluster.platform,
-      cores: spec.cpu ?? 0,
-      runsVms: open.has(host) && key !== "controllers",
-    })),
-  );
 }
 
 export function sizeRows({

@@ -10,7 +10,8 @@ import { ScenarioError } from "../../scenario/load/problems.ts";
 import { DAY } from "../../text/units.ts";
 import { overloadOf } from "../../warnings/overload/overload.ts";
 import { overloadText } from "../../warnings/overload-catalog.ts";
-import { type DesignFamily, type HostDesign, indexIn, type SizedCluster } from "./family.ts";
+import { type HostDesign, indexIn, type SizedCluster } from "./design.ts";
+import { changed } from "./family.ts";
 import type { FailedCheck } from "./sizing.ts";
 import { invalidDesign } from "./totals.ts";
 
@@ -20,15 +21,12 @@ const DRILL = "drill_of_size";
 const HOST_TIME = DAY;
 
 /** Places the VMs, fails hosts and locations, and patches every host. Returns the first check that fails. */
-export function failedDrill(
-  family: DesignFamily,
-  design: HostDesign,
-  sized: SizedCluster,
-): FailedCheck | undefined {
+export function failedDrill(design: HostDesign, sized: SizedCluster): FailedCheck | undefined {
   const index = indexIn(design.model, sized);
   const groups = design.model.groups.filter(({ cluster }) => cluster === index);
+  if (groups.length === 0) return undefined;
   const horizon = HOST_TIME * (1 + design.model.clusters[index].hosts.length);
-  const drilled = family.with(design.counts, {
+  const drilled = changed(design, {
     [`changes.${DRILL}`]: { to: sized.name, first: "1h", every: `${2 * horizon}s` },
     ...Object.fromEntries(
       groups.map((group, i) => [`services.${DRILL}_${i}`, { needs: `all of ${group.name}` }]),
@@ -46,7 +44,10 @@ export function failedDrill(
   );
   if (overload !== undefined) {
     const check = overload.unplaced ? "placement" : overload.needed_cores ? "CPU" : "memory";
-    return { check, reason: overloadText(overload.cluster, ["some VM"], overload) };
+    const names = overload.services.map(
+      (service) => `a VM of ${groups[Number(service.slice(DRILL.length + 1))].name}`,
+    );
+    return { check, reason: overloadText(overload.cluster, names.slice(0, 1), overload) };
   }
   if (sized.failures === 0 || canBePatched(model, index, horizon)) return undefined;
   return {

@@ -1,19 +1,25 @@
 /** The designs of one platform, which differ only in their numbers of hosts. */
-
 import { PRODUCTION } from "../../catalog/production.ts";
-import type { Cluster } from "../../model/clusters.ts";
-import { hostsForInstances } from "../../model/host-roles.ts";
-import type { Model } from "../../model/model.ts";
-import type { WrittenScenario } from "../../model/uncertain-parameters.ts";
 import { compile } from "../../scenario/compile/compile.ts";
 import { countOf } from "../../scenario/compile/counts.ts";
-import { groupsOf } from "../../scenario/compile/groups.ts";
 import { type Resolved, readWithOverrides } from "../../scenario/load/load.ts";
+import { applyOverrides } from "../../scenario/load/overrides.ts";
 import { ScenarioError } from "../../scenario/load/problems.ts";
-import { parsePath, pathText, type RawMap, valueAt } from "../../scenario/paths.ts";
+import { mapValues, parsePath, pathText, type RawMap, valueAt } from "../../scenario/paths.ts";
 import type { HostGroupSpec } from "../../scenario/schema/hosts.ts";
-import type { InstanceGroupSpec } from "../../scenario/schema/instances.ts";
-import type { Scenario } from "../../scenario/schema/scenario.ts";
+import { amountText, gibText } from "./amounts.ts";
+import {
+  type HostCounts,
+  type HostDesign,
+  type SizedCluster,
+  sizedClusters,
+  sizeOf,
+  total,
+} from "./design.ts";
+import { growthOf } from "./growth.ts";
+import { divisionOf, qdevicePatch, storagePatch, votesPatch } from "./layout.ts";
+import type { FailedCheck } from "./sizing.ts";
+import { defaultRatio, schedulerPatch, schedulerRatio } from "./vcpu-ratio.ts";
 
 /** The size of the target's hosts, in the syntax of a scenario. What is absent stays as it is. */
 export interface TargetHost {
@@ -22,174 +28,196 @@ export interface TargetHost {
   readonly disk?: string;
 }
 
-/** The `count` of each host group that runs VMs, by its dotted path. */
-export type HostCounts = Readonly<Record<string, number>>;
-
-export interface HostDesign {
-  readonly resolved: Resolved;
-  readonly model: Model;
-  readonly counts: HostCounts;
+export interface DesignInputs {
+  readonly host?: TargetHost;
+  /** The share by which the load grows, such as 0.2. */
+  readonly growth?: number;
+  /** The most vCPUs per thread after a failure. The default is 4, or today's ratio if that is higher. */
+  readonly vcpuRatio?: number;
+  /** The share of CPU, memory and disk that stays free after a failure, such as 0.1. */
+  readonly headroom?: number;
+  /** Whether data stays on today's arrays and local disks, or moves to each platform's own storage. */
+  readonly storage?: "keep" | "own";
 }
 
-export interface SizedCluster {
-  readonly name: string;
-  /** The number of hosts that it must be able to lose. It is 0 for a standalone host. */
-  readonly failures: number;
-  /** The groups whose VMs have separate hosts today. */
-  readonly separated: readonly string[];
-  readonly today: HostCounts;
-}
-
-/** Returns the clusters that run VMs on physical hosts. */
-export function sizedClusters({ resolved: { scenario }, model }: HostDesign): SizedCluster[] {
-  return model.clusters.flatMap((cluster) => {
-    const { name, platform, hosts, instances, admission } = cluster;
-    const isPhysical = hosts.every((host) => model.hosts[host].nestedIn === undefined);
-    if (
-      !isPhysical ||
-      instances.length === 0 ||
-      !(platform === "plain" || Object.hasOwn(PRODUCTION, platform))
-    )
-      return [];
-    const open = new Set(hostsForInstances(model, cluster));
-    const counts = hostGroupsOf(scenario, cluster)
-      .filter(({ members }) => members.some((host) => open.has(host)))
-      .map(({ key, spec, members }) => [
-        pathText(["clusters", name, "hosts", key, "count"]),
-        spec.per ? (spec.count ?? 1) : members.length,
-      ]);
-    return {
-      name,
-      separated: model.rules.flatMap(({ kind, instances: [vm] }) =>
-        kind === "separate" ? model.groups[model.instances[vm].group].name : [],
-      ),
-      failures: hosts.length === 1 ? 0 : Math.max(1, admission.policy === "none" ? 0 : admission.hosts),
-      today: Object.fromEntries(counts),
-    };
-  });
-}
-
-export function indexIn({ clusters }: Model, { name }: SizedCluster): number {
-  return clusters.findIndex((cluster) => cluster.name === name);
-}
-
-export function hostGroupsOf(
-  scenario: Scenario,
-  { name, hosts }: Cluster,
-): { key: string; spec: HostGroupSpec; members: number[] }[] {
-  const left = [...hosts];
-  return Object.entries(scenario.clusters[name].hosts).map(([key, spec]) => ({
-    key,
-    spec,
-    members: left.splice(0, countOf(scenario, spec)),
-  }));
-}
+/** The hosts of a compact cluster, and the most hosts of `others` that its control plane also manages. */
+export const COMPACT = { least: 3, most: 4, others: 3 };
 
 export class DesignFamily {
   readonly clusters: readonly SizedCluster[];
   /** The keys of the services that the platform keeps. */
   readonly services: readonly string[];
-  readonly #base: WrittenScenario;
+  readonly #today: HostDesign;
+  /** The scenario on the platform, with the target's hosts and storage. */
+  readonly #target: Resolved;
+  readonly #variant: RawMap;
   readonly #patch: RawMap;
   readonly #known = new Map<string, HostDesign | ScenarioError>();
 
   /** `variant` moves the scenario to the platform. Throws a ScenarioError if it is invalid. */
-  constructor(today: HostDesign, variant: RawMap, host: TargetHost, growth: number) {
-    this.#base = today.resolved.asWritten;
-    const { scenario, written } = readWithOverrides(this.#base, variant);
-    // A translation can remove clusters and controllers.
-    this.clusters = sizedClusters(today).flatMap((cluster) => {
-      const kept = Object.entries(cluster.today).filter(([path]) => {
-        const key = parsePath(path)[3];
-        return (
-          scenario.clusters[cluster.name]?.hosts[key] &&
-          (key !== "controllers" || Object.keys(cluster.today).length === 1)
-        );
-      });
-      const spare = variant[pathText(["clusters", cluster.name, "spare"])];
-      const failures = typeof spare === "number" ? Math.max(1, spare) : cluster.failures;
-      return kept.length === 0 ? [] : { ...cluster, failures, today: Object.fromEntries(kept) };
-    });
-    const sizes = this.clusters
-      .flatMap((cluster) => Object.keys(cluster.today))
-      .flatMap((path) =>
-        Object.entries(host).flatMap(([key, value]) =>
-          value === undefined ? [] : [[path.replace(/count$/, key), value]],
-        ),
-      );
-    const patch = { ...variant, ...Object.fromEntries(sizes), ...variant };
-    this.services = Object.keys(scenario.services ?? {});
-    this.#patch = Object.assign(
-      patch,
-      ...this.clusters.map(({ name }) => growthOf({ scenario, written }, name, growth)),
+  constructor(
+    today: HostDesign,
+    variant: RawMap,
+    { host = {}, growth = 0, headroom = 0, vcpuRatio, storage }: DesignInputs,
+  ) {
+    this.#today = today;
+    this.#variant = applyOverrides({}, variant);
+    const moved = readWithOverrides(today.resolved.asWritten, variant);
+    const present = sizedClusters(today);
+    const kept = present.flatMap((cluster) => this.#keptIn(moved, cluster));
+    const isOwn = ({ name }: SizedCluster): boolean =>
+      storage === undefined
+        ? Boolean(
+            PRODUCTION[moved.scenario.clusters[name].on.name]?.prefersOwnStorage &&
+              moved.scenario.clusters[name].on !== today.resolved.scenario.clusters[name].on,
+          )
+        : storage === "own";
+    // Another processor need not have today's sockets.
+    const sizes = Object.entries({ ...host, sockets: host.cpu && null }).filter(
+      ([, value]) => value !== undefined,
     );
+    const hardware = kept.flatMap((cluster) => [
+      ...Object.keys(cluster.today).flatMap((path) =>
+        sizes.map(([key, value]) => ({ [path.replace(/count$/, key)]: value })),
+      ),
+      this.#stated(cluster, "storage") ? {} : storagePatch(today, moved, cluster, isOwn(cluster)),
+    ]);
+    this.#patch = Object.assign({ ...variant }, ...hardware, variant);
+    const target = readWithOverrides(today.resolved.asWritten, this.#patch);
+    this.#target = target;
+    this.services = Object.keys(target.scenario.services ?? {});
+    this.clusters = kept.map((cluster) => {
+      const [before, after] = [today.resolved, target].map(({ scenario }) => scenario.clusters[cluster.name]);
+      const isStated = vcpuRatio === undefined && this.#stated(cluster, "overcommit", "cpu") !== undefined;
+      const ratio = isStated
+        ? schedulerRatio(target, cluster)
+        : (vcpuRatio ?? defaultRatio(today, present.find(({ name }) => name === cluster.name) ?? cluster));
+      const isKept =
+        isStated ||
+        (vcpuRatio === undefined &&
+          before.on === after.on &&
+          valueAt(today.resolved.written, ["clusters", cluster.name, "overcommit", "cpu"]));
+      Object.assign(
+        this.#patch,
+        isKept ? {} : schedulerPatch(target, cluster, ratio),
+        growthOf(target, cluster.name, growth),
+      );
+      return {
+        ...cluster,
+        traits: mapValues(cluster.today, (_, path) => ({
+          ...cluster.traits[path],
+          size: sizeOf(this.#groupAt(path)),
+        })),
+        terms: {
+          growth,
+          headroom,
+          vcpuRatio: isKept ? Math.min(ratio, schedulerRatio(target, cluster)) : ratio,
+          keepsArrays: !isOwn(cluster) && !(after.storage.store && !before.storage.store),
+        },
+      };
+    });
   }
 
-  /** Returns the design with `counts` and any `more` changes, or the reason why it is invalid. */
-  with(counts: HostCounts, more: RawMap = {}): HostDesign | ScenarioError {
-    const key = JSON.stringify([Object.entries(counts).sort(), more]);
-    const known = this.#known.get(key) ?? this.#read(counts, more);
+  /** Returns the check that fails if the platform itself would take all of some host. */
+  get tooSmall(): FailedCheck | undefined {
+    for (const { name, today } of this.clusters)
+      for (const { cpu = 0, memory = 0, reserved } of Object.keys(today).map((path) => this.#groupAt(path))) {
+        const { cpu: cores = 0, memory: bytes = 0 } = reserved ?? {};
+        if (cores >= cpu || bytes >= memory)
+          return {
+            check: cores >= cpu ? "CPU" : "memory",
+            reason: `The platform and its storage need ${amountText(cores)} cores and ${gibText(bytes)} of each host, but hosts of ${name} have only ${cpu} cores and ${gibText(memory)}. Use larger ones with --host-cpu and --host-memory.`,
+          };
+      }
+    return undefined;
+  }
+
+  /** Returns the number of hosts that run VMs in `cluster`. */
+  hostsIn(counts: HostCounts, { today }: SizedCluster): number {
+    return total(Object.keys(today), (path) => {
+      const group = this.#groupAt(path);
+      return group.per ? countOf(this.#target.scenario, { ...group, count: counts[path] }) : counts[path];
+    });
+  }
+
+  /** Returns `counts` without the dedicated controllers of `cluster`, if it can be compact. */
+  compact(counts: HostCounts, cluster: SizedCluster): HostCounts | undefined {
+    const { clusters } = this.#target.scenario;
+    const { on, hosts, management } = clusters[cluster.name];
+    const others = this.clusters.filter(
+      (other) => other !== cluster && clusters[other.name].management === management,
+    );
+    const isPossible =
+      PRODUCTION[on.name]?.compact &&
+      hosts.controllers?.disk === 0 &&
+      !this.#stated(cluster, "hosts", "controllers") &&
+      cluster.failures < 2 &&
+      total(others, ({ hostsToday }) => hostsToday) <= COMPACT.others &&
+      divisionOf(this.#today.model, cluster)?.places.length !== 2;
+    return isPossible ? { ...counts, [controllersPath(cluster)]: 0 } : undefined;
+  }
+
+  /** Returns the design with `counts`, or the reason why it is invalid. */
+  with(counts: HostCounts): HostDesign | ScenarioError {
+    const key = JSON.stringify(Object.entries(counts).sort());
+    const known = this.#known.get(key) ?? this.#read(counts);
     this.#known.set(key, known);
     return known;
   }
 
-  #read(counts: HostCounts, more: RawMap): HostDesign | ScenarioError {
-    try {
-      const resolved = readWithOverrides(this.#base, { ...this.#patch, ...counts, ...more });
-      return { resolved, model: compile(resolved), counts };
-    } catch (error) {
-      if (error instanceof ScenarioError) return error;
-      throw error;
+  #read(counts: HostCounts): HostDesign | ScenarioError {
+    const patch: RawMap = { ...this.#patch, ...counts };
+    for (const cluster of this.clusters) {
+      const [hosts, controllers] = [this.hostsIn(counts, cluster), controllersPath(cluster)];
+      if (hosts === 2) Object.assign(patch, qdevicePatch(this.#target, cluster));
+      if (counts[controllers] !== 0) continue;
+      if (hosts <= COMPACT.most) patch[controllers] = null;
+      else delete patch[controllers];
     }
+    const design = changed({ ...this.#today, counts }, patch);
+    if (design instanceof ScenarioError) return design;
+    const votes = Object.assign({}, ...this.clusters.map((cluster) => votesPatch(design, cluster)));
+    return Object.keys(votes).length === 0 ? design : changed(design, votes);
+  }
+
+  #stated({ name }: SizedCluster, ...keys: string[]): unknown {
+    return valueAt(this.#variant, ["clusters", name, ...keys]);
+  }
+
+  #groupAt(path: string): HostGroupSpec {
+    const [, cluster, , key] = parsePath(path);
+    return this.#target.scenario.clusters[cluster].hosts[key];
+  }
+
+  /** A translation can remove clusters and controllers. */
+  #keptIn({ scenario }: Resolved, cluster: SizedCluster): SizedCluster[] {
+    const kept = Object.entries(cluster.today).filter(([path]) => {
+      const key = parsePath(path)[3];
+      return (
+        scenario.clusters[cluster.name]?.hosts[key] &&
+        (key !== "controllers" || Object.keys(cluster.today).length === 1)
+      );
+    });
+    const spare = this.#stated(cluster, "spare");
+    const failures = typeof spare === "number" ? Math.max(1, spare) : cluster.failures;
+    return kept.length === 0 ? [] : [{ ...cluster, failures, today: Object.fromEntries(kept) }];
   }
 }
 
-/** Returns `counts` with `steps` more in `cluster`, whose groups stay close to today's proportions. */
-export function grown(counts: HostCounts, { today }: SizedCluster, steps: number): HostCounts {
-  const more = { ...counts };
-  const shareOf = (path: string): number => (more[path] + 0.5) / today[path];
-  for (let i = 0; i < steps; i++)
-    more[Object.keys(today).reduce((a, b) => (shareOf(b) < shareOf(a) ? b : a))]++;
-  return more;
+function controllersPath({ name }: SizedCluster): string {
+  return pathText(["clusters", name, "hosts", "controllers"]);
 }
 
-/**
- * Returns the patch that adds VMs of the mean size, so that CPU, demand, memory and data rise by `growth`.
- */
-function growthOf(
-  { scenario, written }: Pick<Resolved, "scenario" | "written">,
-  cluster: string,
-  growth: number,
-): RawMap {
-  const groups = groupsOf(scenario, cluster).map(({ spec }) => spec);
-  const added = (amount: (spec: InstanceGroupSpec) => number): number =>
-    growth * groups.reduce((sum, spec) => sum + spec.count * amount(spec), 0);
-  const count = Math.ceil(added(() => 1) - 1e-9);
-  if (count <= 0) return {};
-  // Only the data on a distributed datastore needs hosts, so the new VMs use that one.
-  const isDistributed = ({ storage = scenario.clusters[cluster].storage }: InstanceGroupSpec): boolean =>
-    storage.store !== undefined;
-  const storage = groups.find(isDistributed)?.storage;
-  const hasDatastore = groups.some(isDistributed);
-  const each = (amount: (spec: InstanceGroupSpec) => number, unit = 1): number =>
-    Number((added(amount) / count / unit).toFixed(3));
-  const peak = added(
-    ({ cpu, demand = scenario.clusters[cluster].demand }) =>
-      cpu * Math.min(1, demand.mean * (1 + demand.daily)),
-  );
-  return {
-    [pathText(["clusters", cluster, "instances", "planned-growth"])]: {
-      count,
-      cpu: Math.max(
-        0.001,
-        each(({ cpu }) => cpu),
-      ),
-      memory: `${each(({ memory }) => memory, 2 ** 30)}GiB`,
-      disk: `${each((spec) => (isDistributed(spec) === hasDatastore ? spec.disk : 0), 2 ** 30)}GiB`,
-      ...(storage && { storage: valueAt(written, storage.path) }),
-      ...(groups.some(({ demand }) => demand) && {
-        demand: `${((100 * peak) / added(({ cpu }) => cpu)).toFixed(1)}%`,
-      }),
-    },
-  };
+/** Returns a design with further `changes`, or the reason why that is invalid. */
+export function changed(
+  { resolved: { asWritten, overrides }, counts }: HostDesign,
+  changes: RawMap,
+): HostDesign | ScenarioError {
+  try {
+    const resolved = readWithOverrides(asWritten, { ...overrides, ...changes });
+    return { resolved, model: compile(resolved), counts };
+  } catch (error) {
+    if (error instanceof ScenarioError) return error;
+    throw error;
+  }
 }

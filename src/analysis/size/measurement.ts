@@ -10,7 +10,8 @@ import { meanDifference } from "../designs/figures.ts";
 import { isOverBudget, standingOf, worstVerdict } from "../designs/standing.ts";
 import type { Trial } from "../designs/trial.ts";
 import type { TrialRunner } from "../designs/trial-runner.ts";
-import type { HostDesign } from "./family.ts";
+import { averageVmIn, withSampledVms } from "./average-vm.ts";
+import type { HostDesign } from "./design.ts";
 
 /**
  * The replications of the `first` round, the relative half-width at which rounds end, and their most `work`.
@@ -25,6 +26,15 @@ export interface MeasurementOptions {
   readonly confidence: number;
   /** The services whose downtime is compared. */
   readonly services: readonly string[];
+}
+
+const MEASURED = new WeakMap<HostDesign, HostDesign>();
+
+/** An experiment tells its designs apart by their identity, so each gets its sample once. */
+function measured(design: HostDesign): HostDesign {
+  const known = MEASURED.get(design) ?? withSampledVms(design);
+  MEASURED.set(design, known);
+  return known;
 }
 
 export class Measurement {
@@ -43,15 +53,20 @@ export class Measurement {
     options: MeasurementOptions,
   ): Promise<Measurement> {
     const setup = { seed: options.seed, faultless: [], samplesParameters: true };
-    return new Measurement(await Experiment.open(runner, setup, [design]), options);
+    return new Measurement(await Experiment.open(runner, setup, [measured(design)]), options);
   }
 
   /** Returns a trial of `design` whose downtime is precise, and whose SLOs are decided if the work allows. */
   async precise(design: HostDesign): Promise<Trial> {
     const { confidence, services } = this.#options;
     const [trial] = await this.#until([design], ([each]) => {
-      const { estimate, lower, upper } = meanDifference(downtimesOf(each, services), confidence);
-      const isPrecise = upper - lower <= 2 * ROUNDS.precision * estimate || upper < 1;
+      const average = averageVmIn(each.model);
+      const isPrecise = [
+        downtimesOf(each, services),
+        ...(average.services.length > 0 ? [each.downtimes(average)] : []),
+      ]
+        .map((downtimes) => meanDifference(downtimes, confidence))
+        .every(({ estimate, lower, upper }) => upper - lower <= 2 * ROUNDS.precision * estimate || upper < 1);
       return isPrecise && each.replications >= this.#experiment.leastReplications && this.#isDecided(each);
     });
     return trial;
@@ -97,7 +112,7 @@ export class Measurement {
     const least = designs[0].model.services.some(hasObjective) ? REPLICATIONS_TO_DECIDE_MIN : 0;
     // Each parameter sample has two replications, so their number stays even.
     for (let count = designs[0].model.unknowns ? 100 : ROUNDS.first; ; count += 2 * Math.ceil(count / 4)) {
-      const trials = await this.#experiment.run(designs, count);
+      const trials = await this.#experiment.run(designs.map(measured), count);
       if (isDone(trials) || (count >= least && count * trials[0].workPerReplication >= ROUNDS.work))
         return trials;
     }

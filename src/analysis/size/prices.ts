@@ -8,17 +8,29 @@ import { asMap, type KeyPath } from "../../scenario/paths.ts";
 import { ConfigNode, ReadContext } from "../../scenario/schema/config-node.ts";
 import { map, named } from "../../scenario/schema/maps.ts";
 import { type Money, money } from "../../scenario/schema/money.ts";
-import { count, flag, list, optional, required, type ValueOf, word } from "../../scenario/schema/type.ts";
+import {
+  count,
+  flag,
+  list,
+  number,
+  optional,
+  required,
+  type ValueOf,
+  word,
+} from "../../scenario/schema/type.ts";
 import { grouped } from "../../text/format/grouped.ts";
 import { suggestion } from "../../text/nearest.ts";
 import { YEAR } from "../../text/units.ts";
-import type { SizedDesign } from "./sizing.ts";
+import { total } from "./design.ts";
+import { runsVms } from "./machines.ts";
+import { type HostLine, LICENSE_UNITS, type LicenseLine } from "./sizing.ts";
 
 const yearly = money("per time");
 
 const license = map({
   price: required(yearly, "price of one unit"),
-  per: required(word("core", "socket", "host"), "licensed unit"),
+  per: required(word(...LICENSE_UNITS), "licensed unit"),
+  includedPerCore: optional(number(0, 1000), "TiB that each licensed core includes"),
   minimum: optional(count(0), "least number of units in an order"),
   minimumPerSocket: optional(count(0), "least number of cores that are licensed for each socket"),
   controllers: optional(flag, "whether hosts that run no VMs need licenses too"),
@@ -27,7 +39,11 @@ const license = map({
 const sheet = map({
   host: required(yearly, "price of a host"),
   controller: optional(yearly, "price of a host that runs no VMs; by default that of a host"),
-  sockets: optional(count(1, 64), "sockets of each host; by default 2"),
+  witness: optional(yearly, "price of a witness; by default that of a controller"),
+  perCore: optional(yearly, "price of each core, added to that of a host"),
+  perMemoryGiB: optional(yearly, "price of each GiB of memory, added to that of a host"),
+  perDiskTB: optional(yearly, "price of each TB of raw disk, added to that of a host"),
+  sockets: optional(count(1, 64), "sockets of the hosts whose number is unknown; by default 2"),
   licenses: required(named(list(license)), "licenses of each platform"),
 });
 
@@ -55,13 +71,15 @@ export function readPrices(
       refuse(path, `the host's price is in ${prices.host.currency}; use one currency`);
     if (per === 0) refuse(path, "the period is 0; use one such as /y or /5y");
   };
-  checkAmount(["host"], prices.host);
-  checkAmount(["controller"], prices.controller ?? prices.host);
+  for (const key of ["host", "controller", "witness", "perCore", "perMemoryGiB", "perDiskTB"] as const)
+    checkAmount([key], prices[key] ?? prices.host);
   const known = [...new Set([...Object.keys(PRODUCTION), ...platforms])];
   for (const [platform, licenses] of Object.entries(prices.licenses)) {
     const path = ["licenses", platform];
     if (!known.includes(platform)) refuse(path, `there is no such platform; ${suggestion(platform, known)}`);
-    for (const { price, per, minimumPerSocket } of licenses) {
+    for (const { price, per, minimumPerSocket, includedPerCore } of licenses) {
+      if (includedPerCore !== undefined && per !== "TiB")
+        refuse(path, '"includedPerCore" applies only to licenses per TiB; remove it');
       checkAmount(path, price);
       if (minimumPerSocket !== undefined && per !== "core")
         refuse(path, '"minimumPerSocket" applies only to licenses per core; remove it');
@@ -75,35 +93,68 @@ export function readPrices(
   return { ...prices, licenses };
 }
 
-export interface PricedHost {
-  readonly platform: string;
-  /** The physical cores, including those that the platform uses. */
-  readonly cores: number;
-  readonly runsVms: boolean;
+/** The assumed sockets of a host. */
+export const USUAL_SOCKETS = 2;
+
+function perYear(price: Money | undefined): number {
+  return price ? (price.amount * YEAR) / (price.per ?? YEAR) : 0;
 }
 
-/** Returns null if the sheet lacks the platform of a host. */
-export function priceOf(prices: PriceSheet, machines: readonly PricedHost[]): SizedDesign["cost_per_year"] {
-  const { host, controller = host, sockets = 2 } = prices;
-  const perYear = ({ amount, per = YEAR }: Money): number => (amount * YEAR) / per;
-  let licenses = 0;
-  for (const [platform, own] of grouped(machines, (machine) => machine.platform)) {
-    if (!Object.hasOwn(prices.licenses, platform)) return null;
-    for (const { price, per, minimum = 0, minimumPerSocket = 0, controllers } of prices.licenses[platform]) {
-      const units = own
-        .filter(({ runsVms }) => runsVms || controllers)
-        .map(
-          ({ cores }) =>
-            ({ host: 1, socket: sockets, core: Math.max(cores, sockets * minimumPerSocket) })[per],
-        );
-      licenses +=
-        perYear(price) *
-        Math.max(
-          minimum,
-          units.reduce((sum, each) => sum + each, 0),
-        );
-    }
-  }
-  const hosts = machines.reduce((sum, { runsVms }) => sum + perYear(runsVms ? host : controller), 0);
-  return { total: hosts + licenses, hosts, licenses };
+/**
+ * Returns the yearly price of one host. Those of controllers and witnesses, if given, cover the whole
+ * machine.
+ */
+export function hostPrice(prices: PriceSheet, line: Omit<HostLine, "cost_per_year">): number {
+  const flat = runsVms(line)
+    ? undefined
+    : ((line.role === "witness" ? prices.witness : undefined) ?? prices.controller);
+  if (flat !== undefined) return perYear(flat);
+  return (
+    perYear(prices.host) +
+    perYear(prices.perCore) * (line.cores ?? 0) +
+    (perYear(prices.perMemoryGiB) * (line.memory_bytes ?? 0)) / 2 ** 30 +
+    (perYear(prices.perDiskTB) * line.disk_bytes) / 1e12
+  );
+}
+
+/** `isPooled` is true if the disks of the hosts form a distributed datastore. */
+type LicensedHosts = HostLine & { readonly platform: string; readonly isPooled: boolean };
+
+/** For a platform without prices, the lines count every kind of unit, and have no cost. */
+export function licensesOf(hosts: readonly LicensedHosts[], prices: PriceSheet | undefined): LicenseLine[] {
+  return grouped(hosts, ({ platform }) => platform).flatMap(([platform, own]) => {
+    const licenses: readonly (Partial<ValueOf<typeof license>> & Pick<LicenseLine, "per">)[] =
+      prices?.licenses[platform] ?? LICENSE_UNITS.map((per) => ({ per }));
+    const unitsOf = ({
+      per,
+      minimum = 0,
+      minimumPerSocket = 0,
+      includedPerCore = 0,
+      controllers,
+    }: (typeof licenses)[number]): number => {
+      const units = total(
+        own.filter((line) => runsVms(line) || (controllers && line.cores !== null)),
+        ({ count, sockets, cores, disk_bytes, isPooled }) =>
+          count *
+          {
+            host: 1,
+            socket: Number(sockets),
+            core: Math.max(Number(cores), Number(sockets) * minimumPerSocket),
+            TiB: isPooled ? disk_bytes / 2 ** 40 : 0,
+          }[per],
+      );
+      const included =
+        includedPerCore &&
+        includedPerCore * unitsOf(licenses.find((each) => each.per === "core") ?? { per: "core" });
+      return units > included ? Math.max(minimum, Math.ceil(units - included - 1e-6)) : 0;
+    };
+    return licenses
+      .map((each) => ({
+        platform,
+        per: each.per,
+        units: unitsOf(each),
+        cost_per_year: each.price ? unitsOf(each) * perYear(each.price) : null,
+      }))
+      .filter(({ units }) => units > 0);
+  });
 }

@@ -2,7 +2,7 @@
 
 import { PRODUCTION } from "../../catalog/production.ts";
 import type { Model } from "../../model/model.ts";
-import { hasObjective } from "../../model/services.ts";
+import { hasObjective, type Service } from "../../model/services.ts";
 import { isScriptOnly } from "../../model/without-random-faults.ts";
 import type { Request } from "../../runner/checkpoints/request.ts";
 import { type RunScenario, runScenario } from "../../runner/stored/scenario.ts";
@@ -21,17 +21,15 @@ import { TRANSLATE } from "../../scenario/translation/translate.ts";
 import { SIZED_FILES } from "../../storage/run-folder.ts";
 import { scenarioFiles } from "../designs/scenario-files.ts";
 import { targetsOf } from "../designs/targets.ts";
-import { DesignFamily, type HostDesign, indexIn, sizedClusters, type TargetHost } from "./family.ts";
+import { clusterIn, type HostDesign, sizedClusters } from "./design.ts";
+import { DesignFamily, type DesignInputs } from "./family.ts";
 import { type PriceSheet, readPrices } from "./prices.ts";
 
 /** The name of a design that keeps several platforms, or one that has no production setup. */
 const PRESENT = "present";
 
-export interface SizeInputs {
+export interface SizeInputs extends DesignInputs {
   readonly platforms?: readonly string[];
-  readonly host?: TargetHost;
-  /** The share by which the load grows, such as 0.2. */
-  readonly growth?: number;
   /** The path of a price sheet. */
   readonly prices?: string;
 }
@@ -52,7 +50,7 @@ export interface SizeQuestion {
 export function sizeQuestion(
   resolved: Resolved,
   model: Model,
-  { platforms, host = {}, growth = 0, prices }: SizeInputs,
+  { platforms, host = {}, growth = 0, vcpuRatio, headroom, storage, prices }: SizeInputs,
   priceSheet = prices === undefined ? undefined : scenarioText(prices),
 ): SizeQuestion {
   const refusal = (key: string, message: string): Error =>
@@ -64,14 +62,9 @@ export function sizeQuestion(
     );
   if (isScriptOnly(model))
     throw refusal("script", "a script gives no downtime per year; allow random failures");
-  const present = [
-    ...new Set(
-      sizedClusters({ resolved, model, counts: {} }).map(
-        (sized) => model.clusters[indexIn(model, sized)].platform,
-      ),
-    ),
-  ];
-  if (present.length === 0)
+  const clusters = sizedClusters({ resolved, model, counts: {} });
+  const present = [...new Set(clusters.map((sized) => clusterIn(model, sized).platform))];
+  if (clusters.every((sized) => clusterIn(model, sized).instances.length === 0))
     throw refusal(
       "clusters",
       "no cluster runs VMs on physical hosts; to vary other hosts, use quorate sweep",
@@ -98,18 +91,28 @@ export function sizeQuestion(
       asWritten.overrides,
     ).variants,
   ];
+  const inputs = { host, growth, vcpuRatio, headroom, storage };
   const families = new Map(
     names.map((platform) => {
       const [variant, own = { [TRANSLATE]: platform }] =
         variants.find(([, changes]) => changes[TRANSLATE] === platform) ?? [];
       // Reading the user's variant here gives its errors their position in the user's file.
       if (variant !== undefined) readScenario({ ...asWritten, variant });
-      return [platform, new DesignFamily(today, platform === PRESENT ? {} : own, host, growth)];
+      return [platform, new DesignFamily(today, platform === PRESENT ? {} : own, inputs)];
     }),
   );
+  const idle = new Set(
+    clusters.flatMap((sized) =>
+      sized.standby && clusters.some(({ standby }) => !standby) ? clusterIn(model, sized).hosts : [],
+    ),
+  );
+  const needsOnlyIdleHosts = ({ terms }: Service): boolean =>
+    terms.length > 0 &&
+    terms.every(({ parts }) => parts.every(({ kind, index }) => kind === "host" && idle.has(index)));
   const services = targetsOf(model)
     .services.map((service) => model.services[service])
     .filter((service) => hasObjective(service) || !isManagementPlaneName(service.name))
+    .filter((service) => hasObjective(service) || !needsOnlyIdleHosts(service))
     .filter(({ name, oneOf = name }) =>
       [...families.values()].every((family) => family.services.includes(oneOf)),
     );
@@ -124,6 +127,6 @@ export function sizeQuestion(
     ),
     growth,
     prices: prices === undefined ? undefined : readPrices(prices, platforms ?? present, priceSheet),
-    asked: { platforms, host, growth, priceSheet },
+    asked: { platforms, ...inputs, priceSheet },
   };
 }

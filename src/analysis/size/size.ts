@@ -3,14 +3,17 @@ import { setImmediate } from "node:timers/promises";
 import { secondsSince } from "../../runner/pool/progress.ts";
 import { provisionalTime } from "../../runner/provisional.ts";
 import { SIZED_FILES } from "../../storage/run-folder.ts";
+import { MATERIALS } from "../../tables/schemas/materials.ts";
 import { SIZES } from "../../tables/schemas/sizes.ts";
 import { pluralize } from "../../text/format/format.ts";
 import { scenarioFiles } from "../designs/scenario-files.ts";
 import { runSearch, type SearchHead, type SearchRequest } from "../designs/store.ts";
 import type { Trial } from "../designs/trial.ts";
 import { SearchInterrupted, TrialRunner } from "../designs/trial-runner.ts";
+import { failedToday, unknownInputs } from "./control.ts";
 import { describeSized, sizeRows } from "./describe.ts";
-import { indexIn, sizedClusters } from "./family.ts";
+import { indexIn, sizedClusters } from "./design.ts";
+import { materialRows } from "./materials.ts";
 import { Measurement, type MeasurementOptions } from "./measurement.ts";
 import { capacityMinimum } from "./minimum.ts";
 import type { SizeQuestion } from "./question.ts";
@@ -30,6 +33,9 @@ export function sizePlatforms(question: SizeQuestion, request: SearchRequest): P
         currency: prices?.host.currency ?? null,
         services: [...services],
         growth,
+        headroom: question.asked?.headroom ?? 0,
+        today_fails: failedToday(today),
+        unknown_inputs: unknownInputs(today, [...families.values()][0].clusters),
         today: null,
         designs: [],
         infeasible: [],
@@ -47,7 +53,11 @@ export function sizePlatforms(question: SizeQuestion, request: SearchRequest): P
       ];
       return {
         body,
-        stored: { rows: sizeRows(body), files: scenarioFiles(today.resolved, variants, header, SIZED_FILES) },
+        stored: {
+          rows: sizeRows(body),
+          more: [[MATERIALS, materialRows(body)] as const],
+          files: scenarioFiles(today.resolved, variants, header, SIZED_FILES),
+        },
       };
     },
   );
@@ -74,7 +84,7 @@ async function fill(
   runner.begin("Today");
   const trial = await (await Measurement.open(runner, today, options)).precise(today);
   const earlier = new Map<string, Trial>();
-  const basis = { ...options, clusters: sizedClusters(today), today: trial, earlier, prices };
+  const basis = { ...options, clusters: sizedClusters(today), present: today, today: trial, earlier, prices };
   body.today = describeSized("today", { design: today, limits: new Map() }, trial, basis);
   earlier.set("today", trial);
   for (const [i, [platform, family]] of [...families].entries()) {

@@ -1,4 +1,7 @@
-/** The result of `quorate size`. It is the same in run.json, in `--json` output and in the library. */
+/**
+ * The result of `quorate size`. It is the same in run.json, in `--json` output and in the library. Results of
+ * 0.4.0 lack most optional fields.
+ */
 
 import { z } from "zod";
 import { TRANSLATION_KINDS } from "../../scenario/translation/draft.ts";
@@ -19,8 +22,78 @@ const CHECKS = [
   "downtime",
 ] as const;
 
-/** A check that fails, and a sentence that says why. */
-const SHORTFALL = z.object({ check: z.enum(CHECKS), reason: z.string() });
+/** A check that fails, and a sentence that says why. `vm` names a VM whose size is the cause. */
+const SHORTFALL = z.object({ check: z.enum(CHECKS), reason: z.string(), vm: z.string().optional() });
+
+const MAYBE = z.number().nullable();
+
+/**
+ * Equal hosts. A compact host runs the control plane and VMs. A witness that the model lacks as a host has no
+ * size.
+ */
+const HOST_LINE = z.object({
+  role: z.enum(["hypervisor", "compact", "standby", "controller", "witness"]),
+  count: z.int(),
+  sockets: MAYBE,
+  cores: MAYBE,
+  threads: MAYBE,
+  memory_bytes: MAYBE,
+  disk_bytes: z.number(),
+  cost_per_year: MAYBE,
+});
+
+export const LICENSE_UNITS = ["core", "socket", "host", "TiB"] as const;
+const LICENSE_LINE = z.object({
+  platform: z.string(),
+  per: z.enum(LICENSE_UNITS),
+  units: z.number(),
+  cost_per_year: MAYBE,
+});
+
+/** Need over capacity, before and after the worst failure. It is null without capacity. */
+const SHARES = z.object({ before: MAYBE, after: MAYBE });
+const USE = z.object({
+  worst_failure: z.string().nullable(),
+  cpu: SHARES,
+  memory: SHARES,
+  disk: SHARES,
+  vcpus_per_thread: SHARES,
+  vcpus_per_core: SHARES,
+});
+
+/**
+ * The worst outcome of a kind of `failure`. A cluster survives if it keeps its quorums and restarts every VM
+ * by itself.
+ */
+const TRIED = z.object({
+  failure: z.string(),
+  lost: z.string(),
+  survives: z.boolean(),
+  vms_down: z.int(),
+  cause: z.enum(["quorum", "storage", "placement", "local disks", "no HA", "single host"]).nullable(),
+});
+
+export const FATES = ["today", "carried", "left", "adjusted", "added", "design"] as const;
+export const ACCOUNT_AMOUNTS = ["hosts", "vms", "vcpus", "memory_bytes", "data_bytes"] as const;
+const ACCOUNT_ROW = z.object({
+  fate: z.enum(FATES),
+  item: z.string(),
+  reason: z.string(),
+  hosts: z.number(),
+  vms: z.number(),
+  vcpus: z.number(),
+  memory_bytes: z.number(),
+  data_bytes: z.number(),
+});
+
+const COMPARED = z.object({
+  downtime_s_per_year: AMOUNT,
+  change_s_per_year: AMOUNT.nullable(),
+  /** The cause that contributes most to a significant change. */
+  main_cause: z
+    .object({ cause: z.string(), cluster: z.string().nullable(), change_s_per_year: z.number() })
+    .nullable(),
+});
 
 const CLUSTER = z.object({
   name: z.string(),
@@ -31,6 +104,16 @@ const CLUSTER = z.object({
   limit: SHORTFALL.nullable(),
   /** The raw disk capacity that each host needs, or null without a distributed datastore. */
   disk_bytes_per_host: z.number().nullable(),
+  materials: z.array(HOST_LINE).optional(),
+  /** The data in each place, without copies. */
+  data_bytes: z.object({ distributed: z.number(), local: z.number(), array: z.number() }).optional(),
+  use: USE.optional(),
+  /** The most vCPUs per thread after a failure, and the platform setting that must be raised for them. */
+  vcpu_limit: MAYBE.optional(),
+  required_setting: z.string().nullable().optional(),
+  tried: z.array(TRIED).optional(),
+  /** The number of VMs that patching stops, because they cannot migrate. */
+  fixed_vms: z.int().optional(),
 });
 
 const DESIGN = z.object({
@@ -38,6 +121,14 @@ const DESIGN = z.object({
   hosts: z.int(),
   controllers: z.int(),
   clusters: z.array(CLUSTER),
+  licenses: z.array(LICENSE_LINE).optional(),
+  /** Today's totals, and what the design carries, leaves and adds. */
+  accounts: z.array(ACCOUNT_ROW).optional(),
+  /** The names of the appliances that the design lacks. */
+  left_behind: z.array(z.string()).optional(),
+  /** It is null if the scenario has SLOs. */
+  average_vm: COMPARED.nullable().optional(),
+  services: z.array(COMPARED.extend({ name: z.string() })).optional(),
   /** The downtime of the compared services together, and its difference from today's. */
   downtime_s_per_year: AMOUNT,
   change_s_per_year: AMOUNT.nullable(),
@@ -63,6 +154,11 @@ export const SIZING_MANIFEST = z.object({
   /** The services whose downtime is compared. */
   services: z.array(z.string()),
   growth: z.number(),
+  headroom: z.number().optional(),
+  /** The checks that today's estate fails even without a failure, each with the inputs to check. */
+  today_fails: z.array(SHORTFALL.extend({ cluster: z.string(), suspect: z.string() })).optional(),
+  /** A sentence for each unknown input. */
+  unknown_inputs: z.array(z.string()).optional(),
   /** The scenario as it is, or null if the command was interrupted before it was measured. */
   today: DESIGN.nullable(),
   designs: z.array(DESIGN),
@@ -77,6 +173,18 @@ export type Sizing = z.infer<typeof SIZING_MANIFEST>;
 /** The design for one platform, or the scenario as it is. */
 export type SizedDesign = z.infer<typeof DESIGN>;
 export type FailedCheck = z.infer<typeof SHORTFALL>;
+export type HostLine = z.infer<typeof HOST_LINE>;
+export type HostRole = HostLine["role"];
+export type LicenseLine = z.infer<typeof LICENSE_LINE>;
+export type ClusterUse = z.infer<typeof USE>;
+export type TriedFailure = z.infer<typeof TRIED>;
+export type AccountRow = z.infer<typeof ACCOUNT_ROW>;
+export type ComparedDowntime = z.infer<typeof COMPARED>;
+
+/** Returns whether a change of downtime is at least a second a year, and its interval excludes 0. */
+export function isSignificant({ estimate, lower, upper }: z.infer<typeof AMOUNT>): boolean {
+  return (Number(lower) > 0 || Number(upper) < 0) && Math.abs(estimate) >= 1;
+}
 
 /** Returns the checks that limit the clusters of `design`, that of the largest cluster first. */
 export function limitsOf({ clusters }: SizedDesign): string {

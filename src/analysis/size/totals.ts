@@ -1,38 +1,37 @@
 /** The checks of a cluster that follow from its totals, without a simulation. */
-
-import { atPeak } from "../../engine/trials/peak-trial.ts";
-import { NONE } from "../../kernel/none.ts";
 import type { Cluster } from "../../model/clusters.ts";
-import { hostsForInstances } from "../../model/host-roles.ts";
-import type { InstanceGroup } from "../../model/instances.ts";
 import type { Model } from "../../model/model.ts";
-import type { Part } from "../../model/services.ts";
 import { majority } from "../../model/terms.ts";
 import { ScenarioError } from "../../scenario/load/problems.ts";
-import { formatCount, pluralize } from "../../text/format/format.ts";
-import { designFailures } from "../../warnings/overload/design-failures.ts";
-import { confinements } from "../../warnings/overload/overload.ts";
+import { formatExactPercent, pluralize } from "../../text/format/format.ts";
 import { terabytes } from "../../warnings/overload-catalog.ts";
-import { diskNeedOf } from "../../warnings/platform-needs.ts";
-import { type HostDesign, indexIn, type SizedCluster } from "./family.ts";
+import { amountText, gibText } from "./amounts.ts";
+import { clusterIn, type HostDesign, lostLocations, type SizedCluster, total, vmHostsOf } from "./design.ts";
+import { machinesOf, runsVms } from "./machines.ts";
 import type { FailedCheck } from "./sizing.ts";
+import { type Balance, balancesOf, dataOf, datastoreNeedOf, groupsOfVms } from "./usage.ts";
 
-/** The relative excess of demand over capacity that is put down to rounding. */
-const ROUNDING = 1e-9;
+/** The factor by which demand may exceed capacity through rounding. */
+const ROUNDING = 1 + 1e-9;
 
-/** Returns the first check that `design` fails in `cluster`. */
+/** A cluster of at most this many hosts today gets no host merely to rebuild on. */
+const SMALL_SITE = 3;
+
+/** Returns the first check that `design` fails in a cluster. More hosts never fail one that fewer pass. */
 export function failedTotals(
   design: HostDesign | ScenarioError,
   sized: SizedCluster,
 ): FailedCheck | undefined {
   if (design instanceof ScenarioError) return invalidDesign(design);
   const { model } = design;
-  const cluster = model.clusters[indexIn(model, sized)];
   return (
-    failedResources(design, cluster, sized.failures) ??
-    failedRules(model, cluster, sized.separated) ??
-    failedStorage(model, cluster, sized.failures) ??
-    failedQuorum(model, cluster, sized.failures)
+    failedStandby(design, sized) ??
+    balancesOf(design, sized)
+      .flatMap((balance) => failedBalance(balance, sized) ?? [])
+      .at(0) ??
+    failedRules(model, clusterIn(model, sized), sized.separated) ??
+    failedDisks(design, sized) ??
+    failedReplicas(design, sized)
   );
 }
 
@@ -43,77 +42,44 @@ export function invalidDesign({ problems }: ScenarioError): FailedCheck {
   return { check, reason: `The scenario is invalid at ${path}: ${message.replace(/(?<![.?])$/, ".")}` };
 }
 
-/** Returns the locations over which VMs are spread, and the sides of stretched storage, with their hosts. */
-function lostLocations(model: Model, cluster: Cluster): { name: string; hosts: ReadonlySet<number> }[] {
-  const needed = { instances: new Set(cluster.instances), clusters: [model.clusters.indexOf(cluster)] };
-  const unplaced = new Int32Array(model.instances.length).fill(NONE);
-  const sides = model.stores.flatMap((store) =>
-    store.kind !== "external" && model.clusters[store.cluster] === cluster
-      ? (store.arbitration?.sides ?? [])
-      : [],
+function failedStandby(design: HostDesign, sized: SizedCluster): FailedCheck | undefined {
+  const { standby, failures, terms } = sized;
+  if (standby === undefined) return undefined;
+  const factor = 1 + (failures > 0 ? (terms?.growth ?? 0) : 0);
+  const machines = machinesOf(design, sized).filter(runsVms);
+  const short = (["memory", "cores"] as const).find(
+    (key) => factor * standby[key] > ROUNDING * total(machines, (each) => each[key]),
   );
-  return [
-    ...designFailures(model, needed, unplaced).filter(({ basis }) => basis === "domain"),
-    ...sides.map(({ hosts }) => ({ name: "one side of the storage", hosts: new Set(hosts) })),
-  ];
+  return (
+    short && {
+      check: short === "cores" ? "CPU" : short,
+      reason: `A standby cluster keeps the ${short} that it has today${factor > 1 ? ", plus growth" : ""}.`,
+    }
+  );
 }
 
-function failedResources(design: HostDesign, cluster: Cluster, failures: number): FailedCheck | undefined {
-  const model = atPeak(design.model);
-  const open = hostsForInstances(model, cluster);
-  const isLimited = design.resolved.scenario.clusters[cluster.name].overcommit.memory < Infinity;
-  const total = (vms: readonly number[], amount: (group: InstanceGroup) => number): number =>
-    vms.reduce((sum, vm) => sum + amount(model.groups[model.instances[vm].group]), 0);
-  const resources = [
-    {
-      check: "memory",
-      key: "memory",
-      needOf: (vms: readonly number[]) =>
-        total(vms, ({ memory, reservedMemory }) => Math.max(reservedMemory, isLimited ? 0 : memory)),
-      format: (bytes: number) => `${formatCount(Math.round(bytes / 2 ** 30))} GiB`,
-    },
-    {
-      check: "CPU",
-      key: "cores",
-      needOf: (vms: readonly number[]) =>
-        Math.max(
-          total(vms, (group) => group.reservedCpu),
-          total(vms, ({ cpu, demand }) => cpu * demand.mean),
-        ),
-      format: (cores: number) => `${Number(cores.toFixed(1))} cores`,
-    },
-  ] as const;
-  const locations = lostLocations(model, cluster);
-  const subsets = confinements(model, open, cluster.instances);
-  for (const { check, key, needOf, format } of resources)
-    for (const { hosts, instances } of subsets) {
-      // VMs that are tied to a few hosts cannot outlive them, however many others there are.
-      if (hosts.length < open.length && hosts.length <= failures) continue;
-      const largest = hosts.toSorted((a, b) => model.hosts[b][key] - model.hosts[a][key]).slice(0, failures);
-      const partial = locations.filter((lost) => hosts.some((host) => !lost.hosts.has(host)));
-      for (const lost of [{ name: pluralize(failures, "host"), hosts: new Set(largest) }, ...partial]) {
-        const tied = subsets.filter(
-          (each) => each.hosts.length < open.length && each.hosts.every((host) => lost.hosts.has(host)),
-        );
-        const stranded = new Set(tied.flatMap((each) => each.instances));
-        const need = needOf(instances.filter((vm) => !stranded.has(vm)));
-        const left = hosts.reduce(
-          (sum, host) => sum + (lost.hosts.has(host) ? 0 : model.hosts[host][key]),
-          0,
-        );
-        if (need > left * (1 + ROUNDING))
-          return {
-            check,
-            reason: `The VMs ${hosts.length < open.length ? `that are tied to ${hosts.length} hosts ` : ""}need ${format(need)}, but the loss of ${lost.name} leaves ${format(left)}.`,
-          };
-      }
-    }
-  return undefined;
+export function failedBalance(
+  { resource, lost, tiedTo, need, left }: Balance,
+  { terms }: SizedCluster,
+): FailedCheck | undefined {
+  const { headroom = 0, vcpuRatio = Infinity } = terms ?? {};
+  const isRatio = resource === "threads";
+  if (!(need > left * ROUNDING * (isRatio ? vcpuRatio : 1 - headroom))) return undefined;
+  const format = (amount: number): string =>
+    resource === "memory" ? gibText(amount) : `${amountText(amount)} ${resource}`;
+  const needed = isRatio
+    ? `${format(need / vcpuRatio)} at ${amountText(vcpuRatio)} vCPUs each`
+    : format(need / (1 - headroom)) +
+      (headroom > 0 ? ` with ${formatExactPercent(headroom)} of headroom` : "");
+  return {
+    check: resource === "memory" ? resource : "CPU",
+    reason: `The VMs ${tiedTo ? `that are tied to ${pluralize(tiedTo, "host")} ` : ""}need ${needed}, but ${lost ? `the loss of ${lost}` : "the platform"} leaves ${format(left)}.`,
+  };
 }
 
 /** A rule over hosts needs one for each VM. If it is hard, a drain needs another. */
 function failedRules(model: Model, cluster: Cluster, separated: readonly string[]): FailedCheck | undefined {
-  const open = hostsForInstances(model, cluster);
+  const open = vmHostsOf(model, cluster);
   for (const { kind, must, instances, placeOfHost } of model.rules) {
     const group = model.groups[model.instances[instances[0]]?.group];
     if (kind === "pin" || !separated.includes(group?.name) || model.clusters[group?.cluster] !== cluster)
@@ -129,44 +95,92 @@ function failedRules(model: Model, cluster: Cluster, separated: readonly string[
   return undefined;
 }
 
-function failedStorage(model: Model, cluster: Cluster, failures: number): FailedCheck | undefined {
-  const { holders, needed, left = Infinity } = diskNeedOf(model, cluster, failures);
-  if (needed > left * (1 + ROUNDING))
+export function failedDisks(design: HostDesign, sized: SizedCluster): FailedCheck | undefined {
+  const { model } = design;
+  const { holders, needed, left = Infinity } = datastoreNeedOf(design, sized);
+  if (needed > left * ROUNDING)
     return {
       check: "disk",
-      reason: `The copies and free space need ${terabytes(needed)}, but a rebuild has only ${terabytes(left)}.`,
+      reason: `The copies and free space need ${terabytes(needed)}, but ${sized.failures > 0 ? "a rebuild has" : "the hosts have"} only ${terabytes(left)}.`,
     };
-  for (const store of model.stores) {
-    if (store.kind !== "replicated" || model.clusters[store.cluster] !== cluster || holders.length === 0)
+  // The stated disks of a host belong to the distributed datastore, if there is one.
+  if (holders.length > 0) return undefined;
+  const cluster = clusterIn(model, sized);
+  const { local } = dataOf(design, sized);
+  const room = vmHostsOf(model, cluster).map(
+    (host) => (model.hosts[host].disk ?? Infinity) * ROUNDING * (1 - (sized.terms?.headroom ?? 0)),
+  );
+  const capacity = total(room, Number);
+  if (local > capacity)
+    return {
+      check: "disk",
+      reason: `The VMs keep ${terabytes(local)} on local disks, but the hosts have room for ${terabytes(capacity)}.`,
+    };
+  const volumes = groupsOfVms(model, cluster.instances).filter(({ storage }) => storage === "local");
+  for (const { name, disk } of volumes.sort((a, b) => b.disk - a.disk)) {
+    const host = room.findIndex((free) => free >= disk);
+    if (host < 0)
+      return {
+        check: "disk",
+        reason: `No host has ${terabytes(disk)} left for the local disk of a VM in ${name}.`,
+      };
+    room[host] -= disk;
+  }
+  return undefined;
+}
+
+export function failedReplicas(
+  design: HostDesign,
+  sized: SizedCluster,
+  needsSpare = sized.hostsToday > SMALL_SITE,
+): FailedCheck | undefined {
+  const { holders } = datastoreNeedOf(design, sized);
+  for (const store of design.model.stores) {
+    if (
+      store.kind !== "replicated" ||
+      design.model.clusters[store.cluster].name !== sized.name ||
+      holders.length === 0
+    )
       continue;
     const parts = store.replicas + (store.witnessAt ? 0 : store.witnesses);
-    const spare = store.witnessAt ? 0 : failures;
+    const spare = needsSpare && !store.witnessAt ? sized.failures : 0;
     if (holders.length < parts + spare)
       return {
         check: "replicas",
-        reason: `The datastore keeps each volume on ${parts} hosts, and needs ${spare} more to rebuild.`,
+        reason: `The datastore keeps each volume on ${parts} hosts${spare > 0 ? `, and needs ${spare} more to rebuild` : ""}.`,
       };
   }
   return undefined;
 }
 
-/** Checks the quorums whose members are this cluster's hosts, or VMs that are spread evenly over them. */
-function failedQuorum(model: Model, cluster: Cluster, failures: number): FailedCheck | undefined {
-  const open = hostsForInstances(model, cluster).length;
+/**
+ * Checks the quorums in which all of the cluster's hosts vote, or VMs that are spread evenly over them.
+ * Another host can fail this check, by giving one location half of the votes.
+ */
+export function failedQuorum(model: Model, sized: SizedCluster): FailedCheck | undefined {
+  const cluster = clusterIn(model, sized);
+  const [open, { failures }] = [vmHostsOf(model, cluster).length, sized];
   for (const { name, members } of model.quorums) {
-    const areAll = (wanted: Part["kind"], own: readonly number[]): boolean =>
-      members.every(({ kind, index }) => kind === wanted && own.includes(index));
     const tolerated = members.length - majority(members.length);
-    const isShort = areAll("host", cluster.hosts)
-      ? members.length === cluster.hosts.length && tolerated < failures
-      : areAll("instance", cluster.instances) &&
-        tolerated > 0 &&
-        Math.ceil(members.length / open) > tolerated;
-    if (isShort)
-      return {
-        check: "quorum",
-        reason: `The loss of ${pluralize(failures, "host")} would leave ${name} without a majority.`,
-      };
+    const voters = members.flatMap(({ kind, index }) =>
+      kind === "host" && cluster.hosts.includes(index) ? index : [],
+    );
+    const areVms = members.every(
+      ({ kind, index }) => kind === "instance" && cluster.instances.includes(index),
+    );
+    const losses =
+      voters.length === cluster.hosts.length
+        ? [
+            { lost: pluralize(failures, "host"), votes: failures },
+            ...lostLocations(model, cluster).map((place) => ({
+              lost: place.name,
+              votes: voters.filter((host) => place.hosts.has(host)).length,
+            })),
+          ]
+        : [{ lost: "a host", votes: areVms && tolerated > 0 ? Math.ceil(members.length / open) : 0 }];
+    const fatal = losses.find(({ votes }) => votes > tolerated);
+    if (fatal)
+      return { check: "quorum", reason: `The loss of ${fatal.lost} would leave ${name} without a majority.` };
   }
   return undefined;
 }

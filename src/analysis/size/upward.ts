@@ -3,9 +3,10 @@
 import { hasObjective } from "../../model/services.ts";
 import { ScenarioError } from "../../scenario/load/problems.ts";
 import { formatCount } from "../../text/format/format.ts";
-import { type DesignFamily, grown, type HostDesign } from "./family.ts";
+import type { HostDesign } from "./design.ts";
+import type { DesignFamily } from "./family.ts";
 import type { Measurement } from "./measurement.ts";
-import { fewestSteps, type LimitedDesign } from "./minimum.ts";
+import { fewestSteps, grownInBalance, type LimitedDesign } from "./minimum.ts";
 
 /** Without an SLO, a host must save this `share` of today's downtime, and these `seconds` a year. */
 const WORTH = { share: 0.1, seconds: 60 };
@@ -31,7 +32,10 @@ export async function simulateUpward(
 /** Returns `design` with `steps[i]` more in each cluster i, or `design` itself if that is invalid. */
 function larger(family: DesignFamily, design: HostDesign, steps: readonly number[]): HostDesign {
   const other = family.with(
-    family.clusters.reduce((counts, cluster, i) => grown(counts, cluster, steps[i]), design.counts),
+    family.clusters.reduce(
+      (counts, cluster, i) => grownInBalance(family, counts, cluster, steps[i]),
+      design.counts,
+    ),
   );
   return other instanceof ScenarioError ? design : other;
 }

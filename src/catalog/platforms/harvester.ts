@@ -15,11 +15,11 @@ import {
   MANUAL_RECOVERY,
   maxPods,
   memoryOverhead,
+  NO_RESTART,
   notReadyFor,
 } from "./kubevirt.ts";
 import { longhornDatastore } from "./longhorn.ts";
 import type { Platform } from "./platform.ts";
-import { NONE } from "./server.ts";
 
 const NODE_DOWN = "pkg/controller/master/node/node_down_controller.go (pull request 9480)";
 
@@ -83,7 +83,7 @@ export const harvester: Platform = {
         ),
       },
     },
-    none: NONE,
+    none: NO_RESTART,
     ...FENCING,
     people: MANUAL_RECOVERY,
   },

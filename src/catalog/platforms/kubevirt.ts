@@ -20,7 +20,15 @@ import {
   type Platform,
   type Policies,
 } from "./platform.ts";
-import { guestCheck, HYPERVISOR, MOVE_COST, NONE, PATCHING, PEOPLE, RESPONDER_TIMES } from "./server.ts";
+import {
+  guestCheck,
+  HYPERVISOR,
+  MOVE_COST,
+  noRecovery,
+  PATCHING,
+  PEOPLE,
+  RESPONDER_TIMES,
+} from "./server.ts";
 
 const VIRT_CONFIG = "kubevirt, pkg/virt-config/virt-config.go";
 const NODE_HEALTH_CHECK = "medik8s/node-healthcheck-operator, api/v1alpha1/nodehealthcheck_types.go";
@@ -172,8 +180,14 @@ export const FENCING: Choices = {
  * recovery, the VMs would stay off until the node is repaired, about a day later. Real operators would not
  * wait, so this method is the default.
  */
+export const NO_RESTART = noRecovery(
+  "kubevirt user guide: the run strategy Always restarts a VM, whereas Manual does not",
+  true,
+);
+
 export const MANUAL_RECOVERY = {
   ...PEOPLE,
+  settings: NO_RESTART.settings,
   does: "Responders are paged and mark a failed node as out of service, so that its VMs restart on other nodes.",
 };
 
@@ -277,7 +291,11 @@ export const kubevirt: Platform = {
       retries: assumed(96, "kubectl drain waits indefinitely; an operator intervenes after one working day"),
     },
   },
-  recovery: { people: MANUAL_RECOVERY, none: NONE, ...FENCING },
+  recovery: {
+    people: MANUAL_RECOVERY,
+    none: NO_RESTART,
+    ...FENCING,
+  },
   rebalancing: {
     none: { does: "Instances are not rebalanced automatically; the descheduler is an add-on." },
     descheduler: {

@@ -11,7 +11,15 @@
 import { assumed, sourced } from "../sourced-default.ts";
 import { DISK_TIMEOUT } from "./disk-timeout.ts";
 import type { Platform } from "./platform.ts";
-import { FROM_BACKUP, HYPERVISOR, MOVE_COST, NONE, PATCHING, PEOPLE, RESPONDER_TIMES } from "./server.ts";
+import {
+  FROM_BACKUP,
+  HYPERVISOR,
+  MOVE_COST,
+  noRecovery,
+  PATCHING,
+  PEOPLE,
+  RESPONDER_TIMES,
+} from "./server.ts";
 import { DATASTORE_SALVAGE, GRAY_HOSTS } from "./storage-faults.ts";
 
 const VMHA = "magander.se, Acropolis virtual machine high availability part II (2017)";
@@ -25,6 +33,8 @@ const DETECTION = sourced(
   "primary",
   `${VMHA}: the Acropolis leader polls libvirtd on each host every second`,
 );
+
+const NO_RESTART = noRecovery("VMs start with their host", true, assumed);
 
 export const nutanix: Platform = {
   name: "nutanix",
@@ -107,8 +117,12 @@ export const nutanix: Platform = {
         ),
       },
     },
-    people: { ...PEOPLE, recovery: { ...PEOPLE.recovery, detection: DETECTION } },
-    none: NONE,
+    people: {
+      ...PEOPLE,
+      settings: NO_RESTART.settings,
+      recovery: { ...PEOPLE.recovery, detection: DETECTION },
+    },
+    none: NO_RESTART,
   },
   rebalancing: {
     ads: {

@@ -94,12 +94,12 @@ export const NONE: Choice = { does: "Instances stay down until their host is bac
  * Returns the recovery method `none`, which restarts nothing on other hosts. A returning host starts its
  * instances only if the option `autostart` is set.
  */
-export function noRecovery(source: string): Choice {
+export function noRecovery(source: string, autostart = false, basis = sourced): Choice {
   return {
-    does: "Instances stay down until their host is back and a responder starts them.",
+    does: autostart ? NONE.does : "Instances stay down until their host is back and a responder starts them.",
     settings: {
       autostart: option(
-        sourced(false, source),
+        basis(autostart, source),
         "whether a host starts its instances automatically when it boots",
         (restartOnReturn: boolean) => ({ recovery: { restartOnReturn } }),
       ),

@@ -168,9 +168,9 @@ export function parseSizeText(text: string): string {
   return text;
 }
 
-export function parseGrowth(text: string): number {
+export function parseShareUpTo(text: string, most: number): number {
   const parsed = parseUnit(text, "percentage");
-  if ("problem" in parsed || !(parsed.value >= 0 && parsed.value <= 10))
-    throw new InvalidArgumentError("It must be a percentage from 0% to 1000%.");
+  if ("problem" in parsed || !(parsed.value >= 0 && parsed.value <= most / 100))
+    throw new InvalidArgumentError(`It must be a percentage from 0% to ${most}%.`);
   return parsed.value;
 }

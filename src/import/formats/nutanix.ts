@@ -26,6 +26,8 @@ const HOST = z.object({
   hostName: z.string(),
   cluster: z.object({ uuid: z.string(), name: text }),
   numberOfCpuCores: number,
+  numberOfCpuSockets: number,
+  numberOfCpuThreads: number,
   memorySizeBytes: number,
   maintenanceState: text,
 });
@@ -90,7 +92,7 @@ export const nutanix: Format = {
     },
     {
       reason: "Hosts are sized by their cores and memory, and addresses are not modeled.",
-      fields: [/^cpu(Capacity|Frequency)Hz$/, /^numberOfCpu(Sockets|Threads)$/, "ipmi", "isSecureBooted"],
+      fields: [/^cpu(Capacity|Frequency)Hz$/, "ipmi", "isSecureBooted"],
     },
   ],
   read({ listings }, inventory) {
@@ -108,6 +110,8 @@ export const nutanix: Format = {
         name,
         id,
         cores: size.numberOfCpuCores,
+        sockets: size.numberOfCpuSockets,
+        threadsPerCore: Number(size.numberOfCpuThreads) / Number(size.numberOfCpuCores),
         memory: size.memorySizeBytes,
         place: {},
       });

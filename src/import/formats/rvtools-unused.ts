@@ -106,7 +106,7 @@ export function noteUnmodeled(
 }
 
 /** Returns true if a cell has a value other than false. A cell that is only reported is never an error. */
-function isSet(text: string | undefined): boolean {
+export function isSet(text: string | undefined): boolean {
   return !isOneOf(text, "false", "no", "0", "falsch", "faux", "falso", "onwaar", "-", "n/a");
 }
 

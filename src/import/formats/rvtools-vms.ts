@@ -39,6 +39,7 @@ export class VmDetails {
       const mhz = this.cpu(row)?.number(key);
       return mhz !== undefined && clock ? mhz / clock : undefined;
     };
+    const disk = row.number("disk") ?? row.number("provisioned") ?? row.number("capacity");
     const server = row.text("server");
     const reserved = this.memory(row)?.flag("isLocked")
       ? row.number("memory")
@@ -50,12 +51,15 @@ export class VmDetails {
       folder: row.text("folder"),
       tags: [
         ...new Set([row, this.cpu(row), this.memory(row)].flatMap((each) => (each ? tagsOf(each) : []))),
+        ...(APPLIANCE.possibleName.test(name) && APPLIANCE.system.test(row.text("system") ?? "")
+          ? [APPLIANCE.tag]
+          : []),
       ],
       cpu: row.number("cpu"),
       memory: inBytes(row.number("memory")),
       busy: cores("busy"),
       reserved: { cpu: cores("reserved") ?? 0, memory: inBytes(reserved) ?? 0 },
-      disk: inBytes(row.number("disk")),
+      disk: disk && disk * MIB,
       datastore: this.#datastoreOf(row),
       settings: { ...restartSettings(row.text("priority")), storage: this.storageKinds(row).at(0) },
       isVcenter: server !== undefined && hostFinder([name, row.text("dnsName") ?? name])(server).length > 0,
@@ -71,6 +75,11 @@ export class VmDetails {
     const datastores = this.#datastoreRows(row);
     if (datastores.length === 0) return /vsan/i.test(name) ? ["vsan"] : [];
     return [...new Set(datastores.map(kindOf))].sort();
+  }
+
+  /** Returns the MiB that are in use on a VM's datastore. */
+  datastoreUse(row: SheetRecord<"vInfo">): number | undefined {
+    return this.#datastoreRows(row).at(0)?.number("used");
   }
 
   #datastoreOf(row: SheetRecord<"vInfo">): Vm["datastore"] {

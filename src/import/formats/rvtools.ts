@@ -1,4 +1,5 @@
 /** Reads an RVTools export, either as a workbook or as one CSV file per sheet. */
+
 import { dirname } from "node:path";
 import { grouped } from "../../text/format/grouped.ts";
 import { hostFinder } from "../../text/host-names.ts";
@@ -18,8 +19,9 @@ import {
 } from "../inventory.ts";
 import type { Format } from "./format.ts";
 import { narrowed } from "./narrowed.ts";
+import { removeVsanCopies, type StoredVm } from "./rvtools-copies.ts";
 import { isOtherSheet, SHEETS, type Sheet, type SheetRecord, sheetOf } from "./rvtools-sheets.ts";
-import { IRRELEVANT, noteUnmodeled, type RvtoolsVm } from "./rvtools-unused.ts";
+import { IRRELEVANT, isSet, noteUnmodeled, type RvtoolsVm } from "./rvtools-unused.ts";
 import { exclusionOf, hasUnpairedRules, inBytes, nameOf, rulesOf, VmDetails } from "./rvtools-vms.ts";
 import { clusterSettings, restartSettings } from "./vsphere.ts";
 
@@ -277,6 +279,7 @@ class RvtoolsExport {
   /** Adds the VMs and their rules to the clusters. Returns the running VMs. */
   #addVms(rows: readonly SheetRecord<"vInfo">[], details: VmDetails): RvtoolsVm[] {
     const running: RvtoolsVm[] = [];
+    const all: StoredVm[] = [];
     const withHosts = new Set(this.#clusters.keys());
     const withUnknownHost: Vm[] = [];
     const members: { cluster: InventoryCluster; name: string; kind: "apart" | "together"; vm: Vm }[] = [];
@@ -291,12 +294,18 @@ class RvtoolsExport {
         "clock",
       );
       const vm = details.vmOf(row, host, clock);
-      addVm(this.#inventory, cluster, vm, why);
+      all.push({ row, vm, cluster });
       if (cluster === undefined || why !== undefined) continue;
       running.push({ row, vm, cluster });
       if (host === undefined && name !== undefined) withUnknownHost.push(vm);
       members.push(...rulesOf(row).map((rule) => ({ cluster, vm, ...rule })));
     }
+    for (const each of all) {
+      // Only running VMs create clusters, so the others are matched last.
+      each.cluster ??= this.#clustersLike([each.row.text("cluster")]).at(0);
+      addVm(this.#inventory, each.cluster, each.vm, exclusionOf(each.row));
+    }
+    removeVsanCopies(this.#inventory, all, details);
     addNote(
       this.#inventory,
       "check",
@@ -377,6 +386,9 @@ function hostOf(row: SheetRecord<"vHost">): InventoryHost {
     name: row.text("name") ?? "",
     id: row.text("id"),
     cores,
+    sockets: row.number("sockets"),
+    threadsPerCore:
+      row.text("hyperthreading") === undefined ? undefined : 1 + Number(isSet(row.text("hyperthreading"))),
     memory: inBytes(row.number("memory")),
     busy: cores && usage !== undefined ? (cores * usage) / 100 : undefined,
     vcpus: row.number("vcpus"),

@@ -2,6 +2,7 @@
 import { grouped } from "../../text/format/grouped.ts";
 import {
   addNote,
+  addVm,
   GIB,
   type Inventory,
   type InventoryCluster,
@@ -21,6 +22,7 @@ export function fillGaps(inventory: Inventory): void {
   const { clusters } = inventory;
   for (const cluster of clusters.filter(({ hosts }) => hosts.length === 0)) {
     clusters.splice(clusters.indexOf(cluster), 1);
+    for (const vm of cluster.vms) addVm(inventory, undefined, vm);
     addNote(
       inventory,
       "check",

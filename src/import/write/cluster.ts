@@ -2,7 +2,7 @@
 
 import type { RawMap } from "../../scenario/paths.ts";
 import { pluralize } from "../../text/format/format.ts";
-import type { InventoryCluster } from "../inventory.ts";
+import { addNote, type InventoryCluster } from "../inventory.ts";
 import { defaultsOf } from "../platform-defaults.ts";
 import type { ClusterSetting, ClusterWriteContext } from "./context.ts";
 import { demandOf } from "./demand.ts";
@@ -10,7 +10,7 @@ import { type HostGroup, hostGroups } from "./hosts.ts";
 import { instanceGroups, type WrittenInstanceGroup } from "./instances.ts";
 import { limitsOf, platformOf } from "./limits.ts";
 import { entry } from "./lines.ts";
-import { storageOf } from "./storage.ts";
+import { type ClusterDiskStorage, storageOf } from "./storage.ts";
 import { corosyncWithQuorumDevice } from "./stretched.ts";
 
 export interface WrittenCluster {
@@ -20,6 +20,7 @@ export interface WrittenCluster {
   readonly instances: readonly WrittenInstanceGroup[];
   /** True if the cluster's VMs use shared storage that the exports do not describe. */
   readonly isShared: boolean;
+  readonly storage: ClusterDiskStorage;
   readonly hasVcenter: boolean;
   /** The name and definition of the service that replaces the platform's management plane, if any. */
   readonly managementService?: [string, RawMap];
@@ -49,6 +50,14 @@ export function writeCluster(context: ClusterWriteContext, isFirst: boolean): Wr
     ...limits,
     ...demandOf(cluster, open),
   ];
+  addNote(
+    context,
+    "assumed",
+    [cluster.vms.length > 0 ? [cluster] : [], "cluster"],
+    (subject) =>
+      `The exports do not give the peak CPU load of ${subject}, but at most that of one moment. Set "demand" to the peak.`,
+    { id: "peak-load", key: "demand" },
+  );
   const name = names.of(cluster);
   const lines = [
     ...entry(
@@ -71,6 +80,7 @@ export function writeCluster(context: ClusterWriteContext, isFirst: boolean): Wr
     hosts,
     instances,
     isShared,
+    storage,
     hasVcenter: isFirst && management.length === 0,
     managementService,
     lines,

@@ -18,6 +18,7 @@ import {
 } from "../inventory.ts";
 import { type WrittenCluster, writeCluster } from "./cluster.ts";
 import { EstateDomains } from "./domains.ts";
+import { exportedLines } from "./exported.ts";
 import { gapLines } from "./gaps.ts";
 import { comment, entry } from "./lines.ts";
 import { type Missing, missingIn, missingNotes } from "./missing.ts";
@@ -166,6 +167,7 @@ export function writeEstate(inventory: Inventory, titles: readonly string[], isA
         services.flatMap(({ role, lines }) => (role === wanted ? lines : [])),
       ),
     ),
+    ...block("exported", exportedLines(written, inventory)),
     ...block("gaps", gapLines([...notes, ...missingNotes(missing)], written, withPods, isAnonymous)),
     ...block("vms", vms),
   ];

@@ -51,6 +51,12 @@ export function hostGroups(context: ClusterWriteContext): HostGroup[] {
       const written = {
         count: hosts.length,
         cpu,
+        // Splitting a group by these would rename it, so it gets the values that cost most.
+        sockets: wholeUpTo(
+          64,
+          maxOf(hosts, (host) => host.sockets),
+        ),
+        threadsPerCore: wholeUpTo(8, Math.min(...new Set(hosts.map((host) => host.threadsPerCore ?? 0)))),
         memory: inGib(memory),
         reserved: isSmall
           ? { cpu: kept.cpu || undefined, memory: inGib(kept.memory, Math.floor) }
@@ -74,6 +80,10 @@ export function hostGroups(context: ClusterWriteContext): HostGroup[] {
       };
     },
   );
+}
+
+function wholeUpTo(most: number, value: number): number | undefined {
+  return value >= 1 && value <= most ? Math.floor(value) : undefined;
 }
 
 /** Returns each host's share of the vSAN datastore. Several datastores of one cluster share their disks. */

@@ -2,6 +2,7 @@
  * Divides the VMs of a cluster into instance groups by Kubernetes role, by placement rule, and otherwise by
  * size. Each group has the mean size of its VMs, which preserves the cluster's total load.
  */
+import { ASSUMED_DISK } from "../../scenario/schema/instances.ts";
 import { grouped } from "../../text/format/grouped.ts";
 import { nameList } from "../../text/format/name-list.ts";
 import { forDisplay } from "../files/table.ts";
@@ -12,7 +13,7 @@ import { inGib, roundToThreeDigits } from "./lines.ts";
 import { mostCommon, sortByName } from "./names.ts";
 import { placementOf, type Zones, zonesOf } from "./placement.ts";
 import { constraintsOf, noteSplitRules, type VmConstraints } from "./rules.ts";
-import { type ClusterDiskStorage, isDistributed } from "./storage.ts";
+import type { ClusterDiskStorage } from "./storage.ts";
 
 export interface WrittenInstanceGroup extends WrittenGroup {
   readonly vms: readonly Vm[];
@@ -144,18 +145,12 @@ function groupOf(
   );
   const size = sizeOf(context, vms, within.length > 0 ? within : resources.open);
   const settings = settingsOf(context, members);
-  const storage = settings.storage ?? resources.storage.usual;
-  // The size matters only where disks are copied, in a rebuild or a block migration.
-  const isCopied = isDistributed(storage) || (storage === "local" && context.cluster.platform === "proxmox");
-  const disk = isCopied ? mean(vms, (vm) => vm.disk) : 0;
   const written = {
     count: vms.length,
     cpu: size.cpu,
     memory: inGib(size.memory),
     reserved: reservedBy(vms, size),
-    // Round to two significant digits: disks grow every day, and more digits would show a change in every
-    // nightly import.
-    disk: disk > 0 ? inGib(Number((disk / GIB).toPrecision(2)) * GIB) : undefined,
+    disk: diskOf(context, vms),
     ...settings,
     storage: settings.storage && resources.storage.written(settings.storage),
     ...placement.written,
@@ -199,6 +194,20 @@ function sizeOf(context: ClusterWriteContext, vms: readonly Vm[], hosts: readonl
     { id: "reduced-vm-sizes", onGroups: [vms, "cpu|memory"] },
   );
   return size;
+}
+
+/** Returns the mean data of `vms`, or undefined if the exports give it for none of them. */
+function diskOf(context: ClusterWriteContext, vms: readonly Vm[]): string | undefined {
+  const unknown = vms.filter(({ disk }) => disk === undefined);
+  addNote(
+    context,
+    "assumed",
+    [unknown, "VM"],
+    (subject) =>
+      `The exports do not give the disk size of ${subject}, so ${ASSUMED_DISK / 1e9} GB each are assumed. Set "disk".`,
+    { id: "missing-disk-sizes", onGroups: [unknown, "disk"] },
+  );
+  return unknown.length === vms.length ? undefined : inGib(mean(vms, ({ disk = ASSUMED_DISK }) => disk));
 }
 
 function reservedBy(vms: readonly Vm[], size: Size): object | undefined {

@@ -1,10 +1,11 @@
 /** Writes `vms`: the real VMs of each instance group. */
 
+import { applianceTest } from "../../catalog/appliances.ts";
 import { isMap } from "../../scenario/paths.ts";
 import { shortened } from "../../text/visible.ts";
 import { type Note, sum, type Vm } from "../inventory.ts";
 import type { WrittenCluster } from "./cluster.ts";
-import { entry } from "./lines.ts";
+import { entry, inGib } from "./lines.ts";
 import { sortByName } from "./names.ts";
 
 /** The most names, folders and tags. More could take an estate past the limits of a scenario file. */
@@ -20,21 +21,23 @@ export function vmLines(clusters: readonly WrittenCluster[], notes: Note[]): str
     });
     return [];
   }
+  const isAppliance = applianceTest(all);
   return clusters.flatMap(({ name: cluster, instances }) =>
     instances.flatMap(({ name, vms, written }) => [
       ...entry(1, `${cluster}/${name}`),
       // An initial placement fills its hosts in order.
       ...([written.in].flat().some(isMap) ? sortByName(vms, ({ host }) => host?.name ?? "") : vms).map(
-        (vm) => `    - ${lineOf(vm)}`,
+        (vm) => `    - ${lineOf(vm, vms.length > 1 && isAppliance(vm))}`,
       ),
     ]),
   );
 }
 
-function lineOf({ name, namespace, folder = namespace, tags = [] }: Vm): string {
+function lineOf({ name, namespace, folder = namespace, tags = [], disk }: Vm, hasDisk: boolean): string {
   const details = [
     ...(folder === undefined ? [] : [`folder: ${quoted(folder)}`]),
     ...(tags.length === 0 ? [] : [`tags: [${tags.map(quoted).join(", ")}]`]),
+    ...(hasDisk && disk ? [`disk: ${inGib(disk)}`] : []),
   ];
   return details.length === 0 ? quoted(name) : `{name: ${quoted(name)}, ${details.join(", ")}}`;
 }

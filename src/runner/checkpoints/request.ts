@@ -41,6 +41,9 @@ const SIZING = z.object({
   platforms: z.array(z.string()).readonly().optional(),
   host: z.object({ cpu: z.number().optional(), memory: z.string().optional(), disk: z.string().optional() }),
   growth: z.number(),
+  vcpuRatio: z.number().min(0.1).max(100).optional(),
+  headroom: z.number().min(0).max(0.9).optional(),
+  storage: z.enum(["keep", "own"]).optional(),
   /** The text of the price sheet. */
   priceSheet: z.string().optional(),
 });

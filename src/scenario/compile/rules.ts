@@ -50,7 +50,9 @@ export function compileRules(
   const only = JSON.stringify(spec.in?.only?.map((place) => place.name));
   const allowed = cached(compilation, scope, `in ${only}`, () => allowedHosts(compilation, scope, spec));
   const placesOver = (over: string, at: KeyPath) =>
-    cached(compilation, scope, `over ${over}`, () => numberPlaces(compilation, scope.hosts, over, at));
+    cached(compilation, scope, `over ${over}`, () =>
+      numberPlaces(compilation, hostsToPlace(compilation, scope, over), over, at),
+    );
   if (apart !== undefined) {
     const places = placesOver(apart, [...path, "apart"]);
     if (places.places > 0 && instances.length > places.places)
@@ -79,6 +81,22 @@ export function compileRules(
   // (`ties`). Each pair of a rule and a host counts as a tenth of a link.
   compilation.limits.take("ties", (rules.length * compilation.hosts.length) / 10, path);
   return rules;
+}
+
+/** A diskless controller never runs instances, so it need not be in any of the places of a rule. */
+function hostsToPlace(
+  compilation: Compilation,
+  { hosts, closed }: RuleScope,
+  over: string,
+): readonly number[] {
+  const matches = domainMatcher(compilation, over);
+  const outside = closed.filter(
+    (host) =>
+      over !== "host" &&
+      compilation.hosts[host].disk === 0 &&
+      ![...compilation.domainsOfHost[host]].some(matches),
+  );
+  return hosts.filter((host) => !outside.includes(host));
 }
 
 const CACHE = new WeakMap<RuleScope, Map<string, unknown>>();

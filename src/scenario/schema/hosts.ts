@@ -21,11 +21,16 @@ const hostKeys = {
   count: optional(count(1, 1_000_000), "number of identical hosts, named esx-01, esx-02, ..."),
   per: optional(name, "creates `count` hosts in each rack, room or other domain"),
   cpu: optional(number(0.01, 100_000), "CPU cores per host"),
+  sockets: optional(count(1, 64), "CPU sockets per host, for the licenses of a sizing: `sockets: 2`"),
+  threadsPerCore: optional(
+    count(1, 8),
+    "hardware threads per core, for the vCPU ratio of a sizing or translation: `threadsPerCore: 2`; by default 1",
+  ),
   memory: optional(quantity("size", { isPositive: true }), "memory per host"),
   reserved: optional(capacity, "CPU and memory reserved for the platform (system overhead)"),
   disk: optional(
     size,
-    "raw disk capacity for the distributed datastore; a host with `disk: 0B` holds no data",
+    "raw disk capacity for the distributed datastore or local disks; a host with `disk: 0B` holds no data",
   ),
   network: setting(bandwidth, "network bandwidth for live migration and storage rebuilds"),
   in: optional(places, "location: the enclosing domains"),

@@ -126,7 +126,11 @@ const settingsOn = ({ storage, recovery }: Platform) =>
     ),
     start: setting(time, "startup time from power-on until ready"),
     failures: setting(failuresOf("instance"), "failure modes of the guest OS or application"),
-    disk: setting(size, "volume size", sourced("100GB", "system disk of a Kubernetes node")),
+    disk: setting(
+      size,
+      "volume size",
+      sourced(`${ASSUMED_DISK / 1e9}GB`, "system disk of a Kubernetes node"),
+    ),
     dirtyRate: setting(
       bandwidth,
       "memory dirty rate during live migration",
@@ -170,6 +174,9 @@ export type InstanceGroupSpec = ValueOf<ReturnType<typeof settingsOn>>;
 function manualChoices({ none, people }: Choices): Choices {
   return { none, ...(people && { people }) };
 }
+
+/** The bytes of a volume whose size is not given. */
+export const ASSUMED_DISK = 100e9;
 
 export function instancesOn(platform: Platform): Type<InstanceGroupSpec> {
   const settings = settingsOn(platform);

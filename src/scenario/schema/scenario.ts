@@ -6,6 +6,7 @@ import { change } from "./changes.ts";
 import { cluster, clusterSchema } from "./clusters.ts";
 import { InvalidValueError } from "./config-node.ts";
 import { domain } from "./domains.ts";
+import { exportedByCluster } from "./exported.ts";
 import { gapsByName } from "./gaps.ts";
 import { counted, map, named } from "./maps.ts";
 import { people } from "./people.ts";
@@ -96,6 +97,10 @@ export const scenario = map({
   ),
   script: optional(script, "fault injection (game day): scheduled events, or an outage log to replay"),
   vms: optional(vmsByGroup, "the real VMs of each instance group, in order, so that services can name them"),
+  exported: optional(
+    exportedByCluster,
+    "the totals of the exports, for sizing; `exported: {prod: {stopped: {keep: false}}}` leaves stopped VMs behind",
+  ),
   gaps: optional(
     gapsByName,
     "what an import could not read or had to assume, which results show until you accept it: `gaps: {missing-dns: accepted}`",

@@ -8,13 +8,16 @@ export interface ListedVm {
   readonly name: string;
   readonly folder?: string;
   readonly tags?: readonly string[];
+  /** The data of an appliance, which a translation takes out of its group. */
+  readonly disk?: string;
 }
 
 /** Returns undefined if `written` is not a VM. */
 export function listedVm(written: unknown): ListedVm | undefined {
   const vm = isMap(written) ? written : { name: written };
-  const { name, folder = "", tags = [], ...others } = vm;
-  const isValid = Array.isArray(tags) && [name, folder, ...tags].every((each) => typeof each === "string");
+  const { name, folder = "", tags = [], disk = "", ...others } = vm;
+  const isValid =
+    Array.isArray(tags) && [name, folder, disk, ...tags].every((each) => typeof each === "string");
   return isValid && Object.keys(others).length === 0 ? (vm as unknown as ListedVm) : undefined;
 }
 

@@ -1,18 +1,21 @@
 /** Leaves VMware's own appliances behind. */
-import { APPLIANCE } from "../../catalog/appliances.ts";
+
+import { applianceTest } from "../../catalog/appliances.ts";
 import { pluralize } from "../../text/format/format.ts";
 import { nameList } from "../../text/format/name-list.ts";
+import { parseUnit } from "../../text/units.ts";
 import { MODEL_LIMITS } from "../compile/limits.ts";
-import { asMap, type RawMap } from "../paths.ts";
+import { asMap, isMap, type RawMap, valueAt } from "../paths.ts";
 import { type ListedVm, listedVm } from "../schema/vms.ts";
 import { choiceName, entriesIn, type TranslationDraft } from "./draft.ts";
 
-function isAppliance({ name, tags = [] }: ListedVm): boolean {
-  return APPLIANCE.name.test(name) || tags.includes(APPLIANCE.tag);
-}
-
 export function leaveAppliances(draft: TranslationDraft, moved: readonly [string, RawMap][]): void {
   const listed = asMap(draft.scenario.vms);
+  const isAppliance = applianceTest(
+    Object.values(listed)
+      .flat()
+      .flatMap((vm) => listedVm(vm) ?? []),
+  );
   const left: string[] = [];
   const nested = entriesIn(draft.scenario, "clusters").flatMap(([, cluster]) =>
     entriesIn(cluster, "hosts").flatMap(([, { instances }]) => instances),
@@ -36,6 +39,8 @@ export function leaveAppliances(draft: TranslationDraft, moved: readonly [string
         draft.rename(name, `${key}-${i + 1}`, isLeft ? null : `${key}-${++kept}`);
         if (isLeft) left.push(vms[i]?.name ?? `${key}-${i + 1}`);
       }
+      if (kept > 0 && group.disk !== undefined)
+        group.disk = diskWithout(vms.filter(isAppliance), group.disk, kept);
       group.count = kept;
       draft.leftVms.push(...vms.filter((vm) => isWhole || isAppliance(vm)));
       listed[listKey] = vms.filter((vm) => !isAppliance(vm));
@@ -44,6 +49,15 @@ export function leaveAppliances(draft: TranslationDraft, moved: readonly [string
       delete asMap(cluster.instances)[key];
       delete listed[listKey];
       if (entriesIn(cluster, "instances").length > 0 || draft.clusters.length === 1) continue;
+      if (
+        ["stopped", "templates", "placeholders"].some((kind) => {
+          const total = valueAt(draft.scenario, ["exported", name, kind]);
+          return isMap(total) && total.keep !== false;
+        })
+      ) {
+        delete cluster.instances;
+        continue;
+      }
       delete asMap(draft.scenario.clusters)[name];
       draft.renamed.set(name, null);
       draft.note("dropped", `The cluster ${name} runs only appliances.`);
@@ -54,4 +68,15 @@ export function leaveAppliances(draft: TranslationDraft, moved: readonly [string
       "dropped",
       `The design leaves ${pluralize(left.length, "VMware appliance")} behind: ${nameList(left, 30)}.`,
     );
+}
+
+/** Returns the mean disk size of the `kept` VMs of a group, whose `mean` included the `appliances`. */
+function diskWithout(appliances: readonly ListedVm[], mean: unknown, kept: number): unknown {
+  const bytesOf = (written: unknown): number => {
+    const size = parseUnit(String(written), "size");
+    return "value" in size ? size.value : Number.NaN;
+  };
+  const excess = appliances.reduce((sum, { disk = mean }) => sum + bytesOf(mean) - bytesOf(disk), 0);
+  const bytes = bytesOf(mean) + excess / kept;
+  return excess !== 0 && bytes > 0 ? `${Math.ceil(bytes / 2 ** 20)}MiB` : mean;
 }

@@ -65,7 +65,6 @@ export function replaceControlPlanes(draft: TranslationDraft, moved: readonly [s
         ...CONTROLLER_HOSTS,
         ...locationLike(entriesIn(cluster, "hosts"), scenario, witness),
       };
-      draft.note("assumed", "The control plane has three dedicated hosts, which hold no VMs or data.");
     }
   }
   draft.note("translated", `The control plane becomes that of ${draft.setup.title}.`);

@@ -7,17 +7,20 @@ import { choiceName, entriesIn, type TranslationDraft } from "./draft.ts";
 
 const GIB = 2 ** 30;
 
-/** Amounts that the scenario reserves for the target itself stay. */
-export function reserveOverheads(draft: TranslationDraft): void {
+/**
+ * Amounts that the scenario reserves for the target itself stay. The `compact` clusters have no dedicated
+ * controllers.
+ */
+export function reserveOverheads(draft: TranslationDraft, compact: readonly string[]): void {
   const { target, setup } = draft;
-  for (const [, cluster] of draft.clusters.filter(
+  for (const [name, cluster] of draft.clusters.filter(
     ([, { platform }]) => choiceName(platform) === target.name,
   )) {
     const instances = entriesIn(cluster, "instances").map(([, group]) => group);
     const usual = cluster.storage ?? valueAt(target.cluster, ["storage", "value"]);
     const datastores = [usual, ...instances.map(({ storage }) => storage)]
       .map(choiceName)
-      .map((name) => (name === "replicated" ? Object.keys(setup.datastores)[0] : name));
+      .map((each) => (each === "replicated" ? Object.keys(setup.datastores)[0] : each));
     let mostCores = 0;
     for (const [key, group] of entriesIn(cluster, "hosts")) {
       const [cpu, size] = ["cpu", "memory"].map(
@@ -26,7 +29,7 @@ export function reserveOverheads(draft: TranslationDraft): void {
       const memory = parseUnit(String(size), "size");
       // The schema reports an invalid size.
       if (key === "controllers" || typeof cpu !== "number" || "problem" in memory) continue;
-      const used = platformOverhead(setup, datastores, { cpu, memory: memory.value });
+      const used = platformOverhead(setup, datastores, { cpu, memory: memory.value }, compact.includes(name));
       const reserved = {
         cpu: Number(used.cpu.toFixed(1)),
         memory: `${Number((used.memory / GIB).toFixed(1))}GiB`,

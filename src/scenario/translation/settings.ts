@@ -1,5 +1,7 @@
 /** Turns the settings of a cluster into their equivalents on the target platform. */
+
 import { ALL_PLATFORMS, PLATFORMS } from "../../catalog/platforms/index.ts";
+import type { Platform } from "../../catalog/platforms/platform.ts";
 import { PRODUCTION } from "../../catalog/production.ts";
 import { asMap, isMap, type RawMap, valueAt } from "../paths.ts";
 import { choiceName, choiceSettings, entriesIn, type TranslationDraft } from "./draft.ts";
@@ -28,7 +30,7 @@ export function translateSettings(draft: TranslationDraft, cluster: RawMap): voi
   const isOff =
     choiceName(source?.recovery) !== "people" && ["none", "people"].includes(choiceName(cluster.recovery));
   const automatic = isMonitored && target.name === "vsphere" ? { ha: { monitoring: true } } : setup.recovery;
-  cluster.recovery = isOff ? choiceName(cluster.recovery) : automatic;
+  cluster.recovery = isOff ? withoutHa(cluster.recovery, source, target) : automatic;
   draft.note(
     "translated",
     isOff
@@ -49,11 +51,16 @@ export function translateSettings(draft: TranslationDraft, cluster: RawMap): voi
     cluster.storage ?? valueAt(source?.cluster, ["storage", "value"]) ?? "shared",
   );
   cluster.eviction = "migrate";
-  cluster.overcommit = { ...(setup.cpuRatio && { cpu: setup.cpuRatio }), memory: 1 };
-  const ratio = setup.cpuRatio ?? valueAt(target.cluster, ["overcommit", "cpu", "value"]);
+  const threads = entriesIn(cluster, "hosts").flatMap(([key, group]) =>
+    key === "controllers" ? [] : Number(group.threadsPerCore ?? 1) || 1,
+  );
+  cluster.overcommit = {
+    ...(setup.cpuLimit && { cpu: setup.cpuLimit.ratio * Math.min(8, ...threads) }),
+    memory: 1,
+  };
   draft.note(
     "assumed",
-    `Memory is not overcommitted${typeof ratio === "number" ? `, and a core runs at most ${ratio} vCPUs` : ""}.`,
+    `Memory is not overcommitted${setup.cpuLimit ? `, and by default the scheduler allows ${setup.cpuLimit.ratio} vCPUs per thread` : ""}.`,
   );
 
   const lost = { ...LOST, ...(!setup.hasAdmissionControl && { spare: "Admission control is" }) };
@@ -62,10 +69,10 @@ export function translateSettings(draft: TranslationDraft, cluster: RawMap): voi
     delete cluster[key];
   }
   for (const [, group] of entriesIn(cluster, "hosts")) delete group.reserved;
-  for (const [, group] of entriesIn(cluster, "instances")) translateGroup(draft, group);
+  for (const [, group] of entriesIn(cluster, "instances")) translateGroup(draft, group, source);
 }
 
-function translateGroup(draft: TranslationDraft, group: RawMap): void {
+function translateGroup(draft: TranslationDraft, group: RawMap, source?: Platform): void {
   if (group.reserved !== undefined)
     draft.note("dropped", "The reservations of VMs give way to the target's overcommit ratios.");
   if (group.apart ?? group.spread)
@@ -74,7 +81,15 @@ function translateGroup(draft: TranslationDraft, group: RawMap): void {
   for (const key of ["reserved", "pool", "in"]) delete group[key];
   if (affinity.length > 0) group.in = affinity;
   if (group.storage !== undefined) group.storage = storageFor(draft, group.storage);
-  if (isMap(group.recovery)) group.recovery = choiceName(group.recovery);
+  if (group.recovery !== undefined) group.recovery = withoutHa(group.recovery, source, draft.target);
+}
+
+/** A host that returns starts its VMs only if it does so today, whatever the default of the target. */
+function withoutHa(recovery: unknown, source: Platform | undefined, target: Platform): unknown {
+  const name = choiceName(recovery);
+  if (target.recovery[name]?.settings?.autostart === undefined) return name;
+  const usual = source?.recovery.none?.settings?.autostart?.otherwise.value ?? true;
+  return { [name]: { autostart: choiceSettings(recovery).autostart ?? usual } };
 }
 
 /** Arrays and local disks stay. A distributed datastore keeps its failure domains and its witness. */

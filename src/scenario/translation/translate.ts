@@ -4,7 +4,7 @@ import { PLATFORMS } from "../../catalog/platforms/index.ts";
 import { PRODUCTION } from "../../catalog/production.ts";
 import { suggestion } from "../../text/nearest.ts";
 import { type Source, scenarioError } from "../load/problems.ts";
-import { type KeyPath, pathText, type RawMap, valueAt } from "../paths.ts";
+import { isMap, type KeyPath, pathText, type RawMap, valueAt } from "../paths.ts";
 import { describeValue } from "../schema/type.ts";
 import { leaveAppliances } from "./appliances.ts";
 import { replaceControlPlanes } from "./control-planes.ts";
@@ -42,8 +42,14 @@ export function withTranslation(
   replaceControlPlanes(draft, moved());
   for (const [, cluster] of moved()) translateSettings(draft, cluster);
   updateReferences(draft);
+  const withControllers = (): string[] =>
+    draft.clusters.flatMap(([each, { hosts }]) => (isMap(valueAt(hosts, ["controllers"])) ? each : []));
+  const dedicated = withControllers();
   draft.scenario = apply(draft.scenario, changes);
-  reserveOverheads(draft);
+  const compact = dedicated.filter((each) => !withControllers().includes(each));
+  if (compact.length < dedicated.length)
+    draft.note("assumed", "The control plane has dedicated hosts, which hold no VMs or data.");
+  reserveOverheads(draft, compact);
   return { written: draft.scenario, notes: draft.notes };
 }
 

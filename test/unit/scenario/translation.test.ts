@@ -148,3 +148,15 @@ test("HA that the user has turned off stays off", () => {
   );
   expect(clusters.map(({ recovery }) => recovery.by)).toEqual(["automatic", "operator"]);
 });
+
+test.each(Object.keys(PRODUCTION))(
+  "without HA, hosts of %s start their VMs only if they do today",
+  (translate) => {
+    const starts = ["people", "none", "{none: {autostart: true}}"].map(
+      (recovery) =>
+        modelWith({ translate }, SITE.replace("test: {", `test: {recovery: ${recovery}, `)).clusters[1]
+          .recovery.restartOnReturn,
+    );
+    expect(starts).toEqual([false, false, true]);
+  },
+);

@@ -1,9 +1,7 @@
 /** Compares capacity minimums with hand calculations. The overheads are those of docs/methods/sizing.md. */
 import { expect, test } from "vitest";
-import { capacityMinimum } from "../../../src/analysis/size/minimum.ts";
-import { sizeQuestion } from "../../../src/analysis/size/question.ts";
-import { compile, parseScenario } from "../../../src/scenario/index.ts";
 import { provedTest } from "../../support/cases.ts";
+import { designOf } from "./designs.ts";
 
 const SITE = `
 domains: {room: 2, rack: 3}
@@ -18,10 +16,8 @@ services: {app: {needs: 1 of vm}}`;
 
 async function minimumOf(platform, cluster, inputs = {}) {
   const changes = Object.entries(cluster).map(([key, value]) => [`clusters.prod.${key}`, value]);
-  const resolved = parseScenario(SITE, "site.yaml", Object.fromEntries(changes));
-  const { families } = sizeQuestion(resolved, compile(resolved), { platforms: [platform], ...inputs });
-  const found = await capacityMinimum(families.get(platform), async () => {});
-  return found.design ? [found.design.model.hosts.length, found.limits.get("prod").check] : found;
+  const found = await designOf(SITE, platform, { ...inputs, changes: Object.fromEntries(changes) });
+  return found.hosts ? [found.hosts, found.clusters[0].limit.check] : found;
 }
 
 const VM = "instances.vm";
@@ -34,10 +30,10 @@ test.each([
   ["half as much again fills six", { [`${VM}.count`]: 64 }, { growth: 0.5 }, 7, "memory"],
   ["hosts of half the memory", { [`${VM}.count`]: 64 }, { host: { memory: "130GiB" } }, 9, "memory"],
   [
-    "each room carries three hosts of VMs",
+    "each room carries three hosts of VMs, and a witness votes",
     { [`${VM}.count`]: 40, [`${VM}.spread`]: "room" },
     {},
-    6,
+    7,
     "memory",
   ],
   [
@@ -89,9 +85,18 @@ test.each([
     { "hosts.esx.in": { none: "h1..h6" }, [`${VM}.in`]: ["h5", "h6"] },
     {},
     3,
-    "quorum",
+    "scenario",
   ],
-  ["corosync needs three votes", {}, {}, 3, "quorum"],
+  ["corosync gets its third vote from a QDevice", {}, {}, 3, "memory"],
+  ["two failures need five votes", { spare: 2 }, {}, 5, "quorum"],
+  [
+    "a headroom of 20 % turns four full hosts into five",
+    { [`${VM}.count`]: 64 },
+    { headroom: 0.2 },
+    6,
+    "memory",
+  ],
+  ["80 vCPUs at 1 per thread fill 2.5 hosts", { [`${VM}.cpu`]: 20 }, { vcpuRatio: 1 }, 4, "CPU"],
   ["no host holds two VMs of 150 GiB", { [`${VM}.memory`]: "150GiB" }, {}, 5, "placement"],
 ])("on Proxmox VE, %s", async (_, cluster, inputs, hosts, check) => {
   expect(await minimumOf("proxmox", cluster, inputs)).toEqual([hosts, check]);

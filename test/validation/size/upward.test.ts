@@ -44,3 +44,13 @@ provedTest(
     expect(design.dominant[0].cause).toBe("app bug");
   },
 );
+
+ciTest("an average VM is down for 5 % on any number of hosts, whereas all VMs gain from fewer", async () => {
+  const { average_vm, services } = await sized({
+    "clusters.site.recovery": "none",
+    "clusters.site.instances.vm": { count: 6, failures: "none", start: "0s" },
+    "services.app.needs": "all of vm",
+  });
+  expect(average_vm.downtime_s_per_year.estimate / (0.05 * 8760 * 3600)).toBeCloseTo(1, 0.7);
+  expect(services).toMatchObject([{ name: "app", main_cause: { cause: "host crash" } }]);
+});

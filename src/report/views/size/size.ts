@@ -1,19 +1,29 @@
 /** The output and the report of `quorate size`. */
 
 import { join } from "node:path";
-import { limitsOf, type SizedDesign, type Sizing } from "../../analysis/size/sizing.ts";
-import { PRODUCTION } from "../../catalog/production.ts";
-import { TRANSLATION_KINDS } from "../../scenario/translation/draft.ts";
-import { SIZED_FILES } from "../../storage/run-folder.ts";
-import { causeName } from "../../text/format/cause-name.ts";
-import { formatCount, formatExactPercent, formatWholePercent, pluralize } from "../../text/format/format.ts";
-import { grouped } from "../../text/format/grouped.ts";
-import { joined } from "../../text/format/joined.ts";
-import { nameList } from "../../text/format/name-list.ts";
-import { rough, TIME } from "../../text/format/rough.ts";
-import { shellWord } from "../../text/shell-word.ts";
-import { terabytes } from "../../warnings/overload-catalog.ts";
-import { type CostPoint, drawCosts } from "../charts/cost-chart.ts";
+import {
+  type ComparedDowntime,
+  limitsOf,
+  type SizedDesign,
+  type Sizing,
+} from "../../../analysis/size/sizing.ts";
+import { PRODUCTION } from "../../../catalog/production.ts";
+import { TRANSLATION_KINDS } from "../../../scenario/translation/draft.ts";
+import { SIZED_FILES } from "../../../storage/run-folder.ts";
+import { causeName } from "../../../text/format/cause-name.ts";
+import {
+  formatCount,
+  formatExactPercent,
+  formatWholePercent,
+  pluralize,
+} from "../../../text/format/format.ts";
+import { grouped } from "../../../text/format/grouped.ts";
+import { joined } from "../../../text/format/joined.ts";
+import { nameList } from "../../../text/format/name-list.ts";
+import { rough, TIME } from "../../../text/format/rough.ts";
+import { shellWord } from "../../../text/shell-word.ts";
+import { terabytes } from "../../../warnings/overload-catalog.ts";
+import { type CostPoint, drawCosts } from "../../charts/cost-chart.ts";
 import {
   type Blocks,
   type Cell,
@@ -28,9 +38,12 @@ import {
   table,
   text,
   warn,
-} from "../document/document.ts";
-import { downtimeText, moneyOf } from "./advise/phrases.ts";
-import { importGapsLine, importGapsSection } from "./import-gaps.ts";
+} from "../../document/document.ts";
+import { downtimeText, moneyOf } from "../advise/phrases.ts";
+import { importGapsLine, importGapsSection } from "../import-gaps.ts";
+import { claims, controlWarnings } from "./claims.ts";
+import { averageCauses, changeCell, downtimeCell, serviceTable } from "./downtimes.ts";
+import { accountsSection, materialsSection, orderTable } from "./materials.ts";
 
 /** `folder` is undefined if nothing was written. */
 export function sizingOutput(sizing: Sizing, folder: string | undefined, isFull: boolean): Document {
@@ -41,15 +54,14 @@ export function sizingOutput(sizing: Sizing, folder: string | undefined, isFull:
     };
   const closing = text(
     !isFull && importGapsLine(sizing.diagnostics, "--full", sizing.services),
-    !isFull && quiet("The report and --full list what was translated, dropped or assumed."),
+    !isFull && quiet("The report and --full have the bills of materials, and what was left or assumed."),
     sizing.designs.length > 0 &&
       quiet(`To check the designs: quorate compare ${shellWord(join(folder, SIZED_FILES.scenario))}`),
   );
   return {
     title: conclusion(sizing),
     blocks: [
-      designTable(sizing),
-      remarks(sizing),
+      summary(sizing, isFull),
       isFull && [importGapsSection(sizing.diagnostics), details(sizing)],
       closing,
     ],
@@ -61,7 +73,7 @@ export function sizingReport(sizing: Sizing): Document {
   return {
     title: conclusion(sizing),
     blocks: [
-      section({ id: "summary", title: "Summary" }, designTable(sizing), costFigure(sizing), remarks(sizing)),
+      section({ id: "summary", title: "Summary" }, summary(sizing, true), costFigure(sizing)),
       importGapsSection(sizing.diagnostics),
       details(sizing),
       section(
@@ -75,20 +87,28 @@ export function sizingReport(sizing: Sizing): Document {
   };
 }
 
-/** Names the cheapest designs, or the smallest, among those that are best shown to meet the SLOs. */
+/**
+ * Names the cheapest designs, or the smallest, among those that are best shown to meet the SLOs and to
+ * survive.
+ */
 function conclusion({ designs }: Sizing): string {
   const isShown = designs.some(({ verdict }) => verdict === "met");
   const working = designs.filter(({ verdict }) => (isShown ? verdict === "met" : verdict !== "missed"));
   if (working.length === 0)
     return `No number of hosts ${designs.length > 0 ? "meets every SLO" : "passes the capacity checks"}`;
   const sizeOf = ({ cost_per_year: cost, hosts }: SizedDesign): number => cost?.total ?? hosts;
-  const best = working.filter((design) => working.every((other) => sizeOf(design) <= sizeOf(other)));
+  const lossesOf = ({ clusters }: SizedDesign): number =>
+    clusters.flatMap(({ tried = [] }) => tried.filter(({ survives }) => !survives)).length;
+  const safest = working.filter((design) => working.every((other) => lossesOf(design) <= lossesOf(other)));
+  const best = safest.filter((design) => safest.every((other) => sizeOf(design) <= sizeOf(other)));
   const [{ hosts, verdict, cost_per_year: cost }] = best;
   const [names, s] = [
     joined(best.map(({ platform }) => PRODUCTION[platform]?.title ?? "The present platform")),
     best.length > 1 ? "" : "s",
   ];
   if (designs.length === 1) return `${names} needs ${pluralize(hosts, "host")}`;
+  if (safest.length < working.length)
+    return `${names} survive${s} the most failures, with ${pluralize(hosts, "host")}`;
   if (verdict === null)
     return cost
       ? `${names} cost${s} least, with ${pluralize(hosts, "host")}`
@@ -98,21 +118,15 @@ function conclusion({ designs }: Sizing): string {
 
 function designTable(sizing: Sizing): Blocks {
   const plain = (estimate: string, tone?: Tone): Cell => ({ estimate, interval: "", tone });
-  const changeOf = ({ change_s_per_year: change }: SizedDesign): string | undefined => {
-    if (change === null) return undefined;
-    if (!(Number(change.lower) > 0 || Number(change.upper) < 0) || Math.abs(change.estimate) < 1)
-      return "similar";
-    return `${change.estimate > 0 ? "+" : "−"}${rough(Math.abs(change.estimate), TIME)}`;
-  };
+  const isByVm = leadsWithVm(sizing);
+  const figuresOf = (design: SizedDesign): Omit<ComparedDowntime, "main_cause"> =>
+    (isByVm && design.average_vm) || design;
   return table("The smallest design on each platform", [sizing.today ?? [], sizing.designs].flat(), [
     ["platform", ({ platform }) => platform],
     [numeric("hosts"), ({ hosts }) => formatCount(hosts)],
     ["limited by", limitsOf],
-    [
-      numeric("downtime"),
-      ({ downtime_s_per_year: downtime }) => downtimeText(downtime, rough(downtime.estimate, TIME)),
-    ],
-    [numeric("change"), changeOf],
+    [numeric(isByVm ? "VM downtime" : "downtime"), (design) => downtimeCell(figuresOf(design))],
+    [numeric("change"), (design) => changeCell(figuresOf(design))],
     [
       "SLO",
       ({ verdict }) =>
@@ -123,8 +137,28 @@ function designTable(sizing: Sizing): Blocks {
   ]);
 }
 
-function remarks({ designs, infeasible, unfinished, services, growth, currency }: Sizing): Blocks {
-  const namesOf = (some: readonly SizedDesign[]): string => joined(some.map(({ platform }) => platform));
+function leadsWithVm({ today, designs }: Sizing): boolean {
+  return [today, ...designs].every((design) => design?.average_vm);
+}
+
+function summary(sizing: Sizing, isFull: boolean): Blocks {
+  return [
+    controlWarnings(sizing),
+    designTable(sizing),
+    remarks(sizing),
+    averageCauses(sizing),
+    orderTable(sizing),
+    claims(sizing),
+    serviceTable(sizing, isFull),
+    text(orderSentence(sizing.designs)),
+  ];
+}
+
+function remarks(sizing: Sizing): Blocks {
+  const { designs, infeasible, unfinished, services, currency } = sizing;
+  const subject = leadsWithVm(sizing)
+    ? "an average VM"
+    : nameList(services, 3, " and ") + (services.length > 1 ? " together" : "");
   return text(
     unfinished.length > 0 && warn(`The sizing was interrupted before ${joined(unfinished)}.`),
     ...infeasible.map(({ platform, reason }) => warn(`No number of hosts works on ${platform}. ${reason}`)),
@@ -133,14 +167,7 @@ function remarks({ designs, infeasible, unfinished, services, growth, currency }
       .map((design) =>
         warn(`More hosts do not meet the SLO on ${design.platform}. ${causeSentences(design).join(" ")}`),
       ),
-    `The downtime is that of ${nameList(services, 3, " and ")}${services.length > 1 ? " together" : ""}, per year, and rests on the scenario's failure rates.${currency ? " The cost is that of hosts and licenses, per year." : ""}`,
-    orderSentence(designs),
-    ...grouped(designs, ({ controllers }) => controllers).map(
-      ([count, alike]) =>
-        count > 0 &&
-        `On ${namesOf(alike)}, ${count} of the hosts ${count > 1 ? "are controllers or witnesses" : "is a controller or witness"}.`,
-    ),
-    `Each design carries ${growth > 0 ? `${formatWholePercent(growth)} more than today's` : "today's"} peak load after a failure and during patching.`,
+    `The downtime is that of ${subject}, per year, and rests on the scenario's failure rates.${currency ? " The cost is that of hosts and licenses, per year." : ""}`,
   );
 }
 
@@ -187,11 +214,13 @@ function details(sizing: Sizing): Blocks {
           ({ name, hosts, limit, disk_bytes_per_host: disk }) =>
             `${name} has ${pluralize(hosts, "host")}. One fewer fails the ${limit?.check} check. ${limit?.reason}${disk === null ? "" : ` Each host with data needs ${terabytes(disk)} of raw disk.`}`,
         ),
-        `The downtime is ${downtimeText(design.downtime_s_per_year)} a year, at ${formatExactPercent(sizing.confidence)} confidence.`,
+        `The downtime of the compared services is ${downtimeText(design.downtime_s_per_year)} a year, at ${formatExactPercent(sizing.confidence)} confidence.`,
         ...causeSentences(design),
         cost !== null &&
           `Hosts cost ${rough(cost.hosts, scale, 3)} a year, and licenses ${rough(cost.licenses, scale, 3)}.`,
       ),
+      materialsSection(design, sizing),
+      accountsSection(design),
       TRANSLATION_KINDS.map((kind) =>
         section(
           { title: kind[0].toUpperCase() + kind.slice(1) },
@@ -209,6 +238,7 @@ function costFigure(sizing: Sizing): Blocks {
     isPriced ? rough(cost, moneyOf(sizing), 3) : Number.isInteger(cost) ? formatCount(cost) : "";
   const points = [sizing.today ?? [], sizing.designs]
     .flat()
+    .map((design) => ({ ...design, ...(leadsWithVm(sizing) && design.average_vm) }))
     .filter(({ cost_per_year: cost }) => !isPriced || cost !== null)
     .map(
       ({

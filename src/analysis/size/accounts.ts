@@ -1,0 +1,263 @@
+/** Reconciles the hosts, VMs and data of the exports with those of a design. */
+import type { InstanceGroup } from "../../model/instances.ts";
+import { groupsOf } from "../../scenario/compile/groups.ts";
+import { valueAt } from "../../scenario/paths.ts";
+import type { ExportedKind, ExportedTotal } from "../../scenario/schema/exported.ts";
+import { ASSUMED_DISK } from "../../scenario/schema/instances.ts";
+import { grouped } from "../../text/format/grouped.ts";
+import { unknownDisksIn } from "./control.ts";
+import { clusterIn, type HostDesign, type SizedCluster, sizedClusters, total } from "./design.ts";
+import { isGrowth } from "./growth.ts";
+import { witnessCounts } from "./machines.ts";
+import { ACCOUNT_AMOUNTS, type AccountRow, FATES } from "./sizing.ts";
+import { groupsOfVms, keptTotals, UNSIMULATED, vcpuCounter } from "./usage.ts";
+
+type Amounts = Record<(typeof ACCOUNT_AMOUNTS)[number], number>;
+type Entry = readonly [fate: AccountRow["fate"], item: string, reason: string, amounts: Partial<Amounts>];
+
+/** The kinds that add up to the exports. */
+const LISTED: readonly ExportedKind[] = [
+  "running",
+  "stopped",
+  "templates",
+  "unsized",
+  "placeholders",
+  "agents",
+  "copies",
+];
+
+function sumOf(terms: readonly Partial<Amounts>[], factor = 1): Amounts {
+  return Object.fromEntries(
+    ACCOUNT_AMOUNTS.map((key) => [key, factor * total(terms, (term) => term[key])]),
+  ) as Amounts;
+}
+
+function minus(amounts: Partial<Amounts>, ...others: Partial<Amounts>[]): Amounts {
+  return sumOf([amounts, sumOf(others, -1)]);
+}
+
+function amountsOf({ count, cpu, memory, disk }: ExportedTotal = {}): Amounts {
+  return sumOf([{ vms: count, vcpus: cpu, memory_bytes: memory, data_bytes: disk }]);
+}
+
+/** Today's totals are what is carried, left or adjusted. Those of the design are what is carried or added. */
+export function accountsOf(
+  today: HostDesign,
+  design: HostDesign,
+  clusters: readonly SizedCluster[],
+): AccountRow[] {
+  const present = sizedClusters(today);
+  const [before, after] = (
+    [
+      [today, present],
+      [design, clusters],
+    ] as const
+  ).map(
+    ([{ model }, all]) =>
+      new Map(
+        witnessCounts(model, all).map((count, i) => [
+          all[i].name,
+          count + clusterIn(model, all[i]).hosts.length,
+        ]),
+      ),
+  );
+  const others = today.model.hosts.filter(
+    ({ nestedIn, cluster }) => nestedIn === undefined && !before.has(today.model.clusters[cluster].name),
+  );
+  const entries: Entry[] = [
+    ...present.flatMap((old) => [
+      ...hostEntries(old, before.get(old.name) ?? 0, after.get(old.name) ?? 0),
+      ...vmEntries(
+        today,
+        old,
+        design,
+        clusters.find(({ name }) => name === old.name),
+      ),
+    ]),
+    ["today", "total", "", { hosts: others.length }],
+    [
+      "left",
+      "other hosts",
+      "They are no hypervisors, so they are neither sized nor priced.",
+      { hosts: others.length },
+    ],
+  ];
+  entries.push([
+    "design",
+    "total",
+    "",
+    sumOf(entries.flatMap(([fate, , , amounts]) => (fate === "carried" || fate === "added" ? amounts : []))),
+  ]);
+  return grouped(entries, ([fate, item, reason]) => fate + item + reason)
+    .map(([, same]) => {
+      const [[fate, item, reason]] = same;
+      const sum = sumOf(same.map(([, , , amounts]) => amounts));
+      for (const key of ACCOUNT_AMOUNTS)
+        sum[key] = Number(sum[key].toFixed(key.endsWith("bytes") ? 0 : 3)) || 0;
+      return { fate, item, reason, ...sum };
+    })
+    .filter(
+      (row) =>
+        row.hosts || row.vms || row.vcpus || Math.abs(row.memory_bytes) + Math.abs(row.data_bytes) > 2 ** 20,
+    )
+    .sort((a, b) => FATES.indexOf(a.fate) - FATES.indexOf(b.fate));
+}
+
+function hostEntries({ standby }: SizedCluster, before: number, after: number): Entry[] {
+  const hosts = Math.min(before, after);
+  return [
+    ["today", "total", "", { hosts: before }],
+    standby
+      ? ["carried", "standby hosts", "Their cluster runs no VMs, and keeps its capacity.", { hosts }]
+      : ["carried", "hosts", "", { hosts }],
+    [
+      "left",
+      "hosts",
+      after > 0 ? "The design passes its checks without them." : "Their cluster runs only appliances.",
+      { hosts: before - hosts },
+    ],
+    ["added", "hosts", "The checks or the control plane need them.", { hosts: after - hosts }],
+  ];
+}
+
+/** Returns the amounts of the VMs that the scenario lists, by group, and of those that the platform adds. */
+function vmsIn(
+  { resolved: { scenario, written }, model }: HostDesign,
+  sized: SizedCluster,
+): { listed: Map<string, Amounts>; builtIn: Amounts } {
+  const vcpusOf = vcpuCounter(model, sized);
+  const keys = groupsOf(scenario, sized.name).filter(
+    ({ key }) => valueAt(written, ["clusters", sized.name, "instances", key]) === undefined,
+  );
+  const isBuiltIn = (group: InstanceGroup): boolean =>
+    keys.some(({ name }) => group.name === `${sized.name}/${name}`);
+  const sum = (groups: readonly InstanceGroup[]): Amounts =>
+    sumOf(groups.map((group) => amountsOf({ ...group, count: 1, cpu: vcpusOf(group) })));
+  const vms = groupsOfVms(model, clusterIn(model, sized).instances).filter((group) => !isGrowth(group));
+  return {
+    listed: new Map(
+      grouped(
+        vms.filter((group) => !isBuiltIn(group)),
+        ({ name }) => name,
+      ).map(([name, same]) => [name, sum(same)]),
+    ),
+    builtIn: sum(vms.filter(isBuiltIn)),
+  };
+}
+
+/** `sized` is undefined if the design has dropped the cluster. */
+function vmEntries(
+  today: HostDesign,
+  old: SizedCluster,
+  design: HostDesign,
+  sized: SizedCluster | undefined,
+): Entry[] {
+  const exported = today.resolved.scenario.exported?.[old.name];
+  const { listed: before } = vmsIn(today, old);
+  const { listed: after, builtIn } = sized
+    ? vmsIn(design, sized)
+    : { listed: new Map<string, Amounts>(), builtIn: {} };
+  const kept = (...kinds: ExportedKind[]): ExportedTotal[] => (sized ? keptTotals(design, sized, kinds) : []);
+  const [assumedBefore, assumed] = [
+    unknownDisksIn(today, old),
+    sized ? unknownDisksIn(design, sized) : 0,
+  ].map((count) => ({ data_bytes: count * ASSUMED_DISK }));
+  const source = exported
+    ? sumOf(LISTED.map((kind) => amountsOf(exported[kind])))
+    : minus(sumOf([...before.values()]), assumedBefore);
+  const appliances = sumOf(
+    [...before].map(([name, amounts]) => minus(amounts, after.get(name) ?? {})).filter(({ vms }) => vms > 0),
+  );
+  appliances.data_bytes = Math.max(0, appliances.data_bytes - assumedBefore.data_bytes + assumed.data_bytes);
+  const idle = (
+    kind: ExportedKind,
+    item: string,
+    carried: readonly (keyof Amounts)[],
+    reason: string,
+    rest = "",
+  ): Entry[] => {
+    const all = amountsOf(exported?.[kind]);
+    if (kept(kind).length === 0) return [["left", item, "The scenario does not keep them.", all]];
+    const part = Object.fromEntries(carried.map((key) => [key, all[key]]));
+    return [
+      ["carried", item, reason, part],
+      ["left", item, rest, minus(all, part)],
+    ];
+  };
+  const entries: Entry[] = [
+    [
+      "carried",
+      "running VMs",
+      "",
+      minus(sumOf([...after.values(), ...kept("reduced").map(amountsOf)]), assumed),
+    ],
+    ...idle(
+      "stopped",
+      "stopped VMs",
+      ["vms", "data_bytes"],
+      "Their data needs space.",
+      "They get no CPU or memory.",
+    ),
+    ...idle(
+      "templates",
+      "templates",
+      ["vms", "data_bytes"],
+      "Their data needs space.",
+      "They get no CPU or memory.",
+    ),
+    ...idle(
+      "placeholders",
+      "placeholders",
+      ["vms", "vcpus", "memory_bytes"],
+      "A disaster would start these VMs.",
+      "Their files hold no data.",
+    ),
+    ...idle(
+      "unsized",
+      "other VMs",
+      ACCOUNT_AMOUNTS,
+      "They lack a size or a cluster, and count only in the totals.",
+    ),
+    ["left", "appliances", "They serve only VMware.", appliances],
+    [
+      "left",
+      "agents",
+      "They are vCLS agents or witnesses, which the platform provides.",
+      amountsOf(exported?.agents),
+    ],
+    ["left", "vSAN's copies", "The design's storage makes its own copies.", amountsOf(exported?.copies)],
+  ];
+  entries.push(
+    [
+      "adjusted",
+      "group sizes",
+      "The scenario rounds or overrides the sizes in the exports.",
+      minus(source, ...entries.map(([, , , amounts]) => amounts)),
+    ],
+    ["added", "management VMs", "The platform needs them, but the scenario does not list them.", builtIn],
+    [
+      "added",
+      "replicas",
+      "Each placeholder needs a copy of the VM with its name.",
+      sumOf(kept("replicas").map(amountsOf)),
+    ],
+    [
+      "added",
+      "unknown disks",
+      `Each counts as ${ASSUMED_DISK / 1e9} GB.`,
+      {
+        data_bytes:
+          assumed.data_bytes +
+          ASSUMED_DISK * total(kept(...UNSIMULATED.data), ({ unknownDisks }) => unknownDisks),
+      },
+    ],
+  );
+  const growing = entries.flatMap(([fate, , , amounts]) =>
+    fate === "carried" || fate === "added" ? amounts : [],
+  );
+  return [
+    ["today", "total", "", source],
+    ...entries,
+    ["added", "growth", "", sumOf(growing, sized?.terms?.growth ?? 0)],
+  ];
+}

@@ -1,0 +1,12 @@
+/** Formats the amounts in a sizing. */
+
+/** Formats a number with three significant digits, or as a whole number if it has more. */
+export function amountText(amount: number): string {
+  return (Math.abs(amount) >= 100 ? Math.round(amount) : Number(amount.toPrecision(3))).toLocaleString(
+    "en-US",
+  );
+}
+
+export function gibText(bytes: number): string {
+  return `${amountText(bytes / 2 ** 30)} GiB`;
+}

@@ -1,0 +1,68 @@
+/** Measures the downtime of an average VM, on a stratified sample of VMs that each get a service. */
+import type { Model } from "../../model/model.ts";
+import { hasObjective } from "../../model/services.ts";
+import { ScenarioError } from "../../scenario/load/problems.ts";
+import { grouped } from "../../text/format/grouped.ts";
+import type { Targets } from "../designs/targets.ts";
+import type { HostDesign } from "./design.ts";
+import { changed } from "./family.ts";
+
+const PREFIX = "vm_of_size_";
+/** The size of the sample. A stratum that is too small for one VM still gets one. */
+const SAMPLE = 32;
+
+/** A stratum has the VMs of one cluster with the same recovery and storage. The weights add up to 1. */
+function sampleOf({ instances, groups, clusters, hosts }: Model): { vm: number; weight: number }[] {
+  const vms = [...instances.keys()].filter((vm) => {
+    const { name, cluster, workload } = groups[instances[vm].group];
+    const {
+      platform,
+      hosts: [first],
+    } = clusters[cluster];
+    return (
+      !workload &&
+      platform !== "bare-metal" &&
+      hosts[first].nestedIn === undefined &&
+      !name.endsWith("/vcenter")
+    );
+  });
+  const strata = grouped(vms, (vm) => {
+    const { cluster, recovery, storage, store, migratable } = groups[instances[vm].group];
+    return String([cluster, recovery?.by, storage, store, migratable]);
+  });
+  return strata.flatMap(([, same]) => {
+    const length = Math.min(same.length, Math.ceil((SAMPLE * same.length) / vms.length));
+    return Array.from({ length }, (_, i) => ({
+      vm: same[Math.floor(((i + 0.5) * same.length) / length)],
+      weight: same.length / length / vms.length,
+    }));
+  });
+}
+
+/** Returns `design` itself if it has SLOs, or no room for more services. */
+export function withSampledVms(design: HostDesign): HostDesign {
+  const { model } = design;
+  if (model.services.some(hasObjective)) return design;
+  const services = sampleOf(model).map(({ vm }, i) => [
+    `services.${PREFIX}${i}`,
+    { role: "internal", needs: model.instances[vm].name },
+  ]);
+  const sampled = changed(design, Object.fromEntries(services));
+  return sampled instanceof ScenarioError ? design : sampled;
+}
+
+export type WeightedServices = Pick<Targets, "services" | "weights">;
+
+/**
+ * Returns the services whose weighted downtime is that of an average VM, or the part of it that arises in
+ * `cluster`.
+ */
+export function averageVmIn(model: Model, cluster?: string): WeightedServices {
+  const chosen = sampleOf(model)
+    .map((each, i) => ({ ...each, service: model.services.findIndex(({ name }) => name === PREFIX + i) }))
+    .filter(
+      ({ vm, service }) =>
+        service >= 0 && (cluster === undefined || model.instances[vm].name.startsWith(`${cluster}/`)),
+    );
+  return { services: chosen.map(({ service }) => service), weights: chosen.map(({ weight }) => weight) };
+}

@@ -1,0 +1,84 @@
+/** Applies the checks to today's estate, which evidently works, and finds the inputs that a sizing lacks. */
+
+import { groupsOf } from "../../scenario/compile/groups.ts";
+import { ScenarioError } from "../../scenario/load/problems.ts";
+import { pathText, valueAt } from "../../scenario/paths.ts";
+import { ASSUMED_DISK } from "../../scenario/schema/instances.ts";
+import { pluralize } from "../../text/format/format.ts";
+import { type HostDesign, type SizedCluster, sizedClusters, total } from "./design.ts";
+import { changed } from "./family.ts";
+import { machinesOf, runsVms } from "./machines.ts";
+import type { Sizing } from "./sizing.ts";
+import { failedBalance, failedDisks } from "./totals.ts";
+import { balancesOf, keptTotals, UNSIMULATED } from "./usage.ts";
+
+const SUSPECTS: Readonly<Record<string, string>> = {
+  memory:
+    'Check the "memory" of the hosts and VMs. If it is overcommitted today, set "overcommit" in a variant.',
+  CPU: 'Check "demand", and the "cpu" and "reserved" of the hosts.',
+  disk: 'Check the "disk" of the hosts and VMs. Erasure coding and compression are not modeled.',
+};
+
+/** Returns the checks that today's clusters fail without a failure, growth or headroom. */
+export function failedToday(present: HostDesign): NonNullable<Sizing["today_fails"]> {
+  // A vCenter that is only assumed is no part of today's load.
+  const unmanaged = present.model.clusters.flatMap(({ name, platform }) =>
+    platform === "vsphere" ? [[pathText(["clusters", name, "management"]), "none"]] : [],
+  );
+  const bare = changed(present, Object.fromEntries(unmanaged));
+  const today = bare instanceof ScenarioError ? present : bare;
+  return sizedClusters(today).flatMap((cluster) => {
+    const sized = { ...cluster, failures: 0 };
+    const normal = balancesOf(today, sized).filter(
+      ({ lost, tiedTo }) => lost === undefined && tiedTo === undefined,
+    );
+    return [...normal.map((balance) => failedBalance(balance, sized)), failedDisks(today, sized)].flatMap(
+      (failed) => (failed ? { ...failed, cluster: sized.name, suspect: SUSPECTS[failed.check] } : []),
+    );
+  });
+}
+
+/** Returns the number of running VMs whose disk has the assumed size. */
+export function unknownDisksIn(
+  { resolved: { scenario, written } }: HostDesign,
+  { name }: SizedCluster,
+): number {
+  const unstated = total(groupsOf(scenario, name), ({ key, spec }) => {
+    const group = valueAt(written, ["clusters", name, "instances", key]);
+    return group === undefined || valueAt(group, ["disk"]) !== undefined ? 0 : spec.count;
+  });
+  const isOpen = scenario.gaps?.["missing-disk-sizes"] !== undefined;
+  return Math.max(unstated, isOpen ? (scenario.exported?.[name]?.running?.unknownDisks ?? 0) : 0);
+}
+
+/** Returns a sentence for each input that decides the number of hosts, but is unknown. */
+export function unknownInputs(today: HostDesign, clusters: readonly SizedCluster[]): string[] {
+  const { scenario, written } = today.resolved;
+  const disks = total(
+    clusters,
+    (sized) =>
+      unknownDisksIn(today, sized) +
+      total(keptTotals(today, sized, UNSIMULATED.data), ({ unknownDisks }) => unknownDisks),
+  );
+  const active = clusters.filter(({ standby }) => !standby);
+  const lacksDemand = active.some(
+    ({ name }) =>
+      valueAt(written, ["clusters", name, "demand"]) === undefined &&
+      groupsOf(scenario, name).every(({ spec }) => !spec.demand),
+  );
+  const lacksThreads = active.some((sized) =>
+    machinesOf(today, sized).some((machine) => runsVms(machine) && !machine.threadsPerCore),
+  );
+  return [
+    scenario.vms &&
+      !scenario.exported &&
+      "The estate does not list stopped VMs and templates, and may count vSAN's copies as data. Import it again.",
+    disks > 0 &&
+      `The disk size of ${pluralize(disks, "VM")} is unknown, so ${ASSUMED_DISK / 1e9} GB per VM is assumed. Set "disk".`,
+    (lacksDemand || scenario.gaps?.["peak-load"]) &&
+      'The CPU load is assumed or that of one moment. Set "demand" to your peak.',
+    lacksThreads &&
+      !scenario.gaps?.["threads-as-cores"] &&
+      'Each core counts as one thread, unless you set "threadsPerCore".',
+  ].filter((sentence) => typeof sentence === "string");
+}

@@ -1,0 +1,174 @@
+/** A design, and what each of its clusters must achieve. */
+import { PRODUCTION } from "../../catalog/production.ts";
+import { NONE } from "../../kernel/none.ts";
+import { partOfSide } from "../../model/arbitration.ts";
+import type { Cluster } from "../../model/clusters.ts";
+import { hostsForInstances } from "../../model/host-roles.ts";
+import type { Model } from "../../model/model.ts";
+import { countOf } from "../../scenario/compile/counts.ts";
+import type { Resolved } from "../../scenario/load/load.ts";
+import { asMap, pathText, valueAt } from "../../scenario/paths.ts";
+import type { HostGroupSpec } from "../../scenario/schema/hosts.ts";
+import type { Scenario } from "../../scenario/schema/scenario.ts";
+import { grouped } from "../../text/format/grouped.ts";
+import { type DesignFailure, designFailures } from "../../warnings/overload/design-failures.ts";
+
+/** The `count` of each host group that runs VMs, by its dotted path. */
+export type HostCounts = Readonly<Record<string, number>>;
+
+export interface HostDesign {
+  readonly resolved: Resolved;
+  readonly model: Model;
+  readonly counts: HostCounts;
+}
+
+/** What a design must offer beyond today's load. */
+export interface SizingTerms {
+  readonly growth: number;
+  /** The share of CPU, memory and disk that stays free after the worst failure. */
+  readonly headroom: number;
+  /** The most vCPUs per thread after the worst failure. */
+  readonly vcpuRatio: number;
+  readonly keepsArrays: boolean;
+}
+
+/**
+ * What decides which host group grows next. Groups with equal `pins` or `places` are interchangeable in that
+ * respect.
+ */
+export interface HostGroupTraits {
+  readonly size: number;
+  readonly pins: string;
+  readonly places: string;
+}
+
+export interface SizedCluster {
+  readonly name: string;
+  /** The number of hosts that it must be able to lose. It is 0 for a standalone host. */
+  readonly failures: number;
+  /** The groups whose VMs have separate hosts today. */
+  readonly separated: readonly string[];
+  /** The number of hosts that each group with an affinity can use today. */
+  readonly pinnedTo: ReadonlyMap<string, number>;
+  readonly today: HostCounts;
+  readonly hostsToday: number;
+  readonly traits: Readonly<Record<string, HostGroupTraits>>;
+  /** The vCPUs of a VM in each group, before a translation cuts them to the cores of a host. */
+  readonly vcpus: ReadonlyMap<string, number>;
+  /** The hardware of a standby cluster, which runs no VMs today. */
+  readonly standby?: { readonly cores: number; readonly memory: number };
+  /** Absent for the scenario as it is. */
+  readonly terms?: SizingTerms;
+}
+
+export function total<T>(items: readonly T[], amount: (item: T) => number | null | undefined): number {
+  return items.reduce((sum, item) => sum + (amount(item) ?? 0), 0);
+}
+
+/** Returns the clusters of physical hosts that run VMs, or stand by to do so. */
+export function sizedClusters({ resolved: { scenario, written }, model }: HostDesign): SizedCluster[] {
+  return model.clusters.flatMap((cluster) => {
+    const { name, platform, hosts, instances, admission } = cluster;
+    const isPhysical = hosts.every((host) => model.hosts[host].nestedIn === undefined);
+    if (
+      !isPhysical ||
+      !(Object.hasOwn(PRODUCTION, platform) || (platform === "plain" && instances.length > 0))
+    )
+      return [];
+    const open = new Set(vmHostsOf(model, cluster));
+    const groups = hostGroupsOf(scenario, cluster)
+      .filter(({ members }) => members.some((host) => open.has(host)))
+      .map((group) => ({ ...group, path: pathText(["clusters", name, "hosts", group.key, "count"]) }));
+    const pins = model.rules.filter(({ kind, must }) => kind === "pin" && must);
+    const locations = lostLocations(model, cluster);
+    const traitsOf = ({ spec, members }: (typeof groups)[number]): HostGroupTraits => ({
+      size: sizeOf(spec),
+      pins: String(pins.map(({ allowed }) => members.some((host) => allowed[host] === 1))),
+      places: String(locations.map((lost) => members.some((host) => lost.hosts.has(host)))),
+    });
+    const [cores, memory] = (["cpu", "memory"] as const).map((key) =>
+      total(groups, ({ spec, members }) => (spec[key] ?? 0) * members.length),
+    );
+    const isIdle = Object.keys(asMap(valueAt(written, ["clusters", name, "instances"]))).length === 0;
+    return {
+      name,
+      separated: model.rules.flatMap(({ kind, instances: [vm] }) =>
+        kind === "separate" ? model.groups[model.instances[vm].group].name : [],
+      ),
+      failures: hosts.length === 1 ? 0 : Math.max(1, admission.policy === "none" ? 0 : admission.hosts),
+      today: Object.fromEntries(
+        groups.map(({ path, spec, members }) => [path, spec.per ? (spec.count ?? 1) : members.length]),
+      ),
+      pinnedTo: new Map(
+        pins.map(({ allowed, instances: [vm] }) => [
+          model.groups[model.instances[vm].group].name,
+          total(hosts, (host) => allowed[host]),
+        ]),
+      ),
+      hostsToday: open.size,
+      traits: Object.fromEntries(groups.map((group) => [group.path, traitsOf(group)])),
+      vcpus: new Map(model.groups.map((group) => [group.name, group.cpu])),
+      ...(isIdle && { standby: { cores, memory } }),
+    };
+  });
+}
+
+export function sizeOf({ cpu = 0, memory = 0 }: HostGroupSpec): number {
+  return cpu * memory;
+}
+
+export function indexIn({ clusters }: Model, { name }: SizedCluster): number {
+  return clusters.findIndex((cluster) => cluster.name === name);
+}
+
+export function clusterIn(model: Model, sized: SizedCluster): Cluster {
+  return model.clusters[indexIn(model, sized)];
+}
+
+/**
+ * Returns the hosts that can run VMs. In a cluster without VMs, no rule excludes the diskless controllers.
+ */
+export function vmHostsOf(model: Model, cluster: Cluster): number[] {
+  return hostsForInstances(model, cluster).filter(
+    (host) => !(model.hosts[host].disk === 0 && cluster.controllers?.includes(host)),
+  );
+}
+
+export function hostGroupsOf(
+  scenario: Scenario,
+  { name, hosts }: Cluster,
+): { key: string; spec: HostGroupSpec; members: number[] }[] {
+  const left = [...hosts];
+  return Object.entries(scenario.clusters[name].hosts).map(([key, spec]) => ({
+    key,
+    spec,
+    members: left.splice(0, countOf(scenario, spec)),
+  }));
+}
+
+/**
+ * Returns the locations over which VMs are spread or storage is stretched. A design must survive the loss of
+ * each.
+ */
+export function lostLocations(model: Model, cluster: Cluster): DesignFailure[] {
+  const needed = { instances: new Set(cluster.instances), clusters: [model.clusters.indexOf(cluster)] };
+  const unplaced = new Int32Array(model.instances.length).fill(NONE);
+  const sides = model.stores
+    .flatMap((store) =>
+      store.kind !== "external" && model.clusters[store.cluster] === cluster
+        ? (store.arbitration?.sides ?? [])
+        : [],
+    )
+    .filter((side) => partOfSide(side).kind === "domain")
+    .map(
+      ({ place: index, hosts }): DesignFailure => ({
+        basis: "domain",
+        name: model.domains[index].name,
+        points: [{ kind: "domain", index }],
+        events: [],
+        hosts: new Set(hosts),
+      }),
+    );
+  const spread = designFailures(model, needed, unplaced).filter(({ basis }) => basis === "domain");
+  return grouped([...spread, ...sides], ({ name }) => name).map(([, [first]]) => first);
+}

@@ -1,0 +1,56 @@
+/** Compares the downtime of a design with today's, and finds the main cause of a change. */
+import { shareOfTime } from "../../metrics/definitions/estimators.ts";
+import { scaleInterval } from "../../statistics/interval.ts";
+import { momentsOf } from "../../statistics/moments.ts";
+import { YEAR } from "../../text/units.ts";
+import { amountOf, type StoredAmount } from "../designs/figures.ts";
+import type { Trial } from "../designs/trial.ts";
+import type { WeightedServices } from "./average-vm.ts";
+import { total } from "./design.ts";
+import { type ComparedDowntime, isSignificant } from "./sizing.ts";
+
+/** Treats the estimates as independent, because each platform has its own sampling plan and run length. */
+export function differenceOf(a: StoredAmount, b: StoredAmount): StoredAmount {
+  const estimate = a.estimate - b.estimate;
+  const margin = (own: number | null, other: number | null): number =>
+    Math.sqrt(((own ?? Infinity) - a.estimate) ** 2 + ((other ?? Infinity) - b.estimate) ** 2);
+  return amountOf({
+    estimate,
+    lower: estimate - margin(a.lower, b.upper),
+    upper: estimate + margin(a.upper, b.lower),
+  });
+}
+
+/** `servicesOf` selects what is compared, with weights that add up to 1, or its part in one of `clusters`. */
+export function comparedDowntime(
+  [trial, today]: readonly Trial[],
+  confidence: number,
+  servicesOf: (trial: Trial, cluster?: string) => WeightedServices,
+  clusters: readonly (string | undefined)[] = [undefined],
+): ComparedDowntime {
+  const [after, before] = [trial, today].map((each) => {
+    const shares = each.downtimes(servicesOf(each)).map((seconds) => seconds / YEAR);
+    return amountOf(
+      scaleInterval(shareOfTime(shares, { confidence, uncertainty: each.accumulator.uncertainty }), YEAR),
+    );
+  });
+  const change = trial === today ? null : differenceOf(after, before);
+  const figures = { downtime_s_per_year: after, change_s_per_year: change };
+  if (change === null || !isSignificant(change)) return { ...figures, main_cause: null };
+  const changes = clusters.flatMap((cluster) => {
+    const [now, old] = [trial, today].map((each) => yearlyCauses(each, servicesOf(each, cluster)));
+    return [...new Set([...now.keys(), ...old.keys()])].map((cause) => ({
+      cause,
+      cluster: cluster ?? null,
+      change_s_per_year: (now.get(cause) ?? 0) - (old.get(cause) ?? 0),
+    }));
+  });
+  changes.sort((a, b) => Math.sign(change.estimate) * (b.change_s_per_year - a.change_s_per_year));
+  return { ...figures, main_cause: changes.at(0) ?? null };
+}
+
+function yearlyCauses(trial: Trial, services: WeightedServices): Map<string, number> {
+  const causes = [...trial.causes(services)].filter(([, seconds]) => seconds > 0);
+  const scale = momentsOf(trial.downtimes(services)).mean / total(causes, ([, seconds]) => seconds);
+  return new Map(causes.map(([cause, seconds]) => [cause, scale * seconds]));
+}

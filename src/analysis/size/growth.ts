@@ -1,0 +1,56 @@
+/** Adds the VMs of planned growth. */
+import { groupsOf } from "../../scenario/compile/groups.ts";
+import type { Resolved } from "../../scenario/load/load.ts";
+import { pathText, type RawMap, valueAt } from "../../scenario/paths.ts";
+import type { InstanceGroupSpec } from "../../scenario/schema/instances.ts";
+import { total } from "./design.ts";
+
+const GROUPS = ["planned-growth", "planned-growth-rest"];
+
+export function isGrowth({ name }: { readonly name: string }): boolean {
+  return GROUPS.includes(name.slice(name.indexOf("/") + 1));
+}
+
+/**
+ * Returns the patch that raises CPU, demand, memory and data by `growth`. It adds VMs of the mean size, and a
+ * smaller one for the rest, because dividing the load evenly would make more growth easier to place.
+ */
+export function growthOf({ scenario, written }: Resolved, cluster: string, growth: number): RawMap {
+  const groups = groupsOf(scenario, cluster).map(({ spec }) => spec);
+  const vms = total(groups, ({ count }) => count);
+  const mean = (amount: (spec: InstanceGroupSpec) => number): number =>
+    total(groups, (spec) => spec.count * amount(spec)) / vms;
+  // Only the data on a distributed datastore is rebuilt, so the new VMs use that one.
+  const isDistributed = ({ storage = scenario.clusters[cluster].storage }: InstanceGroupSpec): boolean =>
+    storage.store !== undefined;
+  const stored = groups.find(isDistributed);
+  const peak = mean(
+    ({ cpu, demand = scenario.clusters[cluster].demand }) =>
+      cpu * Math.min(1, demand.mean * (1 + demand.daily)),
+  );
+  const groupOf = (count: number, share: number): RawMap => {
+    const each = (amount: (spec: InstanceGroupSpec) => number, unit = 1): number =>
+      Math.max(0.001, Number(((share * mean(amount)) / unit).toFixed(3)));
+    return {
+      count,
+      cpu: each(({ cpu }) => cpu),
+      memory: `${each(({ memory }) => memory, 2 ** 30)}GiB`,
+      disk: `${each((spec) => (stored && !isDistributed(spec) ? 0 : spec.disk), 2 ** 30)}GiB`,
+      ...(stored?.storage && { storage: valueAt(written, stored.storage.path) }),
+      ...(groups.some(({ demand }) => demand) && {
+        demand: `${((100 * peak) / mean(({ cpu }) => cpu)).toFixed(1)}%`,
+      }),
+    };
+  };
+  const added = Number((growth * vms).toFixed(6));
+  const parts = [
+    [Math.floor(added), 1],
+    [1, added % 1],
+  ].filter(([count, share]) => count * share > 0);
+  return Object.fromEntries(
+    parts.map(([count, share], i) => [
+      pathText(["clusters", cluster, "instances", GROUPS[i]]),
+      groupOf(count, share),
+    ]),
+  );
+}

@@ -1,0 +1,124 @@
+/** Describes what a design needs and survives. None of it takes Monte Carlo. */
+import type { TranslationNote } from "../../scenario/translation/draft.ts";
+import { pluralize } from "../../text/format/format.ts";
+import { accountsOf } from "./accounts.ts";
+import { clusterIn, type HostDesign, indexIn, type SizedCluster, total } from "./design.ts";
+import { fixedVms } from "./drills.ts";
+import { runsVms, witnessCounts } from "./machines.ts";
+import { hostLines, usageOf } from "./materials.ts";
+import type { LimitedDesign } from "./minimum.ts";
+import { licensesOf, type PriceSheet } from "./prices.ts";
+import { triedFailures } from "./probes.ts";
+import type { HostLine, SizedDesign } from "./sizing.ts";
+import { failedReplicas } from "./totals.ts";
+import { dataOf, datastoreNeedOf, groupsOfVms } from "./usage.ts";
+import { requiredSetting } from "./vcpu-ratio.ts";
+
+export interface HardwareBasis {
+  /** The scenario as it is. */
+  readonly present: HostDesign;
+  readonly clusters: readonly SizedCluster[];
+  readonly prices: PriceSheet | undefined;
+}
+
+export function describeHardware(
+  { design, limits }: LimitedDesign,
+  { present, clusters, prices }: HardwareBasis,
+): Pick<
+  SizedDesign,
+  | "hosts"
+  | "controllers"
+  | "clusters"
+  | "licenses"
+  | "accounts"
+  | "left_behind"
+  | "cost_per_year"
+  | "notes"
+  | "patch"
+> {
+  const { model, resolved } = design;
+  const lines = witnessCounts(model, clusters).map((witnesses, i) =>
+    hostLines(design, clusters[i], witnesses, prices),
+  );
+  const tried = triedFailures(model, clusters);
+  const countsOf = (hosts: readonly HostLine[]): Pick<SizedDesign, "hosts" | "controllers"> => ({
+    hosts: total(hosts, ({ count }) => count),
+    controllers: total(hosts, (line) => (runsVms(line) ? 0 : line.count)),
+  });
+  const described = clusters.map((sized, i) => ({
+    name: sized.name,
+    ...countsOf(lines[i]),
+    limit: limits.get(sized.name) ?? null,
+    disk_bytes_per_host: datastoreNeedOf(design, sized).perHost || null,
+    materials: lines[i],
+    data_bytes: dataOf(design, sized),
+    use: usageOf(design, sized, lines[i]),
+    vcpu_limit: sized.terms && sized.terms.vcpuRatio < Infinity ? sized.terms.vcpuRatio : null,
+    required_setting: requiredSetting(resolved, sized),
+    tried: tried[i],
+    fixed_vms:
+      sized.failures === 0
+        ? clusterIn(model, sized).instances.length
+        : fixedVms(model, indexIn(model, sized)).length,
+  }));
+  const licenses = licensesOf(
+    described.flatMap(({ materials, disk_bytes_per_host }, i) =>
+      materials.map((line) => ({
+        ...line,
+        platform: clusterIn(model, clusters[i]).platform,
+        isPooled: disk_bytes_per_host !== null,
+      })),
+    ),
+    prices,
+  );
+  const [ofHosts, ofLicenses] = [
+    total(lines.flat(), (line) => line.cost_per_year),
+    total(licenses, (line) => line.cost_per_year),
+  ];
+  const isPriced = prices && licenses.every(({ cost_per_year }) => cost_per_year !== null);
+  return {
+    ...countsOf(lines.flat()),
+    clusters: described,
+    licenses,
+    ...(design !== present && {
+      accounts: accountsOf(present, design, clusters),
+      left_behind: leftBehind(present, design),
+    }),
+    cost_per_year: isPriced ? { total: ofHosts + ofLicenses, hosts: ofHosts, licenses: ofLicenses } : null,
+    notes: [
+      ...(resolved.translation ?? []),
+      ...notesOn(
+        design,
+        clusters,
+        total(described, ({ fixed_vms }) => fixed_vms),
+      ),
+    ],
+    patch: { ...resolved.overrides },
+  };
+}
+
+/** Returns the names of the VMs that a design lacks, except a vCenter that the scenario only assumes. */
+function leftBehind({ model }: HostDesign, design: HostDesign): string[] {
+  const kept = new Set(design.model.instances.map(({ name, realName = name }) => realName));
+  return model.instances.flatMap(({ name, realName = name }, vm) =>
+    kept.has(realName) || realName.endsWith("/vcenter-1") || groupsOfVms(model, [vm])[0].workload
+      ? []
+      : realName,
+  );
+}
+
+function notesOn(design: HostDesign, clusters: readonly SizedCluster[], fixed: number): TranslationNote[] {
+  const { domains = {} } = design.resolved.scenario;
+  return [
+    fixed > 0 && `Patching may stop ${pluralize(fixed, "VM")} that cannot migrate.`,
+    ...clusters.flatMap((sized) => [
+      failedReplicas(design, sized, true) &&
+        `The datastore of ${sized.name} cannot rebuild until a failed host is repaired.`,
+      sized.terms?.keepsArrays === false && `The data of ${sized.name} moves to the disks of its hosts.`,
+      `${sized.name}-qdevice` in domains &&
+        `The witness of ${sized.name} is a QDevice, on a small machine outside the cluster.`,
+      `${sized.name}-witness` in domains &&
+        `The cluster ${sized.name} needs a third location for its deciding vote.`,
+    ]),
+  ].flatMap((text) => (typeof text === "string" ? { kind: "assumed" as const, text } : []));
+}

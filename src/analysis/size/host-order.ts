@@ -1,0 +1,36 @@
+/**
+ * The order in which hosts join a cluster. It ignores the load, so a larger design contains each smaller one.
+ */
+import { grouped } from "../../text/format/grouped.ts";
+import { type HostCounts, type SizedCluster, total } from "./design.ts";
+
+/**
+ * Returns `counts` with `steps` more in a cluster. The hosts of different affinities keep today's
+ * proportions, and locations stay level. Within those, today's hosts join from the largest, and any further
+ * ones are of the largest size.
+ */
+export function grown(counts: HostCounts, { today, traits }: SizedCluster, steps: number): HostCounts {
+  const more = { ...counts };
+  const least = (
+    paths: readonly string[],
+    keyOf: (path: string) => unknown,
+    rank: (same: string[]) => number,
+  ): string[] =>
+    grouped(paths, keyOf)
+      .map(([, same]) => same)
+      .reduce((a, b) => (rank(b) < rank(a) ? b : a));
+  const hostsIn = (paths: string[]): number => total(paths, (path) => more[path]);
+  const shareOf = (paths: string[]): number => (hostsIn(paths) + 0.5) / total(paths, (path) => today[path]);
+  for (let i = 0; i < steps; i++) {
+    const pinned = least(Object.keys(today), (path) => traits[path].pins, shareOf);
+    const local = least(pinned, (path) => traits[path].places, hostsIn);
+    const unused = local.filter((path) => more[path] < today[path]);
+    const largest = least(
+      unused.length > 0 ? unused : local,
+      (path) => traits[path].size,
+      ([path]) => -traits[path].size,
+    );
+    more[least(largest, String, shareOf)[0]]++;
+  }
+  return more;
+}

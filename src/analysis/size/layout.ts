@@ -1,0 +1,158 @@
+/** The patches that give a design its storage, its witnesses and the locations of its controllers. */
+import { PRODUCTION } from "../../catalog/production.ts";
+import type { Model } from "../../model/model.ts";
+import { majority } from "../../model/terms.ts";
+import type { Resolved } from "../../scenario/load/load.ts";
+import { pathText, type RawMap, valueAt } from "../../scenario/paths.ts";
+import { choiceSettings } from "../../scenario/translation/draft.ts";
+import { stretchedOn } from "../../scenario/translation/settings.ts";
+import { grouped } from "../../text/format/grouped.ts";
+import type { DesignFailure } from "../../warnings/overload/design-failures.ts";
+import { clusterIn, type HostDesign, lostLocations, type SizedCluster, vmHostsOf } from "./design.ts";
+import { controlQuorums } from "./machines.ts";
+
+/** The largest locations into which a cluster is divided, and whose loss it must survive. */
+interface Division {
+  readonly level: string;
+  readonly places: readonly DesignFailure[];
+}
+
+export function divisionOf(model: Model, sized: SizedCluster): Division | undefined {
+  const cluster = clusterIn(model, sized);
+  const open = vmHostsOf(model, cluster);
+  const used = lostLocations(model, cluster).filter(({ hosts }) => open.some((host) => hosts.has(host)));
+  return grouped(used, ({ points }) => model.domains[points[0].index].level)
+    .map(([level, places]) => ({
+      level,
+      places: places.toSorted((a, b) => a.points[0].index - b.points[0].index),
+    }))
+    .filter(
+      ({ places }) =>
+        places.length > 2 ||
+        (places.length === 2 && open.every((host) => places.some(({ hosts }) => hosts.has(host)))),
+    )
+    .sort((a, b) => a.places.length - b.places.length)
+    .at(0);
+}
+
+/**
+ * Returns the third location of a cluster in two, and the patch that declares it unless the storage has one.
+ */
+function witnessOf(
+  { resolved, model }: HostDesign,
+  sized: SizedCluster,
+  { level, places }: Division,
+): [name: string, patch: RawMap] {
+  const { witness } = choiceSettings(valueAt(resolved.written, ["clusters", sized.name, "storage"]));
+  const name = `${sized.name}-witness`;
+  const known = [witness, name].find((wanted) => model.domains.some((domain) => domain.name === wanted));
+  if (known !== undefined) return [String(known), {}];
+  const linked = places.filter(({ points }) =>
+    model.domains.some(({ between }) => between?.includes(points[0].index)),
+  );
+  const domains = [
+    [name, { kind: level }],
+    ...linked.map((place) => [`${place.name}-${name}-link`, { between: [place.name, name] }]),
+  ];
+  return [
+    name,
+    Object.fromEntries(domains.map(([key, domain]) => [pathText(["domains", String(key)]), domain])),
+  ];
+}
+
+/**
+ * Moves all data to the platform's own storage if `isOwn`, and stretches a distributed datastore that spans
+ * two locations. `target` is the scenario on that platform.
+ */
+export function storagePatch(
+  today: HostDesign,
+  target: Resolved,
+  sized: SizedCluster,
+  isOwn: boolean,
+): RawMap {
+  const { on, storage, instances = {} } = target.scenario.clusters[sized.name];
+  const [product] = Object.keys(PRODUCTION[on.name]?.datastores ?? {});
+  if (product === undefined || !(isOwn || storage.store)) return {};
+  const path = (...keys: string[]): string => pathText(["clusters", sized.name, ...keys, "storage"]);
+  const existing = [storage, ...Object.values(instances).map((group) => group.storage)].find(
+    (each) => each?.store,
+  );
+  const moved = Object.fromEntries(
+    Object.entries(instances).flatMap(([key, group]) =>
+      isOwn && group.storage && group.storage.name !== "empty" ? [[path("instances", key), null]] : [],
+    ),
+  );
+  const division = divisionOf(today.model, sized);
+  if (division?.places.length === 2 && existing?.store?.voting.witness === undefined) {
+    const [witness, domains] = witnessOf(today, sized, division);
+    return {
+      ...moved,
+      ...domains,
+      [path()]: stretchedOn(on.name, { [product]: { apart: division.level, witness } }),
+    };
+  }
+  if (storage.store) return moved;
+  const created = sized.failures === 0 ? "local" : { [product]: division ? { apart: division.level } : {} };
+  return { ...moved, [path()]: existing ? valueAt(target.written, existing.path) : created };
+}
+
+function votersPatch({ scenario }: Resolved, { name }: SizedCluster, members: readonly string[]): RawMap {
+  const plane = String(scenario.clusters[name].management);
+  return Object.fromEntries(
+    Object.keys(scenario.services?.[plane]?.quorum ?? {}).map((quorum) => [
+      pathText(["services", plane, "quorum", quorum]),
+      members,
+    ]),
+  );
+}
+
+/** Gives a cluster of two hosts a QDevice, which fails like a rack, unless the scenario lists the voters. */
+export function qdevicePatch(target: Resolved, sized: SizedCluster): RawMap {
+  const { on, management, isSelfManaged } = target.scenario.clusters[sized.name];
+  if (
+    !PRODUCTION[on.name]?.hasQdevice ||
+    !isSelfManaged ||
+    valueAt(target.written, ["services", String(management), "quorum"])
+  )
+    return {};
+  const name = `${sized.name}-qdevice`;
+  return {
+    [pathText(["domains", name])]: { kind: "rack" },
+    ...votersPatch(target, sized, [sized.name, name]),
+  };
+}
+
+/** Spreads the votes of the control plane over three locations, if one location has too many. */
+export function votesPatch(design: HostDesign, sized: SizedCluster): RawMap {
+  const { model, resolved } = design;
+  const cluster = clusterIn(model, sized);
+  const [{ members } = { members: [] }] = controlQuorums(model, cluster);
+  const division =
+    members.length > 0 && members.every(({ kind }) => kind === "host") ? divisionOf(model, sized) : undefined;
+  const votesOutside = ({ hosts }: DesignFailure): number =>
+    members.filter(({ index }) => !hosts.has(index)).length;
+  if (!division?.places.some((place) => votesOutside(place) < majority(members.length))) return {};
+  const places = division.places.slice(0, 3);
+  const [witness, domains] = places.length === 2 ? witnessOf(design, sized, division) : [[], {}];
+  const owner = model.clusters[model.hosts[members[0].index].cluster].name;
+  const { on, hosts } = resolved.scenario.clusters[owner];
+  if (on.management?.controllers === undefined)
+    return places.length === 2
+      ? { ...domains, ...votersPatch(resolved, sized, [sized.name, witness].flat()) }
+      : {};
+  if (hosts.controllers?.disk === 0 && members.length === 3) {
+    const path = pathText(["clusters", owner, "hosts", "controllers"]);
+    const locations = [...places.map(({ name }) => name), witness].flat();
+    return {
+      ...domains,
+      [`${path}.needs`]: null,
+      [`${path}.in`]: Object.fromEntries(locations.map((name) => [name, 1])),
+    };
+  }
+  const candidates = [...members.map(({ index }) => index), ...cluster.hosts];
+  const voters = places.flatMap((place) => candidates.find((host) => place.hosts.has(host)) ?? []);
+  return {
+    ...domains,
+    ...votersPatch(resolved, sized, [...voters.map((host) => model.hosts[host].name), witness].flat()),
+  };
+}

@@ -1,0 +1,92 @@
+/** The physical machines of a design, and what the platform leaves of them. */
+import { PRODUCTION, platformOverhead } from "../../catalog/production.ts";
+import type { Cluster } from "../../model/clusters.ts";
+import type { Model } from "../../model/model.ts";
+import type { Quorum } from "../../model/quorums.ts";
+import { locationsOf } from "../../scenario/compile/domain-graph.ts";
+import { valueAt } from "../../scenario/paths.ts";
+import { productOf } from "../../warnings/platform-needs.ts";
+import { clusterIn, type HostDesign, hostGroupsOf, type SizedCluster, vmHostsOf } from "./design.ts";
+import type { HostRole } from "./sizing.ts";
+
+export interface Machine {
+  readonly host: number;
+  readonly role: HostRole;
+  readonly cores: number;
+  readonly threadsPerCore: number | undefined;
+  readonly sockets: number | undefined;
+  readonly memory: number;
+  /** What is left for VMs. */
+  readonly free: { readonly cores: number; readonly threads: number; readonly memory: number };
+}
+
+export function runsVms({ role }: { readonly role: HostRole }): boolean {
+  return role !== "controller" && role !== "witness";
+}
+
+/** Hosts for which the scenario reserves nothing lose the platform's usual overhead, as in a translation. */
+export function machinesOf(
+  { resolved: { scenario, written }, model }: HostDesign,
+  sized: SizedCluster,
+): Machine[] {
+  const cluster = clusterIn(model, sized);
+  const open = new Set(vmHostsOf(model, cluster));
+  const setup = PRODUCTION[cluster.platform];
+  const datastores = model.stores.filter((store) => model.clusters[store.cluster] === cluster).map(productOf);
+  const roleOf = (host: number): HostRole => {
+    if (!open.has(host))
+      return cluster.witnesses?.includes(host) && !cluster.controllers?.includes(host)
+        ? "witness"
+        : "controller";
+    return cluster.controllers?.includes(host) ? "compact" : sized.standby ? "standby" : "hypervisor";
+  };
+  return hostGroupsOf(scenario, cluster).flatMap(
+    ({ key, spec: { cpu = 0, memory = 0, sockets, threadsPerCore }, members }) => {
+      const isStated = valueAt(written, ["clusters", cluster.name, "hosts", key, "reserved"]) !== undefined;
+      const used =
+        setup && !isStated ? platformOverhead(setup, datastores, { cpu, memory }) : { cpu: 0, memory: 0 };
+      return members.map((host) => {
+        const cores = Math.max(0, Math.min(model.hosts[host].cores, cpu - Number(used.cpu.toFixed(1))));
+        const free = {
+          cores,
+          threads: cores * (threadsPerCore ?? 1),
+          memory: Math.max(0, Math.min(model.hosts[host].memory, memory - used.memory)),
+        };
+        return { host, role: roleOf(host), cores: cpu, threadsPerCore, sockets, memory, free };
+      });
+    },
+  );
+}
+
+/** Returns the quorums of the cluster's control plane. */
+export function controlQuorums({ services, quorums }: Model, { management }: Cluster): Quorum[] {
+  return (services[management]?.terms ?? []).flatMap(({ parts }) =>
+    parts.flatMap(({ kind, index }) => (kind === "quorum" ? quorums[index] : [])),
+  );
+}
+
+/**
+ * Counts for each cluster the witnesses that the model has as locations without hosts. A shared one counts
+ * once.
+ */
+export function witnessCounts(model: Model, clusters: readonly SizedCluster[]): number[] {
+  const counted = new Set<number>();
+  return clusters.map((sized) => {
+    const cluster = clusterIn(model, sized);
+    const before = counted.size;
+    const occupied = cluster.hosts.flatMap((host) =>
+      locationsOf(model.domains, model.hosts[host].requirements),
+    );
+    const voters = [
+      ...controlQuorums(model, cluster).flatMap(({ members }) => members),
+      ...model.stores.flatMap((store) =>
+        store.kind === "external" || model.clusters[store.cluster] !== cluster
+          ? []
+          : (store.arbitration?.witness ?? (store.kind === "replicated" ? store.witnessAt : undefined) ?? []),
+      ),
+    ];
+    for (const { kind, index } of voters)
+      if (kind === "domain" && !occupied.includes(index)) counted.add(index);
+    return counted.size - before;
+  });
+}

@@ -1,0 +1,132 @@
+/** The bill of materials: the hosts to buy, how full they are, and the rows of materials.arrow. */
+import type { CellValue } from "../../storage/write-rows.ts";
+import { MATERIALS } from "../../tables/schemas/materials.ts";
+import { grouped } from "../../text/format/grouped.ts";
+import { clusterIn, type HostDesign, type SizedCluster, total } from "./design.ts";
+import { machinesOf, runsVms } from "./machines.ts";
+import { hostPrice, type PriceSheet, USUAL_SOCKETS } from "./prices.ts";
+import type { ClusterUse, HostLine, Sizing } from "./sizing.ts";
+import { balancesOf, beforeAndAfter, dataOf, datastoreNeedOf, groupsOfVms } from "./usage.ts";
+
+/**
+ * Hosts of unstated disk capacity get what they need. Local disks come in addition to those of a datastore.
+ */
+export function hostLines(
+  design: HostDesign,
+  sized: SizedCluster,
+  witnesses: number,
+  prices: PriceSheet | undefined,
+): HostLine[] {
+  const { model } = design;
+  const machines = machinesOf(design, sized);
+  const { holders, perHost } = datastoreNeedOf(design, sized);
+  const local =
+    groupsOfVms(model, clusterIn(model, sized).instances).reduce(
+      (most, { storage, disk }) => Math.max(most, storage === "local" ? disk : 0),
+      dataOf(design, sized).local / machines.filter(runsVms).length,
+    ) /
+    (1 - (sized.terms?.headroom ?? 0));
+  const sizes = machines.map(
+    ({ host, role, cores, threadsPerCore = 1, sockets = prices?.sockets ?? USUAL_SOCKETS, memory }) => {
+      const { disk } = model.hosts[host];
+      const disk_bytes = holders.includes(host)
+        ? (disk ?? perHost) + local
+        : local > 0 && runsVms({ role })
+          ? (disk ?? local)
+          : 0;
+      return {
+        role,
+        sockets,
+        cores,
+        threads: cores * threadsPerCore,
+        memory_bytes: memory,
+        disk_bytes: Math.ceil(disk_bytes),
+      };
+    },
+  );
+  const lines: Omit<HostLine, "cost_per_year">[] = grouped(sizes, (size) => JSON.stringify(size)).map(
+    ([, same]) => ({ ...same[0], count: same.length }),
+  );
+  if (witnesses > 0)
+    lines.push({
+      role: "witness",
+      sockets: null,
+      cores: null,
+      threads: null,
+      memory_bytes: null,
+      disk_bytes: 0,
+      count: witnesses,
+    });
+  return lines.map((line) => ({
+    ...line,
+    cost_per_year: prices ? line.count * hostPrice(prices, line) : null,
+  }));
+}
+
+export function usageOf(design: HostDesign, sized: SizedCluster, lines: readonly HostLine[]): ClusterUse {
+  const balances = balancesOf(design, sized);
+  const [memory, cores, threads] = (["memory", "cores", "threads"] as const).map((resource) =>
+    beforeAndAfter(balances, resource),
+  );
+  const shares = (pair: readonly { need: number; left: number }[]): ClusterUse["cpu"] => {
+    const [before, after] = pair.map(({ need, left }) => (left > 0 ? need / left : null));
+    return { before, after };
+  };
+  const { used, needed, left = needed, holders, perHost } = datastoreNeedOf(design, sized);
+  const local = {
+    need: dataOf(design, sized).local,
+    left: total(lines, ({ count, disk_bytes }) => count * disk_bytes),
+  };
+  const raw = total(holders, (host) => design.model.hosts[host].disk ?? perHost);
+  const coresAfter = (lost: string | undefined): number =>
+    balances.find((each) => each.resource === "cores" && each.lost === lost)?.left ?? 0;
+  return {
+    worst_failure: memory[1].lost ?? null,
+    cpu: shares(cores),
+    memory: shares(memory),
+    disk: shares(
+      used > 0
+        ? [
+            { need: used, left: raw },
+            { need: used, left },
+          ]
+        : [local, local],
+    ),
+    vcpus_per_thread: shares(threads),
+    vcpus_per_core: shares(threads.map(({ need, lost }) => ({ need, left: coresAfter(lost) }))),
+  };
+}
+
+export function materialRows({
+  today,
+  designs,
+}: Pick<Sizing, "today" | "designs">): Record<string, CellValue>[] {
+  const empty = Object.fromEntries(MATERIALS.columns.map(({ name }) => [name, null]));
+  return [today ?? [], designs].flat().flatMap(({ platform, clusters, licenses = [] }) => {
+    const ofClusters = clusters.flatMap(({ name: cluster, materials = [], use, data_bytes }) => {
+      const shares = (["cpu", "memory", "disk", "vcpus_per_thread", "vcpus_per_core"] as const).flatMap(
+        (key) => Object.entries(use?.[key] ?? {}).map(([when, share]) => [`${key}_${when}`, share]),
+      );
+      return [
+        ...materials.map(({ role, count, ...size }) => ({
+          cluster,
+          item: role,
+          quantity: count,
+          unit: "host",
+          ...size,
+          ...(runsVms({ role }) && Object.fromEntries(shares)),
+        })),
+        ...(data_bytes?.array
+          ? [{ cluster, item: "array", quantity: data_bytes.array / 1e12, unit: "TB" }]
+          : []),
+      ];
+    });
+    const ofLicenses = licenses.map(({ per, units, cost_per_year }) => ({
+      item: "license",
+      quantity: units,
+      unit: per,
+      cost_per_year,
+    }));
+    return [...ofClusters, ...ofLicenses].map((row) => ({ ...empty, platform, ...row }));
+  });
+}

@@ -1,0 +1,106 @@
+/** Tries each failure that a design is meant to survive, with its quorums and storage. */
+import { atPeak, PeakTrial } from "../../engine/trials/peak-trial.ts";
+import type { SampledPlacement } from "../../engine/trials/sampled-placements.ts";
+import type { Model } from "../../model/model.ts";
+import { grouped } from "../../text/format/grouped.ts";
+import { type DesignFailure, designFailures } from "../../warnings/overload/design-failures.ts";
+import { confinements } from "../../warnings/overload/overload.ts";
+import { clusterIn, indexIn, lostLocations, type SizedCluster } from "./design.ts";
+import { controlQuorums } from "./machines.ts";
+import type { TriedFailure } from "./sizing.ts";
+
+/** Returns, for each of `clusters`, the worst outcome of each kind of failure. */
+export function triedFailures(original: Model, clusters: readonly SizedCluster[]): TriedFailure[][] {
+  const model = atPeak(original);
+  const trial = new PeakTrial(model);
+  const placement = trial.begin(0);
+  return clusters.map((sized) => {
+    const outcomes = failuresOf(model, sized, placement).map((failure) =>
+      outcomeOf(model, sized, trial, placement, failure),
+    );
+    return grouped(outcomes, ({ failure }) => failure).map(
+      ([, same]) =>
+        same.toSorted((a, b) => Number(a.survives) - Number(b.survives) || b.vms_down - a.vms_down)[0],
+    );
+  });
+}
+
+/** Returns why the platform would not restart `vm` on another host. */
+function obstacleOf({ instances, groups, clusters }: Model, vm: number): TriedFailure["cause"] {
+  const { storage, cluster, recovery = clusters[cluster].recovery } = groups[instances[vm].group];
+  if (clusters[cluster].hosts.length === 1) return "single host";
+  return storage === "local" ? "local disks" : recovery.by === "automatic" ? null : "no HA";
+}
+
+/**
+ * Beside the fullest hosts, these are the controllers, and a host of each kind of VM that may not restart.
+ */
+function failuresOf(model: Model, sized: SizedCluster, placement: SampledPlacement): DesignFailure[] {
+  const cluster = clusterIn(model, sized);
+  const needed = { instances: new Set(cluster.instances), clusters: [indexIn(model, sized)] };
+  const fullest = designFailures(model, needed, placement, sized.failures).filter(
+    ({ basis }) => basis === "host" || basis === "reserve",
+  );
+  const exposed = [
+    ...grouped(cluster.instances, (vm) => obstacleOf(model, vm)).map(([, [vm]]) => vm),
+    ...confinements(model, cluster.hosts, cluster.instances).flatMap(({ hosts, instances }) =>
+      hosts.length === 1 ? instances.slice(0, 1) : [],
+    ),
+  ];
+  const sets = [...new Set(exposed.map((vm) => placement[vm]))]
+    .filter((host) => host >= 0)
+    .map((host) => [host]);
+  if (cluster.controllers?.length) sets.push(cluster.controllers.slice(0, Math.max(1, sized.failures)));
+  return [
+    ...fullest,
+    ...sets.map(
+      (hosts): DesignFailure => ({
+        basis: "host",
+        name: hosts.map((host) => model.hosts[host].name).join(" and "),
+        points: hosts.map((index) => ({ kind: "host", index })),
+        events: [],
+        hosts: new Set(hosts),
+      }),
+    ),
+    ...lostLocations(model, cluster),
+  ];
+}
+
+function outcomeOf(
+  model: Model,
+  sized: SizedCluster,
+  trial: PeakTrial,
+  placement: SampledPlacement,
+  failure: DesignFailure,
+): TriedFailure {
+  const cluster = clusterIn(model, sized);
+  const { basis, points, hosts, name } = failure;
+  const [plane] = trial.run(
+    failure,
+    controlQuorums(model, cluster).length > 0 && cluster.hosts.length > 1 ? [cluster.management] : [],
+  );
+  const { available, volumeDown, stalled } = trial.state;
+  const isStalled = cluster.hosts.some((host) => stalled[host] === 1);
+  // A VM that a responder had to restart has not survived.
+  const down = cluster.instances.filter(
+    (vm) => available[vm] === 0 || (hosts.has(placement[vm]) && obstacleOf(model, vm)),
+  );
+  const causes = down.map(
+    (vm): TriedFailure["cause"] =>
+      obstacleOf(model, vm) ?? (volumeDown[vm] || isStalled ? "storage" : "placement"),
+  );
+  const [[commonest] = [null]] = grouped(causes, (each) => each).sort(([, a], [, b]) => b.length - a.length);
+  const cause = plane === "down" ? "quorum" : commonest;
+  return {
+    failure:
+      basis === "domain"
+        ? model.domains[points[0].index].level
+        : points.length > 1
+          ? `${points.length} hosts`
+          : "host",
+    lost: name,
+    survives: cause === null,
+    vms_down: down.length,
+    cause,
+  };
+}

@@ -1,0 +1,53 @@
+/** The limit on vCPUs per thread, which is the same on every platform. */
+import { PRODUCTION } from "../../catalog/production.ts";
+import type { Resolved } from "../../scenario/load/load.ts";
+import { parsePath, pathText, type RawMap } from "../../scenario/paths.ts";
+import type { HostDesign, SizedCluster } from "./design.ts";
+import { balancesOf } from "./usage.ts";
+
+/** Nova's default, and the lowest of any platform. */
+const USUAL_RATIO = 4;
+
+/**
+ * Returns the usual ratio, or the one that a cluster reaches today after its worst failure if that is higher.
+ */
+export function defaultRatio(today: HostDesign, sized: SizedCluster): number {
+  const ratios = balancesOf(today, sized).map(({ resource, need, left }) =>
+    resource === "threads" && left > 0 ? need / left : 0,
+  );
+  return Math.max(USUAL_RATIO, ...ratios);
+}
+
+function threadsPerCore({ scenario }: Resolved, { name, today }: SizedCluster): number {
+  return Math.min(
+    ...Object.keys(today).map(
+      (path) => scenario.clusters[name].hosts[parsePath(path)[3]].threadsPerCore ?? 1,
+    ),
+  );
+}
+
+/** Returns the vCPUs per thread that the cluster's `overcommit` allows. */
+export function schedulerRatio(resolved: Resolved, sized: SizedCluster): number {
+  return resolved.scenario.clusters[sized.name].overcommit.cpu / threadsPerCore(resolved, sized);
+}
+
+/** Makes the scheduler allow the platform's default, or `ratio` if that is higher. */
+export function schedulerPatch(target: Resolved, sized: SizedCluster, ratio: number): RawMap {
+  const { ratio: usual = Infinity } =
+    PRODUCTION[target.scenario.clusters[sized.name].on.name]?.cpuLimit ?? {};
+  const allowed = Math.max(usual, Math.ceil(ratio));
+  if (allowed === schedulerRatio(target, sized)) return {};
+  return {
+    [pathText(["clusters", sized.name, "overcommit", "cpu"])]:
+      allowed < Infinity ? allowed * threadsPerCore(target, sized) : "unlimited",
+  };
+}
+
+/** Returns the platform setting that must exceed its default, with its value. */
+export function requiredSetting(resolved: Resolved, sized: SizedCluster): string | null {
+  const limit = PRODUCTION[resolved.scenario.clusters[sized.name].on.name]?.cpuLimit;
+  const ratio = schedulerRatio(resolved, sized);
+  return limit && ratio > limit.ratio && ratio < Infinity
+    ? `${limit.setting} = ${ratio * (limit.unit ?? 1)}`
+    : null;
+}

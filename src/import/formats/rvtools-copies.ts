@@ -1,0 +1,72 @@
+/** Separates the data of VMs from vSAN's copies of it, which RVTools includes in their used space. */
+import { grouped } from "../../text/format/grouped.ts";
+import { addNote, type Inventory, type InventoryCluster, sum, type Vm } from "../inventory.ts";
+import type { SheetRecord } from "./rvtools-sheets.ts";
+import type { VmDetails } from "./rvtools-vms.ts";
+
+export interface StoredVm {
+  readonly row: SheetRecord<"vInfo">;
+  readonly vm: Vm;
+  cluster: InventoryCluster | undefined;
+}
+
+/** The raw space per byte of data under vSAN's policies: mirrors, RAID-6, and RAID-5 as 3+1 or 4+1. */
+const FACTORS = [4, 3, 2, 1.5, 4 / 3, 1.25];
+const MIRRORED = 2;
+/** The share of a factor that a VM must reach, because swap files blur it. */
+const TOLERANCE = 0.96;
+/** VMs that account for this share of a datastore's raw use cannot be counted without their mirrors. */
+const RAW_SHARE = 0.7;
+
+export function removeVsanCopies(inventory: Inventory, vms: readonly StoredVm[], details: VmDetails): void {
+  const onVsan = vms.filter(
+    ({ row, vm }) => vm.settings.storage === "vsan" && (row.number("disk") ?? row.number("provisioned")),
+  );
+  for (const [cluster, own] of grouped(onVsan, (each) => each.cluster)) {
+    const usual = usualFactor(own, details);
+    for (const { row, vm } of own) {
+      const raw = vm.disk ?? 0;
+      vm.disk = raw / Math.min(usual ?? 1, factorOf(row) ?? Infinity);
+      vm.copies = raw - vm.disk;
+    }
+    addNote(
+      inventory,
+      "assumed",
+      [cluster && usual !== 1 ? [cluster] : [], "cluster"],
+      (subject) =>
+        usual === undefined
+          ? `The used space in ${subject} may include vSAN's copies, but all of it counts as data. Add the columns "Provisioned MiB" and "Total disk capacity MiB".`
+          : `The used space in ${subject} is divided by up to ${Number(usual.toFixed(2))} to remove vSAN's copies. Check that against the storage policy.`,
+      { id: "vsan-copies", onGroups: [own.map(({ vm }) => vm), "disk"] },
+    );
+  }
+}
+
+/** Returns the factor that most VMs of a cluster show, or undefined if the export does not tell. */
+function usualFactor(vms: readonly StoredVm[], details: VmDetails): number | undefined {
+  const [{ row: first, cluster }] = vms;
+  const factors = vms.flatMap(({ row }) => factorOf(row) ?? []).sort((a, b) => a - b);
+  if (factors.length === 0) {
+    const used = details.datastoreUse(first) || Infinity;
+    return sum(vms, ({ row }) => row.number("disk")) > RAW_SHARE * used ? MIRRORED : undefined;
+  }
+  const median = factors[(factors.length - 1) >> 1];
+  // A snapshot doubles the provisioned space, so four copies are believed only in a stretched cluster.
+  const isStretched = new Set(cluster?.hosts.map(({ faultDomain }) => faultDomain)).size === 2;
+  return median === 4 && !isStretched ? MIRRORED : median;
+}
+
+/**
+ * The provisioned space is that of the disks with their copies, and of a swap file as large as the memory.
+ */
+function factorOf(row: SheetRecord<"vInfo">): number | undefined {
+  const [provisioned, capacity] = [row.number("provisioned"), row.number("capacity")];
+  if (!provisioned || !capacity) return undefined;
+  const [whole, withoutSwap] = [provisioned, provisioned - (row.number("memory") ?? 0)].map(
+    (space) => space / capacity,
+  );
+  // A VM whose memory is reserved has no swap file.
+  const exact =
+    withoutSwap > 1 / TOLERANCE ? FACTORS.find((factor) => Math.abs(whole - factor) < 0.01) : undefined;
+  return exact ?? FACTORS.find((factor) => withoutSwap >= TOLERANCE * factor) ?? 1;
+}

@@ -1,0 +1,82 @@
+/** Writes `exported`: the exact totals of the exports, including the VMs that are not simulated. */
+import type { RawMap } from "../../scenario/paths.ts";
+import type { ExportedKind } from "../../scenario/schema/exported.ts";
+import { grouped } from "../../text/format/grouped.ts";
+import { type ExclusionReason, type Inventory, MIB, sum, type Vm } from "../inventory.ts";
+import type { WrittenCluster } from "./cluster.ts";
+import { entry } from "./lines.ts";
+import { sortByName } from "./names.ts";
+
+const KINDS: Readonly<Record<ExclusionReason, ExportedKind>> = {
+  "powered off": "stopped",
+  template: "templates",
+  placeholder: "placeholders",
+  "vCLS agent": "agents",
+  "vSAN witness": "agents",
+  "without a size": "unsized",
+  "without a cluster": "unsized",
+};
+
+/** A group that has lost less than this share of its size was only rounded. */
+const ROUNDING = 0.01;
+
+/** VMs of no known cluster count toward the one with the most VMs. */
+export function exportedLines(clusters: readonly WrittenCluster[], { leftOut }: Inventory): string[] {
+  const sources = clusters.map(({ source }) => source);
+  const [largest] = sources.toSorted((a, b) => b.vms.length - a.vms.length);
+  const known = new Set(sources);
+  const idleIn = new Map(
+    grouped(leftOut, ({ cluster }) => (cluster && known.has(cluster) ? cluster : largest)),
+  );
+  const diskByName = new Map(sources.flatMap(({ vms }) => vms.map(({ name, disk }) => [name, disk])));
+  return clusters.flatMap((cluster) => {
+    const { name, source, instances } = cluster;
+    const idle = idleIn.get(source) ?? [];
+    const replicas = idle.flatMap(({ vm, why }) =>
+      why === "placeholder" ? { ...vm, disk: diskByName.get(vm.name) } : [],
+    );
+    const cut = (kind: "cpu" | "memory"): number =>
+      sum(instances, ({ vms, size }) => {
+        const whole = sum(vms, (vm) => vm[kind]);
+        const lost = whole - size[kind] * vms.length;
+        return lost > ROUNDING * whole ? lost : 0;
+      });
+    const totals: [ExportedKind, RawMap][] = [
+      ["running", { ...totalOf(source.vms, cluster), onArrays: undefined }],
+      ...sortByName(
+        grouped(idle, ({ why }) => KINDS[why]),
+        ([kind]) => kind,
+      ).map(([kind, same]): [ExportedKind, RawMap] => [
+        kind,
+        totalOf(
+          same.map(({ vm }) => vm),
+          cluster,
+        ),
+      ]),
+      ["replicas", dataOf(replicas, cluster)],
+      ["copies", { disk: inMib(sum([...source.vms, ...idle.map(({ vm }) => vm)], (vm) => vm.copies)) }],
+      ["reduced", { cpu: Math.round(cut("cpu")) || undefined, memory: inMib(cut("memory")) }],
+    ];
+    const lines = totals.flatMap(([kind, total]) =>
+      Object.values(total).some(Boolean) ? entry(2, kind, total) : [],
+    );
+    return lines.length === 0 ? [] : [...entry(1, name), ...lines];
+  });
+}
+
+function totalOf(vms: readonly Vm[], cluster: WrittenCluster): RawMap {
+  const cpu = Number(sum(vms, (vm) => vm.cpu).toFixed(3));
+  return { count: vms.length, cpu, memory: inMib(sum(vms, (vm) => vm.memory)), ...dataOf(vms, cluster) };
+}
+
+function dataOf(vms: readonly Vm[], { storage }: WrittenCluster): RawMap {
+  return {
+    disk: inMib(sum(vms, (vm) => vm.disk)),
+    onArrays: inMib(sum(vms, (vm) => (storage.of(vm) === "shared" ? vm.disk : 0))),
+    unknownDisks: vms.filter(({ disk }) => disk === undefined).length || undefined,
+  };
+}
+
+function inMib(bytes: number): string | undefined {
+  return bytes > 0 ? `${BigInt(Math.round(bytes / MIB))}MiB` : undefined;
+}

@@ -1,0 +1,130 @@
+/** The sentences on what the designs carry and survive, and on the inputs that make them doubtful. */
+import { amountText } from "../../../analysis/size/amounts.ts";
+import { total } from "../../../analysis/size/design.ts";
+import type { SizedDesign, Sizing, TriedFailure } from "../../../analysis/size/sizing.ts";
+import { formatExactPercent, pluralize } from "../../../text/format/format.ts";
+import { grouped } from "../../../text/format/grouped.ts";
+import { joined } from "../../../text/format/joined.ts";
+import { nameList } from "../../../text/format/name-list.ts";
+import { terabytes } from "../../../warnings/overload-catalog.ts";
+import { type Blocks, text, warn } from "../../document/document.ts";
+
+const NAMES_MAX = 3;
+
+const OUTCOMES: Readonly<Record<NonNullable<TriedFailure["cause"]>, string>> = {
+  quorum: "the control plane loses its quorum",
+  storage: "VMs lose their storage",
+  placement: "some VMs find no host that they can use",
+  "local disks": "VMs on local disks stay down",
+  "no HA": "VMs without HA do not restart by themselves",
+  "single host": "the VMs have no other host",
+};
+
+export function controlWarnings({ today_fails: failed = [] }: Sizing): Blocks {
+  return text(
+    ...grouped(failed, ({ check }) => check).map(([check, same]) =>
+      warn(
+        `Today's estate fails the ${check} check in ${nameList(
+          same.map(({ cluster }) => cluster),
+          NAMES_MAX,
+          " and ",
+        )} even without a failure, so the designs may be too large. ${same.length > 1 ? same[0].reason.replace(/^\w/, (letter) => `In ${same[0].cluster}, ${letter.toLowerCase()}`) : same[0].reason} ${same[0].suspect}`,
+      ),
+    ),
+  );
+}
+
+/** Turns the clauses on each design into sentences, which name the platforms unless they hold for all. */
+function merged(
+  designs: readonly SizedDesign[],
+  clausesOf: (design: SizedDesign) => (string | false)[],
+): string[] {
+  const all = designs.flatMap((design) =>
+    [...new Set(clausesOf(design))].flatMap((clause) => (clause ? { clause, design } : [])),
+  );
+  return grouped(all, ({ clause }) => clause).map(([clause, same]) =>
+    same.length === designs.length
+      ? clause[0].toUpperCase() + clause.slice(1)
+      : `On ${joined(same.map(({ design }) => design.platform))}, ${clause}`,
+  );
+}
+
+function survivalClauses({ clusters }: SizedDesign, survives: boolean): string[] {
+  const outcomes = clusters.flatMap(({ name, tried = [] }) =>
+    grouped(
+      tried.filter((each) => each.survives === survives),
+      ({ cause }) => cause,
+    ).map(([cause, same]) => ({
+      name,
+      cause,
+      lost: same.map(({ failure }) => (/^\d/.test(failure) ? failure : `a ${failure}`)).join(" or "),
+    })),
+  );
+  return grouped(outcomes, ({ cause, lost }) => cause + lost).map(([, same]) => {
+    const [{ cause, lost }] = same;
+    const names = nameList(
+      same.map(({ name }) => name),
+      NAMES_MAX,
+      " and ",
+    );
+    const loss = `loss of ${lost}`;
+    return cause === null
+      ? `all VMs of ${names} survived a simulated ${loss}.`
+      : `${OUTCOMES[cause]} after the ${loss} in ${names}.`;
+  });
+}
+
+function limitClauses({ clusters }: SizedDesign): (string | false)[] {
+  const fixed = total(clusters, ({ fixed_vms }) => fixed_vms);
+  return [
+    fixed > 0 && `patching stops ${pluralize(fixed, "VM")} that cannot migrate.`,
+    ...clusters.map(
+      ({ name, limit }) =>
+        limit?.vm !== undefined && `a large VM drives the count of ${name}. ${limit.reason}`,
+    ),
+    ...clusters.map(
+      ({ name, required_setting: setting }) => Boolean(setting) && `the cluster ${name} needs ${setting}.`,
+    ),
+  ];
+}
+
+function carriedClauses(
+  { accounts = [], left_behind: left = [] }: SizedDesign,
+  growth: number,
+): (string | false)[] {
+  const carried = accounts.filter(({ fate }) => fate === "carried");
+  const [all, data] = [
+    accounts.find(({ fate }) => fate === "today"),
+    total(carried, ({ data_bytes }) => data_bytes),
+  ];
+  return [
+    all !== undefined &&
+      `the design carries ${amountText(total(carried, ({ vms }) => vms))} of ${pluralize(all.vms, "VM")}${data > 0 ? ` and ${terabytes(data)} of data` : ""}${growth > 0 ? `, plus ${formatExactPercent(growth)} growth` : ""}.`,
+    left.length > 0 && `these appliances stay behind: ${nameList(left, 6)}.`,
+  ];
+}
+
+export function claims({ designs, growth, headroom = 0, unknown_inputs: unknown = [] }: Sizing): Blocks {
+  if (designs.length === 0) return undefined;
+  const termsOf = ({ clusters }: SizedDesign): (string | false)[] => {
+    const limits = clusters.flatMap(({ vcpu_limit }) => vcpu_limit ?? []);
+    const range = [...new Set([Math.min(...limits), Math.max(...limits)].map(amountText))].join(" to ");
+    return [
+      limits.length > 0 &&
+        `the limit after a failure is ${range} vCPUs per thread, with ${headroom > 0 ? `${formatExactPercent(headroom)} of` : "no"} headroom.`,
+    ];
+  };
+  return text(
+    ...merged(designs, (design) => [...survivalClauses(design, false), ...limitClauses(design)]).map(
+      (sentence) => warn(sentence),
+    ),
+    ...merged(designs, (design) => survivalClauses(design, true)),
+    ...merged(designs, (design) => carriedClauses(design, growth)),
+    ...merged(designs, ({ clusters }) => [
+      clusters.some(({ data_bytes }) => data_bytes?.array) &&
+        "data on arrays stays there, unpriced. --storage own moves it to the hosts.",
+    ]),
+    ...merged(designs, termsOf),
+    ...unknown.map((sentence) => warn(sentence)),
+  );
+}

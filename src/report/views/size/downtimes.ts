@@ -1,0 +1,67 @@
+/** The downtime of each service in each design, and the main cause of each change. */
+import { type ComparedDowntime, isSignificant, type Sizing } from "../../../analysis/size/sizing.ts";
+import { causeName } from "../../../text/format/cause-name.ts";
+import { pluralize } from "../../../text/format/format.ts";
+import { rough, TIME } from "../../../text/format/rough.ts";
+import { type Blocks, groupedTable, numeric, quiet, text } from "../../document/document.ts";
+import { downtimeText } from "../advise/phrases.ts";
+
+type Figures = Omit<ComparedDowntime, "main_cause">;
+
+const SERVICES_MAX = 3;
+
+export function downtimeCell({ downtime_s_per_year: downtime }: Figures): string {
+  return downtimeText(downtime, rough(downtime.estimate, TIME));
+}
+
+function signed(seconds: number): string {
+  return `${seconds > 0 ? "+" : "−"}${rough(Math.abs(seconds), TIME)}`;
+}
+
+export function changeCell({ change_s_per_year: change }: Figures): string | false {
+  return change !== null && (isSignificant(change) ? signed(change.estimate) : "similar");
+}
+
+function causeText({ main_cause: main }: ComparedDowntime): string | false {
+  return (
+    main !== null &&
+    `${causeName(main.cause)}${main.cluster ? ` in ${main.cluster}` : ""} (${signed(main.change_s_per_year)})`
+  );
+}
+
+export function averageCauses({ designs }: Sizing): Blocks {
+  return text(
+    ...designs.map(
+      ({ platform, average_vm: vm }) =>
+        vm?.main_cause != null && `On ${platform}, the main cause of the change is ${causeText(vm)}.`,
+    ),
+  );
+}
+
+/** Unless `isFull`, the table has only the services that change most. */
+export function serviceTable({ today, designs, services }: Sizing, isFull: boolean): Blocks {
+  if (designs[0]?.services === undefined) return undefined;
+  const changeIn = (rows: readonly ComparedDowntime[]): number =>
+    Math.max(...rows.map((row) => (row.main_cause ? Math.abs(Number(row.change_s_per_year?.estimate)) : 0)));
+  const groups = services
+    .map((title, i) => ({
+      title,
+      rows: [today ?? [], designs]
+        .flat()
+        .flatMap(({ platform, services: own }) => (own ? { platform, ...own[i] } : [])),
+    }))
+    .sort((a, b) => changeIn(b.rows) - changeIn(a.rows));
+  const shown = isFull ? groups : groups.slice(0, SERVICES_MAX);
+  return [
+    groupedTable("The downtime of each service per year", shown, [
+      ["service", ({ platform }) => platform],
+      [numeric("downtime"), downtimeCell],
+      [numeric("change"), changeCell],
+      ["main cause of the change", causeText],
+    ]),
+    text(
+      shown.length < groups.length &&
+        quiet(`--full shows ${pluralize(groups.length - shown.length, "more service")}.`),
+    ),
+  ];
+}

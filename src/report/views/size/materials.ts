@@ -1,0 +1,136 @@
+/** The tables of a design's bill of materials, its use and its reconciliation with today. */
+import { amountText, gibText } from "../../../analysis/size/amounts.ts";
+import { total } from "../../../analysis/size/design.ts";
+import type { AccountRow, ClusterUse, HostLine, SizedDesign, Sizing } from "../../../analysis/size/sizing.ts";
+import { formatCount, formatWholePercent, pluralize } from "../../../text/format/format.ts";
+import { grouped } from "../../../text/format/grouped.ts";
+import { joined } from "../../../text/format/joined.ts";
+import { rough } from "../../../text/format/rough.ts";
+import { terabytes } from "../../../warnings/overload-catalog.ts";
+import {
+  type Blocks,
+  type ColumnOf,
+  groupedTable,
+  list,
+  numeric,
+  section,
+  table,
+  text,
+} from "../../document/document.ts";
+import { moneyOf } from "../advise/phrases.ts";
+
+const SIZE_COLUMNS: readonly ColumnOf<HostLine>[] = [
+  [numeric("cores"), ({ cores }) => cores !== null && amountText(cores)],
+  [numeric("memory"), ({ memory_bytes: bytes }) => bytes !== null && gibText(bytes)],
+  [numeric("disk"), ({ disk_bytes: bytes }) => bytes > 0 && terabytes(bytes)],
+];
+
+/** Lists the hosts of all designs, each kind with the highest vCPU ratio among its clusters. */
+export function orderTable({ designs }: Sizing): Blocks {
+  const rows = designs.flatMap(({ platform, clusters }) =>
+    grouped(
+      clusters.flatMap(({ materials = [], use }) => materials.map((line) => ({ ...line, use }))),
+      (line) => String([line.role, ...SIZE_COLUMNS.map(([, cellOf]) => cellOf(line))]),
+    ).map(([, same], i) => ({
+      ...same.toSorted(
+        (a, b) => Number(b.use?.vcpus_per_thread.after) - Number(a.use?.vcpus_per_thread.after),
+      )[0],
+      count: total(same, ({ count }) => count),
+      platform: i === 0 ? platform : "",
+    })),
+  );
+  return table("The hosts to buy, and their vCPUs after the worst failure", rows, [
+    ["platform", ({ platform }) => platform],
+    ["hosts to buy", ({ count, role }) => `${formatCount(count)} × ${role}`],
+    ...SIZE_COLUMNS,
+    [
+      numeric("vCPUs/thread (core)"),
+      ({ role, use }) =>
+        role !== "controller" &&
+        role !== "witness" &&
+        Boolean(use?.vcpus_per_thread.after) &&
+        `${use?.vcpus_per_thread.after?.toFixed(1)} (${use?.vcpus_per_core.after?.toFixed(1)})`,
+    ],
+  ]);
+}
+
+export function materialsSection({ clusters, licenses = [] }: SizedDesign, sizing: Sizing): Blocks {
+  const costOf = ({ cost_per_year: cost }: Pick<HostLine, "cost_per_year">): string | false =>
+    cost !== null && rough(cost, moneyOf(sizing), 3);
+  const use = (
+    title: string,
+    key: Exclude<keyof ClusterUse, "worst_failure">,
+    format: (share: number) => string,
+  ): ColumnOf<SizedDesign["clusters"][number]> => [
+    numeric(title),
+    (cluster) =>
+      Object.values(cluster.use?.[key] ?? {})
+        .flatMap((share) => (share === null ? [] : format(share)))
+        .join(" → ")
+        .replace(/\s% →/, " →"),
+  ];
+  const units = licenses.map(
+    (line) =>
+      `${line.per === "TiB" ? `${formatCount(line.units)} TiB` : pluralize(line.units, line.per)}${costOf(line) ? ` (${costOf(line)})` : ""}`,
+  );
+  return section(
+    { title: "Bill of materials" },
+    groupedTable(
+      "The hosts of each cluster",
+      clusters.map(({ name, materials = [] }) => ({ title: name, rows: materials })),
+      [
+        ["role", ({ role }) => role],
+        [numeric("hosts"), ({ count }) => formatCount(count)],
+        [numeric("sockets"), ({ sockets }) => sockets?.toString()],
+        [numeric("threads"), ({ threads }) => threads?.toString()],
+        ...SIZE_COLUMNS,
+        [numeric("cost"), costOf],
+      ],
+    ),
+    table("The use before and after the worst failure", clusters, [
+      ["cluster", ({ name }) => name],
+      use("CPU", "cpu", formatWholePercent),
+      use("memory", "memory", formatWholePercent),
+      use("disk", "disk", formatWholePercent),
+      use("vCPUs/thread", "vcpus_per_thread", (ratio) => ratio.toFixed(1)),
+      use("vCPUs/core", "vcpus_per_core", (ratio) => ratio.toFixed(1)),
+    ]),
+    text(
+      clusters.some((cluster) => cluster.use) &&
+        "The use is that before and after the worst failure. CPU and memory exclude what the platform takes, and the disk is raw capacity.",
+      units.length > 0 && `The license units are ${joined(units)}.`,
+    ),
+  );
+}
+
+const FATE_TITLES: Readonly<Record<AccountRow["fate"], string>> = {
+  today: "Today",
+  carried: "Carried over",
+  left: "Left behind",
+  adjusted: "Adjusted",
+  added: "Added",
+  design: "Design",
+};
+
+export function accountsSection({ accounts = [] }: SizedDesign): Blocks {
+  return section(
+    { title: "From today to the design" },
+    groupedTable(
+      "What is carried over, left behind and added",
+      grouped(accounts, ({ fate }) => fate).map(([fate, rows]) => ({ title: FATE_TITLES[fate], rows })),
+      [
+        ["item", ({ item }) => item],
+        [numeric("hosts"), ({ hosts }) => hosts !== 0 && formatCount(hosts)],
+        [numeric("VMs"), ({ vms }) => vms !== 0 && amountText(vms)],
+        [numeric("vCPUs"), ({ vcpus }) => vcpus !== 0 && amountText(vcpus)],
+        [numeric("memory"), ({ memory_bytes: bytes }) => bytes !== 0 && gibText(bytes)],
+        [numeric("data"), ({ data_bytes: bytes }) => Math.abs(bytes) >= 1e9 && terabytes(bytes)],
+      ],
+    ),
+    list(
+      accounts.flatMap(({ fate, item, reason }) =>
+        reason ? `${FATE_TITLES[fate]}, ${item}: ${reason}` : [],
+      ),
+    ),
+  );
+}

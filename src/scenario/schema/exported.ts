@@ -1,0 +1,80 @@
+/** The schema of `exported`, in which an import totals the VMs of its exports for `quorate size`. */
+import { suggestion } from "../../text/nearest.ts";
+import { parseUnit } from "../../text/units.ts";
+import { isMap, type KeyPath, mapValues, type RawMap } from "../paths.ts";
+import type { Type } from "./type.ts";
+
+/**
+ * The kinds of totals. `placeholders` stand for VMs that a disaster would start, and `replicas` are their
+ * disks. `agents` are vCLS agents and witnesses, `copies` is the space of vSAN's redundancy, and `reduced` is
+ * what was cut from running VMs to fit them on a simulated host.
+ */
+const KINDS = [
+  "running",
+  "stopped",
+  "templates",
+  "unsized",
+  "placeholders",
+  "replicas",
+  "agents",
+  "copies",
+  "reduced",
+] as const;
+export type ExportedKind = (typeof KINDS)[number];
+
+/** Sizes are in bytes. */
+export interface ExportedTotal {
+  readonly count?: number;
+  readonly cpu?: number;
+  readonly memory?: number;
+  readonly disk?: number;
+  /** The part of `disk` that is on arrays. */
+  readonly onArrays?: number;
+  /** The number of VMs whose disk size the exports lack. */
+  readonly unknownDisks?: number;
+  /** False if a design leaves these VMs behind. */
+  readonly keep?: boolean;
+}
+
+export type ExportedTotals = Readonly<Partial<Record<ExportedKind, ExportedTotal>>>;
+
+const SIZES = ["memory", "disk", "onArrays"];
+const FIELDS = ["count", "cpu", ...SIZES, "unknownDisks", "keep"];
+
+/** The totals by cluster. No simulation uses them, so `explain` does not list them. */
+export const exportedByCluster: Type<Readonly<Record<string, ExportedTotals>>> = {
+  words: "a map from each cluster to its totals",
+  schema: { type: "object", additionalProperties: { type: "object" } },
+  read: (node) => {
+    const mapAt = (path: KeyPath, written: unknown, keys?: readonly string[]): RawMap => {
+      if (!isMap(written)) {
+        node.report("expected a map", path);
+        return {};
+      }
+      const unknown = Object.keys(written).find((key) => keys && !keys.includes(key));
+      if (unknown === undefined) return written;
+      node.report(`unknown key; ${suggestion(unknown, keys ?? [])}`, [...path, unknown], true);
+      return {};
+    };
+    const fieldAt = (path: KeyPath, written: unknown): unknown => {
+      if (SIZES.includes(String(path[2]))) {
+        const size = parseUnit(String(written), "size");
+        return "value" in size && size.value >= 0
+          ? size.value
+          : node.report("expected a size with its unit", path);
+      }
+      if (path[2] === "keep")
+        return typeof written === "boolean" ? written : node.report("expected true or false", path);
+      return Number.isFinite(written) && Number(written) >= 0
+        ? written
+        : node.report("expected a number of at least 0", path);
+    };
+    return mapValues(mapAt([], node.value), (totals, cluster) =>
+      mapValues(mapAt([cluster], totals, KINDS), (total, kind) =>
+        mapValues(mapAt([cluster, kind], total, FIELDS), (value, field) =>
+          fieldAt([cluster, kind, field], value),
+        ),
+      ),
+    );
+  },
+};

@@ -1,0 +1,38 @@
+/** Defines materials.arrow, the bill of materials of `quorate size`. */
+import { type Column, defineTable } from "../table.ts";
+import { amountColumn, textColumn } from "./columns.ts";
+
+function useColumns(name: string, description: string): Column[] {
+  return [
+    amountColumn(`${name}_before`, `${description}, in normal operation.`),
+    amountColumn(`${name}_after`, "The same after the worst failure."),
+  ];
+}
+
+export const MATERIALS = defineTable({
+  name: "materials",
+  file: "materials.arrow",
+  description:
+    "The bill of materials of each design of `quorate size`. Columns that do not apply to an item are null.",
+  columns: [
+    textColumn("platform", "The platform, or `today` for the scenario as it is."),
+    { ...textColumn("cluster", "The cluster; null for licenses."), nullable: true },
+    textColumn(
+      "item",
+      "The role of hosts (hypervisor, compact, standby, controller or witness), license, or array for the data on arrays.",
+    ),
+    { name: "quantity", type: "float64", description: "Number of units." },
+    textColumn("unit", "One of host, socket, core, TiB and TB."),
+    amountColumn("sockets", "CPU sockets of each host."),
+    amountColumn("cores", "Cores of each host."),
+    amountColumn("threads", "Hardware threads of each host."),
+    amountColumn("memory_bytes", "Memory of each host."),
+    amountColumn("disk_bytes", "Raw capacity of the data disks of each host."),
+    amountColumn("cost_per_year", "Cost of all units per year; null without a price."),
+    ...useColumns("cpu", "Peak demand in the cluster, as a share of the cores left for VMs"),
+    ...useColumns("memory", "Memory of the cluster's VMs, as a share of that left for them"),
+    ...useColumns("disk", "Data with its copies, as a share of the cluster's raw capacity"),
+    ...useColumns("vcpus_per_thread", "Number of vCPUs per thread left for VMs"),
+    ...useColumns("vcpus_per_core", "Number of vCPUs per core left for VMs"),
+  ],
+});

@@ -1,0 +1,27 @@
+/** Runs the capacity search, and describes its design. */
+import { failedToday, unknownInputs } from "../../../src/analysis/size/control.ts";
+import { describeHardware } from "../../../src/analysis/size/hardware.ts";
+import { capacityMinimum } from "../../../src/analysis/size/minimum.ts";
+import { sizeQuestion } from "../../../src/analysis/size/question.ts";
+import { compile, parseScenario } from "../../../src/scenario/index.ts";
+
+export async function designOf(text, platform, { changes = {}, sheet, ...inputs } = {}) {
+  const resolved = parseScenario(text, "site.yaml", changes);
+  const asked = { platforms: [platform], prices: sheet && "prices.yaml", ...inputs };
+  const { families, today, prices, services } = sizeQuestion(resolved, compile(resolved), asked, sheet);
+  const { clusters } = families.get(platform);
+  const found = await capacityMinimum(families.get(platform), async () => {});
+  if (!found.design) return found;
+  return {
+    ...describeHardware(found, { present: today, clusters, prices }),
+    services,
+    todayFails: failedToday(today),
+    unknown: unknownInputs(today, clusters).join(" "),
+  };
+}
+
+export const rolesOf = ({ clusters }) =>
+  clusters.flatMap(({ materials }) => materials.map(({ count, role }) => `${count} ${role}`)).join(", ");
+
+export const siteOf = (cluster, top = "") =>
+  `${top}\nclusters: {prod: {platform: vsphere, rebalancing: none, demand: 5%, ${cluster}}}\nservices: {app: {needs: all of vm}}`;
