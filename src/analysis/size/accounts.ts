@@ -181,7 +181,7 @@ function vmEntries(
     const part = Object.fromEntries(carried.map((key) => [key, all[key]]));
     return [
       ["carried", item, reason, part],
-      ["left", item, rest, minus(all, part)],
+      ["left", `rest of ${item}`, rest, minus(all, part)],
     ];
   };
   const entries: Entry[] = [

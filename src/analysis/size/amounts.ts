@@ -10,3 +10,9 @@ export function amountText(amount: number): string {
 export function gibText(bytes: number): string {
   return `${amountText(bytes / 2 ** 30)} GiB`;
 }
+
+/** Rounds a required size up to the three digits that are printed, so that ordering that size suffices. */
+export function roundedUp(bytes: number): number {
+  const step = Number(`1e${Math.max(0, Number(bytes.toExponential().split("e")[1]) - 2)}`);
+  return step * Math.ceil(bytes / step);
+}

@@ -54,11 +54,10 @@ export function unknownDisksIn(
 /** Returns a sentence for each input that decides the number of hosts, but is unknown. */
 export function unknownInputs(today: HostDesign, clusters: readonly SizedCluster[]): string[] {
   const { scenario, written } = today.resolved;
-  const disks = total(
-    clusters,
-    (sized) =>
-      unknownDisksIn(today, sized) +
-      total(keptTotals(today, sized, UNSIMULATED.data), ({ unknownDisks }) => unknownDisks),
+  const disks = total(clusters, (sized) => unknownDisksIn(today, sized));
+  const idle = total(
+    clusters.flatMap((sized) => keptTotals(today, sized, UNSIMULATED.data)),
+    ({ unknownDisks }) => unknownDisks,
   );
   const active = clusters.filter(({ standby }) => !standby);
   const lacksDemand = active.some(
@@ -75,6 +74,8 @@ export function unknownInputs(today: HostDesign, clusters: readonly SizedCluster
       "The estate does not list stopped VMs and templates, and may count vSAN's copies as data. Import it again.",
     disks > 0 &&
       `The disk size of ${pluralize(disks, "VM")} is unknown, so ${ASSUMED_DISK / 1e9} GB per VM is assumed. Set "disk".`,
+    idle > 0 &&
+      `The exports give no disk size for ${pluralize(idle, "stopped VM or placeholder", "stopped VMs or placeholders")}, so ${ASSUMED_DISK / 1e9} GB per VM is assumed.`,
     (lacksDemand || scenario.gaps?.["peak-load"]) &&
       'The CPU load is assumed or that of one moment. Set "demand" to your peak.',
     lacksThreads &&

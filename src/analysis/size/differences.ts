@@ -39,18 +39,49 @@ export function comparedDowntime(
   if (change === null || !isSignificant(change)) return { ...figures, main_cause: null };
   const changes = clusters.flatMap((cluster) => {
     const [now, old] = [trial, today].map((each) => yearlyCauses(each, servicesOf(each, cluster)));
-    return [...new Set([...now.keys(), ...old.keys()])].map((cause) => ({
-      cause,
-      cluster: cluster ?? null,
-      change_s_per_year: (now.get(cause) ?? 0) - (old.get(cause) ?? 0),
-    }));
+    return [...new Set([...now.keys(), ...old.keys()])].map((cause) => {
+      const [a, b] = [now, old].map((causes) => causes.get(cause) ?? { mean: 0, variance: 0 });
+      // Ranking by a lower bound keeps the noise of a rare cause from leading.
+      const least = Math.sign(change.estimate) * (a.mean - b.mean) - 2 * Math.sqrt(a.variance + b.variance);
+      return { least, main: { cause, cluster: cluster ?? null, change_s_per_year: a.mean - b.mean } };
+    });
   });
-  changes.sort((a, b) => Math.sign(change.estimate) * (b.change_s_per_year - a.change_s_per_year));
-  return { ...figures, main_cause: changes.at(0) ?? null };
+  const [first] = changes.sort((a, b) => b.least - a.least);
+  return { ...figures, main_cause: first?.least > 0 ? first.main : null };
 }
 
-function yearlyCauses(trial: Trial, services: WeightedServices): Map<string, number> {
-  const causes = [...trial.causes(services)].filter(([, seconds]) => seconds > 0);
+const BATCHES = 12;
+
+/**
+ * Returns the downtime per year of each cause, and the variance of that estimate, by the method of batch
+ * means.
+ */
+function yearlyCauses(
+  trial: Trial,
+  services: WeightedServices,
+): Map<string, { mean: number; variance: number }> {
+  const ends = Array.from({ length: BATCHES + 1 }, (_, i) => Math.floor((i * trial.replications) / BATCHES));
+  const sums = ends.map((end) => trial.causes(services, end));
+  const causes = [...sums[BATCHES]].filter(([, seconds]) => seconds > 0);
   const scale = momentsOf(trial.downtimes(services)).mean / total(causes, ([, seconds]) => seconds);
-  return new Map(causes.map(([cause, seconds]) => [cause, scale * seconds]));
+  return new Map(
+    causes.map(([cause, seconds]) => {
+      const residuals = ends
+        .slice(1)
+        .map(
+          (end, i) =>
+            scale *
+            ((sums[i + 1].get(cause) ?? 0) -
+              (sums[i].get(cause) ?? 0) -
+              (seconds * (end - ends[i])) / trial.replications),
+        );
+      return [
+        cause,
+        {
+          mean: scale * seconds,
+          variance: (total(residuals, (each) => each * each) * BATCHES) / (BATCHES - 1),
+        },
+      ];
+    }),
+  );
 }

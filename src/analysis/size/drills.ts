@@ -52,7 +52,7 @@ export function failedDrill(design: HostDesign, sized: SizedCluster): FailedChec
   if (sized.failures === 0 || canBePatched(model, index, horizon)) return undefined;
   return {
     check: "patching",
-    reason: `A host cannot be drained at peak load without stopping VMs${model.clusters[index].admission.policy === "none" ? "" : " or using the failover reserve"}.`,
+    reason: `A host cannot be drained at peak load without stopping VMs${model.clusters[index].admission.policy === "none" ? "" : ' or using the failover reserve, which "spare: 0" releases'}.`,
   };
 }
 

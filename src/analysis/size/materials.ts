@@ -1,7 +1,9 @@
 /** The bill of materials: the hosts to buy, how full they are, and the rows of materials.arrow. */
+
 import type { CellValue } from "../../storage/write-rows.ts";
 import { MATERIALS } from "../../tables/schemas/materials.ts";
 import { grouped } from "../../text/format/grouped.ts";
+import { roundedUp } from "./amounts.ts";
 import { clusterIn, type HostDesign, type SizedCluster, total } from "./design.ts";
 import { machinesOf, runsVms } from "./machines.ts";
 import { hostPrice, type PriceSheet, USUAL_SOCKETS } from "./prices.ts";
@@ -30,9 +32,9 @@ export function hostLines(
     ({ host, role, cores, threadsPerCore = 1, sockets = prices?.sockets ?? USUAL_SOCKETS, memory }) => {
       const { disk } = model.hosts[host];
       const disk_bytes = holders.includes(host)
-        ? (disk ?? perHost) + local
+        ? (disk ?? roundedUp(perHost)) + roundedUp(local)
         : local > 0 && runsVms({ role })
-          ? (disk ?? local)
+          ? (disk ?? roundedUp(local))
           : 0;
       return {
         role,

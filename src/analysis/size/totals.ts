@@ -9,7 +9,7 @@ import { amountText, gibText } from "./amounts.ts";
 import { clusterIn, type HostDesign, lostLocations, type SizedCluster, total, vmHostsOf } from "./design.ts";
 import { machinesOf, runsVms } from "./machines.ts";
 import type { FailedCheck } from "./sizing.ts";
-import { type Balance, balancesOf, dataOf, datastoreNeedOf, groupsOfVms } from "./usage.ts";
+import { balancesOf, dataOf, datastoreNeedOf, groupsOfVms, type ResourceBalance } from "./usage.ts";
 
 /** The factor by which demand may exceed capacity through rounding. */
 const ROUNDING = 1 + 1e-9;
@@ -59,7 +59,7 @@ function failedStandby(design: HostDesign, sized: SizedCluster): FailedCheck | u
 }
 
 export function failedBalance(
-  { resource, lost, tiedTo, need, left }: Balance,
+  { resource, lost, tiedTo, need, left }: ResourceBalance,
   { terms }: SizedCluster,
 ): FailedCheck | undefined {
   const { headroom = 0, vcpuRatio = Infinity } = terms ?? {};

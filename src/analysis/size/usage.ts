@@ -14,7 +14,7 @@ import { type Machine, machinesOf, runsVms } from "./machines.ts";
 export type Resource = keyof Machine["free"];
 
 /** What VMs `need` of a resource, and what is `left` after a loss. The need for threads is in vCPUs. */
-export interface Balance {
+export interface ResourceBalance {
   readonly resource: Resource;
   /** The lost hosts or location, which is absent in normal operation. */
   readonly lost?: string;
@@ -61,7 +61,7 @@ export function vcpuCounter(model: Model, sized: SizedCluster): (group: Instance
   return ({ name, cpu }) => (cpu === most ? Math.max(cpu, sized.vcpus.get(name) ?? 0) : cpu);
 }
 
-export function balancesOf(design: HostDesign, sized: SizedCluster): Balance[] {
+export function balancesOf(design: HostDesign, sized: SizedCluster): ResourceBalance[] {
   const model = atPeak(design.model);
   const { failures } = sized;
   const cluster = clusterIn(model, sized);
@@ -158,9 +158,9 @@ function needCounter(
  * `resource`.
  */
 export function beforeAndAfter(
-  balances: readonly Balance[],
+  balances: readonly ResourceBalance[],
   resource: Resource,
-): [before: Balance, after: Balance] {
+): [before: ResourceBalance, after: ResourceBalance] {
   const own = balances.filter((each) => each.resource === resource && each.tiedTo === undefined);
   return [own[own.length - 1], own.reduce((a, b) => (b.need * a.left > a.need * b.left ? b : a))];
 }

@@ -33,11 +33,15 @@ export function vmLines(clusters: readonly WrittenCluster[], notes: Note[]): str
   );
 }
 
-function lineOf({ name, namespace, folder = namespace, tags = [], disk }: Vm, hasDisk: boolean): string {
+function lineOf(
+  { name, namespace, folder = namespace, tags = [], cpu, memory, disk }: Vm,
+  hasSize: boolean,
+): string {
   const details = [
     ...(folder === undefined ? [] : [`folder: ${quoted(folder)}`]),
     ...(tags.length === 0 ? [] : [`tags: [${tags.map(quoted).join(", ")}]`]),
-    ...(hasDisk && disk ? [`disk: ${inGib(disk)}`] : []),
+    ...(hasSize && cpu && memory ? [`cpu: ${cpu}`, `memory: ${inGib(memory)}`] : []),
+    ...(hasSize && disk ? [`disk: ${inGib(disk)}`] : []),
   ];
   return details.length === 0 ? quoted(name) : `{name: ${quoted(name)}, ${details.join(", ")}}`;
 }

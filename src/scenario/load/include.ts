@@ -184,7 +184,7 @@ function isInCluster([section, , key]: KeyPath): boolean {
  * replaced whole, because a mix would match neither file.
  */
 function isMergeable(path: KeyPath, lower: RawMap, upper: RawMap): boolean {
-  const depth = isInCluster(path) ? 4 : 2;
+  const depth = isInCluster(path) ? 4 : path[0] === "exported" ? 3 : 2;
   const [key, ...inside] = path.slice(depth).map(String);
   if (key === undefined) return true;
   if (key === "failures" || key === "calls") return inside.length === 0;

@@ -8,16 +8,20 @@ export interface ListedVm {
   readonly name: string;
   readonly folder?: string;
   readonly tags?: readonly string[];
-  /** The data of an appliance, which a translation takes out of its group. */
+  /** The size of an appliance, which a translation takes out of its group. */
+  readonly cpu?: number;
+  readonly memory?: string;
   readonly disk?: string;
 }
 
 /** Returns undefined if `written` is not a VM. */
 export function listedVm(written: unknown): ListedVm | undefined {
   const vm = isMap(written) ? written : { name: written };
-  const { name, folder = "", tags = [], disk = "", ...others } = vm;
+  const { name, folder = "", tags = [], cpu = 0, memory = "", disk = "", ...others } = vm;
   const isValid =
-    Array.isArray(tags) && [name, folder, disk, ...tags].every((each) => typeof each === "string");
+    typeof cpu === "number" &&
+    Array.isArray(tags) &&
+    [name, folder, memory, disk, ...tags].every((each) => typeof each === "string");
   return isValid && Object.keys(others).length === 0 ? (vm as unknown as ListedVm) : undefined;
 }
 

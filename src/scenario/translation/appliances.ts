@@ -39,8 +39,7 @@ export function leaveAppliances(draft: TranslationDraft, moved: readonly [string
         draft.rename(name, `${key}-${i + 1}`, isLeft ? null : `${key}-${++kept}`);
         if (isLeft) left.push(vms[i]?.name ?? `${key}-${i + 1}`);
       }
-      if (kept > 0 && group.disk !== undefined)
-        group.disk = diskWithout(vms.filter(isAppliance), group.disk, kept);
+      if (kept > 0) resizeWithout(group, vms.filter(isAppliance), kept);
       group.count = kept;
       draft.leftVms.push(...vms.filter((vm) => isWhole || isAppliance(vm)));
       listed[listKey] = vms.filter((vm) => !isAppliance(vm));
@@ -70,13 +69,17 @@ export function leaveAppliances(draft: TranslationDraft, moved: readonly [string
     );
 }
 
-/** Returns the mean disk size of the `kept` VMs of a group, whose `mean` included the `appliances`. */
-function diskWithout(appliances: readonly ListedVm[], mean: unknown, kept: number): unknown {
-  const bytesOf = (written: unknown): number => {
+/** Gives `group` the mean size of the `kept` VMs, in place of a mean that included the `appliances`. */
+function resizeWithout(group: RawMap, appliances: readonly ListedVm[], kept: number): void {
+  const amountOf = (written: unknown): number => {
     const size = parseUnit(String(written), "size");
-    return "value" in size ? size.value : Number.NaN;
+    return typeof written === "number" ? written : "value" in size ? size.value : Number.NaN;
   };
-  const excess = appliances.reduce((sum, { disk = mean }) => sum + bytesOf(mean) - bytesOf(disk), 0);
-  const bytes = bytesOf(mean) + excess / kept;
-  return excess !== 0 && bytes > 0 ? `${Math.ceil(bytes / 2 ** 20)}MiB` : mean;
+  for (const key of ["cpu", "memory", "disk"] as const) {
+    const mean = amountOf(group[key]);
+    const excess = appliances.reduce((sum, vm) => sum + mean - amountOf(vm[key] ?? mean), 0);
+    const amount = mean + excess / kept;
+    if (excess !== 0 && amount > 0)
+      group[key] = key === "cpu" ? Number(amount.toPrecision(4)) : `${Math.round(amount / 2 ** 20)}MiB`;
+  }
 }

@@ -1,10 +1,12 @@
 /** Follows RVTools exports to designs that were calculated by hand. */
+
 import { expect, test } from "vitest";
+import { loadScenario } from "../../../src/scenario/index.ts";
 import { useImport } from "../../unit/import/imported.ts";
 import { exportOf, hostsOf } from "../../unit/import/vsphere-export.ts";
 import { designOf, rolesOf } from "./designs.ts";
 
-const { textOf } = useImport();
+const { textOf, write } = useImport();
 const [MIB, GIB] = [2 ** 20, 2 ** 30];
 const hosts = (count, columns = {}, cluster = "prod") =>
   hostsOf(cluster, new Array(count).fill(undefined), {
@@ -96,7 +98,7 @@ test("a standby cluster keeps its hosts, and its idle hosts are not compared", a
 
 test("only real appliances stay behind, with their own data, and licenses count real sockets", async () => {
   const business = ["SRM", "POS-NE-R1", "hcx-claims-db", "nsx-billing"].map((name) => vms(1, {}, name));
-  const small = { "In Use MiB": 10_240 };
+  const small = { "In Use MiB": 10_240, Memory: 20_480 };
   const appliances = [
     ...["vcsa01", "m-IX-R1", "m-NE-R1"].map((name) => vms(1, small, name)),
     vms(1, { ...small, "OS according to the VMware Tools": "VMware Photon OS" }, "vr"),
@@ -116,15 +118,29 @@ test("only real appliances stay behind, with their own data, and licenses count 
     hosts: 4,
     vms: 10,
     vcpus: 37,
-    memory_bytes: 327_680 * MIB,
+    memory_bytes: 278_528 * MIB,
     data_bytes: 540 * GIB,
   });
   expect(rowOf(design, "design", "total")).toMatchObject({
     hosts: 3,
     vms: 6,
     vcpus: 17,
+    memory_bytes: 160 * GIB,
     data_bytes: 500 * GIB + 100e9,
   });
   expect(rowOf(design, "adjusted", "group sizes")).toBeUndefined();
   expect(design.unknown).toMatch(/disk size of 1 VM is unknown.*one moment/);
+});
+
+test("an overlay that leaves stopped VMs behind keeps their totals", async () => {
+  const [file] = write({
+    "scenario.yaml": "include: estate.yaml\nexported: {prod: {stopped: {keep: false}}}",
+    "estate.yaml": await estateOf(hosts(4), [vms(2), vms(3, { Powerstate: "poweredOff" }, "old")]),
+  });
+  expect(loadScenario(file).scenario.exported.prod.stopped).toMatchObject({ count: 3, keep: false });
+});
+
+test("the disk to buy is rounded up: 400 GiB at 85 % are 505.3 GB", async () => {
+  const { clusters } = await designOf(await estateOf(hosts(4), [vms(4)]), "proxmox", { storage: "own" });
+  expect(clusters[0].materials).toMatchObject([{ count: 4, disk_bytes: 506e9 }]);
 });

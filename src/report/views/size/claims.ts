@@ -80,6 +80,12 @@ function limitClauses({ clusters }: SizedDesign): (string | false)[] {
     fixed > 0 && `patching stops ${pluralize(fixed, "VM")} that cannot migrate.`,
     ...clusters.map(
       ({ name, limit }) =>
+        limit?.check === "patching" &&
+        limit.vm === undefined &&
+        `patching drives the count of ${name}. ${limit.reason}`,
+    ),
+    ...clusters.map(
+      ({ name, limit }) =>
         limit?.vm !== undefined && `a large VM drives the count of ${name}. ${limit.reason}`,
     ),
     ...clusters.map(

@@ -22,7 +22,8 @@ export function changeCell({ change_s_per_year: change }: Figures): string | fal
   return change !== null && (isSignificant(change) ? signed(change.estimate) : "similar");
 }
 
-function causeText({ main_cause: main }: ComparedDowntime): string | false {
+function causeText({ main_cause: main, change_s_per_year: change }: ComparedDowntime): string | false {
+  if (main === null && change !== null && isSignificant(change)) return "no single cause stands out";
   return (
     main !== null &&
     `${causeName(main.cause)}${main.cluster ? ` in ${main.cluster}` : ""} (${signed(main.change_s_per_year)})`

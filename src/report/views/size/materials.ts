@@ -97,7 +97,7 @@ export function materialsSection({ clusters, licenses = [] }: SizedDesign, sizin
     ]),
     text(
       clusters.some((cluster) => cluster.use) &&
-        "The use is that before and after the worst failure. CPU and memory exclude what the platform takes, and the disk is raw capacity.",
+        "The use is that before and after the failure that is worst for each resource. CPU and memory exclude what the platform takes, and the disk is raw capacity.",
       units.length > 0 && `The license units are ${joined(units)}.`,
     ),
   );

@@ -1,6 +1,7 @@
 /** The output and the report of `quorate size`. */
 
 import { join } from "node:path";
+import { roundedUp } from "../../../analysis/size/amounts.ts";
 import {
   type ComparedDowntime,
   limitsOf,
@@ -212,7 +213,7 @@ function details(sizing: Sizing): Blocks {
       text(
         ...clusters.map(
           ({ name, hosts, limit, disk_bytes_per_host: disk }) =>
-            `${name} has ${pluralize(hosts, "host")}. One fewer fails the ${limit?.check} check. ${limit?.reason}${disk === null ? "" : ` Each host with data needs ${terabytes(disk)} of raw disk.`}`,
+            `${name} has ${pluralize(hosts, "host")}. One fewer fails the ${limit?.check} check. ${limit?.reason}${disk === null ? "" : ` Each host with data needs ${terabytes(roundedUp(disk))} of raw disk.`}`,
         ),
         `The downtime of the compared services is ${downtimeText(design.downtime_s_per_year)} a year, at ${formatExactPercent(sizing.confidence)} confidence.`,
         ...causeSentences(design),
