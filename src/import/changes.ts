@@ -11,7 +11,7 @@ import { grouped } from "../text/format/grouped.ts";
 import { nameList } from "../text/format/name-list.ts";
 import { type SinglePointOfFailure, singlePointsOfFailure } from "../warnings/single-point-warnings.ts";
 import { SinglePoints } from "../warnings/single-points.ts";
-import { sum } from "./inventory.ts";
+import { GIB, sum } from "./inventory.ts";
 import { inFlow, scalarOrList } from "./write/lines.ts";
 
 /** A scenario compiled with one version of the imported inventory (estate.yaml). */
@@ -45,6 +45,7 @@ export function changesBetween(
         model.services,
         model.quorums,
         model.data,
+        significantDisks(model),
       ],
       significantValue,
     ),
@@ -77,13 +78,22 @@ export function changesBetween(
   return sentences.length > 0 ? sentences : ["Only the sizes or the order of groups changed."];
 }
 
-/** Drops what cannot change the downtime. Disks grow every day, so only two digits of their size count. */
+/** Drops what cannot change the downtime, and the disks, which `significantDisks` covers. */
 function significantValue(key: string, value: unknown): unknown {
-  if (typeof value !== "object" && [SOFTWARE_KEY, "sockets", "threadsPerCore"].includes(key))
-    return undefined;
-  return key === "disk" && typeof value === "string"
-    ? value.replace(/^[\d.]+/, (size) => Number(size).toPrecision(2))
+  return typeof value !== "object" && [SOFTWARE_KEY, "sockets", "threadsPerCore", "disk"].includes(key)
+    ? undefined
     : value;
+}
+
+/**
+ * The disk of a VM matters only if it is copied. It grows every day, so only two digits of its size count.
+ */
+function significantDisks({ hosts, groups, stores }: Model): unknown[] {
+  const ofGroups = groups.map(({ workload, storage, store, migratable, disk }) => {
+    const isCopied = stores[store]?.kind === "replicated" || (storage === "local" && migratable);
+    return workload ? disk : isCopied && (disk / GIB).toPrecision(2);
+  });
+  return [hosts.map(({ disk }) => disk), ofGroups];
 }
 
 /** Describes every key that differs between two versions of a scenario, except where instances start. */
