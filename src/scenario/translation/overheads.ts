@@ -39,7 +39,7 @@ export function reserveOverheads(draft: TranslationDraft, compact: readonly stri
       mostCores = Math.max(mostCores, Math.floor(cpu - reserved.cpu));
       draft.note(
         "assumed",
-        `On a host with ${cpu} cores and ${size}, the platform uses ${reserved.cpu} cores and ${reserved.memory}.`,
+        `On a host with ${cpu} cores and ${size}, the platform uses ${reserved.cpu} ${reserved.cpu === 1 ? "core" : "cores"} and ${reserved.memory}.`,
       );
     }
     for (const [key, group] of entriesIn(cluster, "instances").filter(
