@@ -118,7 +118,9 @@ export class DesignFamily {
     });
   }
 
-  /** Returns the check that fails if the platform itself would take all of some host. */
+  /**
+   * Returns the check that fails if the platform itself would take all of some host, or too much for some VM.
+   */
   get tooSmall(): FailedCheck | undefined {
     for (const { name, today } of this.clusters)
       for (const { cpu = 0, memory = 0, reserved } of Object.keys(today).map((path) => this.#groupAt(path))) {
@@ -129,7 +131,21 @@ export class DesignFamily {
             reason: `The platform and its storage need ${amountText(cores)} cores and ${gibText(bytes)} of each host, but hosts of ${name} have only ${cpu} cores and ${gibText(memory)}. Use larger ones with --host-cpu and --host-memory.`,
           };
       }
-    return undefined;
+    return this.clusters.flatMap((cluster) => this.#tooWide(cluster) ?? []).at(0);
+  }
+
+  #tooWide({ name, today }: SizedCluster): FailedCheck | undefined {
+    const hosts = Object.keys(today).map((path) => this.#groupAt(path));
+    const left = Math.max(...hosts.map(({ cpu = Infinity, reserved }) => cpu - (reserved?.cpu ?? 0)));
+    const wide = Object.entries(this.#target.scenario.clusters[name].instances ?? {}).find(
+      ([, { cpu }]) => cpu > left,
+    );
+    return (
+      wide && {
+        check: "CPU",
+        reason: `A VM of ${name}/${wide[0]} has ${wide[1].cpu} vCPUs, but the platform and its storage leave a host only ${amountText(left)} cores. Use larger hosts with --host-cpu.`,
+      }
+    );
   }
 
   /** Returns the number of hosts that run VMs in `cluster`. */

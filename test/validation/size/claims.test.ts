@@ -63,6 +63,11 @@ test("hosts that the platform would fill are refused", async () => {
   );
 });
 
+test("a VM that is too wide for what the platform leaves is named", async () => {
+  const inputs = { host: { cpu: 16 }, changes: { "clusters.prod.instances.vm.cpu": 12 } };
+  expect((await designOf(OFFICE, "openshift", inputs)).reason).toMatch(/prod\/vm has 12 vCPUs.* 5.8 cores/);
+});
+
 test("prices follow the size of the hosts", async () => {
   const sheet = `{host: 1000 EUR/y, perCore: 10 EUR/y, perMemoryGiB: 5 EUR/5y, perDiskTB: 2 EUR/y,
     licenses: {proxmox: {price: 100 EUR/y, per: TiB, includedPerCore: 0.25}}}`;
