@@ -67,6 +67,8 @@ export interface ContingencyEffects {
   readonly effects: Uint8Array<ArrayBuffer>;
   /** The longest total downtime with that outcome in seconds, indexed like `effects`. */
   readonly seconds: Float64Array<ArrayBuffer>;
+  /** The median of those downtimes. */
+  readonly typical: Float64Array<ArrayBuffer>;
   /** The share of the placements that have that outcome, indexed like `effects`. */
   readonly shares: Float64Array<ArrayBuffer>;
 }
@@ -104,6 +106,7 @@ export class ContingencySimulator {
     const count = countOf(size, sets);
     const services = this.#services;
     const [down, degraded] = [0, 1].map(() => noEffects(count * services));
+    const [downTimes, degradedTimes] = [0, 1].map((): Times => new Map());
     let events = 0;
     for (let replication = 0; replication < placements; replication++) {
       this.#begin(replication);
@@ -116,13 +119,15 @@ export class ContingencySimulator {
         this.#simulation.end(0);
         const tables = this.#simulation.take();
         for (const [service, { effect, seconds }] of outageEffects(tables))
-          addEffect(down, set * services + service, effect, seconds);
+          addEffect(down, downTimes, set * services + service, effect, seconds);
         for (const [service, seconds] of columnsOf(tables, REPLICATIONS, ["degraded_s"]).columns[0].entries())
           if (service < services && seconds > 0)
-            addEffect(degraded, set * services + service, INTERRUPTED, seconds);
+            addEffect(degraded, degradedTimes, set * services + service, INTERRUPTED, seconds);
       }
     }
     for (const { shares } of [down, degraded]) shares.set(shares.map((times) => times / placements));
+    for (const [at, times] of downTimes) down.typical[at] = typicalOf(times);
+    for (const [at, times] of degradedTimes) degraded.typical[at] = typicalOf(times);
     return { size, sets, ...down, degraded, events, busy: (performance.now() - start) / 1000 };
   }
 
@@ -162,10 +167,19 @@ export class ContingencySimulator {
   }
 }
 
+/** The times of the placements with the worst outcome, indexed like `effects`. */
+type Times = Map<number, number[]>;
+
+/** Returns the upper median, which is always one of the `times`. */
+export function typicalOf(times: readonly number[]): number {
+  return times.toSorted((a, b) => a - b)[times.length >> 1];
+}
+
 function noEffects(length: number): ContingencyEffects {
   return {
     effects: new Uint8Array(length),
     seconds: new Float64Array(length),
+    typical: new Float64Array(length),
     shares: new Float64Array(length),
   };
 }
@@ -173,6 +187,7 @@ function noEffects(length: number): ContingencyEffects {
 /** Records the outcome in one placement. `shares` counts the placements that have the worst outcome. */
 function addEffect(
   { effects, seconds, shares }: ContingencyEffects,
+  times: Times,
   at: number,
   effect: number,
   time: number,
@@ -180,6 +195,8 @@ function addEffect(
   if (effect < effects[at]) return;
   const isWorse = effect > effects[at];
   effects[at] = effect;
+  if (isWorse) times.set(at, []);
+  times.get(at)?.push(time);
   seconds[at] = isWorse ? time : Math.max(time, seconds[at]);
   shares[at] = isWorse ? 1 : shares[at] + 1;
 }

@@ -4,8 +4,8 @@
  */
 
 import { fixed } from "../kernel/distributions.ts";
-import { isFailedColdStart } from "./cold-starts.ts";
 import type { CommonCause } from "./common-causes.ts";
+import { stuckChance } from "./instances.ts";
 import type { Model } from "./model.ts";
 import type { ScriptedEvent } from "./script.ts";
 import { namedVotersOf } from "./sites.ts";
@@ -118,8 +118,8 @@ export function contingencyModel(
 }
 
 /**
- * Returns a copy of `model` without random failures, planned changes, a script or logged outages. A failover
- * that fails by chance always succeeds, or always fails if `failoversFail` is set.
+ * Returns a copy of `model` without random failures, starts that fail by chance, planned changes, a script or
+ * logged outages. A failover that fails by chance always succeeds, or always fails if `failoversFail` is set.
  */
 export function withoutOtherFailures(model: Model, failoversFail = false): Model {
   const rounded = failoversFail ? Math.ceil : Math.floor;
@@ -127,13 +127,11 @@ export function withoutOtherFailures(model: Model, failoversFail = false): Model
   return {
     ...quiet,
     processes: quiet.processes.map((process) =>
-      isFailedColdStart(model, process) ? { ...process, atStart: undefined } : process,
+      isRandom(process.atStart) ? { ...process, atStart: undefined } : process,
     ),
     groups: model.groups.map((group) => ({
       ...group,
-      startFailures: group.startFailures.filter(
-        ({ isAfterDiskTimeout, chance }) => !isAfterDiskTimeout || chance === 1,
-      ),
+      startFailures: group.startFailures.filter((failure) => !isRandom(failure)),
     })),
     changes: model.changes.map((change) => ({ ...change, every: NEVER })),
     commonCauses: quiet.commonCauses.filter((commonCause) => !isRandomStandbyFailure(model, commonCause)),
@@ -146,6 +144,25 @@ export function withoutOtherFailures(model: Model, failoversFail = false): Model
       })),
     }),
   };
+}
+
+function isRandom(failure: { readonly chance: number } | undefined): boolean {
+  return failure !== undefined && failure.chance < 1;
+}
+
+/** The highest chances that a start fails, which the analysis leaves out. */
+export interface FailedStartChances {
+  readonly restart: number;
+  /** The start of any component after it has lost power or storage. */
+  readonly coldStart: number;
+}
+
+export function failedStartChances({ groups, processes }: Model): FailedStartChances {
+  const highest = (chances: readonly number[]): number => chances.reduce((a, b) => Math.max(a, b), 0);
+  const ofGuests = (afterTimeout: boolean): number[] =>
+    groups.map(({ startFailures }) => stuckChance(startFailures.filter(isRandom), afterTimeout));
+  const ofOthers = processes.flatMap(({ atStart }) => (atStart && isRandom(atStart) ? atStart.chance : []));
+  return { restart: highest(ofGuests(false)), coldStart: highest([...ofGuests(true), ...ofOthers]) };
 }
 
 /**

@@ -51,14 +51,14 @@ any        N-1          6            0                 0               6
 any        N-2          15           1                 0               14
 
 key value
-  minimal cut set                        contingency  placements  recovery time
+  minimal cut set                         contingency  placements  recovery time
   Sustained outage: still down after 24 h
-    any 1 of 2 domains (it's a rack,     N-1          all
+    any 1 of 2 domains (it's a rack,      N-1          all
     rack B)
-    any 2 of 4 hosts (prod/a-01, a-02,   N-2          all
+    any 2 of 4 hosts (prod/a-01, a-02,    N-2          all
     b-01, b-02)
   Temporary outage: recovers without repair
-    any 1 of 4 hosts (prod/a-01, a-02,   N-1          25 %        ${election}
+    any 1 of 4 hosts (prod/a-01, a-02,    N-1          25 %        ${election}
     b-01, b-02)
 
 any
@@ -70,7 +70,8 @@ A minimal cut set is a smallest set of components whose failure causes the
   outage. An N-1 set with a sustained outage is a single point of failure.
 The scenario does not fix the placement, so placements were drawn: 200 for N-1
   and 200 for N-2 (seed 1). Each set counts with its worst outcome, and
-  "placements" is the share in which one set has that outcome.
+  "placements" is the share in which one set has that outcome. Times are
+  medians.
 Simulated 21 sets in some time on 1 thread.
 All sets that cause an outage: out/contingencies.arrow
 `);
@@ -239,4 +240,22 @@ ciTest("writes the same disaster-recovery table to JSON and Arrow, whatever the 
   // Without failure domains there is no table, and the folder does not keep the earlier one.
   expect(await run("--of", "hosts", "-o", "one")).not.toHaveProperty("recoveries");
   expect(existsSync(file("one"))).toBe(false);
+});
+
+test("the recovery time is the median, without starts that fail by chance", async () => {
+  writeFileSync(
+    inFolder("ha.yaml"),
+    `
+clusters:
+  prod:
+    platform: vsphere
+    management: none
+    hosts: {esx: 2}
+    instances: {vm: {start: {80%: 1h, rest: 10h}}}
+services: {app: {needs: vm}}`,
+  );
+  const { stdout } = await quorate("contingency ha.yaml --size 1 -q -w 1".split(" "), inFolder());
+  // HA adds about a minute to the start.
+  expect(stdout).toMatch(/N-1 +50 % +1 h( [12] min)? +10 h( [12] min)?\n/);
+  expect(stdout).toContain("leave out failed starts");
 });

@@ -11,6 +11,8 @@ import {
   type CandidateKind,
   type ContingencyTimes,
   contingencyModel,
+  type FailedStartChances,
+  failedStartChances,
 } from "../../model/contingency.ts";
 import { disastersOf } from "../../model/disasters.ts";
 import type { Model } from "../../model/model.ts";
@@ -71,6 +73,7 @@ export interface ContingencyOutcome extends ContingencyTimes {
   readonly interrupted: boolean;
   /** The number of initial placements tested, by size of set from 1. Undefined if the placement is fixed. */
   readonly placements: readonly number[] | undefined;
+  readonly failedStarts: FailedStartChances;
   readonly services: readonly ServiceContingencies[];
   /** The same analysis of degraded time, in which `interrupting` holds the sets that degrade a service. */
   readonly degradations: readonly ServiceContingencies[];
@@ -201,6 +204,7 @@ async function tryWith(
     finished,
     interrupted: signal?.aborted ?? false,
     placements: placements?.slice(1),
+    failedStarts: failedStartChances(model),
     services: record.byService(),
     degradations: degradations.byService(),
     recoveries,

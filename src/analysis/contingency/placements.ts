@@ -2,7 +2,7 @@
  * Extends a contingency analysis to sites whose initial placement is drawn. Each set of failures is tested in
  * several placements, and sets that differ only by equivalent hosts share their results.
  */
-import { type ContingencyBatch, countOf, UNAFFECTED } from "../../../workers/contingency-task.ts";
+import { type ContingencyBatch, countOf, typicalOf, UNAFFECTED } from "../../../workers/contingency-task.ts";
 import { isPlacementDrawn } from "../../engine/trials/sampled-placements.ts";
 import type { Model } from "../../model/model.ts";
 import { countSets } from "./sets.ts";
@@ -41,6 +41,8 @@ interface PooledEffect {
   readonly effect: number;
   shares: number;
   seconds: number;
+  /** The median time of each set, until `batches` reduces them to one. */
+  medians: number[];
 }
 
 /**
@@ -63,7 +65,7 @@ export class PooledSets {
   }
 
   add(batch: ContingencyBatch): void {
-    const { size, sets, effects, seconds, shares } = batch;
+    const { size, sets, effects, seconds, typical, shares } = batch;
     this.#tested.push({ size, sets });
     for (const [at, effect] of effects.entries()) {
       if (effect === UNAFFECTED) continue;
@@ -72,8 +74,9 @@ export class PooledSets {
       this.#effects.set(kind, byService);
       const known = byService.get(service);
       if (known === undefined || effect > known.effect)
-        byService.set(service, { effect, shares: shares[at], seconds: seconds[at] });
+        byService.set(service, { effect, shares: shares[at], seconds: seconds[at], medians: [typical[at]] });
       else if (effect === known.effect) {
+        known.medians.push(typical[at]);
         known.shares += shares[at];
         known.seconds = Math.max(known.seconds, seconds[at]);
       }
@@ -91,8 +94,9 @@ export class PooledSets {
     for (const batch of this.#tested) {
       const kinds = kindsIn(batch);
       const length = kinds.length * this.#services;
-      const [effects, seconds, shares] = [
+      const [effects, seconds, typical, shares] = [
         new Uint8Array(length),
+        new Float64Array(length),
         new Float64Array(length),
         new Float64Array(length),
       ];
@@ -101,9 +105,11 @@ export class PooledSets {
           const at = set * this.#services + service;
           effects[at] = pooled.effect;
           seconds[at] = pooled.seconds;
+          pooled.medians = [typicalOf(pooled.medians)];
+          typical[at] = pooled.medians[0];
           shares[at] = pooled.shares / (counts.get(kind) ?? 1);
         }
-      yield { ...batch, effects, seconds, shares, events: 0, busy: 0 };
+      yield { ...batch, effects, seconds, typical, shares, events: 0, busy: 0 };
     }
   }
 

@@ -52,7 +52,9 @@ export interface WorstCase {
   /** The failed components, as ascending indexes into the list of components that may fail. */
   readonly parts: readonly number[];
   readonly isLost: boolean;
+  /** The longest and the median downtime among the placements. */
   readonly seconds: number;
+  readonly typical: number;
   readonly probability: number;
 }
 
@@ -80,7 +82,7 @@ export class ContingencyRecord {
     this.#worst = services.map(() => new Map());
   }
 
-  add({ size, sets, effects, seconds, shares }: ContingencyBatch): void {
+  add({ size, sets, effects, seconds, typical, shares }: ContingencyBatch): void {
     const services = this.#services.length;
     const count = countOf(size, sets);
     for (let set = 0; set < count; set++) {
@@ -90,29 +92,33 @@ export class ContingencyRecord {
       for (let service = 0; service < services; service++) {
         const at = set * services + service;
         if (effects[at] === UNAFFECTED) continue;
-        this.#addAffected({
-          parts: [...parts],
-          service,
-          isLost: effects[at] === LOST,
-          seconds: seconds[at],
-          probability: shares[at],
-        });
+        this.#addAffected(
+          {
+            parts: [...parts],
+            service,
+            isLost: effects[at] === LOST,
+            seconds: seconds[at],
+            probability: shares[at],
+          },
+          typical[at],
+        );
       }
     }
   }
 
-  #addAffected(contingency: Contingency): void {
+  #addAffected(contingency: Contingency, typical: number): void {
     const { service, isLost, seconds, probability } = contingency;
     if (contingency.parts.length > 0) this.affected.push(contingency);
     const parts = [...contingency.parts].sort((a, b) => a - b);
     const key = keyOf(parts, this.#candidates.length);
     const known = this.#worst[service].get(key);
     const isWorse = known === undefined || (isLost && !known.isLost);
-    if (isWorse) this.#worst[service].set(key, { parts, isLost, seconds, probability });
+    if (isWorse) this.#worst[service].set(key, { parts, isLost, seconds, typical, probability });
     else if (isLost === known.isLost)
       this.#worst[service].set(key, {
         ...known,
         seconds: Math.max(seconds, known.seconds),
+        typical: Math.max(typical, known.typical),
         probability: Math.max(probability, known.probability),
       });
   }

@@ -9,6 +9,7 @@ import { CONTINGENCIES } from "../../tables/tables.ts";
 import {
   formatCount,
   formatDuration,
+  formatExactPercent,
   formatWait,
   formatWholePercent,
   pluralize,
@@ -86,6 +87,7 @@ export function contingencyView(
           "A minimal cut set is a smallest set of components whose failure causes the outage. An N-1 set with a sustained outage is a single point of failure.",
         ),
       quiet(sampleNote(outcome)),
+      failedStartNote(outcome),
       quiet(
         `Simulated ${pluralize(finished, "set")} in ${formatWait(timing.wall)} on ${pluralize(timing.workers, "thread")}.`,
       ),
@@ -111,7 +113,29 @@ function setupOf({ kinds, candidates, size, at, apart, duration }: ContingencyOu
 function sampleNote({ placements, seed }: ContingencyOutcome): string {
   if (placements === undefined) return `Recovery times come from one sample (seed ${seed}).`;
   const samples = joined(placements.map((count, i) => `${formatCount(count)} for N-${i + 1}`));
-  return `The scenario does not fix the placement, so placements were drawn: ${samples} (seed ${seed}). Each set counts with its worst outcome, and "placements" is the share in which one set has that outcome.`;
+  return `The scenario does not fix the placement, so placements were drawn: ${samples} (seed ${seed}). Each set counts with its worst outcome, and "placements" is the share in which one set has that outcome. Times are medians.`;
+}
+
+function failedStartNote({ failedStarts: { restart, coldStart } }: ContingencyOutcome): string | false {
+  const percent = (chance: number): string => formatExactPercent(Number(chance.toPrecision(2)));
+  const chances = [
+    ...(restart > 0 ? [`up to ${percent(restart)} for a restarted instance`] : []),
+    ...(coldStart > 0 ? [`up to ${percent(coldStart)} after a loss of power or storage`] : []),
+  ];
+  return (
+    chances.length > 0 &&
+    `The times leave out failed starts, which need a repair. Their chance is ${chances.join(", and ")}.`
+  );
+}
+
+/** The longest time is shown if it exceeds the typical one by this factor, and by these seconds. */
+const MUCH_LONGER = { factor: 2, seconds: 10 };
+
+function longestText({ sets }: CutSetGroup): string | false {
+  const { seconds, typical } = sets.reduce((a, b) => (b.seconds > a.seconds ? b : a));
+  return (
+    seconds > Math.max(MUCH_LONGER.factor * typical, typical + MUCH_LONGER.seconds) && formatDuration(seconds)
+  );
 }
 
 /** Formats the mean share of placements in which a set of the group has its outcome. */
@@ -169,6 +193,7 @@ function cutSetSection(
         ["contingency", ({ group }) => group && `N-${group.sets[0].parts.length}`],
         [numeric("placements"), ({ group }) => group && placements && probabilityText(group)],
         ["recovery time", ({ group }) => group && !group.sets[0].isLost && recoveryTimeText(group)],
+        ["longest", ({ group }) => group && !group.sets[0].isLost && longestText(group)],
       ],
     ),
     table(`Minimal sets that degrade ${service}`, rowsOf(degrading), [
@@ -194,9 +219,11 @@ export function cutSetText({ picks }: CutSetGroup, candidates: readonly Candidat
   return [...required, ...interchangeable].join(" and ");
 }
 
-/** Formats the range of downtimes that a group of cut sets causes: `1 min 30 s` or `1 min to 2 min`. */
+/**
+ * Formats the range of typical downtimes that a group of cut sets causes: `1 min 30 s` or `1 min to 2 min`.
+ */
 export function recoveryTimeText({ sets }: CutSetGroup): string {
-  const shortest = formatDuration(sets.reduce((least, { seconds }) => Math.min(least, seconds), Infinity));
-  const longest = formatDuration(sets.reduce((most, { seconds }) => Math.max(most, seconds), 0));
+  const shortest = formatDuration(sets.reduce((least, { typical }) => Math.min(least, typical), Infinity));
+  const longest = formatDuration(sets.reduce((most, { typical }) => Math.max(most, typical), 0));
   return shortest === longest ? shortest : `${shortest} to ${longest}`;
 }

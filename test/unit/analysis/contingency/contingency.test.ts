@@ -212,7 +212,16 @@ describe("sequential failures", () => {
     const sets = Int32Array.of(0, 1, 1, 0, 0, 2, 2, 0, 1, 2, 2, 1);
     const effects = Uint8Array.of(2, 1, 1, 1, 1, 2);
     const seconds = Float64Array.of(10, 50, 7, 3, 90, 20);
-    record.add({ size: 2, sets, effects, seconds, shares: seconds.map(() => 1), events: 0, busy: 0 });
+    record.add({
+      size: 2,
+      sets,
+      effects,
+      seconds,
+      typical: seconds,
+      shares: seconds.map(() => 1),
+      events: 0,
+      busy: 0,
+    });
     const [{ counts, losing, interrupting }] = record.byService();
     expect(counts).toEqual([{ size: 2, sets: 3, interrupted: 1, lost: 2 }]);
     const times = (groups: typeof losing) => groups.flatMap((group) => group.sets.map((set) => set.seconds));
