@@ -59,6 +59,10 @@ export function unknownInputs(today: HostDesign, clusters: readonly SizedCluster
     clusters.flatMap((sized) => keptTotals(today, sized, UNSIMULATED.data)),
     ({ unknownDisks }) => unknownDisks,
   );
+  const unsized = total(
+    clusters.flatMap((sized) => keptTotals(today, sized, ["unsized"])),
+    ({ count }) => count,
+  );
   const active = clusters.filter(({ standby }) => !standby);
   const lacksDemand = active.some(
     ({ name }) =>
@@ -76,6 +80,8 @@ export function unknownInputs(today: HostDesign, clusters: readonly SizedCluster
       `The disk size of ${pluralize(disks, "VM")} is unknown, so ${ASSUMED_DISK / 1e9} GB per VM is assumed. Set "disk".`,
     idle > 0 &&
       `The exports give no disk size for ${pluralize(idle, "stopped VM or placeholder", "stopped VMs or placeholders")}, so ${ASSUMED_DISK / 1e9} GB per VM is assumed.`,
+    unsized > 0 &&
+      `The exports lack the size or the cluster of ${pluralize(unsized, "VM")}. The totals include what is known, so check those rows.`,
     (lacksDemand || scenario.gaps?.["peak-load"]) &&
       'The CPU load is assumed or that of one moment. Set "demand" to your peak.',
     lacksThreads &&

@@ -142,7 +142,7 @@ class RvtoolsExport {
       [duplicates, "duplicate row"],
       (rows) => `Ignored ${rows} in the vInfo sheet.`,
     );
-    const rows = rowsByVm.map(([row]) => row);
+    const rows = rowsByVm.map(([row]) => row).filter((row) => !isTotal(row));
     this.#addHosts(rows);
     const details = new VmDetails(
       this.#rows(SHEETS.vCPU),
@@ -372,6 +372,12 @@ class RvtoolsExport {
     );
     return matches.length === 1 ? matches[0] : undefined;
   }
+}
+
+/** Returns whether a row is a sum that a user has added in a spreadsheet. */
+function isTotal(row: SheetRecord<"vInfo">): boolean {
+  const isBare = !(row.text("power") ?? row.text("host") ?? row.text("cluster"));
+  return isBare && /\b((sub)?totals?|sum|summe|gesamt|ergebnis)\b/i.test(row.text("name") ?? "");
 }
 
 function keyOf<K extends string>(row: RowReader<K>, ...keys: NoInfer<K>[]): string {

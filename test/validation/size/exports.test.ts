@@ -144,3 +144,10 @@ test("the disk to buy is rounded up: 400 GiB at 85 % are 505.3 GB", async () => 
   const { clusters } = await designOf(await estateOf(hosts(4), [vms(4)]), "proxmox", { storage: "own" });
   expect(clusters[0].materials).toMatchObject([{ count: 4, disk_bytes: 506e9 }]);
 });
+
+test("a row of sums is no VM, but a VM without a cluster is carried with a warning", async () => {
+  const bare = ["Total", "orphan"].map((VM) => ({ VM, CPUs: 8, Memory: 65_536 }));
+  const design = await designOf(await estateOf(hosts(4), [vms(2), bare]), "proxmox");
+  expect(rowOf(design, "design", "total")).toMatchObject({ vms: 3, vcpus: 16 });
+  expect(design.unknown).toContain("the cluster of 1 VM");
+});
