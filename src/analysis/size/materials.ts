@@ -110,11 +110,14 @@ export function materialRows({
         (key) => Object.entries(use?.[key] ?? {}).map(([when, share]) => [`${key}_${when}`, share]),
       );
       return [
-        ...materials.map(({ role, count, ...size }) => ({
+        ...materials.map(({ role, count, sockets, cores, threads, ...size }) => ({
           cluster,
           item: role,
           quantity: count,
           unit: "host",
+          sockets_per_host: sockets,
+          cores_per_host: cores,
+          threads_per_host: threads,
           ...size,
           ...(runsVms({ role }) && Object.fromEntries(shares)),
         })),

@@ -34,7 +34,10 @@ function namesIn(files: readonly Page[], pattern: RegExp): string[] {
 
 /** The functions of the public API, and the fields of its options and results. */
 const API_NAMES = namesIn(
-  filesIn("src", /^(api\/.*|compat\/api\/(types|service)|metrics\/estimates\/result)\.ts$/),
+  filesIn(
+    "src",
+    /^(api\/.*|analysis\/size\/family|compat\/api\/(types|service)|metrics\/estimates\/result)\.ts$/,
+  ),
   /\b(?:readonly|export (?:async )?function) (\w+)/g,
 );
 const OLD_KEYS = namesIn(filesIn("src/compat/scenario/grammar", /\.ts$/), /\b(\w+):/g);

@@ -60,7 +60,7 @@ test("the columns of the tables do not change without a new format number", () =
     8: "f645b614",
     9: "d2d7d27f",
     10: "7826c260",
-    11: "08e850c6",
+    11: "c96ee06d",
   };
   expect(hashOf(layout)).toBe(layouts[STORED_FORMAT]);
 });
