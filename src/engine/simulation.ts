@@ -55,7 +55,11 @@ export interface SimulationOptions {
    * Creates an extension, such as the rare-event sampler. This factory is called before `Engine.seal`, so the
    * extension can still allocate state and timers.
    */
-  readonly extension?: (context: Context, mechanisms: Mechanisms) => Extension;
+  readonly extension?: (
+    context: Context,
+    mechanisms: Mechanisms,
+    causeOf: (incident: number) => number,
+  ) => Extension;
 }
 
 /**
@@ -112,7 +116,9 @@ export class Simulation {
       : undefined;
     this.conditions = conditions;
     this.incidents = engine.counts.int32(1);
-    const extension = options.extension?.(this.context, this.mechanisms);
+    const extension = options.extension?.(this.context, this.mechanisms, (incident) =>
+      this.observers.incidents.causeOf(incident),
+    );
     this.connect(extension?.listeners ?? []);
     engine.seal();
     this.placements = new PlacementDraws(context, this.mechanisms);

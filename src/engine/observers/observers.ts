@@ -31,7 +31,7 @@ export class Observers {
   readonly listeners: readonly Subscriber[];
   readonly reasons: Reasons;
   private readonly partTimes: PartTimes;
-  private readonly incidents: Incidents;
+  readonly incidents: Incidents;
   private readonly attribution: OutageAttribution;
   private readonly availability: Availability;
   private readonly degradedTime: DegradedTime;

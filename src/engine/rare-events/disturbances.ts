@@ -7,8 +7,8 @@ import { BACKGROUND_RATE_RATIO } from "./tuning.ts";
 export class Disturbances {
   /** For each clock, the number of overlapping failures that count. */
   readonly failures: Int32Array;
-  /** For each clock, the number of hosts that are being drained or maintained. */
-  readonly hostsInMaintenance: Int32Array;
+  /** For each clock, the number of `ScheduledOutages` in progress. */
+  readonly scheduled: Int32Array;
   /** The `copyLevel` of the services' data, in a one-element array. A model with data has only one clock. */
   readonly copyLevel: Int32Array;
   /** For each clock, the class of the first of the failures that count. */
@@ -20,7 +20,7 @@ export class Disturbances {
     this.classes = classes;
     this.strata = strata;
     this.failures = arrays.int32(clocks);
-    this.hostsInMaintenance = arrays.int32(clocks);
+    this.scheduled = arrays.int32(clocks);
     this.copyLevel = arrays.int32(1);
     this.firstClass = arrays.int32(clocks);
   }
@@ -39,7 +39,7 @@ export class Disturbances {
   }
 
   stratumOf(clock: number): number {
-    if (this.failures[clock] === 0) return this.hostsInMaintenance[clock] > 0 ? IN_MAINTENANCE : UNDISTURBED;
+    if (this.failures[clock] === 0) return this.scheduled[clock] > 0 ? IN_MAINTENANCE : UNDISTURBED;
     if (this.copyLevel[0] > 0) return stratumAtLevel(this.copyLevel[0], this.firstClass[clock], this.strata);
     return stratumAfter(this.failures[clock], this.firstClass[clock], this.strata);
   }

@@ -12,7 +12,7 @@ import { DEEP_STATISTICS_MAX } from "./tuning.ts";
 
 /** The stratum in which nothing is failed or in maintenance. */
 export const UNDISTURBED = 0;
-/** The stratum in which nothing is failed, but a host is being drained or maintained. */
+/** The stratum in which no failure is counted, but one of the `ScheduledOutages` is in progress. */
 export const IN_MAINTENANCE = 1;
 /** The first of the strata in which a failure is in progress. */
 export const AFTER_FIRST = 2;

@@ -2,7 +2,9 @@
  * The tuning constants of importance sampling, under the file that applies them. Changing one changes the
  * samples, and therefore needs a new `ENGINE_VERSION`.
  */
+
 import { HALVES } from "../../statistics/uncertainty/parameter-samples.ts";
+import { DAY } from "../../text/units.ts";
 
 // branch-clocks.ts
 /** The most branches per demand, such as one start of a generator. A heavy parent could start very many. */
@@ -250,6 +252,11 @@ export const SEQUENCE_START = 0.25;
 export const NOISE_RATIO = 100;
 /** The fewest baselines from which that variance is estimated. */
 export const BASELINES_MIN = 3;
+
+// scheduled-outages.ts
+
+/** The stratum of a scripted event begins this many repair times before it, but at `most` seconds. */
+export const SCRIPT_LEAD = { repairs: 3, most: 7 * DAY };
 
 // source-classes.ts
 /** Members that fail this many times less often than another get their own class, so that they are probed. */

@@ -1,0 +1,93 @@
+/**
+ * Tracks the outages that importance sampling does not force: host maintenance, planned work on any other
+ * component, scripts and traces. Failures during them are sampled in the stratum `IN_MAINTENANCE`.
+ */
+import { plannedCauses, scriptedCauses } from "../../model/planned-work.ts";
+import type { Context } from "../mechanisms/context.ts";
+import { Listener } from "../mechanisms/dispatcher.ts";
+import { sectorsOf } from "./sectors.ts";
+import { type SourceClass, sourceClasses } from "./source-classes.ts";
+import { SCRIPT_LEAD } from "./tuning.ts";
+
+/** Is called when a scheduled outage that concerns `sectors` begins (1) or ends (-1). */
+type OutageCounter = (sectors: readonly number[], change: 1 | -1) => void;
+
+export class ScheduledOutages extends Listener {
+  private readonly context: Context;
+  private readonly causeOf: (incident: number) => number;
+  private readonly count: OutageCounter;
+  private readonly causes: ReadonlySet<number>;
+  private readonly sectorsOfPart: readonly (readonly number[])[];
+  /** For each component, followed by each failure process, 1 during a scheduled outage. */
+  private readonly isOut: Uint8Array;
+  /** The first of two timers for each scripted event, which begin and end its lead time. */
+  private readonly timer: number;
+
+  constructor(context: Context, causeOf: (incident: number) => number, count: OutageCounter) {
+    super();
+    const { model, engine, parts } = context;
+    this.context = context;
+    this.causeOf = causeOf;
+    this.count = count;
+    this.causes = new Set([...plannedCauses(model), ...scriptedCauses(model)]);
+    this.sectorsOfPart = sectorsOf(model).ofPart;
+    this.isOut = engine.arrays.uint8(parts.count + model.processes.length);
+    this.timer = engine.timers.block(2 * model.script.length, (timer) => {
+      const { part } = model.script[timer >> 1];
+      const subject = part.kind === "cluster" ? parts.firstCluster + part.index : parts.of(part);
+      count(this.sectorsOfPart[subject], timer % 2 === 0 ? 1 : -1);
+    });
+  }
+
+  /** Starts a replication. A script does not wait for repairs, so the time before its events counts too. */
+  begin(): void {
+    const { model, engine } = this.context;
+    const lead = leadTime(sourceClasses(model));
+    model.script.forEach(({ at }, event) => {
+      engine.queue.schedule(this.timer + 2 * event, Math.max(0, at - lead));
+      engine.queue.schedule(this.timer + 2 * event + 1, at);
+    });
+  }
+
+  override maintenanceBegan(host: number): void {
+    this.count(this.sectorsOfPart[host], 1);
+  }
+
+  override maintenanceEnded(host: number): void {
+    this.count(this.sectorsOfPart[host], -1);
+  }
+
+  override partChanged(part: number, up: boolean): void {
+    if (this.changes(part, !up)) this.count(this.sectorsOfPart[part], up ? -1 : 1);
+  }
+
+  override processFailed(process: number): void {
+    this.processChanged(process, true);
+  }
+
+  override processRepaired(process: number): void {
+    this.processChanged(process, false);
+  }
+
+  private processChanged(process: number, isFailed: boolean): void {
+    const { model, parts } = this.context;
+    if (this.changes(parts.count + process, isFailed))
+      this.count(this.sectorsOfPart[parts.ownerOf(model.processes[process])], isFailed ? 1 : -1);
+  }
+
+  /** Updates an entry of `isOut`, and returns whether it has changed. */
+  private changes(index: number, isDown: boolean): boolean {
+    if (this.isOut[index] === Number(isDown)) return false;
+    if (isDown && !this.causes.has(this.causeOf(this.context.engine.queue.incident))) return false;
+    this.isOut[index] = Number(isDown);
+    return true;
+  }
+}
+
+/** Returns the time within which most of the failures that are in progress at a given moment began. */
+function leadTime(classes: readonly SourceClass[]): number {
+  const timed = classes.filter(({ odds }) => odds === undefined);
+  const share = timed.reduce((sum, { rate, lasts }) => sum + rate * lasts, 0);
+  const lasts = timed.reduce((sum, { rate, lasts }) => sum + rate * lasts * lasts, 0) / share;
+  return Math.min(SCRIPT_LEAD.repairs * lasts || 0, SCRIPT_LEAD.most);
+}

@@ -1,0 +1,48 @@
+/** Checks failures during planned work and scripted outages against closed forms. */
+import { expect } from "vitest";
+import { ciTest } from "../../support/cases.ts";
+import { runModel } from "./beyond-the-branch/run.ts";
+
+const YEAR = 31_536_000;
+const feeds = (failure: string, start: string, outage: string) => `
+domains: {feed: {count: 2, failures: {from: none, dip: {${failure}}}}}
+clusters: {c: {platform: plain, hosts: {h: {count: 1, needs: 1 of feed, start: ${start}}}}}
+services: {s: {needs: h}}
+${outage}`;
+const DIP = "mtbf: 12 per year, repair: 1m";
+const rate = 12 / YEAR;
+const twoDips = 2 * 12 * rate * 60 * 7230;
+
+ciTest.each([
+  [
+    "an inspection of a domain",
+    feeds(DIP, "2h", "changes: {inspection: {to: feed, every: 1y, takes: 2h}}"),
+    twoDips + 2 * 7200 * rate * 7260,
+  ],
+  [
+    "a scripted outage",
+    feeds(DIP, "2h", "script: [{at: 100d, fail: feed-1, for: 2h}]"),
+    twoDips + 7260 * rate * 7260,
+  ],
+  [
+    "a scripted outage that is shorter than a repair",
+    feeds("mtbf: 100y, repair: 4h", "0s", "script: [{at: 100d, fail: feed-1, for: 10m}]"),
+    YEAR * (144 / YEAR) ** 2 + 600 * (144 / YEAR),
+  ],
+  [
+    "an update of VMs",
+    `
+clusters:
+  c:
+    platform: plain
+    hosts: {h: 2}
+    instances: {web: {count: 2, apart: host, failures: {crash: {mtbf: 30d, repair: 2m}}}}
+changes: {u: {to: web, every: 90d, takes: 30m}}
+services: {s: {needs: 1 of web}}`,
+    // The end of an update cuts short a crash in its last two minutes.
+    YEAR * (120 / 2_592_000) ** 2 + (8 * (1800 * 120 - 120 ** 2 / 2)) / 2_592_000,
+  ],
+])("30 replications find the failures during %s", async (_, text, exact) => {
+  const { metric } = await runModel(text, { seed: "4" });
+  expect(Math.abs(metric("downtime_per_year").estimate / exact - 1)).toBeLessThan(0.05);
+});
