@@ -26,6 +26,7 @@ import { PlacementDraws } from "./mechanisms/placement/placement-draws.ts";
 import { checkVolumes } from "./mechanisms/storage/volume-invariants.ts";
 import { type ObservedSnapshot, Observers } from "./observers/observers.ts";
 import { bringUp, startClocks } from "./startup.ts";
+import { Chances } from "./state/chances.ts";
 import { checkInvariants } from "./state/invariants.ts";
 import { Path } from "./state/path.ts";
 import { ClusterState } from "./state/state.ts";
@@ -106,7 +107,7 @@ export class Simulation {
     const state = new ClusterState(model, engine);
     const path = new Path(engine.arrays, model.clusters.length);
     const [parts, sources, events] = [new Parts(model), new SourceNumbers(model), new Events()];
-    this.context = { model, engine, state, parts, sources, path, events };
+    this.context = { model, engine, state, parts, sources, path, chances: new Chances(), events };
     const { context } = this;
     this.mechanisms = createMechanisms(context);
     this.observers = new Observers(context, this.mechanisms.volumes, options.migrations ?? false);

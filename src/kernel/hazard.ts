@@ -3,17 +3,20 @@
  * age.
  */
 
-import { exp, log } from "../statistics/numerics/elementary.ts";
+import { exp, expm1, log } from "../statistics/numerics/elementary.ts";
 import { logNormalSurvival, logUpperGamma } from "../statistics/numerics/incomplete-gamma.ts";
 import { gammaFunction } from "../statistics/numerics/special-functions.ts";
 import {
   cumulativeHazard,
   type Distribution,
+  EMPIRICAL,
   EXPONENTIAL,
+  FIXED,
   GAMMA,
   LOGNORMAL,
   MIXTURE,
   PIECEWISE_HAZARD,
+  UNIFORM,
   WEIBULL,
 } from "./distributions.ts";
 
@@ -83,6 +86,16 @@ function mixedHazard({ parts, table }: Distribution, age: number): number {
     failing += share * hazard(parts[i], age);
   }
   return alive === 0 ? Infinity : failing / alive;
+}
+
+/** Returns P(lifetime <= `age`) for any distribution and a positive `age`. */
+export function chanceWithin(d: Distribution, age: number): number {
+  const { kind, a, b, table, parts } = d;
+  if (kind === FIXED || (b === 0 && (kind === UNIFORM || kind === LOGNORMAL))) return Number(a <= age);
+  if (kind === UNIFORM) return Math.min(1, Math.max(0, (age - a) / b));
+  if (kind === EMPIRICAL) return table.filter((value) => value <= age).length / table.length;
+  if (kind !== MIXTURE) return -expm1(logSurvival(d, age));
+  return parts.reduce((sum, part, i) => sum + (table[i] - (table[i - 1] ?? 0)) * chanceWithin(part, age), 0);
 }
 
 /** Returns the logarithm of P(lifetime > `age`). */

@@ -75,7 +75,7 @@ function leastReplicationsFor(goal: PrecisionGoal, { services }: Model, sampling
   const deciding = serviceGoals(goal, services.length).map(({ index }) => index);
   const names = new Set(deciding.map((service) => services[service].name));
   return unfollowedEffects(sampling.runner.plan)
-    .filter(({ service }) => names.has(service))
+    .filter(({ service, measure }) => names.has(service) && measure !== "overlaps")
     .map(replicationsToSample)
     .filter((count) => count <= goal.maximum)
     .concat(deciding.map((service) => sampling.leastReplications?.[service] ?? 0))

@@ -49,7 +49,28 @@ export const PRECISION_WARNINGS = {
       `interval is widened. To sample it, use --replications ${BigInt(needed)} or more` +
       `${measure === "downtime" ? "" : ", with --method plain for speed"}.`,
   },
+  "unforced-failure": {
+    description: "The run is too short for a rare failure that importance sampling cannot force.",
+    message: (services: readonly string[], { causes, needed }: UnforcedFigures): string =>
+      `${nameList(services, NAMES_MAX, " and ")}: This run may have missed ${causes}, which importance ` +
+      `sampling cannot force, so the interval is widened. Use --replications ${BigInt(needed)} or more.`,
+  },
+  "unsampled-overlaps": {
+    description:
+      "A failure that cannot be forced removes redundancy, and the run seldom sees a second one meanwhile.",
+    message: (services: readonly string[], { causes, needed }: UnforcedFigures): string =>
+      `${nameList(services, NAMES_MAX, " and ")}: Importance sampling cannot force ${causes}, so overlaps ` +
+      `with other failures are unsampled, and the downtime may be higher. Approximate the rate with mtbf, or ` +
+      `use --method plain --replications ${BigInt(needed)}.`,
+  },
 };
+
+export interface UnforcedFigures {
+  /** The names of the failures, as a list in words. */
+  readonly causes: string;
+  /** The replications in which ten of them are expected. */
+  readonly needed: number;
+}
 
 const NAMES_MAX = 3;
 

@@ -7,6 +7,7 @@ import type { Engine } from "../../kernel/engine.ts";
 import type { Model } from "../../model/model.ts";
 import type { Parts } from "../../model/parts.ts";
 import type { SourceNumbers } from "../../model/source-numbers.ts";
+import type { Chances } from "../state/chances.ts";
 import type { Path } from "../state/path.ts";
 import type { ClusterState } from "../state/state.ts";
 import type { Events } from "./events.ts";
@@ -22,6 +23,7 @@ export interface Context {
    * of it in which importance sampling has injected an extra failure.
    */
   readonly path: Path;
+  readonly chances: Chances;
   /** The event dispatcher, through which a mechanism announces what has happened. */
   readonly events: Events;
 }

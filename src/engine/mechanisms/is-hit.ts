@@ -6,12 +6,12 @@ import type { Context } from "./context.ts";
  * event, so that importance sampling learns of it before the caller acts on the failure.
  */
 export function isHit(
-  { events }: Context,
+  { chances, events }: Context,
   source: number,
   probability: number,
   uniformDraw: number,
 ): boolean {
-  const hit = uniformDraw < probability;
+  const hit = uniformDraw < chances.of(probability, source);
   if (hit) events.sourceFailing(source);
   else events.sourceSpared(source);
   return hit;

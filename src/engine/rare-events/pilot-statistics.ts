@@ -62,6 +62,8 @@ export interface PilotStatistics extends Strata {
   readonly squares: readonly Float64Array[];
   /** The outcome of the latest replication, if that was a probe. */
   probed?: ProbeOutcome;
+  /** Set if a replication has drawn a failure on demand that is not forced. */
+  hasUnforcedDraws?: true;
 }
 
 export function emptyPilotStatistics(services: number, strata: Strata, recoveryTotals = 0): PilotStatistics {

@@ -1,4 +1,5 @@
 /** Chooses the probes that search for lasting effects, and judges their outcomes. */
+
 import type { Model } from "../../model/model.ts";
 import { Parts } from "../../model/parts.ts";
 import { momentsOf, variance } from "../../statistics/moments.ts";
@@ -16,6 +17,7 @@ import {
   RARE_PER_REPLICATION,
   SEQUENCE_START,
 } from "./tuning.ts";
+import type { DrawTally, RaisedChance } from "./unforced-draws.ts";
 
 /** A pilot replication that searches for lasting effects. One without any setting is a baseline. */
 export interface Probe {
@@ -23,6 +25,7 @@ export interface Probe {
   readonly failure?: { readonly source: number; readonly time: number };
   /** Whether to check which services stay degraded after each branch. */
   readonly looksAhead?: boolean;
+  readonly raised?: RaisedChance;
 }
 
 export interface ProbeOutcome {
@@ -32,6 +35,8 @@ export interface ProbeOutcome {
   readonly failed: readonly string[];
   /** For each service, the total weight of the branches that left it degraded, if the probe looks ahead. */
   readonly leftDegraded: Float64Array;
+  /** The draws of failures on demand that are not forced, by kind. */
+  readonly draws?: ReadonlyMap<string, DrawTally>;
 }
 
 /** The outcomes of the probes of one class, in the order of their baselines. */
@@ -50,7 +55,7 @@ export function rareClasses(model: Model): SourceClass[] {
 /** Returns the failure of the probe of `sourceClass` that has the number `index`. */
 export function probedFailure(
   { warmUp, horizon }: Model,
-  sourceClass: SourceClass,
+  sourceClass: Pick<SourceClass, "members" | "rates" | "rate">,
   index: number,
 ): NonNullable<Probe["failure"]> {
   return {
@@ -130,7 +135,7 @@ function effectsOfClass(
 }
 
 /** Returns the mean of `values`, moved away from 0 by two standard errors. */
-function boundOnMean(values: readonly number[]): number {
+export function boundOnMean(values: readonly number[]): number {
   const moments = momentsOf(values);
   return moments.mean + 2 * Math.sign(moments.mean) * Math.sqrt(variance(moments) / values.length);
 }

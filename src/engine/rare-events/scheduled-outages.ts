@@ -1,13 +1,16 @@
 /**
  * Tracks the outages that importance sampling does not force: host maintenance, planned work on any other
- * component, scripts and traces. Failures during them are sampled in the stratum `IN_MAINTENANCE`.
+ * component, scripts, traces, and frequent failures that cannot be forced. Failures during them are sampled
+ * in the stratum `IN_MAINTENANCE`.
  */
+
 import { plannedCauses, scriptedCauses } from "../../model/planned-work.ts";
 import type { Context } from "../mechanisms/context.ts";
 import { Listener } from "../mechanisms/dispatcher.ts";
 import { sectorsOf } from "./sectors.ts";
 import { type SourceClass, sourceClasses } from "./source-classes.ts";
 import { SCRIPT_LEAD } from "./tuning.ts";
+import { unforcedClasses } from "./unforced-classes.ts";
 
 /** Is called when a scheduled outage that concerns `sectors` begins (1) or ends (-1). */
 type OutageCounter = (sectors: readonly number[], change: 1 | -1) => void;
@@ -29,7 +32,10 @@ export class ScheduledOutages extends Listener {
     this.context = context;
     this.causeOf = causeOf;
     this.count = count;
-    this.causes = new Set([...plannedCauses(model), ...scriptedCauses(model)]);
+    const frequent = unforcedClasses(model).flatMap(({ name, failures }) =>
+      failures >= 1 ? model.causes.indexOf(name) : [],
+    );
+    this.causes = new Set([...plannedCauses(model), ...scriptedCauses(model), ...frequent]);
     this.sectorsOfPart = sectorsOf(model).ofPart;
     this.isOut = engine.arrays.uint8(parts.count + model.processes.length);
     this.timer = engine.timers.block(2 * model.script.length, (timer) => {

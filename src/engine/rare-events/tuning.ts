@@ -287,6 +287,11 @@ export const DEEP_STATISTICS_MAX = 2_000_000;
 /** The most stuck starts that a sector may expect among its chosen instances if all of them restart. */
 export const EXPECTED_MAX = 0.3;
 
+// unforced-effects.ts
+
+/** A probe raises the chance of a failure on demand until it expects this many. */
+export const HITS_PER_PROBE = 3;
+
 // unlucky-placements.ts
 /**
  * The limits on the number of screened placements, and on the hosts and instances in all of them. Among few

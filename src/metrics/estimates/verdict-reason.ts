@@ -44,7 +44,7 @@ export function verdictReason(service: ServiceEstimates, threshold: Threshold): 
     return { label: "too few replications", clause };
   }
   if (isWidened(reached)) {
-    const clause = `the ${interval} allows for a lasting effect that the run may have missed`;
+    const clause = `the ${interval} allows for the harm of a rare failure that the run may have missed`;
     return { label: "too few replications", clause };
   }
   if (hasParameterUncertainty(service)) {

@@ -8,6 +8,7 @@ import type { DefaultRate } from "../../scenario/index.ts";
 import { effectiveNumber, replicationsHolding } from "../../statistics/concentration.ts";
 import { countNonZero } from "../../statistics/pilot.ts";
 import { grouped } from "../../text/format/grouped.ts";
+import { nameList } from "../../text/format/name-list.ts";
 import type { WarningFinding } from "../../warnings/catalog.ts";
 import { roundedUp } from "../../warnings/precision-catalog.ts";
 import { toWarning, type Warning } from "../../warnings/warning.ts";
@@ -67,11 +68,25 @@ export function warningsOf({ model, services }: RunAccumulator): Warning[] {
   return [...lastingEffectWarnings(services.flatMap(undersampledEffects)), ...thin];
 }
 
-/** Returns one warning for each measure that the undersampled `effects` concern. */
+/** Returns one warning for each kind of undersampled `effects`. */
 export function lastingEffectWarnings(effects: readonly LastingEffect[]): Warning[] {
-  return grouped(effects, ({ measure }) => measure).map(([measure, group]) => {
+  return grouped(effects, ({ measure, unforced }) =>
+    unforced === undefined ? measure : measure === "overlaps",
+  ).map(([, group]) => {
+    const [{ measure }] = group;
     const needed = group.reduce((most, effect) => Math.max(most, replicationsToSample(effect)), 0);
     const parts = [...new Set(group.map(({ service }) => service))];
+    const sources = [...new Set(group.flatMap(({ unforced }) => unforced ?? []))];
+    const figures = {
+      causes: nameList(
+        sources.map((name) => `"${name}"`),
+        2,
+        " and ",
+      ),
+      needed: roundedUp(needed),
+    };
+    if (measure === "overlaps") return toWarning({ code: "unsampled-overlaps", parts, figures });
+    if (sources.length > 0) return toWarning({ code: "unforced-failure", parts, figures });
     return toWarning({ code: "lasting-effect", parts, figures: { measure, needed: roundedUp(needed) } });
   });
 }

@@ -3,13 +3,15 @@ import { z } from "zod";
 
 const LASTING_EFFECT = z.strictObject({
   service: z.string(),
-  measure: z.enum(["downtime", "degraded"]),
+  measure: z.enum(["downtime", "degraded", "overlaps"]),
   className: z.string().optional(),
   isInSector: z.boolean(),
   failures: z.number().positive(),
   harmfulShare: z.number().positive(),
   seconds: z.number(),
   outages: z.number(),
+  unforced: z.string().optional(),
+  oversampling: z.number().positive().optional(),
 });
 
 /** The fields of a plan other than its frequencies. Formats before 8 have only `classes`. */

@@ -71,6 +71,8 @@ const EXAMPLES: { [Code in WarningCode]: Omit<WarningFinding<Code>, "code"> } = 
   "precision-not-reached": { parts: ["api"], figures: { precision: 0.05, maximum: 10 } },
   "default-limit-reached": { parts: ["api"], figures: { precision: 0.05, reached: 0.2, needed: 600 } },
   "imprecise-without-slo": { parts: ["api", "db"], figures: { precision: 0.05, reached: 0.2 } },
+  "unforced-failure": { parts: ["api"], figures: { causes: '"board"', needed: 1000 } },
+  "unsampled-overlaps": { parts: ["api"], figures: { causes: '"board"', needed: 60000 } },
   "lasting-effect": { parts: ["api"], figures: { measure: "downtime", needed: 250 } },
   "no-outages": { parts: ["api"], figures: { replications: 1 } },
   "few-outages": { parts: ["api"], figures: { replications: 9, with_outages: 2 } },

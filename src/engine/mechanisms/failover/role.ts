@@ -341,7 +341,16 @@ export class Role {
     if (stage === SWITCHING) this.hold(next);
     else if (stage === REPAIRING) this.promote(next);
     else if (failover.isAutomatic && !this.isSafe(next)) this.call(FAILING_OVER);
-    else if (!this.timers.happens(failover.failureChance)) this.promote(next);
+    else if (
+      !this.timers.happens(
+        this.context.chances.of(
+          failover.failureChance,
+          this.context.model.services[service].name,
+          "failed failover of",
+        ),
+      )
+    )
+      this.promote(next);
     else {
       this.context.events.noted("failover failed", service);
       this.call(REPAIRING);

@@ -234,7 +234,7 @@ export class CommonCauses implements Mechanism {
    */
   private fire(cause: number): void {
     const { model, engine } = this.context;
-    const { processes, probability, jointFailure, spread } = model.commonCauses[cause];
+    const { name, processes, probability, jointFailure, spread } = model.commonCauses[cause];
     this.firedAt[cause] = engine.queue.now;
     this.firedIn[cause] = engine.queue.incident;
     if (jointFailure !== undefined) {
@@ -248,7 +248,8 @@ export class CommonCauses implements Mechanism {
       return;
     }
     for (let i = 0; i < processes.length; i++) {
-      const isSelected = engine.streams.uniform(this.hitStreams[cause][i]) < probability;
+      const isSelected =
+        engine.streams.uniform(this.hitStreams[cause][i]) < this.context.chances.of(probability, name);
       if (spread === undefined) {
         if (isSelected) this.fail(cause, processes[i]);
         continue;

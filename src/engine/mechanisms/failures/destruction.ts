@@ -95,7 +95,9 @@ export class Destruction implements Mechanism {
   private spread(process: number): void {
     const { model, engine, state, events } = this.context;
     const { incident } = engine.queue;
-    const { subject: failed, diskLossPerHost = 1 } = model.processes[process];
+    const { name, subject: failed, diskLossPerHost = 1 } = model.processes[process];
+    const losesDisks = (stream: number): boolean =>
+      engine.streams.uniform(stream) < this.context.chances.of(diskLossPerHost, name, "disks lost in");
     const affected = new Set([failed]);
     for (const domain of affected)
       for (const dependent of this.dependents[domain]) {
@@ -105,15 +107,14 @@ export class Destruction implements Mechanism {
         if (owner === "domain") affected.add(subject);
         else if (this.reachedIn[subject] !== incident && state.hasJoined(subject)) {
           this.reachedIn[subject] = incident;
-          if (engine.streams.uniform(this.streams[subject]) < diskLossPerHost) events.disksLost(subject);
+          if (losesDisks(this.streams[subject])) events.disksLost(subject);
         }
       }
     for (const domain of affected) {
       const stream = this.arrayStreams.get(domain);
       if (stream === undefined || this.arrayReachedIn[domain] === incident) continue;
       this.arrayReachedIn[domain] = incident;
-      if (domain === failed || engine.streams.uniform(stream) < diskLossPerHost)
-        events.arrayDestroyed(domain);
+      if (domain === failed || losesDisks(stream)) events.arrayDestroyed(domain);
     }
   }
 }

@@ -201,6 +201,13 @@ export class Failures implements Mechanism {
     this.fail(process);
   }
 
+  /** Ends the lifetime of `process` now and without a warning, if it can fail. */
+  endLifetime(process: number): void {
+    if (!this.canFail(process)) return;
+    this.context.engine.queue.cancel(this.warningTimer + process);
+    this.failNow(process, Number.NaN);
+  }
+
   /**
    * Makes the event of rate `hazard` occur now: `process` fails as in `failNow`, or announces a failure. A
    * warning with the lead time a is possible only if the lifetime lasts another a, so it is accepted with the

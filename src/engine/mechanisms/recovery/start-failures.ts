@@ -35,12 +35,13 @@ export class StartFailures {
   }
 
   private drawSet(instance: number, ofTimeout: boolean): number {
-    const { state, sources, events } = this.context;
+    const { state, sources, chances, events } = this.context;
     const { startFailures } = state.groupOf(instance);
     const source = (ofTimeout ? sources.firstDamagedStart : sources.firstStuckStart) + instance;
     for (let mode = 0; mode < startFailures.length; mode++) {
       const { chance, isAfterDiskTimeout = false } = startFailures[mode];
-      if (isAfterDiskTimeout !== ofTimeout || this.uniform(instance, ofTimeout) >= chance) continue;
+      if (isAfterDiskTimeout !== ofTimeout || this.uniform(instance, ofTimeout) >= chances.of(chance, source))
+        continue;
       events.sourceFailing(source);
       return mode;
     }

@@ -66,9 +66,10 @@ export class Salvages {
     this.lostAt[set] = NEVER;
     const { engine, events } = this.context;
     const { queue, streams } = engine;
-    const { cluster, pause, salvageChance, salvage } = this.sets.store[set];
+    const { name, cluster, pause, salvageChance, salvage } = this.sets.store[set];
     const stream = this.stream[this.sets.storeIndex[set]];
-    if (queue.now - lostAt <= mean(pause) || streams.uniform(stream) >= salvageChance) return;
+    if (queue.now - lostAt <= mean(pause)) return;
+    if (streams.uniform(stream) >= this.context.chances.of(salvageChance, name, "salvage of")) return;
     this.isAwaited[set] = 1;
     this.count[0]++;
     const current = queue.incident;

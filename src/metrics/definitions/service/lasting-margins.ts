@@ -14,20 +14,23 @@ export interface LastingMargins {
 
 export const NO_MARGINS: LastingMargins = { below: 0, above: 0 };
 
+type TimeMeasure = Exclude<LastingEffect["measure"], "overlaps">;
+
 /** A share of time, the outages per second, or the chance that a window or a year has too much downtime. */
-export type WidenedQuantity = LastingEffect["measure"] | "outages" | "breaches";
+export type WidenedQuantity = TimeMeasure | "outages" | "breaches";
 
 const WIDENED = "; widened for a lasting effect";
 
 /** Returns the lasting effects that matter to a service, and that its replications may have missed. */
 export function undersampledEffects(accumulator: ServiceAccumulator): LastingEffect[] {
   const { lastingEffects, replications, observed } = accumulator;
-  const meanOf = (measure: LastingEffect["measure"]): number =>
+  const meanOf = (measure: TimeMeasure): number =>
     observed * momentsOf(accumulator[`${measure}Shares`].values()).mean;
   return lastingEffects.filter(
     (effect) =>
       replications < replicationsToSample(effect) &&
-      Math.abs(effect.failures * effect.seconds) > NEGLIGIBLE_EFFECT * meanOf(effect.measure),
+      (effect.measure === "overlaps" ||
+        Math.abs(effect.failures * effect.seconds) > NEGLIGIBLE_EFFECT * meanOf(effect.measure)),
   );
 }
 
@@ -68,7 +71,7 @@ export function isWidened({ method }: Interval): boolean {
  */
 export function shareWithMargins(
   accumulator: ServiceAccumulator,
-  measure: LastingEffect["measure"],
+  measure: TimeMeasure,
   options: IntervalOptions,
 ): Interval {
   const interval = shareOfTime(accumulator[`${measure}Shares`].values(), options);

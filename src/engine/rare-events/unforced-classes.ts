@@ -1,0 +1,94 @@
+/** Lists the timed failures that importance sampling cannot force, with their expected numbers. */
+import { cumulativeHazard, type Distribution, FIXED, isNever, mean } from "../../kernel/distributions.ts";
+import { chanceWithin } from "../../kernel/hazard.ts";
+import type { FailureProcess } from "../../model/failures.ts";
+import type { Model } from "../../model/model.ts";
+import { grouped } from "../../text/format/grouped.ts";
+import { kindsOfHosts, sourceClasses, withoutNumbers } from "./source-classes.ts";
+import { RARE_MEMBER_RATIO } from "./tuning.ts";
+
+/** Similar failure modes or common causes that occur only at their natural rate. */
+export interface UnforcedClass {
+  /** The root cause, as reports name it. */
+  readonly name: string;
+  /** The sources, as `SourceNumbers` numbers them. */
+  readonly members: readonly number[];
+  /** The expected number of failures of all members per replication. */
+  readonly failures: number;
+  /** The mean duration of one failure, in seconds. */
+  readonly lasts: number;
+}
+
+/** The number of steps in which the two stages of software aging are convolved. */
+const STEPS = 100;
+
+const known = new WeakMap<Model, readonly UnforcedClass[]>();
+
+export function unforcedClasses(model: Model): readonly UnforcedClass[] {
+  const classes = known.get(model) ?? classify(model);
+  known.set(model, classes);
+  return classes;
+}
+
+function classify(model: Model): UnforcedClass[] {
+  const { processes, commonCauses, causes, horizon } = model;
+  const forced = new Set(sourceClasses(model).flatMap(({ members }) => members));
+  const kinds = kindsOfHosts(model);
+  const shared = commonCauses.map(({ name, cause, interval, jointFailure, processes: [first] }) => ({
+    ...processes[first],
+    ...{ name, cause, lifetime: interval, age: undefined, aged: undefined, renewed: undefined },
+    repair: jointFailure?.repair ?? processes[first].repair,
+  }));
+  const sources = [...processes, ...shared].flatMap((process, source) => {
+    const { name, owner, subject, cause, lifetime, aged, repair, noticed, tested = 0 } = process;
+    // A failure at a fixed age occurs in every replication or in none.
+    if (forced.has(source) || isNever(lifetime) || (lifetime.kind === FIXED && aged === undefined)) return [];
+    const failures = expectedFailures(model, process);
+    const repairs = process.resetBy === undefined ? mean(repair) : 0;
+    const lasts = Math.min(horizon, repairs + tested / 2 + (noticed ? mean(noticed) : 0));
+    const kind = owner === "host" ? `${kinds[subject]} ${cause}` : withoutNumbers(name);
+    return failures > 0 ? { source, kind, name: causes[cause], failures, lasts } : [];
+  });
+  return grouped(sources, ({ kind }) => kind).flatMap(([, alike]) => {
+    const most = alike.reduce((highest, { failures }) => Math.max(highest, failures), 0);
+    return grouped(alike, ({ failures }) => RARE_MEMBER_RATIO * failures < most).map(([, members]) => ({
+      name: members[0].name,
+      members: members.map(({ source }) => source),
+      failures: members.reduce((sum, { failures }) => sum + failures, 0),
+      lasts: members[0].lasts,
+    }));
+  });
+}
+
+/** Returns the approximate number of failures of `process` in a replication. */
+export function expectedFailures(model: Model, process: FailureProcess): number {
+  const { lifetime, aged, age } = process;
+  if (age !== undefined) return cumulativeHazard(lifetime, age, age + model.horizon);
+  const period = Math.min(model.horizon, renewalPeriod(model, process));
+  const first = aged === undefined ? chanceWithin(lifetime, period) : chanceOfBoth(lifetime, aged, period);
+  // Further failures are at most as likely as the first, and follow the mean lifetime in the long run.
+  const longRun = period / (mean(lifetime) + (aged === undefined ? 0 : mean(aged)));
+  return (model.horizon / period) * Math.min(first / (1 - first), Math.max(1, longRun));
+}
+
+/** Returns the shortest interval of the planned changes that renew the lifetime of `process`. */
+function renewalPeriod({ changes }: Model, { renewed, owner, subject }: FailureProcess): number {
+  if (renewed === undefined) return Infinity;
+  const renewing = changes.filter(({ stages }, change) =>
+    typeof renewed === "number"
+      ? change === renewed
+      : stages.some(({ kind, subjects }) => kind === owner && subjects.includes(subject)),
+  );
+  return Math.min(...renewing.map(({ every }) => every));
+}
+
+/** Returns the chance that the sum of two durations is at most `limit`. */
+function chanceOfBoth(first: Distribution, second: Distribution, limit: number): number {
+  let [sum, before] = [0, 0];
+  for (let step = 1; step <= STEPS; step++) {
+    const upTo = chanceWithin(first, (limit * step) / STEPS);
+    sum += (upTo - before) * chanceWithin(second, limit * (1 - (step - 0.5) / STEPS));
+    before = upTo;
+  }
+  return Math.min(1, sum);
+}

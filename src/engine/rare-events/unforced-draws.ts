@@ -1,0 +1,66 @@
+/**
+ * Counts the draws of failures on demand that are not forced, and raises the chance of one kind in a probe.
+ */
+import { NONE } from "../../kernel/none.ts";
+import { sourceNames } from "../../model/source-numbers.ts";
+import type { Context } from "../mechanisms/context.ts";
+import type { ChanceSubject } from "../state/chances.ts";
+import { withoutNumbers } from "./source-classes.ts";
+
+/** The expected numbers of one kind of failure on demand in a replication. */
+export interface DrawTally {
+  /** The name of one such failure. */
+  readonly name: string;
+  /** The failures that are simulated on the nominal path, and in branches. */
+  nominal: number;
+  branched: number;
+  /** The same failures, each multiplied by the weight of its path. */
+  weighted: number;
+  /** The weighted failures that raising the chance has added. */
+  added: number;
+}
+
+/** A kind of failure on demand, as a key of `UnforcedDraws.tallies`, and the factor on its chance. */
+export interface RaisedChance {
+  readonly kind: string;
+  readonly factor: number;
+}
+
+export class UnforcedDraws {
+  /** Whether the current replication has had such a draw. */
+  hasAny = false;
+  /** Present only during a probe. */
+  tallies: Map<string, DrawTally> | undefined;
+  private raised: RaisedChance | undefined;
+  private names: readonly string[] | undefined;
+  private readonly context: Context;
+
+  /** `classOf` is negative for the sources that are not forced. */
+  constructor(context: Context, classOf: Int32Array) {
+    this.context = context;
+    context.chances.adjust = (chance, subject, kind) =>
+      typeof subject === "number" && classOf[subject] >= 0 ? chance : this.draw(chance, subject, kind);
+  }
+
+  begin(probe?: { readonly raised?: RaisedChance }): void {
+    this.hasAny = false;
+    this.tallies = probe && new Map();
+    this.raised = probe?.raised;
+  }
+
+  private draw(chance: number, subject: ChanceSubject, words: string): number {
+    this.hasAny = true;
+    if (this.tallies === undefined) return chance;
+    const { model, path } = this.context;
+    this.names ??= sourceNames(model);
+    const name = typeof subject === "number" ? this.names[subject] : `${words} ${subject}`.trim();
+    const kind = `${withoutNumbers(name)} ${chance}`;
+    const tally = this.tallies.get(kind) ?? { name, nominal: 0, branched: 0, weighted: 0, added: 0 };
+    this.tallies.set(kind, tally);
+    const used = kind === this.raised?.kind ? Math.min(1, chance * this.raised.factor) : chance;
+    tally[path.branch === NONE ? "nominal" : "branched"] += chance;
+    tally.weighted += path.weight * chance;
+    tally.added += path.weight * (used - chance);
+    return used;
+  }
+}

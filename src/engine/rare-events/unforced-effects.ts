@@ -1,0 +1,153 @@
+/** Judges the harm of the failures that are neither forced nor expected often in a short run. */
+import type { Model } from "../../model/model.ts";
+import { Parts } from "../../model/parts.ts";
+import { partsUnder } from "../../model/terms.ts";
+import { momentsOf } from "../../statistics/moments.ts";
+import type { LastingEffect } from "./lasting-effects.ts";
+import { boundOnMean, degradedStatistic, type ProbeOutcome } from "./probes.ts";
+import { sectorsOf, sectorsOfSources } from "./sectors.ts";
+import { sourceClasses } from "./source-classes.ts";
+import { HITS_PER_PROBE, NEGLIGIBLE_EFFECT, RARE_PER_REPLICATION } from "./tuning.ts";
+import { type UnforcedClass, unforcedClasses } from "./unforced-classes.ts";
+import type { DrawTally, RaisedChance } from "./unforced-draws.ts";
+
+/** An unforced source with its expected failures per replication, as `LastingEffect` defines them. */
+type UnforcedSource = Pick<LastingEffect, "unforced" | "failures" | "oversampling">;
+
+/** A kind of failure on demand that a short run may not see, with the raise that makes a probe see it. */
+export interface RareDraw {
+  readonly source: UnforcedSource;
+  readonly raised: RaisedChance;
+}
+
+/** Returns the mean of one figure of the draws of `kind` per probe. */
+export function meanTally(
+  outcomes: readonly ProbeOutcome[],
+  kind: string,
+  figure: Exclude<keyof DrawTally, "name">,
+): number {
+  return momentsOf(outcomes.map(({ draws }) => draws?.get(kind)?.[figure] ?? 0)).mean;
+}
+
+/** Returns the rare draws of `baselines`, which had the given `share` of the branches of the run. */
+export function rareDraws(baselines: readonly ProbeOutcome[], share: number): RareDraw[] {
+  const kinds = new Map(baselines.flatMap(({ draws = [] }) => [...draws]));
+  return [...kinds].flatMap(([kind, { name }]) => {
+    const [nominal, branched, failures] = (["nominal", "branched", "weighted"] as const).map((figure) =>
+      meanTally(baselines, kind, figure),
+    );
+    const simulated = nominal + branched / share;
+    if (simulated >= RARE_PER_REPLICATION || failures === 0) return [];
+    return {
+      source: { unforced: name, failures, oversampling: simulated / failures },
+      raised: { kind, factor: HITS_PER_PROBE / (nominal + branched) },
+    };
+  });
+}
+
+/**
+ * Returns the harm that `source` does in `outcomes`, which have `injected` more such failures each than the
+ * `baselines`. `means` holds the pilot's totals.
+ */
+export function directEffects(
+  model: Model,
+  source: UnforcedSource,
+  { baselines, outcomes }: Readonly<Record<"baselines" | "outcomes", readonly ProbeOutcome[]>>,
+  injected: number,
+  means: Float64Array,
+): LastingEffect[] {
+  const addedTo = (statistic: number): number[] =>
+    outcomes.map(
+      ({ totals }, i) => Math.max(0, totals[statistic] - baselines[i].totals[statistic]) / injected,
+    );
+  return model.services.flatMap(({ name }, service) =>
+    (["downtime", "degraded"] as const).flatMap((measure) => {
+      const statistic = measure === "downtime" ? service : degradedStatistic(model, service);
+      const added = addedTo(statistic);
+      const { mean } = momentsOf(added);
+      const usual =
+        measure === "downtime" ? 0 : momentsOf(baselines.map(({ totals }) => totals[statistic])).mean;
+      if (!(source.failures * mean > NEGLIGIBLE_EFFECT * Math.max(usual, means[service]))) return [];
+      return {
+        service: name,
+        measure,
+        isInSector: false,
+        failures: source.failures,
+        harmfulShare: (mean * mean) / momentsOf(added.map((seconds) => seconds * seconds)).mean,
+        seconds: boundOnMean(added),
+        outages: measure === "downtime" ? boundOnMean(addedTo(model.services.length + service)) : 0,
+        unforced: source.unforced,
+        ...(source.oversampling !== undefined && { oversampling: source.oversampling }),
+      };
+    }),
+  );
+}
+
+/**
+ * Returns an effect for each service that the overlaps of an unforced class with other failures could harm.
+ * The branches sample overlaps with forced failures if the class is frequent, but never those among unforced
+ * ones. `direct` holds the effects of the class on its own.
+ */
+export function overlapEffects(
+  model: Model,
+  { name, members, failures, lasts }: UnforcedClass,
+  direct: readonly LastingEffect[],
+  means: Float64Array,
+): LastingEffect[] {
+  const { services, horizon, processes } = model;
+  const others =
+    unforcedClasses(model).reduce((sum, each) => sum + each.failures, 0) - failures / members.length;
+  const forced = sourceClasses(model).reduce((sum, { rate, odds }) => sum + (odds ? 0 : rate * horizon), 0);
+  const overlapsWith = (count: number): number => failures * Math.min(1, (count * lasts) / horizon);
+  const overlaps = overlapsWith(others || forced);
+  const reached = sectorsOfSources(model);
+  const sectors = new Set(members.flatMap((source) => reached[source]));
+  const { firstService } = new Parts(model);
+  const owners = members.flatMap((source) =>
+    processes[source]?.owner === "service" ? processes[source].subject : [],
+  );
+  const reaches = (index: number): boolean =>
+    owners.length > 0
+      ? partsUnder(model, { kind: "service", index }).some(
+          (part) => part.kind === "service" && part.index !== index && owners.includes(part.index),
+        )
+      : sectorsOf(model).ofPart[firstService + index].some((sector) => sectors.has(sector));
+  return services.flatMap(({ name: service }, index) => {
+    const alone = direct.find((effect) => effect.service === service && effect.measure === "downtime");
+    const isUnseen = failures < RARE_PER_REPLICATION && alone === undefined;
+    const atWorst = isUnseen ? failures * lasts : (overlapsWith(others) * lasts) / 2;
+    const matters = atWorst > NEGLIGIBLE_EFFECT * (means[index] + failures * (alone?.seconds ?? 0));
+    if (!(matters && overlaps > 0 && overlaps < RARE_PER_REPLICATION && reaches(index))) return [];
+    return unprobedEffect(service, "overlaps", name, overlaps, 0);
+  });
+}
+
+/** Returns the effects of resampled logs that are so long that a short run may miss their worst outage. */
+export function traceEffects({ traces, services, horizon }: Model): LastingEffect[] {
+  return traces.flatMap(({ name, block, length, durations }) => {
+    const longest = durations.reduce((most, seconds) => Math.max(most, seconds), 0);
+    if (block === Infinity || horizon / length >= RARE_PER_REPLICATION) return [];
+    return services.map((service) =>
+      unprobedEffect(service.name, "downtime", name, horizon / length, longest),
+    );
+  });
+}
+
+function unprobedEffect(
+  service: string,
+  measure: LastingEffect["measure"],
+  unforced: string,
+  failures: number,
+  seconds: number,
+): LastingEffect {
+  return {
+    service,
+    measure,
+    isInSector: false,
+    failures,
+    harmfulShare: 1,
+    seconds,
+    outages: Math.sign(seconds),
+    unforced,
+  };
+}

@@ -1,0 +1,107 @@
+/** Checks that no kind of failure is left out silently: a short run covers its exact downtime, or warns. */
+import { readFileSync } from "node:fs";
+import { expect, test } from "vitest";
+import { unforcedClasses } from "../../../src/engine/rare-events/unforced-classes.ts";
+import { compile, parseScenario } from "../../../src/scenario/index.ts";
+import { ciTest } from "../../support/cases.ts";
+import { runModel } from "./beyond-the-branch/run.ts";
+
+const CRASH = "crash: {mtbf: 1y, repair: 10m}";
+const host = (mode: string, rest = "", count = 1) => `
+clusters: {c: {platform: plain, hosts: {h: {count: ${count}, failures: {${CRASH}, rare: {${mode}, repair: 3d}}}}}}
+services: {s: {needs: 1 of h}}
+${rest}`;
+const WARNED = "afr: [1%, 2%], warning: {share: 50%, ahead: 1h}";
+const FEED = "domains: {feed: {count: 1, failures: {from: none, dip: {mtbf: 1y, repair: 1h}}}}";
+
+/** For each key or distribution of the schema, a scenario and the yearly number of its three-day outages. */
+const SOURCES = {
+  mtbf: [host("mtbf: 100y"), 0.01],
+  afr: [host("afr: [1%, 2%]"), 0.01],
+  fit: [host("fit: 1000"), 0.00876],
+  count: [host("mtbf: 200y, count: 2"), 0.01],
+  warning: [host(WARNED), 0.01],
+  lifetime: [host("lifetime: {1%: 100d, 99%: never}"), 0.01],
+  hazard: [host("lifetime: {hazard: [{until: 1y, mtbf: 100y}, {mtbf: 1y}]}, renewed: repair"), 0.01],
+  exponential: [host("lifetime: {exponential: 100y}"), 0.01],
+  uniform: [host("lifetime: 0s..100y, renewed: repair"), 0.01],
+  weibull: [host("lifetime: {weibull: {shape: 0.5, scale: 10000y}}, renewed: repair"), 0.01],
+  // For a small x, the incomplete gamma function is x^a / Γ(a + 1).
+  gamma: [host("lifetime: {gamma: {shape: 0.5, scale: 10000y}}, renewed: repair"), 0.01128],
+  lognormal: [host("lifetime: {median: 10.24y, p95: 53y}, renewed: repair"), 0.01],
+  empirical: [host(`lifetime: {empirical: [100d${", 9y".repeat(99)}]}, renewed: repair`), 0.01],
+  after: [
+    host("lifetime: {exponential: 7y}, after: {exponential: 7y}, renewed: repair"),
+    1 - (8 / 7) * Math.exp(-1 / 7),
+  ],
+  renewed: [host("lifetime: 0s..100y, renewed: u", "changes: {u: {to: h, every: 73d, takes: 0s}}"), 0.01],
+  hits: [host("mtbf: 1e9y, hits: {shocks: {mtbf: 1y, chance: 0.1%}}", "", 2).replace("1 of h", "h-1"), 0.001],
+  when: [host("chance: 0.1%, when: feed, after: 1m", FEED), 0.001],
+  chance: [
+    host("chance: 0.1%", FEED.replace("1h", "1s")).replace("count: 1,", "count: 1, needs: feed,"),
+    0.001,
+  ],
+} as const;
+
+/** The keys of a failure mode that say what follows a failure, and not when one occurs. */
+const CONSEQUENCES = ["effect", "noticed", "tested", "repair", "mttr", "by"];
+
+test("every key of a failure mode and every distribution has a case", () => {
+  const keys = new Set(["uniform", "lognormal"]);
+  JSON.parse(readFileSync("scenarios/schema.json", "utf8"), (key, value) => {
+    if (key === "properties" && (value.lifetime || value.weibull)) for (const name in value) keys.add(name);
+    return value;
+  });
+  expect([...keys].sort()).toEqual([...Object.keys(SOURCES), ...CONSEQUENCES].sort());
+});
+
+ciTest.each(Object.entries(SOURCES))(
+  "30 replications allow for a rare failure with %s",
+  async (_, [text, count]) => {
+    const { metric } = await runModel(text);
+    const exact = 600 + count * 259_200;
+    // The horizon cuts short 0.4 % of the downtime, and a forced failure has a sampling error of about 1 %.
+    expect(metric("downtime_per_year").upper).toBeGreaterThan(0.97 * exact);
+    expect(metric("downtime_per_year").lower).toBeLessThan(1.03 * exact);
+  },
+);
+
+const codesOf = ({ run }) => run.diagnostics.map(({ code }) => code);
+
+ciTest(
+  "a run that is too short for an unforced failure leaves the SLO undecided, and names the remedy",
+  async () => {
+    const { run } = await runModel(host(WARNED).replace("1 of h", "h, objective: 99.995%"));
+    expect(run.objectives[0].verdict).toBe("undecided");
+    expect(run.diagnostics.find(({ code }) => code === "unforced-failure")?.message).toMatch(
+      /rare.*--replications 1[01]00 /,
+    );
+  },
+);
+
+ciTest("a failover that rarely fails widens the interval", async () => {
+  const result = await runModel(`
+clusters: {c: {platform: plain, hosts: {h: {count: 2, failures: {crash: {mtbf: 10000y, repair: 3d}}}}}}
+services: {s: {primary: h, failover: {takes: 1s, fails: 0.001%, repair: 3d}}}`);
+  expect(codesOf(result)).toContain("unforced-failure");
+  expect(result.metric("downtime_per_year").upper).toBeGreaterThan(1e-4 * (1 + 1e-5 * 259_200));
+});
+
+ciTest.each([
+  ["rare", host(WARNED, "", 2)],
+  ["frequent", host(WARNED.replace("1%, 2%", "30%, 40%"), "", 2)],
+])("a %s unforced failure of a redundant host has unsampled overlaps", async (_, text) => {
+  expect(codesOf(await runModel(text))).toContain("unsampled-overlaps");
+});
+
+ciTest("a scenario in which nothing can be forced is probed too", async () => {
+  const text = host(WARNED.replace("1%", "0.1%")).replace("mtbf: 1y", "lifetime: 200d");
+  expect(codesOf(await runModel(text))).toContain("unforced-failure");
+});
+
+test("a change that renews a lifetime before it can end leaves nothing to probe", () => {
+  const classesOf = (rest: string) =>
+    unforcedClasses(compile(parseScenario(host("lifetime: 60d..90d", rest), "a.yaml")));
+  expect(classesOf("")[0].failures).toBeCloseTo(365 / 75);
+  expect(classesOf("changes: {u: {to: h, every: 30d, takes: 1m}}")).toEqual([]);
+});
