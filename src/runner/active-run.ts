@@ -24,7 +24,7 @@ import { runManifest } from "./manifest.ts";
 import type { SamplingSetup } from "./method.ts";
 import type { RunnerOptions } from "./options.ts";
 import { replan } from "./pilot.ts";
-import { withDegradedSlos, withRecoverySlos } from "./plan.ts";
+import { withDegradedSlos, withRecoverySlos, withUnforcedYears } from "./plan.ts";
 import { secondsSince } from "./pool/progress.ts";
 import { replicate } from "./pool/replicate.ts";
 import type { PooledRunner } from "./pool/replication-pool.ts";
@@ -140,6 +140,7 @@ export class ActiveRun {
     this.plan &&= replan(this.plan, this.#intervals);
     this.plan &&= withDegradedSlos(this.plan, accumulator, options.confidence);
     this.plan &&= withRecoverySlos(this.plan, accumulator, options.confidence);
+    this.plan &&= withUnforcedYears(this.plan, accumulator, options.confidence);
     return true;
   }
 

@@ -36,7 +36,7 @@ export const FIRST_PILOT_REPLICATION = 1_000_000_000;
  * The maximum factor by which one extension multiplies a run's replications, because the estimate so far may
  * rest on a single outage.
  */
-const GROWTH_MAX = 3;
+export const GROWTH_MAX = 3;
 
 interface PilotOptions extends ReplicateOptions {
   /**

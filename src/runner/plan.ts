@@ -12,7 +12,11 @@ import {
   replicationsExceeding,
   replicationsToConfirm,
 } from "../metrics/definitions/service/exceedance-chance.ts";
+import { shareWithMargins } from "../metrics/definitions/service/lasting-margins.ts";
 import { REPLICATIONS_TO_DECIDE_MIN } from "../metrics/definitions/service/objective.ts";
+import { isFromUnforced, unpooled } from "../metrics/definitions/service/pooling.ts";
+import { slosOf } from "../metrics/definitions/service/thresholds.ts";
+import { estimateService } from "../metrics/estimates/estimate.ts";
 import type { Model } from "../model/model.ts";
 import { hasObjective, type RecoveryObjective } from "../model/services.ts";
 import { momentsOf } from "../statistics/moments.ts";
@@ -20,7 +24,7 @@ import { log } from "../statistics/numerics/elementary.ts";
 import { HALVES } from "../statistics/uncertainty/parameter-samples.ts";
 import type { SamplingSetup } from "./method.ts";
 import type { RunnerOptions } from "./options.ts";
-import { planReplications } from "./pilot.ts";
+import { GROWTH_MAX, planReplications } from "./pilot.ts";
 import { secondsSince } from "./pool/progress.ts";
 import {
   DEFAULT_PRECISION_GOAL,
@@ -126,6 +130,24 @@ export function withDegradedSlos(plan: Plan, { model, services }: RunAccumulator
     return need <= maximum ? need : [];
   });
   return withAtLeast(plan, Math.max(0, ...needs));
+}
+
+/** A run looks at an open verdict several times, so it stops only at a tenth of the usual chance of error. */
+const LOOKS = 10;
+
+/** Triples a run of the default size while a verdict that rests on its unforced years is open. */
+export function withUnforcedYears(plan: Plan, accumulator: RunAccumulator, confidence: number): Plan {
+  const { model, services, uncertainty, replications } = accumulator;
+  if (plan.goal === undefined || !isDefaultGoal(plan.goal)) return plan;
+  const options = { confidence: 1 - (1 - confidence) / LOOKS, uncertainty };
+  const isOpen = model.services.some((service, i) => {
+    const hasShare = slosOf(service).some(({ measure }) => measure === "years" || measure === "windows");
+    if (!hasShare || unpooled(services[i], uncertainty) === undefined) return false;
+    const unavailability = shareWithMargins(services[i], "downtime", options);
+    const { thresholds } = estimateService(service, services[i], unavailability, options.confidence, options);
+    return thresholds.some(({ verdict, reached }) => verdict === "undecided" && isFromUnforced(reached));
+  });
+  return isOpen ? withAtLeast(plan, GROWTH_MAX * replications) : plan;
 }
 
 /** The factor by which a run of the default size may exceed its limit on effort to confirm an RTO or RPO. */

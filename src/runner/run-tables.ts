@@ -22,6 +22,7 @@ import {
   OUTAGES,
   PARTS,
   REPLICATIONS,
+  UNFORCED,
   VIOLATIONS,
 } from "../tables/tables.ts";
 import type { Design } from "./checkpoints/checkpoint-store.ts";
@@ -32,7 +33,17 @@ import { incidentsWithoutRoutine } from "./routine-incidents.ts";
  * `number` is the model's index among those that are run together.
  */
 export function designOf(model: Model, number: number, migrations: boolean): Omit<Design, "plan"> {
-  const tables: Table[] = [REPLICATIONS, ACTIVITY, OUTAGES, CHAINS, PARTS, VIOLATIONS, INCIDENTS, DEGRADED];
+  const tables: Table[] = [
+    REPLICATIONS,
+    ACTIVITY,
+    OUTAGES,
+    CHAINS,
+    PARTS,
+    VIOLATIONS,
+    INCIDENTS,
+    DEGRADED,
+    UNFORCED,
+  ];
   if (simulatesDataLoss(model.services)) tables.push(LOSSES);
   // The incidents table normally omits routine activity such as rebalancing. Keep those rows here, because
   // the migrations table refers to them.

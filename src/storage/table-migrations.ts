@@ -54,6 +54,8 @@ const MIGRATIONS: Readonly<Record<number, Migration>> = {
   9: (source, table) => (table === DIFFERENCES.name ? withConstantColumn(source, ORDER_CHANCE) : source),
   // Format 11 only adds materials.arrow and optional fields.
   10: (source) => source,
+  // Format 12 only adds unforced.arrow and optional fields.
+  11: (source) => source,
 };
 
 /**

@@ -27,6 +27,7 @@ import { RISKS } from "./schemas/risks.ts";
 import { SENSITIVITY } from "./schemas/sensitivity.ts";
 import { SIZES } from "./schemas/sizes.ts";
 import { TIMELINE } from "./schemas/timeline.ts";
+import { UNFORCED } from "./schemas/unforced.ts";
 import { VIOLATIONS } from "./schemas/violations.ts";
 import type { Table } from "./table.ts";
 
@@ -53,6 +54,7 @@ export {
   SENSITIVITY,
   SIZES,
   TIMELINE,
+  UNFORCED,
   VERDICTS,
   VIOLATIONS,
 };
@@ -71,6 +73,7 @@ export const TABLES: readonly Table[] = [
   OUTAGES,
   LOSSES,
   DEGRADED,
+  UNFORCED,
   CHAINS,
   CUT_SETS,
   IMPORTANCE,

@@ -54,6 +54,7 @@ describe("the result files are byte-identical", () => {
       "resolved.json",
       "risks.arrow",
       "scenario.yaml",
+      "unforced.arrow",
       "violations.arrow",
       "worst.json",
     ]);

@@ -8,6 +8,7 @@ import {
   OUTAGES,
   PARTS,
   REPLICATIONS,
+  UNFORCED,
 } from "../../src/tables/tables.ts";
 import {
   type ReplicationBatch,
@@ -100,6 +101,7 @@ export class StubSimulator implements Simulator {
       this.#parts.take(),
       this.#incidents.take(),
       this.#degraded.take(),
+      new ColumnLog(UNFORCED).take(),
     ];
   }
 

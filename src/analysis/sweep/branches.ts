@@ -12,6 +12,7 @@ import { pilotChoiceOf } from "../../runner/checkpoints/pilot-store.ts";
 import { chooseSampling } from "../../runner/method.ts";
 import { withBranches } from "../../runner/pool/branches.ts";
 import { ReplicationPool } from "../../runner/pool/replication-pool.ts";
+import { UNFORCED } from "../../tables/tables.ts";
 import { planFor } from "../designs/simulate.ts";
 import type { SweepOptions } from "./outcome.ts";
 
@@ -74,6 +75,6 @@ export function pointRunner(learned: readonly BranchPlan[], job: Job): PointRunn
   return (runner, model, number) => {
     const plan = planFor(learned, model);
     const sampling = plan === undefined ? runner : withBranches(runner, plan);
-    return job.withCheckpoints(sampling, { number, model, tables: serviceTablesOf(model) });
+    return job.withCheckpoints(sampling, { number, model, tables: [...serviceTablesOf(model), UNFORCED] });
   };
 }

@@ -21,6 +21,7 @@ import type { Path } from "../state/path.ts";
 import type { Incidents } from "./incidents.ts";
 import { RecoveryTotals, recoveryTotalCount } from "./recovery-totals.ts";
 import type { RuleViolations } from "./rule-violations.ts";
+import { UnforcedRows } from "./unforced-rows.ts";
 
 /** The value of `downSince` for a service that is up. */
 const UP = -1;
@@ -41,6 +42,7 @@ export class Availability extends Listener {
   /** The weighted degraded time of each service in this replication, which `DegradedTime` adds to. */
   readonly degraded: Float64Array;
   readonly recovery: RecoveryTotals;
+  readonly unforced: UnforcedRows;
   private readonly firstService: number;
   private readonly model: Model;
   private readonly engine: Engine;
@@ -87,6 +89,7 @@ export class Availability extends Listener {
     this.sector = engine.arrays.int32(services);
     this.displacedBy = engine.arrays.int32(services);
     this.path = path;
+    this.unforced = new UnforcedRows(path);
     this.statistics = engine.counts.float64(STATISTICS_PER_SERVICE * services + recoveryTotalCount(model));
     this.downtime = this.statistics.subarray(0, services);
     this.count = this.statistics.subarray(services, 2 * services);
@@ -170,7 +173,12 @@ export class Availability extends Listener {
     const weight = this.weightOf(service);
     this.attribution.serviceUp(service, weight);
     if (!censored) this.incidents.serviceBack(this.incident[service]);
-    if (!(duration > 0) || weight === 0) return;
+    if (!(duration > 0)) return;
+    const { isMeasured, hasFailure, total, atStart } = this.attribution.planned;
+    const planned = isMeasured[service] * (hasFailure[service] === 0 ? duration : total[service]);
+    const plannedAtStart = isMeasured[service] * (hasFailure[service] === 0 ? duration : atStart[service]);
+    this.unforced.add(service, start, duration, planned, plannedAtStart, 0);
+    if (weight === 0) return;
     const outage = this.outagesWritten[0]++;
     this.attribution.writeChains(service, outage);
     this.downtime[service] += weight * duration;
@@ -194,11 +202,9 @@ export class Availability extends Listener {
     columns.displaced_by[row] = this.displacedBy[service];
     columns.censored[row] = censored ? 1 : 0;
     columns.contributing[row] = this.attribution.contributors(service);
-    const { planned } = this.attribution;
-    if (planned.isMeasured[service] === 1) {
-      columns.planned_s[row] = planned.hasFailure[service] === 0 ? duration : planned.total[service];
-      columns.planned_at_start_s[row] =
-        planned.hasFailure[service] === 0 ? duration : planned.atStart[service];
+    if (isMeasured[service] === 1) {
+      columns.planned_s[row] = planned;
+      columns.planned_at_start_s[row] = plannedAtStart;
     }
     const { arrays } = this.outages;
     for (let phase = 0; phase < PHASE_COLUMNS.length; phase++) {

@@ -2,6 +2,7 @@
  * Records each loss of data after the warm-up, with the incident that caused it. A loss counts with the
  * importance-sampling weight of the moment at which it happens.
  */
+
 import { LOSSY_RECOVERIES, type LossyRecovery } from "../../model/service-data.ts";
 import { ColumnLog } from "../../tables/column-log.ts";
 import { LOSSES } from "../../tables/tables.ts";
@@ -9,25 +10,30 @@ import type { Context } from "../mechanisms/context.ts";
 import { Listener } from "../mechanisms/dispatcher.ts";
 import type { Incidents } from "./incidents.ts";
 import type { RecoveryTotals } from "./recovery-totals.ts";
+import type { UnforcedRows } from "./unforced-rows.ts";
 
 export class DataLosses extends Listener {
   readonly rows = new ColumnLog(LOSSES);
   private readonly context: Context;
   private readonly incidents: Incidents;
   private readonly totals: RecoveryTotals;
+  private readonly unforced: UnforcedRows;
 
-  constructor(context: Context, incidents: Incidents, totals: RecoveryTotals) {
+  constructor(context: Context, incidents: Incidents, totals: RecoveryTotals, unforced: UnforcedRows) {
     super();
     this.context = context;
     this.incidents = incidents;
     this.totals = totals;
+    this.unforced = unforced;
   }
 
   override writesLost(service: number, seconds: number, recovery: LossyRecovery): void {
     const { model, engine, parts, path } = this.context;
     const { now, incident } = engine.queue;
     const weight = path.weightIn(path.homeOf(parts.firstService + service));
-    if (now < model.warmUp || weight === 0 || !model.services[service].hasData) return;
+    if (now < model.warmUp || !model.services[service].hasData) return;
+    this.unforced.add(service, now, 0, 0, 0, seconds);
+    if (weight === 0) return;
     this.totals.addLoss(service, seconds, weight);
     const row = this.rows.add();
     const { columns } = this.rows;

@@ -73,7 +73,7 @@ export class Observers {
     this.activity = new Activity(context);
     const migrations = withMigrations ? [new MigrationRows(context)] : [];
     const losses = simulatesDataLoss(context.model.services)
-      ? [new DataLosses(context, this.incidents, this.availability.recovery)]
+      ? [new DataLosses(context, this.incidents, this.availability.recovery, this.availability.unforced)]
       : [];
     this.discarded = context.model.isMetricsOnly
       ? ([this.incidents.rows, this.attribution.chains, this.attribution.parts] as ColumnLog<Table>[])
@@ -100,6 +100,7 @@ export class Observers {
       this.violations.rows,
       this.incidents.rows,
       this.degradedTime.rows,
+      this.availability.unforced.rows,
       ...migrations.map(({ rows }) => rows),
       ...losses.map(({ rows }) => rows),
     ] as readonly ColumnLog<Table>[];

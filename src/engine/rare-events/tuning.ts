@@ -253,6 +253,11 @@ export const NOISE_RATIO = 100;
 /** The fewest baselines from which that variance is estimated. */
 export const BASELINES_MIN = 3;
 
+// regular-causes.ts
+
+/** A Poisson count misstates the chance p of one failure by a share of p / 2, which matters above this p. */
+export const REGULAR_CHANCE = 0.04;
+
 // scheduled-outages.ts
 
 /** The stratum of a scripted event begins this many repair times before it, but at `most` seconds. */

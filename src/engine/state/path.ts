@@ -22,6 +22,8 @@ import type { Streams } from "../../kernel/streams.ts";
 const MAX_BIASED_DRAWS = 3;
 
 export class Path {
+  /** Whether the simulation uses importance sampling. */
+  canBranch = false;
   private readonly weightNow: Float64Array;
   /** For each sector, 1 if its results count on this path. There are never more sectors than clusters. */
   private readonly counted: Uint8Array;

@@ -9,7 +9,7 @@ import { RESOURCES } from "../../model/overload.ts";
 import { causeNames, partNames } from "../../model/parts.ts";
 import { LOSSY_RECOVERIES } from "../../model/service-data.ts";
 import type { Column, ColumnBatch, Table } from "../../tables/table.ts";
-import { ACTIVITY, LOSSES, OUTAGES, REPLICATIONS } from "../../tables/tables.ts";
+import { ACTIVITY, LOSSES, OUTAGES, REPLICATIONS, UNFORCED } from "../../tables/tables.ts";
 import { replicationColumn } from "./columns.ts";
 
 const DICTIONARIES = new WeakMap<Model, Record<string, readonly string[]>>();
@@ -89,7 +89,7 @@ function boundsOf(
   { horizon, names }: RowLimits,
 ): [number, number] {
   if (dictionary !== undefined) return [nullable ? -1 : 0, (names[dictionary]?.length ?? Infinity) - 1];
-  const isTimed = table === OUTAGES && (name === "start_s" || name === "duration_s");
+  const isTimed = (table === OUTAGES || table === UNFORCED) && (name === "start_s" || name === "duration_s");
   if (isTimed || (table === LOSSES && name === "time_s")) return [0, horizon];
   const isAmount = name === "weight" || name === "degraded_s" || name === "lost_s";
   return [table === REPLICATIONS || isAmount ? 0 : -LARGEST, LARGEST];

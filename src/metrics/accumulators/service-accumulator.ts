@@ -7,7 +7,8 @@ import type { LastingEffect } from "../../engine/rare-events/lasting-effects.ts"
 import { NONE } from "../../kernel/none.ts";
 import type { RecoveryObjective, Service } from "../../model/services.ts";
 import type { ColumnsOf } from "../../tables/table.ts";
-import type { LOSSES } from "../../tables/tables.ts";
+import type { LOSSES, UNFORCED } from "../../tables/tables.ts";
+import { YEAR } from "../../text/units.ts";
 import { CountedDowntime } from "./counted-downtime.ts";
 import { Exceedances } from "./exceedances.ts";
 import { LossAccumulator } from "./loss-accumulator.ts";
@@ -22,7 +23,7 @@ import { YearlyDowntime } from "./yearly-downtime.ts";
 const REPLICATIONS_WITH_WINDOWS = 50;
 
 /** The properties of a service that decide what is accumulated besides its downtime. */
-export type AccumulatedService = Pick<Service, "budgets" | "recovery" | "hasData">;
+export type AccumulatedService = Pick<Service, "budgets" | "recovery" | "hasData" | "yearly">;
 
 export class ServiceAccumulator {
   /**
@@ -65,6 +66,19 @@ export class ServiceAccumulator {
    * sampling injects an extra failure.
    */
   hasBranches = false;
+  /** The frequent root causes with wear-out or a calendar. */
+  regularCauses: readonly number[] = [];
+  /** The outage lengths at which the service's SLOs on years and windows are breached, and Infinity. */
+  readonly limits: readonly number[];
+  /**
+   * For each of `limits`, the weighted downtime with outages capped there: in all, and from `regularCauses`
+   * in branches.
+   */
+  readonly capped: readonly { all: number; regular: number }[];
+  /** Whether the rows of unforced.arrow are added, so that `unforced` is complete. */
+  knowsUnforced = false;
+  readonly #createUnforced: () => ServiceAccumulator;
+  #unforced: ServiceAccumulator | undefined;
 
   /**
    * `warmUp` and `horizon` delimit the observed time of each replication, in seconds. At most `outagesMax`
@@ -74,8 +88,17 @@ export class ServiceAccumulator {
     warmUp: number,
     horizon: number,
     outagesMax?: number,
-    { budgets = [], recovery = [], hasData }: AccumulatedService = {},
+    { budgets = [], recovery = [], yearly = [], hasData }: AccumulatedService = {},
   ) {
+    this.#createUnforced = () => new ServiceAccumulator(warmUp, horizon, outagesMax, { recovery, hasData });
+    const limits = [...yearly.map((slo) => ({ ...slo, window: YEAR })), ...budgets].map(
+      ({ availability = 0, window = YEAR, longest = Infinity }) =>
+        Math.min((1 - availability) * window, longest),
+    );
+    this.limits = [...new Set([Infinity, ...limits, ...recovery.map(({ limit }) => limit)])].map((limit) =>
+      Math.max(1, limit),
+    );
+    this.capped = this.limits.map(() => ({ all: 0, regular: 0 }));
     this.losses = hasData && new LossAccumulator(warmUp, horizon, outagesMax);
     this.recovery = recovery.map((slo) => ({
       slo,
@@ -119,6 +142,11 @@ export class ServiceAccumulator {
   ): void {
     if (branch === NONE) this.yearly.addOutage(start, duration);
     else this.hasBranches = true;
+    for (let i = 0; this.regularCauses.length > 0 && i < this.limits.length; i++) {
+      const seconds = weight * Math.min(duration, this.limits[i]);
+      this.capped[i].all += seconds;
+      if (branch !== NONE && this.regularCauses.includes(cause)) this.capped[i].regular += seconds;
+    }
     this.outages.addOutage(start, duration, isCensored, weight, branch, planned);
     for (const counted of this.counted) counted.addOutage(start, duration, weight, cause, planned);
     // An outage that outlasts a script has no known end, so it cannot show that an RTO is met.
@@ -130,6 +158,24 @@ export class ServiceAccumulator {
       this.longestCensored = isCensored;
       this.longestWeight = weight;
     }
+  }
+
+  /** The nominal paths as plain replications. Each has its outages and breaches, but no totals. */
+  get unforced(): ServiceAccumulator {
+    this.#unforced ??= this.#createUnforced();
+    while (this.#unforced.replications < this.replications) this.#unforced.addReplication(0, 0);
+    return this.#unforced;
+  }
+
+  /** Adds one row of unforced.arrow to the latest replication. */
+  addUnforced(columns: ColumnsOf<typeof UNFORCED>, row: number): void {
+    const { unforced } = this;
+    const [start, duration, lost] = [columns.start_s[row], columns.duration_s[row], columns.lost_s[row]];
+    const planned = { total: columns.planned_s[row], atStart: columns.planned_at_start_s[row] };
+    if (duration > 0) unforced.addOutage(start, duration, false, 1, NONE, NONE, planned);
+    unforced.losses?.any.add(start, lost, 1, NONE);
+    for (const { slo, breaches } of unforced.recovery)
+      if (slo.kind === "rpo") breaches.add(start, lost, 1, NONE);
   }
 
   /** Adds one row of losses.arrow to the latest replication. */

@@ -4,7 +4,7 @@ import type { LastingEffect } from "../../engine/rare-events/lasting-effects.ts"
 import { type SourceClass, unseenShare } from "../../engine/rare-events/source-classes.ts";
 import { type Service, simulatesDataLoss } from "../../model/services.ts";
 import type { ColumnBatch, Table } from "../../tables/table.ts";
-import { LOSSES, OUTAGES, REPLICATIONS } from "../../tables/tables.ts";
+import { LOSSES, OUTAGES, REPLICATIONS, UNFORCED } from "../../tables/tables.ts";
 import { type Rows, rowsByReplication, rowsOf } from "./columns.ts";
 import { UNPLANNED } from "./outage-log.ts";
 import { type AccumulatedService, ServiceAccumulator } from "./service-accumulator.ts";
@@ -14,6 +14,7 @@ export interface ObservedModel {
   readonly services: readonly (AccumulatedService & Partial<Pick<Service, "terms">>)[];
   /** The classes of similar failures that importance sampling injects. */
   readonly sources?: readonly SourceClass[];
+  readonly regularCauses?: readonly number[];
   /** For each service, the lasting effects that only natural failures show. */
   readonly lastingEffects?: readonly (readonly LastingEffect[])[];
   /** The time at which observation begins in each replication, in seconds. */
@@ -41,7 +42,7 @@ export class ServiceAccumulators {
    * outages of each.
    */
   constructor(
-    { services, warmUp, horizon, sources = [], lastingEffects = [] }: ObservedModel,
+    { services, warmUp, horizon, sources = [], lastingEffects = [], regularCauses = [] }: ObservedModel,
     numbers?: readonly number[],
     outagesMax?: number,
   ) {
@@ -55,6 +56,7 @@ export class ServiceAccumulators {
     for (const [service, accumulator] of this.#byNumber.entries()) {
       if (accumulator === undefined) continue;
       accumulator.synthesisEffort = Math.min(1, FULL_EFFORT_SLOS / slos);
+      accumulator.regularCauses = regularCauses;
       accumulator.lastingEffects = lastingEffects[service] ?? [];
       accumulator.overcountedShare = () =>
         accumulator.hasBranches ? unseenShare(sources, horizon, accumulator.replications) : 0;
@@ -77,6 +79,10 @@ export class ServiceAccumulators {
     const outages = rowsOf(batches, OUTAGES);
     const losses = this.#hasLosses ? rowsOf(batches, LOSSES) : undefined;
     let loss = 0;
+    const unforced = batches.some(({ table }) => table === UNFORCED.name)
+      ? rowsOf(batches, UNFORCED)
+      : undefined;
+    let natural = 0;
     const { downtime_s, degraded_s, outages: counts } = totals.columns;
     const { service, start_s, duration_s, censored, weight, branch, cause } = outages.columns;
     const { planned_s, planned_at_start_s } = outages.columns;
@@ -88,6 +94,7 @@ export class ServiceAccumulators {
       for (let outage = first; outage < end; outage++) rows[service[outage]]++;
       this.#byNumber.forEach((accumulator, number) => {
         accumulator?.addReplication(downtime_s[row], counts[row], rows[number], degraded_s[row]);
+        if (accumulator !== undefined) accumulator.knowsUnforced = unforced !== undefined;
         row++;
       });
       for (let outage = first; outage < end; outage++) {
@@ -108,6 +115,8 @@ export class ServiceAccumulators {
       }
       for (; losses !== undefined && losses.columns.replication[loss] === replication; loss++)
         this.#byNumber[losses.columns.service[loss]]?.addLoss(losses.columns, loss);
+      for (; unforced !== undefined && unforced.columns.replication[natural] === replication; natural++)
+        this.#byNumber[unforced.columns.service[natural]]?.addUnforced(unforced.columns, natural);
     }
   }
 }

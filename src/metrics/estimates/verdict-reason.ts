@@ -4,6 +4,7 @@ import { formatCount } from "../../text/format/format.ts";
 import { isUnseenBound } from "../definitions/service/exceedance-chance.ts";
 import { isWidened } from "../definitions/service/lasting-margins.ts";
 import { REPLICATIONS_TO_DECIDE_MIN } from "../definitions/service/objective.ts";
+import { isFromUnforced } from "../definitions/service/pooling.ts";
 import type { Threshold } from "../definitions/service/thresholds.ts";
 import type { ServiceEstimates } from "./result.ts";
 
@@ -50,6 +51,10 @@ export function verdictReason(service: ServiceEstimates, threshold: Threshold): 
   if (hasParameterUncertainty(service)) {
     const clause = `the ${interval} includes the target, mostly owing to parameter uncertainty`;
     return { label: "uncertain parameters", clause };
+  }
+  if (isFromUnforced(reached)) {
+    const clause = `only unforced years can decide it, and their ${interval} includes the target; --method plain simulates more of them`;
+    return { label: "too few replications", clause };
   }
   const isLongRun = measure === "downtime" && (budget === undefined || budget.setsObjective);
   const needed = isLongRun ? service.metrics.replications_to_decide?.estimate : neededForBound(threshold);

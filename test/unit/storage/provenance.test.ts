@@ -61,6 +61,7 @@ test("the columns of the tables do not change without a new format number", () =
     9: "d2d7d27f",
     10: "7826c260",
     11: "c96ee06d",
+    12: "3923ec39",
   };
   expect(hashOf(layout)).toBe(layouts[STORED_FORMAT]);
 });

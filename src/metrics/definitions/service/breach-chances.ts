@@ -1,4 +1,5 @@
 /** Estimates how often the windows of an SLO exceed their error budget. */
+
 import { StateArrays } from "../../../kernel/arrays.ts";
 import { Streams } from "../../../kernel/streams.ts";
 import { shareOfWeek } from "../../../model/hours.ts";
@@ -19,6 +20,7 @@ import { countedHistories } from "../../accumulators/counted-downtime.ts";
 import type { ServiceAccumulator } from "../../accumulators/service-accumulator.ts";
 import type { IntervalOptions } from "../estimators.ts";
 import { lastingMargins, widened } from "./lasting-margins.ts";
+import { covering, fromUnforced, unpooled } from "./pooling.ts";
 
 /** The distance from 0 or 1 below which a share is a rounding error. */
 const ROUNDING = 1e-12;
@@ -75,17 +77,22 @@ export function breachChances(
 ): { readonly window?: Interval; readonly year?: Interval } {
   const { count, years, length, yearLength, budget } = windowsOf(slo, accumulator.observed);
   if (count === 0 || accumulator.outages.replications === 0) return {};
+  const unforced = unpooled(accumulator, options.uncertainty);
   const shares = breachSharesOf(accumulator, slo, options.uncertainty);
-  const chanceOf = (values: Float64Array, periods: number, span: number): Interval => {
-    const sampled = chanceInterval(values, periods, accumulator.hasBranches, options);
+  const plainShares = unforced && breachSharesOf(unforced, slo, options.uncertainty);
+  const chanceOf = (measure: "windows" | "years", periods: number, span: number): Interval => {
+    const pooled = chanceInterval(shares[measure], periods, accumulator.hasBranches, options);
+    const plain = plainShares && chanceInterval(plainShares[measure], periods, false, options);
+    const isJudged = slo[measure] !== undefined;
+    const sampled = plain === undefined ? pooled : isJudged ? fromUnforced(plain) : covering(pooled, plain);
     const chance = widened(sampled, lastingMargins(accumulator, "breaches"));
     const bound = (counted.upper * span * shareOfWeek(slo.hours)) / Math.min(budget, slo.longest ?? Infinity);
     if (bound >= chance.upper || bound < chance.estimate) return chance;
     return { ...chance, upper: bound, method: `${chance.method}; bounded by the mean downtime` };
   };
   return {
-    window: chanceOf(shares.windows, count, length),
-    year: years === 0 ? undefined : chanceOf(shares.years, years, yearLength),
+    window: chanceOf("windows", count, length),
+    year: years === 0 ? undefined : chanceOf("years", years, yearLength),
   };
 }
 

@@ -2,6 +2,7 @@
  * Defines the metrics for the loss of data. They are absent unless the service has data whose loss is
  * simulated, and those for the size of a loss are also absent if there was none.
  */
+
 import { LOSSY_RECOVERIES } from "../../../model/service-data.ts";
 import { clampInterval, type Interval } from "../../../statistics/interval.ts";
 import { hallMeanInterval } from "../../../statistics/mean-interval.ts";
@@ -15,7 +16,8 @@ import { formatDuration, formatDurationInterval } from "../../../text/format/for
 import { YEAR } from "../../../text/units.ts";
 import { quantileWithUncertainty, ratePerYear, timePerEvent } from "../estimators.ts";
 import { exact, type FamilyValue } from "../metric.ts";
-import { exceedanceChance, REPLICATIONS_WITH_EVENTS_MIN, withUnseenBound } from "./exceedance-chance.ts";
+import { REPLICATIONS_WITH_EVENTS_MIN, withUnseenBound } from "./exceedance-chance.ts";
+import { lossChance } from "./pooling.ts";
 import type { ServiceFamilies, ServiceMetrics, ServiceSource } from "./source.ts";
 
 export const DATA_LOSS = {
@@ -25,8 +27,7 @@ export const DATA_LOSS = {
     detail: "alone",
     description: "Probability that at least one recovery in a year loses writes.",
     format: formatRareChance,
-    estimate: (source) =>
-      source.accumulator.losses && exceedanceChance(source.accumulator.losses.any, source),
+    estimate: (source) => source.accumulator.losses && lossChance(source.accumulator, source),
   },
   data_losses_per_year: {
     unit: "1/year",

@@ -14,9 +14,9 @@ import { formatSpan } from "../../../text/format/span.ts";
 import { YEAR } from "../../../text/units.ts";
 import { wholeYears } from "../../accumulators/yearly-downtime.ts";
 import { exact } from "../metric.ts";
-import { exceedanceChance } from "./exceedance-chance.ts";
 import { undersampledEffects } from "./lasting-margins.ts";
 import { replicationsUpTo } from "./periods.ts";
+import { recoveryBreachChance } from "./pooling.ts";
 import type { ServiceMetrics, ServiceSource } from "./source.ts";
 import { compliantYearShare, OBJECTIVE_TOLERANCE } from "./years.ts";
 
@@ -79,10 +79,12 @@ export const OBJECTIVE = {
       "Share of years that meet, in every window, the service's most often breached SLO on downtime or data loss. The lower bound holds for all of them together. Share of replications if those are shorter than a year, as `method` states.",
     format: formatShare,
     estimate: (source) => {
-      const recovery = source.accumulator.recovery.filter(({ slo }) => !slo.isScripted);
+      const { accumulator } = source;
       const breaches = [
         ...[...source.budgetEstimates.values()].map(({ yearBreach }) => yearBreach),
-        ...recovery.map(({ breaches }) => exceedanceChance(breaches, source)),
+        ...accumulator.recovery.flatMap(({ slo }, i) =>
+          slo.isScripted ? [] : recoveryBreachChance(accumulator, i, source),
+        ),
       ];
       if (breaches.length === 0) return plainCompliance(source);
       if (source.years === undefined || !breaches.every((breach) => breach !== undefined)) return undefined;
@@ -149,7 +151,8 @@ function plainCompliance(source: ServiceSource): Interval | undefined {
   if (Number.isNaN(objective) && yearly.length === 0) return undefined;
   const availability = Math.max(objective || 0, ...yearly.map((slo) => slo.availability ?? 0));
   const longest = Math.min(...yearly.map((slo) => slo.longest ?? Infinity));
-  if (years !== undefined) return shareOf("years", compliantYearShare(source, { availability, longest }));
+  if (years !== undefined)
+    return shareOf("years", compliantYearShare(source, { availability, longest }, yearly.length > 0));
   const { observed } = accumulator;
   const allowed = (1 - objective + OBJECTIVE_TOLERANCE) * observed;
   const meeting = replicationsUpTo(accumulator, allowed, confidence, uncertainty);

@@ -23,6 +23,8 @@ import { YEAR } from "../../../text/units.ts";
 import { branchEpisodes } from "../../accumulators/episodes.ts";
 import type { OutageLog } from "../../accumulators/outage-log.ts";
 import type { ServiceAccumulator } from "../../accumulators/service-accumulator.ts";
+import { shareWithMargins } from "./lasting-margins.ts";
+import { covering, fromUnforced, unpooled } from "./pooling.ts";
 
 /**
  * Functions that estimate how a service's downtime per period, usually a year, is distributed. Each returns
@@ -43,6 +45,8 @@ export interface PeriodEstimators {
    * given, the outages that start in the period must also total at most that many seconds.
    */
   readonly withoutOutageOver: (duration: number, downtime?: number) => Interval | undefined;
+  /** The estimators from the unforced years alone. Present if synthesized years are unreliable. */
+  readonly unforced?: Pick<PeriodEstimators, "upTo" | "withoutOutageOver">;
 }
 
 /**
@@ -63,9 +67,36 @@ export function yearsOf(
   uncertainty = NO_UNCERTAINTY,
 ): PeriodEstimators | undefined {
   if (accumulator.yearly.years === 0) return undefined;
-  return accumulator.hasBranches || !uncertainty.isNone
-    ? synthesizedPeriods(accumulator, YEAR, confidence, uncertainty)
-    : observedYears(accumulator, confidence);
+  const years =
+    accumulator.hasBranches || !uncertainty.isNone
+      ? synthesizedPeriods(accumulator, YEAR, confidence, uncertainty)
+      : observedYears(accumulator, confidence);
+  const unforced = unpooled(accumulator, uncertainty);
+  if (unforced === undefined) return years;
+  const plain = yearsOf(unforced, confidence, uncertainty)!;
+  const both = (synthesized: Interval | undefined, counted: Interval | undefined): Interval | undefined =>
+    synthesized && counted && covering(synthesized, counted);
+  const marked = (counted: Interval | undefined): Interval | undefined => counted && fromUnforced(counted);
+  const quantile = (chance: number): Interval => {
+    const { yearly } = unforced;
+    const counted = clusteredQuantileInterval(yearly.values(), yearly.years, 1 - chance, confidence);
+    // Too few years give no upper bound, and Markov's inequality then supplies one.
+    const most =
+      (YEAR * shareWithMargins(accumulator, "downtime", { confidence, uncertainty }).upper) / chance;
+    const upper = counted.upper < Infinity ? counted.upper : Math.min(YEAR, Math.max(counted.estimate, most));
+    return { ...counted, lower: Math.max(0, counted.lower), upper };
+  };
+  return {
+    downtimes: years.downtimes,
+    upTo: (downtime) => both(years.upTo(downtime), plain.upTo(downtime)),
+    exceededBy: (chance) => both(years.exceededBy(chance), quantile(chance)),
+    withoutOutageOver: (...limits) =>
+      both(years.withoutOutageOver(...limits), plain.withoutOutageOver(...limits)),
+    unforced: {
+      upTo: (downtime) => marked(plain.upTo(downtime)),
+      withoutOutageOver: (...limits) => marked(plain.withoutOutageOver(...limits)),
+    },
+  };
 }
 
 /** Estimates the share of replications in which the service is down for at most `downtime` seconds. */

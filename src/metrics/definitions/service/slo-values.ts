@@ -6,6 +6,7 @@ import type { ServiceAccumulator } from "../../accumulators/service-accumulator.
 import { breachSharesOf, windowsOf } from "./breach-chances.ts";
 import { worstWindowShares } from "./budgets.ts";
 import { chanceValues } from "./exceedance-chance.ts";
+import { unpooled, unpooledExceedances } from "./pooling.ts";
 import type { Slo } from "./thresholds.ts";
 
 /**
@@ -22,14 +23,23 @@ export function sloValues(
   uncertainty = NO_UNCERTAINTY,
 ): Float64Array {
   const { measure, budget } = slo;
-  const recovery = accumulator.recovery.find((candidate) => formatRecoverySlo(candidate.slo) === slo.words);
-  if (recovery !== undefined) return chanceValues(recovery.breaches, uncertainty);
+  const index = accumulator.recovery.findIndex((candidate) => formatRecoverySlo(candidate.slo) === slo.words);
+  if (index >= 0) {
+    const unforced = unpooledExceedances(
+      accumulator,
+      ({ recovery }) => recovery[index].breaches,
+      uncertainty,
+    );
+    return chanceValues(unforced ?? accumulator.recovery[index].breaches, uncertainty);
+  }
   if (measure === "degraded") return accumulator.degradedShares.values();
   if (measure !== "downtime") {
     const definition = budget ?? { availability: slo.availability, longest: slo.longest };
     const { count, years } = windowsOf(definition, accumulator.observed);
     if ((measure === "years" ? years : count) === 0) return new Float64Array(0);
-    return breachSharesOf(accumulator, definition, uncertainty)[measure];
+    return breachSharesOf(unpooled(accumulator, uncertainty) ?? accumulator, definition, uncertainty)[
+      measure
+    ];
   }
   if (budget === undefined) return accumulator.downtimeShares.values();
   const counted = accumulator.counted.find((candidate) => formatBudgetSlo(candidate.slo) === slo.words);

@@ -14,8 +14,8 @@ import { formatAnnualSlo, formatBudgetSlo, formatRecoverySlo } from "../../../te
 import type { FamilyValue, FamilyValuesOf } from "../metric.ts";
 import { type BY_BUDGET, budgetEstimatesIn } from "./budgets.ts";
 import { degradedShare } from "./degraded.ts";
-import { exceedanceChance } from "./exceedance-chance.ts";
 import { type SloVerdict, scriptVerdictOf, verdictOf } from "./objective.ts";
+import { recoveryBreachChance } from "./pooling.ts";
 import type { BudgetEstimates, ServiceFamilies } from "./source.ts";
 import { compliantYearShare } from "./years.ts";
 
@@ -60,7 +60,7 @@ export const BY_OBJECTIVE = {
       "Share of years that meet one SLO that has the key `years`, `rto` or `rpo`. For an RTO or RPO in a script, share of replications.",
     estimate: (source) => [
       ...(source.yearly ?? []).flatMap((objective) => {
-        const value = compliantYearShare(source, objective);
+        const value = compliantYearShare(source, objective, true);
         return value === undefined ? [] : { of: describeObjective(objective), value };
       }),
       ...(source.budgets ?? []).flatMap((slo) => {
@@ -68,9 +68,9 @@ export const BY_OBJECTIVE = {
         const breach = slo.years === undefined ? undefined : source.budgetEstimates.get(of)?.yearBreach;
         return breach === undefined ? [] : { of, value: complementInterval(breach) };
       }),
-      ...source.accumulator.recovery.map(({ slo, breaches }) => ({
+      ...source.accumulator.recovery.map(({ slo }, index) => ({
         of: formatRecoverySlo(slo),
-        value: complementInterval(exceedanceChance(breaches, source)),
+        value: complementInterval(recoveryBreachChance(source.accumulator, index, source)),
       })),
     ],
   },

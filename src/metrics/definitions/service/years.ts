@@ -63,12 +63,14 @@ export const OBJECTIVE_TOLERANCE = 1e-12;
  * Estimates the share of years that reach `availability` and have no outage longer than `longest` seconds.
  * Markov's inequality may raise the lower end of the confidence interval. For example, if a failing year
  * needs an hour of downtime and the mean is at most 6 minutes, at least 90 % of years pass. This helps most
- * if no failing year was observed.
+ * if no failing year was observed. `isJudged` says that a verdict rests on the share.
  */
 export function compliantYearShare(
-  { accumulator, years, unavailability }: ServiceSource,
+  { accumulator, years: all, unavailability }: ServiceSource,
   { availability = 0, longest = Infinity }: Omit<YearObjective, "years">,
+  isJudged = false,
 ): Interval | undefined {
+  const years = (isJudged && all?.unforced) || all;
   const allowed = (1 - availability + OBJECTIVE_TOLERANCE) * YEAR;
   const sampled =
     longest >= allowed

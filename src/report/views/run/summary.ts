@@ -54,6 +54,7 @@ import { risksTable } from "./downtime.ts";
 import { onlyBudgetUsed } from "./plausible-range.ts";
 import { recoveryTable, scriptRecoveryTable } from "./recovery.ts";
 import { coverageNote, measureFirstLines } from "./uncertainty.ts";
+import { approximateYearsLine } from "./years.ts";
 
 /** The most rows of each kind that a summary shows. */
 export interface RunLimits {
@@ -93,7 +94,10 @@ export function runSummary(
   const isShort = limits.services < Infinity;
   return [
     withNote(availabilityTable(result, services), omittedCausesLine([result], services[0]?.name)),
-    yearTable(result, isShort ? services.filter((service) => !hasRecoveryFigures(service)) : services),
+    withNote(
+      yearTable(result, isShort ? services.filter((service) => !hasRecoveryFigures(service)) : services),
+      approximateYearsLine(services),
+    ),
     recoveryTable(result, services, isShort),
     // The sentence on a single SLO has all its figures, so one screen does not need the table.
     (budgets.length > 1 || limits.budgets === Infinity) &&

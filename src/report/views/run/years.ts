@@ -1,7 +1,11 @@
 /** The distribution of downtime over single years, against the error budget. */
+
 import { OBJECTIVE } from "../../../metrics/definitions/service/objective.ts";
+import { isApproximate } from "../../../metrics/definitions/service/pooling.ts";
 import { YEARS } from "../../../metrics/definitions/service/years.ts";
+import type { ServiceEstimates } from "../../../metrics/estimates/result.ts";
 import { formatCount, formatDuration } from "../../../text/format/format.ts";
+import { nameList } from "../../../text/format/name-list.ts";
 import { PERCENT, rough } from "../../../text/format/rough.ts";
 import { YEAR } from "../../../text/units.ts";
 import { drawYears } from "../../charts/index.ts";
@@ -9,7 +13,9 @@ import {
   type ColumnOf,
   type Figure,
   figure,
+  type Line,
   numeric,
+  quiet,
   type Section,
   section,
   table,
@@ -38,7 +44,10 @@ export function yearsSection({ shown }: RunData, prefix: string): Section | unde
   const withSlo = services.filter((service) => annualBudget(service) !== undefined);
   return section(
     { id: `${prefix}years`, ...YEARS_HEADING },
-    text(`Most years have less downtime than the mean, and a few have far more. ${source}`),
+    text(
+      `Most years have less downtime than the mean, and a few have far more. ${source}`,
+      approximateYearsLine(services),
+    ),
     table("Downtime in a single year", services, [name, ...metricColumns(YEARS)], { hasTitle: true }),
     table("Error budget", withSlo, [name, ...metricColumns(OBJECTIVE)], { hasTitle: true }),
     services.map((service) => yearsFigure(`${prefix}years-${service.index}-chart`, [{ label: "", service }])),
@@ -87,4 +96,16 @@ export function yearsFigure(
 /** Returns the share of the values that are above `limit`. */
 export function shareOver(values: Float64Array, limit: number): number {
   return values.filter((value) => value > limit).length / values.length;
+}
+
+/** Names the services whose yearly figures are approximate, because their outages are no Poisson process. */
+export function approximateYearsLine(services: readonly ServiceEstimates[]): Line | false {
+  const names = services.flatMap(({ name, metrics }) =>
+    isApproximate(metrics.share_of_years_without_outage) ? name : [],
+  );
+  const subject =
+    names.length === services.length
+      ? "Percentiles and chances"
+      : `Percentiles and chances of ${nameList(names, 2, " and ")}`;
+  return names.length > 0 && quiet(`${subject} are approximate; --method plain counts whole years.`);
 }

@@ -1,0 +1,34 @@
+/** Records all outages and losses of the nominal path, including those that branches represent. */
+import { NONE } from "../../kernel/none.ts";
+import { ColumnLog } from "../../tables/column-log.ts";
+import { UNFORCED } from "../../tables/tables.ts";
+import type { Path } from "../state/path.ts";
+
+export class UnforcedRows {
+  readonly rows = new ColumnLog(UNFORCED);
+  private readonly path: Path;
+
+  constructor(path: Path) {
+    this.path = path;
+  }
+
+  /** Adds a row if the nominal path of a branching simulation is running. All times are in seconds. */
+  add(
+    service: number,
+    start: number,
+    duration: number,
+    planned: number,
+    atStart: number,
+    lost: number,
+  ): void {
+    if (!this.path.canBranch || this.path.branch !== NONE) return;
+    const row = this.rows.add();
+    const { columns } = this.rows;
+    columns.service[row] = service;
+    columns.start_s[row] = start;
+    columns.duration_s[row] = duration;
+    columns.planned_s[row] = planned;
+    columns.planned_at_start_s[row] = atStart;
+    columns.lost_s[row] = lost;
+  }
+}

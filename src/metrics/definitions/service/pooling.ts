@@ -1,0 +1,145 @@
+/**
+ * Detects where the branches of all replications cannot be pooled into one Poisson process, and checks
+ * synthesized years against the unforced years there: those of the nominal paths.
+ */
+import { NONE } from "../../../kernel/none.ts";
+import type { Interval } from "../../../statistics/interval.ts";
+import { momentsOf, variance } from "../../../statistics/moments.ts";
+import { parameterSampleOf } from "../../../statistics/uncertainty/parameter-samples.ts";
+import type { ParameterUncertainty } from "../../../statistics/uncertainty/parameter-uncertainty.ts";
+import { grouped } from "../../../text/format/grouped.ts";
+import { YEAR } from "../../../text/units.ts";
+import type { Exceedances } from "../../accumulators/exceedances.ts";
+import type { ServiceAccumulator } from "../../accumulators/service-accumulator.ts";
+import type { IntervalOptions } from "../estimators.ts";
+import { exceedanceChance } from "./exceedance-chance.ts";
+
+/** Pooling is unsafe if regular causes have more than this share of the downtime. */
+const REGULAR_SHARE_MAX = 0.2;
+
+/**
+ * It is also unsafe if the variance between replications is `sampling` times what their branches explain, and
+ * the excess adds the share `ofYears` to the variance of a Poisson year.
+ */
+const DISPERSION_MAX = { sampling: 2, ofYears: 0.1 };
+
+/** Below this rate per year, the chance of at least one event is about the rate, however they are spaced. */
+const RARE_EXCEEDANCES = 0.02;
+
+const APPROXIMATE = "; approximate, widened to cover the unforced years";
+const COUNTED = "; counted in the unforced years";
+
+const known = new WeakMap<
+  ServiceAccumulator,
+  { readonly replications: number; readonly isUnsafe: boolean }
+>();
+
+/** Returns the unforced years of a service if its branches cannot be pooled, and otherwise undefined. */
+export function unpooled(
+  accumulator: ServiceAccumulator,
+  uncertainty: ParameterUncertainty,
+): ServiceAccumulator | undefined {
+  const { hasBranches, knowsUnforced, replications, capped, limits } = accumulator;
+  if (!hasBranches || !knowsUnforced) return undefined;
+  if (known.get(accumulator)?.replications !== replications) {
+    // Capping the outages keeps a few long ones from hiding the frequent ones, which shape most years.
+    const caps = [...limits, YEAR * momentsOf(accumulator.downtimeShares.values()).mean];
+    const isUnsafe =
+      capped.some(({ all, regular }) => regular > REGULAR_SHARE_MAX * all) ||
+      caps.some((cap) => isOverdispersed(accumulator, cap, uncertainty));
+    known.set(accumulator, { replications, isUnsafe });
+  }
+  return known.get(accumulator)?.isUnsafe ? accumulator.unforced : undefined;
+}
+
+/** Returns whether replications with the same parameters differ much in their branches' capped downtime. */
+function isOverdispersed(
+  { outages, observed }: ServiceAccumulator,
+  cap: number,
+  { isNone }: ParameterUncertainty,
+): boolean {
+  const [durations, weights, branches, indexes] = [
+    outages.durations,
+    outages.weights,
+    outages.branches,
+    outages.replicationIndexes,
+  ].map((column) => column.values());
+  const totals = new Float64Array(outages.replications);
+  let [sampling, poisson, episode] = [0, 0, 0];
+  for (let i = 0; i < durations.length; i++) {
+    if (branches[i] === NONE) continue;
+    const seconds = Math.min(durations[i], cap);
+    totals[indexes[i]] += weights[i] * seconds;
+    poisson += (weights[i] * seconds * seconds) / totals.length;
+    episode += weights[i] * seconds;
+    if (branches[i + 1] === branches[i] && indexes[i + 1] === indexes[i]) continue;
+    sampling += (episode * episode) / totals.length;
+    episode = 0;
+  }
+  const groups = grouped([...totals.keys()], (replication) => (isNone ? 0 : parameterSampleOf(replication)));
+  const variances = groups.flatMap(([, members]) =>
+    members.length < 2 ? [] : variance(momentsOf(members.map((replication) => totals[replication]))),
+  );
+  const between = momentsOf(variances).mean;
+  return (
+    between > DISPERSION_MAX.sampling * sampling &&
+    ((between - sampling) * YEAR) / observed > DISPERSION_MAX.ofYears * poisson
+  );
+}
+
+/** Widens a `synthesized` figure to cover the `unforced` one, whose estimate it takes if the two conflict. */
+export function covering(synthesized: Interval, unforced: Interval): Interval {
+  const agrees = unforced.lower <= synthesized.estimate && synthesized.estimate <= unforced.upper;
+  return {
+    ...synthesized,
+    estimate: (agrees ? synthesized : unforced).estimate,
+    lower: Math.min(synthesized.lower, unforced.lower),
+    upper: Math.max(synthesized.upper, unforced.upper),
+    method: synthesized.method + APPROXIMATE,
+  };
+}
+
+/** Marks a figure that comes from the unforced years alone. */
+export function fromUnforced(figure: Interval): Interval {
+  return { ...figure, method: figure.method + COUNTED };
+}
+
+export function isApproximate(figure: Interval | undefined): boolean {
+  return figure?.method.includes(APPROXIMATE) ?? false;
+}
+
+export function isFromUnforced(figure: Interval | undefined): boolean {
+  return figure?.method.includes(COUNTED) ?? false;
+}
+
+/** Returns the exceedances of the unforced years that `pick` selects, if the pooled ones are unreliable. */
+export function unpooledExceedances(
+  accumulator: ServiceAccumulator,
+  pick: (from: ServiceAccumulator) => Exceedances,
+  uncertainty: ParameterUncertainty,
+): Exceedances | undefined {
+  const isFrequent = momentsOf(pick(accumulator).branched.values()).mean >= RARE_EXCEEDANCES;
+  const unforced = isFrequent ? unpooled(accumulator, uncertainty) : undefined;
+  return unforced && pick(unforced);
+}
+
+/** Estimates the chance that a year breaches the RTO or RPO with the given `index`. */
+export function recoveryBreachChance(
+  accumulator: ServiceAccumulator,
+  index: number,
+  options: IntervalOptions,
+): Interval {
+  const pick = ({ recovery }: ServiceAccumulator): Exceedances => recovery[index].breaches;
+  const unforced = unpooledExceedances(accumulator, pick, options.uncertainty);
+  return unforced
+    ? fromUnforced(exceedanceChance(unforced, options))
+    : exceedanceChance(pick(accumulator), options);
+}
+
+/** Estimates the chance that a year has a loss of data, for a service with data. */
+export function lossChance(accumulator: ServiceAccumulator, options: IntervalOptions): Interval {
+  const pick = ({ losses }: ServiceAccumulator): Exceedances => losses!.any;
+  const unforced = unpooledExceedances(accumulator, pick, options.uncertainty);
+  const pooled = exceedanceChance(pick(accumulator), options);
+  return unforced ? covering(pooled, exceedanceChance(unforced, options)) : pooled;
+}

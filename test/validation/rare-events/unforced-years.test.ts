@@ -1,0 +1,52 @@
+/** Checks yearly figures where outages are no Poisson process, against closed forms. */
+import { expect } from "vitest";
+import { ciTest } from "../../support/cases.ts";
+import { runModel } from "./beyond-the-branch/run.ts";
+
+/** The two VMs share a rack in 2 of 11 placements, and then have a Poisson count of outages with mean 2. */
+const pair = (objective: string, apart = "host") => `
+domains: {rack: {count: 4, failures: {from: none, f: {mtbf: 6 months, repair: 1h}}}}
+clusters:
+  c:
+    platform: plain
+    hosts: {h: {count: 12, in: rack}}
+    instances: {web: {count: 2, apart: ${apart}, storage: local}}
+services: {s: {needs: 1 of web, objective: ${objective}}}`;
+
+/** One release a year cannot fail twice, whereas a Poisson process does in 0.5 % of years. */
+const release = (objective: string) => `
+clusters: {c: {platform: plain, hosts: {h: 1}}}
+changes: {r: {to: s, every: 1y, failures: {bug: {chance: 10%, noticed: 0s, repair: 3h}}}}
+services: {s: {needs: h, objective: ${objective}}}`;
+
+const WITHOUT_OUTAGE = 1 - (2 / 11) * (1 - Math.exp(-2));
+
+ciTest.each([
+  ["placements", pair("{availability: 99.97%, years: 97%}"), 1 - (2 / 11) * (1 - 5 * Math.exp(-2)), "missed"],
+  ["placements, for an RTO", pair("{rto: 30m, years: 77%}"), WITHOUT_OUTAGE, "met"],
+  ["a calendar", release("{availability: 99.95%, years: 99.7%}"), 1, "met"],
+  ["a calendar, for windows", release("{availability: 99.5%, window: 30d, years: 99.7%}"), 1, "met"],
+])("unforced years decide the verdict with %s", async (_, text, exact, verdict) => {
+  const { run, metric } = await runModel(text, { replications: undefined });
+  expect(run.objectives.at(-1)?.verdict).toBe(verdict);
+  expect(metric("years_keeping").lower).toBeLessThanOrEqual(exact);
+  expect(metric("years_keeping").upper).toBeGreaterThanOrEqual(exact);
+});
+
+ciTest("other yearly figures are marked, and have finite bounds that cover the exact value", async () => {
+  const { metric } = await runModel(pair("99%"), { replications: 60 });
+  for (const [name, exact] of [
+    ["share_of_years_without_outage", WITHOUT_OUTAGE],
+    ["availability_worst_year_in_100", 1 - 4 / 8760],
+  ] as const) {
+    expect(metric(name).method).toContain("approximate");
+    expect(metric(name).lower).toBeGreaterThan(0);
+    expect(metric(name).lower).toBeLessThan(exact);
+    expect(metric(name).upper).toBeGreaterThan(exact);
+  }
+});
+
+ciTest("a placement that is the same in every replication keeps its synthesized years", async () => {
+  const { metric } = await runModel(pair("99%", "rack"));
+  expect(metric("share_of_years_without_outage").method).not.toContain("unforced");
+});
