@@ -121,14 +121,38 @@ export function downtimeRange(
   errorsOf: ErrorSampler,
   confidence: number,
 ): { readonly low: number; readonly high: number } {
-  const { terms } = response;
-  const total = totalOf(terms);
-  const shares = terms.map((term) => ({ ...term, downtime: term.downtime / total }));
-  const ratios = termSampler(response, errorsOf)(shares).sort();
+  const ratios = downtimeRatios(response, errorsOf);
   // Averaging the two samples around a quantile makes it exact to second order for a single assumption.
   const tail = Math.max(1, Math.round(((1 - confidence) / 2) * SAMPLES));
   const around = (rank: number): number => (ratios[rank - 1] + ratios[rank]) / 2;
   return { low: Math.min(1, around(tail)), high: Math.max(1, around(SAMPLES - tail)) };
+}
+
+/** Returns the downtime of each joint sample relative to that at the assumed values, in ascending order. */
+export function downtimeRatios(response: DowntimeResponse, errorsOf: ErrorSampler): Float64Array {
+  const total = totalOf(response.terms);
+  const shares = response.terms.map((term) => ({ ...term, downtime: term.downtime / total }));
+  return termSampler(response, errorsOf)(shares).sort();
+}
+
+/** The largest factor on the rates, or its inverse, that `rateFactorFor` considers. */
+const RATE_FACTOR_MAX = 1e6;
+
+/**
+ * Returns the factor on all assumed rates and chances that multiplies the downtime by `ratio`, if one does.
+ */
+export function rateFactorFor(response: DowntimeResponse, ratio: number): number | undefined {
+  const exceeds = (factor: number): boolean =>
+    ratioAt(response, (value) =>
+      value.isRate || value.chance !== undefined ? multiplier(value, factor) : 1,
+    ) > ratio;
+  let [low, high] = [1 / RATE_FACTOR_MAX, RATE_FACTOR_MAX];
+  if (exceeds(low) || !exceeds(high)) return undefined;
+  while (high > 1.001 * low) {
+    const middle = Math.sqrt(low * high);
+    [low, high] = exceeds(middle) ? [low, middle] : [middle, high];
+  }
+  return low;
 }
 
 /** Evaluates a sum of terms for each joint sample of the assumptions. */

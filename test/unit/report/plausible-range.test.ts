@@ -27,18 +27,18 @@ async function resultOf(text: string): Promise<Result> {
 }
 
 describe("the summary", () => {
-  test("gives the share, the range and the value to measure, and warns if the range crosses the SLO", async () => {
+  test("gives the margin, the share of sites and the value to measure, and warns if the range crosses the SLO", async () => {
     const line = plausibleRangeLine(await resultOf(site("99.97%")));
     expect(line?.text).toMatch(
-      /^api uses \d+ % of its error budget, but 100 % .* [\d.]+ (s|min) to [23]\d h a year.*may miss its SLO.*"feed outage mtbf", or calibrate\.$/,
+      /^api uses \d+ % of its error budget, and misses its SLO if .* rise [\d.]+-fold\. By judged factors, [6-8] in 10 .*"feed outage mtbf", or calibrate\.$/,
     );
     expect(line?.tone).toBe("warn");
   });
 
   provedTest.each([
-    ["99.995%", "may meet its SLO"],
-    ["{availability: 99.97%, window: 30d}", "may miss its SLO"],
-    ["{availability: 99.97%, hours: Mon..Fri 08:00..18:00}", "may miss its SLO"],
+    ["99.995%", "meets its SLO if assumed failure rates fall"],
+    ["{availability: 99.97%, window: 30d}", "misses its SLO if assumed failure rates rise"],
+    ["{availability: 99.97%, hours: Mon..Fri 08:00..18:00}", "misses its SLO if assumed failure rates rise"],
   ])("says of the objective %s that the service %s", async (objective, clause) => {
     expect(plausibleRangeLine(await resultOf(site(objective)))?.text).toContain(clause);
   });
@@ -110,4 +110,10 @@ test.each([
     verdictCell(services[0]).tone,
     metSloLine(services).tone,
   ]).toEqual(["met", tone, tone]);
+});
+
+test("with one source of failure, the rates may rise by the inverse of the budget used", async () => {
+  const [{ each, metrics }] = (await resultOf(site("99.97%"))).services;
+  const used = (1 - metrics.availability.estimate) / 0.0003;
+  expect(each.slo_rate_factor[0].value.estimate * used).toBeCloseTo(1, 2);
 });

@@ -11,7 +11,9 @@ import {
   assumedShare,
   assumptionEffects,
   downtimeRange,
+  downtimeRatios,
   oddsMultiplier,
+  rateFactorFor,
 } from "../../../statistics/uncertainty/plausible-range.ts";
 import {
   formatAvailability,
@@ -35,6 +37,12 @@ export interface AssumptionEstimates {
   readonly shares: readonly FamilyValue[];
   /** The unavailability at the ends of each value's range, in the order of `shares`. */
   readonly swings: readonly FamilyValue[];
+  /** Returns the share of plausible sites whose unavailability is at most `limit`. */
+  readonly sitesWithin: (limit: number) => number;
+  /**
+   * Returns the factor on the assumed failure rates at which the unavailability is `limit`, if there is one.
+   */
+  readonly rateFactorAt: (limit: number) => number | undefined;
 }
 
 export interface AssumptionSource {
@@ -70,7 +78,14 @@ export function estimateAssumptions(
     const [x, y] = [a, b].map((bound) => log(Math.max(0, bound) / estimate));
     return exp(Math.sqrt(x * x + y * y));
   };
+  const ratioOf = (limit: number): number =>
+    limit >= 1 ? Infinity : (limit / (1 - limit)) * ((1 - estimate) / estimate);
   return {
+    sitesWithin: (limit) => {
+      const ratios = downtimeRatios(response, sampledSiteErrors);
+      return ratios.filter((ratio) => ratio <= ratioOf(limit)).length / ratios.length;
+    },
+    rateFactorAt: (limit) => rateFactorFor(response, ratioOf(limit)),
     range: {
       ...site,
       lower: Math.min(lower, estimate / spread(site.lower, lower)),

@@ -8,6 +8,7 @@ import { DATA_LOSS, LOSS_BREAKDOWNS } from "./data-loss.ts";
 import { DEGRADED } from "./degraded.ts";
 import { DURATIONS } from "./durations.ts";
 import { OBJECTIVE } from "./objective.ts";
+import { SLO_MARGINS } from "./slo-margins.ts";
 import { BY_OBJECTIVE } from "./thresholds.ts";
 import { BY_PARAMETER, SAMPLING_ERROR_METRICS } from "./uncertainty.ts";
 import { YEARS } from "./years.ts";
@@ -38,5 +39,6 @@ export const SERVICE_FAMILIES = {
   ...BY_BUDGET,
   ...BY_PARAMETER,
   ...BY_ASSUMPTION,
+  ...SLO_MARGINS,
   ...LOSS_BREAKDOWNS,
 };

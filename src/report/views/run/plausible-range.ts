@@ -37,11 +37,14 @@ export function plausibleRangeLine(result: Result): Line | undefined {
   const downtime = `${flooredRange(counted.downtime, !isFloored).estimate} a year`;
   const availability = percentRange(complementInterval(scaleInterval(counted.downtime, 1 / YEAR)));
   const used = onlyBudgetUsed(result);
-  const sentences = [
+  const range = [
     used === undefined
       ? `Assumed values, which the CI omits, account for ${share} of the ${counted.isUnplanned ? "unplanned " : ""}downtime of ${name}.`
       : `${name} uses ${used} of its error budget, but ${share} of that rests on assumed values, which the CI omits.`,
     `They allow ${downtime}${used === undefined && !isFloored ? ` (${availability})` : ""}${sloClause(service)}.`,
+  ];
+  const sentences = [
+    ...(marginSentences(service, used) ?? range),
     `Measure "${parameterName(each.assumed_share[0].of)}"${result.run.unknowns ? " first" : ", or calibrate"}.`,
     ...(others.length === 0 ? [] : [`The range also crosses the SLO of ${namesOf(others)}.`]),
   ];
@@ -151,6 +154,31 @@ function countedRangeOf(service: ServiceResult): {
 
 function crossedSlo(service: ServiceResult): Threshold | undefined {
   return service.thresholds.find((slo) => isWithinRange(service, slo));
+}
+
+/**
+ * Says how far the SLO that the range crosses is from the other verdict. Older results lack these figures.
+ */
+function marginSentences(service: ServiceResult, used: string | undefined): string[] | undefined {
+  const { name, each, thresholds } = service;
+  const words = crossedSlo(service)?.words;
+  const [sites, factor] = [each.slo_sites_meeting, each.slo_rate_factor].map(
+    (values) => values.find(({ of }) => of === words)?.value.estimate,
+  );
+  if (sites === undefined) return undefined;
+  const slo = thresholds.length > 1 ? `its SLO of ${words}` : "its SLO";
+  const subject = used === undefined ? name : `${name} uses ${used} of its error budget, and`;
+  const tenths = Math.round(10 * sites);
+  const share = tenths === 0 ? "under 1" : tenths === 10 ? "over 9" : tenths;
+  const bySite = `By judged factors, ${share} in 10 plausible sites meet it.`;
+  if (factor === undefined) return [`${subject} depends on assumed repair times for ${slo}.`, bySite];
+  const ratio = Math.max(factor, 1 / factor);
+  const fold = `${Number(ratio.toPrecision(ratio < 1.1 ? 3 : 2))}-fold`;
+  const change =
+    factor >= 1
+      ? `misses ${slo} if assumed failure rates rise`
+      : `meets ${slo} if assumed failure rates fall`;
+  return [`${subject} ${change} ${fold}.`, bySite];
 }
 
 function sloClause(service: ServiceResult): string {

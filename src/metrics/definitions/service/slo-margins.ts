@@ -1,0 +1,36 @@
+/** Defines the metrics that say how far the verdict on an SLO for mean downtime rests on assumed values. */
+import { exact, type FamilyValue } from "../metric.ts";
+import type { ServiceFamilies, ServiceSource } from "./source.ts";
+import { slosOf } from "./thresholds.ts";
+
+export const SLO_MARGINS = {
+  slo_sites_meeting: {
+    unit: "1",
+    each: "OBJECTIVE",
+    description:
+      "Share of plausible sites that meet an SLO on mean downtime. It rests on judged error factors. No interval.",
+    estimate: (source) => perSlo(source, "sitesWithin"),
+  },
+  slo_rate_factor: {
+    unit: "1",
+    each: "OBJECTIVE",
+    description:
+      "Factor on all assumed failure rates at which that SLO is just met. Absent if there is none. No interval.",
+    estimate: (source) => perSlo(source, "rateFactorAt"),
+  },
+} satisfies ServiceFamilies;
+
+function perSlo(source: ServiceSource, figure: "sitesWithin" | "rateFactorAt"): FamilyValue[] {
+  const { assumptions, budgetEstimates, unavailability } = source;
+  const { estimate: total, observations } = unavailability;
+  return slosOf(source).flatMap(({ words, measure, limit, budget }) => {
+    if (measure !== "downtime" || assumptions === undefined) return [];
+    const counted = 1 - (budgetEstimates.get(words)?.availability?.estimate ?? 1 - total);
+    // Excluded maintenance does not depend on assumed values, whereas hours take a share of every cause.
+    const allowed = budget?.hours === undefined ? total + limit - counted : (total * limit) / counted;
+    const value = assumptions[figure](allowed);
+    return value === undefined
+      ? []
+      : { of: words, value: exact(value, observations, "plausible ranges of assumed values") };
+  });
+}
