@@ -1,6 +1,6 @@
 /** The defaults of a primary with standbys, and of backups. */
 
-import type { FailoverManager } from "../model/service-data.ts";
+import type { FailoverManager, ManagerPolicy } from "../model/service-data.ts";
 import { FROM_BACKUP } from "./platforms/server.ts";
 import { TIME_GUESSED } from "./plausible-ranges.ts";
 import { assumed, type DefaultTree, sourced } from "./sourced-default.ts";
@@ -12,6 +12,7 @@ const ANY_FAILOVER: DefaultTree = {
   fails: assumed("0%", "no rate per attempt is published, so failovers fail only if you say how often"),
   repair: assumed("15m..1h", "a responder finds the cause and promotes a standby", TIME_GUESSED),
   switchover: assumed("5s..20s", "CloudNativePG's end-to-end tests allow a switchover 20 s"),
+  restart: assumed("5s..15s", "a demoted primary retakes its lock within one loop of 10 s, and is promoted"),
   failback: sourced("never", "in Patroni and CloudNativePG, the old primary returns as a standby"),
   fencing: assumed(true, "a standby is promoted only when the primary has stopped accepting writes"),
 };
@@ -40,12 +41,20 @@ export const MANAGERS: Readonly<Record<FailoverManager, DefaultTree>> = {
     switchover: assumed("5s..20s", "a shutdown of the primary, and up to one loop_wait of 10 s"),
   },
   "cloudnative-pg": {
+    restart: assumed("20s..40s", "the kubelet restarts the container, which recovers and passes its probes"),
     databaseTakes: assumed("20s..40s", "three readiness probes fail 10 s apart, and a standby is promoted"),
     lease: sourced(
       "20s..30s",
       "cloudnative-pg 1.27: an isolated primary stops within livenessProbeTimeout, 30 s",
     ),
   },
+};
+
+/** Sources: patroni/ha.py, and failover.md and instance_manager.md in the manual of CloudNativePG 1.27. */
+export const MANAGER_POLICIES: Readonly<Record<FailoverManager, ManagerPolicy>> = {
+  generic: {},
+  patroni: { needsStore: true, keepsTrying: true },
+  "cloudnative-pg": { needsStore: true, isOperator: true, stopsOnlyIfIsolated: true, acceptsLoss: true },
 };
 
 export const MANUAL_FAILOVER: DefaultTree = {

@@ -4,6 +4,7 @@ import { isNever } from "../kernel/distributions.ts";
 import { isSoftwareFault } from "./failures.ts";
 import type { Model } from "./model.ts";
 import { Parts } from "./parts.ts";
+import { locksOf } from "./service-data.ts";
 import { dependenciesOf } from "./software.ts";
 
 export const COMMON_OUTAGE_CAUSES = ["software", "changes", "site", "uplink"] as const;
@@ -37,7 +38,7 @@ export function omittedCauses(model: Model): { service: string; causes: CommonOu
     const direct = dependenciesOf(model, parts, { kind: "service", index });
     // A primary steps down when it cannot renew its lease.
     const locks = (model.data ?? []).flatMap(({ service, failover }) =>
-      direct.has(parts.firstService + service) && !isNever(failover.lease) ? failover.needs : [],
+      direct.has(parts.firstService + service) ? locksOf(failover) : [],
     );
     const needed = [direct, ...locks.map((lock) => dependenciesOf(model, parts, lock))].flatMap((each) => [
       ...each.keys(),

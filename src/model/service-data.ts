@@ -1,5 +1,5 @@
 /** The data of a service: its primary and standbys, how they replicate and fail over, and its backups. */
-import type { Distribution } from "../kernel/distributions.ts";
+import { type Distribution, isNever } from "../kernel/distributions.ts";
 import type { Part } from "./services.ts";
 
 /** How writes reach a copy of the data. Times are in seconds. */
@@ -11,8 +11,24 @@ export type Replication =
 export const FAILOVER_MANAGERS = ["generic", "patroni", "cloudnative-pg"] as const;
 export type FailoverManager = (typeof FAILOVER_MANAGERS)[number];
 
+/** The rules by which a failover manager differs from the generic one. */
+export interface ManagerPolicy {
+  /**
+   * Whether the manager cannot work without a lock store, which for pods is their cluster's API by default.
+   */
+  readonly needsStore?: true;
+  /** Whether an operator promotes through the Kubernetes API. The primary then watches only that API. */
+  readonly isOperator?: true;
+  /** Whether a primary without its lock keeps serving unless it is cut off from all its standbys. */
+  readonly stopsOnlyIfIsolated?: true;
+  /** Whether a standby that lacks synchronous writes is promoted all the same. */
+  readonly acceptsLoss?: true;
+  /** Whether the manager, having refused every standby, promotes one that becomes eligible later. */
+  readonly keepsTrying?: true;
+}
+
 /** How the primary role moves to a standby. Times are in seconds. */
-export interface Failover {
+export interface Failover extends ManagerPolicy {
   /** The time until a standby serves, from the loss of the primary or from the arrival of responders. */
   readonly takes: Distribution;
   readonly isAutomatic: boolean;
@@ -27,8 +43,12 @@ export interface Failover {
   readonly crew: number;
   /** The services and quorums that a failover needs, such as the store of the leader lock. */
   readonly needs: readonly Part[];
-  /** The time for which a primary keeps serving without `needs`, or Infinity. */
+  /** Those of `needs` without which the primary stops too. The default is all of them. */
+  readonly locks?: readonly Part[];
+  /** The time for which a primary keeps serving without `locks`, or Infinity. */
   readonly lease: Distribution;
+  /** The time that a primary which has stopped itself takes to serve again. The default is 0. */
+  readonly restart?: Distribution;
   /** Whether a primary that reaches every standby keeps serving without `needs`. */
   readonly failsafe?: boolean;
   /** The probability that a failover fails. */
@@ -41,6 +61,11 @@ export interface Failover {
   readonly failback: number;
   /** False if a standby that loses contact is promoted although the primary may still accept writes. */
   readonly isFenced: boolean;
+}
+
+/** Returns what a primary needs in order to keep serving. */
+export function locksOf({ needs, locks = needs, lease }: Failover): readonly Part[] {
+  return isNever(lease) ? [] : locks;
 }
 
 export interface ServiceData {
@@ -70,5 +95,6 @@ export const ROLE_WAITS = [
   "dependency",
   "standby",
   "restore",
+  "restart",
 ] as const;
 export type RoleWait = (typeof ROLE_WAITS)[number];

@@ -1,8 +1,9 @@
 /** Computes what a service depends on, and how many more failures it can tolerate. */
-import { mean } from "../kernel/distributions.ts";
+
 import type { Model } from "../model/model.ts";
 import { isInService, type Moment } from "../model/moment.ts";
 import type { Failover } from "../model/service-data.ts";
+import { locksOf } from "../model/service-data.ts";
 import type { Part } from "../model/services.ts";
 import { partsOfTerms, termsOf } from "../model/terms.ts";
 import type { SitePlan } from "../report/topology/plan.ts";
@@ -37,7 +38,7 @@ export function needsOf(plan: SitePlan, service: number): KOfN[] {
     return atLeast(need, members, `${model.quorums[index].name} members`);
   };
   const failover = failoverOf(model, service);
-  const leased = failover !== undefined && Number.isFinite(mean(failover.lease)) ? failover.needs : [];
+  const leased = failover === undefined ? [] : locksOf(failover);
   const terms = [...model.services[service].terms, { need: leased.length, parts: leased }];
   return terms.flatMap(({ need, parts: members }) => {
     if (need < members.length) return atLeast(need, members);

@@ -11,6 +11,12 @@ export const SITE_SETTINGS = {
         ? `For a database, write primary: ${members.length > 1 ? `[${members.join(", ")}]` : members[0]} instead, or set election-timeout.`
         : "If it is etcd, say so in its name; otherwise set election-timeout."),
   },
+  "unknown-manager-needs": {
+    description: "The scenario omits something that a failover manager cannot work without.",
+    message: ([service]: Names, { missing }: { missing: "lock" | "api" | "operator" }) =>
+      `The failover of ${service} depends on ${{ lock: "a lock store", api: "the Kubernetes API", operator: "an operator" }[missing]} ` +
+      `that the scenario omits, so the result is too good. Name its service in failover.${missing === "operator" ? "promotionNeeds" : "needs"}.`,
+  },
   "arrays-not-mirrored": {
     description: "Two arrays stand in for a mirror across sites.",
     message: ([cluster, ...arrays]: Names) =>

@@ -15,6 +15,7 @@ import { ambiguousNeeds } from "./ambiguous-needs.ts";
 import { rulesAgainstRestarts } from "./assumed-keep-apart.ts";
 import { convergingReplicas } from "./converging-replicas.ts";
 import { noFailoverMemory, selfHostedManagement } from "./failover.ts";
+import { unknownManagerNeeds } from "./failover-managers.ts";
 import { guessedQuorums } from "./guessed-quorums.ts";
 import { noFailureDomains, noService, repairExceedsLifetime } from "./implausible.ts";
 import { unknownGaps } from "./import-gaps.ts";
@@ -101,6 +102,7 @@ function findingsIn(resolved: Resolved, model: Model): ScenarioFinding[] {
     ...spareWithoutReservations(resolved, model),
     ...twoMemberQuorums(resolved.scenario, model),
     ...guessedQuorums(resolved, model),
+    ...unknownManagerNeeds(model),
     ...unusedDomains(resolved, model),
     ...ineffectiveFaults(resolved, model),
     ...lateFailures(resolved.scenario, model),

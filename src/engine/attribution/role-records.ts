@@ -12,6 +12,7 @@ const PHASE_OF_WAIT: Readonly<Record<RoleWait, Phase>> = {
   responders: OPERATOR,
   dependency: MANAGEMENT,
   restore: RESTORE,
+  restart: ELECTION,
 };
 
 export class RoleRecords {

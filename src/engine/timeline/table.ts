@@ -250,6 +250,9 @@ export const EVENT_TABLE = {
     ...WARNING,
     on: "dependencyAwaited",
   }),
+  "role awaits restart": services(
+    "{restarts its primary|restart their primaries}, which had stopped without a lock",
+  ),
 };
 
 export type TimelineEvent = keyof typeof EVENT_TABLE;

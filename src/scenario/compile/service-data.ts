@@ -1,5 +1,5 @@
 /** Compiles the data of services: primaries with their standbys, failover and backups. */
-import { BACKUP } from "../../catalog/failover.ts";
+import { BACKUP, MANAGER_POLICIES } from "../../catalog/failover.ts";
 import { fixed } from "../../kernel/distributions.ts";
 import type { Failover, ServiceData } from "../../model/service-data.ts";
 import type { Part, Term } from "../../model/services.ts";
@@ -37,7 +37,7 @@ export type PartsNamed = (name: Name, kinds: readonly PartKind[], kindsText: str
 export function membersOfRole(
   compilation: Compilation,
   key: string,
-  { primary = [], standbys = [] }: ServiceSpec,
+  { primary = [], standbys = [], failover }: ServiceSpec,
   partsNamed: PartsNamed,
 ): Part[] {
   const groups = [...primary, ...standbys].map((name) =>
@@ -48,7 +48,11 @@ export function membersOfRole(
   const path = ["services", key, "primary"];
   if (members.length > MEMBERS_MAX)
     compilation.report(path, `a primary can have at most ${MEMBERS_MAX - 1} standbys; name fewer components`);
-  else if (members.length === 1 && groups.every((parts) => parts.length > 0))
+  else if (
+    members.length === 1 &&
+    !MANAGER_POLICIES[failover?.manager ?? "generic"].needsStore &&
+    groups.every((parts) => parts.length > 0)
+  )
     compilation.report(
       path,
       'the primary has no standby; add "standbys", or write "needs" instead of "primary"',
@@ -90,6 +94,7 @@ function failoverOf(compilation: Compilation, { failover }: ServiceSpec, partsNa
     takes,
     by,
     needs = [],
+    promotionNeeds = [],
     lease,
     fails,
     repair,
@@ -102,12 +107,17 @@ function failoverOf(compilation: Compilation, { failover }: ServiceSpec, partsNa
   const words = ["automatic", "people"];
   if (![...words, ...teams].includes(by.name))
     compilation.reportUnknown(by.path, "team", by.name, [...words, ...teams]);
+  const [locks, others] = [needs, promotionNeeds].map((names) =>
+    names.flatMap((name) => partsNamed(name, ["service", "quorum"], "service or quorum")),
+  );
   return {
+    ...MANAGER_POLICIES[failover.manager ?? "generic"],
     ...ofManager,
     takes,
     isAutomatic: by.name === "automatic",
     crew: teams.indexOf(by.name),
-    needs: needs.flatMap((name) => partsNamed(name, ["service", "quorum"], "service or quorum")),
+    needs: [...locks, ...others],
+    locks,
     lease,
     failureChance: fails,
     repair,
@@ -115,4 +125,24 @@ function failoverOf(compilation: Compilation, { failover }: ServiceSpec, partsNa
     failback,
     isFenced: fencing,
   };
+}
+
+/**
+ * Returns `data` with the API of its pods' cluster among the needs of a manager that uses it. `dependsOn`
+ * says whether one service needs another, because an API that needs the database cannot also hold its lock.
+ */
+export function withManagerNeeds(
+  { clusters, groups, instances }: Compilation,
+  data: ServiceData,
+  dependsOn: (service: number, other: number) => boolean,
+): ServiceData {
+  const { needsStore, isOperator, isAutomatic, needs, locks = needs } = data.failover;
+  const [first] = data.members;
+  if (!needsStore || !isAutomatic || first?.kind !== "instance") return data;
+  const { management, kubernetes } = clusters[groups[instances[first.index].group].cluster];
+  const usesApi = kubernetes !== undefined && management >= 0 && (isOperator || locks.length === 0);
+  if (!usesApi || dependsOn(management, data.service)) return data;
+  const api: Part = { kind: "service", index: management };
+  const others = needs.filter(({ kind, index }) => kind !== api.kind || index !== api.index);
+  return { ...data, failover: { ...data.failover, needs: [api, ...others], locks: [api] } };
 }

@@ -14,7 +14,7 @@ import { compileObjectives } from "./objectives.ts";
 import { positionsBy } from "./positions-by.ts";
 import { addProcesses } from "./processes.ts";
 import { reach } from "./reach.ts";
-import { compileData, membersOfRole, type PartsNamed } from "./service-data.ts";
+import { compileData, membersOfRole, type PartsNamed, withManagerNeeds } from "./service-data.ts";
 
 /** One of the services that a scenario entry creates. An entry with a `count` creates several. */
 interface ExpandedService {
@@ -143,6 +143,9 @@ export function addServices(compilation: Compilation): void {
         "circular dependency: the service needs itself, directly or indirectly",
       );
   });
+  const dependsOn = (service: number, other: number): boolean => [...reach([service], next)].includes(other);
+  for (const [i, data] of compilation.data.entries())
+    compilation.data[i] = withManagerNeeds(compilation, data, dependsOn);
   compilation.quorums.push(...quorums);
   const hasData = (service: number): boolean =>
     withData.size > 0 && [...reach([service], (each) => needed[each])].some((each) => withData.has(each));

@@ -2,6 +2,7 @@
 import {
   AUTOMATIC_FAILOVER,
   BACKUP,
+  MANAGER_POLICIES,
   MANAGERS,
   MANUAL_FAILOVER,
   REPLICATION,
@@ -30,9 +31,17 @@ const failoverKeys = map({
   synchronousStandbys: optional(count(1), "number of standbys for which a synchronous primary waits"),
   by: setting(name, "who decides: `automatic`, `people` or the name of a team"),
   needs: optional(names, "services or quorums without which no standby is promoted, such as Patroni's etcd"),
+  promotionNeeds: optional(
+    names,
+    "services that a promotion needs but a serving primary does not: `promotionNeeds: operator`",
+  ),
   lease: setting(
     time,
     "time for which the primary serves after it loses `needs`; with `never`, it keeps serving",
+  ),
+  restart: setting(
+    time,
+    "time that a primary takes to serve again after it has stopped itself: `restart: 10s`",
   ),
   failsafe: optional(flag, "whether the primary serves without `needs` while it reaches every standby"),
   fails: setting(percentage, "probability that a failover fails"),
@@ -90,7 +99,8 @@ export function withDataDefaults(node: ConfigNode): ConfigNode {
     throw new InvalidValueError(
       '"standby" is true or false; to name the standbys of the primary, write "standbys"',
     );
-  for (const key of ["lease", "failsafe"])
+  const manager = FAILOVER_MANAGERS.find((each) => each === valueAt(written, ["failover", "manager"]));
+  for (const key of MANAGER_POLICIES[manager ?? "generic"].needsStore ? [] : ["lease", "failsafe"])
     if (valueAt(written, ["failover", key]) !== undefined && !valueAt(written, ["failover", "needs"]))
       node.report(
         `"${key}" applies only to a failover with "needs"; name the service that holds the lock, or remove it`,
@@ -98,7 +108,6 @@ export function withDataDefaults(node: ConfigNode): ConfigNode {
         true,
       );
   const by = valueAt(written, ["failover", "by"]) ?? "automatic";
-  const manager = FAILOVER_MANAGERS.find((each) => each === valueAt(written, ["failover", "manager"]));
   const own = MANAGERS[manager ?? "generic"];
   const { synchronousStandbys } = own;
   return node.withDefaults({

@@ -102,8 +102,8 @@ test("only CloudNativePG keeps serving without its API, and only while it reache
 test("in failsafe mode, Patroni serves until a standby is lost, and then waits for its lock", () => {
   const outages = (...script) =>
     drill("patroni", [fail("lock", HOUR, 2 * HOUR), ...script], {
-      keys: "failsafe: true, lease: 10s",
+      keys: "failsafe: true, lease: 10s, restart: 7s",
     }).durations("db");
   expect(outages()).toEqual([]);
-  expect(outages(fail("esx-03", 2 * HOUR, 60, "cut-off"))).toEqual([HOUR - 10]);
+  expect(outages(fail("esx-03", 2 * HOUR, 60, "cut-off"))).toEqual([HOUR - 10 + 7]);
 });

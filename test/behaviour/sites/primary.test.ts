@@ -104,7 +104,7 @@ describe("a failover that people decide", () => {
 
 describe("a failover that needs a quorum", () => {
   const patroni = (lease = "15s", replication = LAGGING) =>
-    automatic(`, needs: etcd, lease: ${lease}`, replication);
+    automatic(`, needs: etcd, lease: ${lease}, restart: 0s`, replication);
 
   test("demotes the primary after its lease, until the quorum returns", () => {
     const drill = new Drill(patroni(), [fail("v2, v3", T, HOUR)]);

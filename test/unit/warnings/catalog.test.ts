@@ -73,6 +73,7 @@ const EXAMPLES: { [Code in WarningCode]: Omit<WarningFinding<Code>, "code"> } = 
   "imprecise-without-slo": { parts: ["api", "db"], figures: { precision: 0.05, reached: 0.2 } },
   "unforced-failure": { parts: ["api"], figures: { causes: '"board"', needed: 1000 } },
   "unsampled-overlaps": { parts: ["api"], figures: { causes: '"board"', needed: 60000 } },
+  "unknown-manager-needs": { parts: ["db"], figures: { missing: "operator" } },
   "lasting-effect": { parts: ["api"], figures: { measure: "downtime", needed: 250 } },
   "no-outages": { parts: ["api"], figures: { replications: 1 } },
   "few-outages": { parts: ["api"], figures: { replications: 9, with_outages: 2 } },

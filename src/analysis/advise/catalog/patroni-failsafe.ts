@@ -1,6 +1,6 @@
 /** Keeps a Patroni primary serving while the store of its leader lock is down. */
 
-import { isNever } from "../../../kernel/distributions.ts";
+import { locksOf } from "../../../model/service-data.ts";
 import { patchAt } from "../patch.ts";
 import type { CatalogEntry } from "./entry.ts";
 import { placeholderFor } from "./real-objects.ts";
@@ -17,8 +17,8 @@ export const patroniFailsafe: CatalogEntry = {
   propose: ({ model: { data = [], services } }) =>
     data
       .filter(
-        ({ failover: { manager, isAutomatic, needs, lease, failsafe } }) =>
-          manager !== "cloudnative-pg" && isAutomatic && needs.length > 0 && !isNever(lease) && !failsafe,
+        ({ failover }) =>
+          !failover.isOperator && failover.isAutomatic && locksOf(failover).length > 0 && !failover.failsafe,
       )
       .map(({ service }) => {
         const { name, oneOf = name } = services[service];

@@ -4,7 +4,7 @@
  * are, what they can reach and how old their data is. role.ts decides which of them serves.
  */
 import { NONE } from "../../../kernel/none.ts";
-import type { ServiceData } from "../../../model/service-data.ts";
+import { locksOf, type ServiceData } from "../../../model/service-data.ts";
 import type { Part } from "../../../model/services.ts";
 import { HOST_UP, RUNNING } from "../../state/phases.ts";
 import type { Context } from "../context.ts";
@@ -30,6 +30,8 @@ export class Copies {
   readonly needs: readonly (readonly number[])[];
   /** The recovery points of the members, followed by that of the backup. */
   readonly points: RecoveryPoints;
+  /** The same as `needs`, for what the primary needs in order to keep serving. */
+  readonly locks: readonly (readonly number[])[];
   readonly backup: number;
   /** For each member, 1 from the loss of its data until it has been filled again. */
   readonly isEmpty: Uint8Array;
@@ -49,6 +51,7 @@ export class Copies {
     this.members = members.map((member) => parts.of(member));
     this.partsOf = members.map((member) => deps.holders.partsOf(member));
     this.needs = failover.needs.map((need) => deps.holders.partsOf(need));
+    this.locks = locksOf(failover).map((lock) => deps.holders.partsOf(lock));
     this.backup = members.length;
     this.points = new RecoveryPoints(engine, [
       ...members.map((_, member) => ({ name: `${name}|copy ${member}`, replication })),
@@ -100,8 +103,19 @@ export class Copies {
   }
 
   /** Returns whether everything that a failover needs is up, and `member` can reach it. */
-  hasNeeds(member: number): boolean {
-    return this.needs.every((parts) => this.deps.isUp(parts[0]) && this.reachesNeed(member, parts));
+  hasNeeds(member: number, needs = this.needs): boolean {
+    return needs.every((parts) => this.deps.isUp(parts[0]) && this.reachesNeed(member, parts));
+  }
+
+  /** Returns whether a machine of `member` runs, but has lost its network. */
+  isIsolated(member: number): boolean {
+    const { state, parts } = this.context;
+    return this.partsOf[member].some((part) => {
+      const instance = part - parts.firstInstance;
+      if (part >= parts.firstDomain || (instance >= 0 && state.phase[instance] !== RUNNING)) return false;
+      const host = instance < 0 ? part : state.hostOf[instance];
+      return state.hostPhase[host] === HOST_UP && state.isCutOff(host);
+    });
   }
 
   /** Returns whether `member` is down only because a partition has cut it off, and so still runs. */

@@ -14,7 +14,11 @@ export const FAILBACK = 3;
 export const SPLIT = 4;
 /** Fires when an empty standby has copied the data. */
 export const SEED = 5;
-export const ROLE_TIMERS = 6;
+/** Stops a former primary that still runs, but is cut off. */
+export const ISOLATION = 6;
+/** Fires when a primary that had stopped itself can serve again. */
+export const RESTART = 7;
+export const ROLE_TIMERS = 8;
 
 export class RoleTimers {
   private readonly engine: Engine;

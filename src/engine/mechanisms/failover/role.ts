@@ -3,7 +3,7 @@
  * returns before a standby has been promoted resumes, and nothing is lost. A promotion loses the writes that
  * had not reached the standby, and a restore those since the last backup. A planned move loses nothing.
  */
-import { type Distribution, isNever } from "../../../kernel/distributions.ts";
+import type { Distribution } from "../../../kernel/distributions.ts";
 import { NONE } from "../../../kernel/none.ts";
 import {
   LOSSY_RECOVERIES,
@@ -17,7 +17,17 @@ import type { Responders } from "../responders/responders.ts";
 import { tryRestore } from "../storage/backups.ts";
 import { Copies, type CopyDependencies } from "./copies.ts";
 import type { Losses } from "./losses.ts";
-import { ARRIVAL, FAILBACK, LEASE, RoleTimers, SEED, SPLIT, STEP } from "./role-timers.ts";
+import {
+  ARRIVAL,
+  FAILBACK,
+  ISOLATION,
+  LEASE,
+  RESTART,
+  RoleTimers,
+  SEED,
+  SPLIT,
+  STEP,
+} from "./role-timers.ts";
 import { SplitBrain } from "./split-brain.ts";
 import { Standbys } from "./standbys.ts";
 
@@ -45,6 +55,8 @@ const TARGET = 4;
 const ANNOUNCED = 5;
 /** The index in `LOSSY_RECOVERIES` of the recovery that caused `OWN_LOSS`. */
 const OWN_RECOVERY = 6;
+/** 1 if the holder has stopped itself for lack of its lock, and has yet to start again. */
+const HAS_STOPPED = 7;
 
 /** The entries of `Role.times`. The last write is the last one that the lost primary acknowledged. */
 const LAST_WRITE = 0;
@@ -81,7 +93,7 @@ export class Role {
     this.timers = new RoleTimers(engine, timer, model.services[data.service].name);
     this.standbys = new Standbys(context, data, this.copies, this.timers);
     this.split = new SplitBrain(context, data, this.copies, this.timers, deps.losses);
-    this.integers = engine.arrays.int32(7);
+    this.integers = engine.arrays.int32(8);
     this.integers.set([0, HELD, NONE, NONE, NONE, 0, 0]);
     this.times = engine.arrays.float64(6);
     this.times.set([0, Infinity, -Infinity, 0, 0, -Infinity]);
@@ -149,6 +161,8 @@ export class Role {
     if (kind === ARRIVAL) this.beginWork();
     else if (kind === STEP) this.endStep();
     else if (kind === LEASE) this.release(NONE, true);
+    else if (kind === ISOLATION) this.integers[HAS_STOPPED] = Number(this.copies.isIsolated(this.holder));
+    else if (kind === RESTART) this.integers[HAS_STOPPED] = 0;
     else if (kind === SPLIT) this.split.timedOut(this.holder);
     else if (kind === SEED && this.isHeld) this.standbys.seeded(this.holder);
     else if (kind === FAILBACK && this.isHeld && this.holder !== 0) this.release(0);
@@ -170,11 +184,17 @@ export class Role {
 
   /** Returns whether the holder can renew its lock, or needs none. */
   private hasLock(): boolean {
-    const { lease, manager, failsafe } = this.data.failover;
-    if (isNever(lease) || this.copies.hasNeeds(this.holder)) return true;
-    // A primary that Patroni has demoted needs the lock to serve again.
+    const { stopsOnlyIfIsolated = false, failsafe } = this.data.failover;
+    if (!this.canStopItself || this.copies.hasNeeds(this.holder, this.copies.locks)) return true;
+    // A demoted primary needs the lock to serve again.
     if (failsafe && this.isHeld && this.standbys.areAllReached(this.holder)) return true;
-    return manager === "cloudnative-pg" && this.standbys.isAnyReached(this.holder);
+    return stopsOnlyIfIsolated && this.standbys.isAnyReached(this.holder);
+  }
+
+  /** Whether the primary has a lock to lose. The isolation check skips a database without standbys. */
+  private get canStopItself(): boolean {
+    const { failover, members } = this.data;
+    return this.copies.locks.length > 0 && !(failover.stopsOnlyIfIsolated && members.length === 1);
   }
 
   private announceOwnLoss(): void {
@@ -209,6 +229,9 @@ export class Role {
     else if (failover.isAutomatic)
       this.begin(FAILING_OVER, standbys.obstacle(holder) ?? "failover", takes, times[CALLED]);
     else this.wait(standbys.obstacle(holder) ?? "responders");
+    integers[HAS_STOPPED] = Number(isDemoted);
+    if (!isDemoted && this.canStopItself && this.copies.isIsolated(holder))
+      timers.start(ISOLATION, failover.lease, times[CALLED]);
     this.deps.services.faultChanged(service, true, false);
   }
 
@@ -219,7 +242,12 @@ export class Role {
     const stage = this.integers[STAGE];
     if (stage === SWITCHING || stage === RESTORING) return;
     if (!copies.hasData(holder) && rival === NONE) this.standbys.discardOutdated(this.times[LAST_WRITE]);
-    if (copies.isUp(holder) && copies.hasData(holder) && this.hasLock()) this.hold(holder);
+    const canResume = copies.isUp(holder) && copies.hasData(holder) && this.hasLock();
+    const isRestarting = canResume && this.integers[HAS_STOPPED] === 1;
+    this.timers.runWhile(RESTART, isRestarting, this.data.failover.restart ?? 0);
+    // A failover that is under way continues during the restart, and the first to finish prevails.
+    if (isRestarting) this.wait("restart");
+    else if (canResume) this.hold(holder);
     else if (!copies.isEmpty.includes(0)) this.restore();
     else if (rival !== NONE && this.standbys.isCandidate(holder, rival)) this.promote(rival);
     else if (this.data.members.length > 0) this.failOver();
@@ -241,18 +269,18 @@ export class Role {
     else this.call(FAILING_OVER);
   }
 
-  /** Returns whether `member` may be promoted without people. CloudNativePG accepts any loss by default. */
+  /** Returns whether `member` may be promoted without people. */
   private isSafe(member: number): boolean {
-    const { manager, maxLag = Infinity } = this.data.failover;
-    const needsAll = this.data.replication.mode === "synchronous" && manager !== "cloudnative-pg";
+    const { acceptsLoss, maxLag = Infinity } = this.data.failover;
+    const needsAll = this.data.replication.mode === "synchronous" && !acceptsLoss;
     return this.lossAt(member) <= (needsAll ? 0 : maxLag);
   }
 
-  /** Returns whether Patroni, which had refused every standby, now finds one that it may promote. */
+  /** Returns whether the manager, which had refused every standby, now finds one that it may promote. */
   private resumesUnaided(): boolean {
-    const { manager, isAutomatic } = this.data.failover;
+    const { keepsTrying = false, isAutomatic } = this.data.failover;
     return (
-      manager === "patroni" &&
+      keepsTrying &&
       isAutomatic &&
       this.integers[STAGE] === FAILING_OVER &&
       this.isSafe(this.standbys.candidate(this.holder))
@@ -341,20 +369,19 @@ export class Role {
     if (stage === SWITCHING) this.hold(next);
     else if (stage === REPAIRING) this.promote(next);
     else if (failover.isAutomatic && !this.isSafe(next)) this.call(FAILING_OVER);
-    else if (
-      !this.timers.happens(
-        this.context.chances.of(
-          failover.failureChance,
-          this.context.model.services[service].name,
-          "failed failover of",
-        ),
-      )
-    )
-      this.promote(next);
+    else if (!this.promotionFails()) this.promote(next);
     else {
       this.context.events.noted("failover failed", service);
       this.call(REPAIRING);
     }
+  }
+
+  private promotionFails(): boolean {
+    const { model, chances } = this.context;
+    const { service, failover } = this.data;
+    return this.timers.happens(
+      chances.of(failover.failureChance, model.services[service].name, "failed failover of"),
+    );
   }
 
   private promote(member: number): void {
@@ -372,6 +399,8 @@ export class Role {
     const wasWaiting = integers[WAIT] !== NONE;
     if (member !== this.holder) this.times[OWN_LOSS] = 0;
     this.cancelStep();
+    this.timers.stop(ISOLATION);
+    this.timers.stop(RESTART);
     integers[HOLDER] = integers[ANNOUNCED] = member;
     integers[STAGE] = HELD;
     integers[WAIT] = NONE;
