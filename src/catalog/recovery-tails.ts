@@ -8,6 +8,9 @@ import { assumed, type DefaultTree, sourced } from "./sourced-default.ts";
 /** The name of the default failure mode of a component that does not start when power returns. */
 export const NO_START = "no-start";
 
+/** The value of `when` for the start of a service whose machines have all been off. */
+export const COLD_START = "coldStart";
+
 /** The value of `when` for a start of a guest whose disk I/O has timed out. */
 export const AFTER_DISK_TIMEOUT = "diskTimeout";
 

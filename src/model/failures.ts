@@ -63,6 +63,8 @@ export interface FailureProcess {
    * guest once the crash is noticed.
    */
   readonly resetBy?: "platform" | "people";
+  /** Whether a failure of an instance stops its whole guest, or only the software that a manager watches. */
+  readonly scope?: "machine" | "process";
   /** The hands-on repair time, in seconds. */
   readonly repair: Distribution;
   /** The crew that performs repairs, as an index into `Model.crews`, or -1 if repairs start immediately. */
@@ -140,7 +142,9 @@ export interface Crew {
 }
 
 /** Returns whether a failure stops the software of an instance or service, but not the guest around it. */
-export function isSoftwareFault({ owner, name, effect = "down", resetBy }: FailureProcess): boolean {
-  const isGuestCrash = resetBy !== undefined || name.endsWith(" crash");
+export function isSoftwareFault({ owner, name, effect = "down", resetBy, scope }: FailureProcess): boolean {
+  // Scenarios from before the key `scope` rely on the name.
+  const isGuestCrash =
+    scope === undefined ? resetBy !== undefined || name.endsWith(" crash") : scope === "machine";
   return owner === "service" || (owner === "instance" && effect === "down" && !isGuestCrash);
 }

@@ -20,7 +20,13 @@ export function withInjectionPoints(model: Model): Model {
   const shared = { cause: model.causes.length, lifetime: NEVER, repair: NEVER, crew: -1, diskLoss: 0 };
   const pointsFor = (owner: FailureProcess["owner"], components: readonly unknown[]) =>
     components.map(
-      (_, subject): FailureProcess => ({ name: `|${owner}|${subject}`, owner, subject, ...shared }),
+      (_, subject): FailureProcess => ({
+        name: `|${owner}|${subject}`,
+        owner,
+        subject,
+        ...shared,
+        ...(owner === "instance" && scopeOfInjection(model, subject)),
+      }),
     );
   return {
     ...model,
@@ -32,4 +38,12 @@ export function withInjectionPoints(model: Model): Model {
       ...pointsFor("domain", model.domains),
     ],
   };
+}
+
+/** Returns the scope of an injected failure of `instance`. It takes a VM's machine, but not a pod's node. */
+export function scopeOfInjection(
+  { groups, instances }: Pick<Model, "groups" | "instances">,
+  instance: number,
+): Pick<FailureProcess, "scope"> {
+  return { scope: groups[instances[instance].group].workload === undefined ? "machine" : "process" };
 }

@@ -1,5 +1,9 @@
 /** Warns where the scenario does not say enough for the rules of a failover manager. */
+import { isSoftwareFault } from "../model/failures.ts";
 import type { Model } from "../model/model.ts";
+import { partsUnder } from "../model/terms.ts";
+import { failureModesOf } from "../scenario/compile/compile.ts";
+import type { Resolved } from "../scenario/index.ts";
 import type { ScenarioFinding } from "./warning.ts";
 
 export function unknownManagerNeeds({ data = [], services }: Model): ScenarioFinding[] {
@@ -18,5 +22,24 @@ export function unknownManagerNeeds({ data = [], services }: Model): ScenarioFin
         path: ["services", oneOf, "failover", "manager"],
       },
     ];
+  });
+}
+
+/** Finds the failure modes whose name decides how long a failover takes. */
+export function guessedScopes(resolved: Resolved, model: Model): ScenarioFinding[] {
+  const members = (model.data ?? []).flatMap(({ members, failover }) =>
+    failover.databaseTakes && members.length > 1
+      ? members.flatMap((member) => partsUnder(model, member))
+      : [],
+  );
+  const managed = new Set(members.flatMap(({ kind, index }) => (kind === "instance" ? index : [])));
+  if (managed.size === 0) return [];
+  return failureModesOf(resolved).flatMap(({ path, failure, processes }): ScenarioFinding[] => {
+    const process = processes
+      .map((each) => model.processes[each])
+      .find(({ owner, subject }) => owner === "instance" && managed.has(subject));
+    if (process === undefined || (process.scope ?? process.resetBy ?? process.effect)) return [];
+    const figures = { scope: isSoftwareFault(process) ? "process" : "machine" };
+    return [{ code: "guessed-failure-scope", parts: [failure], figures, path, atKey: true }];
   });
 }

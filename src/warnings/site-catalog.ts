@@ -17,6 +17,12 @@ export const SITE_SETTINGS = {
       `The failover of ${service} depends on ${{ lock: "a lock store", api: "the Kubernetes API", operator: "an operator" }[missing]} ` +
       `that the scenario omits, so the result is too good. Name its service in failover.${missing === "operator" ? "promotionNeeds" : "needs"}.`,
   },
+  "guessed-failure-scope": {
+    description: "The name of a failure mode decides how long a failover takes.",
+    message: ([mode]: Names, { scope }: { scope: string }) =>
+      `The failure mode ${mode} has no "scope", so by its name it stops the ${scope}, which decides how long a ` +
+      'failover takes. Set "scope" to machine or process.',
+  },
   "arrays-not-mirrored": {
     description: "Two arrays stand in for a mirror across sites.",
     message: ([cluster, ...arrays]: Names) =>

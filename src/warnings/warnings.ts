@@ -15,7 +15,7 @@ import { ambiguousNeeds } from "./ambiguous-needs.ts";
 import { rulesAgainstRestarts } from "./assumed-keep-apart.ts";
 import { convergingReplicas } from "./converging-replicas.ts";
 import { noFailoverMemory, selfHostedManagement } from "./failover.ts";
-import { unknownManagerNeeds } from "./failover-managers.ts";
+import { guessedScopes, unknownManagerNeeds } from "./failover-managers.ts";
 import { guessedQuorums } from "./guessed-quorums.ts";
 import { noFailureDomains, noService, repairExceedsLifetime } from "./implausible.ts";
 import { unknownGaps } from "./import-gaps.ts";
@@ -103,6 +103,7 @@ function findingsIn(resolved: Resolved, model: Model): ScenarioFinding[] {
     ...twoMemberQuorums(resolved.scenario, model),
     ...guessedQuorums(resolved, model),
     ...unknownManagerNeeds(model),
+    ...guessedScopes(resolved, model),
     ...unusedDomains(resolved, model),
     ...ineffectiveFaults(resolved, model),
     ...lateFailures(resolved.scenario, model),

@@ -141,7 +141,7 @@ function choose(n: number, k: number): number {
  * time of its own, because all components that a common cause fails together share one repair.
  */
 function addCommon(compilation: Compilation, process: number, cause: number, path: KeyPath): number {
-  const { name, owner, subject, effect, slow, diskLoss, noticed, tested, resetBy, crew } =
+  const { name, owner, subject, effect, slow, diskLoss, noticed, tested, resetBy, crew, scope } =
     compilation.processes[process];
   return compilation.addProcess(path, {
     name: `${name}, common cause`,
@@ -150,6 +150,7 @@ function addCommon(compilation: Compilation, process: number, cause: number, pat
     cause,
     ...(effect && { effect }),
     ...(slow && { slow }),
+    ...(scope && { scope }),
     diskLoss,
     ...(noticed && { noticed: NEVER }),
     ...(tested && { tested }),

@@ -72,6 +72,7 @@ export function addProcesses(
       ...(atStart && { atStart }),
       ...(noticed && (mean(noticed) > 0 || tested !== undefined) && { noticed }),
       ...(tested && { tested }),
+      ...(spec.scope && { scope: spec.scope }),
       ...(repair === undefined
         ? resetOf(spec, resetsAfter)
         : { repair, crew: compilation.crewOf(owner, by) }),

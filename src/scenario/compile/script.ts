@@ -3,9 +3,11 @@
  * adds a failure process for that component. A failure process is the model's record of one way in which a
  * component can fail.
  */
+
 import { fixed } from "../../kernel/distributions.ts";
 import type { Dependent } from "../../model/dependents.ts";
 import type { FailureProcess, Owner } from "../../model/failures.ts";
+import { scopeOfInjection } from "../../model/injection-points.ts";
 import type { ImpairmentPath, ScriptedEvent } from "../../model/script.ts";
 import type { KeyPath } from "../paths.ts";
 import { type EffectSpec, instanceEffectProblem } from "../schema/effects.ts";
@@ -91,6 +93,7 @@ export function compileScript(compilation: Compilation): ScriptedEvent[] {
         owner,
         subject,
         cause,
+        ...(owner === "instance" && scopeOfInjection(compilation, subject)),
         ...settings,
       });
     const process = (owner: Owner, subjects: readonly number[], settings: Partial<FailureProcess> = {}) =>

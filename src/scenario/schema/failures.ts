@@ -3,7 +3,7 @@
  * default modes key by key, `none` removes a mode, and `from` replaces the defaults with field data.
  */
 
-import { AFTER_DISK_TIMEOUT, NO_START } from "../../catalog/recovery-tails.ts";
+import { AFTER_DISK_TIMEOUT, COLD_START, NO_START } from "../../catalog/recovery-tails.ts";
 import { type DefaultTree, sourced } from "../../catalog/sourced-default.ts";
 import {
   type Distribution,
@@ -79,6 +79,7 @@ export interface FailureSpec extends EffectSpec {
   readonly by?: Name;
   readonly hits?: CommonCauseModelSpec;
   readonly warning?: FailureWarning;
+  readonly scope?: "machine" | "process";
 }
 
 const anyRate = quantity("percentage", { isPositive: true });
@@ -119,7 +120,10 @@ const settings = {
     percentage,
     "probability of failure on demand: at each `when` event, or otherwise at each start after an outage",
   ),
-  when: optional(name, "trigger for `chance`: a component that fails, a change, or a guest's `diskTimeout`"),
+  when: optional(
+    name,
+    "trigger for `chance`: a component that fails, a change, a service's `coldStart`, or a guest's `diskTimeout`",
+  ),
   after: optional(
     time,
     "delay from the trigger (canceled if that recovers first), or from the end of `lifetime`, to the failure",
@@ -132,6 +136,10 @@ const settings = {
   effect: optional(
     effect,
     "effect on hosts; by default `down`, or the effect of the domain's kind. `hanging` stuns an instance",
+  ),
+  scope: optional(
+    word("machine", "process"),
+    "whether an instance loses its whole `machine` or only its `process`, for failover managers: `scope: machine`",
   ),
   warning: optional(
     map({
@@ -195,13 +203,30 @@ function failureOf(kind: string): Type<FailureSpec> {
       const defaults = Object.entries(node.defaults ?? {}).filter(([key]) => !replaced.includes(key));
       const values = type.read(node.withDefaults(Object.fromEntries(defaults)));
       const isAfterDiskTimeout = kind === "instance" && values.when?.name === AFTER_DISK_TIMEOUT;
+      if (kind === "service" && values.when?.name === COLD_START && values.chance !== undefined) {
+        for (const keys of ALTERNATIVES) checkExactlyOne(node, values, keys);
+        refuse(node, ["count", "renewed", "scope"], "does not apply to a cold start; remove it");
+        return failureFrom(node, {
+          ...values,
+          when: undefined,
+          after: userKeys.after === undefined ? undefined : values.after,
+        });
+      }
       const isAtStart = values.chance !== undefined && (userKeys.when === undefined || isAfterDiskTimeout);
+      if (kind !== "instance" || values.effect !== undefined || isAtStart)
+        refuse(node, ["scope"], "applies only to a failure that stops a running instance; remove it");
       if (kind === "instance" && values.effect !== undefined) return pauseFrom(node, values, values.effect);
       const isCrash =
         kind === "instance" &&
         !isAtStart &&
         (values.repair ?? userKeys.repair ?? userKeys.mttr) === undefined;
       for (const keys of ALTERNATIVES.slice(0, isCrash ? 1 : 2)) checkExactlyOne(node, values, keys);
+      if (isCrash && values.scope === "process")
+        refuse(
+          node,
+          ["scope"],
+          'requires "repair" for a process; without a repair time, the whole guest hangs',
+        );
       if (isCrash)
         refuse(
           node,
@@ -296,6 +321,7 @@ function failureFrom(node: ConfigNode, values: ValueOf<typeof failureMap>): Fail
       (when === undefined
         ? { atStart: { chance, after } }
         : { trigger: { chance, when, after: after && mean(after) > 0 ? after : undefined, hitsAnother } })),
+    ...(values.scope && { scope: values.scope }),
     aged: lifetime && after,
     renewed,
     noticed,

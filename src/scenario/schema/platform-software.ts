@@ -6,7 +6,7 @@
 
 import { softwareDefault } from "../../catalog/field-data/software-default.ts";
 import { ALL_PLATFORMS } from "../../catalog/platforms/index.ts";
-import { NO_START } from "../../catalog/recovery-tails.ts";
+import { COLD_START, NO_START } from "../../catalog/recovery-tails.ts";
 import { type DefaultTree, isSourcedDefault, mergeDefaults } from "../../catalog/sourced-default.ts";
 import { isMap, type KeyPath, type RawMap, valueAt } from "../paths.ts";
 import { DATASTORE_SOFTWARE, KINDS, kindOfName } from "./kinds.ts";
@@ -71,7 +71,12 @@ function hasFailures(services: RawMap, name: string): boolean {
   const reached = new Set([name]);
   for (const service of reached) {
     const failures = valueAt(services, [service, "failures"]);
-    const isOnlyAtStart = isMap(failures) && Object.keys(failures).join() === NO_START;
+    const isOnlyAtStart =
+      isMap(failures) &&
+      Object.keys(failures).length > 0 &&
+      Object.keys(failures).every(
+        (mode) => mode === NO_START || valueAt(failures, [mode, "when"]) === COLD_START,
+      );
     if (failures !== undefined && !isOnlyAtStart) return true;
     for (const key of ["needs", "primary", "standbys"])
       for (const word of wordsIn(valueAt(services, [service, key]))) reached.add(word);

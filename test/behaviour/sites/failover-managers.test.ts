@@ -28,13 +28,17 @@ services:
 test.each([
   ["patroni", fail("esx-01", HOUR, HOUR), 20, 30],
   ["patroni", "{at: 1h, fail: pg-1}", 20, 30],
-  ["patroni", fail("pg-1", HOUR, HOUR), 300, 320],
-  ["patroni", fail("pg-1", HOUR, 100), 100, 100],
+  ["patroni", fail("pg-1", HOUR, HOUR), 20, 30],
+  ["patroni", "{at: 1h, fail: pg-1, mode: panic}", 20, 30],
+  ["patroni", "{at: 1h, fail: pg-1, mode: crash}", 300, 320],
+  ["patroni", "{at: 1h, fail: pg-1, mode: unstated}", 100, 100],
   ["cloudnative-pg", fail("esx-01", HOUR, HOUR), 40, 80],
-  ["cloudnative-pg", fail("pg-1", HOUR, HOUR), 20, 40],
+  ["cloudnative-pg", "{at: 1h, fail: pg-1, mode: crash}", 20, 40],
   ["generic", fail("pg-1", HOUR, HOUR), 40, 80],
 ])("%s recovers from %s in %d to %d s", (manager, line, least, most) => {
-  const [seconds] = drill(manager, [line]).durations("db");
+  const mode = (keys: string) => `{mtbf: 1y, by: nobody, repair: ${keys}}`;
+  const pg = `failures: {panic: ${mode("1h, scope: machine")}, crash: ${mode("1h, scope: process")}, unstated: ${mode("100s")}}`;
+  const [seconds] = drill(manager, [line], { pg }).durations("db");
   expect(seconds).toBeGreaterThanOrEqual(least);
   expect(seconds).toBeLessThanOrEqual(most);
 });
@@ -107,3 +111,14 @@ test("in failsafe mode, Patroni serves until a standby is lost, and then waits f
   expect(outages()).toEqual([]);
   expect(outages(fail("esx-03", 2 * HOUR, 60, "cut-off"))).toEqual([HOUR - 10 + 7]);
 });
+
+test.each(["no-start: {", "cold: {when: coldStart, "])(
+  "the mode %s…} strikes when a service starts cold",
+  (mode) => {
+    const scenario = `horizon: 1d
+clusters: {c: {platform: plain, hosts: {h: 2}}}
+services: {s: {needs: 1 of h, failures: {${mode}chance: 100%, repair: 1h}}}}`;
+    expect(new Drill(scenario, [fail("h", HOUR, 60)]).durations("s")).toEqual([60 + HOUR]);
+    expect(new Drill(scenario, [fail("h-01", HOUR, 60)]).durations("s")).toEqual([]);
+  },
+);

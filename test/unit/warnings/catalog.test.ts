@@ -74,6 +74,7 @@ const EXAMPLES: { [Code in WarningCode]: Omit<WarningFinding<Code>, "code"> } = 
   "unforced-failure": { parts: ["api"], figures: { causes: '"board"', needed: 1000 } },
   "unsampled-overlaps": { parts: ["api"], figures: { causes: '"board"', needed: 60000 } },
   "unknown-manager-needs": { parts: ["db"], figures: { missing: "operator" } },
+  "guessed-failure-scope": { parts: ["panic"], figures: { scope: "process" } },
   "lasting-effect": { parts: ["api"], figures: { measure: "downtime", needed: 250 } },
   "no-outages": { parts: ["api"], figures: { replications: 1 } },
   "few-outages": { parts: ["api"], figures: { replications: 9, with_outages: 2 } },
