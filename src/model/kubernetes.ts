@@ -69,10 +69,14 @@ export function amountOf(amount: PodAmount, total: number, direction: "up" | "do
 /** The workloads that a selector matches, as indices into `Model.groups`. Equal sets are the same array. */
 export type WorkloadSet = readonly number[];
 
-/** A service or domain without which a pod cannot start, although it can keep running. */
+/** A service, domain or node agent (a DaemonSet's pod) without which a pod cannot start. */
 export interface StartNeed extends Part {
   /** Whether containers restart without it on their node, as they do without a webhook or a registry. */
   readonly isForNewPods: boolean;
+  /** The node of an agent. Only the pods on that node need it. */
+  readonly node?: number;
+  /** Set if the pods also stop serving without the agent. */
+  readonly isForServing?: true;
 }
 
 /** A scheduling constraint on the pods of one workload. */
@@ -120,6 +124,10 @@ export interface Workload {
    */
   readonly isDaemon?: true;
   readonly startNeeds?: readonly StartNeed[];
+  /**
+   * For each replica, the failure process that stands for the loss of something that its running pod needs.
+   */
+  readonly blockages?: readonly number[];
   /** Set if the pods work without a Service, so that they also serve on a NotReady node. */
   readonly isDirect?: true;
   /** The scheduling priority. A pod can preempt pods with a lower number. */

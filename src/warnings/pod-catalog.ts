@@ -18,6 +18,11 @@ export interface VmMoveFigures {
 }
 
 export const POD_SETTINGS = {
+  "agent-behind-service": {
+    description: "A workload needs a DaemonSet through a service, whatever the node.",
+    message: ([workload, agent]: readonly string[]) =>
+      `${workload} needs the DaemonSet ${agent} through a service, which counts the pods of all nodes. If each pod serves only its own node, name ${agent} itself in "needsToStart".`,
+  },
   "start-cycle": {
     description: "A workload needs itself in order to start.",
     message: ([workload]: readonly string[]) =>

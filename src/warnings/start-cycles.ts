@@ -1,4 +1,4 @@
-/** Warns about workloads that cannot start again once all their pods are gone. */
+/** Warns about what workloads need in order to start. */
 import { cyclesOf } from "../kernel/cycles.ts";
 import type { Model } from "../model/model.ts";
 import type { Part } from "../model/services.ts";
@@ -25,4 +25,30 @@ export function startCycles(model: Model, { workloads }: PodCluster): ScenarioFi
       parts: [String(path.at(-1))],
       path: [...path, "needsToStart"],
     }));
+}
+
+/** Finds the workloads that need a DaemonSet through a service, which ignores the nodes of its pods. */
+export function agentsBehindServices(
+  { groups, services, instances }: Model,
+  { workloads }: PodCluster,
+): ScenarioFinding[] {
+  return workloads.flatMap(({ workload, path }): ScenarioFinding[] => {
+    const agent = (workload.startNeeds ?? [])
+      .flatMap(({ kind, index, isForNewPods }) =>
+        kind === "service" && !isForNewPods ? services[index].terms : [],
+      )
+      .flatMap(({ parts: [first] }) =>
+        first?.kind === "instance" ? groups[instances[first.index].group] : [],
+      )
+      .find((group) => group.workload?.isDaemon);
+    return agent
+      ? [
+          {
+            code: "agent-behind-service",
+            parts: [String(path.at(-1)), agent.name],
+            path: [...path, "needsToStart"],
+          },
+        ]
+      : [];
+  });
 }

@@ -32,7 +32,7 @@ import {
 import { platformShortfalls } from "./platform-needs.ts";
 import { podClustersOf } from "./pod-clusters.ts";
 import { staleLabels } from "./stale-labels.ts";
-import { startCycles } from "./start-cycles.ts";
+import { agentsBehindServices, startCycles } from "./start-cycles.ts";
 import { replicasNotStretched } from "./stretched-storage.ts";
 import { blockingBudgets, fullTopologies, rescheduledVolumes, unreleasedPods } from "./stuck-pods.ts";
 import { twoMemberQuorums } from "./two-member-quorums.ts";
@@ -118,6 +118,7 @@ function findingsIn(resolved: Resolved, model: Model): ScenarioFinding[] {
       ...staleLabels(resolved.scenario, model, pods),
       ...blockingBudgets(model, pods),
       ...fullTopologies(model, pods),
+      ...agentsBehindServices(model, pods),
       ...startCycles(model, pods),
       ...unreleasedPods(model, pods),
     ]),

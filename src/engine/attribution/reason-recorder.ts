@@ -52,6 +52,8 @@ export class ReasonRecorder extends Listener {
   private readonly firstPhase: Uint8Array;
   /** For each host, the incident that last partitioned it. The array is empty in a model without sites. */
   private readonly partitionedBy: Int32Array;
+  /** Maps each node agent that pods need in order to start to its cluster. */
+  private readonly clusterOfAgent = new Map<number, number>();
 
   constructor({ model, engine, state, parts }: Context, reasons: Reasons) {
     super();
@@ -72,6 +74,7 @@ export class ReasonRecorder extends Listener {
     for (const { cluster, workload } of model.groups)
       for (const { kind, index } of workload?.startNeeds ?? [])
         if (kind === "service") this.gatedClusters[index].add(cluster);
+        else if (kind === "instance") this.clusterOfAgent.set(parts.firstInstance + index, cluster);
   }
 
   override processFailed(process: number): void {
@@ -119,6 +122,8 @@ export class ReasonRecorder extends Listener {
     if (part >= firstService)
       for (const cluster of this.gatedClusters[part - firstService])
         this.reasons.invalidateInstances(cluster);
+    else if (this.clusterOfAgent.size > 0 && this.clusterOfAgent.has(part))
+      this.reasons.invalidateInstances(this.clusterOfAgent.get(part) as number);
     this.reasons.partJournal.changing(part);
     this.reasons.up[part] = up ? 1 : 0;
     if (up && part >= this.parts.firstQuorum && part < firstService)

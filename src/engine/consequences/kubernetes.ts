@@ -17,7 +17,9 @@ export function kubernetesConsequences(context: Context, mechanisms: Mechanisms)
   const { monitor, kubernetes } = mechanisms;
   if (monitor === undefined) return [];
   const ofNodes = nodeConsequences(context, mechanisms, monitor);
-  return kubernetes === undefined ? [ofNodes] : [ofNodes, podConsequences(context, mechanisms, kubernetes)];
+  return kubernetes === undefined
+    ? [ofNodes]
+    : [ofNodes, podConsequences(context, mechanisms, kubernetes), needConsequences(context, kubernetes)];
 }
 
 function nodeConsequences(
@@ -258,10 +260,24 @@ function podConsequences(
       if (resetBy !== undefined && isReplica[subject] === 1) kubelets.restart(subject);
     },
 
-    partChanged(part, isUp) {
-      if (part >= parts.firstDomain) kubelets.startNeeds.partChanged(part, isUp);
+    partChanged(part) {
       const replica = part - parts.firstInstance;
       if (isReplica[replica] === 1) kubelets.report(replicas.podOf(replica));
+    },
+  };
+}
+
+/** Returns the listeners for what pods need in order to start and to serve. */
+function needConsequences({ parts }: Context, { kubelets, blocked }: PodMechanisms): EventHandlers {
+  const check = (instance: number): void => blocked.check(instance);
+  return {
+    instanceRunning: check,
+    instanceLost: check,
+    podReplaced: check,
+
+    partChanged(part, isUp) {
+      kubelets.startNeeds.partChanged(part, isUp);
+      blocked.availabilityChanged(part - parts.firstInstance);
     },
   };
 }

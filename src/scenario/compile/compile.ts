@@ -34,6 +34,7 @@ import { ModelTooLargeError, SizeLimits } from "./limits.ts";
 import { checkNesting } from "./nesting.ts";
 import { checkRecoveryObjectives, withScriptedWindows } from "./objectives.ts";
 import { ASSUMED_RESPONSE, compileCrews } from "./people.ts";
+import { addPodNeeds } from "./pod-needs.ts";
 import { compileOutages } from "./recorded-outages.ts";
 import { addInitialPlacement, compileRules } from "./rules.ts";
 import { compileScript } from "./script.ts";
@@ -41,7 +42,7 @@ import { addServices, finishedServices, serviceNames } from "./services.ts";
 import { addStandbys } from "./standbys.ts";
 import { compileStore, storesOf, witnessOf } from "./stores.ts";
 import { addTriggers } from "./triggers.ts";
-import { addStartNeeds, addWorkloads, withStaticPods } from "./workloads.ts";
+import { addWorkloads, withStaticPods } from "./workloads.ts";
 
 const ONLY = { script: withoutRandomFaults, infrastructure: infrastructureOf };
 
@@ -179,7 +180,7 @@ function assemble(compilation: Compilation, { name, scenario, record, legacy }: 
   for (const cluster of compilation.clusters.keys()) addWorkloads(compilation, cluster);
   addRealVms(compilation);
   addServices(compilation);
-  addStartNeeds(compilation);
+  addPodNeeds(compilation);
   addCommonCauses(compilation);
   addTriggers(compilation);
   addStandbys(compilation);

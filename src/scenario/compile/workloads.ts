@@ -3,17 +3,10 @@ import { neededByClusterManagement } from "../../engine/mechanisms/recovery/mana
 import type { Distribution } from "../../kernel/distributions.ts";
 import { NONE } from "../../kernel/none.ts";
 import type { InstanceGroup } from "../../model/instances.ts";
-import {
-  amountOf,
-  type KubernetesSettings,
-  type PodAmount,
-  type StartNeed,
-  type Workload,
-} from "../../model/kubernetes.ts";
+import { amountOf, type KubernetesSettings, type PodAmount, type Workload } from "../../model/kubernetes.ts";
 import type { Model } from "../../model/model.ts";
 import type { KeyPath } from "../paths.ts";
 import type { ClusterSpec } from "../schema/clusters.ts";
-import type { Name } from "../schema/reference.ts";
 import type { GroupSpec, WorkloadSpec } from "../schema/workloads.ts";
 import type { Compilation } from "./compilation.ts";
 import { groupsOf } from "./groups.ts";
@@ -84,24 +77,6 @@ export function addWorkloads(compilation: Compilation, cluster: number): void {
     groups[first + i] = { ...group, restartsElsewhere, workload };
   });
   podRules.share();
-}
-
-/**
- * Adds what the pods of each workload need in order to start. Call this after the services have been added.
- */
-export function addStartNeeds({ scenario, groups, names }: Compilation): void {
-  const specs = Object.keys(scenario.clusters).flatMap((cluster) => groupsOf(scenario, cluster));
-  const needsOf = (name: Name, isForNewPods: boolean): StartNeed[] => {
-    const found = names.find(name, ["service", "domain"], "service or domain");
-    return found?.indices.map((index) => ({ kind: found.kind, index, isForNewPods })) ?? [];
-  };
-  specs.forEach(({ spec }, i) => {
-    const startNeeds = (spec as GroupSpec).workload?.needsToStart?.flatMap((need) =>
-      "newPods" in need ? need.newPods.flatMap((name) => needsOf(name, true)) : needsOf(need, false),
-    );
-    if (startNeeds !== undefined)
-      groups[i] = { ...groups[i], workload: { ...(groups[i].workload as Workload), startNeeds } };
-  });
 }
 
 /** Returns `model` with the workloads that their own cluster's API needs turned into static pods. */

@@ -179,7 +179,11 @@ const settingsOn = ({ storage }: Platform) =>
     tags: optional(list(text), "names for the pods of several workloads together, as a label selects them"),
     needsToStart: optional(
       list(startNeed),
-      "services or domains that pods need to start, but not to keep running",
+      "services, domains or DaemonSets that pods need to start, but not to keep running",
+    ),
+    needs: optional(
+      names,
+      "DaemonSets whose pod on the same node a pod needs in order to serve: `needs: node-local-dns`",
     ),
     per: optional(text, "creates `count` replicas for each service of this name"),
     priority: setting(

@@ -55,6 +55,7 @@ const EXAMPLES: { [Code in WarningCode]: Omit<WarningFinding<Code>, "code"> } = 
   "no-site-link": { parts: ["prod/vsan", "site-1", "site-2"] },
   "unstated-monitors": { parts: ["prod/ceph"], figures: { domain_kind: "zone" } },
   "unfenced-failover": { parts: ["orders"] },
+  "agent-behind-service": { parts: ["db", "apps/csi"] },
   "start-cycle": { parts: ["registry"] },
   "replicas-can-converge": { parts: ["web"], figures: { vms: "prod/worker", moved_by: "DRS", fix: "rule" } },
   "stale-node-label": {

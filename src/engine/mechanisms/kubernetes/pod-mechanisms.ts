@@ -1,8 +1,11 @@
 /** Constructs the mechanisms of Kubernetes clusters, and places their pods at the start of a replication. */
+
 import type { Context, Mechanism } from "../context.ts";
+import type { Failures } from "../failures/failures.ts";
 import type { Instances } from "../instances.ts";
 import type { Placement } from "../placement/placement.ts";
 import type { Responders } from "../responders/responders.ts";
+import { BlockedPods } from "./blocked-pods.ts";
 import type { ControlPlanes } from "./controller-timers.ts";
 import { Drains } from "./drains.ts";
 import { Kubectl } from "./kubectl.ts";
@@ -29,6 +32,7 @@ interface KubernetesDeps {
   readonly instances: Instances;
   readonly placement: Placement;
   readonly responders: Responders;
+  readonly failures: Failures;
 }
 
 export class PodMechanisms implements Mechanism {
@@ -46,6 +50,7 @@ export class PodMechanisms implements Mechanism {
   readonly nodeResponders: NodeResponders;
   readonly machineHealth: MachineHealth;
   readonly kubectl: Kubectl;
+  readonly blocked: BlockedPods;
   private readonly context: Context;
   /** For each cluster, its replicas in the order in which they are placed at time 0. */
   private readonly placingOrder: readonly (readonly number[])[];
@@ -79,6 +84,7 @@ export class PodMechanisms implements Mechanism {
     this.nodeResponders = new NodeResponders(context, { ...base, evictions });
     this.machineHealth = new MachineHealth(context, { ...base, drains });
     this.kubectl = new Kubectl(context, { ...base, workloads, evictions, updates });
+    this.blocked = new BlockedPods(context, pods, shared.failures);
     const choices = (replica: number): number =>
       model.instances[replica].beginsOn?.length ?? model.hosts.length + 1;
     const priority = (replica: number): number => state.groupOf(replica).workload?.priority ?? 0;

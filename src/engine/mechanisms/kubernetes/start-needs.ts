@@ -1,4 +1,4 @@
-/** Holds back the start of pods while a service or domain that they need for it is down. */
+/** Holds back the start of pods while a service, domain or node agent that they need for it is down. */
 import { BitSet } from "../../../kernel/bit-set.ts";
 import { NONE } from "../../../kernel/none.ts";
 import type { Context } from "../context.ts";
@@ -36,9 +36,15 @@ export class StartNeeds {
     const { startNeeds } = this.pods.workloadOf(replicaOf(pod));
     if (startNeeds === undefined) return NONE;
     for (const need of startNeeds) {
+      if (need.node !== undefined && need.node !== this.pods.node[pod]) continue;
       const part = this.context.parts.of(need);
       if (need.isForNewPods && this.pods.hasStarted[pod] === 1) continue;
-      if (this.isUp[this.positions.get(part) as number] === 1) continue;
+      if (
+        need.node === undefined
+          ? this.isUp[this.positions.get(part) as number] === 1
+          : this.context.state.available[need.index] === 1
+      )
+        continue;
       this.waiting.set(pod, true);
       return part;
     }

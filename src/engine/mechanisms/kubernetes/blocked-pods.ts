@@ -1,0 +1,61 @@
+/** Takes running pods out of service while something that they need in order to serve is down. */
+import { NONE } from "../../../kernel/none.ts";
+import { RUNNING } from "../../state/phases.ts";
+import type { Context } from "../context.ts";
+import type { Failures } from "../failures/failures.ts";
+import type { PodTable } from "./pod-table.ts";
+
+export class BlockedPods {
+  private readonly context: Context;
+  private readonly pods: PodTable;
+  private readonly failures: Failures;
+  /** For each instance, its entry of `Workload.blockages`, or -1. */
+  private readonly blockage: Int32Array;
+  /** Maps each agent that some pod needs in order to serve to its node. */
+  private readonly nodeOfAgent = new Map<number, number>();
+  /** The first of the timers, one per instance, that check a replica after the other events of an instant. */
+  private readonly timer: number;
+
+  constructor(context: Context, pods: PodTable, failures: Failures) {
+    this.context = context;
+    this.pods = pods;
+    this.failures = failures;
+    const { model, engine } = context;
+    this.blockage = new Int32Array(model.instances.length).fill(NONE);
+    for (const { workload } of model.groups) {
+      for (const process of workload?.blockages ?? [])
+        this.blockage[model.processes[process].subject] = process;
+      for (const { index, node = NONE, isForServing } of workload?.startNeeds ?? [])
+        if (isForServing) this.nodeOfAgent.set(index, node);
+    }
+    const isUsed = this.blockage.some((process) => process !== NONE);
+    this.timer = engine.timers.block(isUsed ? model.instances.length : 0, (replica) => this.update(replica));
+  }
+
+  /** Checks the pods beside `instance`, which has gone down or come up, if it is their agent. */
+  availabilityChanged(instance: number): void {
+    const node = this.nodeOfAgent.get(instance);
+    if (node !== undefined) for (const replica of this.context.state.instancesOn(node)) this.check(replica);
+  }
+
+  /** Checks `replica` after its pod has started, stopped or been replaced. */
+  check(replica: number): void {
+    const { queue } = this.context.engine;
+    if (this.blockage[replica] !== NONE && !queue.isPending(this.timer + replica))
+      queue.schedule(this.timer + replica, queue.now);
+  }
+
+  private update(replica: number): void {
+    if (this.context.state.phase[replica] === RUNNING && this.lacksAgent(replica))
+      this.failures.injectUntil(this.blockage[replica], Infinity);
+    else this.failures.repairNow(this.blockage[replica]);
+  }
+
+  private lacksAgent(replica: number): boolean {
+    const { hostOf, available } = this.context.state;
+    const { startNeeds = [] } = this.pods.workloadOf(replica);
+    return startNeeds.some(
+      ({ index, node, isForServing }) => isForServing && node === hostOf[replica] && available[index] === 0,
+    );
+  }
+}

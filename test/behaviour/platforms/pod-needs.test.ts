@@ -1,0 +1,45 @@
+/** Checks what pods need on their node and in their cluster, against upstream manuals and reports. */
+import { describe, expect, test } from "vitest";
+import { Drill, fail, HOUR } from "../sites/drill.ts";
+
+const site = (workloads: string, platform = "kubernetes") => `horizon: 1d
+people: {ops: {response: 30m}}
+domains: {registry: {kind: software}}
+clusters: {k8s: {platform: ${platform}, hosts: {node: {count: 3, start: 0s}}, instances: {${workloads}}}}
+services: {first: {needs: 1 of a}, second: {needs: 1 of b}}`;
+const both = (drill: Drill) => [drill.durations("first"), drill.durations("second")];
+
+describe("a node agent", () => {
+  const agents = (key: string, agent = "") =>
+    site(
+      `agent: {kind: DaemonSet, needsToStart: registry${agent}}, a: {in: {node-01: 1}, ${key}: agent}, b: {in: node-02, ${key}: agent}`,
+    );
+
+  test("holds back only the starts on its own node", () => {
+    const script = [
+      fail("registry", HOUR, 4 * HOUR),
+      fail("node-01", 2 * HOUR, 120),
+      "{at: 3h, delete: b-1}",
+    ];
+    const drill = new Drill(agents("needsToStart"), script);
+    expect(both(drill)).toEqual([[3 * HOUR + 20 + 20], [20]]);
+  });
+
+  test.each([
+    ["needsToStart", []],
+    ["needs", [HOUR]],
+  ])("in %s stops a running pod for %s s, and nothing moves it", (key, durations) => {
+    expect(both(new Drill(agents(key), [fail("agent-1", HOUR, HOUR)]))).toEqual([durations, []]);
+  });
+
+  test("stops mattering to a pod that is drained to another node", () => {
+    const script = [fail("agent-1", HOUR, HOUR), "{at: 70m, drain: node-01}"];
+    expect(new Drill(agents("needs"), script).durations("first")).toEqual([600 + 20]);
+  });
+
+  test("must run wherever its clients may", () => {
+    expect(() => new Drill(agents("needs", ", in: node-02"), [fail("registry", 1, 1)])).toThrow(
+      /no pod on k8s\/node-01/,
+    );
+  });
+});
