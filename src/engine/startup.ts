@@ -38,6 +38,7 @@ export function bringUp(context: Context, mechanisms: Mechanisms, recordOnly: Ev
  */
 export function startClocks(mechanisms: Mechanisms): void {
   mechanisms.partitions?.resolve();
+  mechanisms.kubernetes?.blocked.shares.start();
   mechanisms.data?.start();
   mechanisms.failures.start();
   mechanisms.commonCauses.start();

@@ -50,6 +50,8 @@ export interface KubernetesSettings {
   readonly detach: number;
   /** The time after which a drain for maintenance is given up, in seconds, or Infinity. */
   readonly drainTimeout: number;
+  /** The time for which a new share manager waits for a lost client, in seconds. */
+  readonly nfsGracePeriod?: number;
   readonly healthCheck?: MachineHealthCheck;
 }
 
@@ -145,6 +147,8 @@ export interface Workload {
   readonly attachesVolume: boolean;
   /** Set if Longhorn deletes a terminating pod on a NotReady node by force, and detaches its volume. */
   readonly isReleased?: true;
+  /** Set if the replicas share one Longhorn volume, which a single NFS server, its share manager, exports. */
+  readonly hasShareManager?: true;
   /** The place to which each replica's volume ties it once the replica has first been scheduled. */
   readonly boundTo?: "node" | "zone";
   readonly budget?: DisruptionBudget;

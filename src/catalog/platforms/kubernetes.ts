@@ -97,6 +97,10 @@ export const kubernetes: Platform = {
       sourced("0s", "kubectl drain --timeout: the default of 0 means no limit"),
       "time after which a drain for planned work is given up; `0s` means never",
     ),
+    nfsGracePeriod: plainOption(
+      sourced("90s", "Longhorn manual, ReadWriteMany (RWX) Volume, Failure Handling"),
+      "time for which a new share manager of Longhorn waits for a lost client",
+    ),
     "node-down-pod-deletion-policy": option(
       sourced("do-nothing", "Longhorn settings reference, Pod Deletion Policy When Node is Down"),
       "which terminating pods with a Longhorn volume are deleted by force from a NotReady node",

@@ -36,7 +36,7 @@ export const longhornDatastore = (
     rebuildAfterDiskLoss: sourced("600s", `${SETTING} replica-replenishment-wait-interval`),
     rebuildBandwidth: assumed(
       "300MB/s",
-      "replica rebuild on NVMe over 10 Gb/s; Longhorn sets no limit by default",
+      "Longhorn 1.6 measured 382 MB/s over 10 Gb/s, and 5 MB/s for fragmented data (its sizing report for medium nodes); issues 1795, 1948 and 2053, from before a speed-up, show 42 to 100 MB/s",
     ),
     rebuildsPerHost: sourced(5, `${SETTING} concurrent-replica-rebuild-per-node-limit`),
     resync: assumed("2m..15m", "a returning replica is compared by checksum, and changed data is copied"),

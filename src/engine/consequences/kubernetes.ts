@@ -270,7 +270,19 @@ function podConsequences(
 /** Returns the listeners for what pods need in order to start and to serve. */
 function needConsequences({ parts }: Context, { kubelets, blocked }: PodMechanisms): EventHandlers {
   const check = (instance: number): void => blocked.check(instance);
+  const nodeChanged = (node: number): void => blocked.shares.nodeChanged(node);
   return {
+    hostLost: nodeChanged,
+    hostTakenOut: nodeChanged,
+    hostReturned: nodeChanged,
+    effectBegan: nodeChanged,
+    effectEnded: nodeChanged,
+    nodeNotReady: nodeChanged,
+    nodeReady: nodeChanged,
+    nodeDeleted: nodeChanged,
+    drainBegan: nodeChanged,
+    cordonChanged: nodeChanged,
+    maintenanceEnded: nodeChanged,
     instanceRunning: check,
     instanceLost: check,
     podReplaced: check,

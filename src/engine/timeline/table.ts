@@ -253,6 +253,7 @@ export const EVENT_TABLE = {
   "role awaits restart": services(
     "{restarts its primary|restart their primaries}, which had stopped without a lock",
   ),
+  "share manager lost": instances("{loses|lose} the share manager of {its|their} volume", WARNING),
 };
 
 export type TimelineEvent = keyof typeof EVENT_TABLE;

@@ -35,7 +35,8 @@ export function addPodNeeds(compilation: Compilation): void {
         [...path, "needs"],
         "circular dependency: the DaemonSet needs itself, directly or indirectly",
       );
-    if (needs.length > 0) addBlockages(compilation, group, path);
+    if (needs.length > 0 || compilation.groups[group].workload?.hasShareManager)
+      addBlockages(compilation, group, path);
   });
 }
 

@@ -51,13 +51,14 @@ export function addWorkloads(compilation: Compilation, cluster: number): void {
     compilation.limits.take("ties", hosts.length / 10, path);
     const allowed = pins.get(ruleName(group.name, "in"));
     const policy = String(spec.platform.values["node-down-pod-deletion-policy"]);
-    const isReleased =
-      (groupSpec.storage ?? spec.storage).name === "longhorn" && policy.includes(written.kind.toLowerCase());
+    const isOnLonghorn = (groupSpec.storage ?? spec.storage).name === "longhorn";
+    const isReleased = isOnLonghorn && policy.includes(written.kind.toLowerCase());
     const workload: Workload = {
       ...workloadOf(compilation, group, written, path),
       ...podRules.of(first + i, written),
       ...(allowed && { allowed }),
       ...(isReleased && { isReleased }),
+      ...(isOnLonghorn && written.accessMode === "ReadWriteMany" && { hasShareManager: true }),
     };
     if (workload.isDaemon) {
       const own = hosts.filter((host) => allowed?.[host] !== 0);
@@ -99,7 +100,9 @@ function limitOf(seconds: unknown): number {
 }
 
 function settingsOf({ platform, recovery }: ClusterSpec): KubernetesSettings {
-  const { attach, detach, drainTimeout } = platform.values as Readonly<Record<string, number>>;
+  const { attach, detach, drainTimeout, nfsGracePeriod } = platform.values as Readonly<
+    Record<string, number>
+  >;
   const { after, maxUnhealthy, nodeDrainTimeout, provisioning } = recovery.values;
   const healthCheck = {
     timeout: after as number,
@@ -111,6 +114,7 @@ function settingsOf({ platform, recovery }: ClusterSpec): KubernetesSettings {
   return {
     attach,
     detach,
+    nfsGracePeriod,
     drainTimeout: limitOf(drainTimeout),
     ...(recovery.name === "health-check" && { healthCheck }),
   };

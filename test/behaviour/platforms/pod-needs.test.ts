@@ -43,3 +43,32 @@ describe("a node agent", () => {
     );
   });
 });
+
+// In a drill, the share manager starts on the first node.
+describe("a ReadWriteMany volume on Longhorn", () => {
+  const shared = (nodes: string, platform?: string) =>
+    site(`a: {count: 2, in: {${nodes}}, storage: longhorn, accessMode: ReadWriteMany}, b: {}`, platform);
+  const [BESIDE, AWAY] = ["node-01: 1, node-02: 1", "node-02: 1, node-03: 1"];
+
+  test.each([
+    [BESIDE, undefined, 20 + 90],
+    [BESIDE, "{kubernetes: {nfsGracePeriod: 30s}}", 20 + 30],
+    [AWAY, undefined, 20],
+  ])("blocks its clients on %s (%s) until NotReady, and %d s more", (nodes, platform, seconds) => {
+    const [outage, ...others] = new Drill(shared(nodes, platform), [fail("node-01", HOUR, HOUR)]).outages(
+      "first",
+    );
+    expect([outage.causes, others]).toEqual([["node-01"], []]);
+    expect(outage.duration).toBeGreaterThanOrEqual(40 + seconds);
+    expect(outage.duration).toBeLessThanOrEqual(55 + seconds);
+  });
+
+  test.each([
+    ["{at: 1h, drain: node-01}", 20],
+    [fail("node-01", HOUR, 30, "cut-off"), 30],
+    // Longhorn waits this long for any replica of a volume.
+    [fail("node-03", HOUR, HOUR), 8],
+  ])("is blocked by %s for %d s", (line, seconds) => {
+    expect(new Drill(shared(AWAY), [line]).durations("first")).toEqual([seconds]);
+  });
+});

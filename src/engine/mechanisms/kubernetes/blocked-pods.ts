@@ -1,11 +1,14 @@
 /** Takes running pods out of service while something that they need in order to serve is down. */
+
 import { NONE } from "../../../kernel/none.ts";
 import { RUNNING } from "../../state/phases.ts";
 import type { Context } from "../context.ts";
 import type { Failures } from "../failures/failures.ts";
 import type { PodTable } from "./pod-table.ts";
+import { type ShareManagerDeps, ShareManagers } from "./share-managers.ts";
 
 export class BlockedPods {
+  readonly shares: ShareManagers;
   private readonly context: Context;
   private readonly pods: PodTable;
   private readonly failures: Failures;
@@ -16,9 +19,10 @@ export class BlockedPods {
   /** The first of the timers, one per instance, that check a replica after the other events of an instant. */
   private readonly timer: number;
 
-  constructor(context: Context, pods: PodTable, failures: Failures) {
+  constructor(context: Context, deps: ShareManagerDeps, failures: Failures) {
     this.context = context;
-    this.pods = pods;
+    this.pods = deps.pods;
+    this.shares = new ShareManagers(context, deps, (replica) => this.check(replica));
     this.failures = failures;
     const { model, engine } = context;
     this.blockage = new Int32Array(model.instances.length).fill(NONE);
@@ -46,7 +50,11 @@ export class BlockedPods {
   }
 
   private update(replica: number): void {
-    if (this.context.state.phase[replica] === RUNNING && this.lacksAgent(replica))
+    const { model, state } = this.context;
+    if (
+      state.phase[replica] === RUNNING &&
+      (this.shares.isAway(model.instances[replica].group) || this.lacksAgent(replica))
+    )
       this.failures.injectUntil(this.blockage[replica], Infinity);
     else this.failures.repairNow(this.blockage[replica]);
   }

@@ -84,7 +84,7 @@ export class PodMechanisms implements Mechanism {
     this.nodeResponders = new NodeResponders(context, { ...base, evictions });
     this.machineHealth = new MachineHealth(context, { ...base, drains });
     this.kubectl = new Kubectl(context, { ...base, workloads, evictions, updates });
-    this.blocked = new BlockedPods(context, pods, shared.failures);
+    this.blocked = new BlockedPods(context, base, shared.failures);
     const choices = (replica: number): number =>
       model.instances[replica].beginsOn?.length ?? model.hosts.length + 1;
     const priority = (replica: number): number => state.groupOf(replica).workload?.priority ?? 0;

@@ -7,9 +7,11 @@
  * The replicas of a data set are numbered consecutively. Witnesses, which vote but hold no data, come last.
  * If a failure domain acts as a witness, it gets a host index after those of the real hosts.
  */
+
 import { type ReplicatedDatastore, replicaCounts } from "../../../model/datastores.ts";
 import { flatten, type Lists } from "../../../model/lists.ts";
 import type { Model } from "../../../model/model.ts";
+import { grouped } from "../../../text/format/grouped.ts";
 import { ReplicaPlacement, type ReplicaTieBreaker, tieBreakerFor } from "./replica-placement.ts";
 
 export interface DataSets {
@@ -97,10 +99,15 @@ export function dataSetsOf(model: Model): DataSets {
     );
     const disk = (instance: number) => model.groups[model.instances[instance].group].disk;
     if (store.layout === "volumes") {
-      for (const instance of instances) {
+      const volumes = grouped(instances, (instance) => {
+        const { group } = model.instances[instance];
+        return model.groups[group].workload?.hasShareManager ? `group ${group}` : instance;
+      });
+      for (const [, clients] of volumes) {
+        const [instance] = clients;
         const { name } = model.instances[instance];
         const hosts = placement.place(store, disk(instance), tieBreakerFor(name));
-        sets.push({ name, storeIndex, store, bytes: disk(instance), instances: [instance], hosts });
+        sets.push({ name, storeIndex, store, bytes: disk(instance), instances: clients, hosts });
       }
     } else if (instances.length > 0) {
       const bytes =
