@@ -52,6 +52,8 @@ export interface KubernetesSettings {
   readonly drainTimeout: number;
   /** The time for which a new share manager waits for a lost client, in seconds. */
   readonly nfsGracePeriod?: number;
+  /** The time that responders take to bypass a circular start need, in seconds. */
+  readonly deadlockRepair?: Distribution;
   readonly healthCheck?: MachineHealthCheck;
 }
 

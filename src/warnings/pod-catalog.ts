@@ -26,7 +26,7 @@ export const POD_SETTINGS = {
   "start-cycle": {
     description: "A workload needs itself in order to start.",
     message: ([workload]: readonly string[]) =>
-      `What ${workload} needs to start depends on ${workload} itself. Once its pods are gone, it stays down, because the simulated responders do not break such a cycle.`,
+      `What ${workload} needs to start depends on ${workload} itself. Once its pods are gone, it stays down until responders break the cycle.`,
   },
   "replicas-can-converge": {
     description: "Moving VMs can put a workload's nodes on one hypervisor.",

@@ -97,6 +97,13 @@ export const kubernetes: Platform = {
       sourced("0s", "kubectl drain --timeout: the default of 0 means no limit"),
       "time after which a drain for planned work is given up; `0s` means never",
     ),
+    deadlockRepair: {
+      ...plainOption(
+        assumed("10m..1h", "one outage of a webhook that needed itself lasted 40 min (mercemay.top)"),
+        "time that responders take to bypass a start dependency that needs itself",
+      ),
+      type: "time",
+    },
     nfsGracePeriod: plainOption(
       sourced("90s", "Longhorn manual, ReadWriteMany (RWX) Volume, Failure Handling"),
       "time for which a new share manager of Longhorn waits for a lost client",

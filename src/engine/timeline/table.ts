@@ -254,6 +254,7 @@ export const EVENT_TABLE = {
     "{restarts its primary|restart their primaries}, which had stopped without a lock",
   ),
   "share manager lost": instances("{loses|lose} the share manager of {its|their} volume", WARNING),
+  "dependency bypassed": instances("may start, because responders have bypassed a circular dependency"),
 };
 
 export type TimelineEvent = keyof typeof EVENT_TABLE;

@@ -115,6 +115,7 @@ function settingsOf({ platform, recovery }: ClusterSpec): KubernetesSettings {
     attach,
     detach,
     nfsGracePeriod,
+    deadlockRepair: platform.values.deadlockRepair as Distribution,
     drainTimeout: limitOf(drainTimeout),
     ...(recovery.name === "health-check" && { healthCheck }),
   };

@@ -72,3 +72,13 @@ describe("a ReadWriteMany volume on Longhorn", () => {
     expect(new Drill(shared(AWAY), [line]).durations("first")).toEqual([seconds]);
   });
 });
+
+test("responders end each deadlock of a webhook that admits its own pod", () => {
+  const scenario = site(
+    "a: {needsToStart: {newPods: first}}, b: {needsToStart: {newPods: first}}",
+    "{kubernetes: {deadlockRepair: 10m}}",
+  );
+  const seconds = 1800 + 600 + 20;
+  const drill = new Drill(scenario, ["{at: 1h, delete: [a-1, b-1]}", "{at: 5h, delete: a-1}"]);
+  expect(both(drill)).toEqual([[seconds, seconds], [seconds]]);
+});

@@ -245,7 +245,7 @@ test("a chain that is too long for a scenario is cut with a warning", async () =
 });
 
 test.each<[object, string]>([
-  [{}, "dns web"],
+  [{}, "dns web policy"],
   [{ failurePolicy: "Ignore" }, ""],
   [{ rules: [{ apiGroups: ["apps"], operations: ["*"], resources: ["*"] }] }, ""],
   [{ namespaceSelector: { matchLabels: { checked: "yes" } } }, "web"],

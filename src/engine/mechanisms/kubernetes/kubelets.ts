@@ -4,11 +4,13 @@
  * running. After a reboot it needs the API to learn which pods to start, except for the static pods of the
  * control plane itself.
  */
+
 import { sample } from "../../../kernel/distributions.ts";
 import { NONE } from "../../../kernel/none.ts";
 import { fitsInto } from "../../state/capacity-index.ts";
 import { HOST_UP } from "../../state/phases.ts";
 import type { Context } from "../context.ts";
+import type { Responders } from "../responders/responders.ts";
 import type { ControllerTimers, ControlPlanes } from "./controller-timers.ts";
 import type { NodeController } from "./node-controller.ts";
 import {
@@ -29,6 +31,7 @@ interface KubeletDeps {
   readonly replicas: ReplicaStates;
   readonly nodes: NodeController;
   readonly attachments: VolumeAttachments;
+  readonly responders: Responders;
 }
 
 export class Kubelets {
@@ -53,7 +56,7 @@ export class Kubelets {
     );
     this.lacksRoom = engine.arrays.uint8(model.hosts.length);
     const { pods } = deps;
-    this.startNeeds = new StartNeeds(context, pods, (pod) => {
+    this.startNeeds = new StartNeeds(context, pods, deps.responders, (pod) => {
       if (pods.status[pod] === POD_BOUND && pods.isTerminating[pod] === 0) this.startIfPossible(pod);
     });
   }

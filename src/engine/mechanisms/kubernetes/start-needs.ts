@@ -1,27 +1,45 @@
-/** Holds back the start of pods while a service, domain or node agent that they need for it is down. */
+/**
+ * Holds back the start of pods while a service, domain or node agent that they need for it is down. If that
+ * needs those pods in turn, responders bypass it until it is up, as by deleting a webhook's configuration.
+ */
 import { BitSet } from "../../../kernel/bit-set.ts";
+import { sample } from "../../../kernel/distributions.ts";
 import { NONE } from "../../../kernel/none.ts";
+import type { StartNeed } from "../../../model/kubernetes.ts";
+import { circularStartNeeds } from "../../../model/start-cycles.ts";
 import type { Context } from "../context.ts";
+import type { Responders } from "../responders/responders.ts";
 import { type PodTable, replicaOf } from "./pod-table.ts";
 
 export class StartNeeds {
   private readonly context: Context;
   private readonly pods: PodTable;
-  /** Maps each component that some pod needs to its position in `isUp`. */
+  private readonly responders: Responders;
+  /** Maps each component that some pod needs to its position in `isMet`. */
   private readonly positions = new Map<number, number>();
-  private readonly isUp: Uint8Array;
+  /** For each such component, 1 while it is up or bypassed. */
+  private readonly isMet: Uint8Array;
+  /** For each such component, the replica for which responders were last called. */
+  private readonly caller: Int32Array;
+  private readonly circular: ReadonlySet<StartNeed>;
   private readonly waiting: BitSet;
   private readonly retryTimer: number;
+  private readonly bypassTimer: number;
+  private readonly stream: number;
 
   /** `retry` is called for each pod that was held back, once something that pods need has returned. */
-  constructor(context: Context, pods: PodTable, retry: (pod: number) => void) {
+  constructor(context: Context, pods: PodTable, responders: Responders, retry: (pod: number) => void) {
     this.context = context;
     this.pods = pods;
-    const { model, engine, parts } = context;
+    this.responders = responders;
+    const { model, engine, parts, events } = context;
     const needed = model.groups.flatMap(({ workload }) => workload?.startNeeds ?? []);
     for (const part of new Set(needed.map((need) => parts.of(need))))
       this.positions.set(part, this.positions.size);
-    this.isUp = engine.arrays.uint8(this.positions.size);
+    this.isMet = engine.arrays.uint8(this.positions.size);
+    this.caller = engine.arrays.int32(this.positions.size);
+    this.circular = circularStartNeeds(model);
+    this.stream = this.circular.size === 0 ? NONE : engine.stream("start deadlocks");
     this.waiting = new BitSet(needed.length && pods.status.length, (length) => engine.arrays.int32(length));
     this.retryTimer = engine.timers.block(Math.min(1, needed.length), () => {
       for (let pod = this.waiting.next(0); pod !== NONE; pod = this.waiting.next(pod + 1)) {
@@ -29,33 +47,51 @@ export class StartNeeds {
         retry(pod);
       }
     });
+    this.bypassTimer = engine.timers.block(this.positions.size, (position) => {
+      events.noted("dependency bypassed", this.caller[position]);
+      this.setMet(position, true);
+    });
   }
 
   /** Returns the component for which `pod` must now wait, or -1 if it may start. */
   hold(pod: number): number {
     const { startNeeds } = this.pods.workloadOf(replicaOf(pod));
     if (startNeeds === undefined) return NONE;
+    const { parts, state } = this.context;
     for (const need of startNeeds) {
-      if (need.node !== undefined && need.node !== this.pods.node[pod]) continue;
-      const part = this.context.parts.of(need);
-      if (need.isForNewPods && this.pods.hasStarted[pod] === 1) continue;
-      if (
-        need.node === undefined
-          ? this.isUp[this.positions.get(part) as number] === 1
-          : this.context.state.available[need.index] === 1
-      )
+      if (need.node !== undefined && (need.node !== this.pods.node[pod] || state.available[need.index] === 1))
         continue;
+      if (need.isForNewPods && this.pods.hasStarted[pod] === 1) continue;
+      const position = this.positions.get(parts.of(need)) as number;
+      if (this.isMet[position] === 1) continue;
       this.waiting.set(pod, true);
-      return part;
+      if (this.circular.has(need)) this.callResponders(position, replicaOf(pod));
+      return parts.of(need);
     }
     return NONE;
   }
 
   partChanged(part: number, isUp: boolean): void {
     const position = this.positions.get(part);
-    if (position === undefined) return;
+    if (position !== undefined) this.setMet(position, isUp);
+  }
+
+  private setMet(position: number, isMet: boolean): void {
     const { queue } = this.context.engine;
-    this.isUp[position] = isUp ? 1 : 0;
-    if (isUp && this.waiting.count > 0) queue.schedule(this.retryTimer, queue.now);
+    this.isMet[position] = isMet ? 1 : 0;
+    if (!isMet) return;
+    queue.cancel(this.bypassTimer + position);
+    if (this.waiting.count > 0) queue.schedule(this.retryTimer, queue.now);
+  }
+
+  private callResponders(position: number, replica: number): void {
+    const { model, state, engine } = this.context;
+    const { queue, streams } = engine;
+    const cluster = state.clusterOf(replica);
+    const repair = model.clusters[cluster].kubernetes?.deadlockRepair;
+    if (repair === undefined || queue.isPending(this.bypassTimer + position)) return;
+    this.caller[position] = replica;
+    const arrival = this.responders.taskFrom(cluster, queue.incident, queue.now);
+    queue.schedule(this.bypassTimer + position, arrival + sample(repair, streams, this.stream));
   }
 }

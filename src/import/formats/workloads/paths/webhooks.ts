@@ -60,10 +60,8 @@ export function webhooksByWorkload(
     (subject) =>
       `The scope of ${subject} depends on namespace labels. Add the output of "kubectl get ns -o json".`,
   );
-  // Responders would end a deadlock by deleting the webhook, which the simulation cannot do.
   const serves = (service: InventoryService): Set<number> =>
     new Set([...withCallees([service])].flatMap(({ members }) => members));
-  const exempt = new Set(hooks.flatMap(({ service }) => (service ? [...serves(service)] : [])));
   const circular = hooks.filter(
     ({ service, admitted }) => service && [...serves(service)].some((id) => admitted.includes(id)),
   );
@@ -72,10 +70,10 @@ export function webhooksByWorkload(
     circular,
     "webhook",
     (subject) =>
-      `The pods behind ${subject} need their own admission, and cannot be replaced once all are gone. That deadlock is not simulated; exempt their namespace.`,
+      `The pods behind ${subject} need their own admission, so only responders can replace them once all are gone. Exempt their namespace.`,
   );
   const pairs = hooks.flatMap(({ service, admitted }) =>
-    admitted.flatMap((id) => (service && !exempt.has(id) ? { id, service } : [])),
+    admitted.flatMap((id) => (service ? { id, service } : [])),
   );
   return new Map(
     grouped(pairs, ({ id }) => id).map(([id, same]) => [
