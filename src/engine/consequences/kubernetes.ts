@@ -71,6 +71,7 @@ function podConsequences(
     plannedDrains,
     nodeResponders,
     machineHealth,
+    kubectl,
   }: PodMechanisms,
 ): EventHandlers {
   const isNode = Uint8Array.from(model.hosts, ({ cluster }) => (model.clusters[cluster].kubernetes ? 1 : 0));
@@ -165,6 +166,7 @@ function podConsequences(
 
     nodeDeleted(node) {
       evictions.nodeDeleted(node);
+      kubectl.nodeDeleted(node);
       wakeScheduler(node);
     },
 
@@ -189,6 +191,8 @@ function podConsequences(
       maintenance.capacityOrHealthChanged(state.clusterOf(vm));
       rollingStages.wakeAll();
     },
+
+    vmDeleted: (vm) => restart.delete(vm),
 
     vmRecreated(vm, host, delay) {
       restart.recreate(vm, host, delay);

@@ -32,6 +32,21 @@ services: {orders: {needs: db}, workers: {needs: all of worker}}`,
     expect(run.durations("workers")[0] / DAY).toBeCloseTo(1, 2);
   });
 
+  test("gives the new node no cordon", () => {
+    const script = [
+      "{at: 1h, drain: node-01, for: 9h}",
+      fail("worker-1", 65 * MINUTE, HOUR),
+      "{at: 3h, drain: [node-02, node-03]}",
+    ];
+    const run = drill(4, script);
+    expect([4, 11].map((hours) => run.at(hours * HOUR).hostOf("db-1"))).toEqual(["node-01", "node-01"]);
+  });
+
+  test("does not get its deleted VM back when the host reconnects", () => {
+    const [seconds] = drill(3, [fail("host-01", HOUR, 20 * MINUTE, "cut-off")]).durations("workers");
+    expect(seconds).toBeGreaterThan(20 * MINUTE + MINUTE);
+  });
+
   test("replaces a node that is merely cordoned", () => {
     const run = drill(4, ["{at: 1h, drain: node-01, for: 2h}", fail("worker-1", 65 * MINUTE, HOUR)]);
     expect(run.durations("workers")[0]).toBeLessThan(10 * MINUTE);

@@ -268,7 +268,7 @@ test.each<[object, string]>([
       .filter((name) => instances[name].needsToStart?.newPods === "policy")
       .join(" "),
   ).toBe(names);
-  expect(checks.includes("need their own admission")).toBe(names === "dns web");
+  expect(checks.includes("need their own admission")).toBe(names.includes("policy"));
 });
 
 test("the import guide gives the export command", () => {

@@ -33,6 +33,8 @@ export class KubernetesEvents {
   replacementWithheld(_node: number, _reason: "health" | "platform"): void {}
   /** The VM of a node is deleted, and a new one will be powered on at `host` after `delay` seconds. */
   vmRecreated(_vm: number, _host: number, _delay: number): void {}
+  /** Cluster API has deleted `vm`, and no host has room for its successor. */
+  vmDeleted(_vm: number): void {}
 
   /** The scheduler has bound a pod to a node. */
   podBound(_pod: number): void {}

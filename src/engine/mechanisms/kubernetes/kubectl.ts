@@ -23,11 +23,20 @@ export class Kubectl {
   private readonly deps: KubectlDeps;
   private readonly beginTimers: ControllerTimers;
   private readonly endTimers: ControllerTimers;
+  /** For each script entry, the number of entries that had begun before it. */
+  private readonly order: Int32Array;
+  /** For each node, the number of entries that had begun when its Node was last deleted. */
+  private readonly deletedAfter: Int32Array;
+  private readonly begun: Int32Array;
 
   constructor(context: Context, deps: KubectlDeps) {
     this.context = context;
     this.deps = deps;
     const { script } = context.model;
+    const { arrays } = context.engine;
+    this.order = arrays.int32(script.length);
+    this.deletedAfter = arrays.int32(context.model.hosts.length);
+    this.begun = arrays.int32(1);
     const clusterOf = (event: number): number => this.actionOf(event).cluster;
     this.beginTimers = deps.planes.timers(script.length, clusterOf, (event) => this.begin(event));
     this.endTimers = deps.planes.timers(script.length, clusterOf, (event) => this.end(event));
@@ -36,6 +45,18 @@ export class Kubectl {
   /** Carries out the action of the script entry `event`, as part of the current incident. */
   run(event: number): void {
     this.beginTimers.wake(event);
+  }
+
+  /** Ends the scripted cordons of `node`, which go with its Node object. */
+  nodeDeleted(node: number): void {
+    this.deletedAfter[node] = this.begun[0];
+    while (this.deps.nodes.manualCordons[node] > 0) this.uncordon(node);
+  }
+
+  private uncordon(node: number): void {
+    this.deps.nodes.manualCordons[node]--;
+    this.context.state.endDraining(node);
+    this.context.events.cordonChanged(node);
   }
 
   private actionOf(event: number): ScriptedAction {
@@ -47,6 +68,7 @@ export class Kubectl {
     const { nodes, evictions, updates } = this.deps;
     const { kind, subjects, duration, isForced, isBroken } = this.actionOf(event);
     const { incident } = engine.queue;
+    this.order[event] = this.begun[0]++;
     this.endTimers.schedule(event, engine.queue.now + duration);
     if (kind === "update") updates.update(subjects, isBroken);
     else if (kind === "undo") updates.undo(subjects);
@@ -64,15 +86,10 @@ export class Kubectl {
   }
 
   private end(event: number): void {
-    const { state, events } = this.context;
     const { kind, subjects } = this.actionOf(event);
     for (const node of subjects) {
       if (kind === "out-of-service") this.deps.evictions.setOutOfService(node, false);
-      else {
-        this.deps.nodes.manualCordons[node]--;
-        state.endDraining(node);
-        events.cordonChanged(node);
-      }
+      else if (this.order[event] >= this.deletedAfter[node]) this.uncordon(node);
     }
   }
 

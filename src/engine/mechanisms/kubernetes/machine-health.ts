@@ -140,13 +140,15 @@ export class MachineHealth {
     const vm = model.hosts[node].nestedIn;
     const isManaged =
       vm === undefined || (state.isManaged(state.clusterOf(vm)) && state.volumeDown[vm] === 0);
-    if (isManaged && this.stage[node] === AWAITING_VM) {
+    const deletes = isManaged && this.stage[node] === AWAITING_VM;
+    if (deletes) {
       this.stage[node] = AWAITING_ROOM;
       this.deps.nodes.deregister(node);
       this.uncordon(node);
     }
     const host = vm === undefined || !isManaged ? NONE : this.hostFor(vm);
     if (vm !== undefined && host === NONE) {
+      if (deletes) events.vmDeleted(vm);
       if (this.isAnnounced[node] === 0) events.replacementWithheld(node, "platform");
       this.isAnnounced[node] = 1;
       return;

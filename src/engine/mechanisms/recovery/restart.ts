@@ -214,6 +214,15 @@ export class Restart implements Mechanism {
     this.starts.startOn(instance, host, delay);
   }
 
+  /** Removes `instance` from its platform, which does not start it until `recreate` is called. */
+  delete(instance: number): void {
+    const { state, events } = this.context;
+    if (state.phase[instance] !== LOST) this.instances.lose(instance);
+    state.detach(instance);
+    this.starts.markDeleted(instance);
+    events.instanceStranded(instance);
+  }
+
   private isPod(instance: number): boolean {
     return this.context.state.groupOf(instance).workload !== undefined;
   }

@@ -82,6 +82,8 @@ export class Starts {
    * For each instance, 1 if it has never been powered on, because the initial placement found no capacity.
    */
   private readonly isNew: Uint8Array;
+  /** For each instance, 1 from its deletion by Cluster API until its successor starts. */
+  private readonly isDeleted: Uint8Array;
   /** For each instance, 1 while its guest needs a reset on its current host. */
   private readonly hung: Uint8Array;
   /** For each instance, 1 from a disk timeout until its next start. */
@@ -138,6 +140,7 @@ export class Starts {
     this.lostOn = this.journal.int32().fill(NONE);
     this.incident = this.journal.int32();
     this.isNew = this.journal.uint8();
+    this.isDeleted = this.journal.uint8();
     this.hung = this.journal.uint8();
     this.hasTimedOut = this.journal.uint8();
     this.stuckBy = this.journal.int32().fill(NONE);
@@ -202,6 +205,15 @@ export class Starts {
   /** Returns whether the guest of `instance` is hung and waiting for a reset. */
   isHung(instance: number): boolean {
     return this.hung[instance] === 1;
+  }
+
+  /** Cancels every attempt to start `instance`. */
+  markDeleted(instance: number): void {
+    this.shortages.changed(instance);
+    this.journal.changing(instance);
+    this.isDeleted[instance] = 1;
+    this.people.release(instance);
+    this.context.engine.queue.cancel(this.retryTimer + instance);
   }
 
   /** Records whether the disks of `instance` may have been damaged by a timeout. */
@@ -349,7 +361,7 @@ export class Starts {
    */
   private attempt(instance: number, cluster: number): boolean {
     const { state, engine } = this.context;
-    if (state.phase[instance] !== LOST) return true;
+    if (state.phase[instance] !== LOST || this.isDeleted[instance] === 1) return true;
     if (!this.isAllowed && !this.mayPeopleStart(instance, cluster)) return false;
     engine.queue.incident = this.incident[instance];
     const { restartsElsewhere } = state.groupOf(instance);
@@ -526,6 +538,7 @@ export class Starts {
     this.journal.changing(instance);
     this.stuckBy[instance] = this.drawStartFailure(instance);
     this.isNew[instance] = 0;
+    this.isDeleted[instance] = 0;
     this.hasTimedOut[instance] = 0;
     this.isRequested[instance] = 0;
     this.needsCheck[instance] = 0;
