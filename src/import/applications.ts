@@ -38,7 +38,11 @@ export function isEntryPoint({ members }: InventoryService): boolean {
 }
 
 /** Returns a service's keys in scenario syntax, given the names of its pods and of the Kubernetes API. */
-export type ServiceDefinition = (names: { podsOf(ids: readonly number[]): string; api?: string }) => RawMap;
+export type ServiceDefinition = (names: {
+  podsOf(ids: readonly number[]): string;
+  nameOf(service: InventoryService): string | undefined;
+  api?: string;
+}) => RawMap;
 
 /** Returns `services` and all that they require, directly or indirectly. */
 export function withCallees(services: readonly InventoryService[]): Set<InventoryService> {

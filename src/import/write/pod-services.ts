@@ -126,7 +126,10 @@ export class PodServices {
           : forDisplay(service.calls.get(called)?.source ?? ""),
         need: tooDeep.has(service) ? "optional" : (service.calls.get(called) as InventoryCall).need,
       }));
-      const keys = { role: service.role, ...service.define?.({ podsOf, api }) };
+      const keys = {
+        role: service.role,
+        ...service.define?.({ podsOf, nameOf: (other) => this.nameOf(other), api }),
+      };
       return { name, role: service.role, calls, lines: linesOf(name, keys, calls) };
     });
   }

@@ -49,6 +49,10 @@ export function withoutRemovedServices(written: RawMap, base: RawMap): RawMap {
         const newPods = keptNeeds(need.newPods);
         return newPods.length === 0 ? [] : [{ ...need, newPods }];
       });
+  const withPromoter = (service: RawMap): RawMap => {
+    const { promotionNeeds, ...failover } = asMap(service.failover);
+    return isKept(promotionNeeds) ? service : { ...service, failover };
+  };
   const withNeeds = (workload: RawMap): RawMap => {
     const { needsToStart, ...others } = workload;
     if (needsToStart === undefined) return workload;
@@ -62,7 +66,7 @@ export function withoutRemovedServices(written: RawMap, base: RawMap): RawMap {
     ...written,
     ...(isMap(written.services) && {
       services: {
-        ...mapMaps(services, withCalls),
+        ...mapMaps(mapMaps(services, withPromoter), withCalls),
         ...Object.fromEntries(orphans.map((name) => [name, "none"])),
       },
     }),

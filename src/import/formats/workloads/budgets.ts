@@ -50,14 +50,28 @@ export function budgetsByWorkload(
       `Several disruption budgets select ${subject}. Kubernetes refuses to evict such pods, so drains stall.`,
   );
   return new Map<number, InventoryBudget>([
-    ...workloads.flatMap(({ operated }, id) =>
-      operated?.hasBudget ? [[id, { maxUnavailable: 1 }] as const] : [],
-    ),
+    ...workloads.flatMap((workload, id) => {
+      const spec = workload.operated?.budget;
+      const among = spec?.selector ? index.selectedBy(workload, spec.selector) : [id];
+      if (spec === undefined || !among.includes(id)) return [];
+      return [
+        [
+          id,
+          {
+            ...budgetOf(
+              { spec },
+              sum(among, (each) => replicasOf(workloads[each])),
+            ),
+            among,
+          },
+        ] as const,
+      ];
+    }),
     ...listed.map(([id, same]) => [id, same.length > 1 ? { maxUnavailable: 0 } : same[0].budget] as const),
   ]);
 }
 
-function budgetOf({ spec }: BudgetManifest, replicas: number): InventoryBudget {
+function budgetOf({ spec }: { spec: Partial<BudgetManifest["spec"]> }, replicas: number): InventoryBudget {
   const [minAvailable, maxUnavailable] = [spec.minAvailable, spec.maxUnavailable].map((amount) =>
     podAmountOf(amount, replicas),
   );

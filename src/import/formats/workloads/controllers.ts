@@ -24,6 +24,8 @@ import { AUTOSCALER, type PodManifest, WORKLOAD, type WorkloadManifest } from ".
 export interface RunningWorkload {
   readonly workload: WorkloadManifest;
   readonly pods: readonly PodManifest[];
+  /** The rack of each replica, if its product is aware of racks. */
+  readonly racks?: readonly (string | undefined)[];
 }
 
 export function runningWorkloads(manifests: Manifests, notes: WorkloadNotes): RunningWorkload[] {

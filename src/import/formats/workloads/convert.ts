@@ -13,6 +13,7 @@ import { runningWorkloads } from "./controllers.ts";
 import { eligibleNodes, tolerationSecondsOf } from "./eligible-nodes.ts";
 import type { Manifests } from "./manifests.ts";
 import { labelOf, namespaceOf, noteOn, replicasOf, type WorkloadNotes, withReplicas } from "./objects.ts";
+import { spreadOverRacks } from "./operators/racks.ts";
 import { requestPaths } from "./paths/request-paths.ts";
 import { podsOfReplicas } from "./pods.ts";
 import { realWorkloads } from "./real-workloads.ts";
@@ -121,7 +122,25 @@ export function applicationsOf(
       },
     };
   });
-  return { workloads, ...requestPaths(manifests, running, index, observed, notes) };
+  const withRacks = running.map((each, id) => {
+    const key = each.workload.operated?.rack?.key;
+    if (key === undefined) return each;
+    const { count, placement: known, eligible } = workloads[id];
+    const current = Array.from({ length: count }, (_, replica) => known[replica]);
+    const placement = spreadOverRacks(key, current, eligible);
+    workloads[id] = { ...workloads[id], placement };
+    noteOn(
+      notes,
+      current.includes(undefined) ? [each.workload] : [],
+      "workload",
+      (subject) =>
+        `The pods of ${subject} are spread evenly over their racks. Add the output of "kubectl get pods -A -o json".`,
+      "assumed",
+      { id: "even-racks" },
+    );
+    return { ...each, racks: placement.map((node) => node?.labels[key]) };
+  });
+  return { workloads, ...requestPaths(manifests, withRacks, index, observed, notes) };
 }
 
 function stopsSlowly({

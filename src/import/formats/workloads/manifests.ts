@@ -1,4 +1,5 @@
 /** Collects the objects of one Kubernetes cluster, including those that its operators would create. */
+
 import type { z } from "zod";
 import { type RawMap, valueAt } from "../../../scenario/paths.ts";
 import { grouped } from "../../../text/format/grouped.ts";
@@ -10,6 +11,7 @@ import { INGRESS, type IngressManifest, SERVICE, type ServiceManifest } from "./
 import { byName, keyOf, type NamedObject, type ObjectReader, type WorkloadNotes } from "./objects.ts";
 import { OPERATORS } from "./operators/index.ts";
 import { ingressesOf, servicesOf, workloadOf } from "./operators/operator.ts";
+import { noteUnreadSettings } from "./operators/unread-settings.ts";
 import {
   BUDGET,
   type BudgetManifest,
@@ -78,7 +80,13 @@ export function manifestsIn(listings: readonly Listing[], notes: WorkloadNotes):
     );
     return all.sort(([a], [b]) => (a < b ? -1 : 1)).map(([, same]) => same[same.length - 1]);
   };
-  const created = OPERATORS.flatMap((operator) => operator.read(read));
+  const created = OPERATORS.flatMap((operator) =>
+    operator.read((kind, schema) => {
+      for (const item of ofKind.flatMap((items) => items.get(kind) ?? []))
+        noteUnreadSettings(operator, item, schema, notes);
+      return read(kind, schema);
+    }),
+  );
   const withCreated = <T extends NamedObject>(listed: T[], others: T[]): T[] => {
     const named = byName(listed);
     return [

@@ -112,7 +112,7 @@ const POD_TERM = z.object({
   mismatchLabelKeys: optionalList(z.string()),
 });
 
-const POD_AFFINITY = maybe(
+export const POD_AFFINITY = maybe(
   z.object({
     requiredDuringSchedulingIgnoredDuringExecution: optionalList(POD_TERM),
     preferredDuringSchedulingIgnoredDuringExecution: optionalList(z.object({ podAffinityTerm: POD_TERM })),
@@ -296,10 +296,16 @@ export type WorkloadManifest = z.infer<typeof WORKLOAD> & {
   readonly claimsOfReplicas?: readonly (readonly string[])[];
   /** What the operator's resource says about the workload, if the files have that resource. */
   readonly operated?: {
-    /** Whether the operator lets a drain evict only one pod at a time. */
-    readonly hasBudget?: boolean;
+    /** The disruption budget that the operator creates. Without a selector, it covers this workload. */
+    readonly budget?: Partial<BudgetManifest["spec"]>;
     readonly isSynchronous?: boolean;
+    /** The number of standbys without which the primary accepts no writes. */
+    readonly requiredStandbys?: number;
+    /** The settings of `failover` that differ from the manager's defaults. */
+    readonly failover?: Readonly<Record<string, unknown>>;
     /** The number of pods that hold data and can be lost without an outage. */
     readonly spare?: number;
+    /** The node label over whose values the product spreads its data, and the number of copies. */
+    readonly rack?: { readonly key: string; readonly copies: number };
   };
 };

@@ -1,8 +1,22 @@
 /** Reads the databases and poolers of CloudNativePG (api/v1/cluster_types.go). */
+
 import { z } from "zod";
+import { AUTOMATIC_FAILOVER, MANAGERS } from "../../../../catalog/failover.ts";
+import type { SourcedDefault } from "../../../../catalog/sourced-default.ts";
+import type { RawMap } from "../../../../scenario/paths.ts";
 import { AMOUNT } from "../../kubernetes.ts";
 import { HOSTNAME_LABEL } from "../../kubernetes-selectors.ts";
-import { CLAIM, flag, METADATA, maybe, NODE_AFFINITY, POD_SPEC, text, whole } from "../schemas.ts";
+import {
+  CLAIM,
+  flag,
+  METADATA,
+  maybe,
+  NODE_AFFINITY,
+  POD_AFFINITY,
+  POD_SPEC,
+  text,
+  whole,
+} from "../schemas.ts";
 import { apartOver, database, type Operator } from "./operator.ts";
 
 const CLUSTER = z.object({
@@ -11,7 +25,13 @@ const CLUSTER = z.object({
     instances: whole,
     enablePDB: flag,
     minSyncReplicas: whole,
-    postgresql: maybe(z.object({ synchronous: maybe(z.object({})) })),
+    maxSyncReplicas: whole,
+    failoverDelay: whole,
+    livenessProbeTimeout: whole,
+    probes: maybe(
+      z.object({ liveness: maybe(z.object({ isolationCheck: maybe(z.object({ enabled: flag })) })) }),
+    ),
+    postgresql: maybe(z.object({ synchronous: maybe(z.object({ number: whole, dataDurability: text })) })),
     storage: maybe(z.object({ size: maybe(AMOUNT), storageClass: text, pvcTemplate: CLAIM.shape.spec })),
     affinity: maybe(
       POD_SPEC.pick({ nodeSelector: true, tolerations: true }).extend({
@@ -19,13 +39,42 @@ const CLUSTER = z.object({
         enablePodAntiAffinity: flag,
         podAntiAffinityType: text,
         topologyKey: text,
+        additionalPodAntiAffinity: POD_AFFINITY,
+        additionalPodAffinity: POD_AFFINITY,
       }),
     ),
   }),
 });
 
+function failoverOf({
+  failoverDelay,
+  livenessProbeTimeout,
+  probes,
+}: z.infer<typeof CLUSTER>["spec"]): RawMap {
+  const defaults = { ...AUTOMATIC_FAILOVER, ...MANAGERS["cloudnative-pg"] };
+  const delayed = (key: string): string | undefined =>
+    failoverDelay
+      ? String((defaults[key] as SourcedDefault).value).replace(/\d+/g, (seconds) =>
+          String(Number(seconds) + failoverDelay),
+        )
+      : undefined;
+  // The liveness probe runs every 10 s.
+  const lease = livenessProbeTimeout
+    ? `${Math.max(0, livenessProbeTimeout - 10)}s..${livenessProbeTimeout}s`
+    : undefined;
+  return {
+    takes: delayed("takes"),
+    databaseTakes: delayed("databaseTakes"),
+    ...(probes?.liveness?.isolationCheck?.enabled === false ? { lease: "never", fencing: false } : { lease }),
+  };
+}
+
 export const cloudNativePg: Operator = {
   kinds: { Cluster: /^postgresql\.cnpg\.io\// },
+  irrelevant: `description bootstrap backup plugins externalClusters certificates monitoring managed superuserSecret
+    enableSuperuserAccess imageCatalogRef inheritedMetadata serviceAccountTemplate seccompProfile podSecurityContext postgresUID postgresGID
+    parameters pg_hba pg_ident ldap shared_preload_libraries extensions enableAlterSystem syncReplicaElectionConstraint synchronous.method
+    replicationSlots resizeInUseVolumes primaryUpdate* startDelay stopDelay smartShutdownTimeout switchoverDelay isolationCheck.*Timeout`,
   read: (read) =>
     read("Cluster", CLUSTER).map(({ metadata, spec }) => {
       const { affinity, storage, resources, priorityClassName, topologySpreadConstraints } = spec;
@@ -35,29 +84,37 @@ export const cloudNativePg: Operator = {
         labels,
         affinity?.podAntiAffinityType === "required",
       );
-      const podAntiAffinity = affinity?.enablePodAntiAffinity === false ? undefined : apart;
+      const podAntiAffinity = affinity?.enablePodAntiAffinity === false ? {} : apart;
+      for (const [key, terms] of Object.entries(affinity?.additionalPodAntiAffinity ?? {}))
+        podAntiAffinity[key] = [...(podAntiAffinity[key] ?? []), ...terms];
+      const { instances = 1, postgresql: { synchronous } = {} } = spec;
+      // The operator moves the primary role off a cordoned node, which it cannot do without a standby.
+      const budget = instances > 1 ? { maxUnavailable: 1 } : { minAvailable: 1 };
       return {
         metadata,
-        replicas: spec.instances ?? 1,
+        replicas: instances,
         labels,
         resources,
         pod: {
           ...affinity,
           priorityClassName,
           topologySpreadConstraints,
-          affinity: { ...affinity, podAntiAffinity },
+          affinity: { ...affinity, podAntiAffinity, podAffinity: affinity?.additionalPodAffinity },
         },
         volume: {
           size: storage?.size ?? storage?.pvcTemplate?.resources?.requests?.storage,
           storageClass: storage?.storageClass ?? storage?.pvcTemplate?.storageClassName,
         },
         services: ["rw", "ro", "r"].map((suffix) => `${metadata.name}-${suffix}`),
-        hasBudget: spec.enablePDB !== false,
-        isSynchronous: Boolean(spec.minSyncReplicas || spec.postgresql?.synchronous),
+        budget: spec.enablePDB === false ? undefined : budget,
+        isSynchronous: Boolean(spec.minSyncReplicas || spec.maxSyncReplicas || synchronous),
+        requiredStandbys: synchronous?.dataDurability === "preferred" ? undefined : synchronous?.number,
+        failover: failoverOf(spec),
       };
     }),
   cluster: {
     ...database("cloudnative-pg", "cnpg.io/instanceRole"),
+    promotedBy: /(^|\/)cloudnative-pg$/,
     nameOf: (labels) => (labels["cnpg.io/poolerName"] ? undefined : labels["cnpg.io/cluster"]),
   },
   callOf: (labels) => labels["cnpg.io/poolerName"] && `${labels["cnpg.io/cluster"]}-rw`,

@@ -4,8 +4,9 @@ import { majority } from "../../../../model/terms.ts";
 import { sum } from "../../../inventory.ts";
 import { optionalList } from "../../kubernetes.ts";
 import { HOSTNAME_LABEL } from "../../kubernetes-selectors.ts";
-import { CLAIM, METADATA, maybe, POD_SPEC, RESOURCES, whole } from "../schemas.ts";
-import { apartOver, type Operator } from "./operator.ts";
+import { BUDGET, CLAIM, METADATA, maybe, POD_SPEC, RESOURCES, text, whole } from "../schemas.ts";
+import { apartOver, type Operator, selecting, ZONE_KEY } from "./operator.ts";
+import { copiesNeed } from "./racks.ts";
 
 const ROLES = maybe(z.union([z.array(z.string()), z.string()]));
 const NODE_SET = z.object({
@@ -19,10 +20,17 @@ const NODE_SET = z.object({
       node: maybe(z.object({ roles: ROLES })),
     }),
   ),
+  zoneAwareness: maybe(z.object({ topologyKey: text })),
   podTemplate: maybe(z.object({ spec: maybe(POD_SPEC) })),
   volumeClaimTemplates: optionalList(CLAIM.pick({ spec: true })),
 });
-const ELASTICSEARCH = z.object({ metadata: METADATA, spec: z.object({ nodeSets: optionalList(NODE_SET) }) });
+const ELASTICSEARCH = z.object({
+  metadata: METADATA,
+  spec: z.object({
+    nodeSets: optionalList(NODE_SET),
+    podDisruptionBudget: maybe(z.object({ metadata: maybe(z.object({})), spec: maybe(BUDGET.shape.spec) })),
+  }),
+});
 
 const [CLUSTER, MASTER, DATA] = ["cluster-name", "node-master", "node-data"].map(
   (key) => `elasticsearch.k8s.elastic.co/${key}`,
@@ -32,21 +40,35 @@ const DEFAULT_RESOURCES = RESOURCES.parse({ requests: { memory: "2Gi" } });
 
 export const elastic: Operator = {
   kinds: { Elasticsearch: /^elasticsearch\.k8s\.elastic\.co\// },
+  irrelevant:
+    "http transport auth secureSettings monitoring volumeClaimDeletePolicy updateStrategy config.node.store* config.xpack*",
   read: (read) =>
     read("Elasticsearch", ELASTICSEARCH).flatMap(({ metadata, spec }) =>
-      spec.nodeSets.map(({ name, count = 0, config, podTemplate, volumeClaimTemplates }) => {
+      spec.nodeSets.map(({ name, count = 0, config, zoneAwareness, podTemplate, volumeClaimTemplates }) => {
         const roles = config?.["node.roles"] ?? config?.node?.roles;
         const has = (role: "master" | "data"): string =>
           String(roles === undefined ? (config?.[`node.${role}`] ?? true) : String(roles).includes(role));
         const [pod, claim] = [podTemplate?.spec, volumeClaimTemplates[0]?.spec];
         const ofCluster = { [CLUSTER]: metadata.name, "common.k8s.elastic.co/type": "elasticsearch" };
+        const ofSet = { "elasticsearch.k8s.elastic.co/statefulset-name": `${metadata.name}-es-${name}` };
+        const key = zoneAwareness && (zoneAwareness.topologyKey || ZONE_KEY);
+        const spreads = pod?.topologySpreadConstraints ?? [];
+        // An empty map turns the budget off.
+        const { metadata: keepsDefault, spec: budget } = spec.podDisruptionBudget ?? {
+          metadata: {},
+          spec: undefined,
+        };
         return {
           metadata: { ...metadata, name: `${metadata.name}-es-${name}` },
           replicas: count,
-          labels: { ...ofCluster, [MASTER]: has("master"), [DATA]: has("data") },
+          labels: { ...ofCluster, ...ofSet, [MASTER]: has("master"), [DATA]: has("data") },
           resources: pod?.containers.some(({ resources }) => resources) ? undefined : DEFAULT_RESOURCES,
           pod: {
             ...pod,
+            topologySpreadConstraints:
+              key && !spreads.some(({ topologyKey }) => topologyKey === key)
+                ? [...spreads, { topologyKey: key, labelSelector: selecting(ofSet) }]
+                : spreads,
             affinity: pod?.affinity ?? { podAntiAffinity: apartOver(HOSTNAME_LABEL, ofCluster) },
           },
           volume: {
@@ -54,27 +76,30 @@ export const elastic: Operator = {
             storageClass: claim?.storageClassName,
           },
           services: ["http", "internal-http"].map((suffix) => `${metadata.name}-es-${suffix}`),
-          hasBudget: true,
+          budget: budget ?? (keepsDefault && { selector: selecting(ofCluster), maxUnavailable: 1 }),
+          rack: key ? { key, copies: 2 } : undefined,
         };
       }),
     ),
   cluster: {
-    needs: "a majority of the master nodes, and all data nodes but one",
+    needs: () => "a majority of the master nodes, and all data nodes but one",
     nameOf: (labels) => labels[MASTER] && labels[CLUSTER],
-    define:
-      (members) =>
-      ({ podsOf }) => {
-        const needs = [MASTER, DATA].flatMap((role) => {
-          const nodes = members.filter(({ labels }) =>
-            Object.keys(labels).some((key) => key.startsWith(role) && labels[key] === "true"),
-          );
-          const total = sum(nodes, ({ count }) => count);
-          const needed = role === MASTER ? majority(total) : Math.max(1, total - 1);
-          return total === 0 ? [] : `${needed} of ${podsOf(nodes.map(({ id }) => id))}`;
-        });
-        return {
-          needs: needs.length > 0 ? [...new Set(needs)] : `1 of ${podsOf(members.map(({ id }) => id))}`,
-        };
-      },
+    define: (members, around) => {
+      const [masters, data] = [MASTER, DATA].map((role) =>
+        members.filter(({ labels }) =>
+          Object.keys(labels).some((key) => key.startsWith(role) && labels[key] === "true"),
+        ),
+      );
+      const ofData = copiesNeed(data, around);
+      return (names) => {
+        const some = (count: number, nodes: typeof members): string =>
+          `${count} of ${names.podsOf(nodes.map(({ id }) => id))}`;
+        const needs = [
+          masters[0] && some(majority(sum(masters, ({ count }) => count)), masters),
+          data[0] && ofData(names),
+        ].filter(Boolean);
+        return { needs: needs.length > 0 ? [...new Set(needs)] : some(1, members) };
+      };
+    },
   },
 };

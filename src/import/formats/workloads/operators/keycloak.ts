@@ -9,6 +9,7 @@ const KEYCLOAK = z.object({
     instances: whole,
     resources: RESOURCES,
     scheduling: maybe(POD_SPEC),
+    unsupported: maybe(z.object({ podTemplate: maybe(z.object({ spec: maybe(POD_SPEC) })) })),
     db: maybe(z.object({ url: anyText, host: anyText })),
     ingress: maybe(z.object({ enabled: flag, className: text })),
   }),
@@ -17,21 +18,30 @@ const KEYCLOAK = z.object({
 /** The memory that the operator requests by default. */
 const DEFAULT_RESOURCES = RESOURCES.parse({ requests: { memory: "1700Mi" } });
 
+function statedFields(spec: object = {}): object {
+  return Object.fromEntries(Object.entries(spec).filter(([, value]) => Object.keys(value ?? {}).length > 0));
+}
+
 export const keycloak: Operator = {
   kinds: { Keycloak: /^k8s\.keycloak\.org\// },
+  irrelevant: `hostname http httpManagement proxy features additionalOptions bootstrapAdmin truststores tracing transaction
+    startOptimized networkPolicy serviceMonitor tlsSecret db.*`,
   read: (read) =>
     read("Keycloak", KEYCLOAK).map(
-      ({ metadata, spec: { instances = 1, resources, scheduling, db, ingress } }) => ({
+      ({ metadata, spec: { instances = 1, resources, scheduling, unsupported, db, ingress } }) => ({
         metadata,
         replicas: instances,
         labels: {
           app: "keycloak",
+          "app.kubernetes.io/component": "server",
           "app.kubernetes.io/instance": metadata.name,
           "app.kubernetes.io/managed-by": "keycloak-operator",
         },
         resources: resources ?? DEFAULT_RESOURCES,
         pod: {
+          // The operator's default spread over zones and nodes is a preference, as that of the scheduler is.
           ...scheduling,
+          ...statedFields(unsupported?.podTemplate?.spec),
           containers: [
             {
               env: [

@@ -1,11 +1,15 @@
 /**
  * Defines what the import knows of an operator, and turns that into the objects that the operator creates.
  */
+
 import type { z } from "zod";
-import type { ServiceDefinition } from "../../../applications.ts";
+import { MANAGER_POLICIES } from "../../../../catalog/failover.ts";
+import type { FailoverManager } from "../../../../model/service-data.ts";
+import type { InventoryService, ServiceDefinition } from "../../../applications.ts";
 import { INGRESS, type IngressManifest, SERVICE, type ServiceManifest } from "../network-schemas.ts";
 import type { ObjectReader } from "../objects.ts";
 import {
+  type BudgetManifest,
   type ObjectIdentity,
   type PodLabels,
   type PodManifest,
@@ -15,20 +19,34 @@ import {
   type WorkloadManifest,
 } from "../schemas.ts";
 
+export const ZONE_KEY = "topology.kubernetes.io/zone";
+
 export interface Operator {
   /** The API group of each kind of resource that `read` takes. */
   readonly kinds: Readonly<Record<string, RegExp>>;
   readonly read: (read: ObjectReader) => OperatedPods[];
+  /** The fields of a resource's `spec` that have no bearing on the model, separated by white space. */
+  readonly irrelevant: string;
   /** Returns the Service that pods with these labels call, if their settings do not show it. */
   readonly callOf?: (labels: PodLabels) => string | undefined;
   /** It is absent if one replica of each workload suffices. */
   readonly cluster?: {
     /** Returns the name of the database or other cluster to which pods with these labels belong, if any. */
     readonly nameOf: (labels: PodLabels) => string | undefined;
-    readonly define: (members: readonly ClusterMember[]) => ServiceDefinition;
+    readonly define: (members: readonly ClusterMember[], around: ClusterSurroundings) => ServiceDefinition;
     /** The assumption behind `define`, phrased to follow "The need is". */
-    readonly needs: string;
+    readonly needs: (members: readonly ClusterMember[]) => string;
+    /** The image of the operator, if it performs the failovers. */
+    readonly promotedBy?: RegExp;
   };
+}
+
+/** The other services to which the definition of a cluster can refer. */
+export interface ClusterSurroundings {
+  /** Returns the service of the operator that performs the failovers, if the files have it. */
+  readonly operator: () => InventoryService | undefined;
+  /** Adds an internal service for a part of the cluster. */
+  readonly addPart: (suffix: string, define: ServiceDefinition) => InventoryService;
 }
 
 /** One workload of a database or other cluster. */
@@ -38,12 +56,16 @@ export interface ClusterMember extends Pick<WorkloadManifest, "operated"> {
   readonly labels: PodLabels;
   /** The live pod of each replica, as far as it has one. */
   readonly pods: readonly (PodManifest | undefined)[];
+  /** The rack of each replica, if the product is aware of racks. */
+  readonly racks?: readonly (string | undefined)[];
 }
 
 /** A set of equal pods that an operator runs. `metadata` has the name of their StatefulSet or other owner. */
 export interface OperatedPods extends NonNullable<WorkloadManifest["operated"]> {
   readonly metadata: ObjectIdentity;
   readonly replicas: number;
+  /** Whether each pod waits for the earlier ones. */
+  readonly isOrdered?: boolean;
   readonly labels: PodLabels;
   /** The fields of the pod template. They are parsed again, so they may be incomplete. */
   readonly pod?: { readonly [Key in keyof PodTemplateSpec]?: unknown };
@@ -55,14 +77,25 @@ export interface OperatedPods extends NonNullable<WorkloadManifest["operated"]> 
 }
 
 export function workloadOf(pods: OperatedPods): WorkloadManifest {
-  const { metadata, replicas, labels, pod, resources, volume, hasBudget, isSynchronous, spare } = pods;
+  const {
+    metadata,
+    replicas,
+    labels,
+    pod,
+    resources,
+    volume,
+    isOrdered,
+    services: _,
+    ingress: _ingress,
+    ...operated
+  } = pods;
   const claim = {
     storageClassName: volume?.storageClass,
     resources: { requests: { storage: volume?.size } },
   };
   const spec = {
     replicas,
-    podManagementPolicy: "Parallel",
+    podManagementPolicy: isOrdered ? undefined : "Parallel",
     template: {
       metadata: { labels },
       spec: { ...pod, containers: [{ resources }, pod?.containers ?? []].flat() },
@@ -73,7 +106,7 @@ export function workloadOf(pods: OperatedPods): WorkloadManifest {
     ...WORKLOAD.parse({ metadata, spec }),
     kind: "StatefulSet",
     isDerived: true,
-    operated: { hasBudget, isSynchronous, spare },
+    operated,
   };
 }
 
@@ -90,29 +123,48 @@ export function ingressesOf({ metadata, services, ingress }: OperatedPods): Ingr
 }
 
 /** Returns the field `podAntiAffinity` that separates the pods with these labels. */
-export function apartOver(topologyKey: string, matchLabels: PodLabels, isRequired = false): object {
+export function apartOver(
+  topologyKey: string,
+  matchLabels: PodLabels,
+  isRequired = false,
+): Partial<Record<string, readonly object[]>> {
   const term = { topologyKey, labelSelector: { matchLabels } };
   return isRequired
     ? { requiredDuringSchedulingIgnoredDuringExecution: [term] }
     : { preferredDuringSchedulingIgnoredDuringExecution: [{ podAffinityTerm: term }] };
 }
 
+/** Returns a selector for the pods with these labels. */
+export function selecting(matchLabels: PodLabels): NonNullable<BudgetManifest["spec"]["selector"]> {
+  return { matchLabels, matchExpressions: [] };
+}
+
 /** Defines a database whose primary has the label `roleKey`, and whose failover needs the Kubernetes API. */
-export function database(manager: string, roleKey: string): Omit<NonNullable<Operator["cluster"]>, "nameOf"> {
+export function database(
+  manager: FailoverManager,
+  roleKey: string,
+): Omit<NonNullable<Operator["cluster"]>, "nameOf"> {
+  const hasRole = (count: number): boolean => count > 1 || !MANAGER_POLICIES[manager].stopsOnlyIfIsolated;
   return {
-    needs: `a primary, which ${manager} fails over through the Kubernetes API`,
+    needs: ([{ count }]) =>
+      count > 1
+        ? `a primary, which ${manager} fails over through the Kubernetes API`
+        : `its only instance${hasRole(count) ? `, whose lock ${manager} keeps in the Kubernetes API` : ""}`,
     define:
-      ([{ id, count, pods, operated }]) =>
-      ({ podsOf, api }) => {
+      ([{ id, count, pods, operated = {} }], around) =>
+      ({ podsOf, nameOf, api }) => {
         const all = podsOf([id]);
-        if (count === 1) return { needs: `1 of ${all}` };
+        if (!hasRole(count)) return { needs: `1 of ${all}` };
+        const { isSynchronous, requiredStandbys, failover } = operated;
+        const operator = around.operator();
         const primary = pods.findIndex((pod) =>
           /^(primary|master)$/.test(pod?.metadata.labels[roleKey] ?? ""),
         );
         return {
           ...(primary > 0 ? { primary: `${all}-${primary + 1}`, standbys: all } : { primary: all }),
-          replication: operated?.isSynchronous ? "synchronous" : undefined,
-          failover: { manager, needs: api },
+          needs: requiredStandbys ? `${Math.min(count, requiredStandbys + 1)} of ${all}` : undefined,
+          replication: isSynchronous ? "synchronous" : undefined,
+          failover: { manager, needs: api, promotionNeeds: operator && nameOf(operator), ...failover },
         };
       },
   };

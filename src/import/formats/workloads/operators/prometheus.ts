@@ -1,7 +1,7 @@
 /** Reads the Prometheus and Alertmanager resources of the Prometheus operator. */
 import { z } from "zod";
 import { LENIENT_LABELS } from "../../kubernetes.ts";
-import { CLAIM, METADATA, maybe, POD_SPEC, whole } from "../schemas.ts";
+import { CLAIM, METADATA, maybe, POD_SPEC, RESOURCES, whole } from "../schemas.ts";
 import type { Operator } from "./operator.ts";
 
 const SERVER = z.object({
@@ -14,10 +14,15 @@ const SERVER = z.object({
   }),
 });
 
+/** The memory that the operator requests for an Alertmanager by default. */
+const ALERTMANAGER_RESOURCES = RESOURCES.parse({ requests: { memory: "200Mi" } });
+
 const GROUP = /^monitoring\.coreos\.com\//;
 
 export const prometheusOperator: Operator = {
   kinds: { Prometheus: GROUP, Alertmanager: GROUP },
+  irrelevant: `*Selector alerting external* retention* scrape* evaluationInterval enable* enforced* additional* remote* routePrefix
+    portName listenLocal secrets configMaps configSecret alertmanagerConfig* walCompression tsdb web query* rules volumeMounts paused`,
   read: (read) =>
     ["Prometheus", "Alertmanager"].flatMap((kind) =>
       read(kind, SERVER).flatMap(({ metadata, spec: { resources, ...spec } }) => {
@@ -32,8 +37,10 @@ export const prometheusOperator: Operator = {
             "app.kubernetes.io/name": product,
             "app.kubernetes.io/instance": metadata.name,
             "operator.prometheus.io/name": metadata.name,
+            "app.kubernetes.io/managed-by": "prometheus-operator",
+            ...(kind === "Prometheus" && { "operator.prometheus.io/shard": String(shard) }),
           },
-          resources,
+          resources: resources ?? (kind === "Alertmanager" ? ALERTMANAGER_RESOURCES : undefined),
           pod: spec,
           volume: claim && { size: claim.resources?.requests?.storage, storageClass: claim.storageClassName },
           services: [`${product}-operated`],

@@ -4,7 +4,8 @@ import { sum } from "../../../inventory.ts";
 import { AMOUNT, optionalList } from "../../kubernetes.ts";
 import { byName } from "../objects.ts";
 import { LABELED_METADATA, METADATA, maybe, POD_SPEC, RESOURCES, text, whole } from "../schemas.ts";
-import type { OperatedPods, Operator } from "./operator.ts";
+import { type OperatedPods, type Operator, selecting } from "./operator.ts";
+import { copiesNeed } from "./racks.ts";
 
 const DISK = z.object({ type: text, size: maybe(AMOUNT), class: text });
 const NODES = z.object({
@@ -12,11 +13,17 @@ const NODES = z.object({
   roles: optionalList(z.string()),
   resources: RESOURCES,
   storage: maybe(DISK.extend({ volumes: optionalList(DISK) })),
-  template: maybe(z.object({ pod: maybe(POD_SPEC) })),
+  template: maybe(
+    z.object({ pod: maybe(POD_SPEC), podDisruptionBudget: maybe(z.object({ maxUnavailable: whole })) }),
+  ),
+  rack: maybe(z.object({ topologyKey: text })),
   config: maybe(
     z.object({
       "default.replication.factor": maybe(z.coerce.number()),
       "min.insync.replicas": maybe(z.coerce.number()),
+      "offsets.topic.replication.factor": maybe(z.coerce.number()),
+      "transaction.state.log.replication.factor": maybe(z.coerce.number()),
+      "transaction.state.log.min.isr": maybe(z.coerce.number()),
     }),
   ),
 });
@@ -30,6 +37,18 @@ const [CLUSTER, NAME, CONTROLLER, BROKER] = ["cluster", "name", "controller-role
   (key) => `strimzi.io/${key}`,
 );
 
+/** Returns the number of copies that every topic can lose, including those for offsets and transactions. */
+function spareBrokers(config: NonNullable<z.infer<typeof NODES>["config"]>): number {
+  const inSync = config["min.insync.replicas"] ?? 1;
+  const spare = Math.min(
+    (config["default.replication.factor"] ?? inSync + 1) - inSync,
+    (config["offsets.topic.replication.factor"] ?? Infinity) - inSync,
+    (config["transaction.state.log.replication.factor"] ?? Infinity) -
+      (config["transaction.state.log.min.isr"] ?? 2),
+  );
+  return Math.max(0, Math.floor(spare));
+}
+
 function podsOf(
   { metadata, spec: { kafka } }: z.infer<typeof KAFKA>,
   pool: string,
@@ -42,13 +61,15 @@ function podsOf(
   const disks = [storage ?? [], storage?.volumes ?? []]
     .flat()
     .filter(({ type }) => type === "persistent-claim");
-  const { "default.replication.factor": copies, "min.insync.replicas": inSync = 1 } = kafka?.config ?? {};
+  const { "default.replication.factor": copies } = kafka?.config ?? {};
+  const ofAllPools = { [NAME]: `${metadata.name}-${isZooKeeper ? "zookeeper" : "kafka"}` };
+  const key = isBroker ? kafka?.rack?.topologyKey : undefined;
   return {
     metadata: { ...metadata, name: `${metadata.name}-${pool}` },
     replicas,
     labels: {
       [CLUSTER]: metadata.name,
-      [NAME]: `${metadata.name}-${isZooKeeper ? "zookeeper" : "kafka"}`,
+      ...ofAllPools,
       [CONTROLLER]: String(roles.includes("controller")),
       [BROKER]: String(isBroker),
       "strimzi.io/kind": "Kafka",
@@ -58,13 +79,20 @@ function podsOf(
     pod: nodes.template?.pod ?? shared?.template?.pod,
     volume: disks[0] && { size: sum(disks, ({ size }) => size), storageClass: disks[0].class },
     services: isBroker ? ["bootstrap", "brokers"].map((suffix) => `${metadata.name}-kafka-${suffix}`) : [],
-    hasBudget: true,
-    spare: copies && Math.max(0, Math.floor(copies - inSync)),
+    budget: {
+      selector: selecting(ofAllPools),
+      maxUnavailable: (shared ?? nodes).template?.podDisruptionBudget?.maxUnavailable ?? 1,
+    },
+    rack: key ? { key, copies: copies || 3 } : undefined,
+    spare: kafka?.config && spareBrokers(kafka.config),
   };
 }
 
 export const strimzi: Operator = {
   kinds: { Kafka: /^kafka\.strimzi\.io\//, KafkaNodePool: /^kafka\.strimzi\.io\// },
+  irrelevant: `listeners authorization metadataVersion metricsConfig jvmOptions jmxOptions quotas entityOperator kafkaExporter
+    cruiseControl clusterCa clientsCa deleteClaim kraftMetadata volumes.id config.log.* config.num.* config.auto.* config.compression.type
+    config.*.bytes config.ssl.* config.replica.selector.class *Service *Ingress *Route *Container`,
   read(read) {
     const clusters = read("Kafka", KAFKA);
     const named = byName(clusters);
@@ -83,27 +111,26 @@ export const strimzi: Operator = {
     ];
   },
   cluster: {
-    needs: "a quorum of controllers, and enough brokers to keep min.insync.replicas (by default all but one)",
+    needs: () =>
+      "a quorum of controllers, and enough brokers to keep min.insync.replicas (by default all but one)",
     nameOf: (labels) =>
       labels[CONTROLLER] || labels[BROKER] || /-(kafka|zookeeper)$/.test(labels[NAME] ?? "")
         ? labels[CLUSTER]
         : undefined,
-    define:
-      (members) =>
-      ({ podsOf: nameOf }) => {
-        const keepers = members.filter(({ labels }) => labels[NAME]?.endsWith("-zookeeper"));
-        const voters =
-          keepers.length > 0 ? keepers : members.filter(({ labels }) => labels[CONTROLLER] === "true");
-        const brokers = members.filter(
-          (member) => !keepers.includes(member) && member.labels[BROKER] !== "false",
-        );
-        const needed = Math.max(1, sum(brokers, ({ count }) => count) - (brokers[0]?.operated?.spare ?? 1));
-        return {
-          needs: brokers[0] && `${needed} of ${nameOf(brokers.map(({ id }) => id))}`,
-          quorum: voters[0] && { "kafka-metadata": nameOf(voters.map(({ id }) => id)) },
-          // This is KRaft's controller.quorum.fetch.timeout.ms. ZooKeeper is assumed to be as fast.
-          "election-timeout": voters[0] && "2s",
-        };
-      },
+    define: (members, around) => {
+      const keepers = members.filter(({ labels }) => labels[NAME]?.endsWith("-zookeeper"));
+      const voters =
+        keepers.length > 0 ? keepers : members.filter(({ labels }) => labels[CONTROLLER] === "true");
+      const brokers = members.filter(
+        (member) => !keepers.includes(member) && member.labels[BROKER] !== "false",
+      );
+      const needed = copiesNeed(brokers, around);
+      return (names) => ({
+        needs: brokers[0] && needed(names),
+        quorum: voters[0] && { "kafka-metadata": names.podsOf(voters.map(({ id }) => id)) },
+        // This is KRaft's controller.quorum.fetch.timeout.ms. ZooKeeper is assumed to be as fast.
+        "election-timeout": voters[0] && "2s",
+      });
+    },
   },
 };

@@ -2,21 +2,48 @@
 import { z } from "zod";
 import { AMOUNT } from "../../kubernetes.ts";
 import { flag, METADATA, maybe, NODE_AFFINITY, POD_SPEC, text, whole } from "../schemas.ts";
-import { database, type Operator } from "./operator.ts";
+import { database, type OperatedPods, type Operator } from "./operator.ts";
+
+const PATRONI = z.object({
+  synchronous_mode: flag,
+  synchronous_mode_strict: flag,
+  synchronous_node_count: whole,
+  failsafe_mode: flag,
+  ttl: whole,
+  loop_wait: whole,
+  retry_timeout: whole,
+});
 
 const POSTGRESQL = z.object({
   metadata: METADATA,
-  spec: POD_SPEC.pick({ resources: true, tolerations: true }).extend({
+  spec: POD_SPEC.pick({ resources: true, tolerations: true, topologySpreadConstraints: true }).extend({
     numberOfInstances: whole,
     nodeAffinity: NODE_AFFINITY,
     podPriorityClassName: text,
     volume: maybe(z.object({ size: maybe(AMOUNT), storageClass: text })),
-    patroni: maybe(z.object({ synchronous_mode: flag })),
+    patroni: maybe(PATRONI),
   }),
 });
 
+/** The leader renews its lock every `loop_wait`, gives up after `retry_timeout`, and loses it after `ttl`. */
+function patroniSettings(patroni: z.infer<typeof PATRONI>): Partial<OperatedPods> {
+  const [ttl, loop, retry] = [patroni.ttl || 30, patroni.loop_wait || 10, patroni.retry_timeout || 10];
+  return {
+    isSynchronous: patroni.synchronous_mode,
+    requiredStandbys: patroni.synchronous_mode && patroni.synchronous_mode_strict ? 1 : undefined,
+    failover: {
+      failsafe: patroni.failsafe_mode || undefined,
+      synchronousStandbys: patroni.synchronous_node_count || undefined,
+      takes: patroni.ttl || patroni.loop_wait ? `${Math.max(0, ttl - loop)}s..${ttl}s` : undefined,
+      lease: patroni.retry_timeout || patroni.loop_wait ? `${retry}s..${retry + loop}s` : undefined,
+    },
+  };
+}
+
 export const zalando: Operator = {
   kinds: { postgresql: /^acid\.zalan\.do\// },
+  irrelevant: `teamId users* databases preparedDatabases postgresql dockerImage spilo* tls clone streams *Annotations
+    allowedSourceRanges enable*LoadBalancer enableShmVolume *ogicalBackup* initdb pg_hba slots iops throughput`,
   read: (read) =>
     read("postgresql", POSTGRESQL).map(({ metadata, spec }) => ({
       metadata,
@@ -25,12 +52,16 @@ export const zalando: Operator = {
       resources: spec.resources,
       pod: {
         tolerations: spec.tolerations,
+        topologySpreadConstraints: spec.topologySpreadConstraints,
         priorityClassName: spec.podPriorityClassName,
         affinity: { nodeAffinity: spec.nodeAffinity },
       },
       volume: spec.volume ?? {},
       services: ["", "-repl", "-pooler"].map((suffix) => metadata.name + suffix),
-      isSynchronous: spec.patroni?.synchronous_mode,
+      isOrdered: true,
+      // The budget protects the primary until the operator has moved its role, or its only pod.
+      budget: (spec.numberOfInstances ?? 1) > 1 ? { minAvailable: 1 } : undefined,
+      ...(spec.patroni && patroniSettings(spec.patroni)),
     })),
   cluster: {
     ...database("patroni", "spilo-role"),

@@ -13,6 +13,7 @@ import type { RunningWorkload } from "../controllers.ts";
 import type { ServiceManifest } from "../network-schemas.ts";
 import {
   byName,
+  imageOf,
   keyOf,
   type NamedObject,
   namespaceOf,
@@ -48,7 +49,7 @@ export class Backends {
     this.#notes = notes;
     this.#named = byName(index.workloads.map(({ metadata }, id) => ({ metadata, id })));
     for (const { cluster } of OPERATORS) {
-      const members = running.flatMap(({ workload, pods }, id) => {
+      const members = running.flatMap(({ workload, pods, racks }, id) => {
         const [labels, { metadata, operated }] = [podLabelsOf(workload), workload];
         const name = cluster?.nameOf(labels);
         return name
@@ -56,22 +57,34 @@ export class Backends {
               id,
               labels,
               operated,
+              racks,
               count: replicasOf(workload),
               pods: podsOfReplicas(workload, pods),
               metadata: { ...metadata, name },
             }
           : [];
       });
+      const promoter = index.workloads.findIndex((workload) => cluster?.promotedBy?.test(imageOf(workload)));
       for (const [, same] of grouped(members, ({ metadata }) => keyOf(metadata))) {
         const ids = same.map(({ id }) => id);
-        const service = this.add(same[0], ids, { define: cluster?.define(same) });
+        const [{ metadata }] = same;
+        const define = cluster?.define(same, {
+          operator: () => this.#ofWorkload[promoter],
+          addPart: (suffix, define) =>
+            this.add({ metadata: { ...metadata, name: `${metadata.name}-${suffix}` } }, ids, {
+              define,
+              role: "internal",
+              namesLast: true,
+            }),
+        });
+        const service = this.add(same[0], ids, { define });
         this.clusters.add(service);
         for (const id of ids) this.#ofWorkload[id] = service;
         noteOn(
           notes,
           [same[0]],
           "service",
-          (subject) => `The need of ${subject} is ${cluster?.needs}.`,
+          (subject) => `The need of ${subject} is ${cluster?.needs(same)}.`,
           "assumed",
           { id: "operator-needs", services: [service], key: "needs" },
         );

@@ -1,0 +1,57 @@
+/** Models the products that spread the copies of their data over racks or zones, such as Kafka. */
+import { grouped } from "../../../../text/format/grouped.ts";
+import type { ServiceDefinition } from "../../../applications.ts";
+import { sum } from "../../../inventory.ts";
+import type { KubernetesNode } from "../../../node.ts";
+import type { ClusterMember, ClusterSurroundings } from "./operator.ts";
+
+/**
+ * Completes the `current` nodes of some replicas, so that the others fill the values of the label `key`
+ * evenly.
+ */
+export function spreadOverRacks(
+  key: string,
+  current: readonly (KubernetesNode | undefined)[],
+  eligible: readonly KubernetesNode[],
+): (KubernetesNode | undefined)[] {
+  const racks = grouped(
+    eligible.filter(({ labels }) => Object.hasOwn(labels, key)),
+    ({ labels }) => labels[key],
+  ).map(([rack, nodes]) => ({ nodes, used: current.filter((node) => node?.labels[key] === rack).length }));
+  return current.map((node) => {
+    if (node !== undefined || racks.length === 0) return node;
+    const emptiest = racks.reduce((a, b) => (b.used < a.used ? b : a));
+    return emptiest.nodes[emptiest.used++ % emptiest.nodes.length];
+  });
+}
+
+/**
+ * Defines the need for the pods of `members`, which hold copies of the data. Any `spare` of them may be down,
+ * or as many whole racks as hold that number of copies.
+ */
+export function copiesNeed(
+  members: readonly ClusterMember[],
+  { addPart }: ClusterSurroundings,
+): (names: Parameters<ServiceDefinition>[0]) => string {
+  const { spare = 1, rack } = members[0]?.operated ?? {};
+  const total = sum(members, ({ count }) => count);
+  const pods = members.flatMap(({ id, racks = [] }) =>
+    racks.flatMap((name, replica) => (name === undefined ? [] : { id, replica, name })),
+  );
+  const racks = grouped(pods, ({ name }) => name);
+  const isAware = rack !== undefined && pods.length === total && racks.length < total;
+  const spareRacks = isAware ? Math.floor(spare / Math.ceil(rack.copies / racks.length)) : 0;
+  const parts = racks.flatMap(([, inRack], i) =>
+    spareRacks === 0
+      ? []
+      : addPart(`rack${i + 1}`, ({ podsOf }) => ({
+          needs: inRack.map(({ id, replica }) => `${podsOf([id])}-${replica + 1}`),
+        })),
+  );
+  return ({ podsOf, nameOf }) => {
+    const names = parts.map(nameOf);
+    return names.length > 0 && names.every(Boolean)
+      ? `${Math.max(1, names.length - spareRacks)} of ${names.join(" + ")}`
+      : `${Math.max(1, total - spare)} of ${podsOf(members.map(({ id }) => id))}`;
+  };
+}

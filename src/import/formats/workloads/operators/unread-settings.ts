@@ -1,0 +1,47 @@
+/** Reports the settings of operators' resources that the import neither reads nor knows to be irrelevant. */
+
+import type { z } from "zod";
+import { type RawMap, valueAt } from "../../../../scenario/paths.ts";
+import { textOf } from "../../../../text/json/values.ts";
+import { addUnreadFields } from "../../../files/unread-fields.ts";
+import { addNote } from "../../../inventory.ts";
+import type { WorkloadNotes } from "../objects.ts";
+import type { Operator } from "./operator.ts";
+
+/** The fields that are irrelevant wherever they occur. */
+const IRRELEVANT = `metadata annotations labels image imageName imagePullPolicy imagePullSecrets version env envFrom
+  securityContext serviceAccount serviceAccountName automountServiceAccountToken logLevel logFormat logging weight
+  apiVersion kind status protocol subPath emptyDir volumeMode ephemeral-storage`;
+
+export function noteUnreadSettings(
+  { irrelevant }: Operator,
+  resource: RawMap,
+  schema: z.ZodType,
+  notes: WorkloadNotes,
+): void {
+  const paths = { read: new Set<string>(), unread: new Set<string>() };
+  addUnreadFields({ spec: resource.spec }, [schema], paths);
+  // An entry matches the end of a path, and "*" stands for any text.
+  const endings = `${IRRELEVANT} ${irrelevant}`
+    .trim()
+    .replaceAll(".", "\\.")
+    .replaceAll("*", ".*")
+    .split(/\s+/);
+  const isIrrelevant = new RegExp(`\\.(${endings.join("|")})$`);
+  const name = textOf(valueAt(resource, ["metadata", "name"]));
+  addNote(
+    notes,
+    "check",
+    [
+      [...paths.unread].flatMap((path) =>
+        isIrrelevant.test(path) ? [] : { name: `${path.slice("spec.".length)} of ${name}` },
+      ),
+      "operator setting",
+    ],
+    (subject) => `The import does not read ${subject}.`,
+    {
+      id: "operator-settings",
+      remedy: "If one affects failover or placement, state its effect in the overlay.",
+    },
+  );
+}
