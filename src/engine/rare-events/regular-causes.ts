@@ -1,18 +1,15 @@
 /** Finds the frequent causes whose failures are spaced more evenly than a Poisson process. */
+
 import { type Distribution, EXPONENTIAL, isNever } from "../../kernel/distributions.ts";
 import { chanceWithin } from "../../kernel/hazard.ts";
 import type { Model } from "../../model/model.ts";
+import { plannedCauses, scriptedCauses } from "../../model/planned-work.ts";
 import { YEAR } from "../../text/units.ts";
 import { REGULAR_CHANCE } from "./tuning.ts";
 
 /** Returns the causes with wear-out or a calendar, as indexes into `Model.causes`. */
-export function regularCauses({
-  processes,
-  commonCauses,
-  badChanges,
-  operatorErrors,
-  horizon,
-}: Model): number[] {
+export function regularCauses(model: Model): number[] {
+  const { processes, commonCauses, badChanges, operatorErrors, horizon } = model;
   const isRegular = (lifetime: Distribution): boolean =>
     lifetime.kind !== EXPONENTIAL &&
     !isNever(lifetime) &&
@@ -25,5 +22,13 @@ export function regularCauses({
     ...commonCauses.filter(({ interval }) => isRegular(interval)),
     ...[...badChanges, ...operatorErrors].filter(({ probability }) => probability > REGULAR_CHANCE),
   ];
-  return [...new Set(sources.map(({ cause }) => cause))];
+  // A failure on demand has the cause, and the calendar, of what triggers it.
+  const triggered = [
+    ...commonCauses.flatMap(({ trigger, probability }) => (trigger ? probability : [])),
+    ...processes.flatMap(({ owner, atStart }) => (atStart && owner !== "service" ? atStart.chance : [])),
+  ];
+  const triggers = triggered.some((chance) => chance > REGULAR_CHANCE && chance < 1)
+    ? [...plannedCauses(model), ...scriptedCauses(model)]
+    : [];
+  return [...new Set([...sources.map(({ cause }) => cause), ...triggers])];
 }

@@ -4,6 +4,7 @@
  * in the stratum `IN_MAINTENANCE`.
  */
 
+import { FIXED } from "../../kernel/distributions.ts";
 import { plannedCauses, scriptedCauses } from "../../model/planned-work.ts";
 import type { Context } from "../mechanisms/context.ts";
 import { Listener } from "../mechanisms/dispatcher.ts";
@@ -35,7 +36,10 @@ export class ScheduledOutages extends Listener {
     const frequent = unforcedClasses(model).flatMap(({ name, failures }) =>
       failures >= 1 ? model.causes.indexOf(name) : [],
     );
-    this.causes = new Set([...plannedCauses(model), ...scriptedCauses(model), ...frequent]);
+    const periodic = model.processes.flatMap(({ lifetime, cause }) =>
+      lifetime.kind === FIXED && lifetime.a < model.horizon ? cause : [],
+    );
+    this.causes = new Set([...plannedCauses(model), ...scriptedCauses(model), ...frequent, ...periodic]);
     this.sectorsOfPart = sectorsOf(model).ofPart;
     this.isOut = engine.arrays.uint8(parts.count + model.processes.length);
     this.timer = engine.timers.block(2 * model.script.length, (timer) => {

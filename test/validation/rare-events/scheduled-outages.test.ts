@@ -30,6 +30,18 @@ ciTest.each([
     YEAR * (144 / YEAR) ** 2 + 600 * (144 / YEAR),
   ],
   [
+    "a reboot at a fixed age",
+    `
+clusters:
+  c:
+    platform: plain
+    hosts:
+      a: {count: 1, failures: {crash: {${DIP}}, reboot: {lifetime: 90d, renewed: repair, repair: 1h}}}
+      b: {count: 1, failures: {crash: {${DIP}}}}
+services: {s: {needs: 1 of a + b}}`,
+    720 * rate * 60 + 4 * 3600 * rate * 60,
+  ],
+  [
     "an update of VMs",
     `
 clusters:

@@ -19,11 +19,18 @@ clusters: {c: {platform: plain, hosts: {h: 1}}}
 changes: {r: {to: s, every: 1y, failures: {bug: {chance: 10%, noticed: 0s, repair: 3h}}}}
 services: {s: {needs: h, objective: ${objective}}}`;
 
+const POWER_TESTS = `
+domains: {feed: {failures: {from: none}}}
+clusters: {c: {platform: plain, hosts: {h: {count: 1, failures: {rare: {mtbf: 10y, repair: 1s}, trip: {chance: 30%, when: feed, repair: 1h}}}}}}
+script: [{at: 100d, fail: feed, for: 1m}, {at: 200d, fail: feed, for: 1m}]
+services: {s: {needs: h, objective: {availability: 99.98%, years: 93%}}}`;
+
 const WITHOUT_OUTAGE = 1 - (2 / 11) * (1 - Math.exp(-2));
 
 ciTest.each([
   ["placements", pair("{availability: 99.97%, years: 97%}"), 1 - (2 / 11) * (1 - 5 * Math.exp(-2)), "missed"],
   ["placements, for an RTO", pair("{rto: 30m, years: 77%}"), WITHOUT_OUTAGE, "met"],
+  ["scripted demands", POWER_TESTS, 1 - 0.3 ** 2, "missed"],
   ["a calendar", release("{availability: 99.95%, years: 99.7%}"), 1, "met"],
   ["a calendar, for windows", release("{availability: 99.5%, window: 30d, years: 99.7%}"), 1, "met"],
 ])("unforced years decide the verdict with %s", async (_, text, exact, verdict) => {

@@ -46,7 +46,7 @@ export function plausibleRangeLine(result: Result): Line | undefined {
   const sentences = [
     ...(marginSentences(service, used) ?? range),
     `Measure "${parameterName(each.assumed_share[0].of)}"${result.run.unknowns ? " first" : ", or calibrate"}.`,
-    ...(others.length === 0 ? [] : [`The range also crosses the SLO of ${namesOf(others)}.`]),
+    ...(others.length === 0 ? [] : [`Assumed values also decide for ${namesOf(others)}.`]),
   ];
   return { text: sentences.join(" "), ...(crossing.length > 0 && { tone: "warn" }) };
 }
@@ -160,17 +160,15 @@ function crossedSlo(service: ServiceResult): Threshold | undefined {
  * Says how far the SLO that the range crosses is from the other verdict. Older results lack these figures.
  */
 function marginSentences(service: ServiceResult, used: string | undefined): string[] | undefined {
-  const { name, each, thresholds } = service;
+  const { name, thresholds } = service;
   const words = crossedSlo(service)?.words;
-  const [sites, factor] = [each.slo_sites_meeting, each.slo_rate_factor].map(
-    (values) => values.find(({ of }) => of === words)?.value.estimate,
-  );
+  const [sites, factor] = [marginOf(service, "slo_sites_meeting"), marginOf(service, "slo_rate_factor")];
   if (sites === undefined) return undefined;
   const slo = thresholds.length > 1 ? `its SLO of ${words}` : "its SLO";
   const subject = used === undefined ? name : `${name} uses ${used} of its error budget, and`;
   const tenths = Math.round(10 * sites);
-  const share = tenths === 0 ? "under 1" : tenths === 10 ? "over 9" : tenths;
-  const bySite = `By judged factors, ${share} in 10 plausible sites meet it.`;
+  const share = tenths === 0 ? "Under 1" : tenths === 10 ? "Over 9" : `About ${tenths}`;
+  const bySite = `${share} in 10 plausible sites meet it (a judged spread).`;
   if (factor === undefined) return [`${subject} depends on assumed repair times for ${slo}.`, bySite];
   const ratio = Math.max(factor, 1 / factor);
   const fold = `${Number(ratio.toPrecision(ratio < 1.1 ? 3 : 2))}-fold`;
@@ -181,6 +179,13 @@ function marginSentences(service: ServiceResult, used: string | undefined): stri
   return [`${subject} ${change} ${fold}.`, bySite];
 }
 
+function marginOf(
+  service: ServiceResult,
+  family: "slo_sites_meeting" | "slo_rate_factor",
+): number | undefined {
+  return service.each[family].find(({ of }) => of === crossedSlo(service)?.words)?.value.estimate;
+}
+
 function sloClause(service: ServiceResult): string {
   const slo = crossedSlo(service);
   if (slo === undefined) return "";
@@ -188,7 +193,10 @@ function sloClause(service: ServiceResult): string {
 }
 
 function namesOf(services: readonly ServiceResult[]): string {
-  const names = services.slice(0, NAMED_MAX).map(({ name }) => name);
+  const names = services.slice(0, NAMED_MAX).map((service) => {
+    const sites = marginOf(service, "slo_sites_meeting");
+    return sites === undefined ? service.name : `${service.name} (${Math.round(10 * sites)} in 10)`;
+  });
   return joined(services.length > NAMED_MAX ? [...names, `${services.length - NAMED_MAX} more`] : names);
 }
 
