@@ -71,10 +71,10 @@ export class ServiceAccumulator {
   /** The outage lengths at which the service's SLOs on years and windows are breached, and Infinity. */
   readonly limits: readonly number[];
   /**
-   * For each of `limits`, the weighted downtime with outages capped there: in all, and from `regularCauses`
-   * in branches.
+   * For each of `limits`, the weighted downtime with outages capped there: in all, from `regularCauses`, and
+   * from those in branches.
    */
-  readonly capped: readonly { all: number; regular: number }[];
+  readonly capped: readonly { all: number; regular: number; forced: number }[];
   /** Whether the rows of unforced.arrow are added, so that `unforced` is complete. */
   knowsUnforced = false;
   readonly #createUnforced: () => ServiceAccumulator;
@@ -98,7 +98,7 @@ export class ServiceAccumulator {
     this.limits = [...new Set([Infinity, ...limits, ...recovery.map(({ limit }) => limit)])].map((limit) =>
       Math.max(1, limit),
     );
-    this.capped = this.limits.map(() => ({ all: 0, regular: 0 }));
+    this.capped = this.limits.map(() => ({ all: 0, regular: 0, forced: 0 }));
     this.losses = hasData && new LossAccumulator(warmUp, horizon, outagesMax);
     this.recovery = recovery.map((slo) => ({
       slo,
@@ -145,7 +145,9 @@ export class ServiceAccumulator {
     for (let i = 0; this.regularCauses.length > 0 && i < this.limits.length; i++) {
       const seconds = weight * Math.min(duration, this.limits[i]);
       this.capped[i].all += seconds;
-      if (branch !== NONE && this.regularCauses.includes(cause)) this.capped[i].regular += seconds;
+      if (!this.regularCauses.includes(cause)) continue;
+      this.capped[i].regular += seconds;
+      if (branch !== NONE) this.capped[i].forced += seconds;
     }
     this.outages.addOutage(start, duration, isCensored, weight, branch, planned);
     for (const counted of this.counted) counted.addOutage(start, duration, weight, cause, planned);

@@ -14,8 +14,10 @@ import type { ServiceAccumulator } from "../../accumulators/service-accumulator.
 import type { IntervalOptions } from "../estimators.ts";
 import { exceedanceChance } from "./exceedance-chance.ts";
 
-/** Pooling is unsafe if regular causes have more than this share of the downtime. */
-const REGULAR_SHARE_MAX = 0.2;
+/**
+ * Pooling is unsafe if regular causes have more than these shares of the downtime, in all and in branches.
+ */
+const REGULAR_SHARE_MAX = { all: 0.2, forced: 0.01 };
 
 /**
  * It is also unsafe if the variance between replications is `sampling` times what their branches explain, and
@@ -45,8 +47,10 @@ export function unpooled(
     // Capping the outages keeps a few long ones from hiding the frequent ones, which shape most years.
     const caps = [...limits, YEAR * momentsOf(accumulator.downtimeShares.values()).mean];
     const isUnsafe =
-      capped.some(({ all, regular }) => regular > REGULAR_SHARE_MAX * all) ||
-      caps.some((cap) => isOverdispersed(accumulator, cap, uncertainty));
+      capped.some(
+        ({ all, regular, forced }) =>
+          regular > REGULAR_SHARE_MAX.all * all && forced > REGULAR_SHARE_MAX.forced * all,
+      ) || caps.some((cap) => isOverdispersed(accumulator, cap, uncertainty));
     known.set(accumulator, { replications, isUnsafe });
   }
   return known.get(accumulator)?.isUnsafe ? accumulator.unforced : undefined;
