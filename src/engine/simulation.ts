@@ -146,6 +146,7 @@ export class Simulation {
     };
     const { context, mechanisms, timeline } = this;
     const isUp = createIsUp(context, mechanisms.dependencies, mechanisms.quorums, mechanisms.services);
+    if (timeline) timeline.whyPending = (replica) => mechanisms.kubernetes?.whyPending(replica);
     const optional = [
       timeline
         ? [

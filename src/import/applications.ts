@@ -84,6 +84,9 @@ export interface InventoryWorkload {
   readonly running: number;
   readonly apart: readonly InventoryPodRule[];
   readonly preferApart: readonly InventoryPodRule[];
+  readonly near: readonly InventoryPodRule[];
+  /** The requests for counted resources that some node offers, by their names in Kubernetes. */
+  readonly resources: ReadonlyMap<string, number>;
   readonly spread: readonly (InventoryPodRule & {
     skew: number;
     strict: boolean;

@@ -12,7 +12,7 @@ export interface KubernetesNode {
   readonly isVm: boolean;
   readonly role: "control-plane" | "etcd-member" | "api-server" | "worker";
   /** What the node offers to pods. Its capacity stands in for a missing amount. */
-  readonly allocatable: { readonly cpu?: number; readonly memory?: number; readonly pods?: number };
+  readonly allocatable: Readonly<Partial<Record<string, number>>>;
   readonly taints: readonly NodeTaint[];
 }
 

@@ -36,4 +36,6 @@ export interface Host {
    */
   readonly nestedIn?: number;
   readonly requirements: readonly Requirement[];
+  /** The counted resources that a Kubernetes node offers, such as GPUs, by name. */
+  readonly resources?: ReadonlyMap<string, number>;
 }

@@ -85,7 +85,7 @@ export interface StartNeed extends Part {
 
 /** A scheduling constraint on the pods of one workload. */
 export interface PodConstraint {
-  readonly kind: "anti-affinity" | "spread";
+  readonly kind: "affinity" | "anti-affinity" | "spread";
   /** The label that the constraint is about, as an index into `NodeMonitoring.topologies`. */
   readonly topology: number;
   /** Whether a pod stays pending rather than violate the constraint. */
@@ -103,6 +103,22 @@ export interface PodConstraint {
   /** Set if only the workload's pods of the same version count. */
   readonly isPerRevision?: true;
 }
+
+/** The reasons for which a node cannot take a pod, in the order in which they are checked. */
+export const NODE_REFUSALS = [
+  "not permitted",
+  "not ready",
+  "cordoned",
+  "volume",
+  "anti-affinity",
+  "affinity",
+  "spread",
+  "resource",
+  "pod limit",
+  "memory",
+  "cpu",
+] as const;
+export type NodeRefusal = (typeof NODE_REFUSALS)[number];
 
 export interface DisruptionBudget {
   /** The number of ready pods that evictions must leave. */
@@ -137,6 +153,8 @@ export interface Workload {
   /** The scheduling priority. A pod can preempt pods with a lower number. */
   readonly priority: number;
   readonly preempts: boolean;
+  /** The counted resources that each pod requests, by name. */
+  readonly resources?: ReadonlyMap<string, number>;
   /** The time for which a pod stays on a node that is tainted as unreachable, in seconds, or Infinity. */
   readonly toleration: number;
   /** The time that a pod takes to terminate, in seconds. */
@@ -164,7 +182,7 @@ export interface Workload {
 
 /** What a script does to nodes or pods through the Kubernetes API. */
 export interface ScriptedAction {
-  readonly kind: "drain" | "delete-node" | "out-of-service" | "delete-pod" | "update" | "undo";
+  readonly kind: "cordon" | "drain" | "delete-node" | "out-of-service" | "delete-pod" | "update" | "undo";
   readonly cluster: number;
   /** The nodes, as host indices, or the replicas, as instance indices. */
   readonly subjects: readonly number[];

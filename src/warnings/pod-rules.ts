@@ -117,7 +117,7 @@ export class PodRules {
     const { groups, clusters } = this.#model;
     const { constraints, kind } = groups[group].workload as Workload;
     const topologies = clusters[groups[group].cluster].nodes?.topologies ?? [];
-    const required = constraints.filter(({ isRequired }) => isRequired);
+    const required = constraints.filter((rule) => rule.isRequired && rule.kind !== "affinity");
     if (required.some(({ topology, maxSkew }) => topologies[topology].name === key && maxSkew === 1))
       return undefined;
     const on = `on ${this.#words.keyOf(group)}`;

@@ -78,7 +78,8 @@ export function fullTopologies(
     const counts = known.get(nodes) ?? [];
     known.set(nodes, counts);
     const required = workload.constraints.filter(
-      ({ kind, isRequired, among = [group] }) => isRequired && kind !== "spread" && among.includes(group),
+      ({ kind, isRequired, among = [group] }) =>
+        isRequired && kind === "anti-affinity" && among.includes(group),
     );
     for (const { topology } of required) counts[topology] ??= mostDomains(model, topologies[topology], nodes);
     return Math.min(Infinity, ...required.map(({ topology }) => counts[topology]));
@@ -96,7 +97,7 @@ export function fullTopologies(
       kind === "Deployment" &&
       !recreates &&
       maxUnavailable === 0 &&
-      constraints.some((rule) => rule.isRequired && rule.kind !== "spread" && !rule.isPerRevision) &&
+      constraints.some((rule) => rule.isRequired && rule.kind === "anti-affinity" && !rule.isPerRevision) &&
       replicas.some((pod) => updated.has(pod)),
   );
   const confined = full.filter(

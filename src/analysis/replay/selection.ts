@@ -97,8 +97,12 @@ export function select(
   if (from > end)
     throw new UsageError(`the timeline ends at ${formatDayTime(end)}; specify an earlier time with --from`);
   const outages = matchingOutages(model, overview, query);
-  const { incidents, omittedIncidents = 0 } = matchingIncidents(outages, query, limits);
-  const isDefault = incidents !== undefined && query.incident === undefined && query.service === undefined;
+  const { incidents: matching, omittedIncidents = 0 } = matchingIncidents(outages, query, limits);
+  const isDefault = matching !== undefined && query.incident === undefined && query.service === undefined;
+  const drains = scriptedDrains(model, overview)
+    .filter(({ start }) => from <= start && start <= to)
+    .slice(0, limits.incidents);
+  const incidents = isDefault ? new Set([...matching, ...drains.map(({ incident }) => incident)]) : matching;
   const inPeriod = isDefault ? overview.delays.filter((delay) => delay.from <= to && delay.to >= from) : [];
   const delays = inPeriod.slice(0, limits.incidents);
   const omittedDelays = inPeriod.length - delays.length;
@@ -189,4 +193,12 @@ function groupByIncident(
   return grouped(selected, ({ incident }) => incident)
     .map(([number, events]) => ({ incident: number === undefined ? undefined : incidents[number], events }))
     .sort((a, b) => startOf(a) - startOf(b));
+}
+
+/** Returns the incidents of scripted drains, whose outcome matters even if no service goes down. */
+function scriptedDrains({ script, causes }: Model, { incidents }: ReplayOverview): ReplayedIncident[] {
+  const drains = new Set(
+    script.flatMap(({ action, cause }) => (action?.kind === "drain" ? causes[cause] : [])),
+  );
+  return incidents.filter(({ cause }) => drains.has(cause));
 }

@@ -1,6 +1,7 @@
 /** The details of timeline events, and the dictionaries that decode timeline rows. */
 
 import { EFFECTS } from "../../model/effects.ts";
+import { NODE_REFUSALS } from "../../model/kubernetes.ts";
 import type { Model } from "../../model/model.ts";
 import { causeNames, partNames } from "../../model/parts.ts";
 import type { ColumnsOf } from "../../tables/table.ts";
@@ -58,6 +59,7 @@ export function detailNames(model: Model): string[] {
       ...REASONS_LOST,
       ...OBSTACLES,
       ...QUORUM_DETAILS,
+      ...NODE_REFUSALS,
     ]),
   ];
 }

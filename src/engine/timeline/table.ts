@@ -255,6 +255,7 @@ export const EVENT_TABLE = {
   ),
   "share manager lost": instances("{loses|lose} the share manager of {its|their} volume", WARNING),
   "dependency bypassed": instances("may start, because responders have bypassed a circular dependency"),
+  "node drained": nodes("{finishes|finish} draining"),
 };
 
 export type TimelineEvent = keyof typeof EVENT_TABLE;

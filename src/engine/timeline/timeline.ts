@@ -217,8 +217,15 @@ export class Timeline extends TimelineRows {
     this.guestFailure = undefined;
   }
 
+  /** Returns why the pod of `replica` is Pending, if it is. */
+  whyPending = (_replica: number): string | undefined => undefined;
+
   override instanceStranded(instance: number): void {
-    if (this.isStranded[instance] === 0) this.addLostInstance("instance stranded", instance);
+    if (this.isStranded[instance] === 0) {
+      const row = this.addLostInstance("instance stranded", instance);
+      const reason = this.whyPending(instance);
+      if (reason !== undefined) this.setDetail(row, reason);
+    }
     this.isStranded[instance] = 1;
   }
 

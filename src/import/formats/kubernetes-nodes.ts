@@ -21,7 +21,9 @@ import {
 
 const text = z.string().optional();
 
-const RESOURCES = z.object({ cpu: QUANTITY, memory: QUANTITY, pods: QUANTITY });
+const RESOURCES = z
+  .object({ cpu: QUANTITY, memory: QUANTITY, pods: QUANTITY })
+  .catchall(QUANTITY.catch(undefined));
 
 const NODE = z.object({
   metadata: METADATA,
@@ -288,6 +290,7 @@ function nodesOf(nodes: readonly Node[]): ListedNode[] {
       cores: status?.capacity?.cpu,
       memory: status?.capacity?.memory,
       allocatable: {
+        ...(status?.allocatable ?? status?.capacity),
         cpu: status?.allocatable?.cpu ?? status?.capacity?.cpu,
         memory: status?.allocatable?.memory ?? status?.capacity?.memory,
         pods: status?.allocatable?.pods ?? status?.capacity?.pods,

@@ -127,7 +127,7 @@ export function writeEstate(inventory: Inventory, titles: readonly string[], isA
     clusters,
     withPods.flatMap(({ workloads }) => workloads),
   );
-  const vms = isAnonymous ? [] : vmLines(written, notes);
+  const vms = isAnonymous ? [] : vmLines(written, names, notes);
   if (sites.linkNames.length > 0)
     notes.unshift({
       kind: "assumed",

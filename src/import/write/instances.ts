@@ -138,7 +138,11 @@ function groupOf(
     zones,
     open,
     hasControllers,
-    keepsCurrentHosts: kind !== "others",
+    keepsCurrentHosts:
+      kind !== "others" ||
+      hosts !== undefined ||
+      first.settings.migration === "none" ||
+      resources.storage.of(first.vm) === "local",
   });
   const within = resources.open.filter((group) =>
     group.hosts.some((host) => placement.allowed.includes(host)),

@@ -128,8 +128,8 @@ export class TopologyLabels {
     this.#nodes = nodes;
     this.#isAnonymous = names.isAnonymous;
     const keyNames = new EstateNames(names.isAnonymous);
-    const used = workloads.flatMap(({ apart, preferApart, spread }) =>
-      [...apart, ...preferApart, ...spread].map(({ over }) => over),
+    const used = workloads.flatMap(({ apart, near, preferApart, spread }) =>
+      [...apart, ...near, ...preferApart, ...spread].map(({ over }) => over),
     );
     for (const key of [...new Set(used)].sort()) {
       if (key === HOSTNAME_LABEL || !nodes.some(({ labels }) => Object.hasOwn(labels, key))) continue;

@@ -6,13 +6,14 @@ import { shortened } from "../../text/visible.ts";
 import { type Note, sum, type Vm } from "../inventory.ts";
 import type { WrittenCluster } from "./cluster.ts";
 import { entry, inGib } from "./lines.ts";
+import type { EstateNames } from "./names.ts";
 import { sortByName } from "./names.ts";
 
 /** The most names, folders and tags. More could take an estate past the limits of a scenario file. */
 const VALUES_MAX = 40_000;
 
 /** Returns no lines, and adds a note, if the list would be too long. */
-export function vmLines(clusters: readonly WrittenCluster[], notes: Note[]): string[] {
+export function vmLines(clusters: readonly WrittenCluster[], names: EstateNames, notes: Note[]): string[] {
   const all = clusters.flatMap(({ source }) => source.vms);
   if (sum(all, ({ tags = [] }) => 2 + tags.length) > VALUES_MAX) {
     notes.push({
@@ -21,13 +22,21 @@ export function vmLines(clusters: readonly WrittenCluster[], notes: Note[]): str
     });
     return [];
   }
+  const hasHosts = sum(all, ({ tags = [] }) => 4 + tags.length) <= VALUES_MAX;
+  if (!hasHosts)
+    notes.push({
+      kind: "left out",
+      text: () =>
+        "The VMs are too many to list their hosts, so a VM that a service names starts on a random host.",
+    });
   const isAppliance = applianceTest(all);
   return clusters.flatMap(({ name: cluster, instances }) =>
     instances.flatMap(({ name, vms, written }) => [
       ...entry(1, `${cluster}/${name}`),
       // An initial placement fills its hosts in order.
       ...([written.in].flat().some(isMap) ? sortByName(vms, ({ host }) => host?.name ?? "") : vms).map(
-        (vm) => `    - ${lineOf(vm, vms.length > 1 && isAppliance(vm))}`,
+        (vm) =>
+          `    - ${lineOf(vm, vms.length > 1 && isAppliance(vm), hasHosts && vm.host ? names.of(vm.host) : undefined)}`,
       ),
     ]),
   );
@@ -36,8 +45,10 @@ export function vmLines(clusters: readonly WrittenCluster[], notes: Note[]): str
 function lineOf(
   { name, namespace, folder = namespace, tags = [], cpu, memory, disk }: Vm,
   hasSize: boolean,
+  host: string | undefined,
 ): string {
   const details = [
+    ...(host === undefined ? [] : [`host: ${quoted(host)}`]),
     ...(folder === undefined ? [] : [`folder: ${quoted(folder)}`]),
     ...(tags.length === 0 ? [] : [`tags: [${tags.map(quoted).join(", ")}]`]),
     ...(hasSize && cpu && memory ? [`cpu: ${cpu}`, `memory: ${inGib(memory)}`] : []),

@@ -8,6 +8,7 @@ import type { KubernetesNode } from "../node.ts";
 import { defaultsOf } from "../platform-defaults.ts";
 import type { WrittenCluster } from "./cluster.ts";
 import type { KubernetesWriteContext } from "./context.ts";
+import { CountedResources } from "./counted-resources.ts";
 import { entry, scalarOrList } from "./lines.ts";
 import { mostCommon, sortByName } from "./names.ts";
 import { exactSize, type NodeGroup, nodeGroupsOf, TopologyLabels, writtenSize } from "./nodes.ts";
@@ -51,6 +52,7 @@ export function writeKubernetes(
   const metal = clusters.find(({ hosts }) => hosts.some(({ node }) => node?.of === kubernetes));
   const name = metal?.name ?? names.reserve(`${prefix}kubernetes`);
   const labels = new TopologyLabels(context, groups, workloads);
+  const resources = new CountedResources(workloads, groups, names.isAnonymous);
   const pods = new PodNames(names, groups);
   const first = workloads.filter(({ namesFirst }) => namesFirst);
   pods.assign(first);
@@ -78,7 +80,11 @@ export function writeKubernetes(
     ...(labels.zoneKey === undefined ? [] : entry(2, "zone", labels.zoneKey)),
     ...entry(2, "hosts"),
     ...groups.flatMap((group) =>
-      entry(3, group.name, { ...group.written, labels: labels.writtenFor(group) }),
+      entry(3, group.name, {
+        ...group.written,
+        labels: labels.writtenFor(group),
+        resources: resources.offeredBy(group),
+      }),
     ),
     ...(workloads.length === 0 ? [] : entry(2, "instances")),
   ];
@@ -106,6 +112,7 @@ export function writeKubernetes(
       );
       const keys = {
         ...settings[i],
+        resources: resources.requestedBy(workload),
         tags: scalarOrList(pods.tagsOf(workload.id)),
         needsToStart: newPods && { newPods },
         in: scalarOrList(places),
@@ -240,6 +247,7 @@ function settingsOf(
     priority: priority || undefined,
     preemptionPolicy: preempts ? undefined : "Never",
     apart: keysOf(workload.apart),
+    near: keysOf(workload.near),
     preferApart: keysOf(workload.preferApart),
     spread: scalarOrList(spread),
     storage,

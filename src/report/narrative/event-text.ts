@@ -15,11 +15,13 @@ import {
 } from "../../engine/timeline/table.ts";
 import type { Effect } from "../../model/effects.ts";
 import { INJECTED_CAUSE } from "../../model/injection-points.ts";
+import type { NodeRefusal } from "../../model/kubernetes.ts";
 import type { ReplayedEvent } from "../../runner/replay/replay.ts";
 import { causeName } from "../../text/format/cause-name.ts";
 import { formatCount, formatDuration } from "../../text/format/format.ts";
 import { grouped } from "../../text/format/grouped.ts";
 import { nameList } from "../../text/format/name-list.ts";
+import { refusalText } from "../../text/format/refusal.ts";
 import { obstacleText } from "./maintenance-text.ts";
 
 export interface EventLine {
@@ -236,6 +238,8 @@ function noteOf(replayed: ReplayedEvent, now: Instant): string {
     case "drain abandoned":
     case "rollout waiting":
       return obstacleText(replayed);
+    case "instance stranded":
+      return detail === undefined ? "" : `the remaining nodes ${refusalText(detail as NodeRefusal, true)}`;
     case "process failed":
     case "process repaired":
       return causeText(detail);

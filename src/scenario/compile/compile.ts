@@ -28,7 +28,7 @@ import { dedupeRequirements } from "./dependencies.ts";
 import { addDomains } from "./domains.ts";
 import { groupsOf } from "./groups.ts";
 import { addHosts } from "./hosts.ts";
-import { addInstances, addRealVms } from "./instances.ts";
+import { addInstances, addRealVms, placeNamedVms } from "./instances.ts";
 import { checkLateHosts } from "./late-hosts.ts";
 import { ModelTooLargeError, SizeLimits } from "./limits.ts";
 import { checkNesting } from "./nesting.ts";
@@ -180,6 +180,7 @@ function assemble(compilation: Compilation, { name, scenario, record, legacy }: 
   for (const cluster of compilation.clusters.keys()) addWorkloads(compilation, cluster);
   addRealVms(compilation);
   addServices(compilation);
+  placeNamedVms(compilation);
   addPodNeeds(compilation);
   addCommonCauses(compilation);
   addTriggers(compilation);

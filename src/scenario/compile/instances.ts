@@ -372,3 +372,13 @@ export function addRealVms({ scenario, names, instances }: Compilation): void {
     instances[instance] = { ...instances[instance], realName: vm.name };
   }
 }
+
+/** Starts each real VM that the services name on its exported host, if its cluster still has that host. */
+export function placeNamedVms({ names, instances, groups, clusters }: Compilation): void {
+  for (const { vm, instance } of names.selectedVms()) {
+    const { group, beginsOn } = instances[instance];
+    const hosts = names.indicesOf(`${clusters[groups[group].cluster].name}/${vm.host}`, ["host"]);
+    if (beginsOn === undefined && vm.host !== undefined && hosts.length === 1)
+      instances[instance] = { ...instances[instance], beginsOn: hosts };
+  }
+}

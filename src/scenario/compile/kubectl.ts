@@ -13,6 +13,7 @@ const PODS = { kinds: ["instance"], words: "workload or replica" } as const;
 
 /** For each action, what it applies to, and which other keys of a script entry it takes. */
 const ACTIONS = {
+  cordon: { ...NODES, options: ["for"] },
   drain: { ...NODES, options: ["for"] },
   outOfService: { ...NODES, options: ["for"] },
   delete: { kinds: ["host", "instance"], words: "node, workload or replica", options: ["force"] },

@@ -90,6 +90,12 @@ export class Names {
     this.#vms.push({ vm, instance });
   }
 
+  /** Returns the listed VMs that the scenario has selected so far by name, folder or tag. */
+  selectedVms(): readonly { readonly vm: ListedVm; readonly instance: number }[] {
+    const selected = new Set([...this.#selections.values()].flat().flatMap(({ indices }) => indices));
+    return this.#vms.filter(({ instance }) => selected.has(instance));
+  }
+
   #put(name: string, found: NameMatch): void {
     const key = normalizeName(name);
     const existing = this.#matches.get(key) ?? [];

@@ -42,7 +42,7 @@ export class PodRuleCompiler {
 
   /** Returns the rules that the workload `group` specifies itself. */
   of(group: number, spec: WorkloadSpec): Pick<Workload, "constraints" | "budget"> {
-    const { apart = [], preferApart = [] } = spec;
+    const { apart = [], preferApart = [], near = [] } = spec;
     const spreads = this.#spreadsOf(group, spec);
     const repelling = [...apart, ...preferApart].map(
       (rule, i): PodConstraint => ({
@@ -54,7 +54,15 @@ export class PodRuleCompiler {
     );
     for (const constraint of repelling) if (constraint.among) this.#repelling.push({ group, constraint });
     const budget = this.#budgetOf(group, spec);
-    return { constraints: [...repelling, ...spreads], ...(budget && { budget }) };
+    const attracting = near.map(
+      (rule): PodConstraint => ({
+        ...PREFERENCE,
+        kind: "affinity",
+        ...this.#scopeOf(rule, rule),
+        isRequired: true,
+      }),
+    );
+    return { constraints: [...repelling, ...attracting, ...spreads], ...(budget && { budget }) };
   }
 
   /**

@@ -40,6 +40,7 @@ export function addWorkloads(compilation: Compilation, cluster: number): void {
   const nodes = { gracePeriod: recovery.nodeGrace, topologies: topologies.all, zone };
   clusters[cluster] = { ...clusters[cluster], nodes, ...(hasPods && { kubernetes: settingsOf(spec) }) };
   if (!hasPods) return;
+  const offered = addNodeResources(compilation, name, spec);
   const pins = new Map(rules.map((rule) => [rule.name, rule.allowed]));
   const podRules = new PodRuleCompiler(compilation, cluster, topologies, zone);
   const first = instances[clusters[cluster].instances[0]]?.group ?? 0;
@@ -60,6 +61,9 @@ export function addWorkloads(compilation: Compilation, cluster: number): void {
       ...(isReleased && { isReleased }),
       ...(isOnLonghorn && written.accessMode === "ReadWriteMany" && { hasShareManager: true }),
     };
+    for (const resource of workload.resources?.keys() ?? [])
+      if (!offered.includes(resource))
+        compilation.reportUnknown([...path, "resources", resource], "node resource", resource, offered);
     if (workload.isDaemon) {
       const own = hosts.filter((host) => allowed?.[host] !== 0);
       for (const [n, pod] of compilation.names.indicesOf(group.name, ["instance"]).entries())
@@ -78,6 +82,21 @@ export function addWorkloads(compilation: Compilation, cluster: number): void {
     groups[first + i] = { ...group, restartsElsewhere, workload };
   });
   podRules.share();
+}
+
+/** Gives the nodes of `cluster` their counted resources, and returns the names of all of them. */
+function addNodeResources({ hosts, names }: Compilation, cluster: string, spec: ClusterSpec): string[] {
+  return Object.entries(spec.hosts).flatMap(([group, { resources = {} }]) =>
+    Object.entries(resources).map(([resource, amounts]) => {
+      const path = ["clusters", cluster, "hosts", group, "resources", resource];
+      for (const [name, amount] of Object.entries(
+        typeof amounts === "number" ? { [group]: amounts } : amounts,
+      ))
+        for (const node of names.find({ name: `${cluster}/${name}`, path }, ["host"], "node")?.indices ?? [])
+          hosts[node] = { ...hosts[node], resources: new Map(hosts[node].resources).set(resource, amount) };
+      return resource;
+    }),
+  );
 }
 
 /** Returns `model` with the workloads that their own cluster's API needs turned into static pods. */
@@ -151,6 +170,7 @@ function workloadOf(
     preempts: spec.preemptionPolicy !== "Never",
     toleration: spec.tolerationSeconds,
     stop: spec.stop,
+    ...(spec.resources && { resources: new Map(Object.entries(spec.resources)) }),
     attachesVolume: hasVolume && spec.accessMode === "ReadWriteOnce",
     ...(storage === "local" && { boundTo: "node" }),
     ...(zonal && hasVolume && { boundTo: "zone" }),

@@ -15,7 +15,7 @@ import { checkPer, places } from "./places.ts";
 import { bandwidth, capacity, positiveDuration, quantity, size } from "./quantities.ts";
 import { name, references } from "./reference.ts";
 import { time } from "./time.ts";
-import { count, number, optional, setting, type Type, type ValueOf } from "./type.ts";
+import { count, either, number, optional, setting, type Type, type ValueOf } from "./type.ts";
 
 const hostKeys = {
   count: optional(count(1, 1_000_000), "number of identical hosts, named esx-01, esx-02, ..."),
@@ -55,8 +55,17 @@ const hostKeys = {
 
 const hostSettings = map(hostKeys);
 
+const amount = number(0, 1e18);
+
 const nodeSettings = map({
   ...hostKeys,
+  resources: optional(
+    named(
+      either(amount, named(amount, "nodes"), (written) => !isMap(written)),
+      "resources",
+    ),
+    "counted resources of each node: `resources: {gpu: 2}`, or `resources: {gpu: {node-01: 2}}`",
+  ),
   labels: optional(
     named(places, "labels"),
     "node labels for use as topology keys: `labels: {zone: a}`, or `labels: {zone: {a: node-01, b: node-02}}`",

@@ -12,16 +12,18 @@ export interface ListedVm {
   readonly cpu?: number;
   readonly memory?: string;
   readonly disk?: string;
+  /** The host on which the VM ran. It starts there if a service names it. */
+  readonly host?: string;
 }
 
 /** Returns undefined if `written` is not a VM. */
 export function listedVm(written: unknown): ListedVm | undefined {
   const vm = isMap(written) ? written : { name: written };
-  const { name, folder = "", tags = [], cpu = 0, memory = "", disk = "", ...others } = vm;
+  const { name, folder = "", tags = [], cpu = 0, memory = "", disk = "", host = "", ...others } = vm;
   const isValid =
     typeof cpu === "number" &&
     Array.isArray(tags) &&
-    [name, folder, memory, disk, ...tags].every((each) => typeof each === "string");
+    [name, folder, memory, disk, host, ...tags].every((each) => typeof each === "string");
   return isValid && Object.keys(others).length === 0 ? (vm as unknown as ListedVm) : undefined;
 }
 

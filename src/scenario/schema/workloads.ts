@@ -7,7 +7,7 @@ import { isMap } from "../paths.ts";
 import { type ConfigNode, InvalidValueError } from "./config-node.ts";
 import { failuresOf } from "./failures.ts";
 import { type InstanceGroupSpec, PRIORITIES } from "./instances.ts";
-import { map } from "./maps.ts";
+import { map, named } from "./maps.ts";
 import { instancePlaces } from "./places.ts";
 import { podAmount } from "./pod-amounts.ts";
 import { durationOrNever, size } from "./quantities.ts";
@@ -163,6 +163,10 @@ const settingsOn = ({ storage }: Platform) =>
     count: setting(count(), "number of replicas, named web-1, web-2, ...", sourced(1, API)),
     cpu: setting(cpuRequest, "CPU request per pod"),
     memory: setting(size, "memory request per pod"),
+    resources: optional(
+      named(number(0, 1e18), "resources"),
+      "counted resources that each pod requests: `resources: {gpu: 1}`",
+    ),
     in: optional(
       instancePlaces,
       "node affinity: the permitted nodes or domains; with counts, the initial placement: `in: {node-01: 2}`",
@@ -171,6 +175,7 @@ const settingsOn = ({ storage }: Platform) =>
       list(antiAffinity),
       "required pod anti-affinity by topology key: `host`, `hypervisor`, a node label or a kind of domain",
     ),
+    near: optional(list(antiAffinity), "required pod affinity: `near: {over: host, among: cache}`"),
     preferApart: optional(list(antiAffinity), "preferred pod anti-affinity by topology key"),
     spread: optional(
       list(spread),
@@ -257,9 +262,9 @@ function checkKeys(node: ConfigNode, spec: WorkloadSpec): void {
       if (spec[key] !== undefined) node.report(`"${key}" applies only to ${only}; remove it`, [key], true);
   };
   if (spec.kind === "DaemonSet") {
-    const written = (["count", "per", "apart", "spread", "zonal", "tolerationSeconds"] as const).filter(
-      (key) => node.at(key).written !== undefined,
-    );
+    const written = (
+      ["count", "per", "apart", "near", "spread", "zonal", "tolerationSeconds"] as const
+    ).filter((key) => node.at(key).written !== undefined);
     refuse(written, "a Deployment or a StatefulSet");
   }
   if (spec.kind !== "Deployment") refuse(["strategy", "maxSurge", "maxUnavailable"], "a Deployment");

@@ -3,11 +3,13 @@
  * budget forbids that (pkg/registry/core/pod/storage/eviction.go), and refused evictions are retried every
  * five seconds. The node is drained once all its pods are gone. An eviction does not wait for the successor.
  */
+
 import { BitSet } from "../../../kernel/bit-set.ts";
 import { NONE } from "../../../kernel/none.ts";
 import { BUDGET_EXHAUSTED, type Obstacle, POD_TERMINATING } from "../changes/obstacles.ts";
 import type { Context } from "../context.ts";
 import type { ControllerTimers, ControlPlanes } from "./controller-timers.ts";
+import type { NodeController } from "./node-controller.ts";
 import { type PodTable, replicaOf } from "./pod-table.ts";
 import type { Workloads } from "./workloads.ts";
 
@@ -16,7 +18,15 @@ const RETRY_INTERVAL = 5;
 /** A drain that has evicted nothing for this many seconds is reported as blocked, rather than as paced. */
 const BLOCKED_AFTER = 300;
 
+interface DrainDeps {
+  readonly planes: ControlPlanes;
+  readonly pods: PodTable;
+  readonly nodes: NodeController;
+  readonly workloads: Workloads;
+}
+
 export class Drains {
+  private readonly nodes: NodeController;
   private readonly context: Context;
   private readonly pods: PodTable;
   private readonly workloads: Workloads;
@@ -30,7 +40,8 @@ export class Drains {
   /** For each node, 1 once its current drain has been reported as blocked. */
   private readonly isReported: Uint8Array;
 
-  constructor(context: Context, planes: ControlPlanes, pods: PodTable, workloads: Workloads) {
+  constructor(context: Context, { planes, pods, nodes, workloads }: DrainDeps) {
+    this.nodes = nodes;
     this.context = context;
     this.pods = pods;
     this.workloads = workloads;
@@ -53,8 +64,8 @@ export class Drains {
   cordonChanged(node: number): void {
     const { state, engine, events } = this.context;
     const wasCordoned = this.isCordoned[node] === 1;
-    this.isCordoned[node] = state.draining[node] === 0 ? 0 : 1;
-    if (state.draining[node] === 0) this.end(node);
+    this.isCordoned[node] = Number(state.draining[node] > this.nodes.bareCordons[node]);
+    if (this.isCordoned[node] === 0) this.end(node);
     else if (!wasCordoned) {
       this.active.set(node, true);
       this.incident[node] = engine.queue.incident;
@@ -128,7 +139,10 @@ export class Drains {
       this.workloads.delete(pod);
     }
     engine.queue.incident = this.incident[node];
-    if (this.isEmpty(node)) this.end(node);
+    if (this.isEmpty(node)) {
+      events.noted("node drained", node);
+      this.end(node);
+    }
     events.drainProgressed(node);
   }
 

@@ -50,10 +50,12 @@ export class Kubectl {
   /** Ends the scripted cordons of `node`, which go with its Node object. */
   nodeDeleted(node: number): void {
     this.deletedAfter[node] = this.begun[0];
-    while (this.deps.nodes.manualCordons[node] > 0) this.uncordon(node);
+    const { manualCordons, bareCordons } = this.deps.nodes;
+    while (manualCordons[node] > 0) this.uncordon(node, bareCordons[node] > 0);
   }
 
-  private uncordon(node: number): void {
+  private uncordon(node: number, isBare: boolean): void {
+    if (isBare) this.deps.nodes.bareCordons[node]--;
     this.deps.nodes.manualCordons[node]--;
     this.context.state.endDraining(node);
     this.context.events.cordonChanged(node);
@@ -77,7 +79,8 @@ export class Kubectl {
       if (kind === "delete-pod") this.deletePod(subject, isForced);
       else if (kind === "delete-node") nodes.deregister(subject);
       else if (kind === "out-of-service") evictions.setOutOfService(subject, true);
-      else if (kind === "drain") {
+      else if (kind === "drain" || kind === "cordon") {
+        if (kind === "cordon") nodes.bareCordons[subject]++;
         nodes.manualCordons[subject]++;
         state.beginDraining(subject);
         events.cordonChanged(subject);
@@ -89,7 +92,7 @@ export class Kubectl {
     const { kind, subjects } = this.actionOf(event);
     for (const node of subjects) {
       if (kind === "out-of-service") this.deps.evictions.setOutOfService(node, false);
-      else if (this.order[event] >= this.deletedAfter[node]) this.uncordon(node);
+      else if (this.order[event] >= this.deletedAfter[node]) this.uncordon(node, kind === "cordon");
     }
   }
 

@@ -41,6 +41,8 @@ export class NodeController {
   readonly isNotReady: Uint8Array;
   /** For each node, the number of cordons from `kubectl drain`, which sets no annotation on its machine. */
   readonly manualCordons: Int32Array;
+  /** For each node, the number of those cordons that evict nothing. */
+  readonly bareCordons: Int32Array;
   /** For each node, when it got the NoExecute taint, in seconds, or Infinity if it has none. */
   readonly taintedAt: Float64Array;
   /** For each node, the incident in which it last stopped renewing its lease. */
@@ -97,6 +99,7 @@ export class NodeController {
       (zone) => this.taintNext(zone),
     );
     this.isRegistered = arrays.uint8(hosts.length);
+    this.bareCordons = arrays.int32(hosts.length);
     this.manualCordons = arrays.int32(hosts.length);
     this.isNotReady = arrays.uint8(hosts.length);
     this.taintedAt = arrays.float64(hosts.length).fill(Infinity);

@@ -4,16 +4,19 @@
  * required constraints. The score adds free capacity, the balance of CPU and memory, topology spread and
  * preferred anti-affinity. Scores are integers, as upstream, and ties are broken at random.
  */
+
 import { NONE } from "../../../kernel/none.ts";
 import type { InstanceGroup } from "../../../model/instances.ts";
 import {
   NODE_TOPOLOGY,
   type NodeMonitoring,
+  type NodeRefusal,
   type PodConstraint,
   type Topology,
   type Workload,
 } from "../../../model/kubernetes.ts";
 import { log } from "../../../statistics/numerics/elementary.ts";
+import { fitsInto } from "../../state/capacity-index.ts";
 import type { Context } from "../context.ts";
 import type { NodeController } from "./node-controller.ts";
 import type { NodeLabels } from "./node-labels.ts";
@@ -95,6 +98,8 @@ export class NodeRanking {
     const first = hosts[0];
     const limit = among === undefined ? nodesToScore(hosts.length) : hosts.length;
     this.filter(pod, among);
+    if (group.workload?.resources !== undefined)
+      this.keep((position) => this.pods.lackingResource(pod, first + position) === undefined);
     this.scoreResources(group, first, limit);
     if (this.count === 0) return NONE;
     if (this.count === limit && limit < hosts.length)
@@ -144,7 +149,7 @@ export class NodeRanking {
     }
     this.count = count;
     for (const constraint of constraints) {
-      if (constraint.isRequired && (among === undefined || constraint.kind !== "spread"))
+      if (constraint.isRequired && (among === undefined || constraint.kind === "anti-affinity"))
         this.enforce(pod, constraint, first);
     }
   }
@@ -160,6 +165,48 @@ export class NodeRanking {
       this.home[replica] = boundTo === "node" ? node : this.labels.zoneOf(node);
   }
 
+  /**
+   * Returns the first reason for which each node of its cluster refuses `pod`, or undefined where it fits.
+   */
+  refusals(pod: number): (NodeRefusal | undefined)[] {
+    const { model, state } = this.context;
+    const { pods, nodes } = this;
+    const replica = replicaOf(pod);
+    const { cluster, reservedCpu, reservedMemory } = state.groupOf(replica);
+    const { allowed, boundTo, constraints, isDaemon } = pods.workloadOf(replica);
+    const { hosts, placement } = model.clusters[cluster];
+    const rules = constraints
+      .filter(({ isRequired }) => isRequired)
+      .map((constraint) => {
+        this.candidates.set([...hosts.keys()]);
+        this.count = hosts.length;
+        this.enforce(pod, constraint, hosts[0]);
+        return { kind: constraint.kind, passing: new Set(this.candidates.subarray(0, this.count)) };
+      });
+    const home = this.home[replica];
+    return hosts.map((node, position) => {
+      if (allowed?.[node] === 0) return "not permitted";
+      if (nodes.isRegistered[node] === 0 || (nodes.isNotReady[node] | this.isOutOfService[node]) !== 0)
+        return "not ready";
+      if (state.draining[node] !== 0 && !isDaemon) return "cordoned";
+      if (home !== NONE && home !== (boundTo === "node" ? node : this.labels.zoneOf(node))) return "volume";
+      const broken = rules.find(({ passing }) => !passing.has(position));
+      if (broken !== undefined) return broken.kind;
+      if (pods.lackingResource(pod, node) !== undefined) return "resource";
+      if (pods.onNode.lengthAt(node) >= placement.maxPerHost) return "pod limit";
+      if (!fitsInto(this.memory[node] - pods.memory[node], reservedMemory)) return "memory";
+      return fitsInto(this.cores[node] - pods.cpu[node], reservedCpu) ? undefined : "cpu";
+    });
+  }
+
+  /** Removes the candidates whose position in the cluster fails `test`. */
+  private keep(test: (position: number) => boolean): void {
+    let kept = 0;
+    for (let i = 0; i < this.count; i++)
+      if (test(this.candidates[i])) this.candidates[kept++] = this.candidates[i];
+    this.count = kept;
+  }
+
   /** Returns whether `node` is NotReady, cordoned or out of service. */
   private isTainted(node: number): boolean {
     return (
@@ -171,6 +218,14 @@ export class NodeRanking {
   private enforce(pod: number, constraint: PodConstraint, first: number): void {
     const { siblings, candidates } = this;
     const places = this.countSiblings(pod, constraint, first);
+    if (constraint.kind === "affinity") {
+      // The first pod of a workload that attracts itself may go anywhere.
+      const isFirst =
+        (constraint.among?.includes(this.pods.groupOf(pod)) ?? true) &&
+        !places.some((place) => siblings[place] > 0);
+      this.keep((position) => places[position] !== NONE && (isFirst || siblings[places[position]] > 0));
+      return;
+    }
     const isSpread = constraint.kind === "spread";
     let limit = 1;
     if (isSpread) {

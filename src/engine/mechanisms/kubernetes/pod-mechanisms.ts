@@ -1,5 +1,6 @@
 /** Constructs the mechanisms of Kubernetes clusters, and places their pods at the start of a replication. */
 
+import { NODE_REFUSALS, type NodeRefusal } from "../../../model/kubernetes.ts";
 import type { Context, Mechanism } from "../context.ts";
 import type { Failures } from "../failures/failures.ts";
 import type { Instances } from "../instances.ts";
@@ -17,7 +18,7 @@ import { NodeRanking } from "./node-ranking.ts";
 import { NodeResponders } from "./node-responders.ts";
 import { PlannedDrains } from "./planned-drains.ts";
 import { PodEvictions } from "./pod-evictions.ts";
-import { PodTable } from "./pod-table.ts";
+import { POD_PENDING, PodTable } from "./pod-table.ts";
 import { ReplicaStates } from "./replica-states.ts";
 import { RollingUpdates } from "./rolling-updates.ts";
 import { Scheduler } from "./scheduler.ts";
@@ -41,6 +42,7 @@ export class PodMechanisms implements Mechanism {
   readonly replicas: ReplicaStates;
   readonly attachments: VolumeAttachments;
   readonly scheduler: Scheduler;
+  readonly ranking: NodeRanking;
   readonly kubelets: Kubelets;
   readonly workloads: Workloads;
   readonly updates: RollingUpdates;
@@ -70,11 +72,12 @@ export class PodMechanisms implements Mechanism {
     const workloads = new Workloads(context, { ...base, scheduler, kubelets, attachments });
     const updates = new RollingUpdates(context, planes, pods, workloads);
     const evictions = new PodEvictions(context, { ...base, workloads });
-    const drains = new Drains(context, planes, pods, workloads);
+    const drains = new Drains(context, { ...base, workloads });
     this.pods = pods;
     this.replicas = replicas;
     this.attachments = attachments;
     this.scheduler = scheduler;
+    this.ranking = ranking;
     this.kubelets = kubelets;
     this.workloads = workloads;
     this.updates = updates;
@@ -85,8 +88,10 @@ export class PodMechanisms implements Mechanism {
     this.machineHealth = new MachineHealth(context, { ...base, drains });
     this.kubectl = new Kubectl(context, { ...base, workloads, evictions, updates });
     this.blocked = new BlockedPods(context, base, shared.failures);
+    const follows = (replica: number): number =>
+      Number(pods.workloadOf(replica).constraints.some(({ kind }) => kind === "affinity"));
     const choices = (replica: number): number =>
-      model.instances[replica].beginsOn?.length ?? model.hosts.length + 1;
+      model.instances[replica].beginsOn?.length ?? model.hosts.length + 1 + follows(replica);
     const priority = (replica: number): number => state.groupOf(replica).workload?.priority ?? 0;
     this.placingOrder = model.clusters.map(({ kubernetes, instances: members }) =>
       kubernetes === undefined
@@ -104,5 +109,13 @@ export class PodMechanisms implements Mechanism {
   neverStarted(replica: number): void {
     this.pods.incident[replica] = this.context.engine.queue.incident;
     this.scheduler.add(this.pods.current[replica]);
+  }
+
+  /** Returns why the node that comes nearest to taking the Pending pod of `replica` refuses it. */
+  whyPending(replica: number): NodeRefusal | undefined {
+    const pod = this.pods.current[replica];
+    if (this.pods.status[pod] !== POD_PENDING) return undefined;
+    const refusals = this.ranking.refusals(pod);
+    return NODE_REFUSALS.findLast((refusal) => refusals.includes(refusal));
   }
 }

@@ -213,6 +213,21 @@ export class PodTable {
     return pods;
   }
 
+  /** Returns a counted resource of which `node` has too little for `pod`, beside the pods that `counts`. */
+  lackingResource(pod: number, node: number, counts = (_other: number): boolean => true): string | undefined {
+    for (const [name, amount] of this.workloadOf(replicaOf(pod)).resources ?? []) {
+      let free = this.context.model.hosts[node].resources?.get(name) ?? 0;
+      for (
+        let other = this.onNode.first[node];
+        other !== NONE && free >= amount;
+        other = this.onNode.next[other]
+      )
+        if (counts(other)) free -= this.workloadOf(replicaOf(other)).resources?.get(name) ?? 0;
+      if (free < amount) return name;
+    }
+    return undefined;
+  }
+
   /** Returns the pods on `node` in random order, so that no workload gains from being listed first. */
   shuffledOn(node: number): number[] {
     const { state, engine } = this.context;

@@ -57,7 +57,9 @@ function preemptionOn(
     memory: memory - pods.memory[node],
     pods: model.clusters[cluster].placement.maxPerHost - pods.onNode.lengthAt(node),
   };
+  const released = new Set<number>();
   const release = (other: number, sign: 1 | -1): void => {
+    released[sign === 1 ? "add" : "delete"](other);
     const { reservedCpu, reservedMemory } = state.groupOf(replicaOf(other));
     free.cpu += sign * reservedCpu;
     free.memory += sign * reservedMemory;
@@ -65,7 +67,10 @@ function preemptionOn(
   };
   const { reservedCpu, reservedMemory } = state.groupOf(replicaOf(pod));
   const fits = (): boolean =>
-    free.pods > 0 && fitsInto(free.cpu, reservedCpu) && fitsInto(free.memory, reservedMemory);
+    free.pods > 0 &&
+    fitsInto(free.cpu, reservedCpu) &&
+    fitsInto(free.memory, reservedMemory) &&
+    pods.lackingResource(pod, node, (other) => !released.has(other)) === undefined;
   const lower = pods.shuffledOn(node).filter((other) => priorityOf(other) < priorityOf(pod));
   for (const other of lower) release(other, 1);
   if (!fits()) return undefined;

@@ -155,7 +155,7 @@ export class Scheduler {
         return;
       }
       this.failedIn[pods.groupOf(pod)] = this.pass;
-      this.isSharedSpreadUnmet ||= constraints.some(({ kind, among }) => among && kind === "spread");
+      this.isSharedSpreadUnmet ||= constraints.some(({ kind, among }) => among && kind !== "anti-affinity");
     }
     if (replicas.isAwaited(pod)) events.instanceStranded(replica);
   }

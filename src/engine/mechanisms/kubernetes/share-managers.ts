@@ -90,7 +90,10 @@ export class ShareManagers {
 
   private reconcile(share: number): void {
     const { model, engine } = this.context;
-    if (this.node[share] === NONE || !this.isSchedulable(this.node[share])) {
+    if (
+      this.node[share] === NONE ||
+      !this.isSchedulable(this.node[share], this.deps.nodes.bareCordons[this.node[share]])
+    ) {
       this.enter(share, STOPPED);
       this.node[share] = this.chooseNode(share);
     }
@@ -127,9 +130,13 @@ export class ShareManagers {
     return nodes[Math.floor(nodes.length * state.ranks.uniform(hosts[0], round))] ?? NONE;
   }
 
-  private isSchedulable(node: number): boolean {
+  private isSchedulable(node: number, ignoredCordons = 0): boolean {
     const { isRegistered, isNotReady } = this.deps.nodes;
-    return isRegistered[node] === 1 && isNotReady[node] === 0 && this.context.state.draining[node] === 0;
+    return (
+      isRegistered[node] === 1 &&
+      isNotReady[node] === 0 &&
+      this.context.state.draining[node] === ignoredCordons
+    );
   }
 
   private works(node: number): boolean {

@@ -21,9 +21,9 @@ export function podConstraintsOf(
   index: WorkloadIndex,
   nodes: readonly KubernetesNode[],
   notes: WorkloadNotes,
-): Pick<InventoryWorkload, "apart" | "preferApart" | "spread"> {
+): Pick<InventoryWorkload, "apart" | "near" | "preferApart" | "spread"> {
   const workload = index.workloads[id];
-  if (workload.kind === "DaemonSet") return { apart: [], preferApart: [], spread: [] };
+  if (workload.kind === "DaemonSet") return { apart: [], near: [], preferApart: [], spread: [] };
   const { affinity, topologySpreadConstraints, containers, hostNetwork } = workload.spec.template.spec;
   const name = labelOf(workload);
   const rulesOf = (term: SelectingTerm): InventoryPodRule[] => {
@@ -44,12 +44,14 @@ export function podConstraintsOf(
       );
     return [];
   };
-  if (termsOf(affinity?.podAffinity).flat().length > 0) notes.unused("pod affinity rule", name);
+  const [attracting, wished] = termsOf(affinity?.podAffinity);
+  if (wished.length > 0) notes.unused("preferred pod affinity rule", name);
   const [required, preferred] = termsOf(affinity?.podAntiAffinity);
   // Two pods that bind the same port of their node cannot share a node.
   const bindsPort = containers.some(({ ports }) => ports.some(({ hostPort }) => hostPort || hostNetwork));
   return {
     apart: [...required.flatMap(rulesOf), ...(bindsPort ? [{ over: HOSTNAME_LABEL, among: [id] }] : [])],
+    near: attracting.flatMap(rulesOf),
     preferApart: preferred.flatMap(rulesOf),
     spread: topologySpreadConstraints.flatMap((constraint) =>
       rulesOf(constraint).map((rule) => ({

@@ -17,7 +17,7 @@ import { spreadOverRacks } from "./operators/racks.ts";
 import { requestPaths } from "./paths/request-paths.ts";
 import { podsOfReplicas } from "./pods.ts";
 import { realWorkloads } from "./real-workloads.ts";
-import { requestOf } from "./requests.ts";
+import { otherRequests, requestOf } from "./requests.ts";
 import type { PodTemplateSpec, PriorityClassManifest, WorkloadManifest } from "./schemas.ts";
 import { keepsDataOnHost, servicesByWorkload, softwareOf } from "./software.ts";
 import { ClusterVolumes, type WorkloadStorage } from "./volumes.ts";
@@ -102,6 +102,11 @@ export function applicationsOf(
       count: replicasOf(workload),
       cpu: requestOf(template, specs, "cpu"),
       memory: requestOf(template, specs, "memory"),
+      resources: countedResources(
+        specs.find(({ containers }) => containers.length > 0) ?? template,
+        nodes,
+        notes,
+      ),
       eligible,
       tainted,
       placement: placementOf(
@@ -257,4 +262,19 @@ function updateSettingsOf(workload: WorkloadManifest, notes: WorkloadNotes): Raw
     .map((amount) => (amount === "25%" ? undefined : amount));
   // If both limits are zero, the Deployment controller allows one unavailable replica.
   return { maxSurge, maxUnavailable: maxSurge === 0 && maxUnavailable === 0 ? 1 : maxUnavailable };
+}
+
+function countedResources(
+  pod: PodTemplateSpec,
+  nodes: readonly KubernetesNode[],
+  notes: WorkloadNotes,
+): Map<string, number> {
+  const requests = otherRequests(pod);
+  requests.delete("ephemeral-storage");
+  for (const name of requests.keys()) {
+    if (nodes.some(({ allocatable }) => allocatable[name])) continue;
+    notes.unused("unoffered resource", name);
+    requests.delete(name);
+  }
+  return requests;
 }

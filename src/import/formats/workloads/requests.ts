@@ -2,8 +2,6 @@
 import { sum } from "../../inventory.ts";
 import type { PodTemplateSpec } from "./schemas.ts";
 
-type Resource = "cpu" | "memory";
-
 /**
  * Returns the request of one replica, in cores or bytes. Live pods take precedence over their `template`,
  * because they include injected sidecars, the defaults of a LimitRange and the overhead of a RuntimeClass.
@@ -11,13 +9,13 @@ type Resource = "cpu" | "memory";
 export function requestOf(
   template: PodTemplateSpec,
   pods: readonly PodTemplateSpec[],
-  resource: Resource,
+  resource: string,
 ): number {
   const live = pods.map((pod) => podRequest(pod, resource)).sort((a, b) => a - b);
   return live[Math.floor(live.length / 2)] || podRequest(template, resource);
 }
 
-function podRequest(pod: PodTemplateSpec, resource: Resource): number {
+export function podRequest(pod: PodTemplateSpec, resource: string): number {
   // The API server copies a limit to a missing request.
   const of = ({ resources }: Pick<PodTemplateSpec, "resources">): number =>
     resources?.requests?.[resource] ?? resources?.limits?.[resource] ?? 0;
@@ -28,4 +26,13 @@ function podRequest(pod: PodTemplateSpec, resource: Resource): number {
   }
   const containers = Math.max(initializing, sidecars + sum(pod.containers, of));
   return (pod.resources?.requests?.[resource] ?? (containers || of(pod))) + (pod.overhead?.[resource] ?? 0);
+}
+
+/** Returns what `pod` requests of each resource other than CPU and memory. */
+export function otherRequests(pod: PodTemplateSpec): Map<string, number> {
+  const names = [...pod.containers, ...pod.initContainers].flatMap(({ resources }) =>
+    Object.keys({ ...resources?.limits, ...resources?.requests }),
+  );
+  const requests = names.sort().map((name) => [name, podRequest(pod, name)] as const);
+  return new Map(requests.filter(([name, amount]) => amount > 0 && name !== "cpu" && name !== "memory"));
 }

@@ -28,7 +28,9 @@ export const IDENTITY = {
 export const METADATA = z.object(IDENTITY);
 export const LABELED_METADATA = z.object({ ...IDENTITY, labels: LENIENT_LABELS });
 
-const SIZE = maybe(z.object({ cpu: maybe(AMOUNT), memory: maybe(AMOUNT) }));
+const SIZE = maybe(
+  z.object({ cpu: maybe(AMOUNT), memory: maybe(AMOUNT) }).catchall(maybe(AMOUNT).catch(undefined)),
+);
 export const RESOURCES = maybe(z.object({ requests: SIZE, limits: SIZE }));
 const PROBE = maybe(z.object({ initialDelaySeconds: seconds }));
 

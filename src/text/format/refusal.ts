@@ -1,0 +1,22 @@
+/** Words the reasons for which nodes refuse a pod. */
+import type { NodeRefusal } from "../../model/kubernetes.ts";
+
+const PREDICATES: Readonly<Record<NodeRefusal, readonly [singular: string, plural: string, rest: string]>> = {
+  "not permitted": ["is", "are", "excluded by a selector or taint"],
+  "not ready": ["is", "are", "not ready"],
+  cordoned: ["is", "are", "cordoned"],
+  volume: ["cannot", "cannot", "attach its volume"],
+  "anti-affinity": ["violates", "violate", "anti-affinity"],
+  affinity: ["violates", "violate", "pod affinity"],
+  spread: ["violates", "violate", "topology spread"],
+  resource: ["lacks", "lack", "a counted resource"],
+  "pod limit": ["is", "are", "at the pod limit"],
+  memory: ["lacks", "lack", "memory"],
+  cpu: ["lacks", "lack", "CPU"],
+};
+
+/** Returns a predicate such as "lack memory". `resource` names the counted resource that is lacking. */
+export function refusalText(refusal: NodeRefusal, isPlural: boolean, resource?: string): string {
+  const [singular, plural, rest] = PREDICATES[refusal];
+  return `${isPlural ? plural : singular} ${resource ?? rest}`;
+}
