@@ -25,7 +25,7 @@ function anyOf(words: string): RegExp {
 }
 
 const STORE = anyOf(`
-  [a-z]{0,20}db database datastore cache broker [a-z]{0,20}mq postgres(ql)? pg pgsql postgis pgvector pgvecto spilo
+  [a-z]{0,20}db database datastore cache broker [a-z]{0,20}mq postgres(ql)? (?<!cloudnative-)pg pgsql postgis pgvector pgvecto spilo
   patroni mysqld? mariadbd percona galera mssql sqlserver sqlservr oracle-(xe|free) firebird mongod? cockroach yugabyte
   tikv cassandra scylla couchbase clickhouse neo4j memgraph dgraph hbase aerospike tarantool eventstore influxd
   redis valkey dragonfly garnet kvrocks memcached? hazelcast infinispan ignite varnishd?

@@ -20,7 +20,7 @@ export const SITE_SETTINGS = {
   "guessed-failure-scope": {
     description: "The name of a failure mode decides how long a failover takes.",
     message: ([mode]: Names, { scope }: { scope: string }) =>
-      `The failure mode ${mode} has no "scope", so by its name it stops the ${scope}, which decides how long a ` +
+      `The failure mode ${mode} has no "scope", so it stops the ${scope} (only the name crash implies the machine), which decides how long a ` +
       'failover takes. Set "scope" to machine or process.',
   },
   "arrays-not-mirrored": {

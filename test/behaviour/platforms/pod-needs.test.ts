@@ -37,6 +37,14 @@ describe("a node agent", () => {
     expect(new Drill(agents("needs"), script).durations("first")).toEqual([600 + 20]);
   });
 
+  test("does not hold back a container that restarts in its pod", () => {
+    expect(
+      new Drill(agents("needsToStart"), [fail("agent-1", HOUR, HOUR), "{at: 70m, fail: a-1}"]).durations(
+        "first",
+      ),
+    ).toEqual([20]);
+  });
+
   test("must run wherever its clients may", () => {
     expect(() => new Drill(agents("needs", ", in: node-02"), [fail("registry", 1, 1)])).toThrow(
       /no pod on k8s\/node-01/,

@@ -65,6 +65,13 @@ test.each([
     600,
     600,
   ],
+  [
+    "a pod that only the operator creates",
+    [cnpg({ instances: 1 }), OPERATOR],
+    [fail("operator", HOUR, HOUR), "{at: 70m, delete: db-1}"],
+    3020,
+    3050,
+  ],
   ["a rack of Kafka", [kafka({ topologyKey: ZONE })], [fail("a1, a2", HOUR, 30, "cut-off")], 0, 0],
   ["two racks of Kafka", [kafka({ topologyKey: ZONE })], [fail("a1, b2", HOUR, 30, "cut-off")], 30, 30],
   ["Kafka without racks", [kafka()], [fail("a1, a2", HOUR, 30, "cut-off")], 30, 30],

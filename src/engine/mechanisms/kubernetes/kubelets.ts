@@ -124,7 +124,7 @@ export class Kubelets {
     this.context.engine.queue.cancel(this.podTimer + pod);
     pods.status[pod] = POD_BOUND;
     replicas.crash(replica);
-    if (pods.isTerminating[pod] === 0) this.startIfPossible(pod);
+    if (pods.isTerminating[pod] === 0) this.startIfPossible(pod, true);
     this.report(pod);
   }
 
@@ -141,13 +141,13 @@ export class Kubelets {
     for (const pod of all) if (pods.node[pod] === node && pods.isTerminating[pod] === 0) this.sync(pod);
   }
 
-  private startIfPossible(pod: number): void {
+  private startIfPossible(pod: number, isSetUp = false): void {
     const { state, engine, events } = this.context;
     const { pods, replicas, attachments } = this.deps;
     const replica = replicaOf(pod);
     const node = pods.node[pod];
     if (state.hostPhase[node] !== HOST_UP || !attachments.isMountable(replica, node)) return;
-    const missing = this.startNeeds.hold(pod);
+    const missing = this.startNeeds.hold(pod, isSetUp);
     if (missing !== NONE) {
       if (replicas.isAwaited(pod)) events.dependencyAwaited(replica, missing);
     } else if (state.volumeDown[replica] === 1) {

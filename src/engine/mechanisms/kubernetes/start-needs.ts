@@ -53,13 +53,19 @@ export class StartNeeds {
     });
   }
 
-  /** Returns the component for which `pod` must now wait, or -1 if it may start. */
-  hold(pod: number): number {
+  /**
+   * Returns the component for which `pod` must now wait, or -1 if it may start. A container that restarts in
+   * a live pod (`isSetUp`) needs no node agent, because its volumes and network remain.
+   */
+  hold(pod: number, isSetUp: boolean): number {
     const { startNeeds } = this.pods.workloadOf(replicaOf(pod));
     if (startNeeds === undefined) return NONE;
     const { parts, state } = this.context;
     for (const need of startNeeds) {
-      if (need.node !== undefined && (need.node !== this.pods.node[pod] || state.available[need.index] === 1))
+      if (
+        need.node !== undefined &&
+        (isSetUp || need.node !== this.pods.node[pod] || state.available[need.index] === 1)
+      )
         continue;
       if (need.isForNewPods && this.pods.hasStarted[pod] === 1) continue;
       const position = this.positions.get(parts.of(need)) as number;

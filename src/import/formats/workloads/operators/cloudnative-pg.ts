@@ -19,8 +19,10 @@ import {
 } from "../schemas.ts";
 import { apartOver, database, type Operator } from "./operator.ts";
 
+const HIBERNATION = "cnpg.io/hibernation";
+
 const CLUSTER = z.object({
-  metadata: METADATA,
+  metadata: METADATA.extend({ annotations: maybe(z.object({ [HIBERNATION]: z.unknown().optional() })) }),
   spec: POD_SPEC.pick({ resources: true, priorityClassName: true, topologySpreadConstraints: true }).extend({
     instances: whole,
     enablePDB: flag,
@@ -92,7 +94,7 @@ export const cloudNativePg: Operator = {
       const budget = instances > 1 ? { maxUnavailable: 1 } : { minAvailable: 1 };
       return {
         metadata,
-        replicas: instances,
+        replicas: metadata.annotations?.[HIBERNATION] === "on" ? 0 : instances,
         labels,
         resources,
         pod: {

@@ -36,7 +36,7 @@ export interface Operator {
     readonly define: (members: readonly ClusterMember[], around: ClusterSurroundings) => ServiceDefinition;
     /** The assumption behind `define`, phrased to follow "The need is". */
     readonly needs: (members: readonly ClusterMember[]) => string;
-    /** The image of the operator, if it performs the failovers. */
+    /** The image of the operator, if it performs the failovers and creates the pods. */
     readonly promotedBy?: RegExp;
   };
 }

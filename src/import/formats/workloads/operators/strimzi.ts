@@ -112,7 +112,7 @@ export const strimzi: Operator = {
   },
   cluster: {
     needs: () =>
-      "a quorum of controllers, and enough brokers to keep min.insync.replicas (by default all but one)",
+      "a quorum of controllers, and enough brokers or racks to keep min.insync.replicas (by default all but one)",
     nameOf: (labels) =>
       labels[CONTROLLER] || labels[BROKER] || /-(kafka|zookeeper)$/.test(labels[NAME] ?? "")
         ? labels[CLUSTER]

@@ -40,6 +40,8 @@ export class Backends {
   readonly #index: WorkloadIndex;
   readonly #notes: WorkloadNotes;
   /** For each workload, the service that its callers need. */
+  /** Maps each workload whose pods only an operator creates to the workload of that operator. */
+  readonly creators = new Map<number, number>();
   readonly #ofWorkload: InventoryService[] = [];
   readonly #ofSet = new Map<string, InventoryService>();
   readonly #named: (name: string, namespace?: string) => (NamedObject & { id: number })[];
@@ -78,6 +80,7 @@ export class Backends {
             }),
         });
         const service = this.add(same[0], ids, { define });
+        if (promoter >= 0) for (const id of ids) this.creators.set(id, promoter);
         this.clusters.add(service);
         for (const id of ids) this.#ofWorkload[id] = service;
         noteOn(

@@ -25,6 +25,10 @@ export function requestPaths(
   graph.addInferredCalls();
   addAuthentication(graph, proposed, manifests, index, notes);
   const webhooks = webhooksByWorkload(manifests.read, index, (identity) => graph.serviceOf(identity), notes);
+  for (const [id, creator] of graph.backends.creators) {
+    const operator = graph.backends.of([creator], index.workloads[creator]) as InventoryService;
+    webhooks.set(id, [...new Set(webhooks.get(id)).add(operator)]);
+  }
   const entries = settleRoles(graph, proposed);
   if (entries.length === 0 && index.workloads.length > 1)
     notes.notes.push({
