@@ -1,6 +1,7 @@
 /** The public API: `import { loadScenario, run, compare, advise, size } from "quorate"`. */
 export type { Advice, AdvisedChange } from "./analysis/advise/advice.ts";
 export type { SizedDesign, Sizing } from "./analysis/size/sizing.ts";
+export type { WhatIfAnswer, WhatIfTable } from "./analysis/whatif/answer.ts";
 export { type AdviseOptions, advise } from "./api/advise.ts";
 export { type Comparison, compare, type RunOptions, run } from "./api/run.ts";
 export {
@@ -11,6 +12,7 @@ export {
   type ScenarioValue,
 } from "./api/scenario.ts";
 export { type SizeOptions, size } from "./api/size.ts";
+export { type WhatIfOptions, whatif, whatifTable } from "./api/whatif.ts";
 export type {
   Difference,
   MetricRow,

@@ -14,6 +14,7 @@ import { printError } from "./running/print-error.ts";
 const COMMANDS = {
   "Everyday commands:": [
     import("./init.ts"),
+    import("./whatif.ts"),
     import("./import.ts"),
     import("./validate.ts"),
     import("./run.ts"),

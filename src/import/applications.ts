@@ -1,10 +1,18 @@
 /** The workloads of a Kubernetes cluster in the inventory, and the services that are proposed for them. */
+
 import type { RawMap } from "../scenario/paths.ts";
 import type { RealWorkload } from "../scenario/real-names.ts";
+import type { RunningWorkload } from "./formats/workloads/controllers.ts";
+import type { Manifests } from "./formats/workloads/manifests.ts";
 import type { KubernetesNode } from "./node.ts";
 
 /** What runs in one Kubernetes cluster. */
 export interface InventoryApplications {
+  /**
+   * The exported objects, with the workloads in the order of their IDs. Only questions about the present keep
+   * them.
+   */
+  readonly objects?: { readonly manifests: Manifests; readonly running: readonly RunningWorkload[] };
   readonly workloads: readonly InventoryWorkload[];
   readonly services: readonly InventoryService[];
   /** The services that must admit the new pods of each workload, by its `id`. */
@@ -23,6 +31,8 @@ export interface InventoryService {
   readonly calls: Map<InventoryService, InventoryCall>;
   /** True if it is named after all others, so that the names that release 0.4.0 wrote stay valid. */
   readonly namesLast?: boolean;
+  /** Whether the service is only a part of another, such as one rack of its brokers. */
+  readonly isPart?: boolean;
   role?: "entry" | "internal";
 }
 

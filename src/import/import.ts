@@ -1,6 +1,7 @@
 /** The import pipeline: reads inventory exports, joins them and generates the text of estate.yaml. */
 
 import { SMALL_SAMPLE, sampledPlacements } from "../engine/trials/sampled-placements.ts";
+import type { Model } from "../model/model.ts";
 import { MODEL_LIMITS } from "../scenario/compile/limits.ts";
 import { compile, parseScenario, ScenarioError } from "../scenario/index.ts";
 import { SCENARIO_MAX } from "../scenario/input-files.ts";
@@ -28,21 +29,7 @@ const IN_PARTS = "split the inventory and import each part separately";
  * not affect its text. Throws a UsageError if a file is invalid.
  */
 export async function importEstate(files: readonly string[], isAnonymous = false): Promise<Estate> {
-  const { inventory, titles } = await readFiles(files, isAnonymous);
-  noteUnmatchedCalls(inventory);
-  joinNodes(inventory);
-  joinWitnesses(inventory);
-  const omitted = joinPlaces(inventory);
-  const inferred = joinFaultDomains(inventory);
-  joinStretchedStorage(inventory);
-  notePartialPlaces(inventory, omitted, inferred);
-  fillGaps(inventory);
-  if (inventory.clusters.length === 0) {
-    const what =
-      inventory.places.length > 0 ? "the files contain only host locations" : "the files list no hosts";
-    throw new UsageError(`${files[0]}: ${what}; add a hypervisor export or a list of Kubernetes nodes`);
-  }
-  checkSize(inventory.clusters);
+  const { inventory, titles } = await readInventory(files, isAnonymous);
   for (;;) {
     const estate = writeEstate(inventory, titles, isAnonymous);
     if (Buffer.byteLength(estate.text) > SCENARIO_MAX)
@@ -76,13 +63,17 @@ function checkSize(clusters: readonly InventoryCluster[]): void {
  * does not compile.
  */
 function clustersWithUnplacedVms({ text, clusters }: Estate): InventoryCluster[] {
+  const model = compileEstate(text);
+  const placements = sampledPlacements(model, SMALL_SAMPLE);
+  const isUnplaced = (instance: number) => placements.some((hostOf) => hostOf[instance] < 0);
+  return clusters.filter(
+    (_, i) => !model.clusters[i].kubernetes && model.clusters[i].instances.some(isUnplaced),
+  );
+}
+
+export function compileEstate(text: string): Model {
   try {
-    const model = compile(parseScenario(text, ESTATE_FILE));
-    const placements = sampledPlacements(model, SMALL_SAMPLE);
-    const isUnplaced = (instance: number) => placements.some((hostOf) => hostOf[instance] < 0);
-    return clusters.filter(
-      (_, i) => !model.clusters[i].kubernetes && model.clusters[i].instances.some(isUnplaced),
-    );
+    return compile(parseScenario(text, ESTATE_FILE));
   } catch (error) {
     if (!(error instanceof ScenarioError)) throw error;
     const [problem] = error.problems;
@@ -99,4 +90,28 @@ function clustersWithUnplacedVms({ text, clusters }: Estate): InventoryCluster[]
       `the imported inventory cannot be simulated: ${path && `${path}: `}${message}${hint}`,
     );
   }
+}
+
+/** Reads the exports in `files`, and joins them into one inventory. */
+export async function readInventory(
+  files: readonly string[],
+  isAnonymous: boolean,
+  isPresent = false,
+): ReturnType<typeof readFiles> {
+  const { inventory, titles } = await readFiles(files, isAnonymous, undefined, isPresent);
+  noteUnmatchedCalls(inventory);
+  joinNodes(inventory);
+  joinWitnesses(inventory);
+  const omitted = joinPlaces(inventory);
+  const inferred = joinFaultDomains(inventory);
+  joinStretchedStorage(inventory);
+  notePartialPlaces(inventory, omitted, inferred);
+  fillGaps(inventory);
+  if (inventory.clusters.length === 0) {
+    const what =
+      inventory.places.length > 0 ? "the files contain only host locations" : "the files list no hosts";
+    throw new UsageError(`${files[0]}: ${what}; add a hypervisor export or a list of Kubernetes nodes`);
+  }
+  checkSize(inventory.clusters);
+  return { inventory, titles };
 }

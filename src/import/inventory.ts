@@ -11,6 +11,11 @@ export const MIB = 2 ** 20;
 export const GIB = 2 ** 30;
 
 export interface Inventory {
+  /**
+   * Whether the inventory serves a question about the present, and so keeps Jobs, bare pods and every VM
+   * apart.
+   */
+  readonly isPresent?: boolean;
   readonly clusters: InventoryCluster[];
   readonly kubernetes: Kubernetes[];
   /** The Deployments and StatefulSets of each Kubernetes cluster that has any. */
@@ -121,6 +126,8 @@ export interface InventoryHost {
   readonly isController?: boolean;
   /** True if the import added this host although no export lists it. */
   readonly isAssumed?: boolean;
+  /** Set if the host takes no VMs at present. */
+  state?: "in maintenance" | "disabled" | "offline";
   /** The name of the host's vSAN fault domain. */
   faultDomain?: string;
   /** The host's hypervisor release, as in "VMware ESXi 8.0.2 build-22380479". */
@@ -186,6 +193,8 @@ export interface Vm {
   zone?: string;
   node?: NodeRole;
   readonly isVcenter?: boolean;
+  /** Whether the VM uses a device of its host, which prevents live migration. */
+  hasDevice?: boolean;
 }
 
 export const VM_SETTINGS = ["priority", "storage", "recovery", "eviction", "migration"] as const;

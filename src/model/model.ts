@@ -61,6 +61,12 @@ export interface Model {
   readonly legacy?: LegacyRunSettings;
   /** If true, a run neither attributes outages nor stores them. */
   readonly isMetricsOnly?: true;
+  /**
+   * Set if the model is a snapshot of a real site. Each instance then begins on its `beginsOn` whatever the
+   * rules say, and a pod whose list is empty stays Pending. The pods of `brokenNodes` are never evicted by a
+   * taint.
+   */
+  readonly present?: { readonly brokenNodes: ReadonlySet<number> };
 }
 
 /**

@@ -5,8 +5,9 @@ export class FailureProbe extends Simulation {
   private healthy: SimulationSnapshot | undefined;
 
   /** Simulates the healthy system up to the time `at`, and returns its state. */
-  beginHealthy(seed: string, replication: number, at: number): SimulationSnapshot {
+  beginHealthy(seed: string, replication: number, at: number, prepare?: () => void): SimulationSnapshot {
     this.begin(seed, replication);
+    prepare?.();
     this.advance(at);
     this.healthy = this.snapshot();
     return this.healthy;

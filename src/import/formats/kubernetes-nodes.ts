@@ -49,8 +49,6 @@ type Node = z.infer<typeof NODE>;
 
 export interface ListedNode extends KubernetesNode {
   readonly uid?: string;
-  /** True if the node is cordoned or not ready. */
-  readonly isUnavailable: boolean;
   /** True if the node has a taint that follows neither from its role nor from its current state. */
   readonly isTainted: boolean;
 }
@@ -122,7 +120,7 @@ export function noteUnavailableNodes(nodes: readonly ListedNode[], inventory: In
   addNote(
     inventory,
     "left out",
-    [nodes.filter(({ isUnavailable }) => isUnavailable), "node"],
+    [nodes.filter(({ isCordoned, isNotReady }) => isCordoned || isNotReady), "node"],
     (subject) => `The cordoned or not-ready state of ${subject}. Every node starts out available.`,
     { id: "cordoned-nodes" },
   );
@@ -301,9 +299,8 @@ function nodesOf(nodes: readonly Node[]): ListedNode[] {
         metadata.labels["topology.kubernetes.io/zone"] ??
         metadata.labels["failure-domain.beta.kubernetes.io/zone"],
       role: votes ? (serves ? "control-plane" : "etcd-member") : serves ? "api-server" : "worker",
-      isUnavailable: Boolean(
-        spec?.unschedulable || status?.conditions.some((it) => it.type === "Ready" && it.status !== "True"),
-      ),
+      isCordoned: spec?.unschedulable,
+      isNotReady: status?.conditions.some((it) => it.type === "Ready" && it.status !== "True"),
       isTainted: Boolean(spec?.taints.some(({ key }) => !BUILT_IN_TAINT.test(key))),
     };
   });

@@ -161,6 +161,8 @@ function addServices({ listings, inventory, listed }: Cloud): void {
     ...HYPERVISORS.in(listings).map((it) => ({ ...it, Host: it["Hypervisor Hostname"] })),
   ];
   const hostsOf = (some: typeof states) => [...new Set(some.flatMap(({ Host }) => listed(Host) ?? []))];
+  for (const host of hostsOf(states.filter(({ Status }) => Status === "disabled"))) host.state = "disabled";
+  for (const host of hostsOf(states.filter(({ State }) => State === "down"))) host.state = "offline";
   addNote(
     inventory,
     "assumed",
@@ -246,6 +248,8 @@ function addServers({ listings, cluster, inventory, listed }: Cloud): Vm[] {
     if (!runs && !STOPPED.test(server.Status)) unsettled.push(vm);
     if (runs && flavor?.Properties.some(([key, value]) => PLACEMENT_SPEC.test(key) && value !== "shared"))
       restricted.push(vm);
+    if (flavor?.Properties.some(([key]) => /^(pci_passthrough:alias|accel:)/.test(key)))
+      Object.assign(vm, { hasDevice: true });
   }
   addNote(
     inventory,

@@ -156,6 +156,8 @@ function clusterOf(listings: readonly Listing[], name: string, inventory: Invent
   const unavailable = nodes.filter(
     ({ status = "online", hastate }) => status !== "online" || hastate === "maintenance",
   );
+  for (const { node, status = "online" } of unavailable)
+    findOrAddHost(cluster, node).state = status === "online" ? "in maintenance" : "offline";
   addNote(
     inventory,
     "assumed",

@@ -48,6 +48,10 @@ export function noteUnmodeled(
         (usual ? own !== usual : !/^none$|disabled$/.test(own))
       );
     });
+  const inMaintenance = new Set(hostsWith("maintenance").map(({ name }) => name));
+  for (const host of inventory.clusters.flatMap((cluster) => cluster.hosts))
+    if (inMaintenance.has(host.name)) host.state = "in maintenance";
+  for (const vm of vmsWhere((row) => isSet(row.text("passthrough")))) vm.hasDevice = true;
   noteSettings(inventory, [
     ["the maintenance mode", hostsWith("maintenance"), "host"],
     ["the quarantine mode", hostsWith("quarantine"), "host"],

@@ -108,7 +108,11 @@ function eligibleHosts({ cluster }: ClusterWriteContext, hostGroupList: readonly
  * Adds a note that vCenter is assumed to run as an extra VM in the cluster. If no host is large enough for
  * that VM, returns the setting that disables the management plane instead.
  */
-function assumedVcenter({ notes }: ClusterWriteContext, hosts: readonly HostGroup[]): ClusterSetting[] {
+function assumedVcenter(
+  { notes, isPresent }: ClusterWriteContext,
+  hosts: readonly HostGroup[],
+): ClusterSetting[] {
+  if (isPresent) return [["management", "none"]];
   const { cpu = 0, memory = 0 } = defaultsOf("vsphere").instances?.vcenter ?? {};
   if (!hosts.some(({ room }) => room.cpu >= cpu && room.memory >= memory))
     return [["management", "none", "the hosts are too small for vCenter"]];

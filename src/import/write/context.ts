@@ -22,6 +22,8 @@ export interface ClusterWriteContext {
   /** The names of the nodes that run workloads without their numbers, such as `worker` for worker-3. */
   readonly nodeStems: ReadonlySet<string>;
   readonly notes: Note[];
+  /** Whether each VM gets a group of its own, and each host its exact size. */
+  readonly isPresent?: boolean;
 }
 
 /** The state shared by the functions that generate the YAML of a Kubernetes cluster with workloads. */

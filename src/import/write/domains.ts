@@ -92,6 +92,16 @@ export class EstateDomains {
     return place && this.#names.of(place);
   }
 
+  /** Lists each domain with its name in the estate and in the exports, and the hosts inside it. */
+  listed(): { name: string; called: string; kind: string; hosts: InventoryHost[] }[] {
+    return this.#all.map((domain) => ({
+      name: this.#names.of(domain),
+      called: domain.called,
+      kind: domain.kind,
+      hosts: [...this.#places].flatMap(([host, places]) => (places.includes(domain) ? host : [])),
+    }));
+  }
+
   /**
    * Returns the name of the innermost location that `machine` shares with the hosts of the estate or, if
    * `level` is given, of the shared location of that kind. The machine need not be one of those hosts.

@@ -30,11 +30,13 @@ import { type ProposedService, proposedServices } from "./services.ts";
 import { EstateSites } from "./sites.ts";
 import { noteUnwrittenStretches } from "./stretched.ts";
 import { vmLines } from "./vms.ts";
-import { writeKubernetes } from "./workloads.ts";
+import { type WrittenKubernetes, writeKubernetes } from "./workloads.ts";
 
 export const ESTATE_FILE = "estate.yaml";
 
 export interface Estate {
+  /** Present only for questions about the present. */
+  readonly layout?: EstateLayout;
   readonly text: string;
   /** The real objects behind the names in `text`. An anonymous import has none. */
   readonly realNames?: RealNames;
@@ -52,6 +54,17 @@ export interface Estate {
   readonly graph: readonly WrittenService[];
 }
 
+/** What relates the objects of an inventory to the components of its estate. */
+export interface EstateLayout {
+  readonly clusters: readonly WrittenCluster[];
+  readonly withPods: readonly WrittenKubernetes[];
+  readonly names: EstateNames;
+  readonly domains: EstateDomains;
+  readonly notes: readonly Note[];
+  /** The names of the services that are Kubernetes APIs. */
+  readonly apis: readonly string[];
+}
+
 const LINKS_ASSUMED =
   'The exports do not describe the network between sites, so each pair has one link. For redundant links, set "count" on the link.';
 /** The number of services that the proposed ones leave free for the user. */
@@ -62,6 +75,7 @@ const SERVICES_FREE = 100;
  * host and VM must have a size.
  */
 export function writeEstate(inventory: Inventory, titles: readonly string[], isAnonymous: boolean): Estate {
+  const { isPresent } = inventory;
   const names = new EstateNames(isAnonymous);
   const clusters = inOrder(inventory.clusters);
   for (const cluster of clusters) names.assign(cluster, "cluster", cluster.name);
@@ -93,7 +107,7 @@ export function writeEstate(inventory: Inventory, titles: readonly string[], isA
     const isFirst = cluster.platform === "vsphere" && !written.some(({ hasVcenter }) => hasVcenter);
     written.push(
       writeCluster(
-        { cluster, domains, sites, names, groupNames: names.inner(), prefixOf, nodeStems, notes },
+        { cluster, domains, sites, names, groupNames: names.inner(), prefixOf, nodeStems, notes, isPresent },
         isFirst,
       ),
     );
@@ -127,7 +141,7 @@ export function writeEstate(inventory: Inventory, titles: readonly string[], isA
     clusters,
     withPods.flatMap(({ workloads }) => workloads),
   );
-  const vms = isAnonymous ? [] : vmLines(written, names, notes);
+  const vms = isAnonymous || isPresent ? [] : vmLines(written, names, notes);
   if (sites.linkNames.length > 0)
     notes.unshift({
       kind: "assumed",
@@ -168,7 +182,10 @@ export function writeEstate(inventory: Inventory, titles: readonly string[], isA
       ),
     ),
     ...block("exported", exportedLines(written, inventory)),
-    ...block("gaps", gapLines([...notes, ...missingNotes(missing)], written, withPods, isAnonymous)),
+    ...block(
+      "gaps",
+      isPresent ? [] : gapLines([...notes, ...missingNotes(missing)], written, withPods, isAnonymous),
+    ),
     ...block("vms", vms),
   ];
   return {
@@ -181,6 +198,16 @@ export function writeEstate(inventory: Inventory, titles: readonly string[], isA
     clusters,
     services: [...basic.map(([name]) => name), ...graph.map(({ name }) => name)],
     graph,
+    ...(isPresent && {
+      layout: {
+        clusters: written,
+        withPods,
+        names,
+        domains,
+        notes,
+        apis: basic.flatMap(([name, , apiOf]) => (apiOf ? name : [])),
+      },
+    }),
   };
 }
 

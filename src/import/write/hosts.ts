@@ -34,52 +34,55 @@ export function hostGroups(context: ClusterWriteContext): HostGroup[] {
   };
   const disk = vsanShare(cluster);
   const sorted = sortByName(cluster.hosts, (host) => `${wanted(host)} ${names.of(host)}`);
-  return grouped(sorted, (host) => JSON.stringify([wanted(host), host.network, domains.needsOf(host)])).map(
-    ([, hosts]) => {
-      const [first] = hosts;
-      const cpu = roundToThreeDigits(sum(hosts, ({ cores }) => cores) / hosts.length);
-      const memory = roundToThreeDigits(sum(hosts, (host) => host.memory) / hosts.length / GIB) * GIB;
-      const usual = { cpu: 0, memory: 0, ...defaultsOf(cluster.platform).hosts.any.reserved };
-      // The default CPU and memory reservations for the platform itself are sized for servers and could take
-      // all of a small machine. Cap them at half of the machine's CPU and memory.
-      const kept = {
-        cpu: Math.min(usual.cpu ?? 0, cpu / 2),
-        memory: Math.min(usual.memory ?? 0, memory / 2),
-      };
-      const isSmall = kept.cpu < (usual.cpu ?? 0) || kept.memory < (usual.memory ?? 0);
-      const places = grouped(hosts, (host) => domains.placeOf(host) ?? NO_PLACE);
-      const written = {
-        count: hosts.length,
-        cpu,
-        // Splitting a group by these would rename it, so it gets the values that cost most.
-        sockets: wholeUpTo(
-          64,
-          maxOf(hosts, (host) => host.sockets),
-        ),
-        threadsPerCore: wholeUpTo(8, Math.min(...new Set(hosts.map((host) => host.threadsPerCore ?? 0)))),
-        memory: inGib(memory),
-        reserved: isSmall
-          ? { cpu: kept.cpu || undefined, memory: inGib(kept.memory, Math.floor) }
-          : undefined,
-        disk,
-        network: first.network && `${first.network}Gbps`,
-        needs: scalarOrList(domains.needsOf(first)),
-        in: Object.fromEntries(
-          sortByName(places, ([place]) => place).map(([place, placeHosts]) => [
-            place,
-            toNameRanges(placeHosts.map((host) => names.of(host))),
-          ]),
-        ),
-      };
-      return {
-        name: groupNames.reserve(wanted(first)),
-        written,
-        node: first.node,
-        hosts,
-        room: { cpu: cpu - kept.cpu, memory: memory - kept.memory },
-      };
-    },
-  );
+  return grouped(sorted, (host) =>
+    JSON.stringify([
+      wanted(host),
+      host.network,
+      domains.needsOf(host),
+      context.isPresent && [host.cores, host.memory],
+    ]),
+  ).map(([, hosts]) => {
+    const [first] = hosts;
+    const cpu = roundToThreeDigits(sum(hosts, ({ cores }) => cores) / hosts.length);
+    const memory = roundToThreeDigits(sum(hosts, (host) => host.memory) / hosts.length / GIB) * GIB;
+    const usual = { cpu: 0, memory: 0, ...defaultsOf(cluster.platform).hosts.any.reserved };
+    // The default CPU and memory reservations for the platform itself are sized for servers and could take
+    // all of a small machine. Cap them at half of the machine's CPU and memory.
+    const kept = {
+      cpu: Math.min(usual.cpu ?? 0, cpu / 2),
+      memory: Math.min(usual.memory ?? 0, memory / 2),
+    };
+    const isSmall = kept.cpu < (usual.cpu ?? 0) || kept.memory < (usual.memory ?? 0);
+    const places = grouped(hosts, (host) => domains.placeOf(host) ?? NO_PLACE);
+    const written = {
+      count: hosts.length,
+      cpu,
+      // Splitting a group by these would rename it, so it gets the values that cost most.
+      sockets: wholeUpTo(
+        64,
+        maxOf(hosts, (host) => host.sockets),
+      ),
+      threadsPerCore: wholeUpTo(8, Math.min(...new Set(hosts.map((host) => host.threadsPerCore ?? 0)))),
+      memory: inGib(memory),
+      reserved: isSmall ? { cpu: kept.cpu || undefined, memory: inGib(kept.memory, Math.floor) } : undefined,
+      disk,
+      network: first.network && `${first.network}Gbps`,
+      needs: scalarOrList(domains.needsOf(first)),
+      in: Object.fromEntries(
+        sortByName(places, ([place]) => place).map(([place, placeHosts]) => [
+          place,
+          toNameRanges(placeHosts.map((host) => names.of(host))),
+        ]),
+      ),
+    };
+    return {
+      name: groupNames.reserve(wanted(first)),
+      written,
+      node: first.node,
+      hosts,
+      room: { cpu: cpu - kept.cpu, memory: memory - kept.memory },
+    };
+  });
 }
 
 function wholeUpTo(most: number, value: number): number | undefined {

@@ -65,6 +65,8 @@ export function instanceGroups(
   const members = sortByName(context.cluster.vms, ({ name }) => name).map((vm) =>
     memberOf(context, resources, vm, bounds.get(vm)),
   );
+  if (context.isPresent)
+    return members.map((member, i) => groupOf(context, resources, [member], zones, `guest_${i}`));
   const keyed = grouped(members, (member) => keyOf(context, member, zones));
   // Large VMs are placed first, because small ones fit anywhere.
   const groups = sortByName(keyed, ([key]) => key)
@@ -125,6 +127,7 @@ function groupOf(
   resources: ClusterResources,
   members: readonly ClassifiedVm[],
   zones: Zones,
+  fixedName?: string,
 ): WrittenInstanceGroup {
   const [first] = members;
   const { kind, apart, hosts } = first;
@@ -159,7 +162,7 @@ function groupOf(
     storage: settings.storage && resources.storage.written(settings.storage),
     ...placement.written,
   };
-  const wanted = nameOf(context, first, placement.zone);
+  const wanted = fixedName ?? nameOf(context, first, placement.zone);
   // A node named control-plane-1 must not share its name with the first VM of the group control-plane.
   const distinct = context.nodeStems.has(wanted) ? `${wanted}-vm` : wanted;
   const name = kind === "vcenter" ? kind : context.groupNames.reserve(distinct);

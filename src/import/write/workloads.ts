@@ -3,7 +3,7 @@ import { pluralize } from "../../text/format/format.ts";
 import { grouped } from "../../text/format/grouped.ts";
 import type { InventoryPodRule, InventoryWorkload } from "../applications.ts";
 import { forDisplay } from "../files/table.ts";
-import { addNote, type NoteGap, sum } from "../inventory.ts";
+import { addNote, type Kubernetes, type NoteGap, sum } from "../inventory.ts";
 import type { KubernetesNode } from "../node.ts";
 import { defaultsOf } from "../platform-defaults.ts";
 import type { WrittenCluster } from "./cluster.ts";
@@ -21,6 +21,7 @@ import { stretchedStorage } from "./stretched.ts";
 const DEFAULT_COPIES = 3;
 
 export interface WrittenKubernetes {
+  readonly source: Kubernetes;
   /** The cluster's name. If some nodes are physical, it takes the place of their bare-metal cluster. */
   readonly name: string;
   readonly lines: readonly string[];
@@ -120,7 +121,16 @@ export function writeKubernetes(
       const isRenamed = !names.isAnonymous && groupNames[i] !== workload.name;
       return entry(3, groupNames[i], keys, isRenamed ? forDisplay(workload.label) : undefined);
     });
-    return { name, lines: [...lines, ...instances], workloads, groupNames, nodeNames, services, proposals };
+    return {
+      name,
+      source: kubernetes,
+      lines: [...lines, ...instances],
+      workloads,
+      groupNames,
+      nodeNames,
+      services,
+      proposals,
+    };
   };
 }
 

@@ -79,8 +79,9 @@ export class Scheduler {
     pods.create(pod, 0);
     pods.current[replica] = pod;
     replicas.begin(replica);
-    const specified = beginsOn === undefined ? NONE : ranking.best(pod, beginsOn);
-    const node = specified === NONE ? ranking.best(pod) : specified;
+    const real = model.present && beginsOn && (beginsOn[0] ?? NONE);
+    const specified = real ?? (beginsOn === undefined ? NONE : ranking.best(pod, beginsOn));
+    const node = real ?? (specified === NONE ? ranking.best(pod) : specified);
     if (node === NONE) {
       state.setPhase(replica, LOST);
       return NONE;

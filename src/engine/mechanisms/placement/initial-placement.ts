@@ -44,7 +44,8 @@ export function placeAll(context: Context, placers: Placers): number {
       continue;
     }
     for (const instance of placingOrder(context, cluster)) {
-      const host = admission.admits(instance) ? firstHost(context, placement, instance) : NONE;
+      const real = model.present && model.instances[instance].beginsOn?.[0];
+      const host = real ?? (admission.admits(instance) ? firstHost(context, placement, instance) : NONE);
       if (host >= 0) instances.beginOn(instance, host);
       else state.setPhase(instance, LOST);
       placed(instance, host);

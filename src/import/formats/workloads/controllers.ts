@@ -18,7 +18,7 @@ import {
   type WorkloadNotes,
   withReplicas,
 } from "./objects.ts";
-import { controllerOf, podsByWorkload } from "./pods.ts";
+import { controllerOf, isLive, podsByWorkload } from "./pods.ts";
 import { AUTOSCALER, type PodManifest, WORKLOAD, type WorkloadManifest } from "./schemas.ts";
 
 export interface RunningWorkload {
@@ -29,7 +29,9 @@ export interface RunningWorkload {
 }
 
 export function runningWorkloads(manifests: Manifests, notes: WorkloadNotes): RunningWorkload[] {
-  const podsOf = podsByWorkload(manifests);
+  const transient = notes.isPresent ? transientWorkloads(manifests.pods) : [];
+  const taken = new Set(transient.flatMap(({ pods }) => pods));
+  const podsOf = podsByWorkload({ ...manifests, pods: manifests.pods.filter((pod) => !taken.has(pod)) });
   const found = [
     ...manifests.workloads.map((workload) => ({ workload, pods: podsOf.get(workload) ?? [] })),
     ...ofOtherControllers(podsOf.get(undefined) ?? [], notes),
@@ -62,10 +64,12 @@ export function runningWorkloads(manifests: Manifests, notes: WorkloadNotes): Ru
     };
   });
   const all = [...joined, ...[...unseen].map((workload) => ({ workload, pods: [] }))];
-  return autoscaled(all, manifests.read, notes).filter(({ workload }) => {
-    if (replicasOf(workload) === 0) notes.unused("zero-replica workload", labelOf(workload));
-    return replicasOf(workload) > 0;
-  });
+  return (notes.isPresent ? [...all, ...transient] : autoscaled(all, manifests.read, notes)).filter(
+    ({ workload }) => {
+      if (replicasOf(workload) === 0) notes.unused("zero-replica workload", labelOf(workload));
+      return replicasOf(workload) > 0;
+    },
+  );
 }
 
 /**
@@ -176,4 +180,22 @@ function workloadOfPods(
     isDerived: true,
     claimsOfReplicas,
   };
+}
+
+/** Returns a workload for each running pod that no lasting controller owns. Static pods are left out. */
+function transientWorkloads(pods: readonly PodManifest[]): RunningWorkload[] {
+  return pods.flatMap((pod) => {
+    const owner = controllerOf(pod);
+    if (
+      !isLive(pod) ||
+      !pod.spec?.nodeName ||
+      (owner && (owner.kind === "Node" || isLastingController(owner)))
+    )
+      return [];
+    const workload = workloadOfPods({ kind: "", metadata: pod.metadata }, [pod]);
+    return {
+      workload: { ...workload, transient: owner && owner.controller !== false ? "Job" : "Pod" },
+      pods: [pod],
+    };
+  });
 }

@@ -145,7 +145,11 @@ export function applicationsOf(
     );
     return { ...each, racks: placement.map((node) => node?.labels[key]) };
   });
-  return { workloads, ...requestPaths(manifests, withRacks, index, observed, notes) };
+  return {
+    workloads,
+    ...(notes.isPresent && { objects: { manifests, running } }),
+    ...requestPaths(manifests, withRacks, index, observed, notes),
+  };
 }
 
 function stopsSlowly({

@@ -59,7 +59,7 @@ export const kubernetesWorkloads: Format = {
   isCompanion: isBesideWorkloads,
   irrelevant: IRRELEVANT,
   read({ listings, unused }, inventory) {
-    const notes = { notes: inventory.notes, unused };
+    const notes = { notes: inventory.notes, unused, isPresent: inventory.isPresent };
     for (const [cluster, files] of filesByCluster(listings, inventory)) {
       const manifests = manifestsIn(files, notes);
       const releases = releasesIn(manifests);

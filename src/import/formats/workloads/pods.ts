@@ -43,11 +43,7 @@ export function podsByWorkload({
       matching[0]
     );
   };
-  const live = pods.filter(
-    ({ metadata, status }) =>
-      !metadata.deletionTimestamp && !/^(Succeeded|Failed)$/.test(status?.phase ?? ""),
-  );
-  return new Map(grouped(live, ownerOf));
+  return new Map(grouped(pods.filter(isLive), ownerOf));
 }
 
 export function controllerOf({
@@ -76,4 +72,12 @@ export function podsOfReplicas(
     if (replica >= 0 && replica < replicasOf(workload)) ordered[replica] = pod;
   });
   return Array.from(ordered);
+}
+
+export function hasFinished({ status }: PodManifest): boolean {
+  return /^(Succeeded|Failed)$/.test(status?.phase ?? "");
+}
+
+export function isLive(pod: PodManifest): boolean {
+  return !pod.metadata.deletionTimestamp && !hasFinished(pod);
 }

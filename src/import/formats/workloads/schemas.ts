@@ -165,6 +165,7 @@ export const POD_SPEC = z.object({
       name: anyText,
       persistentVolumeClaim: maybe(z.object({ claimName: z.string(), readOnly: READ_ONLY })),
       hostPath: VOLUME_SOURCE,
+      emptyDir: VOLUME_SOURCE,
       ...INLINE_VOLUMES,
       configMap: MOUNTED_MAP,
       secret: maybe(z.object({ secretName: anyText })).catch(undefined),
@@ -188,6 +189,7 @@ export const CLAIM = z.object({
 });
 
 export const WORKLOAD = z.object({
+  status: maybe(z.object({ replicas: whole, observedGeneration: whole })).catch(undefined),
   metadata: METADATA,
   spec: z.object({
     replicas: whole,
@@ -218,11 +220,17 @@ export const POD = z.object({
     deletionTimestamp: maybe(z.unknown()),
     ownerReferences: optionalList(z.object({ kind: text, name: z.string(), controller: flag })),
   }),
-  spec: maybe(POD_SPEC),
-  status: maybe(z.object({ phase: text })),
+  spec: maybe(POD_SPEC.extend({ resourceClaims: optionalList(z.unknown()).catch([]) })),
+  status: maybe(
+    z.object({
+      phase: text,
+      conditions: optionalList(z.object({ type: text, status: z.coerce.string() })).catch([]),
+    }),
+  ),
 });
 
 export const BUDGET = z.object({
+  status: maybe(z.object({ disruptionsAllowed: whole })).catch(undefined),
   metadata: METADATA,
   spec: z.object({
     selector: maybe(LABEL_SELECTOR),
@@ -294,6 +302,10 @@ export type WorkloadManifest = z.infer<typeof WORKLOAD> & {
    * Set if the workload is derived from an operator's resource or from live pods, instead of being listed.
    */
   readonly isDerived?: true;
+  /**
+   * Set for the pods of a Job, or for one without a controller. Only questions about the present have them.
+   */
+  readonly transient?: "Job" | "Pod";
   /** The names of the claims of each replica, if live pods are their only source. */
   readonly claimsOfReplicas?: readonly (readonly string[])[];
   /** What the operator's resource says about the workload, if the files have that resource. */

@@ -77,6 +77,7 @@ export class Backends {
               define,
               role: "internal",
               namesLast: true,
+              isPart: true,
             }),
         });
         const service = this.add(same[0], ids, { define });

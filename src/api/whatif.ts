@@ -1,0 +1,38 @@
+/** The library's counterpart of `quorate whatif`. */
+import type { WhatIfAnswer, WhatIfTable } from "../analysis/whatif/answer.ts";
+import { targetNamed } from "../analysis/whatif/targets.ts";
+import { answerQuestion, answerTable } from "../analysis/whatif/whatif.ts";
+import { readPresentSite } from "../import/present/site.ts";
+import { UsageError } from "../usage-error.ts";
+
+export interface WhatIfOptions {
+  /** The real names of the nodes, hosts or places to drain, in order. */
+  readonly drain?: readonly string[];
+  /** The real names of those that fail together, after the drains. */
+  readonly fail?: readonly string[];
+}
+
+/** Says what happens if parts of the site in the exports `files` are drained or fail now. */
+export async function whatif(
+  files: readonly string[],
+  { drain = [], fail = [] }: WhatIfOptions,
+): Promise<WhatIfAnswer> {
+  if (drain.length + fail.length === 0)
+    throw new UsageError("the question names nothing; specify drain or fail, or call whatifTable");
+  const site = await readPresentSite(files);
+  const [drains, failures] = [drain, fail].map((names) => [
+    ...new Set(names.map((name) => targetNamed(site, name))),
+  ]);
+  const empty = drains.find(({ hosts }) => hosts.length === 0);
+  if (empty !== undefined)
+    throw new UsageError(`${empty.name} is a ${empty.kind}, which cannot be drained; use --fail`);
+  return answerQuestion(site, { drains, failures });
+}
+
+/** Says what a drain and a failure do for each node, host and place in the exports `files`. */
+export async function whatifTable(
+  files: readonly string[],
+  onProgress?: (done: number, of: number) => void,
+): Promise<WhatIfTable> {
+  return answerTable(await readPresentSite(files), onProgress);
+}

@@ -1,0 +1,68 @@
+/**
+ * Builds a model of a site as its exports show it now. Nothing is written, and `import` never sees this
+ * state.
+ */
+import type { InputDoubt, PresentSite } from "../../analysis/whatif/site.ts";
+import type { InventoryApplications } from "../applications.ts";
+import { compileEstate, readInventory } from "../import.ts";
+import type { Note } from "../inventory.ts";
+import { type EstateLayout, writeEstate } from "../write/estate.ts";
+import { SiteDraft } from "./draft.ts";
+import { addHypervisors } from "./hypervisors.ts";
+import { addPods } from "./pods.ts";
+
+/** The gaps of an import that can change what a drain or a failure does. */
+const DECISIVE_GAPS = new Set(
+  `affinity-policies affinity-rules excluded-workloads host-aggregates host-devices invalid-objects missing-claims
+  missing-group-servers missing-host-sizes missing-hosts missing-nodes missing-pages missing-priority-classes missing-rule-members
+  missing-servers missing-vm-sizes nodes-without-vms reduced-vm-sizes repeated-objects unmet-node-selectors unreadable-files
+  unrendered-releases volume-reach`.split(/\s+/),
+);
+/** The notes without a named gap that can do so. */
+const DECISIVE_TEXT =
+  /Fault Tolerance|disconnected|host devices|host disks|dedicated CPUs|CPU model|custom scheduler of|external eviction|topology key|storage of .* may be wrong/;
+
+export async function readPresentSite(files: readonly string[]): Promise<PresentSite> {
+  const { inventory, titles } = await readInventory(files, false, true);
+  const estate = writeEstate(inventory, titles, false);
+  const { clusters, withPods, names, domains, notes, apis } = estate.layout as EstateLayout;
+  const draft = new SiteDraft(compileEstate(estate.text));
+  for (const cluster of clusters)
+    if (!withPods.some(({ name }) => name === cluster.name)) addHypervisors(draft, cluster, names);
+  for (const cluster of withPods)
+    addPods(draft, cluster, inventory.workloads.get(cluster.source) as InventoryApplications);
+  for (const api of apis) draft.addService(api, api);
+  const indexOf = new Map(
+    clusters.flatMap(({ name, source }) =>
+      source.hosts.map((host) => [host, draft.hostNamed(name, names.of(host))]),
+    ),
+  );
+  for (const { name, called, kind, hosts } of domains.listed()) {
+    const domain = draft.model.domains.findIndex((each) => each.name === name);
+    draft.targets.push({
+      name: called,
+      aliases: [name],
+      kind,
+      hosts: hosts.flatMap((host) => indexOf.get(host) ?? []),
+      domain,
+    });
+  }
+  const { model, targets, hosts, instances, services } = draft;
+  return {
+    model,
+    targets,
+    hosts,
+    instances,
+    services,
+    doubts: [...draft.doubts, ...notes.flatMap((note) => doubtsOf(draft, note))],
+  };
+}
+
+function doubtsOf({ scopes }: SiteDraft, { gap, text, word = "", names = [""] }: Note): InputDoubt[] {
+  if (!DECISIVE_GAPS.has(gap?.id ?? "") && !DECISIVE_TEXT.test(text("it"))) return [];
+  const noun = word.replace(/^.* /, "").replace(/^(server|guest)$/, "VM");
+  return names.map((name) => ({
+    text: text(word ? `the ${word} ${name}` : name && ` ${name}`),
+    ...scopes.get(`${noun} ${name}`),
+  }));
+}

@@ -1,0 +1,93 @@
+/** The answers of `whatif`, for a terminal or a change ticket. */
+import {
+  UNSAFE_KINDS,
+  type WhatIfAnswer,
+  type WhatIfFinding,
+  type WhatIfTable,
+} from "../../analysis/whatif/answer.ts";
+import { formatDuration } from "../../text/format/format.ts";
+import { joined } from "../../text/format/joined.ts";
+import { type Blocks, type Document, list, quiet, table, text } from "../document/document.ts";
+
+const HEADINGS: Readonly<Record<WhatIfFinding["kind"], string>> = {
+  blocked: "Blocks the drain",
+  interrupted: "Goes down",
+  stranded: "Does not run again",
+  erased: "Loses data",
+  exposed: "Exposed meanwhile",
+  noted: "Also happens",
+};
+const TONES = { safe: "good", unsafe: "bad", unknown: "warn" } as const;
+
+/** The number of items that all lists of one screen share. */
+const ITEMS_ON_SCREEN = 10;
+
+const CAVEAT = "Times come from defaults. Budgets and rules that the exports omit are not seen.";
+
+function listOf(heading: string, items: readonly string[], most: number): Blocks {
+  const count = items.length > most ? ` (${most} of ${items.length}; --markdown lists all)` : "";
+  return items.length > 0 && [text(`${heading}${count}:`), list(items.slice(0, most))];
+}
+
+/** With `isWhole`, no list is cut to fit one screen. */
+export function whatifView(
+  { verdict, drains, failures, findings, unknowns, already }: WhatIfAnswer,
+  isWhole: boolean,
+): Document {
+  const steps = [
+    drains.length > 0 && `drain ${joined(drains.map(({ name }) => name))}`,
+    failures.length > 0 && `lose ${joined(failures)}`,
+  ];
+  const lists = [
+    ...Object.entries(HEADINGS).map(
+      ([kind, heading]) =>
+        [
+          heading,
+          findings
+            .filter((each) => each.kind === kind)
+            .map((each) => `${each.sometimes ? "Sometimes: " : ""}${each.text}`),
+        ] as const,
+    ),
+    ["Unknown", unknowns] as const,
+    ["Already broken or out of service", already] as const,
+  ].filter(([, items]) => items.length > 0);
+  const most = isWhole ? Infinity : Math.ceil(ITEMS_ON_SCREEN / lists.length);
+  const outcomes = drains.map(
+    ({ name, sometimes, duration_s }) =>
+      `The drain of ${name} ${duration_s === null ? `is ${sometimes ? "sometimes " : ""}blocked` : `finishes ${duration_s < 1 ? "at once" : `in about ${formatDuration(duration_s)}`}`}.`,
+  );
+  return {
+    title: `What if you ${steps.filter(Boolean).join(", and then ")}?`,
+    blocks: [
+      text({ text: `Verdict: ${verdict}`, tone: TONES[verdict] }, ...outcomes),
+      lists.map(([heading, items]) => listOf(heading, items, most)),
+      text(quiet(CAVEAT)),
+    ],
+  };
+}
+
+export function whatifTableView({ rows, already }: WhatIfTable, isWhole: boolean): Document {
+  return {
+    title: "What if you drain or lose each node, host or place?",
+    blocks: [
+      table("The verdict on a drain and on a failure, worst first", rows, [
+        ["name", ({ name }) => name],
+        ["kind", ({ kind }) => kind],
+        ["drain", ({ drain }) => summaryOf(drain)],
+        ["failure", ({ failure }) => summaryOf(failure)],
+      ]),
+      listOf("Already broken or out of service", already, isWhole ? Infinity : ITEMS_ON_SCREEN / 2),
+      text(quiet("For the reasons, add --drain NAME or --fail NAME.")),
+    ],
+  };
+}
+
+/** Returns the verdict with its gravest reason, such as "unsafe: 2 down". */
+function summaryOf({ verdict, findings }: WhatIfAnswer): string {
+  const gravest = UNSAFE_KINDS.map((kind) => findings.filter((each) => each.kind === kind)).find(
+    ({ length }) => length > 0,
+  );
+  if (gravest === undefined) return verdict;
+  const [{ kind, sometimes }] = gravest;
+  return `unsafe: ${sometimes ? "sometimes " : ""}${kind === "blocked" ? kind : `${gravest.length} ${kind === "interrupted" ? "down" : kind}`}`;
+}
