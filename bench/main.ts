@@ -19,6 +19,7 @@ const PROGRAMS = [
   "year",
   "size",
   "import",
+  "whatif",
   "workers",
 ];
 

@@ -46,6 +46,7 @@ const STAGES = [
   [
     ["readme", "README.md", "test/slow/size-guide.test.ts"],
     ["size", "docs/guides/size.md", "test/slow/size-guide.test.ts"],
+    ["whatif", "docs/guides/whatif.md", "test/end-to-end/whatif.test.ts"],
     ["playground", "docs/playground.html", "test/slow/browser/playground.test.ts"],
   ],
 ];

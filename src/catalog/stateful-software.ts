@@ -40,7 +40,7 @@ const SINGLETON = anyOf(
 /** Matches the clients, proxies and tools that are named after the software that they serve. */
 const COMPANION = anyOf(`
   operator exporter agent injector adapter proxy haproxy router pooler pgbouncer pgpool client cli ui admin dashboards?
-  mongo-express commander csi api web frontend gateway rest consumer producer collector query`);
+  mongo-express commander csi api web frontend gateway rest consumer producer collector query guard`);
 
 /**
  * The default client ports of stores. Ports that web servers also use, such as 8080 and 9000, are left out.

@@ -2,17 +2,10 @@
 
 import type { RawMap } from "../scenario/paths.ts";
 import type { RealWorkload } from "../scenario/real-names.ts";
-import type { RunningWorkload } from "./formats/workloads/controllers.ts";
-import type { Manifests } from "./formats/workloads/manifests.ts";
 import type { KubernetesNode } from "./node.ts";
 
 /** What runs in one Kubernetes cluster. */
 export interface InventoryApplications {
-  /**
-   * The exported objects, with the workloads in the order of their IDs. Only questions about the present keep
-   * them.
-   */
-  readonly objects?: { readonly manifests: Manifests; readonly running: readonly RunningWorkload[] };
   readonly workloads: readonly InventoryWorkload[];
   readonly services: readonly InventoryService[];
   /** The services that must admit the new pods of each workload, by its `id`. */

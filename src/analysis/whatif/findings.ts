@@ -88,7 +88,8 @@ function blockingPods({ site, simulation }: ProbeScene, node: number): WhatIfFin
 /** Lists the interrupted services, followed by the harm to single pods and VMs. */
 export function harms(scene: ProbeScene): WhatIfFinding[] {
   const { site, simulation, watch } = scene;
-  const { firstService } = simulation.context.parts;
+  const { model, parts } = simulation.context;
+  const { firstService } = parts;
   const ofServices = [...watch.longest].flatMap(([part, seconds]) => {
     const name = site.services.get(part - firstService);
     if (name === undefined || (seconds === 0 && !watch.downSince.has(part))) return [];
@@ -102,7 +103,12 @@ export function harms(scene: ProbeScene): WhatIfFinding[] {
           `pauses for about ${formatDuration(seconds)}, for a leader election or a live migration`,
         );
   });
+  const ofQuorums = model.quorums.flatMap(({ name }, index) => {
+    const part = parts.of({ kind: "quorum", index });
+    return isInterrupted(scene, part) ? interruption(scene, part, `The quorum of ${name}`) : [];
+  });
   return [
+    ...ofQuorums,
     ...ofServices,
     ...[...disturbedInstances(scene)].flatMap((instance) =>
       (site.instances[instance]?.workload ? harmsToPod : harmsToVm)(scene, instance),
@@ -115,7 +121,7 @@ function isInterrupted({ watch }: ProbeScene, part: number): boolean {
 }
 
 function interruption({ watch }: ProbeScene, part: number, name: string, dependency?: string): WhatIfFinding {
-  const down_s = watch.downSince.has(part) ? null : (watch.longest.get(part) as number);
+  const down_s = watch.downSince.has(part) ? null : Math.round(watch.longest.get(part) as number);
   const length = down_s === null ? "stays down" : `is down for about ${formatDuration(down_s)}`;
   return {
     ...finding("interrupted", name, `${length}${dependency ? `, through ${dependency}` : ""}`),
@@ -170,7 +176,10 @@ function harmsToVm(scene: ProbeScene, vm: number): WhatIfFinding[] {
   }
   // The pods of a node show whether its restart does harm.
   const isNode = model.hosts.some(({ nestedIn }) => nestedIn === vm);
-  return [{ ...interruption(scene, part, known.name), ...(isNode && { kind: "noted" }) }];
+  const found = interruption(scene, part, known.name);
+  const remark =
+    state.groupOf(vm).recovery?.by === "operator" ? " It has no HA, so someone must restart it." : "";
+  return [{ ...found, text: found.text + remark, ...(isNode && { kind: "noted" }) }];
 }
 
 /** Lists the quorums and workloads that one more loss would stop. Drained nodes count as powered off. */
@@ -187,15 +196,25 @@ export function exposures({ site, simulation, watch }: ProbeScene): WhatIfFindin
     const { nestedIn } = model.hosts[host];
     return nestedIn === undefined ? site.hosts[host].name : machineOf({ kind: "instance", index: nestedIn });
   };
+  const hasMoved = ({ kind, index }: Part): boolean => {
+    const vm =
+      kind === "domain" ? undefined : model.hosts[kind === "host" ? index : state.hostOf[index]]?.nestedIn;
+    return (
+      (kind === "instance" && watch.displaced.has(index)) || (vm !== undefined && watch.displaced.has(vm))
+    );
+  };
   const exposure = (name: string, members: readonly Part[], need: number, noun: string): WhatIfFinding[] => {
-    if (!members.some((member) => isDrained(member) || watch.longest.has(parts.of(member)))) return [];
+    if (
+      !members.some((member) => isDrained(member) || hasMoved(member) || watch.longest.has(parts.of(member)))
+    )
+      return [];
     const up = members.filter(isUp);
     const left = up.filter((member) => !isDrained(member));
     const fatal = grouped(left, machineOf).flatMap(([machine, { length }]) =>
       left.length - length < need ? machine : [],
     );
     if (up.length < need || (fatal.length === 0 && left.length >= need)) return [];
-    const count = `has ${left.length} of ${members.length} ${noun}${left.length < up.length ? " once the drained nodes are off" : ""}`;
+    const count = `has ${left.length} of ${members.length} ${noun}${left.length < up.length ? " once the drained nodes are off" : " afterward"}`;
     return [
       finding(
         "exposed",

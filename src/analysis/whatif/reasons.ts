@@ -33,11 +33,16 @@ export function podReason({ site, simulation }: ProbeScene, replica: number): st
   if (site.instances[replica]?.workload?.kind === "Pod") return "has no controller, so nothing replaces it";
   if (!state.isManaged(cluster)) return "is not replaced, because the Kubernetes API is down";
   if (pod === NONE) return "is not recreated until the earlier pods of its StatefulSet are ready";
+  const needs = (pods.workloadOf(replica).startNeeds ?? []).flatMap(
+    ({ kind, index }) => (kind === "service" && site.services.get(index)) || [],
+  );
   if (pods.status[pod] !== POD_PENDING)
     return state.isServing(pods.node[pod])
-      ? "waits for its volume or for a dependency"
+      ? `cannot start, because ${[...needs, "a volume"].join(" or ")} is unavailable`
       : `is not replaced until ${site.hosts[pods.node[pod]].name} returns or is marked out of service`;
   const refusals = ranking.refusals(pod).flatMap((refusal, position): Predicate[] => {
+    const { closed } = site.hosts[model.clusters[cluster].hosts[position]];
+    if (refusal === "cordoned" && closed) return [is(closed)];
     const resource =
       refusal === "resource" ? pods.lackingResource(pod, model.clusters[cluster].hosts[position]) : undefined;
     return refusal
@@ -55,13 +60,15 @@ export function podReason({ site, simulation }: ProbeScene, replica: number): st
 /** Returns why no other host takes `vm`, as a predicate, or undefined if one would. */
 export function vmReason({ site, simulation }: ProbeScene, vm: number): string | undefined {
   const { model, state } = simulation.context;
+  const rules = site.instances[vm]?.rules;
   const { placement } = simulation.mechanisms;
   const others = model.clusters[state.clusterOf(vm)].hosts.filter(
-    (host) => host !== model.instances[vm].beginsOn?.[0],
+    (host) => host !== model.instances[vm].beginsOn?.[0] && !site.hosts[host].isAssumed,
   );
   const refusals = others.flatMap((host): Predicate[] => {
     if (!state.isOpen(host)) return [is(site.hosts[host].closed ?? "out of service")];
-    if (!placement.obeysRules(vm, host, "must")) return [is("excluded by a placement rule")];
+    if (!placement.obeysRules(vm, host, "must"))
+      return [is(`excluded by ${rules ? `the rule ${rules.join(" or ")}` : "its zone or a placement rule"}`)];
     return placement.fits(vm, host) ? [] : [is("too full")];
   });
   return refusals.length < others.length

@@ -33,10 +33,14 @@ export interface PresentInstance {
   readonly emptyDir?: "store" | "other";
   /** Why the VM cannot be live-migrated, as a predicate. */
   readonly tie?: string;
+  /** The mandatory placement rules of the VM. */
+  readonly rules?: readonly string[];
 }
 
 export interface PresentHost {
   readonly name: string;
+  /** True for a controller that the platform adds and the exports lack. */
+  readonly isAssumed?: boolean;
   /** Why the host or node takes nothing new, such as "cordoned". */
   readonly closed?: string;
   /** Why it is down, such as "NotReady". */
@@ -48,6 +52,8 @@ export interface InputDoubt {
   readonly text: string;
   readonly hosts?: readonly number[];
   readonly instances?: readonly number[];
+  /** If true, the gap matters only if all of `instances` are disturbed. */
+  readonly needsAll?: boolean;
 }
 
 export interface PresentSite {

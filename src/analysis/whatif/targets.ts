@@ -12,7 +12,7 @@ export function targetNamed({ targets }: PresentSite, name: string): SiteTarget 
   if (found.length === 1) return found[0];
   if (found.length > 1)
     throw new UsageError(
-      `${JSON.stringify(name)} is ambiguous; specify one of ${listed(found.map(({ aliases }) => aliases[0]))}`,
+      `${JSON.stringify(name)} is ambiguous; ${listed(found.map(({ aliases }) => aliases[0]))}`,
     );
   const names = new Set(targets.flatMap((target) => [target.name, ...target.aliases.slice(1)]));
   const near = Array.from({ length: NEAREST_MAX }).flatMap(() => {
@@ -21,7 +21,7 @@ export function targetNamed({ targets }: PresentSite, name: string): SiteTarget 
   });
   const hint =
     near.length > 0
-      ? `the nearest names are ${listed(near)}`
-      : `specify one of ${listed(targets.map((target) => target.name))}`;
+      ? `did you mean ${near.map((each) => JSON.stringify(each)).join(" or ")}?`
+      : listed(targets.map((target) => target.name));
   throw new UsageError(`the exports have no node, host or place ${JSON.stringify(name)}; ${hint}`);
 }

@@ -13,10 +13,10 @@ export function unknownsOf(scene: ProbeScene, drained: readonly number[]): () =>
     const disturbed = disturbedInstances(scene);
     const isTaken = (host: number): boolean => drained.includes(host) || scene.watch.downSince.has(host);
     const relevant = doubts.filter(
-      ({ hosts, instances }) =>
+      ({ hosts, instances, needsAll }) =>
         (hosts ?? instances) === undefined ||
         hosts?.some(isTaken) ||
-        instances?.some((instance) => disturbed.has(instance)),
+        instances?.[needsAll ? "every" : "some"]((instance) => disturbed.has(instance)),
     );
     return [...relevant.map(({ text }) => text), ...overcommitted(scene, disturbed)];
   };

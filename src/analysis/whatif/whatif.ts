@@ -93,7 +93,7 @@ function combined({ drains, failures }: WhatIfQuestion, outcomes: readonly SeedO
         name,
         finishes,
         sometimes: !finishes && finished.length > 0,
-        duration_s: finishes ? finished[seeds >> 1] : null,
+        duration_s: finishes ? Math.round(finished[seeds >> 1]) : null,
       };
     }),
     failures: failures.map(({ name }) => name),

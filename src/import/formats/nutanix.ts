@@ -109,6 +109,7 @@ export const nutanix: Format = {
       clusterOf(cluster.uuid, cluster.name).hosts.push({
         name,
         id,
+        state: isInMaintenance(size) ? "in maintenance" : undefined,
         cores: size.numberOfCpuCores,
         sockets: size.numberOfCpuSockets,
         threadsPerCore: Number(size.numberOfCpuThreads) / Number(size.numberOfCpuCores),
@@ -158,15 +159,17 @@ function hostWithId(cluster: InventoryCluster, id: string): InventoryHost {
   return Object.assign(findOrAddHost(cluster, isTaken ? `host-${id}` : short), { id });
 }
 
+function isInMaintenance({ maintenanceState }: Pick<z.infer<typeof HOST>, "maintenanceState">): boolean {
+  return !/^normal$/i.test(maintenanceState || "normal");
+}
+
 function noteUnusedSettings(
   hosts: readonly z.infer<typeof HOST>[],
   vms: readonly z.infer<typeof VM>[],
   inventory: Inventory,
 ): void {
   const running = vms.filter(({ powerState }) => powerState === "ON");
-  const inMaintenance = hosts.filter(
-    ({ maintenanceState }) => !/^normal$/i.test(maintenanceState || "normal"),
-  );
+  const inMaintenance = hosts.filter(isInMaintenance);
   addNote(
     inventory,
     "assumed",

@@ -1,8 +1,12 @@
 /** Gives the hosts and VMs of one cluster their present state. */
+import type { PresentInstance } from "../../analysis/whatif/site.ts";
 import type { InventoryRule, Vm } from "../inventory.ts";
 import type { WrittenCluster } from "../write/cluster.ts";
 import type { EstateNames } from "../write/names.ts";
 import type { SiteDraft } from "./draft.ts";
+
+/** The tolerations of KubeVirt's VMs are not read, so any taint but that of a role closes a host. */
+const ROLE_TAINT = /^node-role\.kubernetes\.io\//;
 
 export function addHypervisors(draft: SiteDraft, cluster: WrittenCluster, names: EstateNames): void {
   const { name, source } = cluster;
@@ -16,9 +20,18 @@ export function addHypervisors(draft: SiteDraft, cluster: WrittenCluster, names:
   for (const [host, index] of hosts) {
     const node = host.node?.object ?? source.nodes?.find((each) => each.name === host.name);
     const isCordoned = node?.isCordoned || node?.labels["kubevirt.io/schedulable"] === "false";
+    const isTainted =
+      !host.node && node?.taints.some(({ key, effect }) => effect.startsWith("No") && !ROLE_TAINT.test(key));
     draft.hosts[index] = {
       name: host.name,
-      closed: isCordoned ? "cordoned" : host.state === "offline" ? undefined : host.state,
+      isAssumed: host.isAssumed,
+      closed: isCordoned
+        ? "cordoned"
+        : isTainted
+          ? "tainted"
+          : host.state === "offline"
+            ? undefined
+            : host.state,
       broken: node?.isNotReady ? "NotReady" : host.state === "offline" ? host.state : undefined,
     };
     // A fault in one host's data can affect where any VM of its cluster goes.
@@ -67,6 +80,16 @@ export function addHypervisors(draft: SiteDraft, cluster: WrittenCluster, names:
     const places = new Map(
       [...hosts].map(([host, index]) => [index, (rule.byZone && host.place.zone) || host.name]),
     );
+    if (rule.kind === "together" && rule.must && instances.length > 1)
+      draft.doubts.push({
+        text: `The rule ${rule.name} keeps VMs together, which is not simulated and can prevent their migration.`,
+        instances,
+      });
+    if (rule.must)
+      for (const vm of instances) {
+        const known = draft.instances[vm] as PresentInstance;
+        draft.instances[vm] = { ...known, rules: [...(known.rules ?? []), rule.name] };
+      }
     if (rule.kind === "apart" && instances.length > 1) addSeparation(draft, rule, instances, places);
   }
 }

@@ -1,10 +1,12 @@
 /** Gives the nodes and pods of one Kubernetes cluster their present state. */
+
 import { POD_SLOT, type PresentInstance, type PresentWorkload } from "../../analysis/whatif/site.ts";
 import type { Workload } from "../../model/kubernetes.ts";
 import { grouped } from "../../text/format/grouped.ts";
-import type { InventoryApplications, InventoryWorkload } from "../applications.ts";
+import type { InventoryWorkload } from "../applications.ts";
 import { meetsAll, requirementsOf } from "../formats/kubernetes-selectors.ts";
 import type { RunningWorkload } from "../formats/workloads/controllers.ts";
+import type { PresentApplications } from "../formats/workloads/convert.ts";
 import { keyOf, namespaceOf } from "../formats/workloads/objects.ts";
 import { controllerOf, hasFinished, podsOfReplicas } from "../formats/workloads/pods.ts";
 import { otherRequests, podRequest } from "../formats/workloads/requests.ts";
@@ -13,6 +15,7 @@ import { sum } from "../inventory.ts";
 import type { KubernetesNode } from "../node.ts";
 import type { WrittenKubernetes } from "../write/workloads.ts";
 import type { SiteDraft } from "./draft.ts";
+import { namespaceDoubts, type PlacedPod } from "./namespace-doubts.ts";
 import { podDoubts } from "./pod-doubts.ts";
 
 type Requests = ReadonlyMap<string, number>;
@@ -26,9 +29,8 @@ const CLOSING_TAINT =
 export function addPods(
   draft: SiteDraft,
   cluster: WrittenKubernetes,
-  { objects, services }: InventoryApplications,
+  { manifests, running, services }: PresentApplications,
 ): void {
-  const { manifests, running } = objects as NonNullable<typeof objects>;
   const nodes = new Map<string | undefined, number>(
     [...cluster.nodeNames].map(([node, name]) => [node.name, draft.hostNamed(cluster.name, name)]),
   );
@@ -37,16 +39,13 @@ export function addPods(
     (budgetsIn.get(namespaceOf(metadata)) ?? []).filter(
       ({ spec: { selector } }) => selector && meetsAll(requirementsOf(selector), metadata.labels),
     );
-  const modeled = new Map<PodManifest, Requests>();
-  cluster.workloads.forEach((workload, i) => {
+  const placed = cluster.workloads.flatMap((workload, i) => {
     const replicas = draft.membersOf(cluster.name, cluster.groupNames[i]);
     draft.addScope(`workload ${workload.label}`, { instances: replicas });
-    for (const [pod, requests] of addWorkload(draft, workload, running[workload.id], replicas, {
-      nodes,
-      budgetsOf,
-    }))
-      modeled.set(pod, requests);
+    return addWorkload(draft, workload, running[workload.id], replicas, { nodes, budgetsOf });
   });
+  for (const doubt of namespaceDoubts(manifests, placed)) draft.doubts.push(doubt);
+  const modeled = new Map(placed.map(({ pod, requests }) => [pod, requests]));
   const podsOn = new Map(
     grouped(
       manifests.pods.filter((pod) => !hasFinished(pod)),
@@ -85,7 +84,7 @@ function addWorkload(
     nodes,
     budgetsOf,
   }: { nodes: ReadonlyMap<string | undefined, number>; budgetsOf: (pod: PodManifest) => BudgetManifest[] },
-): [PodManifest, Requests][] {
+): (PlacedPod & { requests: Requests })[] {
   const { groups, instances } = draft.model;
   const { namespace, name, label } = imported;
   const { group } = instances[replicas[0]];
@@ -117,7 +116,7 @@ function addWorkload(
       ? replicas.map((replica) => onNode.get(instances[replica].beginsOn?.[0]))
       : podsOfReplicas(manifest, pods);
   const unbound = pods.filter((pod) => !pod.spec?.nodeName && !ordered.includes(pod));
-  return replicas.flatMap((replica, i): [PodManifest, Requests][] => {
+  return replicas.flatMap((replica, i) => {
     const pod = ordered[i] ?? unbound.shift();
     const node = nodes.get(pod?.spec?.nodeName);
     const budgets = pod ? budgetsOf(pod) : [];
@@ -134,7 +133,7 @@ function addWorkload(
     if (workload.kind !== "DaemonSet")
       for (const text of podDoubts(pod, budgets, imported, manifest))
         draft.doubts.push({ text, instances: [replica] });
-    return [[pod, requests]];
+    return { pod, workload: manifest, replica, requests };
   });
 }
 

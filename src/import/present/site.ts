@@ -2,8 +2,9 @@
  * Builds a model of a site as its exports show it now. Nothing is written, and `import` never sees this
  * state.
  */
+
 import type { InputDoubt, PresentSite } from "../../analysis/whatif/site.ts";
-import type { InventoryApplications } from "../applications.ts";
+import type { PresentApplications } from "../formats/workloads/convert.ts";
 import { compileEstate, readInventory } from "../import.ts";
 import type { Note } from "../inventory.ts";
 import { type EstateLayout, writeEstate } from "../write/estate.ts";
@@ -13,14 +14,14 @@ import { addPods } from "./pods.ts";
 
 /** The gaps of an import that can change what a drain or a failure does. */
 const DECISIVE_GAPS = new Set(
-  `affinity-policies affinity-rules excluded-workloads host-aggregates host-devices invalid-objects missing-claims
+  `affinity-policies excluded-workloads host-aggregates host-devices invalid-objects missing-claims
   missing-group-servers missing-host-sizes missing-hosts missing-nodes missing-pages missing-priority-classes missing-rule-members
-  missing-servers missing-vm-sizes nodes-without-vms reduced-vm-sizes repeated-objects unmet-node-selectors unreadable-files
+  missing-servers missing-vm-sizes missing-webhook-servers nodes-without-vms reduced-vm-sizes repeated-objects unmet-node-selectors unreadable-files
   unrendered-releases volume-reach`.split(/\s+/),
 );
 /** The notes without a named gap that can do so. */
 const DECISIVE_TEXT =
-  /Fault Tolerance|disconnected|host devices|host disks|dedicated CPUs|CPU model|custom scheduler of|external eviction|topology key|storage of .* may be wrong/;
+  /Fault Tolerance|disconnected|host devices|host disks|dedicated CPUs|CPU model|custom scheduler of|external eviction|topology key|no host in the exports satisfies|storage of .* may be wrong/;
 
 export async function readPresentSite(files: readonly string[]): Promise<PresentSite> {
   const { inventory, titles } = await readInventory(files, false, true);
@@ -30,7 +31,7 @@ export async function readPresentSite(files: readonly string[]): Promise<Present
   for (const cluster of clusters)
     if (!withPods.some(({ name }) => name === cluster.name)) addHypervisors(draft, cluster, names);
   for (const cluster of withPods)
-    addPods(draft, cluster, inventory.workloads.get(cluster.source) as InventoryApplications);
+    addPods(draft, cluster, inventory.workloads.get(cluster.source) as PresentApplications);
   for (const api of apis) draft.addService(api, api);
   const indexOf = new Map(
     clusters.flatMap(({ name, source }) =>
@@ -58,11 +59,13 @@ export async function readPresentSite(files: readonly string[]): Promise<Present
   };
 }
 
-function doubtsOf({ scopes }: SiteDraft, { gap, text, word = "", names = [""] }: Note): InputDoubt[] {
+function doubtsOf({ scopes }: SiteDraft, { kind, gap, text, word = "", names = [""] }: Note): InputDoubt[] {
   if (!DECISIVE_GAPS.has(gap?.id ?? "") && !DECISIVE_TEXT.test(text("it"))) return [];
   const noun = word.replace(/^.* /, "").replace(/^(server|guest)$/, "VM");
   return names.map((name) => ({
-    text: text(word ? `the ${word} ${name}` : name && ` ${name}`),
+    text:
+      (kind === "left out" ? "Not simulated: " : "") +
+      text(word ? `the ${word} ${name}` : name && ` ${name}`),
     ...scopes.get(`${noun} ${name}`),
   }));
 }

@@ -49,8 +49,11 @@ export function placementOf(
   const inZones = new Set(vms.map(({ zone }) => zone));
   const zoneHosts = bound === undefined && inZones.size === 1 ? zones.get(vms[0].zone) : undefined;
   const allowed = bound ?? zoneHosts ?? input.open;
+  // The name of a zone would also admit the controllers in it.
+  const listed = bound ?? (context.isPresent ? zoneHosts : undefined);
   const limits =
-    bound?.map((host) => names.of(host)) ?? zoneHosts?.flatMap((host) => domains.placeOf(host, "zone") ?? []);
+    listed?.map((host) => names.of(host)) ??
+    zoneHosts?.flatMap((host) => domains.placeOf(host, "zone") ?? []);
   const only = sortByName([...new Set(limits ?? (input.hasControllers ? [names.of(cluster)] : []))], String);
   // If each VM is confined to a different zone, the group is modeled with anti-affinity by zone.
   const isOnePerZone =
@@ -77,7 +80,7 @@ export function placementOf(
     ...(isOnePerZone
       ? { apart: "zone" }
       : rule && vms.length > 1 && apartBy(context, rule, vms.length, places)),
-    in: scalarOrList([...only, ...(input.keepsCurrentHosts ? currentHosts(context, vms) : [])]),
+    in: scalarOrList([...only, ...(input.keepsCurrentHosts ? currentHosts(context, vms, bound) : [])]),
   };
   return { allowed, zone: zoneHosts && only[0], written };
 }
@@ -114,10 +117,16 @@ function apartBy(
 /**
  * Returns a list such as `[{ esx1: 2, esx2: 1 }]`, which says how many of `vms` are currently on each host.
  * The list is empty if no host is known. It is used for the scenario key `in`, which sets where a group's
- * instances start.
+ * instances start. A host outside `bound` is left out.
  */
-function currentHosts({ names }: ClusterWriteContext, vms: readonly Vm[]): RawMap[] {
-  const hosts = vms.flatMap(({ host }) => (host === undefined ? [] : names.of(host)));
+function currentHosts(
+  { names }: ClusterWriteContext,
+  vms: readonly Vm[],
+  bound?: readonly InventoryHost[],
+): RawMap[] {
+  const hosts = vms.flatMap(({ host }) =>
+    host === undefined || bound?.includes(host) === false ? [] : names.of(host),
+  );
   const counts = grouped(sortByName(hosts, String), String).map(([host, same]) => [host, same.length]);
   return hosts.length === 0 ? [] : [Object.fromEntries(counts)];
 }

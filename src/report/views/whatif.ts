@@ -7,7 +7,7 @@ import {
 } from "../../analysis/whatif/answer.ts";
 import { formatDuration } from "../../text/format/format.ts";
 import { joined } from "../../text/format/joined.ts";
-import { type Blocks, type Document, list, quiet, table, text } from "../document/document.ts";
+import { type Blocks, type Document, list, quiet, section, table, text } from "../document/document.ts";
 
 const HEADINGS: Readonly<Record<WhatIfFinding["kind"], string>> = {
   blocked: "Blocks the drain",
@@ -25,6 +25,7 @@ const ITEMS_ON_SCREEN = 10;
 const CAVEAT = "Times come from defaults. Budgets and rules that the exports omit are not seen.";
 
 function listOf(heading: string, items: readonly string[], most: number): Blocks {
+  if (most === Infinity) return section({ title: heading }, list(items));
   const count = items.length > most ? ` (${most} of ${items.length}; --markdown lists all)` : "";
   return items.length > 0 && [text(`${heading}${count}:`), list(items.slice(0, most))];
 }
@@ -61,7 +62,7 @@ export function whatifView(
     blocks: [
       text({ text: `Verdict: ${verdict}`, tone: TONES[verdict] }, ...outcomes),
       lists.map(([heading, items]) => listOf(heading, items, most)),
-      text(quiet(CAVEAT)),
+      isWhole ? listOf("Limits", [CAVEAT], most) : text(quiet(CAVEAT)),
     ],
   };
 }

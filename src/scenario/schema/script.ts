@@ -29,7 +29,7 @@ export const line = map({
   fail: optional(names, "domains, hosts, host groups, clusters, instances or services that fail"),
   mode: optional(text, "failure mode that `fail` starts, with its own detection, team and repair time"),
   maintain: optional(names, "hosts, host groups or clusters to drain for one-time maintenance"),
-  cordon: optional(names, "Kubernetes nodes that take no new pods, but keep theirs: `cordon: node-01`"),
+  cordon: optional(names, "Kubernetes nodes that take no new pods, but keep theirs"),
   drain: optional(names, "Kubernetes nodes to cordon and drain, as kubectl does"),
   outOfService: optional(names, "Kubernetes nodes to taint as out of service"),
   delete: optional(names, "Kubernetes nodes or pods to delete"),

@@ -65,6 +65,7 @@ const PLACES: readonly Place[] = [
   [FAILURE, { lifetime: "1y", repair: "1h" }],
   [FAILURE, { chance: "1%", when: "switch", repair: "1h" }],
   ...["mtbf", "repair", "effect", "hits"].map((key): Place => [`${FAILURE}.${key}`]),
+  [`${CLUSTER}.instances.worker.failures.panic`, { mtbf: "1y", repair: "1h" }],
   [`${FAILURE}.hits`, { beta: "10%" }],
   [`${CLUSTER}.recovery`],
   [`${CLUSTER}.recovery.ha`],
@@ -82,7 +83,7 @@ const PLACES: readonly Place[] = [
 const SCHEMA: RawMap = jsonSchema();
 
 /** Every key and every enumerated value of the scenario language. */
-export const SCENARIO_WORDS: ReadonlySet<unknown> = new Set(wordsOf(SCHEMA));
+export const SCENARIO_WORDS: ReadonlySet<unknown> = new Set([...wordsOf(SCHEMA), "coldStart"]);
 
 function wordsOf(schema: unknown): unknown[] {
   if (typeof schema !== "object" || schema === null) return [];

@@ -23,7 +23,16 @@ const EXEMPT: Readonly<Record<string, readonly string[]>> = {
 };
 
 /** camelCase names from other software, and parameters in the signatures of the API reference. */
-const OTHER_NAMES = ["configurationEx", "readFileSync", "fileName"];
+const OTHER_NAMES = [
+  "configurationEx",
+  "readFileSync",
+  "fileName",
+  "failoverDelay",
+  "dataDurability",
+  "podDisruptionBudget",
+  "zoneAwareness",
+  "podTemplate",
+];
 
 /** Keys of 0.1.0 that are also the names of current options, columns, fields or causes. */
 const REUSED_KEYS = ["name", "replications", "precision", "method", "mistake", "size", "units"];

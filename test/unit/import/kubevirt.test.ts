@@ -76,7 +76,9 @@ describe("a required node affinity", () => {
       "h1",
     ],
   ])("binds a VM by %s", async (_, spec, hosts) => {
-    expect((await withNodes(vmi("v", spec))).at(`${BOUND}.in`)).toEqual(hosts);
+    // The VM starts on h1, where it runs now, if its affinity allows that.
+    const expected = hosts.includes("h1") ? [hosts, { h1: 1 }].flat() : hosts;
+    expect((await withNodes(vmi("v", spec))).at(`${BOUND}.in`)).toEqual(expected);
   });
 
   const spec = { domain, ...onNodes(all(expression("disk", "In", "ssd"))) };
@@ -110,7 +112,7 @@ describe("a required node affinity", () => {
       ...controllers,
       vmi("v", onNodes(all(expression("disk", "DoesNotExist"))), { host: "h3" }),
     );
-    expect(at(`${BOUND}.in`)).toEqual(["h3", "h4"]);
+    expect(at(`${BOUND}.in`)).toEqual(["h3", "h4", { h3: 1 }]);
   });
 
   test("is named if the labels of the nodes are missing", async () => {

@@ -84,7 +84,7 @@ describe("a Proxmox import", () => {
       ...files,
       "ha.json": [{ type: "vm", sid: "vm:100", group: "pair" }],
     });
-    expect(at("clusters.proxmox.instances.vm-2x4-bound.in")).toEqual(["pve1", "pve2"]);
+    expect(at("clusters.proxmox.instances.vm-2x4-bound.in")).toEqual(["pve1", "pve2", { pve1: 1 }]);
     expect(comments).toContain("node priorities of 1 HA rule (pair)");
     expect((await imported(files)).checks).toEqual([expect.stringContaining("Ignored 1 HA group (pair)")]);
   });

@@ -211,7 +211,7 @@ describe("a KubeVirt import", () => {
     expect(leftOut).toBe("1 powered off");
     expect(at("clusters.kubevirt")).toMatchObject({
       hosts: { "control-32x256": { count: 3 } },
-      instances: { db: { eviction: "migrate" }, "vm-1x2-bound": { in: ["metal5", "metal6"] } },
+      instances: { db: { eviction: "migrate" }, "vm-1x2-bound": { in: ["metal5", "metal6", { metal6: 1 }] } },
     });
     expect(Object.keys(at("services") ?? {})).toEqual(["kubevirt-vms"]);
     expect((await imported({ "all.json": list([...ITEMS, ...nodes().items]) })).model).toEqual(model);
@@ -319,7 +319,7 @@ describe("a Proxmox import", () => {
       storage: "ceph",
       demand: "10%",
       instances: {
-        "vm-4x8-bound": { count: 1, in: ["pve1", "pve2"] },
+        "vm-4x8-bound": { count: 1, in: ["pve1", "pve2", { pve2: 1 }] },
         "vm-4x8-no-ha-evict-restart": { recovery: "people" },
       },
     });

@@ -363,7 +363,7 @@ describe("govc output", () => {
       // Slots as large as the reservation of sql1 would hold only 16 VMs, so the slot policy is not used.
       spare: 2,
       instances: {
-        "vm-16x128-bound": { count: 2, in: ["esx02", "esx04", "esx06"] },
+        "vm-16x128-bound": { count: 2, in: ["esx02", "esx04", "esx06", { esx02: 1, esx04: 1 }] },
         "vm-4x16-lowest": { count: 1 },
       },
     });

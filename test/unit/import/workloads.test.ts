@@ -168,8 +168,12 @@ describe("the settings of a workload", () => {
       [pod("sync-x", "n1", { labels: { app: "web" }, ownerReferences: [{ kind: "Job", name: "sync" }] })],
     ],
     [
-      "1 pod affinity rule (near)",
-      [deployment("near", { affinity: { podAffinity: { [REQUIRED]: [term(HOST)] } } })],
+      "1 preferred pod affinity rule (near)",
+      [
+        deployment("near", {
+          affinity: { podAffinity: { [PREFERRED]: [{ weight: 1, podAffinityTerm: term(HOST) }] } },
+        }),
+      ],
     ],
     [
       "1 unmatched placement rule (other/far)",
@@ -187,7 +191,7 @@ describe("the settings of a workload", () => {
     ],
     ["spec.minReadySeconds", [deployment("slow", {}, { minReadySeconds: 60 })]],
     [
-      "resources.limits.example.com/gpu",
+      "1 unoffered resource (example.com/gpu)",
       [deployment("ml", { containers: [{ resources: { limits: { "example.com/gpu": 1 } } }] })],
     ],
     ["tolerations of 1 workload (lost)", [deployment("lost", { nodeSelector: { region: "moon" } })]],

@@ -15,8 +15,11 @@ clusters:
     platform: vsphere
     hosts: {esx: {count: 4, in: rack}}
     instances: {control-plane: 3, worker: 3}
-  k8s: {platform: kubernetes, hosts: {node: {count: 2, in: zone}}, instances: {web: 3}}
-services: {shop: {needs: 1 of worker}, db: {needs: worker-1}, ads: {needs: worker-2}}
+  k8s:
+    platform: kubernetes
+    hosts: {node: {count: 2, in: zone, resources: {gpu: 2}}}
+    instances: {cache: 1, web: 3, node-local-dns: {kind: DaemonSet}}
+services: {operator: {needs: cache}, shop: {needs: 1 of worker}, db: {needs: worker-1}, ads: {needs: worker-2}}
 changes: {patches: {to: prod, every: 30d}}
 `) as RawMap;
 
@@ -33,7 +36,16 @@ const ENTRIES: Readonly<Record<string, string>> = {
 };
 
 /** Values that descriptions quote and that the schema accepts as free text. */
-const FREE_TEXT_VALUES = ["host", "hypervisor", "nobody", "repair", "restart", "migration", "automatic"];
+const FREE_TEXT_VALUES = [
+  "host",
+  "hypervisor",
+  "nobody",
+  "repair",
+  "restart",
+  "migration",
+  "automatic",
+  "coldStart",
+];
 
 /** The first path at which each description occurs. */
 const descriptions = new Map<string, readonly string[]>();
@@ -86,10 +98,19 @@ test.each(examples)("the example $text is valid at its key", ({ text, path }) =>
   // An outage log needs a file, and a mapping of names needs one that contains the name.
   const log = path[0] === "script" && { script: { file: "esx07.csv" }, "clusters.prod.hosts.esx.count": 8 };
   const link = key === "between" && { "domains.switch": {} };
-  const primary = key === "replication" && { "services.shop": { primary: "worker" } };
-  const scenario = applyOverrides(applyOverrides(BASE, { ...link, ...primary }), {
-    ...log,
-    [path.join(".")]: example[key],
-  });
+  const primary = (key === "replication" || path.at(-2) === "failover") && {
+    "services.shop": { primary: "worker" },
+  };
+  // This key shares its description with places where it does not apply.
+  const moved = {
+    scope: { "clusters.prod.instances.worker.failures.panic": { mtbf: "1y", repair: "1h", ...example } },
+  }[key];
+  const scenario = applyOverrides(
+    applyOverrides(BASE, { ...link, ...primary }),
+    moved ?? {
+      ...log,
+      [path.join(".")]: example[key],
+    },
+  );
   expect(errorsOf(scenario)).toEqual([]);
 });

@@ -16,10 +16,11 @@ describe("runTask", () => {
       "parts 0",
       "incidents 0",
       "degraded 0",
+      "unforced 0",
     ]);
     expect(structuredClone(result)).toMatchObject({
       ok: true,
-      value: { batches: [{ rows: 2 }, {}, {}, {}, {}, {}, {}] },
+      value: { batches: [{ rows: 2 }, {}, {}, {}, {}, {}, {}, {}] },
     });
   });
 

@@ -44,7 +44,7 @@ const SOURCES = {
 } as const;
 
 /** The keys of a failure mode that say what follows a failure, and not when one occurs. */
-const CONSEQUENCES = ["effect", "noticed", "tested", "repair", "mttr", "by"];
+const CONSEQUENCES = ["effect", "scope", "noticed", "tested", "repair", "mttr", "by"];
 
 test("every key of a failure mode and every distribution has a case", () => {
   const keys = new Set(["uniform", "lognormal"]);

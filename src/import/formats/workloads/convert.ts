@@ -9,7 +9,7 @@ import { addNote, maxOf, sum } from "../../inventory.ts";
 import type { KubernetesNode } from "../../node.ts";
 import { budgetsByWorkload, podAmountOf } from "./budgets.ts";
 import { podConstraintsOf } from "./constraints.ts";
-import { runningWorkloads } from "./controllers.ts";
+import { type RunningWorkload, runningWorkloads } from "./controllers.ts";
 import { eligibleNodes, tolerationSecondsOf } from "./eligible-nodes.ts";
 import type { Manifests } from "./manifests.ts";
 import { labelOf, namespaceOf, noteOn, replicasOf, type WorkloadNotes, withReplicas } from "./objects.ts";
@@ -36,12 +36,19 @@ const TOLERATION_MAX = 2 ** 31 - 1;
 /** The maximum number of workloads in one cluster. */
 const WORKLOADS_MAX = 5000;
 
+/** The applications for a question about the present, which also needs the exported objects. */
+export interface PresentApplications extends InventoryApplications {
+  readonly manifests: Manifests;
+  /** The workloads in the order of their IDs. */
+  readonly running: readonly RunningWorkload[];
+}
+
 export function applicationsOf(
   manifests: Manifests,
   nodes: readonly KubernetesNode[],
   observed: readonly ObservedCall[],
   notes: WorkloadNotes,
-): InventoryApplications {
+): InventoryApplications | PresentApplications {
   const all = runningWorkloads(manifests, notes);
   checkSize(all.map(({ workload }) => workload));
   const running = all.flatMap(({ workload, pods }) => {
@@ -147,7 +154,7 @@ export function applicationsOf(
   });
   return {
     workloads,
-    ...(notes.isPresent && { objects: { manifests, running } }),
+    ...(notes.isPresent && { manifests, running }),
     ...requestPaths(manifests, withRacks, index, observed, notes),
   };
 }

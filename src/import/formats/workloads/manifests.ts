@@ -42,6 +42,8 @@ export interface Manifests {
   readonly ingresses: readonly IngressManifest[];
   /** Reads further kinds. Each call parses the objects again. */
   readonly read: ObjectReader;
+  /** The files, which also have the kinds that an import does not use. */
+  readonly listings: readonly Listing[];
 }
 
 /** Matches the kinds whose errors end the import. Repositories often have the others as templates. */
@@ -96,6 +98,7 @@ export function manifestsIn(listings: readonly Listing[], notes: WorkloadNotes):
   };
   return {
     read,
+    listings,
     operated: created.map(workloadOf),
     services: withCreated(read("Service", SERVICE), created.flatMap(servicesOf)),
     ingresses: withCreated(read("Ingress", INGRESS), created.flatMap(ingressesOf)),

@@ -10,6 +10,7 @@ import {
   MIGRATION_OUTCOMES,
   MIGRATION_REASONS,
 } from "../../../../src/engine/mechanisms/migration/outcomes.ts";
+import { Chances } from "../../../../src/engine/state/chances.ts";
 import { Path } from "../../../../src/engine/state/path.ts";
 import { RUNNING } from "../../../../src/engine/state/phases.ts";
 import { ClusterState } from "../../../../src/engine/state/state.ts";
@@ -295,6 +296,7 @@ export class TinySimulation {
       sources: new SourceNumbers(model),
       path: new Path(this.engine.arrays),
       events: new Events(),
+      chances: new Chances(),
     };
     const forwarders = EVENT_NAMES.map((name) => [
       name,

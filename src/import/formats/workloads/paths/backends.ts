@@ -39,9 +39,9 @@ export class Backends {
   readonly clusters = new Set<InventoryService>();
   readonly #index: WorkloadIndex;
   readonly #notes: WorkloadNotes;
-  /** For each workload, the service that its callers need. */
   /** Maps each workload whose pods only an operator creates to the workload of that operator. */
   readonly creators = new Map<number, number>();
+  /** For each workload, the service that its callers need. */
   readonly #ofWorkload: InventoryService[] = [];
   readonly #ofSet = new Map<string, InventoryService>();
   readonly #named: (name: string, namespace?: string) => (NamedObject & { id: number })[];

@@ -39,6 +39,7 @@ export function webhooksByWorkload(
         metadata,
         service,
         usesLabels,
+        isInCluster: Boolean(clientConfig?.service),
         admitted: index.matching(
           objectSelector ? requirementsOf(objectSelector) : [],
           [EVERYWHERE],
@@ -60,6 +61,17 @@ export function webhooksByWorkload(
     (subject) =>
       `The scope of ${subject} depends on namespace labels. Add the output of "kubectl get ns -o json".`,
   );
+  for (const { metadata, service, isInCluster, admitted } of notes.isPresent ? hooks : [])
+    if (isInCluster && !service)
+      noteOn(
+        notes,
+        admitted.map((id) => index.workloads[id]),
+        "workload",
+        (subject) =>
+          `New pods of ${subject} need the webhook ${metadata.name}, whose server is not in the exports.`,
+        "check",
+        { id: "missing-webhook-servers" },
+      );
   const serves = (service: InventoryService): Set<number> =>
     new Set([...withCallees([service])].flatMap(({ members }) => members));
   const circular = hooks.filter(
