@@ -20,6 +20,7 @@ const SMALL = "-n 20 --method plain -q";
 const CALLS: [line: string, output: RegExp, code?: number][] = [
   ["init new.yaml --platform vsphere", /^Created new\.yaml/],
   ["import examples/importing/rvtools.xlsx", /2 clusters, 8 hosts, 72 VMs/],
+  ["whatif examples/importing/rvtools.xlsx --fail esx01", /Verdict: unsafe/, 99],
   [`run site.yaml ${SMALL}`, /^two-of-three .* 99 %: met$/m],
   ["advise weak.yaml -q", /^1\. Power off the VMs of isolated hosts/m],
   ["size weak.yaml -q", /^vSphere needs \d+ hosts/],

@@ -1,6 +1,8 @@
 /** Runs the drains and failures of a question from the present state, which it restores each time. */
+
 import { FailureProbe } from "../../engine/trials/failure-probe.ts";
 import { NONE } from "../../kernel/none.ts";
+import { grouped } from "../../text/format/grouped.ts";
 import { HOUR } from "../../text/units.ts";
 import type { WhatIfFinding, WhatIfWorkload } from "./answer.ts";
 import { blockersOf, exposures, harms } from "./findings.ts";
@@ -31,16 +33,26 @@ export class SiteProbe {
   readonly #site: PresentSite;
   readonly #events: ProbeModel;
   readonly #simulation: FailureProbe;
+  /** The workloads, each as the list of its groups. */
+  readonly #workloads: readonly (readonly PresentWorkload[])[];
   #watch!: QuestionWatch;
   /** The host whose drain the simulation is waiting for, or -1. */
   #awaited = NONE;
 
   constructor(site: PresentSite) {
     this.#site = site;
+    const groups = new Set(site.instances.flatMap((pod) => pod?.workload ?? []));
+    this.#workloads = grouped([...groups], ({ kind, namespace, name, group }) =>
+      kind === "Job" ? `${site.model.groups[group].cluster} ${namespace}/${name}` : group,
+    ).map(([, same]) => same);
     this.#events = probeModel(site);
     this.#simulation = new FailureProbe(this.#events.model, {
       extension: (context, { kubernetes }) => {
-        this.#watch = new QuestionWatch(context, kubernetes?.pods);
+        this.#watch = new QuestionWatch(
+          context,
+          kubernetes?.pods,
+          this.#workloads.map((same) => same.map(({ group }) => group)),
+        );
         return { listeners: [this.#watch], isStopped: () => this.#watch.drained.has(this.#awaited) };
       },
     });
@@ -66,8 +78,7 @@ export class SiteProbe {
     simulation.tryFailure([], 0);
     watch.clear();
     const scene = { site, simulation, watch };
-    const readyIn = simulation.mechanisms.kubernetes?.pods.readyIn ?? [];
-    const before = readyIn.slice();
+    const before = this.#workloads.map(([{ group }]) => watch.readyWith(group));
     const hosts = [...new Set(drains.flatMap((target) => target.hosts))];
     const residents = hosts.flatMap((host) => state.instancesOn(host));
     const unknowns = unknownsOf(scene, hosts);
@@ -89,16 +100,16 @@ export class SiteProbe {
     if (failures.length > 0) this.#wait(PATIENCE);
     const resident = new Set(residents.map((instance) => site.instances[instance]?.workload));
     const workloads = new Map<PresentWorkload, WhatIfWorkload>();
-    for (const { workload } of site.instances.filter((instance) => instance !== undefined)) {
-      if (workload === undefined || !(resident.has(workload) || watch.fewest.has(workload.group))) continue;
-      const { namespace, name, group } = workload;
-      const ready_min = Math.min(before[group], watch.fewest.get(group) ?? Infinity);
-      workloads.set(workload, {
+    for (const [i, same] of this.#workloads.entries()) {
+      if (!same.some((each) => resident.has(each) || watch.fewest.has(each.group))) continue;
+      const [{ namespace, name, group }] = same;
+      const ready_min = Math.min(before[i], ...same.map((each) => watch.fewest.get(each.group) ?? Infinity));
+      workloads.set(same[0], {
         namespace,
         name,
-        ready_before: before[group],
+        ready_before: before[i],
         ready_min,
-        ready_end: readyIn[group],
+        ready_end: watch.readyWith(group),
       });
     }
     return {

@@ -18,6 +18,7 @@ export interface PresentWorkload {
   readonly name: string;
   /** "Pod" is a pod without a controller. */
   readonly kind: "Deployment" | "StatefulSet" | "DaemonSet" | "Job" | "Pod";
+  /** Each pod of a Job has a group of its own, because the pods can differ. */
   readonly group: number;
 }
 

@@ -9,7 +9,7 @@ export class QuestionWatch extends Listener {
   readonly longest = new Map<number, number>();
   /** The start of the outage of each component that has gone down and is still down. */
   readonly downSince = new Map<number, number>();
-  /** The fewest ready pods of each workload whose number has changed. */
+  /** The fewest ready pods in the workload of each group whose number has changed. */
   readonly fewest = new Map<number, number>();
   /** The replicas whose pod has been deleted, and the VMs that have moved. */
   readonly displaced = new Set<number>();
@@ -17,11 +17,20 @@ export class QuestionWatch extends Listener {
   readonly obstacles = new Map<number, Obstacle>();
   private readonly context: Context;
   private readonly pods: PodTable | undefined;
+  /** For each group of pods, all groups of its workload. */
+  private readonly siblings: ReadonlyMap<number, readonly number[]>;
 
-  constructor(context: Context, pods: PodTable | undefined) {
+  constructor(context: Context, pods: PodTable | undefined, workloads: readonly (readonly number[])[]) {
     super();
+    this.siblings = new Map(workloads.flatMap((groups) => groups.map((group) => [group, groups])));
     this.context = context;
     this.pods = pods;
+  }
+
+  /** Returns the ready pods of the workload that `group` belongs to. */
+  readyWith(group: number): number {
+    const { readyIn } = this.pods as PodTable;
+    return (this.siblings.get(group) ?? [group]).reduce((sum, each) => sum + readyIn[each], 0);
   }
 
   clear(): void {
@@ -48,7 +57,7 @@ export class QuestionWatch extends Listener {
   override podReadinessChanged(pod: number): void {
     const pods = this.pods as PodTable;
     const group = pods.groupOf(pod);
-    this.fewest.set(group, Math.min(pods.readyIn[group], this.fewest.get(group) ?? Infinity));
+    this.fewest.set(group, Math.min(this.readyWith(group), this.fewest.get(group) ?? Infinity));
   }
 
   override podDeleted(pod: number): void {

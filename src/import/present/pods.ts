@@ -86,7 +86,8 @@ function addWorkload(
   }: { nodes: ReadonlyMap<string | undefined, number>; budgetsOf: (pod: PodManifest) => BudgetManifest[] },
 ): (PlacedPod & { requests: Requests })[] {
   const { groups, instances } = draft.model;
-  const { namespace, name, label } = imported;
+  const { namespace, label } = imported;
+  const name = (manifest.transient === "Job" && controllerOf(pods[0])?.name) || imported.name;
   const { group } = instances[replicas[0]];
   const workload: PresentWorkload = { namespace, name, kind: manifest.transient ?? imported.kind, group };
   // A successor may be as large as the template or as any pod, which can have a sidecar.

@@ -42,6 +42,14 @@ export const ERRORS: readonly Advice[] = [
   // These cases have mistakes in a Kubernetes cluster.
   ["clusters.k8s: {platform: kubernetes, hosts: {node: 2}, instances: {pod: {apart: hots}}}"],
   [
+    "clusters.k8s: {platform: kubernetes, hosts: {node: {count: 2, resources: {gpus: 1}}}, instances: {pod: {resources: {gpu: 1}}}}",
+    "clusters.k8s.instances.pod.resources: {«gpus»: 1}",
+  ],
+  [
+    "clusters.k8s: {platform: kubernetes, hosts: {a: 1, b: 1}, instances: {dns: {kind: DaemonSet, in: a}, pod: {needs: dns}}}",
+    "clusters.k8s.instances.pod.«in»: a",
+  ],
+  [
     "clusters.k8s: {platform: kubernetes, hosts: {node: {count: 2, labels: {pool: {a: [node-1]}}}}}",
     "clusters.k8s.hosts.node.labels.pool.a: «node-01»",
   ],
