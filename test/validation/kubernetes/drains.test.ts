@@ -13,7 +13,7 @@ const DRAINS = Object.entries(parse(String(read("drains.yaml"))));
 
 test.each(DRAINS)(
   "the drain %s has its recorded outcome",
-  async (name, { drain, finishes, strands, ready }) => {
+  async (name, { drain, finishes, strands, interrupts, ready }) => {
     writeFileSync(inFolder("export.json"), JSON.stringify(EXPORTS[name]));
     const { verdict, drains, workloads } = await whatif([inFolder("export.json")], { drain });
     expect(drains.every((each) => each.finishes)).toBe(finishes);
@@ -24,7 +24,6 @@ test.each(DRAINS)(
         counts,
       );
     }
-    const isInterrupted = Object.values(ready).some(([before, fewest]) => before > 0 && fewest === 0);
-    expect(verdict).toBe(!finishes || strands || isInterrupted ? "unsafe" : "safe");
+    expect(verdict).toBe(!finishes || strands || interrupts ? "unsafe" : "safe");
   },
 );
