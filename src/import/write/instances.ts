@@ -143,9 +143,10 @@ function groupOf(
     hasControllers,
     keepsCurrentHosts:
       kind !== "others" ||
-      hosts !== undefined ||
-      first.settings.migration === "none" ||
-      resources.storage.of(first.vm) === "local",
+      (open.length > 1 &&
+        (hosts !== undefined ||
+          first.settings.migration === "none" ||
+          resources.storage.of(first.vm) === "local")),
   });
   const within = resources.open.filter((group) =>
     group.hosts.some((host) => placement.allowed.includes(host)),
