@@ -70,6 +70,7 @@ export function changesBetween(
     ),
     ...inBoth(before.resolved.written.services, now.resolved.written.services).flatMap(serviceChanges),
     ...moves(before.model, now.model),
+    ...newlyLocated(before.model, now.model),
     ...addedAndRemoved(
       "service",
       [before, now].map(({ model }) => model.services.map(({ name }) => name)),
@@ -361,6 +362,28 @@ function moves(before: Model, now: Model): string[] {
           `${group}: ${pluralize(count, workloads.has(group) ? "pod" : "VM")} moved from ${nameList(from, NAMES_MAX)} to ${nameList(to, NAMES_MAX)}.`,
         ];
   });
+}
+
+/** Describes the groups of VMs whose starting hosts were drawn in `before`, and are given in `now`. */
+export function newlyLocated(before: Model, now: Model): string[] {
+  const [old, current] = [before, now].map(({ instances, groups }) => [
+    ...new Set(
+      instances.flatMap(({ group, beginsOn }) =>
+        beginsOn && !groups[group].workload ? groups[group].name : [],
+      ),
+    ),
+  ]);
+  const drawn = new Set(
+    without(
+      before.groups.map(({ name }) => name),
+      old,
+    ),
+  );
+  return describeNames(
+    current.filter((name) => drawn.has(name)),
+    "VM group",
+    "placed as in the exports",
+  );
 }
 
 function entriesOf(mapping: unknown): [string, RawMap][] {

@@ -18,7 +18,8 @@ export function dependentsOfPods(model: Model): Set<string> {
 }
 
 /**
- * Returns the names of the services and quorums that depend on changed calls, quorum sizes or local volumes.
+ * Returns the names of the services and quorums that depend on changed calls, quorum sizes, local volumes,
+ * pod affinity or counted resources.
  */
 export function dependentsOfNewRules(before: ImportSnapshot, now: ImportSnapshot): Set<string> {
   const { model } = now;
@@ -30,8 +31,9 @@ export function dependentsOfNewRules(before: ImportSnapshot, now: ImportSnapshot
   );
   const pods = podsOf(model, (group) => {
     const [cluster, name] = group.split("/");
-    const path = ["clusters", cluster, "instances", name, "storage"];
-    return valueAt(now.resolved.written, path) === "local" && differs(path);
+    const at = (key: string): KeyPath => ["clusters", cluster, "instances", name, key];
+    const isLocal = valueAt(now.resolved.written, at("storage")) === "local";
+    return ["near", "resources", ...(isLocal ? ["storage"] : [])].some((key) => differs(at(key)));
   });
   return dependentsOf(model, [...services, ...pods]);
 }

@@ -84,3 +84,26 @@ test.each([
     "management-plane": 0,
   });
 });
+
+test("starting hosts that an earlier estate lacks are listed, but are no drift", async () => {
+  // Both VMs have local disks on esx1. Drawn placements would put them on two hosts.
+  writeFileSync(
+    inFolder("vHost.csv"),
+    "Host,Cluster,# Cores,# Memory\nesx1,prod,32,262144\nesx2,prod,32,262144\n",
+  );
+  writeFileSync(inFolder("vDatastore.csv"), "Name,Type,# Hosts\ndisk,VMFS,1\n");
+  const rows = ["a", "b"].map((vm) => `${vm},poweredOn,2,8192,[disk] ${vm}.vmx,prod,esx1\n`);
+  writeFileSync(inFolder("vInfo.csv"), `VM,Powerstate,CPUs,Memory,Path,Cluster,Host\n${rows.join("")}`);
+  const run = () =>
+    quorate("import vInfo.csv vHost.csv vDatastore.csv --method plain -n 200 -q".split(" "), inFolder());
+  await run();
+  writeFileSync(inFolder("scenario.yaml"), "include: estate.yaml\nservices: {pair: {needs: 1 of vm-2x8}}\n");
+  writeFileSync(
+    inFolder("estate.yaml"),
+    readFileSync(inFolder("estate.yaml"), "utf8").replace(", in: {esx1: 2}", ""),
+  );
+  expect(await run()).toMatchObject({
+    code: 0,
+    stdout: expect.stringMatching(/1 VM group placed as in the exports.*pair: \+/s),
+  });
+});
