@@ -365,7 +365,7 @@ function moves(before: Model, now: Model): string[] {
 }
 
 /** Describes the groups of VMs whose starting hosts were drawn in `before`, and are given in `now`. */
-export function newlyLocated(before: Model, now: Model): string[] {
+function newlyLocated(before: Model, now: Model): string[] {
   const [old, current] = [before, now].map(({ instances, groups }) => [
     ...new Set(
       instances.flatMap(({ group, beginsOn }) =>
@@ -383,6 +383,14 @@ export function newlyLocated(before: Model, now: Model): string[] {
     current.filter((name) => drawn.has(name)),
     "VM group",
     "placed as in the exports",
+  );
+}
+
+/** Returns whether `changes` are only newly known starting hosts, and the single points that these reveal. */
+export function areOnlyLocations(changes: readonly string[], before: Model, now: Model): boolean {
+  const located = newlyLocated(before, now);
+  return (
+    located.length > 0 && without(changes, [...located, ...singlePointChanges(before, now)]).length === 0
   );
 }
 

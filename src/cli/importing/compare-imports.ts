@@ -4,7 +4,12 @@
  */
 
 import { expectedChanges, regressions } from "../../analysis/compare/expected-changes.ts";
-import { changesBetween, type ImportSnapshot, newlyLocated, newSinglePoints } from "../../import/changes.ts";
+import {
+  areOnlyLocations,
+  changesBetween,
+  type ImportSnapshot,
+  newSinglePoints,
+} from "../../import/changes.ts";
 import { lostMembers } from "../../import/lost-members.ts";
 import type { ImportComparison } from "../../report/views/import.ts";
 import type { Method } from "../../runner/method.ts";
@@ -61,9 +66,8 @@ export async function compareImports(
     changes,
     differences,
     // Earlier releases did not record these hosts, so they are no change at the site.
-    failures:
-      changes.length === newlyLocated(before.model, now.model).length
-        ? []
-        : [...lost, ...newSinglePoints(before.model, now.model, exempt), ...losses],
+    failures: areOnlyLocations(changes, before.model, now.model)
+      ? []
+      : [...lost, ...newSinglePoints(before.model, now.model, exempt), ...losses],
   };
 }
