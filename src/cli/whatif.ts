@@ -34,9 +34,10 @@ Without --drain and --fail, the command prints a row for each node, host and
 place, and exits with 0. It writes no files.
 
 Examples:
-  quorate whatif cluster.json --drain worker-3
-  quorate whatif RVTools.xlsx cluster.json --drain esx-04 --fail esx-01
-  quorate whatif RVTools.xlsx cluster.json`;
+  quorate init --sample tutorial
+  quorate whatif nodes.json workloads.yaml --drain worker-3
+  quorate whatif . --drain esx-04 --fail worker-1
+  quorate whatif .`;
 
 async function whatif(files: readonly string[], options: WhatIfArguments): Promise<void> {
   const api = await import("../api/whatif.ts");

@@ -134,5 +134,8 @@ ciTest("the summary leaves out the maintenance that an SLO excludes", async () =
   const hosts = "{count: 1, start: 10m, failures: hypervisor-host-default}";
   const { text } = await run(site("{availability: 99%, excluding: maintenance}", patches, hosts), "-n", "20");
   expect(text).toContain("99 % unplanned: met");
-  expect(text).toMatch(/[5-9]\d\s% of the unplanned downtime of s\./);
+  // The maintenance alone is six times the budget, so it would leave no margin.
+  expect(text).toMatch(/s misses its SLO if assumed failure rates rise \d[\d.]*-fold/);
+  const lenient = await run(site("{availability: 50%, excluding: maintenance}", patches, hosts), "-n", "20");
+  expect(lenient.text).toMatch(/[5-9]\d\s% of the unplanned downtime of s\./);
 });
