@@ -35,7 +35,7 @@ place, and exits with 0. It writes no files.
 
 Examples:
   quorate init --sample tutorial
-  quorate whatif nodes.json workloads.yaml --drain worker-3
+  quorate whatif . --drain worker-1
   quorate whatif . --drain esx-04 --fail worker-1
   quorate whatif .`;
 
