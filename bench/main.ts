@@ -21,6 +21,7 @@ const PROGRAMS = [
   "import",
   "whatif",
   "workers",
+  "phases",
 ];
 
 function refuse(message: string): never {

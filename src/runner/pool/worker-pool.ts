@@ -1,4 +1,5 @@
 /** Starts and stops the worker threads that the pools share. Each thread has a separate simulation. */
+import { channel } from "node:diagnostics_channel";
 import { Piscina } from "piscina";
 import type { TaskFailure } from "../../../workers/task.ts";
 import { Runaway } from "../../kernel/runaway.ts";
@@ -7,6 +8,9 @@ import { isOutOfMemory, type WorkerError, workerError } from "./worker-error.ts"
 
 /** Each thread has its next task queued, so that it never waits for the main thread to be scheduled. */
 const TASKS_PER_THREAD = 2;
+
+/** Announces each task when it is submitted, and again with its result. bench/phases.ts listens here. */
+const TASKS = channel("quorate:task");
 
 export interface PoolOptions {
   /** The maximum number of threads. */
@@ -65,10 +69,12 @@ export abstract class WorkerPool<Task, Value, Failure extends TaskFailure = Task
     const { options } = this.#piscina;
     // piscina reads this limit whenever a task has to wait.
     options.maxThreads = Math.max(options.maxThreads, Math.min(this.workers, this.threadsWanted(task)));
+    TASKS.publish({ task });
     const result = await this.#piscina.run(task).catch((error: Error) => {
       this.#fail(error);
       throw this.#failure ?? error;
     });
+    TASKS.publish({ task, result });
     if (result.ok) return result.value;
     if (result.isRunaway) throw new Runaway(result.message);
     if (isOutOfMemory(result)) throw workerError(result);
