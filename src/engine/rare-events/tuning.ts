@@ -6,6 +6,13 @@
 import { HALVES } from "../../statistics/uncertainty/parameter-samples.ts";
 import { DAY } from "../../text/units.ts";
 
+// allocation.ts
+/**
+ * The number of iterations used to divide the importance-sampling budget. Each iteration shifts injected
+ * failures toward those that improve the least precise estimates.
+ */
+export const REWEIGHTING_ROUNDS = 30;
+
 // branch-clocks.ts
 /** The most branches per demand, such as one start of a generator. A heavy parent could start very many. */
 export const MAX_BRANCHES_PER_DEMAND = 4;
@@ -83,11 +90,6 @@ export const SECONDARY_VARIANCE_RATIO = 3;
  * take the sum above this limit are not injected, and occur only naturally.
  */
 export const MAX_OVERLAP = 0.7;
-/**
- * The number of iterations used to divide the importance-sampling budget. Each iteration shifts injected
- * failures toward those that improve the least precise estimates.
- */
-export const REWEIGHTING_ROUNDS = 30;
 
 // branching-simulation.ts
 /**
