@@ -1,0 +1,48 @@
+/** Recognizes models in which a repair leaves no trace of the failure, so that probes can find nothing. */
+import { EXPONENTIAL } from "../../kernel/distributions.ts";
+import type { Model } from "../../model/model.ts";
+import { sectorsOf } from "./sectors.ts";
+
+type Process = Model["processes"][number];
+
+/** The lists that such a model may fill. Any other, including one that is added later, may hold state. */
+const LISTS: readonly string[] = [
+  "causes",
+  "domains",
+  "hosts",
+  "processes",
+  "clusters",
+  "services",
+] satisfies (keyof Model)[];
+
+/** The fields that its failure processes may set. */
+const FIELDS: readonly string[] = [
+  "name",
+  "owner",
+  "subject",
+  "cause",
+  "lifetime",
+  "repair",
+  "crew",
+  "effect",
+  "diskLoss",
+] satisfies (keyof Process)[];
+
+/** Returns whether `model` is one sector of hosts and domains that fail at constant rates and hold nothing. */
+export function isMemoryless(model: Model): boolean {
+  return (
+    Object.entries(model).every(
+      ([key, value]) => !Array.isArray(value) || value.length === 0 || LISTS.includes(key),
+    ) &&
+    model.processes.every(
+      (process) =>
+        process.lifetime.kind === EXPONENTIAL &&
+        Object.entries(process).every(([key, value]) => value === undefined || FIELDS.includes(key)),
+    ) &&
+    // A battery can still be empty after the repair.
+    [...model.hosts, ...model.domains].every(({ requirements }) =>
+      requirements.every(({ after }) => !after),
+    ) &&
+    sectorsOf(model).count === 1
+  );
+}
