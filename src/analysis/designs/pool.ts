@@ -6,10 +6,9 @@ import {
   type ReplicationRunner,
   type TaskFailure,
 } from "../../../workers/task.ts";
-import { relativeEventCost } from "../../engine/rare-events/branch-plan.ts";
 import type { Model } from "../../model/model.ts";
 import type { Job } from "../../runner/checkpoints/job.ts";
-import { WORK_PER_THREAD } from "../../runner/pool/thread-count.ts";
+import { WORK_PER_THREAD, workPerEvent } from "../../runner/pool/thread-count.ts";
 import { type PoolOptions, WorkerPool } from "../../runner/pool/worker-pool.ts";
 import { designOf } from "../../runner/run-tables.ts";
 
@@ -37,7 +36,7 @@ export class DesignPool extends WorkerPool<DesignTask, ReplicationBatch> {
   /** Returns a runner for `model`, which lacks the own faults of the services `faultless`. */
   runner(model: Model, faultless: readonly string[] = []): ReplicationRunner {
     const key = this.#models++;
-    const eventCost = relativeEventCost(model);
+    const eventCost = workPerEvent(model);
     return {
       workers: this.workers,
       run: async (task) => {

@@ -2,8 +2,10 @@
  * Decides how many threads a simulation is worth. Each thread must compile and optimize the engine again,
  * which takes seconds. Work is measured in events, because the times of cold threads say little.
  */
+
 import type { ModelTask } from "../../../workers/task.ts";
 import { overheadInEvents, relativeEventCost } from "../../engine/rare-events/branch-plan.ts";
+import { REPLICATIONS_MIN } from "../../engine/rare-events/tuning.ts";
 import type { Model } from "../../model/model.ts";
 
 /**
@@ -11,6 +13,19 @@ import type { Model } from "../../model/model.ts";
  * as a million of them (measured with the reference scenario).
  */
 export const WORK_PER_THREAD = 2_000_000;
+
+/** An event costs one more unit for this many instances in a cluster (measured with 1,000 pods on 33 hosts). */
+const INSTANCES_PER_COST_UNIT = 300;
+
+/**
+ * Returns the work of one event of `model`. Unlike `relativeEventCost`, this never affects a result.
+ */
+export function workPerEvent(model: Model): number {
+  return Math.max(
+    relativeEventCost(model),
+    ...model.clusters.map(({ instances }) => 1 + instances.length / INSTANCES_PER_COST_UNIT),
+  );
+}
 
 export class ThreadCount {
   readonly #models: readonly Model[];
@@ -34,7 +49,11 @@ export class ThreadCount {
   /** Returns the number of threads for the work that remains when `task` starts. */
   wantedFor(task: ModelTask): number {
     const { first, count } = task.range ?? { first: task.from, count: task.to - task.from };
-    const replications = first + count - task.from + count * (this.#models.length - 1 - task.model);
+    // A pilot is followed by a run of every model, whose replications cost at least about as much.
+    const later = task.isTuning
+      ? REPLICATIONS_MIN * this.#models.length
+      : count * (this.#models.length - 1 - task.model);
+    const replications = first + count - task.from + later;
     // Work that arrives in many small ranges is never announced. The more there has been, the more follows.
     const expected = Math.max(replications * this.#workPerReplication(task), this.#done / 2);
     return 1 + Math.floor(expected / WORK_PER_THREAD);
@@ -42,6 +61,9 @@ export class ThreadCount {
 
   #workPerReplication({ model: index, plan }: ModelTask): number {
     const model = this.#models[index];
-    return relativeEventCost(model) * (this.#events[plan === undefined ? 0 : 1] + overheadInEvents(model));
+    return (
+      workPerEvent(model) * this.#events[plan === undefined ? 0 : 1] +
+      relativeEventCost(model) * overheadInEvents(model)
+    );
   }
 }

@@ -46,6 +46,18 @@ describe("the number of threads", () => {
     expect([0, 2].map((index) => countFor(3).wantedFor({ ...taskOf(1, 50), model: index }))).toEqual([2, 1]);
   });
 
+  test("allows during a pilot for the runs that follow", () => {
+    const pilot = { ...taskOf(0, 4), model: 0, isTuning: true };
+    expect([1, 4].map((models) => countFor(models).wantedFor(pilot))).toEqual([1, 2]);
+  });
+
+  test("grows with the instances of a cluster, which make each event slower", () => {
+    const [cluster] = model.clusters;
+    const count = new ThreadCount([{ ...model, clusters: [{ ...cluster, instances: Array(900).fill(0) }] }]);
+    count.observe({ ...taskOf(0, 1), model: 0 }, WORK_PER_THREAD / 100);
+    expect(count.wantedFor({ ...taskOf(1, 40), model: 0 })).toBe(2);
+  });
+
   test("grows when many small ranges add up", () => {
     const count = countFor(1);
     for (let i = 0; i < 250; i++) count.observe({ ...taskOf(0, 1), model: 0 }, WORK_PER_THREAD / 100);
