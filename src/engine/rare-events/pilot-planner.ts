@@ -129,7 +129,7 @@ export class PilotPlanner {
     return needs;
   }
 
-  /** Records the statistics of the replications in `placements`. Call this before the first round. */
+  /** Records the statistics of the replications in `placements`. Call this before the first `add`. */
   addUnlucky(placements: UnluckyPlacements, replications: readonly PilotStatistics[]): void {
     const statistics = pilotStatisticsFor(this.model, this.sources.length);
     for (const replication of replications) addPilotStatistics(statistics, replication);
