@@ -53,6 +53,7 @@ export class Experiment {
     runner: TrialRunner,
     setup: ExperimentSetup,
     tuned: readonly ModeledDesign[],
+    report: TrialRunner["report"] = (progress) => runner.report(progress),
   ): Promise<Experiment> {
     const experiment = new Experiment(runner, setup);
     const designs = [...new Set(tuned)];
@@ -66,7 +67,7 @@ export class Experiment {
         focus: setup.focus,
         probed: setup.probed,
         signal: runner.signal,
-        onProgress: (progress) => runner.report(progress),
+        onProgress: report,
       },
     );
     if (samplings === undefined) throw new SearchInterrupted();

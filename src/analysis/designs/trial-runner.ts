@@ -1,4 +1,5 @@
 /** Runs trials on the pool, reports their progress, and turns an abort into an exception. */
+import { setImmediate } from "node:timers/promises";
 import type { Progress } from "../../runner/pool/progress.ts";
 import { secondsSince } from "../../runner/pool/progress.ts";
 import type { DesignPool } from "./pool.ts";
@@ -73,6 +74,13 @@ export class TrialRunner {
     const controls = { workers: this.pool.workers, signal: this.signal };
     await simulateDesigns(waiting, (trial) => trial.workUpTo(replications), controls, onBatch);
     this.checkSignal();
+  }
+
+  /** Lets the pool hand out tasks during long work on the main thread. Throws if the search has ended. */
+  async pause(): Promise<void> {
+    await setImmediate();
+    this.checkSignal();
+    this.pool.checkOpen();
   }
 
   checkSignal(): void {

@@ -51,9 +51,10 @@ export class Measurement {
     runner: TrialRunner,
     design: HostDesign,
     options: MeasurementOptions,
+    report?: TrialRunner["report"],
   ): Promise<Measurement> {
     const setup = { seed: options.seed, faultless: [], samplesParameters: true };
-    return new Measurement(await Experiment.open(runner, setup, [measured(design)]), options);
+    return new Measurement(await Experiment.open(runner, setup, [measured(design)], report), options);
   }
 
   /** Returns a trial of `design` whose downtime is precise, and whose SLOs are decided if the work allows. */

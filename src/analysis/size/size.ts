@@ -1,6 +1,4 @@
 /** Implements `quorate size`: finds the smallest design that works on each platform. */
-import { setImmediate } from "node:timers/promises";
-import { secondsSince } from "../../runner/pool/progress.ts";
 import { provisionalTime } from "../../runner/provisional.ts";
 import { SIZED_FILES } from "../../storage/run-folder.ts";
 import { MATERIALS } from "../../tables/schemas/materials.ts";
@@ -15,7 +13,7 @@ import { describeSized, sizeRows } from "./describe.ts";
 import { indexIn, sizedClusters } from "./design.ts";
 import { materialRows } from "./materials.ts";
 import { Measurement, type MeasurementOptions } from "./measurement.ts";
-import { capacityMinimum } from "./minimum.ts";
+import { Preparations } from "./preparations.ts";
 import type { SizeQuestion } from "./question.ts";
 import type { Sizing } from "./sizing.ts";
 import { simulateUpward } from "./upward.ts";
@@ -82,7 +80,9 @@ async function fill(
   ];
   runner.expect(1 / (families.size + 1));
   runner.begin("Today");
-  const trial = await (await Measurement.open(runner, today, options)).precise(today);
+  const present = await Measurement.open(runner, today, options);
+  const preparations = new Preparations([...families.values()], runner, options);
+  const trial = await present.precise(today);
   const earlier = new Map<string, Trial>();
   const basis = { ...options, clusters: sizedClusters(today), present: today, today: trial, earlier, prices };
   body.today = describeSized("today", { design: today, limits: new Map() }, trial, basis);
@@ -91,28 +91,17 @@ async function fill(
     const stage = `${platform} (${i + 1} of ${families.size})`;
     runner.begin(stage);
     runner.expect((i + 2) / (families.size + 1));
-    const start = performance.now();
-    const minimum = await capacityMinimum(family, async (done) => {
-      runner.report({
-        phase: "sets",
-        done,
-        of: family.clusters.length,
-        elapsed: secondsSince(start),
-        counted: "clusters checked",
-      });
-      // Yield to the event loop, so that Ctrl-C is noticed.
-      await setImmediate();
-      runner.checkSignal();
-    });
-    if ("check" in minimum) body.infeasible.push({ platform, ...minimum });
+    const preparation = await preparations.next();
+    if ("check" in preparation) body.infeasible.push({ platform, ...preparation });
     else {
+      const { minimum } = preparation;
       const { model } = minimum.design;
       const hosts = family.clusters.reduce(
         (sum, sized) => sum + model.clusters[indexIn(model, sized)].hosts.length,
         0,
       );
       pending = [`  ${platform}: at least ${pluralize(hosts, "host")}`];
-      const measurement = await Measurement.open(runner, minimum.design, options);
+      const measurement = await preparation.measurement;
       runner.begin(stage);
       const found = await simulateUpward(
         family,

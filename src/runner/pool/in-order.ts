@@ -15,13 +15,16 @@ export async function* inOrder<Task, Result>(
     while (started.length < ahead) {
       const task = next();
       if (task === undefined) break;
-      const result = run(task);
-      // The result is awaited later, in order. Until then, a rejection must not count as unhandled.
-      result.catch(() => {});
-      started.push(result);
+      started.push(awaitedLater(run(task)));
     }
     const first = started.shift();
     if (first === undefined) return;
     yield await first;
   }
+}
+
+/** Returns `promise`, whose rejection no longer counts as unhandled while nothing awaits it. */
+export function awaitedLater<T>(promise: Promise<T>): Promise<T> {
+  promise.catch(() => {});
+  return promise;
 }

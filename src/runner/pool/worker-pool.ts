@@ -65,7 +65,7 @@ export abstract class WorkerPool<Task, Value, Failure extends TaskFailure = Task
    * method creates an error of the right class and throws that.
    */
   async run(task: Task): Promise<Value> {
-    if (this.#isClosed) throw this.#failure ?? new Error("the worker threads were stopped");
+    this.checkOpen();
     const { options } = this.#piscina;
     // piscina reads this limit whenever a task has to wait.
     options.maxThreads = Math.max(options.maxThreads, Math.min(this.workers, this.threadsWanted(task)));
@@ -81,6 +81,11 @@ export abstract class WorkerPool<Task, Value, Failure extends TaskFailure = Task
     const error = this.errorOf(result, task);
     error.stack = result.stack;
     throw error;
+  }
+
+  /** Throws if the pool has been closed. */
+  checkOpen(): void {
+    if (this.#isClosed) throw this.#failure ?? new Error("the worker threads were stopped");
   }
 
   /** Terminates all threads immediately. Tasks in progress are rejected. */

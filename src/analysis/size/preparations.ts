@@ -1,0 +1,70 @@
+/**
+ * Runs the capacity search and the pilot of later platforms while an earlier one is simulated. Neither can
+ * occupy the pool alone. Trials still start in the order of the platforms, on which checkpoints rely.
+ */
+import { awaitedLater } from "../../runner/pool/in-order.ts";
+import { type Progress, secondsSince } from "../../runner/pool/progress.ts";
+import type { TrialRunner } from "../designs/trial-runner.ts";
+import type { DesignFamily } from "./family.ts";
+import { Measurement, type MeasurementOptions } from "./measurement.ts";
+import { capacityMinimum, type LimitedDesign } from "./minimum.ts";
+import type { FailedCheck } from "./sizing.ts";
+
+/** The capacity minimum of a platform with its running pilot, or the reason why there is none. */
+type Preparation =
+  | { readonly minimum: LimitedDesign; readonly measurement: Promise<Measurement> }
+  | FailedCheck;
+
+export class Preparations {
+  readonly #families: readonly DesignFamily[];
+  readonly #runner: TrialRunner;
+  readonly #options: MeasurementOptions;
+  readonly #started: Promise<Preparation>[] = [];
+  /** The index of the platform whose turn it is. Only that one reports its progress. */
+  #current = -1;
+
+  constructor(families: readonly DesignFamily[], runner: TrialRunner, options: MeasurementOptions) {
+    this.#families = families;
+    this.#runner = runner;
+    this.#options = options;
+    this.#startMore();
+  }
+
+  next(): Promise<Preparation> {
+    this.#current++;
+    this.#startMore();
+    return this.#started[this.#current];
+  }
+
+  #startMore(): void {
+    const last = Math.min(
+      this.#current + Math.ceil(this.#runner.pool.workers / 2),
+      this.#families.length - 1,
+    );
+    while (this.#started.length <= last)
+      this.#started.push(awaitedLater(this.#prepare(this.#started.length)));
+  }
+
+  async #prepare(index: number): Promise<Preparation> {
+    const [family, runner] = [this.#families[index], this.#runner];
+    const report = (progress: Progress): void => {
+      if (index === this.#current) runner.report(progress);
+    };
+    const start = performance.now();
+    const minimum = await capacityMinimum(family, async (done) => {
+      report({
+        phase: "sets",
+        done,
+        of: family.clusters.length,
+        elapsed: secondsSince(start),
+        counted: "clusters checked",
+      });
+      await runner.pause();
+    });
+    if ("check" in minimum) return minimum;
+    return {
+      minimum,
+      measurement: awaitedLater(Measurement.open(runner, minimum.design, this.#options, report)),
+    };
+  }
+}
