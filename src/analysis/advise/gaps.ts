@@ -4,6 +4,7 @@ import { momentsOf } from "../../statistics/moments.ts";
 import { grouped } from "../../text/format/grouped.ts";
 import type { Targets } from "../designs/targets.ts";
 import type { AdviceGap } from "./advice.ts";
+import type { AppliedChange } from "./candidates.ts";
 import { considerationFor, kindOfCause } from "./considerations.ts";
 import type { SiteDesign } from "./design.ts";
 import { type Findings, stopsWork } from "./findings.ts";
@@ -11,6 +12,10 @@ import { isSameWeakness, removedBy, type WeakPoint, weakPointsOf } from "./singl
 
 /** A cause is `large` from this share of the downtime, and `fixed` once this share of it is gone. */
 const SHARE = { large: 0.1, fixed: 0.5 };
+
+export function canRemoveWeakPoint({ candidate }: AppliedChange): boolean {
+  return candidate.entry.dependsOnPlacement || candidate.kind === "purchase";
+}
 
 export function gapsOf(findings: Findings, baseline: SiteDesign, targets: Targets): AdviceGap[] {
   const { now, advised, plan } = findings;
@@ -49,7 +54,7 @@ export function gapsOf(findings: Findings, baseline: SiteDesign, targets: Target
   // Sampling the placements would delay an interrupted search.
   const weak = advised === undefined ? [] : weakPointsOf(plan.at(-1)?.after ?? baseline);
   const fixes = (weak.length === 0 ? [] : others)
-    .filter(({ candidate }) => candidate.entry.dependsOnPlacement || candidate.kind === "purchase")
+    .filter(canRemoveWeakPoint)
     .map((change) => ({ id: change.candidate.id, removed: removedBy(change) }));
   const fixOf = (point: WeakPoint): string | null =>
     fixes.find(({ removed }) => removed.some((each) => isSameWeakness(each, point)))?.id ?? null;

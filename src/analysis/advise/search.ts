@@ -12,9 +12,11 @@ import { confirm, leadingAlternatives } from "./confirmation.ts";
 import type { SiteDesign } from "./design.ts";
 import { searchFewerHosts } from "./fewer-hosts.ts";
 import { Findings } from "./findings.ts";
+import { canRemoveWeakPoint } from "./gaps.ts";
 import { hazardOf } from "./hazards.ts";
 import { buildPlan } from "./planning.ts";
 import { Screening, THRESHOLD } from "./screening.ts";
+import { removedBy } from "./single-points.ts";
 import { searchSloSets } from "./slo-sets.ts";
 import { settleVerdicts } from "./verdicts.ts";
 
@@ -43,6 +45,7 @@ export async function search(
     await buildPlan(screening, catalog, findings);
     findings.sloSets = await searchSloSets(screening, findings);
     findings.fewerHosts = await searchFewerHosts(screening, findings.plan.at(-1)?.after ?? baseline);
+    screening.meanwhile([...findings.others.values()].filter(canRemoveWeakPoint), removedBy);
     await confirm(screening, findings, seed);
     await settleVerdicts(runner, screening, findings, seed);
     runner.begin("Hazards");
