@@ -50,6 +50,8 @@ export class OutageAttribution {
 
   /** Holds 1 for each service that is down. */
   private readonly isDown: Uint8Array;
+  /** The number of services that are down, in a one-element array. */
+  private readonly downCount: Int32Array;
   private readonly sectors: Sectors;
   /** The services that are down, in one list for each sector and a last one for those in several. */
   private readonly down: ShortLists;
@@ -126,6 +128,7 @@ export class OutageAttribution {
     const services = model.services.length;
     this.causalChains = new CausalChains(arrays, services);
     this.isDown = arrays.uint8(services);
+    this.downCount = arrays.int32(1);
     this.sectors = sectorsOf(model);
     this.down = new ShortLists(arrays, this.sectors.count + 1, services);
     this.isNew = arrays.uint8(services);
@@ -154,6 +157,10 @@ export class OutageAttribution {
 
   /** Does the same before a change to `part`, for only the services that can depend on it. */
   settleAround(part: number): void {
+    if (this.downCount[0] > 0) this.settleReadersOf(part);
+  }
+
+  private settleReadersOf(part: number): void {
     const readers = this.readers[part];
     if (readers !== undefined) {
       for (let i = 0; i < readers.length; i++) {
@@ -194,6 +201,7 @@ export class OutageAttribution {
   serviceDown(service: number): void {
     if (!this.isOn) return;
     if (this.isDown[service] === 0) this.down.add(this.listOf(service), service);
+    this.downCount[0] += 1 - this.isDown[service];
     this.isDown[service] = 1;
     this.attributedUntil[service] = this.engine.queue.now;
     for (let phase = 0; phase < PHASES.length; phase++) this.phases[service * PHASES.length + phase] = 0;
@@ -210,6 +218,7 @@ export class OutageAttribution {
   serviceUp(service: number, weight: number): void {
     if (this.isDown[service] === 0) return;
     this.isDown[service] = 0;
+    this.downCount[0]--;
     this.down.remove(this.listOf(service), service);
     this.times.close(service, weight);
   }

@@ -1,5 +1,7 @@
 /** The reactions to a failure mode that strikes, is noticed or is repaired. */
+
 import { isNever } from "../../kernel/distributions.ts";
+import { NONE } from "../../kernel/none.ts";
 import type { Effect, Slowness } from "../../model/effects.ts";
 import type { Mechanisms } from "../mechanisms/all.ts";
 import type { Context } from "../mechanisms/context.ts";
@@ -27,6 +29,11 @@ export function failureConsequences({ model, parts }: Context, mechanisms: Mecha
     else dependencies.hostReleased(host, effect, slow);
   }
 
+  /** The host that each process takes down, or NONE. This usual case need not load the process's record. */
+  const crashedHost = Int32Array.from(model.processes, ({ owner, subject, effect = "down" }) =>
+    owner === "host" && effect === "down" ? subject : NONE,
+  );
+
   const namedByScript = new Set(model.script.flatMap(({ mode, processes }) => (mode ? processes : [])));
 
   /** Returns whether `process` is a mode that strikes by itself, or that a script starts as if it had. */
@@ -44,6 +51,7 @@ export function failureConsequences({ model, parts }: Context, mechanisms: Mecha
     reserveExhausted: () => destruction.reserveExhausted(),
 
     processFailed(process) {
+      if (crashedHost[process] !== NONE) return hosts.fault(crashedHost[process]);
       const { owner, subject, effect = "down", slow, isInherited } = model.processes[process];
       if (owner === "host" && effect === "stall" && !isInherited) quorums.hostStorageChanged(subject, true);
       if (owner === "host") hostFailed(subject, effect, slow);
@@ -55,6 +63,7 @@ export function failureConsequences({ model, parts }: Context, mechanisms: Mecha
     },
 
     processRepaired(process) {
+      if (crashedHost[process] !== NONE) return hostRepaired(crashedHost[process], "down");
       const { owner, subject, effect = "down", slow, isInherited } = model.processes[process];
       if (owner === "instance" && slow !== undefined) return;
       if (owner === "host" && effect === "stall" && !isInherited) quorums.hostStorageChanged(subject, false);

@@ -45,6 +45,7 @@ export class Failures implements Mechanism {
   private readonly subject: Int32Array;
   /** For each failure process (one failure mode of one component), the index of that component. */
   private readonly owner: Int32Array;
+  private readonly cause: Int32Array;
   private readonly ofPart: Lists;
   private readonly isOfHost: Uint8Array;
   private readonly lifetimeStream: Int32Array;
@@ -87,6 +88,7 @@ export class Failures implements Mechanism {
     );
     this.subject = Int32Array.from(model.processes, ({ subject }) => subject);
     this.owner = Int32Array.from(model.processes, (process) => context.parts.ownerOf(process));
+    this.cause = Int32Array.from(model.processes, ({ cause }) => cause);
     this.ofPart = listsBy(context.parts.count, this.owner);
     this.isOfHost = Uint8Array.from(model.processes, ({ owner }) => (owner === "host" ? 1 : 0));
     const streams = (purpose: string, isUsed: (process: FailureProcess) => boolean) =>
@@ -408,8 +410,7 @@ export class Failures implements Mechanism {
   }
 
   private fail(process: number): void {
-    const { model, events } = this.context;
-    events.incidentOpened(model.processes[process].cause, this.owner[process]);
+    this.context.events.incidentOpened(this.cause[process], this.owner[process]);
     this.markFailed(process);
   }
 
