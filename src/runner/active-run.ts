@@ -13,6 +13,7 @@ import { warningsOf } from "../metrics/estimates/warnings.ts";
 import type { Model } from "../model/model.ts";
 import { hasObjective } from "../model/services.ts";
 import { uncertaintyOf } from "../model/uncertain-parameters.ts";
+import { momentsOf } from "../statistics/moments.ts";
 import { complementInterval } from "../statistics/nines.ts";
 import { writeRows } from "../storage/write-rows.ts";
 import type { Table } from "../tables/table.ts";
@@ -25,12 +26,19 @@ import type { SamplingSetup } from "./method.ts";
 import type { RunnerOptions } from "./options.ts";
 import { replan } from "./pilot.ts";
 import { withDegradedSlos, withRecoverySlos, withUnforcedYears } from "./plan.ts";
+import { awaitedLater } from "./pool/in-order.ts";
 import { secondsSince } from "./pool/progress.ts";
 import { replicate } from "./pool/replicate.ts";
 import type { PooledRunner } from "./pool/replication-pool.ts";
 import { type DecidingEstimate, type Plan, precisionWarnings } from "./precision.ts";
 import { expectedSize, provisionalDowntimes } from "./provisional.ts";
-import { type PathRecorder, recordHere } from "./replay/worst-case.ts";
+import {
+  featuredAmong,
+  type PathRecorder,
+  recordHere,
+  type WorstSamplePath,
+  worstSamplePath,
+} from "./replay/worst-case.ts";
 import { isStored, RunTables, type TableLayout } from "./run-tables.ts";
 import { decidingEstimates } from "./slo-intervals.ts";
 import type { RunScenario } from "./stored/scenario.ts";
@@ -144,16 +152,11 @@ export class ActiveRun {
     return true;
   }
 
-  /** Computes the estimates from the replications that have finished. */
-  estimate(): Estimates {
-    return estimate(this.accumulator, this.#run.options.confidence);
-  }
-
   /**
-   * Returns the finished run: `estimates` plus metadata such as the replication count and timing. Also saves
-   * both to the results folder, if there is one and at least one replication finished.
+   * Returns the finished run: the estimates plus metadata such as the replication count and timing. Also
+   * saves both to the results folder, if there is one and at least one replication finished.
    */
-  async write(estimates: Estimates): Promise<FinishedRun> {
+  async write(): Promise<FinishedRun> {
     const { accumulator, plan } = this;
     const { scenario, model, sampling, pilot, threads, options } = this.#run;
     const asked = plan?.replications ?? 0;
@@ -162,12 +165,17 @@ export class ActiveRun {
     if (finished === 0) this.abort();
     const tables = await this.#tables?.close(finished);
     this.#tables = undefined;
-    const written = folder === undefined ? {} : await writeEstimates(estimates, model, folder, this.#layout);
-    const placements = await this.#onThread(
-      (runner) => runner.placements(placementsExamined(model)),
-      () => [],
+    // The workers do the closing tasks while this thread estimates.
+    const placements = awaitedLater(
+      this.#onThread(
+        (runner) => runner.placements(placementsExamined(model)),
+        () => [],
+      ),
     );
-    adoptPlacements(model, placements);
+    const worst = folder === undefined ? undefined : await this.#startWorstCase(folder);
+    const estimates = estimate(accumulator, options.confidence);
+    const written = folder === undefined ? {} : await writeEstimates(estimates, model, folder, this.#layout);
+    adoptPlacements(model, await placements);
     const run = runManifest(scenario, model, options, estimates, {
       accumulator,
       isForced: sampling.runner.plan !== undefined,
@@ -194,8 +202,37 @@ export class ActiveRun {
     });
     const result = { run, ...estimates };
     if (folder !== undefined)
-      await finishFolder(folder, result, scenario, model, sampling.runner.plan, this.#recorder());
+      await finishFolder(folder, result, scenario, model, sampling.runner.plan, await worst?.path);
     return { result, accumulator };
+  }
+
+  /**
+   * Starts the replay of the worst outage, and resolves once a worker has the task. It takes another
+   * simulation, so it is skipped after Ctrl-C.
+   */
+  async #startWorstCase(folder: string): Promise<{ path?: Promise<WorstSamplePath | undefined> }> {
+    const { model, sampling, options } = this.#run;
+    const { replications: finished, services } = this.accumulator;
+    const service = featuredAmong(
+      model.services.filter((_, i) => 1 - momentsOf(services[i].downtimeShares.values()).mean < 1),
+      hasObjective,
+    );
+    if (service === undefined || options.signal?.aborted || model.isMetricsOnly) return {};
+    const staged = {
+      folder,
+      model,
+      seed: options.seed,
+      plan: sampling.runner.plan,
+      finished,
+      isStaged: true,
+    };
+    return new Promise((resolve, reject) => {
+      const path: Promise<WorstSamplePath | undefined> = worstSamplePath(staged, service, (request) => {
+        resolve({ path });
+        return this.#recorder()(request);
+      });
+      path.then(() => resolve({ path }), reject);
+    });
   }
 
   /** Returns the function that replays the worst outage. It skips a long replication that no report shows. */

@@ -7,7 +7,7 @@ import type { Result } from "../metrics/estimates/result.ts";
 import type { Model } from "../model/model.ts";
 import { completeFolder } from "../storage/folder/checksums.ts";
 import { BRANCHES_FILE, writeJson, writeScenario } from "../storage/run-folder.ts";
-import { featuredService, type PathRecorder, worstSamplePath } from "./replay/worst-case.ts";
+import type { WorstSamplePath } from "./replay/worst-case.ts";
 import { timelineOf, writeWorstTimeline } from "./replay/worst-timeline.ts";
 import type { RunScenario } from "./stored/scenario.ts";
 import { rememberModel } from "./stored/stored-run.ts";
@@ -22,9 +22,9 @@ export async function finishFolder(
   scenario: RunScenario,
   model: Model,
   plan: BranchPlan | undefined,
-  record?: PathRecorder,
+  worst: WorstSamplePath | undefined,
 ): Promise<void> {
-  const { seed, interrupted, replications, tables } = result.run;
+  const { replications, tables } = result.run;
   if (model.legacy !== undefined)
     await addReplicationsToMetadata(folder, Object.keys(tables), replications.asked);
   writeScenario(folder, scenario);
@@ -34,13 +34,7 @@ export async function finishFolder(
     const { classes, frequencies, lasting, effects } = plan;
     writeJson(folder, BRANCHES_FILE, { classes, frequencies: [...frequencies], lasting, effects });
   }
-  const service = featuredService(result);
-  // The timeline of the worst outage requires another simulation, so it is skipped after Ctrl-C.
-  if (service !== undefined && !interrupted && !model.isMetricsOnly) {
-    const staged = { folder, model, seed, plan, finished: replications.finished, isStaged: true };
-    const replication = await worstSamplePath(staged, service, record);
-    if (replication !== undefined) writeWorstTimeline(folder, timelineOf(replication, model));
-  }
+  if (worst !== undefined) writeWorstTimeline(folder, timelineOf(worst, model));
   completeFolder(folder, result.run);
   if (!model.isMetricsOnly) rememberModel(scenario, model);
 }

@@ -52,8 +52,7 @@ export async function executeRun(
     });
     await simulateInStages([run], job?.earlierReplications);
 
-    const estimates = run.estimate();
-    const { result } = await run.write(estimates);
+    const { result } = await run.write();
     if (result.run.replications.finished > 0) job?.publish();
     return { result, replaced: job?.replaces ?? false };
   } catch (error) {

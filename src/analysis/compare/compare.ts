@@ -64,7 +64,7 @@ export async function compareExperiment(
     const runs = planned.map((plannedRun, i) => session.addRun({ ...plannedRun, threads: pool.runner(i) }));
     const started = await simulateInStages(runs, job?.earlierReplications);
     const finished: FinishedRun[] = [];
-    for (const run of started) finished.push(await run.write(run.estimate()));
+    for (const run of started) finished.push(await run.write());
     const models = variants.map(({ model }) => model);
     const outcome: CompareOutcome = {
       runs: finished.map(({ result }) => result),

@@ -28,7 +28,7 @@ const FIELDS: readonly string[] = [
   "diskLoss",
 ] satisfies (keyof Process)[];
 
-/** Returns whether `model` is one sector of hosts and domains that fail at constant rates and hold nothing. */
+/** Returns whether `model` is one sector of bare hosts and domains that fail at constant rates. */
 export function isMemoryless(model: Model): boolean {
   return (
     Object.entries(model).every(

@@ -14,7 +14,7 @@ import type { Model } from "../../model/model.ts";
  */
 export const WORK_PER_THREAD = 2_000_000;
 
-/** An event costs one more unit for this many instances in a cluster (measured with 1,000 pods on 33 hosts). */
+/** An event costs one more unit for this many instances in a cluster (measured with 1,000 pods). */
 const INSTANCES_PER_COST_UNIT = 300;
 
 /**

@@ -92,7 +92,15 @@ export async function recordHere(request: PathRequest): Promise<RecordedPath | u
  */
 export function featuredService({ services }: Pick<Estimates, "services">): string | undefined {
   const down = services.filter(({ metrics }) => metrics.availability.estimate < 1);
-  return (down.find(({ thresholds }) => thresholds.length > 0) ?? down[0])?.name;
+  return featuredAmong(down, ({ thresholds }) => thresholds.length > 0);
+}
+
+/** Makes the choice of `featuredService` among the services that had downtime. */
+export function featuredAmong<T extends { readonly name: string }>(
+  down: readonly T[],
+  hasSlo: (service: T) => boolean,
+): string | undefined {
+  return (down.find(hasSlo) ?? down[0])?.name;
 }
 
 async function replayWorstReplication(

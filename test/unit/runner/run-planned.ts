@@ -8,5 +8,5 @@ import {
 /** Simulates and estimates the `planned` runs together, on the runners that they specify. */
 export async function runPlanned(planned: readonly PlannedRun[]): Promise<FinishedRun[]> {
   const runs = await simulateInStages(planned.map((run) => new ActiveRun(run)));
-  return Promise.all(runs.map((run) => run.write(run.estimate())));
+  return Promise.all(runs.map((run) => run.write()));
 }
