@@ -4,8 +4,8 @@ import type { RunAccumulator } from "../metrics/accumulators/run-accumulator.ts"
 import { shareOfTime } from "../metrics/definitions/estimators.ts";
 import { hasObjective } from "../model/services.ts";
 import { scaleInterval } from "../statistics/interval.ts";
-import { DOWNTIME_FLOOR } from "../statistics/nines.ts";
 import type { Estimate } from "../text/format/estimate.ts";
+import { flooredText } from "../text/format/floored.ts";
 import { inBrackets, roughly, TIME } from "../text/format/rough.ts";
 import { YEAR } from "../text/units.ts";
 import { extrapolatedNeed, type Plan, precisionOf, serviceGoals } from "./precision.ts";
@@ -13,7 +13,7 @@ import { decidingEstimates } from "./slo-intervals.ts";
 
 export function provisionalTime(seconds: Estimate): string {
   if (seconds.estimate === 0) return "none seen";
-  return `${seconds.estimate < DOWNTIME_FLOOR ? "< 1 s" : inBrackets(roughly(seconds, TIME))} a year`;
+  return `${flooredText(seconds.estimate, inBrackets(roughly(seconds, TIME)))} a year`;
 }
 
 /** Returns the downtime so far of the main services of one run, or of the first service of several. */

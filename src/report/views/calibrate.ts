@@ -4,6 +4,7 @@ import type { Calibration } from "../../analysis/calibrate/calibrate.ts";
 import { type FactorRange, factorAt } from "../../analysis/calibrate/posterior.ts";
 import type { YearPrediction } from "../../analysis/calibrate/prediction.ts";
 import { DOWNTIME_FLOOR } from "../../statistics/nines.ts";
+import { flooredText } from "../../text/format/floored.ts";
 import { pluralize } from "../../text/format/format.ts";
 import { formatMoment } from "../../text/format/moment.ts";
 import { PLAIN, rough, roughChance, TIME } from "../../text/format/rough.ts";
@@ -22,13 +23,7 @@ export function calibrationView(
 ): Document {
   const { outages, factors, services, notes, planned, corrections } = calibration;
   const time = (seconds: number | null): string =>
-    seconds === null
-      ? "unknown"
-      : seconds === 0
-        ? "none"
-        : seconds < DOWNTIME_FLOOR
-          ? "< 1 s"
-          : rough(seconds, TIME);
+    seconds === null ? "unknown" : seconds === 0 ? "none" : flooredText(seconds, rough(seconds, TIME));
   const interval = ({ lower_s, upper_s }: YearPrediction): string =>
     upper_s < DOWNTIME_FLOOR
       ? time(upper_s)

@@ -6,21 +6,21 @@
 import type { Result, ServiceEstimates } from "../../metrics/estimates/result.ts";
 import { DOWNTIME_FLOOR } from "../../statistics/nines.ts";
 import type { Estimate } from "../../text/format/estimate.ts";
+import { flooredText } from "../../text/format/floored.ts";
 import { formatAvailability, formatDurationInterval } from "../../text/format/format.ts";
 import { fromTo, rough, roughEstimate, TIME } from "../../text/format/rough.ts";
 import { YEAR } from "../../text/units.ts";
 import { type Blocks, type Cell, withExactCells } from "../document/document.ts";
 
-const BELOW_FLOOR = `< ${DOWNTIME_FLOOR} s`;
 const ABOVE_FLOOR = `> ${Math.floor(1e8 * (1 - DOWNTIME_FLOOR / YEAR)) / 1e6} %`;
 
 /** Returns `exact`, the text of a downtime per year or of a change in it, unless that is below the floor. */
 export function flooredTime({ estimate, lower, upper }: Estimate, exact: Cell, keepsDigits = false): Cell {
   const most = Math.max(-lower, upper);
-  if (keepsDigits || !(Math.abs(estimate) < DOWNTIME_FLOOR) || (estimate === 0 && most >= DOWNTIME_FLOOR))
-    return exact;
+  const text = flooredText(estimate, exact.estimate);
+  if (keepsDigits || text === exact.estimate || (estimate === 0 && most >= DOWNTIME_FLOOR)) return exact;
   const interval = exact.interval !== "" && most >= DOWNTIME_FLOOR ? `up to ${rough(most, TIME)}` : "";
-  return { estimate: BELOW_FLOOR, interval, exact };
+  return { estimate: text, interval, exact };
 }
 
 /** Formats a downtime per year with its interval. */
@@ -37,7 +37,7 @@ export function briefTime(downtime: Estimate, keepsDigits = false): Cell {
 export function flooredRange(range: Estimate, keepsDigits: boolean): Cell {
   const exact = { estimate: fromTo(range, TIME), interval: "" };
   if (keepsDigits || range.lower >= DOWNTIME_FLOOR) return exact;
-  const estimate = range.upper < DOWNTIME_FLOOR ? BELOW_FLOOR : `up to ${rough(range.upper, TIME)}`;
+  const estimate = flooredText(range.upper, `up to ${rough(range.upper, TIME)}`);
   return { estimate, interval: "", exact };
 }
 

@@ -1,7 +1,7 @@
 /** Words the figures of advice, for the terminal and the report alike. */
 import type { Advice, AdvisedAmount, AdvisedChange, AdvisedSaving } from "../../../analysis/advise/advice.ts";
-import { DOWNTIME_FLOOR } from "../../../statistics/nines.ts";
 import { causeName } from "../../../text/format/cause-name.ts";
+import { flooredText } from "../../../text/format/floored.ts";
 import { type Formatted, formatWholePercent } from "../../../text/format/format.ts";
 import { joined } from "../../../text/format/joined.ts";
 import { inBrackets, money, PLAIN, rough, roughly, type Scale, TIME } from "../../../text/format/rough.ts";
@@ -12,7 +12,7 @@ export function formatAmount({ estimate, lower, upper }: AdvisedAmount, scale: S
 
 /** Formats a total downtime per year. */
 export function downtimeText(amount: AdvisedAmount, exact = amountText(amount)): string {
-  return amount.estimate < DOWNTIME_FLOOR ? `< ${DOWNTIME_FLOOR} s` : exact;
+  return flooredText(amount.estimate, exact);
 }
 
 export function amountText(amount: AdvisedAmount, scale: Scale = TIME): string {
